@@ -1,12 +1,15 @@
-/** What callers give, checked before anything is done with it: a mistake rejects the call that made it, and no other. */
+/**
+ * Validates the arguments of the public API up front, so that a mistake fails only the call that made it. The checks
+ * throw E_INVALID_ARGUMENT.
+ */
 
 import { isAnyArrayBuffer, isDataView } from 'node:util/types'
 import { KeeperClientError, messageOf } from './errors.js'
 import { limits } from './limits.js'
 
-export const wrong = (text: string): KeeperClientError => new KeeperClientError('E_INVALID_ARGUMENT', text)
+export const invalidArgument = (text: string): KeeperClientError => new KeeperClientError('E_INVALID_ARGUMENT', text)
 
-/** A value as a message shows it: short, and never another error. */
+/** Describes a value briefly for an error message. It never throws. */
 export function shown(value: unknown): string {
   if (typeof value === 'string') return JSON.stringify(value.length > 64 ? `${value.slice(0, 64)}…` : value)
   if (typeof value === 'function') return 'a function'
@@ -14,32 +17,31 @@ export function shown(value: unknown): string {
   return String(value)
 }
 
-/** Throws E_INVALID_ARGUMENT, as all below do. */
 export function checkObject(what: string, value: unknown): asserts value is object {
-  if (typeof value !== 'object' || value === null) throw wrong(`${what} is ${shown(value)}, not an object`)
+  if (typeof value !== 'object' || value === null) throw invalidArgument(`${what} is ${shown(value)}, not an object`)
 }
 
 export function checkFunction(what: string, value: unknown): void {
-  if (typeof value !== 'function') throw wrong(`${what} is ${shown(value)}, not a function`)
+  if (typeof value !== 'function') throw invalidArgument(`${what} is ${shown(value)}, not a function`)
 }
 
-/** `timeoutMs` and `signal`, which most calls take. A time that is over already is no mistake. */
+/** Checks `timeoutMs` and `signal`, which most calls take. A timeout of 0 or less is valid. */
 export function checkWait(options: { readonly timeoutMs?: unknown; readonly signal?: unknown }): void {
   checkObject('options', options)
   const { timeoutMs, signal } = options
   if (timeoutMs !== undefined && (typeof timeoutMs !== 'number' || Number.isNaN(timeoutMs)))
-    throw wrong(`timeoutMs is ${shown(timeoutMs)}, not a number of milliseconds`)
+    throw invalidArgument(`timeoutMs is ${shown(timeoutMs)}, not a number of milliseconds`)
   if (signal === undefined || signal === null) return
   if (typeof signal !== 'object' || !('aborted' in signal) || !('addEventListener' in signal))
-    throw wrong(`signal is ${shown(signal)}, not an AbortSignal`)
+    throw invalidArgument(`signal is ${shown(signal)}, not an AbortSignal`)
 }
 
-/** Options are read from any value but null, because callers pass `isFirst && { … }` or the index of `map`. */
+/** Refuses only null, because callers pass values such as `isFirst && { … }` or the index of `map` as options. */
 export function checkOptions(options: unknown): void {
-  if (options === null) throw wrong('options is null, not an object')
+  if (options === null) throw invalidArgument('options is null, not an object')
 }
 
-/** `timeoutMs` and `signal` of `config` and `kv`. Text is converted, and a time that is no number gives the default. */
+/** Reads `timeoutMs` and `signal` for `config` and `kv`. A string is converted; a non-number gives the default. */
 export function waitOf(
   options: { readonly timeoutMs?: unknown; readonly signal?: AbortSignal | undefined },
   defaultMs: number,
@@ -56,7 +58,7 @@ export interface Wait {
   readonly signal: AbortSignal | undefined
 }
 
-/** As `Number` converts, because numbers often come from variables and queries as text. A missing value is 0. */
+/** Converts as `Number` does, because numbers often come as strings from the environment. A missing value is 0. */
 export function numberOf(value: unknown): number {
   try {
     return Number(value ?? 0)
@@ -65,38 +67,38 @@ export function numberOf(value: unknown): number {
   }
 }
 
-/** A config name as far as a keeper can be asked for it; the rest of the rules are the keeper's. */
+/** Checks that a config name can be sent. The keeper checks the other naming rules. */
 export function checkName(name: unknown): asserts name is string {
-  if (typeof name !== 'string') throw wrong(`a config name is ${shown(name)}, not text`)
-  if (name === '') throw wrong('a config name is empty')
-  if (/\p{Cs}/u.test(name)) throw wrong(`config name ${shown(name)} is no valid Unicode`)
+  if (typeof name !== 'string') throw invalidArgument(`a config name is ${shown(name)}, not text`)
+  if (name === '') throw invalidArgument('a config name is empty')
+  if (/\p{Cs}/u.test(name)) throw invalidArgument(`config name ${shown(name)} is no valid Unicode`)
   const bytes = Buffer.byteLength(name)
   if (bytes > limits.nameBytesMax)
-    throw wrong(`config name ${shown(name)} has ${bytes} bytes, limit ${limits.nameBytesMax}`)
+    throw invalidArgument(`config name ${shown(name)} has ${bytes} bytes, limit ${limits.nameBytesMax}`)
 }
 
-/** The names as a list of their own. A text is one name. */
+/** Copies and checks config names, without duplicates. A string is one name. */
 export function namesOf<Name extends string>(given: Iterable<Name> | Name | undefined): Name[] {
   const names = typeof given === 'string' && given !== '' ? [given] : given || []
   if (typeof names !== 'object' || !(Symbol.iterator in names))
-    throw wrong(`names is ${shown(names)}, not a list of config names`)
+    throw invalidArgument(`names is ${shown(names)}, not a list of config names`)
   const list = [...new Set(names)]
   for (const name of list) checkName(name)
   return list
 }
 
-/** Text as UTF-8, and a copy of all else that `Buffer.from` takes. */
+/** Encodes a string as UTF-8, and copies anything else that `Buffer.from` takes. */
 export function bytesOf(what: string, bytes: unknown): Buffer {
   if (typeof bytes === 'string') return Buffer.from(bytes, 'utf8')
-  // Buffer.from shares the memory of an ArrayBuffer, and takes a DataView for empty.
+  // Buffer.from shares the memory of an ArrayBuffer, and treats a DataView as empty.
   if (isAnyArrayBuffer(bytes)) return Buffer.from(new Uint8Array(bytes))
   if (isDataView(bytes)) return Buffer.from(new Uint8Array(bytes.buffer, bytes.byteOffset, bytes.byteLength))
   if (Array.isArray(bytes) && bytes.some((byte) => Number.isNaN(numberOf(byte))))
-    throw wrong(`${what} is a list, but not of bytes: convert it with JSON.stringify`)
+    throw invalidArgument(`${what} is a list, but not of bytes: convert it with JSON.stringify`)
   try {
     return Buffer.from(bytes as Uint8Array)
   } catch {
-    throw wrong(`${what} is ${shown(bytes)}, neither text nor a Uint8Array`)
+    throw invalidArgument(`${what} is ${shown(bytes)}, neither text nor a Uint8Array`)
   }
 }
 
@@ -104,27 +106,27 @@ export function bytesOf(what: string, bytes: unknown): Buffer {
 export function wholeOf(what: string, value: unknown, max: number = Number.MAX_SAFE_INTEGER): number {
   const number = numberOf(value)
   if (!Number.isInteger(number) || number < 0 || number > max)
-    throw wrong(`${what} is ${shown(value)}, not a whole number from 0 to ${max}`)
+    throw invalidArgument(`${what} is ${shown(value)}, not a whole number from 0 to ${max}`)
   return number
 }
 
-/** An id of 64 bits as decimal text: a bigint, or a number, text or `Long` that says one exactly. */
+/** Converts a 64-bit lease id to a decimal string. It takes a bigint, a safe integer, a string or a `Long`. */
 export function idOf(what: string, value: unknown): string {
   const isId = typeof value === 'number' ? Number.isSafeInteger(value) : typeof value?.toString === 'function'
   const text = isId ? String(value).trim() || '0' : ''
   // Other clients may count ids as signed.
   if (!/^-?\d{1,20}$/.test(text) || BigInt(text) >= 2n ** 64n || BigInt(text) < -(2n ** 63n))
-    throw wrong(`${what} is ${shown(value)}, not the id of a lease`)
+    throw invalidArgument(`${what} is ${shown(value)}, not the id of a lease`)
   return text
 }
 
-/** A value as JSON. Throws E_INVALID_ARGUMENT or E_TOO_LARGE when it cannot travel. */
+/** Serializes a value as JSON. Throws E_INVALID_ARGUMENT if that fails, and E_TOO_LARGE above `bytesMax`. */
 export function checkedJson(what: string, value: unknown, bytesMax: number = limits.commandBytesMax): string {
   let json: string
   try {
     json = JSON.stringify(value) ?? ''
   } catch (error) {
-    throw wrong(`${what} is no JSON: ${messageOf(error)}`)
+    throw invalidArgument(`${what} is no JSON: ${messageOf(error)}`)
   }
   const bytes = Buffer.byteLength(json)
   if (bytes > bytesMax) throw new KeeperClientError('E_TOO_LARGE', `${what} has ${bytes} bytes: at most ${bytesMax}`)

@@ -5,24 +5,24 @@ import { Listener, type Round } from './core/listener.js'
 
 type Values<Name extends string> = { readonly [Key in Name]: DeepReadonly<ConfigValue<Key>> | undefined }
 
-/** All that one change set changed of the configs listened to. */
+/** The changes that one change set made to the configs of an `onChange` callback. */
 export interface ChangeSet<Name extends string> {
   readonly revision: number
-  /** Aborts when a newer change set overtakes this one, or the process leaves. */
+  /** Aborts when a newer change set supersedes this one, or the process leaves. */
   readonly signal: AbortSignal
   /** Names whose value changed. */
   readonly changed: ReadonlySet<Name>
-  /** Names that exist no longer; their values stay. */
+  /** Names that were removed. They keep their last values. */
   readonly removed: ReadonlySet<Name>
-  /** Of all the names, changed or not, as they are together; undefined where there is no value yet. */
+  /** The current values of all names, changed or not, as one consistent set; undefined where there is none yet. */
   readonly values: Values<Name>
-  /** Of the changed names, as they were. */
+  /** The values of the changed names before this change set. */
   readonly previous: Partial<Values<Name>>
 }
 
 export type ChangeCallback<Name extends string> = (change: ChangeSet<Name>) => unknown
 
-/** Wants `names` and calls `callback` once per change set that touches any of them. Returns how to stop both. */
+/** Subscribes to `names`, and calls `callback` once per change set that touches any. Returns a cancel function. */
 export function onChange<Name extends string>(
   use: ClientUse,
   names: readonly Name[],

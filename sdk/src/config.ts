@@ -4,15 +4,15 @@ import type { Entry } from './core/entry.js'
 import { Listener } from './core/listener.js'
 import type { Configs } from './index.js'
 
-/** A name that the generated module knows. */
+/** A config name in the generated types (the `Configs` interface). */
 export type ConfigName = keyof Configs & string
-/** A name that may be asked for: one that the generated module knows, or, where there is none, any. */
+/** An accepted config name: one of the generated types, or any string if no types were generated. */
 export type KnownName = [ConfigName] extends [never] ? string : ConfigName
-/** What a config holds: by the generated module where it knows the name. */
+/** The type of a config's value from the generated types; `unknown` for other names. */
 export type ConfigValue<Name extends string> = Name extends keyof Configs ? Configs[Name] : unknown
 
 type Plain = string | number | boolean | bigint | symbol | null | undefined | ((...args: never) => unknown)
-/** Frozen all the way down, and the compiler knows. */
+/** The type of a deeply frozen value. */
 export type DeepReadonly<T> = T extends Plain
   ? T
   : T extends readonly unknown[]
@@ -27,8 +27,9 @@ export interface ConfigOptions<T> {
    * values that never become live. Returning `false` or a checker's failure also refuses the value.
    */
   readonly validate?: (value: DeepReadonly<T>) => unknown
-  /** How long to wait for the first value; Infinity waits for ever. */
+  /** How long to wait for the first value, in milliseconds, before E_TIMEOUT. Default: 10 s. Infinity: no limit. */
   readonly timeoutMs?: number
+  /** Ends the wait for the first value. The call then rejects with the signal's reason. */
   readonly signal?: AbortSignal
 }
 
@@ -42,7 +43,7 @@ export interface ConfigStatus {
   readonly secret?: true
 }
 
-/** Told of one value. `signal` aborts when a newer one overtakes it, or the process leaves. */
+/** Receives a new value. `signal` aborts when a newer value supersedes it, or the process leaves. */
 export type UpdateCallback<T> = (
   next: DeepReadonly<T>,
   previous: DeepReadonly<T> | undefined,
@@ -55,34 +56,35 @@ export class Config<T> {
   readonly #use: ClientUse
   readonly #entry: Entry
 
-  /** For `keeper.config` alone: `entry` holds a value. */
+  /** Internal: use `keeper.config`. `entry` must hold a value. */
   constructor(use: ClientUse, entry: Entry) {
     this.name = entry.name
     this.#use = use
     this.#entry = entry
   }
 
-  /** The value now; read it where it is used, it changes under you. Frozen all the way down. */
+  /** The current value, deeply frozen. Read it at each use, because an update replaces it. */
   get value(): DeepReadonly<T> {
     return this.#entry.held?.value as DeepReadonly<T>
   }
 
+  /** The revision and origin of the current value. */
   get status(): ConfigStatus {
     const { held, from, removed } = this.#entry
     return { revision: held?.revision ?? 0, from, removed, ...(held?.secret && { secret: true }) }
   }
 
   /**
-   * Calls `callback` for each new value, after it became live; at most once per revision, never twice at a time, and
-   * always for the newest. Throwing reports the revision `failed`; the value stays. `initial` calls it for the value
-   * there is as well, once this turn is over. Returns how to stop it.
+   * Calls `callback` after each new value has become live. It runs at most once per revision, never concurrently, and
+   * always for the newest value. If it throws, the revision is reported as `failed`, and the value stays. With
+   * `initial` (default: false) it is also called for the current value, asynchronously. Returns a cancel function.
    */
   onUpdate(callback: UpdateCallback<T>, options: { readonly initial?: boolean } = {}): () => void {
     checkFunction('the callback', callback)
     checkOptions(options)
     const listener = new Listener(
       [this.name],
-      // A listener keeps its `Config` in use, and with that the `validate` that came with it.
+      // This closure keeps the `Config` from being garbage-collected, and so keeps its `validate` active.
       ({ changes }, abort) => {
         const change = changes.get(this.name)
         if (!change) return undefined

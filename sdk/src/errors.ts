@@ -1,8 +1,8 @@
 import { limits } from './limits.js'
 
 /**
- * What goes wrong for a service that embeds the SDK, by code: the codes of the keepers' own registry, so that one word
- * means one thing on both sides of the wire. Nothing matches on a message.
+ * The codes of the SDK's errors. They are the same codes that the keepers use. Match on the code, never on the
+ * message.
  */
 export type ClientErrorCode =
   | 'E_INVALID_ARGUMENT'
@@ -25,7 +25,7 @@ export type ClientErrorCode =
   | 'E_CONNECTION'
   | 'E_TLS'
   | 'E_INTERNAL'
-  // Codes that a keeper sends and the SDK only hands on.
+  // Other codes that a keeper sends pass through unchanged.
   | (string & {})
 
 /** A failure with a `code` for programs, a message for people, and `details` where a keeper sent some. */
@@ -46,7 +46,7 @@ export class KeeperClientError extends Error {
   }
 }
 
-/** A Status from the wire as an error; details that are no JSON object are dropped. */
+/** Converts a keeper.v1.Status to an error. It drops details that are not a JSON object. */
 export function errorOfStatus(status: { code: string; message: string; detailsJson: string }): KeeperClientError {
   return new KeeperClientError(status.code || 'E_INTERNAL', status.message || status.code, parseDetails(status))
 }
@@ -60,10 +60,10 @@ function parseDetails(status: { detailsJson: string }): Record<string, unknown> 
   }
 }
 
-/** The message of any thrown thing, for a reason that people read. */
+/** The message of any thrown value. It never throws. */
 export function messageOf(thrown: unknown): string {
   try {
-    // Not `instanceof`: errors of Node are of another realm where tests run in one of their own.
+    // `instanceof Error` would fail in test runners that use their own realm.
     if (typeof thrown === 'object' && thrown !== null && 'message' in thrown) {
       return String(thrown.message || ('name' in thrown ? thrown.name : 'Error'))
     }
@@ -73,14 +73,14 @@ export function messageOf(thrown: unknown): string {
   }
 }
 
-/** What Node or a keeper calls an error: ENOENT, E_TIMEOUT. */
+/** The `code` of a thrown value, such as ENOENT or E_TIMEOUT. */
 export const codeOf = (thrown: unknown): unknown =>
   typeof thrown === 'object' && thrown !== null && 'code' in thrown ? thrown.code : undefined
 
-/** What keepers keep of a reason, or less; cut between characters. */
+/** Truncates a reason to `bytesMax`, or to the keepers' limit if that is lower, at a character boundary. */
 export function cutReason(reason: string, bytesMax: number = limits.reasonBytesMax): string {
-  const most = Math.min(bytesMax, limits.reasonBytesMax)
-  if (3 * reason.length <= most) return reason
+  const max = Math.min(bytesMax, limits.reasonBytesMax)
+  if (3 * reason.length <= max) return reason
   const bytes = Buffer.from(reason)
-  return bytes.length <= most ? reason : new TextDecoder().decode(bytes.subarray(0, most), { stream: true })
+  return bytes.length <= max ? reason : new TextDecoder().decode(bytes.subarray(0, max), { stream: true })
 }

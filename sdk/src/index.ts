@@ -1,13 +1,13 @@
 /**
- * @keeper/sdk: what a service embeds. `Keeper.join` ties the process to its keepers; `keeper.config` gives live, typed,
- * frozen values.
+ * @keeper/sdk: the client library for services. `Keeper.join` connects the process to its keepers. `keeper.config`
+ * returns live, typed, frozen values.
  */
 
 /**
- * What the configs hold, by name. `keeper types` writes a module that fills it in:
+ * The types of configs, by name. `keeper types` writes a module that augments this interface:
  * `declare module '@keeper/sdk' { interface Configs { 'push/room': { maxConnections: number } } }`.
  */
-// biome-ignore lint/suspicious/noEmptyInterface: others fill it in
+// biome-ignore lint/suspicious/noEmptyInterface: generated modules augment it
 export interface Configs {}
 
 export type { ChangeCallback, ChangeSet } from './change-set.js'
@@ -23,6 +23,7 @@ export type {
 } from './config.js'
 export type { CommandOptions } from './control/commands.js'
 export { choosable, chooseAmong, holderOf, scattered, slotOf } from './control/pick.js'
+export type { SlotHolding } from './control/slot-holding.js'
 export type {
   Answer,
   Ask,
@@ -49,6 +50,6 @@ export type { Kv } from './kv.js'
 export type * from './kv-types.js'
 export { type Logger, silentLogger } from './logger.js'
 export type { JoinOptions, RunProgram } from './options.js'
-export type { ProgramLink, SlotHolding } from './program-link.js'
+export type { ProgramLink } from './program-link.js'
 export type { Profile } from './telemetry/profiler.js'
 export type { Usage as ProcessUsage } from './telemetry/sampler.js'

@@ -1,6 +1,6 @@
 import { hostname } from 'node:os'
 import { Client, type Connection, type Memory } from './core/client.js'
-import { waitPatiently } from './core/patience.js'
+import { waitWhileResponsive } from './core/patience.js'
 import { Saver } from './core/saver.js'
 import { captureProfile } from './edge/capture-profile.js'
 import { grpcTransport } from './edge/grpc-transport.js'
@@ -11,7 +11,7 @@ import { ownName } from './edge/own-name.js'
 import { processUsage } from './edge/process-usage.js'
 import { holdProcess, systemRuntime } from './edge/system-runtime.js'
 import { KeeperClientError, messageOf } from './errors.js'
-import type { KeeperParts } from './keeper.js'
+import type { KeeperParts } from './keeper-parts.js'
 import { limits } from './limits.js'
 import type { Logger } from './logger.js'
 import { type JoinOptions, type ResolvedOptions, resolveOptions } from './options.js'
@@ -22,7 +22,7 @@ import type { Usage } from './telemetry/sampler.js'
 import type { Transport } from './transport.js'
 import { version as sdkVersion } from './version.js'
 
-/** What joining stands on besides its options. */
+/** The dependencies of `join`, which tests and the simulator replace. */
 export interface JoinParts {
   readonly runtime: Runtime
   readonly transport: Transport
@@ -74,11 +74,11 @@ async function joinAlone(options: ResolvedOptions): Promise<KeeperParts> {
   }
 }
 
-/** Joins over whatever `parts` stand on; rejects as `Keeper.join` does, with everything let go of. */
+/** Joins with the given dependencies. Rejects as `Keeper.join` does, after it has closed the client. */
 export async function join(options: ResolvedOptions, parts: JoinParts): Promise<KeeperParts> {
   const { runtime, transport, store, takeUsage, captureProfile } = parts
   const { logger: log } = options
-  const memory = (await store.load()) ?? nothing
+  const memory = (await store.load()) ?? emptyMemory
   const saver = new Saver({
     runtime,
     log,
@@ -93,13 +93,13 @@ export async function join(options: ResolvedOptions, parts: JoinParts): Promise<
     log,
     memory,
     goodChanged,
-    // The keepers remember these marks after the session.
+    // The keepers store the `+` markers, and still have them after the session has ended.
     sdk: `${sdk}${options.program ? ' +program' : ''}${parts.offersStacks ? ' +stacks' : ''}`,
-    ...about(options, runtime),
+    ...identityDeps(options, runtime),
   })
-  const stopTelling = client.watch(teller(log))
+  const stopLogging = client.watch(connectionLogger(log))
   const end = async () => {
-    stopTelling()
+    stopLogging()
     await saver.flush()
   }
   try {
@@ -109,17 +109,17 @@ export async function join(options: ResolvedOptions, parts: JoinParts): Promise<
     await waiting
     return { client, runtime, end }
   } catch (error) {
-    stopTelling()
+    stopLogging()
     await client.leave('could not join')
     throw error
   }
 }
 
-const nothing: Memory = { clusterId: '', endpoint: undefined, good: new Map() }
+const emptyMemory: Memory = { clusterId: '', endpoint: undefined, good: new Map() }
 
 const sdk = `@keeper/sdk ${sdkVersion} node ${process.versions.node}`
 
-function about(options: ResolvedOptions, runtime: Runtime) {
+function identityDeps(options: ResolvedOptions, runtime: Runtime) {
   const { cluster, role, instance, labels, addresses, version, namespace, endpoints, ttlMs } = options
   const resumed = options.program?.resume?.()
   const incarnation = resumed?.incarnation ?? Buffer.from(runtime.randomBytes(16)).toString('hex')
@@ -147,8 +147,8 @@ async function openStore({ stateDir, logger, ...identity }: ResolvedOptions): Pr
   }
 }
 
-/** One line when the keepers go away or come back. */
-function teller(log: Logger): (connection: Connection) => void {
+/** Returns a listener that logs one line when the connection is lost, restored or fenced. */
+function connectionLogger(log: Logger): (connection: Connection) => void {
   let before = 'joining'
   return ({ state, revision, endpoint, error }) => {
     const running = revision === undefined ? '' : `, running on r${revision}`
@@ -160,8 +160,8 @@ function teller(log: Logger): (connection: Connection) => void {
   }
 }
 
-/** Errors that no other attempt will cure: the process itself is wrong. */
-const hopeless: ReadonlySet<string> = new Set([
+/** Errors that a retry cannot fix, because the process's own identity or credentials are the cause. */
+const fatalCodes: ReadonlySet<string> = new Set([
   'E_BAD_NAME',
   'E_INVALID_ARGUMENT',
   'E_PERMISSION',
@@ -170,17 +170,18 @@ const hopeless: ReadonlySet<string> = new Set([
 ])
 
 interface JoinedOptions {
-  /** Infinity waits for ever. Undefined: the default, which counts from the last time in a keeper's queue. */
+  /** Infinity: no limit. Undefined: the default, which does not count time in a keeper's queue. */
   readonly timeoutMs: number | undefined
   readonly signal: AbortSignal | undefined
+  /** An earlier run has joined, so there are last good values to start from. */
   readonly hasJoined: boolean
   readonly log: Logger
   readonly runtime: Runtime
 }
 
 /**
- * Resolves when `client` may run: welcomed, or away with last good values. Rejects typed when neither came in time, and
- * with the signal's reason. Nothing of the wait is left then.
+ * Resolves when `client` may run: it is welcomed, or it starts from last good values. Rejects with a KeeperClientError
+ * if neither happens in time, or with the signal's reason. It leaves no timer or listener behind.
  */
 function joined(client: Client, options: JoinedOptions): Promise<void> {
   const { timeoutMs = limits.joinTimeoutMs, signal, hasJoined, runtime } = options
@@ -192,7 +193,7 @@ function joined(client: Client, options: JoinedOptions): Promise<void> {
       signal?.removeEventListener('abort', onAbort)
       then()
     }
-    const goAway = () =>
+    const startOffline = () =>
       finish(() => {
         client.startAway()
         resolve()
@@ -200,8 +201,8 @@ function joined(client: Client, options: JoinedOptions): Promise<void> {
     const giveUp = (error: unknown) => finish(() => reject(error))
     const check = ({ state, error }: Connection) => {
       if (state === 'live') finish(resolve)
-      else if (error && hopeless.has(error.code)) giveUp(error)
-      else if (hasJoined && client.everyEndpointFailed) goAway()
+      else if (error && fatalCodes.has(error.code)) giveUp(error)
+      else if (hasJoined && client.everyEndpointFailed) startOffline()
     }
     const onAbort = () => giveUp(signal?.reason)
     const stop = client.watch(check)
@@ -209,29 +210,29 @@ function joined(client: Client, options: JoinedOptions): Promise<void> {
     if (signal?.aborted) return onAbort()
     if (timeoutMs > limits.timerMsMax) return
     const fail = (waitedMs: number) => giveUp(noKeeper(client.connection.error, waitedMs))
-    if (hasJoined) cancel = runtime.setTimer(timeoutMs, goAway)
-    else if (options.timeoutMs === undefined) cancel = whenInNoQueue(client, options, fail)
+    if (hasJoined) cancel = runtime.setTimer(timeoutMs, startOffline)
+    else if (options.timeoutMs === undefined) cancel = expireOutsideQueue(client, options, fail)
     else cancel = runtime.setTimer(timeoutMs, () => fail(timeoutMs))
   })
 }
 
-/** Calls `expire` when the process has had no place in a keeper's queue for `joinTimeoutMs`. */
-function whenInNoQueue(
+/** Calls `expire` when the process has not been in a keeper's queue for `joinTimeoutMs`. */
+function expireOutsideQueue(
   { session }: Client,
   { runtime, log }: JoinedOptions,
   expire: (waitedMs: number) => void,
 ): CancelTimer {
   const beganAtMs = runtime.monotonicMs()
-  const look = (): void => {
+  const check = (): void => {
     const { endpoint, inQueueAtMs } = session
     const leftMs = inQueueAtMs + limits.joinTimeoutMs - runtime.monotonicMs()
     const seconds = Math.round((runtime.monotonicMs() - beganAtMs) / 1000)
     if (leftMs > 0) {
       log.warn({ endpoint }, `keeper: still joining after ${seconds} s, waiting for ${endpoint}`)
-      cancel = waitPatiently(runtime, Math.max(leftMs, 1_000), look)
+      cancel = waitWhileResponsive(runtime, Math.max(leftMs, 1_000), check)
     } else expire(seconds * 1000)
   }
-  let cancel = waitPatiently(runtime, limits.joinTimeoutMs, look)
+  let cancel = waitWhileResponsive(runtime, limits.joinTimeoutMs, check)
   return () => cancel()
 }
 

@@ -5,11 +5,11 @@ import {
   checkObject,
   checkOptions,
   checkWait,
+  invalidArgument,
   namesOf,
   shown,
   type Wait,
   waitOf,
-  wrong,
 } from './arguments.js'
 import { type ChangeCallback, onChange } from './change-set.js'
 import { Config, type ConfigOptions, type ConfigValue, type KnownName } from './config.js'
@@ -30,8 +30,8 @@ import type {
   Strategy,
   Task,
 } from './control/types.js'
-import type { CallParts, RequestOf } from './core/calls.js'
-import type { Client, Connection } from './core/client.js'
+import type { CallOptions, RequestOf } from './core/calls.js'
+import type { Connection } from './core/client.js'
 import { ClientUse } from './core/client-use.js'
 import type { Entry } from './core/entry.js'
 import { waitOutsideQueue } from './core/patience.js'
@@ -39,25 +39,17 @@ import type { Validate } from './core/validators.js'
 import { leaveOnSignals } from './edge/signals.js'
 import { cutReason, KeeperClientError, messageOf } from './errors.js'
 import { joinOverGrpc } from './join.js'
+import type { KeeperParts } from './keeper-parts.js'
 import { Kv } from './kv.js'
 import { limits } from './limits.js'
 import type { JoinOptions } from './options.js'
 import { type ProgramLink, programLink } from './program-link.js'
-import type { CancelTimer, Runtime } from './runtime.js'
+import type { CancelTimer } from './runtime.js'
 import type { PromMetric } from './telemetry/metrics.js'
 
-/** What a joined process stands on; `end` lets go of everything beneath it. */
-export interface KeeperParts {
-  readonly client: Client
-  readonly runtime: Runtime
-  /** One `Keeper` less uses the client. True when it was the last. Without it there is only one. */
-  release?(): boolean
-  end(): Promise<void>
-}
-
 /**
- * A process' tie to its keepers. From `join` to `leave` it keeps the process running, as any open connection does;
- * after `leave` nothing of it is left. It never ends the process.
+ * A process's connection to its keepers. From `join` to `leave` it keeps the event loop alive, as an open socket does.
+ * It never exits the process. After `leave`, its methods throw or reject E_STOPPED.
  */
 export class Keeper {
   /** Key/value operations over the same connection. */
@@ -68,7 +60,7 @@ export class Keeper {
   /** `run` was called here, not by another `Keeper` of the same connection. */
   #runs = false
 
-  /** For `Keeper.join`, and for the in-memory keeper of @keeper/sdk/testing. */
+  /** Internal: use `Keeper.join`, or `createTestKeeper` in tests. */
   constructor(parts: KeeperParts) {
     this.#parts = parts
     this.#use = new ClientUse(parts.client)
@@ -76,9 +68,9 @@ export class Keeper {
   }
 
   /**
-   * Resolves as soon as the process may run: welcomed by a keeper, or, when none answers, with the last good values of
-   * an earlier run. Rejects with E_CONNECTION when there is neither, with E_INVALID_ARGUMENT, E_BAD_NAME, E_PERMISSION
-   * or E_FENCED when the process itself is wrong, and with the signal's reason.
+   * Connects to the keepers. Resolves when a keeper has accepted the process or, if none answers, with the last good
+   * values of an earlier run. Rejects E_CONNECTION or E_TLS if there is neither within `joinTimeoutMs` (default: 5 s).
+   * Rejects E_INVALID_ARGUMENT, E_BAD_NAME, E_PERMISSION, E_UNAUTHENTICATED or E_FENCED without a retry.
    *
    * Modules of one process that join with the same options share one connection; it ends when the last of them leaves.
    */
@@ -94,18 +86,18 @@ export class Keeper {
     return { name: instance, role: `${cluster}/${role}`, labels: { ...labels }, addresses: { ...addresses } }
   }
 
-  /** How the process stands with its keepers now. */
+  /** The current state of the connection to the keepers. */
   get status(): Connection {
     return this.#use.connection
   }
 
   /**
-   * A live config. Resolves when the first value is there, from a keeper or, while none answers, from the last run.
-   * Rejects with E_NOT_IN_AUDIENCE when it is meant for others, E_REJECTED when `validate` refuses the value and there
-   * is no last good one, E_NOT_FOUND when it does not exist in time, E_TIMEOUT when no keeper answered.
+   * Subscribes to a config. Resolves with its first value, from a keeper or, while none answers, from the last run.
+   * Rejects E_NOT_IN_AUDIENCE if it is meant for other processes, and E_REJECTED if `validate` refuses it and there is
+   * no last good value. After `timeoutMs` (default: 10 s) it rejects E_NOT_FOUND if it does not exist, else E_TIMEOUT.
    *
-   * With the module of `keeper types` the value has its type, and a name that it does not know is a type error; a name
-   * that is made at run time is given its type: `keeper.config<unknown>(name)`.
+   * With the module from `keeper types`, the value is typed and an unknown name is a type error. For a name that is
+   * built at run time, give the type: `keeper.config<unknown>(name)`.
    */
   config<T = never>(name: [T] extends [never] ? never : string, options?: ConfigOptions<T>): Promise<Config<T>>
   config<Name extends KnownName>(
@@ -135,8 +127,8 @@ export class Keeper {
   }
 
   /**
-   * Calls `callback` once for each change set that touches any of `names`, when all its values are live. Throwing
-   * reports the revision `failed`. `initial` calls it for the values there are as well. Returns how to stop it.
+   * Calls `callback` once for each change set that touches any of `names`, when all its values are live. If it throws,
+   * the revision is reported as `failed`. `initial` also calls it for the current values. Returns a cancel function.
    */
   onChange<Name extends KnownName>(
     names: readonly Name[],
@@ -150,14 +142,14 @@ export class Keeper {
     return onChange(this.#use, list, callback, options)
   }
 
-  /** Calls `callback` at each change of `status.state`. Returns how to stop it. */
+  /** Calls `callback` at each change of `status.state`. Returns a cancel function. */
   onConnection(callback: (connection: Connection) => void): () => void {
     if (!callback) return () => {}
     checkFunction('the callback', callback)
     return this.#use.watch(callback)
   }
 
-  /** Resolves when every config asked for has a value and no callback is running; rejects if one of them failed. */
+  /** Resolves when every requested config has a value and no callback is running. Rejects if a request fails. */
   async ready(): Promise<void> {
     this.#use.check()
     const { client } = this.#parts
@@ -167,8 +159,8 @@ export class Keeper {
   }
 
   /**
-   * This process takes part in its role from now on, and others find it. The keepers call `start` when it shall be
-   * active, `drain` and then `stop` when it shall not. Without a keeper in reach it starts alone, unless it needs a slot.
+   * Starts the lifecycle, so that others can discover this process. The SDK calls `start` when the keepers activate it,
+   * and `drain` and then `stop` when they deactivate it. If no keeper answers, it starts alone, unless it needs a slot.
    * Throws E_INVALID_ARGUMENT when it is called twice.
    */
   run(life: Life<SlotTask> & { readonly needsSlot: true }): void
@@ -184,19 +176,19 @@ export class Keeper {
     commands.begin()
   }
 
-  /** For a process that runs a program for others, as an agent does. */
+  /** The API for a process that supervises another program, as an agent does. */
   get program(): ProgramLink {
     return programLink(this.#use)
   }
 
-  /** How full this process is, 0 to 1. `share` is read once a second; `pick` prefers instances with less. */
+  /** Reports the load, from 0 (idle) to 1 (full). `share` is read once a second. `pick` prefers a lower load. */
   load(share: () => number): void {
     checkFunction('share', share)
     this.#use.check()
     this.#parts.client.control.shares.measure('load', share)
   }
 
-  /** Which share of this process' work fails, 0 to 1. `share` is read once a second; NaN means no figure. */
+  /** Reports the share of work that fails, from 0 to 1. `share` is read once a second; NaN means no value. */
   errors(share: () => number): void {
     checkFunction('share', share)
     this.#use.check()
@@ -204,8 +196,8 @@ export class Keeper {
   }
 
   /**
-   * Shows a number, or a metric of prom-client as it is, beside the process and beside the config revisions that it runs.
-   * Returns how to take it off.
+   * Reports a number or a prom-client metric about every 10 s. Keeper shows it by process and by config revision.
+   * Returns a function that removes it. Throws E_INVALID_ARGUMENT for a bad or duplicate name, or above 16 metrics.
    */
   metric(name: string, read: () => number): () => void
   metric(metric: PromMetric): () => void
@@ -223,8 +215,9 @@ export class Keeper {
   }
 
   /**
-   * Serves a command. A process runs an id again only after it has failed. `task.signal` aborts when the command is
-   * cancelled or late, and at `leave`. What the handler returns is the answer, up to 64 KiB of JSON. Returns how to stop serving it.
+   * Serves a command, once `run` was called. The handler's result is the answer, up to 64 KiB of JSON. A repeated id
+   * runs again only after a failure. `task.signal` aborts at a cancel, a timeout and `leave`. Returns a function that
+   * removes the handler. Throws E_INVALID_ARGUMENT for a bad or duplicate name.
    */
   onCommand<Args = unknown>(
     name: string,
@@ -236,10 +229,10 @@ export class Keeper {
   }
 
   /**
-   * Sends a command to a role (`push/room`), an instance or all that have these labels. Resolves with one answer from
-   * each, with `[]` when nobody was there to ask. The keepers go through the targets, so that it goes on when this process
-   * ends. The same `id` again asks only those that have not answered `done`. Rejects E_TIMEOUT when no keeper accepts it
-   * within `timeoutMs`, E_CONFLICT when the id belongs to another command.
+   * Sends a command to a role (`push/room`), an instance, or all processes with these labels. Resolves with one answer
+   * from each, or `[]` if none matches. The keepers run it, so it continues if this process exits. Repeating an `id`
+   * reaches only the targets that have not answered `done`. Rejects E_TIMEOUT when no keeper accepts it within
+   * `timeoutMs` (default: 30 s), and E_CONFLICT when the id belongs to another command.
    */
   async command<Result = unknown>(
     to: string | Labels,
@@ -252,13 +245,13 @@ export class Keeper {
   }
 
   /**
-   * Resolves once this process holds the lock, which may take as long as others hold it. A process that ends gives it up
-   * with its lease. `signal` ends the wait.
+   * Acquires a cluster-wide lock. It waits without a timeout; `signal` ends the wait, and rejects with its reason. The
+   * lock is released at `release`, at `leave`, or when the session expires.
    */
   async lock(name: string, options: { readonly signal?: AbortSignal } = {}): Promise<Lock> {
     this.#use.check()
     checkWait(options)
-    if (typeof name !== 'string' || name === '') throw wrong(`a lock's name is ${shown(name)}, not text`)
+    if (typeof name !== 'string' || name === '') throw invalidArgument(`a lock's name is ${shown(name)}, not text`)
     const ended = new AbortController()
     const forget = this.#use.untilEnd((reason) => reason && ended.abort(reason))
     const signal = options.signal ? AbortSignal.any([options.signal, ended.signal]) : ended.signal
@@ -274,8 +267,9 @@ export class Keeper {
   }
 
   /**
-   * A live list of a role's instances, e.g. of `push/room`, and how to pick from it. With the name of a strategy that some
-   * process serves, `pick` and `pickMany` ask that process, and return promises.
+   * Returns a live list of a role's instances, e.g. of `push/room`, to pick from. With the name of a strategy that some
+   * process serves, `pick` and `pickMany` call that process, and return promises. Rejects E_BAD_NAME for a malformed
+   * role, E_FENCED, and E_TIMEOUT after 10 s without a list.
    */
   discover(role: string, options?: { readonly strategy?: Strategy }): Promise<Peers>
   discover(role: string, options: { readonly strategy: string }): Promise<AskedPeers>
@@ -290,8 +284,8 @@ export class Keeper {
   }
 
   /**
-   * Serves a strategy of discovery under a name, for other processes, HTTP and the command line. It must be pure and return at
-   * once. Returns how to stop serving it.
+   * Serves a discovery strategy under a name, for other processes, HTTP and the command line. It must be pure and
+   * synchronous. Returns a function that removes it. Throws E_INVALID_ARGUMENT for a bad or duplicate name.
    */
   strategy(name: string, strategy: Strategy): () => void {
     this.#use.check()
@@ -299,9 +293,10 @@ export class Keeper {
   }
 
   /**
-   * Handles what happens: `instance.active`, `.draining`, `.left` and `.lost`, `slot.taken` and `.free`, `config.published` and
-   * `.refused`, `rollout.done` and `.reverted`, `host.lost`. One process of this role gets the events at a time. A handler that
-   * throws is called again, later each time. Returns how to stop it.
+   * Handles cluster events: `instance.active`, `.draining`, `.left` and `.lost`, `slot.taken` and `.free`,
+   * `config.published` and `.refused`, `rollout.done` and `.reverted`, `host.lost`, `problem.opened` and `.closed`. One
+   * process of this role gets the events at a time. A handler that throws is retried with backoff. Returns a function
+   * that removes it. Throws E_INVALID_ARGUMENT for an unknown kind.
    */
   onEvent(which: { readonly kind: string; readonly role?: string }, handler: (event: Event) => unknown): () => void {
     this.#use.check()
@@ -309,8 +304,8 @@ export class Keeper {
   }
 
   /**
-   * Calls `handler` at the times of a cron expression of five fields, in UTC or `timeZone`, in one process of this role.
-   * Returns how to stop it.
+   * Calls `handler` on a five-field cron schedule, in one process of this role. `timeZone` defaults to UTC. Returns a
+   * function that removes it. Throws E_INVALID_ARGUMENT for a bad expression or time zone.
    */
   onSchedule(cron: string, options: { readonly timeZone?: string }, handler: (firing: Firing) => unknown): () => void {
     this.#use.check()
@@ -321,12 +316,12 @@ export class Keeper {
   call<M extends Method & `agent.${string}`>(
     method: M,
     request: RequestOf<M>,
-    parts?: CallParts<M>,
+    parts?: CallOptions<M>,
   ): Promise<Plain.Responses[M] | undefined> {
     return this.#parts.client.control.call(method, request, { ...parts, standing: true })
   }
 
-  /** Drains, stops, ends running commands, says goodbye and saves the last good values. Never rejects; may be called again. */
+  /** Drains, stops, aborts commands, ends the session and saves the last good values. Idempotent; never rejects. */
   leave(reason = ''): Promise<void> {
     this.#left ??= this.#leave(cutReason(messageOf(reason))).catch(() => {})
     return this.#left
@@ -353,7 +348,7 @@ export class Keeper {
     const { state, error } = this.status
     if (state === 'fenced') throw error
     const { runtime, client } = this.#parts
-    const hint = runtime.setTimer(limits.configHintAfterMs, () => client.tellWaiting(entry))
+    const hint = runtime.setTimer(limits.configHintAfterMs, () => client.logWaiting(entry))
     let cancel: CancelTimer = () => {}
     let onAbort = () => {}
     const waited = this.#waitFor(entry, (fail) => {

@@ -1,7 +1,7 @@
 /** Keys and values are bytes; text is taken as UTF-8. */
 export type Bytes = string | Uint8Array
 
-/** One key, as it stood at a revision. */
+/** A key with its value and metadata at one revision. */
 export class KvEntry {
   readonly key: Uint8Array
   readonly value: Uint8Array
@@ -9,7 +9,7 @@ export class KvEntry {
   readonly modRevision: number
   /** How often it was written since it was created. */
   readonly version: number
-  /** 0n: it hangs on no lease. */
+  /** The lease that owns the key; 0n if there is none. */
   readonly lease: bigint
 
   constructor(fields: Pick<KvEntry, 'key' | 'value' | 'createRevision' | 'modRevision' | 'version' | 'lease'>) {
@@ -37,22 +37,24 @@ export class KvEntry {
 }
 
 export interface CallOptions {
-  /** Past it the call rejects with E_TIMEOUT; it may still happen. */
+  /** Milliseconds until the call rejects E_TIMEOUT; a write may still take effect. Default: 10 s. */
   readonly timeoutMs?: number
+  /** Rejects the call with the signal's reason. A write may still take effect. */
   readonly signal?: AbortSignal
 }
 
-/** Which keys: one, all that begin so, or from a key up to (not with) another. */
+/** One key, all keys with a prefix, or the keys from `from` (inclusive) to `to` (exclusive). */
 export type KeyRange = Bytes | { readonly prefix: Bytes } | { readonly from: Bytes; readonly to: Bytes }
 
 export interface ReadOptions extends CallOptions {
-  /** As it was at this revision; the newest without. */
+  /** Reads at this past revision. Default: the newest. */
   readonly revision?: number
-  /** Faster, and maybe a little old: no quorum is asked. */
+  /** Reads without a quorum, which is faster but may be stale. Default: false. */
   readonly serializable?: boolean
 }
 
 export interface RangeOptions extends ReadOptions {
+  /** The most entries to return. Default: no limit. */
   readonly limit?: number
   readonly keysOnly?: boolean
   readonly countOnly?: boolean
@@ -60,15 +62,17 @@ export interface RangeOptions extends ReadOptions {
 
 export interface RangeResult {
   readonly entries: readonly KvEntry[]
-  /** There are more than `limit`. */
+  /** The range has more entries than `limit`. */
   readonly more: boolean
+  /** The number of keys in the whole range. */
   readonly count: number
   readonly revision: number
 }
 
 export interface PutOptions extends CallOptions {
+  /** The key is deleted when this lease ends. Default: none. */
   readonly lease?: bigint
-  /** Also give the entry that was there. */
+  /** Also returns the previous entry. Default: false. */
   readonly previous?: boolean
 }
 
@@ -97,7 +101,7 @@ export type KvOperation =
   | { readonly delete: KeyRange; readonly previous?: boolean }
   | { readonly range: KeyRange; readonly limit?: number; readonly keysOnly?: boolean; readonly countOnly?: boolean }
 
-/** All of `success` when every condition holds, else all of `failure`, at one revision. */
+/** An atomic transaction: it runs `success` if every condition holds, and otherwise `failure`, at one revision. */
 export interface Txn {
   readonly compare?: readonly Condition[]
   readonly success?: readonly KvOperation[]
@@ -118,7 +122,7 @@ export interface TxnResult {
 export interface WatchOptions {
   /** Begins with the changes of this revision; without it, with the next change. */
   readonly fromRevision?: number
-  /** Also give the entry that was there. */
+  /** Includes the previous entry in each change. Default: false. */
   readonly previous?: boolean
   readonly signal?: AbortSignal
 }

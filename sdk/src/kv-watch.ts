@@ -10,8 +10,8 @@ import { limits } from './limits.js'
 export type WatchCalls = Pick<Control, 'call'>
 
 /**
- * Changes of a key range in order, without a gap or a repeat, also when keepers die: it goes on behind the newest revision
- * that it has. A slow reader costs no memory without bound: the watch is paused and taken up again from there.
+ * Yields the changes of a key range in order, without gaps or duplicates. After a reconnect it resumes after the last
+ * revision that it received. It does the same after it paused for a slow reader, which bounds its memory.
  */
 export function watchKeys(calls: WatchCalls, range: KeyRange, options: WatchOptions = {}): AsyncGenerator<KvChange> {
   const closed = new AbortController()
@@ -21,7 +21,7 @@ export function watchKeys(calls: WatchCalls, range: KeyRange, options: WatchOpti
   const first = [next()]
   first[0]?.catch(() => {})
   changes.next = () => first.pop() ?? next()
-  // A generator queues these behind a pending read, which may wait for ever.
+  // A generator queues `return` and `throw` after a pending `next`, which may never settle. So they abort it first.
   for (const name of ['return', 'throw'] as const) {
     const end = changes[name].bind(changes)
     changes[name] = (value: unknown) => {
@@ -61,7 +61,7 @@ async function* changesOf(
       const response = part as KvWatchResponse__Output
       if (response.created) {
         storeEpoch = toSafe(response.storeEpoch)
-        // This message names the newest revision, which a watch of the past has not reached.
+        // This message has the store's newest revision. A watch that starts in the past keeps its own position.
         next ||= toSafe(response.revision) + 1
         partial = []
         return
@@ -94,7 +94,7 @@ async function* changesOf(
       }
       if (failure.error !== paused) throw failure.error
     } finally {
-      // The reader is done, or the watch goes on with a call of its own.
+      // Cancels this call, because the reader is done or the watch resumes with a new call.
       pause.abort(paused)
       await over
       options.signal?.removeEventListener('abort', end)

@@ -10,7 +10,7 @@ import {
   toBigInt,
   toSafe,
 } from '@keeper/proto/wire'
-import { bytesOf, checkObject, idOf, numberOf, shown, wholeOf, wrong } from './arguments.js'
+import { bytesOf, checkObject, idOf, invalidArgument, numberOf, shown, wholeOf } from './arguments.js'
 import { KeeperClientError } from './errors.js'
 import {
   type Bytes,
@@ -28,11 +28,11 @@ const toTheEnd = Buffer.from([0])
 /** No end: one key. */
 const none = Buffer.alloc(0)
 
-/** Throws E_INVALID_ARGUMENT for what is no range, as all below do for what has no meaning. */
+/** Converts a range to its wire form. Like all `wire…` functions, it throws E_INVALID_ARGUMENT for invalid input. */
 export function wireRange(range: KeyRange): { key: Buffer; rangeEnd: Buffer } {
   if (typeof range !== 'object' || isUint8Array(range)) return { key: bytesOf('key', range), rangeEnd: none }
   if (range === null || !('prefix' in range || 'from' in range))
-    throw wrong(`a range is ${shown(range)}: neither a key, { prefix } nor { from, to }`)
+    throw invalidArgument(`a range is ${shown(range)}: neither a key, { prefix } nor { from, to }`)
   if ('prefix' in range) return prefixRange(bytesOf('prefix', range.prefix))
   return { key: bytesOf('from', range.from), rangeEnd: bytesOf('to', range.to) }
 }
@@ -93,7 +93,7 @@ export function wireOperation(operation: KvOperation): Operation {
     return { delete: { ...wireRange(operation.delete), prevKv: operation.previous ?? false } }
   }
   if ('range' in operation) return { range: wireRead(operation.range, operation) }
-  throw wrong('an operation is neither put, delete nor range')
+  throw invalidArgument('an operation is neither put, delete nor range')
 }
 
 const comparisons = new Map([
@@ -108,7 +108,8 @@ const comparisons = new Map([
 export function wireCompare(condition: Condition): Compare {
   checkObject('a condition', condition)
   const comparison = comparisons.get(condition.is ?? '=')
-  if (comparison === undefined) throw wrong(`a condition’s \`is\` is ${shown(condition.is)}: expected =, !=, > or <`)
+  if (comparison === undefined)
+    throw invalidArgument(`a condition’s \`is\` is ${shown(condition.is)}: expected =, !=, > or <`)
   const base = { key: bytesOf('key', condition.key), comparison }
   if ('version' in condition) return { ...base, target: 'VERSION', number: wholeOf('version', condition.version) }
   if ('createRevision' in condition)
@@ -131,7 +132,7 @@ export function wireTxn(txn: Txn): TxnRequest {
 
 function listOf<Item>(what: string, list: readonly Item[] | undefined): readonly Item[] {
   if (list === undefined || list === null) return []
-  if (!Array.isArray(list)) throw wrong(`${what} is ${shown(list)}, not a list`)
+  if (!Array.isArray(list)) throw invalidArgument(`${what} is ${shown(list)}, not a list`)
   return list
 }
 
@@ -145,7 +146,7 @@ export const entryOf = (kv: KeyValue__Output): KvEntry =>
     lease: toBigInt(kv.lease),
   })
 
-/** Of all its pages: at least one. */
+/** Merges the pages of a range. There must be at least one. */
 export function rangeOf(pages: readonly RangeResponse__Output[]): RangeResult {
   const [first, last] = [pages[0], pages.at(-1)]
   return {

@@ -32,26 +32,26 @@ import { entryOf, rangeOf, resultOf, wireOperation, wirePut, wireRead, wireTxn }
 import { limits } from './limits.js'
 
 /**
- * Key/value operations, pipelined over the session's stream; what is asked in one turn goes out as one frame. A call
- * that loses its stream is put again under the same request id, so that it happens once. Calls reject with
- * E_TIMEOUT or E_UNCERTAIN when it is not known whether they happened, and with the keeper's own codes.
+ * Key/value operations, pipelined over the session's stream. The calls of one tick go out as one frame. After a lost
+ * stream a call is resent with the same request id, so that it takes effect once. A call rejects E_TIMEOUT (default:
+ * after 10 s) or E_UNCERTAIN when its outcome is unknown, and otherwise with the keeper's error code.
  */
 export class Kv {
   readonly #requests: Pick<ClientUse, 'ask'>
   readonly #calls: WatchCalls
 
-  /** For Keeper alone. */
+  /** Internal: use `keeper.kv`. */
   constructor(requests: Pick<ClientUse, 'ask'>, calls: WatchCalls) {
     this.#requests = requests
     this.#calls = calls
   }
 
-  /** The entry of `key`; undefined when there is none. Linearizable unless asked otherwise. */
+  /** Reads one key; undefined if it does not exist. The read is linearizable unless `serializable` is set. */
   get(key: Bytes, options: ReadOptions = {}): Promise<KvEntry | undefined> {
     return this.#requests.ask(() => ({ range: wireRead(bytesOf('key', key), options, 1) }), firstOf, options)
   }
 
-  /** All entries of the range, or `limit` of them, as they stood at one revision. */
+  /** Reads all entries of a range, or the first `limit`, at one revision. */
   async range(range: KeyRange, options: RangeOptions = {}): Promise<RangeResult> {
     const { timeoutMs } = waitOf(options, limits.requestTimeoutMs)
     const endMs = performance.now() + timeoutMs
@@ -62,28 +62,31 @@ export class Kv {
     return rangeOf(pages)
   }
 
+  /** Writes one key. Rejects E_LEASE_NOT_FOUND if `lease` has ended. */
   put(key: Bytes, value: Bytes, options: PutOptions = {}): Promise<PutResult> {
     return this.#requests.ask(() => ({ txn: { success: [wirePut(key, value, options)] } }), putOfReply, options)
   }
 
+  /** Deletes a key or a range, and gives the number of deleted keys. With `previous` it also gives their entries. */
   delete(range: KeyRange, options: CallOptions & { readonly previous?: boolean } = {}): Promise<DeleteResult> {
     const body = () => ({ txn: { success: [wireOperation({ ...options, delete: range })] } })
     return this.#requests.ask(body, deleteOfReply, options)
   }
 
+  /** Runs an atomic transaction. `succeeded` in the result says whether all conditions held. */
   txn(txn: Txn, options: CallOptions = {}): Promise<TxnResult> {
     return this.#requests.ask(() => ({ txn: wireTxn(txn) }), txnOfReply, options)
   }
 
   /**
-   * Changes of keys as they happen, in order: `for await (const change of keeper.kv.watch({ prefix: 'jobs/' }))`. It goes on
-   * without a gap when a keeper dies. Rejects with E_COMPACTED when the revision to begin with is no longer kept.
+   * Streams the changes of keys, in order: `for await (const change of keeper.kv.watch({ prefix: 'jobs/' }))`. It
+   * continues without a gap when a keeper fails. Rejects E_COMPACTED when its start revision is no longer stored.
    */
   watch(range: KeyRange, options: WatchOptions = {}): AsyncIterableIterator<KvChange> {
     return watchKeys(this.#calls, range, options)
   }
 
-  /** A lease that ends `ttlSeconds` after its last renewal, and every key on it with it. A fraction is rounded up. */
+  /** Creates a lease. It expires `ttlSeconds` (rounded up) after its last renewal, and its keys are deleted. */
   grantLease(ttlSeconds: number, options: CallOptions & { readonly id?: bigint } = {}): Promise<Lease> {
     const body = () => ({
       leaseGrant: { id: idOf('id', options.id ?? 0n), ttlSeconds: ttlOf(numberOf(ttlSeconds)) },
@@ -91,6 +94,7 @@ export class Kv {
     return this.#requests.ask(body, (reply) => leaseOf(expect(reply.leaseGrant)), options)
   }
 
+  /** Ends a lease and deletes its keys. */
   revokeLease(id: bigint, options: CallOptions = {}): Promise<void> {
     return this.#requests.ask(
       () => ({ leaseRevoke: { id: idOf('id', id) } }),
@@ -162,7 +166,7 @@ class GrantedLease implements Lease {
   }
 }
 
-/** A reply of another kind than was asked for is the keeper's defect. */
+/** Throws E_INTERNAL if the reply is of another kind than the request. */
 function expect<T>(body: T | null | undefined): T {
   if (body === null || body === undefined)
     throw new KeeperClientError('E_INTERNAL', 'the keeper answered something else')

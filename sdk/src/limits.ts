@@ -1,18 +1,18 @@
-/** What bounds the SDK inside the process that embeds it. Bytes, counts and milliseconds, as the names end. */
+/** The SDK's limits and timeouts. Each name gives its unit: bytes, milliseconds, or else a count. */
 export const limits = {
-  /** Of a message that comes. */
+  /** The largest frame in either direction. */
   frameBytesMax: 8 * 1024 * 1024,
   requestBytesMax: 4 * 1024 * 1024 - 1024,
-  /** Frames of several requests or acks end at about so much. */
+  /** The target size of a frame that batches requests or acks. */
   sentFrameBytes: 1024 * 1024,
-  /** Requests without an answer take so much on their way; the next ones wait. */
+  /** The total size of unanswered requests. Further requests wait. */
   bytesInFlightMax: 8 * 1024 * 1024,
-  /** A push put together from chunks. */
+  /** A push that is reassembled from chunks. */
   pushBytesMax: 64 * 1024 * 1024,
   subscriptionsMax: 1_024,
-  /** Functions that check one config; past it the oldest is forgotten. */
+  /** Validators of one config. Above the limit the oldest is dropped. */
   validatorsMax: 10_000,
-  /** Of a config, as keepers take them. */
+  /** A config name. It equals the keepers' limit. */
   nameBytesMax: 512,
   requestsInFlightMax: 1_024,
   reasonBytesMax: 4_096,
@@ -20,83 +20,83 @@ export const limits = {
   /** `received` is reported only if applying takes longer than this. */
   receivedAfterMs: 100,
   saveAfterMs: 100,
-  /** Processes of one role on a machine that are given no instance, and so are numbered. */
+  /** How many processes of one role on a host can get a numbered default name. */
   ownNamesMax: 10_000,
-  /** By default. Time in a keeper's queue does not count. */
+  /** The default. Time in a keeper's queue does not count. */
   joinTimeoutMs: 5_000,
   configTimeoutMs: 10_000,
-  /** A config that is not there after so long is named in the log, with where to look. */
+  /** A config that has no value after this time gets a hint in the log. */
   configHintAfterMs: 1_000,
   requestTimeoutMs: 10_000,
   commandTimeoutMs: 30_000,
-  /** A connected keeper has at least so long to accept a command, whatever its `timeoutMs`. */
+  /** The least time that a connected keeper gets to accept a command, whatever its `timeoutMs`. */
   receiptMsMin: 1_000,
   connectTimeoutMs: 5_000,
-  /** Patience doubles with each round of attempts without an answer, because keepers may be overloaded. */
+  /** The connect timeout doubles up to this with each unanswered round, because keepers may be overloaded. */
   connectTimeoutMsMax: 20_000,
-  /** The first look at an endpoint where there are others: a member that hangs takes the connection and says nothing. */
+  /** The first connect timeout if there are other endpoints, because a hung keeper's host still accepts TCP. */
   connectFirstTimeoutMs: 2_000,
-  /** A connection that no keeper has accepted counts as a place in a queue, from and up to this age. */
+  /** An unaccepted connection counts as waiting in a keeper's queue between these two ages. */
   backlogAfterMs: 1_000,
   backlogMsMax: 30_000,
-  /** A connection waits so long for its handshake. A keeper on a slow host needs a minute for those of 10,000 processes. */
+  /** The longest wait for a handshake. A keeper on a slow host needs a minute for those of 10,000 processes. */
   handshakeMsMax: 120_000,
-  /** So long after a wait in a queue, a waiting call does not shorten the time for which a keeper may be silent. */
+  /** For this long after a wait in a queue, a pending call does not shorten the heartbeat timeout. */
   busyAfterQueueMs: 10_000,
-  /** While a call waits, the next endpoint is dialled after so long without a connection. */
+  /** While a call is pending, the next endpoint is dialled after this time without a connection. */
   dialNextAfterMs: 300,
-  /** A silent keeper that was replaced within so long was the only one in trouble: its silence doubles nothing. */
+  /** A heartbeat timeout does not double the next one if another keeper welcomes the process within this time. */
   quickMoveMs: 500,
-  /** A stream that lasted this long forgives the silences before it; each of them doubles the patience with the next. */
+  /** A stream that lasts this long resets the doubling of the heartbeat timeout. */
   calmAfterMs: 60_000,
   silenceDoublingsMax: 4,
-  /** Shares of the TTL for which a keeper may be silent while nobody waits for it: with others to go to, and without. */
+  /** The heartbeat timeout without a pending call, as a share of the TTL: with other keepers, and without. */
   idleSilenceShare: 1 / 5,
   lonelySilenceShare: 2 / 3,
-  /** While a slot or a lock is about to be lost. */
+  /** The shortest heartbeat timeout of a process that is about to lose a slot or a lock. */
   holderSilenceShareMin: 1 / 10,
-  /** A keeper gets so many times what its slowest answer took lately. */
+  /** The heartbeat timeout is at least this multiple of the keeper's slowest recent response time. */
   slownessFactor: 4,
-  /** Heartbeats of a process that holds a slot or a lock, and of one whose last confirmation is long ago. */
+  /** Heartbeats per TTL of a process that holds a slot or a lock, and of one whose last confirmation is old. */
   holderBeatsPerTtl: 6,
   lateBeatsPerTtl: 15,
-  /** A request without an answer for so long asks whether the keeper still lives. */
+  /** A request that is unanswered for this long triggers a heartbeat as a probe. */
   slowAfterMs: 250,
   /**
-   * A keeper that cannot serve for so long is left for another: while requests wait, and when none do. An election takes
-   * less, and a process that leaves just before it ends loses time.
+   * The process leaves a keeper that cannot serve for this long: with pending requests, and without. An election takes
+   * less time, and a process that leaves just before its end loses time.
    */
   moveAfterMs: 1_250,
   moveIdleAfterMs: 5_000,
-  /** Heartbeats do the watching; pings only keep middle boxes from forgetting an idle connection. */
+  /** Heartbeats detect failures. Pings only keep middleboxes from dropping an idle connection. */
   keepaliveMs: 60_000,
   keepaliveTimeoutMs: 20_000,
-  /** For the other side to take the end of a connection. */
+  /** How long the peer gets to close a connection gracefully. */
   closeTimeoutMs: 1_000,
-  /** Between two looks at whether TLS is why an endpoint cannot be connected to. */
-  tlsLookEveryMs: 2_000,
+  /** The least interval between TLS probes of a failing endpoint. */
+  tlsProbeEveryMs: 2_000,
   leaveTimeoutMs: 2_000,
   ttlMsMax: 3_600_000,
-  /** A process gives up what it holds by a lease so much earlier than the keepers: clocks may be 5 % wrong each. */
+  /** A process gives up slots and locks this share of the TTL early, because each clock may be 5 % off. */
   clockDriftShare: 0.1,
   /** Shares of the TTL that `stop` of a cut-off holder gets before a successor may start. */
   cutOffStopShareMin: 0.05,
   cutOffStopShareMax: 0.25,
-  /** Time without progress that callbacks of `run` get where no role file says otherwise. */
+  /** The default limits on time without progress for the callbacks of `run`. A role file overrides them. */
   startTimeoutMs: 60_000,
   drainTimeoutMs: 30_000,
   stopTimeoutMs: 15_000,
-  /** Between heartbeats of a process that waits to be confirmed. */
+  /** The heartbeat interval of a holder whose lease is unconfirmed. */
   confirmEveryMs: 100,
-  /** A process that resumes a session numbers its attempts so far above the last one that it knows of. */
+  /** A process that resumes another's session adds this to the last known attempt number. */
   resumedAttempts: 1_000_000,
-  /** Between two samples of what the process uses. */
+  /** The interval between usage samples. */
   sampleEveryMs: 10_000,
-  /** Delays of the event loop that wait for the next sample: those of five minutes. */
+  /** Event-loop delays that are kept for the next sample: five minutes of them. */
   loopTicksKept: 6_000,
   sampleBytesMax: 64 * 1024,
   metricsMax: 16,
-  /** A metric whose reading holds the process for longer is not read again. */
+  /** A metric whose read blocks for longer, `metricStrikesMax` times in a row, is skipped for `metricRestMs`. */
   metricReadMsMax: 10,
   metricStrikesMax: 3,
   metricRestMs: 300_000,
@@ -104,47 +104,47 @@ export const limits = {
   metricWaitMs: 1_000,
   profileSecondsMax: 60,
   profilePartBytes: 48 * 1024,
-  /** For a named strategy, through the keepers. */
+  /** The timeout of a pick by a strategy in another process. */
   strategyTimeoutMs: 5_000,
-  /** Roles whose lists are kept for the time when no keeper answers. */
+  /** The discovery lists in the last-good file. */
   listsRememberedMax: 256,
-  /** Between two saves of lists that change. */
+  /** The least interval between saves of changing lists. */
   listsSaveEveryMs: 10_000,
-  /** Between two looks at the load that a process tells of itself. */
+  /** The interval at which `keeper.load` and `keeper.errors` are read. */
   loadEveryMs: 1_000,
-  /** How long `drain` waits for the keepers to say that nobody picks the process any more. */
+  /** How long `drain` waits for the keepers to confirm that no process picks this one any more. */
   hiddenTimeoutMs: 1_000,
-  /** Changes of a watch that wait for their reader. */
+  /** The changes that a watch buffers for its reader before it pauses. */
   watchQueueMax: 10_000,
-  /** Arguments, and the result of a command. */
+  /** The arguments of a command, and its result. */
   commandBytesMax: 64 * 1024,
-  /** Commands whose ids and answers a process remembers: none of them runs twice. */
+  /** Commands whose ids and answers a process remembers, so that it does not run them twice. */
   commandsKnownMax: 10_000,
-  /** How long `leave` waits for running commands and event handlers. It is short, because one may itself wait for `leave`. */
+  /** How long `leave` waits for commands and event handlers. It is short, because one may itself await `leave`. */
   handlersEndMs: 3_000,
   /** Between two attempts to register handlers that the keepers refused. */
   handlersRetryMs: 2_000,
-  /** Waits before `start` is called again after it failed. They double. */
+  /** The backoff before `start` is retried. It doubles from the first value to the second. */
   startRetryFirstMs: 1_000,
   startRetryMsMax: 30_000,
-  /** Node's timers hold no more. */
+  /** The longest delay that Node's timers support. */
   timerMsMax: 2 ** 31 - 1,
-  /** Means of the jittered waits before a refused request is put again. */
+  /** The first and the largest mean of the jittered delay before a refused request is retried. */
   repeatFirstMs: 25,
   repeatMaxMs: 400,
-  /** Means of the jittered waits; a wait is at most twice its mean. */
+  /** The first and the largest mean of the jittered reconnect delay. A delay is at most twice its mean. */
   backoffFirstMs: 100,
   backoffMaxMs: 2_000,
   backoffTtlShare: 1 / 8,
-  /** While a call waits: a refused connection costs little, and the call has a deadline. */
+  /** The largest mean while a call is pending, because the call has a deadline and a refused dial is cheap. */
   backoffAskingMaxMs: 400,
   backoffServerMaxMs: 60_000,
-  /** A stream that lasted this long forgives the failures before it. */
+  /** A stream that lasts this long resets the backoff. */
   stableAfterMs: 5_000,
   endpointsMax: 64,
   stacks: {
     beatMs: 500,
-    /** After so many missed beats in a row the main thread counts as blocked. */
+    /** The main thread counts as blocked after this many consecutive missed beats. */
     missedBeats: 2,
     /** A main thread that does not pause within this time is in a native call. */
     captureMs: 3_000,
@@ -153,7 +153,7 @@ export const limits = {
     offerMs: 12_000,
     /** The pause after every keeper has failed. */
     retryMs: 2_000,
-    /** Steps of one capture that look for a frame of the program. */
+    /** The debugger steps that one capture may take to find a frame of the program. */
     triesMax: 100,
     framesMax: 256,
     nameChars: 1_000,

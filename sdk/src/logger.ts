@@ -1,21 +1,21 @@
 import { isThenable } from './core/listener.js'
 
-/** What the SDK logs through: a field object first, as pino has it. `console` fits too. */
+/** The SDK's logger interface: a field object, then the message, as in pino. `console` fits too. */
 export interface Logger {
   info(fields: object, message: string): void
   warn(fields: object, message: string): void
 }
 
-/** Says nothing. */
+/** Discards all messages. */
 export const silentLogger: Logger = { info() {}, warn() {} }
 
-/** The default: one line on stderr for what the operator of the service must know. */
+/** The default logger: it writes each message as one line to stderr. */
 export const stderrLogger: Logger = {
   info: (_fields, message) => void process.stderr.write(`${message}\n`),
   warn: (_fields, message) => void process.stderr.write(`${message}\n`),
 }
 
-/** The same lines through `logger`; a method that is missing or fails, at once or later, harms no caller. */
+/** Wraps a logger, so that a missing, throwing or rejecting method never affects the SDK. */
 export function guarded(logger: Logger): Logger {
   const write = (level: 'info' | 'warn') => (fields: object, message: string) => {
     try {

@@ -1,87 +1,90 @@
 import { isIPv6 } from 'node:net'
 import { fileURLToPath } from 'node:url'
 import { fileNameTrouble, type TlsFiles, type TokenSource } from '@keeper/proto/wire'
-import { checkObject, checkOptions, checkWait, shown, wrong } from './arguments.js'
+import { checkObject, checkOptions, checkWait, invalidArgument, shown } from './arguments.js'
+import type { SlotHolding } from './control/slot-holding.js'
 import { parseLastGoodKey } from './edge/last-good-seal.js'
 import { limits } from './limits.js'
 import { guarded, type Logger, stderrLogger } from './logger.js'
-import type { SlotHolding } from './program-link.js'
 import type { CaptureProfile } from './telemetry/profiler.js'
 import type { Usage } from './telemetry/sampler.js'
 
-/** A program that a process runs for others. */
+/** A program that this process supervises and represents, as an agent does. */
 export interface RunProgram {
-  /** What it used since the last call; undefined when that is not known. */
+  /** The program's resource usage since the last call; undefined if it is unknown. */
   usage(): Usage | undefined
   /** Absent: it cannot be profiled. */
   readonly profile?: CaptureProfile
-  /** The slot that an earlier process held for the program. This process then begins as active, and `start` is not called. */
+  /** The slot that an earlier process held for the program. This process then begins as active, without `start`. */
   resume?(): SlotHolding | undefined
-  /** A quorum has confirmed the session. */
+  /** Called when a quorum has confirmed the session. */
   confirmed?(): void
 }
 
-/** How a process joins. Each of the plain ones may come from the environment instead; what is given here wins. */
+/** The options of `Keeper.join`. Most can also come from the named environment variable; an option overrides it. */
 export interface JoinOptions {
-  /** The push cluster that the process belongs to. KEEPER_CLUSTER. */
+  /** The cluster of services that the process belongs to. Required. KEEPER_CLUSTER. */
   readonly cluster?: string
-  /** KEEPER_ROLE. */
+  /** The process's role within its cluster. Required. KEEPER_ROLE. */
   readonly role?: string
   /**
-   * A name of its own within cluster and role, the same after a restart. KEEPER_INSTANCE; by default the machine's name,
-   * with a number where several processes of the role run there.
+   * A name that is unique within the cluster and role, and stays the same after a restart. KEEPER_INSTANCE. Default:
+   * the host name, with a number if several processes of the role run on the host.
    */
   readonly instance?: string
-  /** KEEPER_LABELS, as `zone=bj,track=canary`. */
+  /** Labels, which select configs and overlays. KEEPER_LABELS, as `zone=bj,track=canary`. */
   readonly labels?: Readonly<Record<string, string>>
-  /** What others reach it by. KEEPER_ADDRESSES, as `tcp=10.0.0.7:443`. */
+  /** Named addresses at which other processes reach this one. KEEPER_ADDRESSES, as `tcp=10.0.0.7:443`. */
   readonly addresses?: Readonly<Record<string, string>>
-  /** Of the program, as `keeper history` and `keeper ps` show it. KEEPER_VERSION. */
+  /** The program's version, as `keeper history` and `keeper ps` show it. KEEPER_VERSION. */
   readonly version?: string
-  /** False forbids profiles of this process, whatever the keepers say. KEEPER_PROFILING=off. */
+  /** False forbids profiles of this process. Default: true. KEEPER_PROFILING=off. */
   readonly profiling?: boolean
-  /** True lets `keeper profile --stack` see where this process hangs. It costs a thread. KEEPER_STACKS=on. */
+  /** Lets `keeper profile --stack` show where this process hangs. Costs a thread. Default: false. KEEPER_STACKS=on. */
   readonly stacks?: boolean
-  /** For a process that runs a program: what keepers measure and profile in place of the process itself. */
+  /** For a supervisor: the program that the keepers measure and profile in place of this process. */
   readonly program?: RunProgram
   /** Keepers as `host:port`. KEEPER_ENDPOINTS, separated by commas; 127.0.0.1:7400 by default. */
   readonly endpoints?: readonly string[]
   /**
-   * TLS: files in PEM, read again for each connection. `ca` signed the keepers' certificates (without it, those that
-   * Node trusts); `cert` and `key` are shown where keepers ask for them. KEEPER_CACERT, KEEPER_CERT, KEEPER_KEY.
-   * `serverName` is the name in the keepers' certificates, where `endpoints` have another. KEEPER_TLS_SERVER_NAME.
-   * `{}` turns TLS on without any of them. KEEPER_TLS=on.
+   * Turns TLS on, with paths of PEM files that are read again for each connection. `{}` or KEEPER_TLS=on needs no
+   * files. `ca` signed the keepers' certificates; the default is Node's trusted CAs. KEEPER_CACERT.
+   * `cert` and `key` are the client certificate, for keepers that require one. KEEPER_CERT, KEEPER_KEY.
+   * `serverName` is the name in the keepers' certificates, if `endpoints` have another. KEEPER_TLS_SERVER_NAME.
    */
   readonly tls?: TlsFiles
-  /** Proves who the process is; it is sent only over TLS or loopback. KEEPER_TOKEN. */
+  /** The access token. It is sent only over TLS or loopback. KEEPER_TOKEN. */
   readonly token?: string | undefined
   /** In place of `token`: a file that holds it, read again for each connection. KEEPER_TOKEN_FILE. */
   readonly tokenFile?: string | undefined
   /** KEEPER_NAMESPACE; `default` by default. */
   readonly namespace?: string
-  /** Where last good values are kept; false keeps none. KEEPER_STATE_DIR. */
+  /**
+   * The folder for last good values; false keeps none. KEEPER_STATE_DIR. Default: `keeper` below STATE_DIRECTORY,
+   * XDG_STATE_HOME or ~/.local/state.
+   */
   readonly stateDir?: string | false
   /**
-   * Seals what is kept there: base64 of 32 random bytes (`openssl rand -base64 32`). Without it values that hold secrets
-   * are not kept. KEEPER_LAST_GOOD_KEY, or a file of mode 600 that KEEPER_LAST_GOOD_KEY_FILE names.
+   * The key that encrypts last good values: base64 of 32 random bytes (`openssl rand -base64 32`). Without it, values
+   * with secrets are not kept. KEEPER_LAST_GOOD_KEY, or a file of mode 600 that KEEPER_LAST_GOOD_KEY_FILE names.
    */
   readonly lastGoodKey?: string
   /**
-   * How long to look for a keeper before starting from last good values, or failing; Infinity looks for ever.
-   * KEEPER_JOIN_TIMEOUT_MS. The default is 5 s, and with it joining does not fail while the process waits in a keeper's queue.
+   * Milliseconds to wait for a keeper before starting from last good values, or failing; Infinity means no limit.
+   * KEEPER_JOIN_TIMEOUT_MS. The default is 5 s, and it is extended while the process waits in a keeper's queue.
    */
   readonly joinTimeoutMs?: number
-  /** How long keepers wait for a silent process; they may grant another. KEEPER_TTL_MS. */
+  /** The session's TTL in milliseconds. The keepers may clamp it. Default: theirs, 15 s. KEEPER_TTL_MS. */
   readonly ttlMs?: number
-  /** Lines for people; by default a few on stderr. */
+  /** Receives the SDK's few log messages. Default: stderr. */
   readonly logger?: Logger
   /** Aborts joining. A process that has joined ends with `leave()`. */
   readonly signal?: AbortSignal
-  /** Leaves on SIGTERM and SIGINT, then lets the signal do what it would have done. */
+  /** Leaves on SIGTERM and SIGINT, then lets the signal take its normal effect. Default: false. */
   readonly handleSignals?: boolean
 }
 
-/** Options with nothing left open but the folder, which is looked for when it is needed. */
+/** The options with all defaults filled in, except `stateDir`, which is resolved when it is needed. */
 export interface ResolvedOptions {
   readonly cluster: string
   readonly role: string
@@ -98,7 +101,7 @@ export interface ResolvedOptions {
   readonly namespace: string
   readonly stateDir: string | false | undefined
   readonly lastGoodKey: Uint8Array | undefined
-  /** Where the key is, when it is not given itself. */
+  /** The key's file, if the key is not given directly. */
   readonly lastGoodKeyFile: string | undefined
   /** Undefined: the default. */
   readonly joinTimeoutMs: number | undefined
@@ -108,7 +111,7 @@ export interface ResolvedOptions {
   readonly handleSignals: boolean
 }
 
-/** Throws E_INVALID_ARGUMENT, naming option and variable, for what is missing or cannot be. */
+/** Merges options and environment. Throws E_INVALID_ARGUMENT for a missing or invalid value, and names it. */
 export function resolveOptions(options: JoinOptions, env: NodeJS.ProcessEnv): ResolvedOptions {
   checkOptions(options)
   checkWait({ signal: options.signal })
@@ -166,7 +169,7 @@ function tlsOf(given: TlsFiles | undefined): TlsFiles | undefined {
   const serverName = textOf('tls: serverName', given.serverName)
   if (serverName) tls.serverName = serverName
   if ((tls.cert === undefined) !== (tls.key === undefined))
-    throw wrong('tls: cert and key go together (KEEPER_CERT, KEEPER_KEY)')
+    throw invalidArgument('tls: cert and key go together (KEEPER_CERT, KEEPER_KEY)')
   return tls
 }
 
@@ -185,31 +188,32 @@ function stateDirOf(given: string | false | undefined, logger: Logger): string |
 }
 
 function textOf<Value extends string | undefined>(option: string, value: Value): Value {
-  if (value !== undefined && typeof value !== 'string') throw wrong(`${option} is ${shown(value)}, not text`)
+  if (value !== undefined && typeof value !== 'string') throw invalidArgument(`${option} is ${shown(value)}, not text`)
   return value
 }
 
-/** The name of a file. Throws for its content, without showing it. */
+/** Checks a file name. Throws if the value is the file's content, and does not print it. */
 function fileOf<Value extends string | undefined>(option: string, value: Value): Value {
   const trouble = fileNameTrouble(option, textOf(option, value) ?? '')
-  if (trouble) throw wrong(trouble)
+  if (trouble) throw invalidArgument(trouble)
   return value
 }
 
-/** Plain JavaScript puts numbers here, or variables that are not set. */
+/** Checks that all values are strings, because plain JavaScript may pass numbers or unset variables. */
 function texts(option: string, map: object): Readonly<Record<string, string>> {
   checkObject(option, map)
   for (const [name, value] of Object.entries(map))
-    if (typeof value !== 'string') throw wrong(`${option}: ${name} is ${shown(value)}, not text`)
+    if (typeof value !== 'string') throw invalidArgument(`${option}: ${name} is ${shown(value)}, not text`)
   return { ...map }
 }
 
 function segment(option: string, value: string | undefined): string {
   textOf(option, value)
-  if (!value) throw wrong(`${option} is missing: give it to Keeper.join or set KEEPER_${option.toUpperCase()}`)
+  if (!value)
+    throw invalidArgument(`${option} is missing: give it to Keeper.join or set KEEPER_${option.toUpperCase()}`)
   // biome-ignore lint/suspicious/noControlCharactersInRegex: they are what is refused
   if (/[/\u0000-\u001f\u007f]/.test(value))
-    throw wrong(`${option} ${JSON.stringify(value)} has a slash or control character`)
+    throw invalidArgument(`${option} ${JSON.stringify(value)} has a slash or control character`)
   return value
 }
 
@@ -228,16 +232,16 @@ const list = (text: string | undefined): string[] =>
 /** One text may hold several, separated by commas, as in the variable. */
 function endpointsOf(given: readonly string[] | string | undefined, logger: Logger): readonly string[] {
   if (given !== undefined && typeof given !== 'string' && !Array.isArray(given))
-    throw wrong(`endpoints is ${shown(given)}, not a list of host:port`)
+    throw invalidArgument(`endpoints is ${shown(given)}, not a list of host:port`)
   const endpoints = typeof given === 'object' ? given.map((one) => String(one).trim()) : list(given)
   if (endpoints.length === 0) return ['127.0.0.1:7400']
   if (endpoints.length > limits.endpointsMax)
-    throw wrong(`${endpoints.length} endpoints: at most ${limits.endpointsMax}`)
+    throw invalidArgument(`${endpoints.length} endpoints: at most ${limits.endpointsMax}`)
   const usable = endpoints.filter(isEndpoint)
   for (const endpoint of endpoints.filter((one) => !isEndpoint(one))) {
     const text = `endpoint ${shown(endpoint)} is not host:port (KEEPER_ENDPOINTS: several are separated by commas)`
     // A wrong host or port counts like a keeper that is down.
-    if (usable.length === 0 || !/^[^\s/,]+:\d{1,5}$/.test(endpoint)) throw wrong(text)
+    if (usable.length === 0 || !/^[^\s/,]+:\d{1,5}$/.test(endpoint)) throw invalidArgument(text)
     logger.warn({ endpoint }, `keeper: ${text}`)
   }
   return usable
@@ -252,13 +256,13 @@ function isEndpoint(endpoint: string): boolean {
 function pairs(variable: string, text: string | undefined): Record<string, string> {
   const entries = list(text).map((pair): [string, string] => {
     const at = pair.indexOf('=')
-    if (at <= 0) throw wrong(`${variable}: ${JSON.stringify(pair)} is not name=value`)
+    if (at <= 0) throw invalidArgument(`${variable}: ${JSON.stringify(pair)} is not name=value`)
     return [pair.slice(0, at).trim(), pair.slice(at + 1).trim()]
   })
   return Object.fromEntries(entries)
 }
 
-/** Infinity waits for ever, and so does more than a timer holds. */
+/** A value too large for a timer means no limit. */
 function joinTimeoutMs(value: number | string | undefined): number | undefined {
   if (value === undefined || value === '') return undefined
   const isLong = Number(value) > limits.timerMsMax
@@ -267,6 +271,7 @@ function joinTimeoutMs(value: number | string | undefined): number | undefined {
 
 function milliseconds(option: string, value: number | string | undefined, fallback: number): number {
   const number = value === undefined || value === '' ? fallback : Number(value)
-  if (!(number >= 0 && number <= limits.timerMsMax)) throw wrong(`${option}: ${value} is no number of milliseconds`)
+  if (!(number >= 0 && number <= limits.timerMsMax))
+    throw invalidArgument(`${option}: ${value} is no number of milliseconds`)
   return Math.floor(number)
 }

@@ -1,36 +1,25 @@
 import { checkName } from './arguments.js'
-import { type RolePolicy, slotEndsAtMs, stopEndsAtMs } from './control/role-policy.js'
-import type { Slot } from './control/types.js'
+import { slotEndsAtMs, stopEndsAtMs } from './control/role-policy.js'
+import type { SlotHolding } from './control/slot-holding.js'
 import type { ClientUse } from './core/client-use.js'
 import type { ConfigReader } from './core/feed.js'
 
-/** A slot and its session. With it, a later process goes on as the holder for the same program. */
-export interface SlotHolding {
-  readonly incarnation: string
-  /** Without it the process asks for a new session, and claims the slot by its incarnation and epoch. */
-  readonly session?: { readonly id: string; readonly secret: string; readonly attempts: number }
-  readonly ttlMs: number
-  readonly confirmedAgoMs: number
-  readonly slot: Pick<Slot, 'number' | 'epoch' | 'of'>
-  readonly policy: RolePolicy
-}
-
-/** What a process says and takes for a program that it runs. */
+/** The API with which a supervisor, such as an agent, represents a program that it runs. */
 export interface ProgramLink {
-  /** `''`: one probe succeeded. A reason: the program is unhealthy until one does. Undefined: it is no longer probed. */
+  /** Reports a health probe: `''` for success, a reason for failure, or undefined when probing has stopped. */
   probed(fault: string | undefined): void
   /**
-   * Hands configs to the program, in place of those of an earlier call. They count as applied only when `reader` says so.
-   * `trouble` is the error that keeps the program from having them.
+   * Feeds configs to the program, replacing those of an earlier call. They count as applied when `reader.apply`
+   * resolves. `trouble` is the error that keeps the program from getting them.
    */
   feed(names: readonly string[], reader: ConfigReader): { readonly trouble: unknown }
   /** As `Config.status.secret`, for any config that the process follows. */
   holdsSecrets(name: string): boolean
   /** The JSON of a config that the process follows, as the keeper wrote it. */
   bytesOf?(name: string): Uint8Array | undefined
-  /** Goes on with the session on a new connection, which reads the files of TLS again. */
+  /** Resumes the session on a new connection, which reads the TLS files again. */
   reconnect?(why: string): void
-  /** The slot that it holds. Unless a keeper confirms it, the program must stop and must have ended within these times. */
+  /** The held slot. Without a new confirmation, the program must stop in `stopInMs` and be gone in `killInMs`. */
   readonly holding?: (SlotHolding & { readonly stopInMs: number; readonly killInMs: number }) | undefined
 }
 

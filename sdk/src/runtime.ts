@@ -1,9 +1,9 @@
 /** Stops a timer; calling it again, or after the timer fired, does nothing. */
 export type CancelTimer = () => void
 
-/** Time and chance, handed in, so that a simulator may own them. */
+/** Clocks, timers and randomness. They are injected, so that a simulator can control them. */
 export interface Runtime {
-  /** Milliseconds that never go back. */
+  /** A monotonic clock, in milliseconds. */
   monotonicMs(): number
   /** Milliseconds since the Unix epoch. */
   wallMs(): number
@@ -11,7 +11,7 @@ export interface Runtime {
   setTimer(delayMs: number, fire: () => void): CancelTimer
   /** For a caller that waits: keeps the process running until it fires or is cancelled. */
   setDeadline(delayMs: number, fire: () => void): CancelTimer
-  /** Calls `run` once this turn of the event loop is done: what is sent in one turn goes out together. */
+  /** Calls `run` at the end of this event-loop iteration, so that the frames of one iteration are batched. */
   defer(run: () => void): void
   /** A number in [0, 1). */
   unit(): number

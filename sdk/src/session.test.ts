@@ -216,7 +216,7 @@ describe('trying again', () => {
     const backoff = new Backoff(() => 0.5)
     backoff.setFirstMean(1_500)
     expect(backoff.next()).toBe(1_500)
-    backoff.askOnce(10 ** 9)
+    backoff.setNextDelay(10 ** 9)
     expect(backoff.next()).toBe(limits.backoffServerMaxMs)
     expect(backoff.next()).toBe(limits.backoffMaxMs)
   })

@@ -1,4 +1,4 @@
-import type { KeeperParts } from './keeper.js'
+import type { KeeperParts } from './keeper-parts.js'
 import type { ResolvedOptions } from './options.js'
 
 /** A client and how many `Keeper`s of this process use it. */
@@ -8,11 +8,11 @@ interface Shared {
   users: number
 }
 
-/** Those that have joined, or are about to, and have not left; by all that tells one way to join from another. */
+/** The clients that are joining or have joined, keyed by their options. */
 const clients = new Map<string, Shared>()
 
 /**
- * Joins, or takes up the client that another module of this process joined with the same options: a second client of
+ * Joins, or reuses the client that another module of this process joined with the same options. A second client with
  * the same name would fence the first.
  */
 export async function shareClient(options: ResolvedOptions, join: () => Promise<KeeperParts>): Promise<KeeperParts> {
@@ -28,7 +28,7 @@ export async function shareClient(options: ResolvedOptions, join: () => Promise<
   return open(key, nameOf(options), join)
 }
 
-/** Have two clients of this process the same name, though their options differ? */
+/** Whether two clients of this process have the same name but different options. */
 export function isNamedTwice(options: ResolvedOptions): boolean {
   const name = nameOf(options)
   return [...clients.values()].filter((shared) => shared.name === name).length > 1

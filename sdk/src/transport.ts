@@ -1,11 +1,11 @@
 import type { ClientFrame, ServerFrame__Output } from '@keeper/proto/wire'
 import type { KeeperClientError } from './errors.js'
 
-/** What a stream tells its owner. Never called from within `open` or `send`; nothing comes after `onClosed`. */
+/** The events of a stream. None fires from within `open` or `send`, and none after `onClosed`. */
 export interface StreamEvents {
-  /** The TCP connection stands. It may wait in the kernel of the keeper's host. */
+  /** The TCP connection is established. It may still be in the backlog of the keeper's host. */
   onConnected?(): void
-  /** The keeper has accepted the connection; it has not answered the hello yet. Not before a turn of the event loop is over. */
+  /** The keeper has accepted the connection, but has not answered the hello yet. */
   onReached?(): void
   onFrame(frame: ServerFrame__Output): void
   /** The stream is gone: ended by the keeper (no error), or broken. */
@@ -17,7 +17,7 @@ export interface ClientStream {
   send(frame: ClientFrame): void
   /** No more frames will be sent; what was sent still goes out, then `onClosed`. */
   end(): void
-  /** Gone at once; no event follows. */
+  /** Aborts the stream. No event follows. */
   cancel(): void
 }
 

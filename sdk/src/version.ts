@@ -1,2 +1,2 @@
-/** Of this package; a test holds it to package.json. */
+/** The version of this package. A test checks that it equals the one in package.json. */
 export const version = '0.11.0'

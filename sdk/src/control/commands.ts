@@ -1,5 +1,5 @@
 import type { Command__Output, CommandAck, CommandInfo } from '@keeper/proto/wire'
-import { checkedJson, checkFunction, checkObject, shown, wrong } from '../arguments.js'
+import { checkedJson, checkFunction, checkObject, invalidArgument, shown } from '../arguments.js'
 import { hashOf } from '../core/values.js'
 import { cutReason, KeeperClientError, messageOf } from '../errors.js'
 import { limits } from '../limits.js'
@@ -10,7 +10,7 @@ import type { Task } from './types.js'
 export type CommandHandler = (args: never, task: Task) => unknown
 
 export interface CommandOptions {
-  /** JSON Schema of the arguments. The keepers refuse others before this process sees them. */
+  /** JSON Schema of the arguments. The keepers refuse invalid arguments before this process sees them. */
   readonly schema?: object
   /** For `keeper cmd list`. */
   readonly description?: string
@@ -21,10 +21,10 @@ interface Served {
   readonly info: CommandInfo
 }
 
-/** A command that came, and its last answer once there is one. */
-interface Running {
+/** A received command, and its final answer once it has one. */
+interface CommandRun {
   readonly controller: AbortController
-  /** Its name and arguments. The keepers forget old ids, so an id may come again with others. */
+  /** Identifies its name and arguments. The keepers forget old ids, so an id may be reused for another command. */
   readonly digest: string
   /** `id/attempt` of the newest attempt, which gets the answer. */
   wireId: string
@@ -37,19 +37,19 @@ interface Running {
 
 export interface CommandsDeps {
   readonly runtime: Runtime
-  /** Sends an answer on the live stream. Without one it is lost, and the keepers ask again. */
+  /** Sends an answer on the live stream. Without a stream it is dropped, and the keepers resend the command. */
   answer(ack: CommandAck): void
   /** The list of served commands changed. */
   changed(): void
 }
 
-/** Runs the commands that keepers bring, and each id again only after it has failed. */
+/** Runs the commands that keepers send. A repeated id runs again only if its last run failed. */
 export class Commands {
   readonly #deps: CommandsDeps
   readonly #served = new Map<string, Served>()
   /** By id, oldest first. */
-  readonly #known = new Map<string, Running>()
-  /** Commands wait until the process takes part in its role. */
+  readonly #known = new Map<string, CommandRun>()
+  /** Commands that are queued until `begin`; undefined while commands run at once. */
   #waiting: Command__Output[] | undefined = []
   #ending: Promise<unknown> | undefined
 
@@ -61,14 +61,14 @@ export class Commands {
     return [...this.#served.values()].map(({ info }) => info)
   }
 
-  /** Returns how to stop serving it. Throws E_INVALID_ARGUMENT. */
+  /** Registers a handler. Returns a function that removes it. Throws E_INVALID_ARGUMENT. */
   serve(name: string, handler: CommandHandler, options: CommandOptions = {}): () => void {
     if (typeof name !== 'string' || !/^[\w.:-]{1,128}$/.test(name))
-      throw wrong(`command name: expected letters, digits, "_", "-", "." or ":", got ${shown(name)}`)
+      throw invalidArgument(`command name: expected letters, digits, "_", "-", "." or ":", got ${shown(name)}`)
     checkFunction('the handler', handler)
     checkObject('options', options)
     if (options.schema !== undefined) checkObject('schema', options.schema)
-    if (this.#served.has(name)) throw wrong(`command ${name} has a handler already`)
+    if (this.#served.has(name)) throw invalidArgument(`command ${name} has a handler already`)
     const schemaJson = options.schema ? checkedJson('schema', options.schema) : ''
     const served = { handler, info: { name, description: cutReason(String(options.description ?? '')), schemaJson } }
     checkedJson('the list of commands', [...this.served, served.info], limits.sentFrameBytes)
@@ -81,14 +81,14 @@ export class Commands {
     }
   }
 
-  /** The process takes part from now on: commands that waited are run. */
+  /** Starts running commands, the queued ones first. */
   begin(): void {
     const waiting = this.#waiting ?? []
     this.#waiting = this.#ending = undefined
     for (const command of waiting) this.receive(command)
   }
 
-  /** The process takes no part any more. Aborts the running commands; new ones wait as they did before `begin`. */
+  /** Aborts the running commands, and queues new ones until the next `begin`. */
   async end(): Promise<void> {
     this.#waiting ??= []
     const running = [...this.#known.values()].filter(({ ack }) => !ack)
@@ -108,21 +108,21 @@ export class Commands {
         known.controller.abort(new KeeperClientError('E_STOPPED', 'the command was cancelled'))
     } else if (cancel) this.#deps.answer({ id, state: 'ACK_STATE_REJECTED', reason: 'it was cancelled before it ran' })
     else if (!this.#waiting) {
-      const running: Running = { controller: new AbortController(), digest: digestOf(command), wireId: id }
+      const running: CommandRun = { controller: new AbortController(), digest: digestOf(command), wireId: id }
       this.#remember(idOf(id), running)
       running.ended = this.#run(command, running)
     } else if (!this.#waiting.some((one) => one.id === id)) this.#waiting.push(command)
   }
 
-  /** The run whose answer counts for this attempt; undefined when the command has to run. */
-  #runOf(command: Command__Output): Running | undefined {
+  /** The existing run that answers this attempt; undefined if the command must run. */
+  #runOf(command: Command__Output): CommandRun | undefined {
     const known = this.#known.get(idOf(command.id))
     if (!known || (!command.cancel && known.digest !== digestOf(command))) return undefined
     const hasFailed = known.ack && !known.isDone
     return hasFailed && attemptOf(command.id) > attemptOf(known.wireId) ? undefined : known
   }
 
-  async #run({ id, kind, payload, timeoutMs }: Command__Output, running: Running): Promise<void> {
+  async #run({ id, kind, payload, timeoutMs }: Command__Output, running: CommandRun): Promise<void> {
     const served = this.#served.get(kind)
     const finish = (ack: CommandAck) => {
       running.ack = { ...ack, id: running.wireId }
@@ -157,7 +157,7 @@ export class Commands {
     else finish(ackOf(ending))
   }
 
-  #remember(id: string, running: Running): void {
+  #remember(id: string, running: CommandRun): void {
     this.#known.set(id, running)
     if (this.#known.size <= limits.commandsKnownMax) return
     for (const [old, { ack, controller }] of this.#known)

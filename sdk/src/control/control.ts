@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util'
 import { type ClientFrame, type Plain, type ServerFrame__Output, Serves } from '@keeper/proto/wire'
-import { checkedJson, checkObject, waitOf, wrong } from '../arguments.js'
+import { checkedJson, checkObject, invalidArgument, waitOf } from '../arguments.js'
 import type { Caller, Calls } from '../core/calls.js'
 import { cutReason, type KeeperClientError } from '../errors.js'
 import { limits } from '../limits.js'
@@ -14,7 +14,7 @@ import { Discovery } from './discovery.js'
 import type { HandlerScope } from './handler-scope.js'
 import { Handlers } from './handlers.js'
 import type { SessionLease } from './hold.js'
-import { Lifecycle, type Place } from './lifecycle.js'
+import { Lifecycle, type SlotAssignment } from './lifecycle.js'
 import { Locks } from './lock.js'
 import type { RememberedPeers } from './peer-list.js'
 import type { RolePolicy } from './role-policy.js'
@@ -31,20 +31,21 @@ export interface ControlDeps {
   readonly scope: HandlerScope
   readonly lease: SessionLease
   readonly takeUsage: (() => Usage | undefined) | undefined
-  /** `isHolding` may give another answer. */
+  /** Called when `isHolding` may have changed. */
   holdingChanged(): void
   readonly captureProfile: CaptureProfile | undefined
-  /** Lists of roles as an earlier run had them. */
+  /** The discovery lists from the last-good file. */
   readonly remembered: ReadonlyMap<string, RememberedPeers>
   readonly rememberedPolicy: RolePolicy | undefined
-  readonly resumedSlot?: Place | undefined
+  /** The slot that this process took over from its predecessor. */
+  readonly resumedSlot?: SlotAssignment | undefined
   /** Something that the last-good file keeps has changed. */
   memoryChanged(): void
 }
 
 /**
- * The part of a session that is neither configs nor keys: this process' life in its role, the commands that it serves,
- * the roles that it follows, and calls to the keepers. After each welcome it tells all of it again.
+ * The part of a session besides configs and keys: lifecycle, commands, locks, discovery, handlers and telemetry. It
+ * sends their state to the keeper again after each welcome.
  */
 export class Control {
   readonly call: Caller = (method, request, parts) => this.#deps.calls.call(method, request, parts)
@@ -58,11 +59,11 @@ export class Control {
   readonly handlers: Handlers
   readonly discovery: Discovery
   readonly #deps: ControlDeps
-  #serves = false
+  #keeperServesControl = false
   #isTyped = false
   #live = false
-  #telling = false
-  #toldCommands = ''
+  #isReportScheduled = false
+  #reportedCommands = ''
   #probes = 0
   #probeFault = ''
 
@@ -70,7 +71,7 @@ export class Control {
     this.#deps = deps
     const { runtime, log, lease, scope, rememberedPolicy } = deps
     this.metrics = new Metrics(runtime, log)
-    this.shares = new Shares(runtime, () => this.#tellLifeSoon())
+    this.shares = new Shares(runtime, () => this.#reportLifeSoon())
     this.#sampler = new Sampler({
       runtime,
       metrics: { read: async () => ({ ...(await this.metrics.read()), ...this.shares.readings }) },
@@ -84,7 +85,7 @@ export class Control {
     this.commands = new Commands({
       runtime,
       answer: (ack) => deps.send({ commandAcks: { acks: [ack] } }),
-      changed: () => this.#tellLifeSoon(),
+      changed: () => this.#reportLifeSoon(),
     })
     const { call } = this
     const { remembered } = deps
@@ -117,9 +118,9 @@ export class Control {
       runtime,
       log,
       report: ({ state }) => {
-        // No program runs, so none is probed.
+        // On standby no program runs, so the probe results are reset.
         if (state === 'standby') [this.#probes, this.#probeFault] = [0, '']
-        this.#tellLife()
+        this.#reportLife()
       },
       hidden: () => this.#hidden(),
       lease,
@@ -130,7 +131,7 @@ export class Control {
     })
   }
 
-  /** Does this process hold, or wait for, what it must give up when no keeper confirms it in time? */
+  /** Whether this process holds or waits for a slot or lock, which it loses without confirmed heartbeats. */
   get isHolding(): boolean {
     return this.locks.areUsed || this.lifecycle.takesSlots
   }
@@ -140,24 +141,24 @@ export class Control {
     if (fault === '') this.#probes++
     if (fault === undefined) this.#probes = 0
     this.#probeFault = cutReason(fault ?? '')
-    this.#tellLife()
+    this.#reportLife()
   }
 
-  /** A heartbeat goes out. */
+  /** Called when a heartbeat is sent. */
   beat(): void {
     this.#sampler.beat()
   }
 
-  /** A stream was welcomed. */
+  /** Called at each welcome, with the bits of `Welcome.serves`. */
   welcomed(bits: string): void {
     const serves = Number(BigInt.asUintN(31, BigInt(bits)))
     this.#live = true
     this.#isTyped = (serves & Serves.typed) !== 0
     if (serves & Serves.telemetry) this.#sampler.start(this.#isTyped)
-    this.#serves = (serves & Serves.control) !== 0
-    this.#toldCommands = ''
-    this.#tellLife()
-    if (this.#serves) this.discovery.welcomed()
+    this.#keeperServesControl = (serves & Serves.control) !== 0
+    this.#reportedCommands = ''
+    this.#reportLife()
+    if (this.#keeperServesControl) this.discovery.welcomed()
     else this.lifecycle.startAlone()
     this.#deps.calls.welcomed(serves)
   }
@@ -194,10 +195,10 @@ export class Control {
     checkObject('options', options)
     const { id = newId(this.#deps.runtime), atOnce, timeoutMs } = options
     if (typeof to !== 'string') checkObject('to', to)
-    if (typeof name !== 'string' || name === '') throw wrong('command: its name is missing')
+    if (typeof name !== 'string' || name === '') throw invalidArgument('command: its name is missing')
     for (const [option, value] of Object.entries({ atOnce, timeoutMs }))
       if (value !== undefined && !(Number.isInteger(value) && value > 0))
-        throw wrong(`${option}: expected a whole number above 0, got ${String(value)}`)
+        throw invalidArgument(`${option}: expected a whole number above 0, got ${String(value)}`)
     const call = newId(this.#deps.runtime)
     const handler = this.#deps.scope.current
     const sent = {
@@ -217,13 +218,13 @@ export class Control {
     return parts.flat().map(answerOf<Result>)
   }
 
-  /** The keepers let this process' session end: what it held may have another holder. */
+  /** Gives up slots and locks after the session expired, because they may have new holders. */
   sessionEnded(): void {
     this.locks.loseAll('its session ended')
     this.lifecycle.sessionEnded()
   }
 
-  /** Another process has this one's name. No list gets a change any more, so none is picked from after `stop`. */
+  /** Shuts down, because another process took this name. Discovery lists get no updates, so `stop` empties them. */
   fenced(error: KeeperClientError): void {
     this.away()
     this.locks.loseAll('another process has the name of this one')
@@ -243,22 +244,22 @@ export class Control {
     this.#deps.calls.close(error)
   }
 
-  #tellLifeSoon(): void {
-    if (this.#telling) return
-    this.#telling = true
+  #reportLifeSoon(): void {
+    if (this.#isReportScheduled) return
+    this.#isReportScheduled = true
     this.#deps.runtime.defer(() => {
-      this.#telling = false
-      this.#tellLife()
+      this.#isReportScheduled = false
+      this.#reportLife()
     })
   }
 
-  #tellLife(): void {
-    if (!this.#live || !this.#serves) return
+  #reportLife(): void {
+    if (!this.#live || !this.#keeperServesControl) return
     const { state, epoch, needsSlot, reason } = this.lifecycle.report
     const { served } = this.commands
     const text = JSON.stringify(served)
-    const sameCommands = text === this.#toldCommands
-    this.#toldCommands = text
+    const sameCommands = text === this.#reportedCommands
+    this.#reportedCommands = text
     this.#deps.send({
       life: {
         state: `LIFE_STATE_${state.toUpperCase() as Uppercase<typeof state>}`,
@@ -274,9 +275,9 @@ export class Control {
     })
   }
 
-  /** Resolves when no process picks this one any more, or when that cannot be learned in time. */
+  /** Resolves when no process picks this one any more, or after a timeout. */
   async #hidden(): Promise<void> {
-    if (!this.#live || !this.#serves) return
+    if (!this.#live || !this.#keeperServesControl) return
     const over = new AbortController()
     const hidden = this.call('life.hidden', {}, { signal: over.signal }).catch(() => {})
     await within(this.#deps.runtime, limits.hiddenTimeoutMs, hidden)

@@ -13,25 +13,25 @@ export interface DiscoveryDeps {
   readonly log: Logger
   send(frame: ClientFrame): void
   readonly call: Caller
-  /** Lists of roles as an earlier run had them. */
+  /** The discovery lists from the last-good file. */
   readonly remembered: ReadonlyMap<string, RememberedPeers>
   /** A list that should be remembered has changed. */
   listChanged(): void
 }
 
-interface Followed {
+interface RoleSubscription {
   readonly list: PeerList
   readonly id: number
-  /** Resolves when the first whole list is there. */
+  /** Resolves when the first complete list has arrived. */
   readonly first: Promise<void>
   readonly told: () => void
-  isTold: boolean
+  hasList: boolean
 }
 
-/** The roles that this process follows. */
+/** Keeps the instance lists of the roles that this process has subscribed to. */
 export class Discovery {
   readonly #deps: DiscoveryDeps
-  readonly #followed = new Map<string, Followed>()
+  readonly #followed = new Map<string, RoleSubscription>()
   #ids = 0
   #live = false
   #fenced: KeeperClientError | undefined
@@ -41,15 +41,15 @@ export class Discovery {
     this.#deps = deps
   }
 
-  /** The lists to go on with when no keeper answers: those of this run, then earlier ones. */
+  /** The lists for the last-good file: those received in this run, then those from earlier runs. */
   get lists(): ReadonlyMap<string, RememberedPeers> {
-    const told = [...this.#followed.values()].filter(({ isTold }) => isTold)
+    const told = [...this.#followed.values()].filter(({ hasList }) => hasList)
     const own = told.map(({ list }): [string, RememberedPeers] => [list.role, list.remembered])
-    const earlier = [...this.#deps.remembered].filter(([role]) => !this.#followed.get(role)?.isTold)
+    const earlier = [...this.#deps.remembered].filter(([role]) => !this.#followed.get(role)?.hasList)
     return new Map([...own, ...earlier].slice(0, limits.listsRememberedMax))
   }
 
-  /** A stream to a keeper that serves discovery is there. */
+  /** Subscribes again on a new stream to a keeper that serves discovery. */
   welcomed(): void {
     this.#live = true
     for (const followed of this.#followed.values()) this.#follow(followed)
@@ -62,15 +62,15 @@ export class Discovery {
   receive(presence: Presence__Output): void {
     const followed = this.#followed.get(presence.role)
     if (!followed) return
-    const isNews = followed.list.update(presence)
+    const shouldSave = followed.list.update(presence)
     if (presence.more) return
     followed.told()
-    if (!followed.isTold) this.#deps.listChanged()
-    else if (isNews) this.#saveLater()
-    followed.isTold = true
+    if (!followed.hasList) this.#deps.listChanged()
+    else if (shouldSave) this.#saveLater()
+    followed.hasList = true
   }
 
-  /** Empties every list for good, because an old list names processes that have left. */
+  /** Empties every list permanently, because a stale list would name processes that have left. */
   fenced(error: KeeperClientError): void {
     this.#fenced = error
     for (const { list, told } of this.#followed.values()) {
@@ -85,7 +85,7 @@ export class Discovery {
     this.#deps.listChanged()
   }
 
-  /** A role of thousands changes all the time, and each save writes the whole file. */
+  /** Throttles saves, because a large role changes constantly and each save writes the whole file. */
   #saveLater(): void {
     this.#cancelSave ??= this.#deps.runtime.setTimer(limits.listsSaveEveryMs, () => {
       this.#cancelSave = undefined
@@ -94,8 +94,8 @@ export class Discovery {
   }
 
   /**
-   * As `Keeper.discover`. While no keeper answers, the list is that of an earlier run, if there is one. Rejects E_BAD_NAME,
-   * E_FENCED, E_TIMEOUT when no keeper tells the list.
+   * As `Keeper.discover`. While no keeper answers, it uses the list of an earlier run, if there is one. Rejects
+   * E_BAD_NAME, E_FENCED, and E_TIMEOUT when no keeper sends the list.
    */
   async discover(role: string, strategy?: Strategy): Promise<Peers> {
     return peersOf(await this.list(role), this.#deps.runtime, strategy)
@@ -128,7 +128,7 @@ export class Discovery {
     return list
   }
 
-  #open(role: string): Followed {
+  #open(role: string): RoleSubscription {
     let told = () => {}
     const first = new Promise<void>((resolve) => {
       told = resolve
@@ -138,13 +138,13 @@ export class Discovery {
       listenerFailed: (error) =>
         this.#deps.log.warn({ error }, `keeper: onChange of ${role} failed: ${messageOf(error)}`),
     })
-    const followed: Followed = { list, id: ++this.#ids, first, told, isTold: false }
+    const followed: RoleSubscription = { list, id: ++this.#ids, first, told, hasList: false }
     this.#followed.set(role, followed)
     if (this.#live) this.#follow(followed)
     return followed
   }
 
-  #follow({ id, list }: Followed): void {
+  #follow({ id, list }: RoleSubscription): void {
     this.#deps.send({ discover: { id, role: list.role, withLoad: list.needsLoad } })
   }
 

@@ -1,7 +1,7 @@
 import { AsyncLocalStorage } from 'node:async_hooks'
 import type { Runtime } from '../runtime.js'
 
-/** One attempt at an event. The keepers refuse its commands once the event has gone to another attempt. */
+/** Identifies one attempt to handle an event. The keepers refuse its commands once a newer attempt has begun. */
 export interface Fence {
   readonly task: string
   readonly attempt: number
@@ -12,7 +12,7 @@ interface Running {
   fence: Fence | undefined
 }
 
-/** Knows which event handler the calling code belongs to. */
+/** Tracks which event handler the calling code runs in, so that its commands carry the handler's fence. */
 export class HandlerScope {
   readonly #storage = new AsyncLocalStorage<Running | undefined>()
   readonly #running = new Set<Running>()
@@ -33,15 +33,15 @@ export class HandlerScope {
     }
   }
 
-  /** Until the next `run`. Before Node 24, an enabled storage slows every promise of the process. */
+  /** Disables tracking until the next `run`. Before Node 24, an enabled storage slows every promise of the process. */
   disable(): void {
     this.#storage.disable()
   }
 
-  /** Runs code that belongs to no handler, although a handler may have caused it. */
+  /** Runs a function outside any handler's scope, even when a handler called it. */
   readonly outside = <Result>(run: () => Result): Result => (this.current ? this.#storage.run(undefined, run) : run())
 
-  /** A runtime whose timers belong to no handler. Otherwise the next stream, and all its callbacks, would inherit one. */
+  /** A runtime whose timers run outside any handler's scope. Otherwise a reconnect's callbacks would inherit one. */
   detached(runtime: Runtime): Runtime {
     const { outside } = this
     return {

@@ -1,5 +1,5 @@
 import { type Plain, type SparseQuestion, sparseQuestion } from '@keeper/proto/wire'
-import { checkFunction, checkObject, shown, wrong } from '../arguments.js'
+import { checkFunction, checkObject, invalidArgument, shown } from '../arguments.js'
 import type { Caller } from '../core/calls.js'
 import { cutReason, KeeperClientError, messageOf } from '../errors.js'
 import { limits } from '../limits.js'
@@ -17,27 +17,27 @@ const kinds = [
   ...['rollout.done', 'rollout.reverted', 'host.lost', 'problem.opened', 'problem.closed'],
 ]
 
-/** An event as it comes: those of a schedule have no more than a time. */
-type Sent = Event & { readonly schedule?: string; readonly atWallMs?: number }
+/** An event as the keeper sends it. A schedule's firing has `schedule` and `atWallMs`. */
+type WireEvent = Event & { readonly schedule?: string; readonly atWallMs?: number }
 
 /** Handlers get `configs` only with the events that have some. */
-const sentOf = ({ configs, ...rest }: Plain.HandlerEvent): Sent =>
-  ({ ...rest, ...(configs.length > 0 && { configs }) }) as Sent
+const eventOf = ({ configs, ...rest }: Plain.HandlerEvent): WireEvent =>
+  ({ ...rest, ...(configs.length > 0 && { configs }) }) as WireEvent
 
 interface Handler {
-  /** What the keepers are told. */
+  /** The subscription that is sent to the keepers: an event filter or a schedule. */
   readonly events?: { readonly kind: string; readonly role?: string }
   readonly schedules?: { readonly cron: string; readonly timeZone: string }
-  readonly run: (event: Sent) => unknown
+  readonly run: (event: WireEvent) => unknown
 }
 
-/** The newest attempt of a task that came here. */
+/** The newest attempt of a task that this process has received. */
 interface Attempt {
   readonly attempt: number
   readonly id: string
-  /** The handlers that have done its event. */
+  /** The handlers that have completed its event. */
   readonly done: Set<Handler>
-  /** Resolves with why it failed; with undefined when it is done. */
+  /** Resolves with the reason of a failure, or with undefined on success. */
   readonly outcome: Promise<string | undefined>
 }
 
@@ -46,7 +46,7 @@ export interface HandlersDeps {
   readonly log: Logger
   readonly scope: HandlerScope
   readonly call: Caller
-  /** Those of a role that may be picked. */
+  /** The instances of a role that may be picked. */
   choosable(role: string): Promise<readonly Instance[]>
 }
 
@@ -71,7 +71,7 @@ export class Handlers {
     return this.#inFlight.size > 0
   }
 
-  /** Waits a short time for the running handlers, so that no other process handles their events beside them. */
+  /** Waits briefly for the running handlers, so that no other process handles their events concurrently. */
   async finish(): Promise<void> {
     await within(this.#deps.runtime, limits.handlersEndMs, Promise.all(this.#inFlight))
   }
@@ -79,9 +79,9 @@ export class Handlers {
   /** As `Keeper.strategy`. */
   addStrategy(name: string, strategy: Strategy): () => void {
     if (typeof name !== 'string' || !/^[\w.:-]{1,128}$/.test(name))
-      throw wrong(`strategy name: expected letters, digits, "_", "-", "." or ":", got ${shown(name)}`)
+      throw invalidArgument(`strategy name: expected letters, digits, "_", "-", "." or ":", got ${shown(name)}`)
     checkFunction('the strategy', strategy)
-    if (this.#strategies.has(name)) throw wrong(`strategy ${name} is there already`)
+    if (this.#strategies.has(name)) throw invalidArgument(`strategy ${name} is there already`)
     this.#strategies.set(name, strategy)
     this.#changed()
     return () => {
@@ -96,10 +96,11 @@ export class Handlers {
     checkObject('the first argument', which)
     checkFunction('the handler', handler)
     const { kind, role } = which
-    if (!kinds.includes(kind)) throw wrong(`kind ${shown(kind)}: expected one of ${kinds.join(', ')}`)
+    if (!kinds.includes(kind)) throw invalidArgument(`kind ${shown(kind)}: expected one of ${kinds.join(', ')}`)
     if (role !== undefined && (typeof role !== 'string' || !/^[^/]+\/[^/]+$/.test(role)))
-      throw wrong(`role ${shown(role)}: expected CLUSTER/ROLE, e.g. push/room`)
-    if (role !== undefined && /^(config|host)\./.test(kind)) throw wrong(`${kind} is of no role: leave it out`)
+      throw invalidArgument(`role ${shown(role)}: expected CLUSTER/ROLE, e.g. push/room`)
+    if (role !== undefined && /^(config|host)\./.test(kind))
+      throw invalidArgument(`${kind} is of no role: leave it out`)
     return this.#add({ events: { kind, ...(role !== undefined && { role }) }, run: handler })
   }
 
@@ -110,7 +111,7 @@ export class Handlers {
     const { timeZone = 'UTC' } = options
     checkTimeZone(timeZone)
     checkFunction('the handler', handler)
-    const run = ({ id, atWallMs = 0 }: Sent) => handler({ id, at: new Date(atWallMs) })
+    const run = ({ id, atWallMs = 0 }: WireEvent) => handler({ id, at: new Date(atWallMs) })
     return this.#add({ schedules: { cron: cron.trim().split(/\s+/).join(' '), timeZone }, run })
   }
 
@@ -122,7 +123,7 @@ export class Handlers {
     }
   }
 
-  /** Tells the keepers once, however many were added. */
+  /** Sends the handlers to the keepers, once for all changes in this tick. */
   #changed(): void {
     if (this.#isDue) return
     this.#isDue = true
@@ -164,7 +165,7 @@ export class Handlers {
       await this.#deps.call('strategy.answer', { id: ask.id, ...answer }).catch(() => {})
     }
     if (!task) return
-    const handled = this.#handle(task.task, task.attempt, sentOf(task.event))
+    const handled = this.#handle(task.task, task.attempt, eventOf(task.event))
     const handling: Promise<void> = handled.finally(() => this.#inFlight.delete(handling))
     this.#inFlight.add(handling)
   }
@@ -176,11 +177,11 @@ export class Handlers {
     return { names: namesOf(strategy(instances, { ...ask, count: ask.count || instances.length }), instances) }
   }
 
-  async #handle(task: string, attempt: number, event: Sent): Promise<void> {
+  async #handle(task: string, attempt: number, event: WireEvent): Promise<void> {
     const known = this.#running.get(task)
-    // What was done of this event is not done again after another handler of it failed.
+    // A retry skips the handlers that already completed this event.
     const done = known?.id === event.id ? known.done : new Set<Handler>()
-    // An attempt that comes again is reported again: restored keepers have not heard of its end.
+    // A duplicate attempt is reported again, because keepers that were restored lack its result.
     const isRepeated = known?.attempt === attempt && known.id === event.id
     const outcome = isRepeated ? known.outcome : this.#runDue(task, attempt, event, done)
     this.#running.set(task, { attempt, id: event.id, done, outcome })
@@ -195,19 +196,19 @@ export class Handlers {
     if (reason === undefined && this.#running.get(task)?.done === done) this.#running.delete(task)
   }
 
-  async #runDue(task: string, attempt: number, event: Sent, done: Set<Handler>): Promise<string | undefined> {
+  async #runDue(task: string, attempt: number, event: WireEvent, done: Set<Handler>): Promise<string | undefined> {
     const due = [...this.#handlers].filter((handler) => !done.has(handler) && isFor(handler, event))
     const failures = await Promise.all(due.map((handler) => this.#run(handler, task, attempt, event, done)))
     // Another process may still handle an event whose handler was removed here.
     return due.length + done.size === 0 ? 'its handler was removed' : failures.find((one) => one !== undefined)
   }
 
-  /** Why it failed; undefined when it is done. */
+  /** Runs one handler. Returns the reason of a failure, or undefined on success. */
   async #run(
     handler: Handler,
     task: string,
     attempt: number,
-    event: Sent,
+    event: WireEvent,
     done: Set<Handler>,
   ): Promise<string | undefined> {
     try {
@@ -221,7 +222,7 @@ export class Handlers {
   }
 }
 
-const isFor = ({ events, schedules }: Handler, { kind, role, schedule }: Sent): boolean =>
+const isFor = ({ events, schedules }: Handler, { kind, role, schedule }: WireEvent): boolean =>
   schedule === undefined
     ? events?.kind === kind && (events.role === undefined || events.role === role)
     : schedules !== undefined && `${schedules.timeZone} ${schedules.cron}` === schedule

@@ -1,4 +1,4 @@
-import { wrong } from '../arguments.js'
+import { invalidArgument } from '../arguments.js'
 import { KeeperClientError } from '../errors.js'
 import { limits } from '../limits.js'
 import type { CancelTimer, Runtime } from '../runtime.js'
@@ -7,8 +7,8 @@ import type { Holding } from './types.js'
 /** The lease of this process' session. */
 export interface SessionLease {
   /**
-   * Until when the keepers surely take this process for alive, by `runtime.monotonicMs`: one TTL after the last renewal
-   * that a quorum confirmed, less the drift between two clocks.
+   * The time until which the session cannot have expired, by `runtime.monotonicMs`: one TTL after the last renewal that
+   * a quorum confirmed, minus an allowance for clock drift.
    */
   readonly aliveUntilMs: number
   readonly ttlMs: number
@@ -21,13 +21,13 @@ export interface HoldOptions {
   /** For messages: `slot 2`, `lock jobs`. */
   readonly what: string
   readonly code: 'E_SLOT_LOST' | 'E_LOCK_LOST'
-  /** True: the hold goes on after `untilMs`. */
+  /** If it returns true, the hold continues after `untilMs`. */
   readonly outlivesLease?: () => boolean
   /** Called once, when the hold has ended and its signals have aborted. */
   readonly onEnd?: () => void
 }
 
-/** A slot or a lock that this process holds. Every look at it reads the clock, because timers do not run in a busy process. */
+/** A slot or lock that this process holds. Each check reads the clock, because timers do not fire in a busy process. */
 export class Hold implements Holding {
   readonly epoch: number
   readonly #options: HoldOptions
@@ -52,7 +52,7 @@ export class Hold implements Holding {
   }
 
   check(epoch: number = this.epoch): void {
-    if (!Number.isSafeInteger(epoch)) throw wrong(`epoch: expected an integer, got ${String(epoch)}`)
+    if (!Number.isSafeInteger(epoch)) throw invalidArgument(`epoch: expected an integer, got ${String(epoch)}`)
     const { code, what } = this.#options
     this.#readClock()
     // A confirmed holder has no successor, so a greater epoch belongs to another slot or lock.
@@ -72,7 +72,7 @@ export class Hold implements Holding {
     onEnd?.()
   }
 
-  /** Aborts `controller` when this hold ends. Reading its signal reads the clock. Returns how to undo it. */
+  /** Aborts `controller` when this hold ends. Reading its signal checks the clock. Returns a function that unbinds. */
   bind(controller: AbortController): () => void {
     const { signal } = controller
     if (this.#ended) controller.abort(this.#ended)

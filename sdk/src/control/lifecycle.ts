@@ -8,10 +8,10 @@ import { defaultPolicy, policyOf, type RolePolicy, slotEndsAtMs, stopEndsAtMs } 
 import { type Ending, type Outcome, runTask, within } from './task.js'
 import type { Life, LifeState, Slot, StartTask } from './types.js'
 
-/** What the keepers are told of this process. */
+/** The lifecycle state that this process reports to the keepers. */
 export interface LifeReport {
   readonly state: LifeState
-  /** Of the slot that it holds; in `standby`, of the one that it gave back last. */
+  /** The epoch of the slot that it holds; in `standby`, of the slot that it released last. */
   readonly epoch: number
   readonly needsSlot: boolean
   /** Why it went back to standby. */
@@ -23,34 +23,34 @@ export interface LifecycleDeps {
   readonly log: Logger
   /** Called at each change. */
   report(life: LifeReport): void
-  /** Resolves when nobody picks this process any more; soon, if no keeper answers. */
+  /** Resolves when no process picks this one any more, or after a short timeout. */
   hidden(): Promise<void>
   readonly lease: SessionLease
-  /** Of an earlier run. */
+  /** The role's policy from the last-good file. */
   readonly rememberedPolicy: RolePolicy | undefined
-  /** The process begins as its active holder. */
-  readonly resumedSlot?: Place | undefined
+  /** A slot taken over from a predecessor. The process then begins as its active holder. */
+  readonly resumedSlot?: SlotAssignment | undefined
   /** Aborts the running commands, and resolves when they have ended. */
   endCommands(): Promise<void>
   /** As `HandlerScope.outside`. */
   outside<Result>(run: () => Result): Result
 }
 
-/** What this process shall do. */
-type Goal = { readonly runs: false; readonly drain: boolean } | { readonly runs: true; readonly slot?: Place }
-export type Place = Pick<Slot, 'number' | 'epoch' | 'of'>
+/** The desired state of this process. */
+type Goal = { readonly runs: false; readonly drain: boolean } | { readonly runs: true; readonly slot?: SlotAssignment }
+export type SlotAssignment = Pick<Slot, 'number' | 'epoch' | 'of'>
 type HeldSlot = Hold & Slot
 
 interface Active {
   readonly controller: AbortController
   readonly slot?: HeldSlot
-  /** Outlasts `slot`: it ends when the keepers may name a successor, and `stop` must have ended by then. */
-  readonly sole?: Hold
+  /** Like `slot`, but it ends later: when the keepers may name a successor. `stop` must have finished by then. */
+  readonly exclusive?: Hold
 }
 
 /**
- * A process' life in its role. The keepers say what they want of it, this class calls the callbacks one after the other
- * until it is so. Without a keeper it starts alone, unless it needs a slot.
+ * The lifecycle state machine of a process. The keepers send the desired state, and this class calls `start`, `drain`
+ * and `stop`, one at a time, until it is reached. Without a keeper the process starts alone, unless it needs a slot.
  */
 export class Lifecycle {
   readonly #deps: LifecycleDeps
@@ -60,21 +60,21 @@ export class Lifecycle {
   #reason = ''
   #assignment: Assignment__Output | undefined
   #policy: RolePolicy
-  /** No keeper says what it wants: none answers, or it is older than this SDK. */
+  /** No assignment will come, because no keeper answers, or the keeper is too old. */
   #alone = false
   #leaving = false
   #isFenced = false
   #warning = ''
-  /** Each has a `start` that resolved after the wait for it, and needs its `stop`. */
+  /** Each of these has a `start` that resolved after its timeout, and still needs its `stop`. */
   readonly #unstopped: (Life<StartTask> | undefined)[] = []
   /** From the call of `start` until it has failed or `stop` has ended. */
   #active: Active | undefined
   #drain: AbortController | undefined
   #advancing: Promise<void> | undefined
   #isAdvancing = false
-  /** Something changed since the last look. */
+  /** Something changed since the last reconciliation. */
   #isDue = false
-  /** Epochs up to this one are over for this process. */
+  /** This process has lost or released all epochs up to this one. */
   #lostEpoch = 0
   #failures = 0
   #cancelRetry: CancelTimer | undefined
@@ -97,7 +97,7 @@ export class Lifecycle {
     return this.#active?.slot
   }
 
-  /** As the keepers said last, in this run or an earlier one. */
+  /** The last policy from the keepers, in this run or an earlier one. */
   get policy(): RolePolicy {
     return this.#policy
   }
@@ -112,11 +112,11 @@ export class Lifecycle {
     if (this.#life) throw new KeeperClientError('E_INVALID_ARGUMENT', 'run was called before: a process has one life')
     this.#life = life
     this.#needsSlot = needsSlot
-    this.#become(this.#active ? this.#state : 'standby')
+    this.#setState(this.#active ? this.#state : 'standby')
     this.#advance()
   }
 
-  /** The newest assignment of the keepers. */
+  /** Takes a new assignment from the keepers. */
   assigned(assignment: Assignment__Output): void {
     this.#assignment = assignment
     this.#policy = policyOf(assignment)
@@ -128,13 +128,13 @@ export class Lifecycle {
     this.#advance()
   }
 
-  /** No keeper will say what it wants. */
+  /** Proceeds without an assignment. */
   startAlone(): void {
     this.#alone = true
     this.#advance()
   }
 
-  /** The keepers confirmed that they take this process for alive: `aliveUntilMs` grew. */
+  /** Called when a confirmed heartbeat has extended `aliveUntilMs`. */
   confirmed(): void {
     if (!this.slot && this.#assignment?.epoch !== '0') this.#advance()
   }
@@ -148,31 +148,31 @@ export class Lifecycle {
     await this.#deps.endCommands()
   }
 
-  /** After `leave`, while the process stays with its keepers: `run` may be called again. */
+  /** Resets after `leave` while the session continues, so that `run` may be called again. */
   forget(): void {
     this.#life = undefined
     this.#needsSlot = false
     this.#leaving = false
-    this.#become('joined')
+    this.#setState('joined')
   }
 
-  /** The keepers let this process' session end: its slot may have another holder. */
+  /** Gives up the slot after the session expired, because it may have a new holder. */
   sessionEnded(): void {
     if (this.slot && this.#policy.keepWhenCutOff) return
     this.#lostEpoch = Math.max(this.#lostEpoch, toSafe(this.#assignment?.epoch ?? '0'))
     this.#takenOver('its session ended')
   }
 
-  /** Another process has this one's name: this one stops for good. */
+  /** Stops permanently, because another process took this name. */
   async fenced(): Promise<void> {
     this.#isFenced = true
     this.slot?.lose('another process has the name of this one')
     await this.leave()
   }
 
-  /** A successor may run already. A role with `whenCutOff: keep` accepts that, so its `stop` keeps its time. */
+  /** Loses the slot to a successor that may run already. With `whenCutOff: keep`, `stop` still gets its full time. */
   #takenOver(reason: string): void {
-    if (!this.#policy.keepWhenCutOff) this.#active?.sole?.lose(reason)
+    if (!this.#policy.keepWhenCutOff) this.#active?.exclusive?.lose(reason)
     this.slot?.lose(reason)
   }
 
@@ -187,7 +187,7 @@ export class Lifecycle {
     if (!assignment.hasSlots && !this.#needsSlot) return { runs: true }
     const epoch = toSafe(assignment.epoch)
     if (epoch <= this.#lostEpoch) return { runs: false, drain: true }
-    // After a lost stream the slot counts only once the keepers have confirmed this process. `takesSlots` makes it ask.
+    // After a lost stream the slot is valid only once a heartbeat is confirmed. `takesSlots` speeds heartbeats up.
     if (epoch !== this.slot?.epoch && !assignment.keepWhenCutOff && !this.#isAlive())
       return { runs: false, drain: false }
     return { runs: true, slot: { number: assignment.slot, epoch, of: assignment.slots } }
@@ -197,18 +197,18 @@ export class Lifecycle {
     return this.#deps.runtime.monotonicMs() < slotEndsAtMs(this.#deps.lease, this.#policy)
   }
 
-  /** Calls callbacks until what is, is what shall be. One such run at a time. */
+  /** Runs callbacks until the state matches the goal. Only one such loop runs at a time. */
   #advance(): void {
     this.#isDue = true
     this.#interrupt()
     this.#warnWithoutSlots()
     if (this.#isAdvancing || (!this.#life && this.#unstopped.length === 0)) return
-    // A flag, because `#run` may come back here before it has returned its promise.
+    // This needs a flag, because `#run` may re-enter here before it has returned its promise.
     this.#isAdvancing = true
     this.#advancing = this.#deps.outside(() => this.#run())
   }
 
-  /** Says once why a process that needs a slot will get none. */
+  /** Warns once if a process that needs a slot cannot get one. */
   #warnWithoutSlots(): void {
     const why = this.#assignment
       ? !this.#policy.hasSlots && 'its role has none: set `slots` in _keeper/roles/CLUSTER/ROLE.yaml'
@@ -225,34 +225,34 @@ export class Lifecycle {
     if (this.#assignment?.atOnce || this.slot?.isLost) this.#drain?.abort(this.#stopped())
   }
 
-  /** The reason for the signal of `start`. */
+  /** The abort reason for the signal of `start`. */
   #stopped(): KeeperClientError {
     if (this.#isFenced) return new KeeperClientError('E_FENCED', 'another process has the name of this one')
     const { stopped, resized, hasSlots } = this.#assignment ?? {}
-    // A role that gets its first slots, or loses all, stops nobody.
+    // A role that gets its first slots, or loses all, does not set `stopped`. That counts as a resize, too.
     const isResized = stopped ? resized : hasSlots === !this.slot
     return isResized && !this.#leaving
       ? new KeeperClientError('E_STOPPED', 'the number of slots changed', { resized: true })
       : new KeeperClientError('E_STOPPED', 'this process is no longer active')
   }
 
-  /** Gives back a slot that this process was given and will not start with, so that another can have it. */
+  /** Releases an assigned slot that this process will not start with, so that another process can take it. */
   #decline(): void {
     const epoch = toSafe(this.#assignment?.epoch ?? '0')
     if (epoch <= this.#lostEpoch || !(this.#assignment?.stopped || this.#leaving)) return
     this.#lostEpoch = epoch
-    this.#become('standby', this.#reason)
+    this.#setState('standby', this.#reason)
   }
 
   async #run(): Promise<void> {
     while (this.#isDue) {
       this.#isDue = false
-      await this.#approach()
+      await this.#reconcile()
     }
     this.#isAdvancing = false
   }
 
-  async #approach(): Promise<void> {
+  async #reconcile(): Promise<void> {
     for (;;) {
       const goal = this.#goal()
       const active = this.#active
@@ -270,30 +270,30 @@ export class Lifecycle {
     }
   }
 
-  async #begin(place: Place | undefined): Promise<void> {
+  async #begin(assigned: SlotAssignment | undefined): Promise<void> {
     const controller = new AbortController()
-    this.#active = { controller, ...(place && this.#hold(place, controller)) }
+    this.#active = { controller, ...(assigned && this.#hold(assigned, controller)) }
     const { slot } = this
-    this.#become('starting')
+    this.#setState('starting')
     const outcome = await this.#call('start', controller, this.#life, slot)
     if (outcome.kind === 'done') {
       this.#failures = 0
-      if (!controller.signal.aborted) this.#become('active')
+      if (!controller.signal.aborted) this.#setState('active')
       return
     }
     slot?.lose(outcome.reason)
     controller.abort(new KeeperClientError('E_STOPPED', 'start failed'))
     if (outcome.kind === 'late') await this.#stopLateStart(outcome)
-    this.#giveBack()
-    if (this.#leaving || this.#assignment?.stopped) return this.#become('standby')
+    this.#releaseSlot()
+    if (this.#leaving || this.#assignment?.stopped) return this.#setState('standby')
     this.#warn('start', outcome)
     this.#retryLater()
-    this.#become('standby', outcome.reason)
+    this.#setState('standby', outcome.reason)
   }
 
   async #stopLateStart({ ended, reason }: Extract<Outcome, { kind: 'late' }>): Promise<void> {
     const life = this.#life
-    if (this.slot) this.#become('stopping', reason)
+    if (this.slot) this.#setState('stopping', reason)
     if ((await this.#keepSlotUntil(ended))?.kind === 'done') return await this.#stop(life)
     void ended.then(({ kind }) => {
       if (kind !== 'done') return
@@ -304,7 +304,7 @@ export class Lifecycle {
 
   async #stop(life: Life<StartTask> | undefined): Promise<void> {
     const controller = new AbortController()
-    const unbind = this.#active?.sole?.bind(controller)
+    const unbind = this.#active?.exclusive?.bind(controller)
     const outcome = await this.#call('stop', controller, life)
     unbind?.()
     this.#warn('stop', outcome)
@@ -313,12 +313,12 @@ export class Lifecycle {
   }
 
   /** The next report frees the slot. */
-  #giveBack(): void {
-    this.#active?.sole?.lose('it was given back')
+  #releaseSlot(): void {
+    this.#active?.exclusive?.lose('it was given back')
     this.#active = undefined
   }
 
-  /** A late callback may still work. The slot goes back when the callback has ended, or after one TTL. */
+  /** Keeps the slot until a timed-out callback has ended, because it may still do work, but for one TTL at most. */
   async #keepSlotUntil(ended: Promise<Ending>): Promise<Ending | undefined> {
     return this.slot && (await within(this.#deps.runtime, this.#deps.lease.ttlMs, ended))
   }
@@ -326,18 +326,18 @@ export class Lifecycle {
   async #end({ slot, controller }: Active, drain: boolean): Promise<void> {
     const why = this.#stopped()
     if (drain && !slot?.isLost) {
-      this.#become('draining')
+      this.#setState('draining')
       this.#drain = new AbortController()
       await this.#deps.hidden()
       if (!this.#drain.signal.aborted) this.#warn('drain', await this.#call('drain', this.#drain))
       this.#drain = undefined
     }
-    this.#become('stopping')
+    this.#setState('stopping')
     controller.abort(why)
     await this.#stop(this.#life)
     if (this.#leaving) await this.#deps.endCommands()
-    this.#giveBack()
-    this.#become('standby')
+    this.#releaseSlot()
+    this.#setState('standby')
   }
 
   #warn(name: string, outcome: Outcome): void {
@@ -357,7 +357,10 @@ export class Lifecycle {
     })
   }
 
-  #hold({ number, epoch, of }: Place, controller: AbortController): Pick<Required<Active>, 'slot' | 'sole'> {
+  #hold(
+    { number, epoch, of }: SlotAssignment,
+    controller: AbortController,
+  ): Pick<Required<Active>, 'slot' | 'exclusive'> {
     const { runtime, lease } = this.#deps
     const options: HoldOptions = {
       runtime,
@@ -372,7 +375,7 @@ export class Lifecycle {
     }
     const slot = new Hold(epoch, { ...options, untilMs: () => slotEndsAtMs(lease, this.#policy), onEnd })
     slot.bind(controller)
-    return { slot: Object.assign(slot, { number, of }), sole: new Hold(epoch, options) }
+    return { slot: Object.assign(slot, { number, of }), exclusive: new Hold(epoch, options) }
   }
 
   #retryLater(): void {
@@ -388,7 +391,7 @@ export class Lifecycle {
     }
   }
 
-  #become(state: LifeState, reason = ''): void {
+  #setState(state: LifeState, reason = ''): void {
     this.#state = state
     this.#reason = cutReason(reason)
     this.#deps.report(this.report)

@@ -7,17 +7,17 @@ import type { Lock } from './types.js'
 export interface LocksDeps {
   readonly runtime: Runtime
   readonly lease: SessionLease
-  /** This process waits for its first lock. */
+  /** Called when this process begins to wait for a lock. */
   readonly holdingChanged: () => void
   readonly calls: Pick<Calls, 'call'>
 }
 
-/** Locks of this process. The keepers know processes alone, so calls of one process wait here for each other. */
+/** The locks of this process. The keepers grant a lock to a whole process, so its own calls queue here. */
 export class Locks {
   readonly #deps: LocksDeps
   readonly #held = new Set<Hold>()
-  /** Lock → resolves when all calls until now are done with it. */
-  readonly #turns = new Map<string, Promise<void>>()
+  /** By lock name: resolves when all calls so far have released the lock or given up. */
+  readonly #queueTails = new Map<string, Promise<void>>()
 
   constructor(deps: LocksDeps) {
     this.#deps = deps
@@ -25,24 +25,24 @@ export class Locks {
 
   /** Does this process hold a lock, or wait for one? */
   get areUsed(): boolean {
-    return this.#turns.size > 0
+    return this.#queueTails.size > 0
   }
 
   /** As `Keeper.lock`. */
   async acquire(name: string, signal: AbortSignal): Promise<Lock> {
-    const before = this.#turns.get(name)
+    const before = this.#queueTails.get(name)
     let done = () => {}
     const own = new Promise<void>((resolve) => {
       done = resolve
     })
-    const turn = Promise.resolve(before).then(() => own)
-    this.#turns.set(name, turn)
-    void turn.then(() => this.#turns.get(name) === turn && this.#turns.delete(name))
+    const tail = Promise.resolve(before).then(() => own)
+    this.#queueTails.set(name, tail)
+    void tail.then(() => this.#queueTails.get(name) === tail && this.#queueTails.delete(name))
     this.#deps.holdingChanged()
-    let hasAsked = false
+    let hasRequested = false
     try {
       await unlessAborted(before, signal)
-      hasAsked = true
+      hasRequested = true
       const { calls, runtime, lease } = this.#deps
       for (;;) {
         const { epoch = 0 } = (await calls.call('lock.acquire', { name }, { signal })) ?? {}
@@ -51,8 +51,8 @@ export class Locks {
         await new Promise<void>((resolve) => runtime.setTimer(limits.confirmEveryMs, resolve))
       }
     } catch (error) {
-      // The keepers may have given the lock just before the wait ended: 0 stands for any epoch.
-      if (hasAsked) void this.#giveBack(name, 0).then(done)
+      // The keepers may have granted the lock just before the wait ended. Epoch 0 releases any epoch.
+      if (hasRequested) void this.#release(name, 0).then(done)
       else done()
       throw error
     }
@@ -66,7 +66,7 @@ export class Locks {
     const { runtime, lease } = this.#deps
     const onEnd = (): void => {
       this.#held.delete(hold)
-      void this.#giveBack(name, epoch).then(done)
+      void this.#release(name, epoch).then(done)
     }
     const hold = new Hold(epoch, {
       runtime,
@@ -83,8 +83,8 @@ export class Locks {
     return Object.assign(hold, { release, [Symbol.asyncDispose]: release })
   }
 
-  /** Repeats until a keeper confirms it. It fails when this process leaves, and the lock ends with the session. */
-  async #giveBack(name: string, epoch: number): Promise<void> {
+  /** Retries until a keeper confirms. It fails only if this process leaves, and then the lock ends with the session. */
+  async #release(name: string, epoch: number): Promise<void> {
     await this.#deps.calls.call('lock.release', { name, epoch }, { insistent: true }).catch(() => {})
   }
 }

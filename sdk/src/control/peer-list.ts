@@ -1,13 +1,13 @@
 import { type Peer__Output, type Presence__Output, toSafe } from '@keeper/proto/wire'
-import { checkFunction, wrong } from '../arguments.js'
+import { checkFunction, invalidArgument } from '../arguments.js'
 import type { Runtime } from '../runtime.js'
 import { choosable, chooseAmong, firstByKey, holderOf, namesOf, slotOf } from './pick.js'
 import type { Ask, AskedPeers, Instance, Known, LifeState, Peers, Strategy } from './types.js'
 
-/** Which fields of a Peer a message brings. */
+/** The bits of `Peer.fields`, which name the fields that an update sets. */
 const Fields = { state: 1, load: 2, all: 4, gone: 8 } as const
 
-/** What a process remembers of a role, for the time when no keeper answers. */
+/** A role's list as the last-good file stores it, for a start without keepers. */
 export interface RememberedPeers {
   readonly slots: number
   readonly known: readonly Known[]
@@ -18,15 +18,15 @@ interface PeerListEvents {
   listenerFailed(error: unknown): void
 }
 
-/** The live list of one role, put together from what a keeper tells. */
+/** The live list of one role, built from the keeper's `presence` frames. */
 export class PeerList {
   readonly role: string
   #known = new Map<number, Known>()
-  /** A whole list of which more is to come: the old one counts until then. */
+  /** A new complete list that is still arriving. The old list is used until it is complete. */
   #staged: Map<number, Known> | undefined
   readonly #listeners = new Set<() => void>()
   #slots = 0
-  /** Copies of `#known`, made when they are asked for. Callers may keep them, so a change drops them and never edits them. */
+  /** Lazy copies of `#known`. Callers may keep them, so a change drops them and never edits them. */
   #all: readonly Instance[] | undefined
   #choosable: readonly Instance[] | undefined
 
@@ -39,7 +39,7 @@ export class PeerList {
     this.role = role
     if (!remembered) return
     this.#slots = remembered.slots
-    // Keepers number from 1 on, and begin with a whole list.
+    // Negative numbers cannot collide with the keeper's, which start at 1.
     this.#known = new Map(remembered.known.map((one, at) => [-1 - at, one]))
   }
 
@@ -53,7 +53,7 @@ export class PeerList {
     return this.#all
   }
 
-  /** False for a list that has only been asked by key. The keepers then send no loads. */
+  /** False for a list that was only used to pick by key. The keepers then send no loads. */
   get needsLoad(): boolean {
     return this.#needsLoad ?? true
   }
@@ -79,22 +79,22 @@ export class PeerList {
     return holderOf(this.choosable, slot)
   }
 
-  /** Returns whether it is worth remembering: loads are not. */
+  /** Applies a frame. Returns whether the list should be saved, which a change of loads alone does not need. */
   update({ whole, more, peers, slots }: Presence__Output): boolean {
     if (slots > 0) this.#slots = slots - 1
     if (whole) this.#staged = new Map()
     const target = this.#staged ?? this.#known
     for (const peer of peers) this.#updateOne(target, peer)
     if (more) return false
-    this.#show(target)
+    this.#publish(target)
     return whole || peers.length === 0 || peers.some(({ fields }) => fields !== Fields.load)
   }
 
   clear(): void {
-    this.#show(new Map())
+    this.#publish(new Map())
   }
 
-  #show(known: Map<number, Known>): void {
+  #publish(known: Map<number, Known>): void {
     this.#known = known
     this.#staged = undefined
     this.#all = undefined
@@ -128,8 +128,8 @@ export class PeerList {
       known.set(number, { instance, away: peer.away })
     } else if (before) {
       const { name, role, labels, addresses, load, state, slot } = before.instance
-      const told = fields & Fields.state ? stateOf(peer) : { state, ...(slot && { slot }) }
-      const instance = { name, role, labels, addresses, ...told, load: fields & Fields.load ? loadOf(peer) : load }
+      const status = fields & Fields.state ? stateOf(peer) : { state, ...(slot && { slot }) }
+      const instance = { name, role, labels, addresses, ...status, load: fields & Fields.load ? loadOf(peer) : load }
       known.set(number, { instance, away: fields & Fields.state ? peer.away : before.away })
     }
   }
@@ -140,9 +140,10 @@ const stateOf = ({ state, slot, epoch }: Peer__Output): Pick<Instance, 'state' |
   ...(epoch !== '0' && { slot: { number: slot, epoch: toSafe(epoch) } }),
 })
 
+/** Decodes `Peer.load`: 1 to 21 stands for 0 to 1, and 0 for not reported. */
 const loadOf = ({ load }: Peer__Output): number => (load > 0 ? (load - 1) / 20 : 0)
 
-/** What `discover` gives: the list, and the choice of one strategy. */
+/** Builds the result of `discover`: a view of the list that picks with the given or the built-in strategy. */
 export function peersOf(list: PeerList, runtime: Pick<Runtime, 'unit'>, strategy?: Strategy): Peers {
   const choose = (ask: Ask): readonly Instance[] => {
     list.used(strategy !== undefined || ask.key === undefined)
@@ -177,7 +178,7 @@ export function peersOf(list: PeerList, runtime: Pick<Runtime, 'unit'>, strategy
   }
 }
 
-/** As `peersOf`, with a choice that another process makes. */
+/** As `peersOf`, for a strategy that another process serves. */
 export function askedPeersOf(list: PeerList, choose: (ask: Ask) => Promise<readonly Instance[]>): AskedPeers {
   return {
     ...sharedPart(list),
@@ -197,7 +198,7 @@ export function askedPeersOf(list: PeerList, choose: (ask: Ask) => Promise<reado
 
 const sharedPart = (list: PeerList): Pick<Peers, 'slot' | 'onChange'> => ({
   slot(key) {
-    if (list.slots === 0) throw wrong(`${list.role} has no slots`)
+    if (list.slots === 0) throw invalidArgument(`${list.role} has no slots`)
     checkKey(key ?? null)
     list.used(false)
     const number = slotOf(key, list.slots)
@@ -210,10 +211,10 @@ const sharedPart = (list: PeerList): Pick<Peers, 'slot' | 'onChange'> => ({
 })
 
 function checkKey(key: unknown): void {
-  if (key !== undefined && typeof key !== 'string') throw wrong(`key: expected a string, got ${typeof key}`)
+  if (key !== undefined && typeof key !== 'string') throw invalidArgument(`key: expected a string, got ${typeof key}`)
 }
 
 function checkCount(count: unknown): void {
   if (!Number.isInteger(count) || (count as number) < 0)
-    throw wrong(`count: expected a whole number, got ${String(count)}`)
+    throw invalidArgument(`count: expected a whole number, got ${String(count)}`)
 }

@@ -5,13 +5,13 @@ import { KeeperClientError } from '../errors.js'
 import type { Ask, Instance, Known, Labels, Strategy } from './types.js'
 
 /**
- * Instances for a question, best first. With a key the order depends on the key and the names alone (rendezvous
- * hashing), so that an instance that comes or goes moves only its own share of the keys. Without a key the less loaded
- * come first. Several are scattered over zones, hosts and ports.
+ * Picks instances, best first. With a key the order depends only on the key and the names (rendezvous hashing), so an
+ * instance that joins or leaves moves only its own share of the keys. Without a key the less loaded come first.
+ * Several picks are spread over zones, hosts and ports.
  */
 export const scattered: Strategy = (instances, ask) => scatteredAfter([], instances, ask)
 
-/** As `scattered`. In a role with slots the holder of the key's slot comes first. Without a holder, a count of 1 gives none. */
+/** As `scattered`, but the holder of the key's slot comes first. If that slot is free, a count of 1 gives none. */
 export function chooseAmong(instances: readonly Instance[], ask: Ask, slots: number): readonly Instance[] {
   if (slots === 0 || ask.key === undefined) return scattered(instances, ask)
   const holder = holderOf(instances, slotOf(ask.key, slots))
@@ -35,8 +35,8 @@ function scatteredAfter(
 }
 
 /**
- * Those that may be picked: active ones that are connected. Where these are less than half, also those that are away, for
- * then the network may be to blame.
+ * The instances that may be picked: active and connected ones. If fewer than half of the active ones are connected, it
+ * returns all active ones, because the network is then the likelier cause.
  */
 export function choosable(known: readonly Known[]): readonly Instance[] {
   const active = known.filter(({ instance }) => instance.state === 'active')
@@ -44,7 +44,7 @@ export function choosable(known: readonly Known[]): readonly Instance[] {
   return (connected.length * 2 < active.length ? active : connected).map(({ instance }) => instance)
 }
 
-/** The holder of a slot; the newest, should two say so. */
+/** The holder of a slot. If two instances claim it, the higher epoch wins. */
 export const holderOf = (instances: readonly Instance[], slot: number): Instance | undefined =>
   instances
     .filter((instance) => instance.slot?.number === slot)
@@ -80,18 +80,18 @@ function byKey(instances: readonly Instance[], key: string): readonly Instance[]
 const byLoad = (instances: readonly Instance[]): readonly Instance[] =>
   [...instances].sort((a, b) => a.load - b.load || (a.name < b.name ? -1 : 1))
 
-/** Adds to `chosen` until there are `count`: each time the one that shares the least with those chosen before. */
+/** Extends `chosen` to `count`. Each step adds the instance that shares the fewest failure domains with them. */
 function scatter(ranked: readonly Instance[], count: number, chosen: readonly Instance[]): readonly Instance[] {
   const all = [...chosen]
-  const places = new Map<string, { taken: number }>()
+  const domains = new Map<string, { taken: number }>()
   const countersOf = (instance: Instance): { taken: number }[] =>
-    placesOf(instance).map((place) => {
-      const counter = places.get(place) ?? { taken: 0 }
-      places.set(place, counter)
+    failureDomainsOf(instance).map((domain) => {
+      const counter = domains.get(domain) ?? { taken: 0 }
+      domains.set(domain, counter)
       return counter
     })
   for (const counter of chosen.flatMap(countersOf)) counter.taken++
-  // Each round may look at every instance, so each finds its counters once.
+  // Each step may scan every instance, so each instance caches its counters.
   const left = ranked.map((instance) => ({ instance, counters: undefined as { taken: number }[] | undefined }))
   while (all.length < count) {
     let best: (typeof left)[number] | undefined
@@ -113,15 +113,16 @@ function scatter(ranked: readonly Instance[], count: number, chosen: readonly In
 }
 
 /**
- * What it may fail together with: its zone, its host, and the port that a firewall may close. Of several addresses the first
- * counts. The decoder keeps their order, so this SDK does not need `Peer.first_address`, which older keepers do not send.
+ * The failure domains of an instance: its zone, its host, and its port, which a firewall may close. Only the first
+ * address counts. The decoder keeps their order, so this SDK does not need `Peer.first_address`, which older keepers
+ * do not send.
  */
-function placesOf({ labels, addresses }: Instance): string[] {
-  const places = labels.zone === undefined ? [] : [`zone ${labels.zone}`]
+function failureDomainsOf({ labels, addresses }: Instance): string[] {
+  const domains = labels.zone === undefined ? [] : [`zone ${labels.zone}`]
   const [address] = Object.values(addresses)
   const at = address?.lastIndexOf(':') ?? -1
-  if (address === undefined || at < 0) return places
-  return [...places, `host ${address.slice(0, at)}`, `port ${address.slice(at + 1)}`]
+  if (address === undefined || at < 0) return domains
+  return [...domains, `host ${address.slice(0, at)}`, `port ${address.slice(at + 1)}`]
 }
 
 export const hasLabels = ({ name, role, labels }: Instance, wanted: Labels): boolean =>
@@ -150,14 +151,14 @@ export function hash(text: string): number {
   return value
 }
 
-/** Spreads 32 bits evenly, as MurmurHash3 does at its end; 0 to 2^32 - 1. */
+/** MurmurHash3's finalizer. The result is from 0 to 2^32 - 1. */
 export function mix(value: number): number {
   let mixed = Math.imul(value ^ (value >>> 16), 0x85ebca6b)
   mixed = Math.imul(mixed ^ (mixed >>> 13), 0xc2b2ae35)
   return (mixed ^ (mixed >>> 16)) >>> 0
 }
 
-/** The names of what a strategy chose. Throws E_STRATEGY when it is anything but some of the instances that it was given. */
+/** The names of the instances that a strategy returned. Throws E_STRATEGY unless they are a subset of `instances`. */
 export function namesOf(chosen: unknown, instances: readonly Instance[]): string[] {
   if (!Array.isArray(chosen)) {
     const what = chosen instanceof Promise ? 'a promise' : shown(chosen)

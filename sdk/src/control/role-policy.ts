@@ -2,7 +2,7 @@ import type { Assignment__Output } from '@keeper/proto/wire'
 import { limits } from '../limits.js'
 import type { SessionLease } from './hold.js'
 
-/** What a role file demands of each process. The last-good file keeps it for a start without keepers. */
+/** The lifecycle settings from a role file. The last-good file keeps them for a start without keepers. */
 export type RolePolicy = Pick<Assignment__Output, 'hasSlots' | 'keepWhenCutOff' | 'startMs' | 'drainMs' | 'stopMs'>
 
 export const defaultPolicy: RolePolicy = {
@@ -22,13 +22,13 @@ export const policyOf = ({ hasSlots, keepWhenCutOff, startMs, drainMs, stopMs }:
   stopMs: stopMs || defaultPolicy.stopMs,
 })
 
-/** When `stop` of a holder that is cut off must have ended, because the keepers may name a successor. */
+/** The deadline for `stop` in a slot holder that is cut off. After it the keepers may name a successor. */
 export const stopEndsAtMs = ({ aliveUntilMs, ttlMs }: SessionLease): number =>
   aliveUntilMs + ttlMs * limits.cutOffStopShareMin
 
 /**
- * When a holder that is cut off loses its slot. A short `stop` begins early enough to get its whole time limit. A long one
- * does not, because every election would then stop the holder.
+ * The time at which a holder that is cut off gives up its slot. With a short stop timeout that is early enough for
+ * `stop` to get all of it. With a long one it is not, because every leader election would then stop the holder.
  */
 export function slotEndsAtMs(lease: SessionLease, { keepWhenCutOff, stopMs }: RolePolicy): number {
   const fits = !keepWhenCutOff && stopMs <= lease.ttlMs * limits.cutOffStopShareMax

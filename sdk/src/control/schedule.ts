@@ -1,6 +1,6 @@
-import { shown, wrong } from '../arguments.js'
+import { invalidArgument, shown } from '../arguments.js'
 
-/** The fields of a cron expression: name, least, greatest, and words for numbers. */
+/** The five fields of a cron expression, with their ranges and the names that stand for numbers. */
 const fields = [
   { name: 'minute', least: 0, most: 59, words: [] },
   { name: 'hour', least: 0, most: 23, words: [] },
@@ -16,39 +16,44 @@ const fields = [
 
 const daysOfMonth = [31, 29, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31]
 
-/** Throws E_INVALID_ARGUMENT for what is no cron expression of five fields, and for a date that never comes. */
+/** Throws E_INVALID_ARGUMENT for an invalid five-field cron expression, and for a date that never occurs. */
 export function checkCron(cron: unknown): asserts cron is string {
   const example = 'e.g. "30 4 * * *", every day at 4:30'
-  if (typeof cron !== 'string') throw wrong(`cron is ${shown(cron)}, not text; ${example}`)
+  if (typeof cron !== 'string') throw invalidArgument(`cron is ${shown(cron)}, not text; ${example}`)
   const parts = cron.trim().split(/\s+/)
   if (parts.length !== fields.length)
-    throw wrong(
+    throw invalidArgument(
       `cron ${shown(cron)}: expected 5 fields (minute hour day month weekday), got ${parts.length}; ${example}`,
     )
   const [, , days = [], months = []] = fields.map((field, at) => numbersOf(cron, parts[at] ?? '', field))
-  // With a weekday, too, either of both fires.
+  // With a weekday the expression fires on that weekday too, so any date is valid.
   if (parts[4] === '*' && !months.some((month) => days.some((day) => day <= (daysOfMonth[month - 1] ?? 0))))
-    throw wrong(`cron ${shown(cron)}: this date never comes`)
+    throw invalidArgument(`cron ${shown(cron)}: this date never comes`)
 }
 
-function numbersOf(cron: string, text: string, { name, least, most, words }: (typeof fields)[number]): number[] {
+function numbersOf(
+  cron: string,
+  text: string,
+  { name, least: min, most: max, words: aliases }: (typeof fields)[number],
+): number[] {
   const fail = (part: string) =>
-    wrong(`cron ${shown(cron)}: "${part}" is no ${name}: expected ${least} to ${most}, *, a range, a list or a step`)
+    invalidArgument(
+      `cron ${shown(cron)}: "${part}" is no ${name}: expected ${min} to ${max}, *, a range, a list or a step`,
+    )
   return text.split(',').flatMap((part) => {
     const [, from = '', to, step] = /^(\*|\w+)(?:-(\w+))?(?:\/(\d+))?$/.exec(part) ?? []
     const numberOf = (word: string): number => {
-      const at = (words as readonly string[]).indexOf(word.toLowerCase())
+      const at = (aliases as readonly string[]).indexOf(word.toLowerCase())
       const number = word !== '' && at >= 0 ? at : /^\d{1,2}$/.test(word) ? Number(word) : Number.NaN
-      if (!(number >= least && number <= most)) throw fail(part)
+      if (!(number >= min && number <= max)) throw fail(part)
       return number
     }
     if (from === '*' && to !== undefined) throw fail(part)
-    const first = from === '*' ? least : numberOf(from)
-    const last = from === '*' ? most : to === undefined ? first : numberOf(to)
+    const first = from === '*' ? min : numberOf(from)
+    const last = from === '*' ? max : to === undefined ? first : numberOf(to)
     const by = step === undefined ? 1 : Number(step)
-    // A step goes through a range.
-    if (last < first || by < 1 || by > most || (step !== undefined && from !== '*' && to === undefined))
-      throw fail(part)
+    // A step needs a range or `*`.
+    if (last < first || by < 1 || by > max || (step !== undefined && from !== '*' && to === undefined)) throw fail(part)
     return Array.from({ length: Math.floor((last - first) / by) + 1 }, (_, at) => first + at * by)
   })
 }
@@ -59,6 +64,6 @@ export function checkTimeZone(timeZone: unknown): asserts timeZone is string {
     if (typeof timeZone !== 'string' || timeZone === '') throw new RangeError()
     new Intl.DateTimeFormat('en', { timeZone })
   } catch {
-    throw wrong(`timeZone is ${shown(timeZone)}, not a time zone such as "Asia/Shanghai" or "UTC"`)
+    throw invalidArgument(`timeZone is ${shown(timeZone)}, not a time zone such as "Asia/Shanghai" or "UTC"`)
   }
 }

@@ -2,12 +2,12 @@ import { limits } from '../limits.js'
 import type { CancelTimer, Runtime } from '../runtime.js'
 import type { Reading } from '../telemetry/metrics.js'
 
-/** Steps from 0 to 1 in which each share travels. */
+/** The number of steps between 0 and 1 in the wire encoding of each value. */
 const steps = { load: 20, errors: 10_000 } as const
 
 export type ShareName = keyof typeof steps
 
-/** `keeper.load` and `keeper.errors`: two numbers from 0 to 1 that are read once a second. */
+/** Polls `keeper.load` and `keeper.errors` once a second. Each is a share: a number from 0 to 1. */
 export class Shares {
   readonly #runtime: Runtime
   readonly #changed: () => void
@@ -25,7 +25,7 @@ export class Shares {
     return Object.fromEntries([...this.#values].map(([name, value]) => [name, { value }]))
   }
 
-  /** 1 + the share in its steps; 0 when there is no figure. */
+  /** The wire encoding of a share: 1 + its number of steps, or 0 if there is no value. */
   stepOf(name: ShareName): number {
     const value = this.#values.get(name)
     return value === undefined ? 0 : 1 + Math.round(value * steps[name])

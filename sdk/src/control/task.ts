@@ -7,20 +7,20 @@ export type Ending =
   | { readonly kind: 'done'; readonly result: unknown }
   | { readonly kind: 'failed'; readonly reason: string; readonly code?: string }
 
-/** `late`: the time is over, but the callback runs until `ended` resolves. */
+/** `late`: the callback timed out, but it runs until `ended` resolves. */
 export type Outcome = Ending | { readonly kind: 'late'; readonly reason: string; readonly ended: Promise<Ending> }
 
 export interface TaskOptions {
-  /** Time without progress; Infinity: no limit. */
+  /** The limit on time without progress; Infinity: none. */
   readonly limitMs: number
-  /** Aborted when the time is over. */
+  /** Aborted at the timeout. */
   readonly controller: AbortController
   /** Stops waiting for the callback when `controller` is aborted. */
   readonly endsOnAbort?: boolean
   readonly onProgress?: (share: number, text: string) => void
 }
 
-/** Runs a callback within a time limit that each step of progress begins anew. Never rejects. */
+/** Runs a callback with a timeout that restarts at each increase of its progress. Never rejects. */
 export function runTask(
   runtime: Runtime,
   run: (task: Task) => unknown,
@@ -57,7 +57,7 @@ export function runTask(
     if (endsOnAbort)
       signal.addEventListener('abort', () => finish({ kind: 'late', reason: messageOf(signal.reason), ended }))
     const task: Task = { signal, progress }
-    // A callback that throws at once fails as one that rejects.
+    // A synchronous throw counts as a rejection.
     const ended = Promise.resolve()
       .then(() => run(task))
       .then(

@@ -1,17 +1,18 @@
-/** What a service developer sees of lifecycle, commands, discovery, locks and strategies. */
+/** The public types of lifecycle, commands, discovery, locks and strategies. */
 
+/** The context of a lifecycle callback or a command handler. */
 export interface Task {
-  /** Aborts when the work has become pointless: its time is over, or the instance is no longer active. */
+  /** Aborts when the callback times out or is cancelled, or when the instance is no longer active. */
   readonly signal: AbortSignal
-  /** A share from 0 to 1. Each greater one begins the time limit anew. */
+  /** Reports progress as a share from 0 to 1. Each increase restarts the timeout. */
   readonly progress: (share: number, text?: string) => void
 }
 
 /** What slots and locks have in common. */
 export interface Holding {
-  /** Greater than that of every earlier holder; fits a BIGINT. Check it where the work takes effect. */
+  /** A fencing token, greater than every earlier holder's; fits a BIGINT. Check it where the work takes effect. */
   readonly epoch: number
-  /** Aborts when another process may be the holder. Reading `aborted` reads the clock, so it works in a busy loop. */
+  /** Aborts when another process may be the holder. Reading `aborted` checks the clock, so it works in a busy loop. */
   readonly signal: AbortSignal
   /**
    * Throws E_SLOT_LOST or E_LOCK_LOST unless this process is the holder, with the caller's `epoch` if that is given.
@@ -20,18 +21,19 @@ export interface Holding {
   check(epoch?: number): void
 }
 
-/** A place in a role that one instance holds at a time. */
+/** One of a role's numbered positions. At most one instance holds it at a time. */
 export interface Slot extends Holding {
+  /** From 0 to `of` - 1. */
   readonly number: number
-  /** How many slots the role has. When that changes, each holder starts anew. Keepers before 0.4.0 do not tell it: 0. */
+  /** The role's number of slots. When it changes, each holder restarts. It is 0 with keepers before 0.4.0. */
   readonly of: number
 }
 
-/** Callbacks of a process' life. Each may be async; the instance moves on when it has resolved. */
+/** The lifecycle callbacks of a process. Each may be async; the state changes when it resolves. */
 export interface Life<Start> {
-  /** Resolved: the instance is active, and others find it. `signal` aborts when it stops. */
+  /** Starts the work. When it resolves, the instance is active and discoverable. `signal` aborts when it stops. */
   start?(task: Start): unknown
-  /** Nobody new is sent here any more. Resolve when nothing is left. */
+  /** Called when other processes no longer pick this instance. Resolve when the work in flight has finished. */
   drain?(task: Task): unknown
   /**
    * Called once for each `start` that resolved, also for one that resolved after its time limit. With `whenCutOff: stop`,
@@ -43,32 +45,33 @@ export interface Life<Start> {
 export type StartTask = Task & { readonly slot?: Slot }
 export type SlotTask = Task & { readonly slot: Slot }
 
-/** What one instance said of a command. */
+/** One instance's answer to a command. */
 export interface Answer<Result = unknown> {
   readonly instance: string
-  /** `unknown`: the process was lost while it ran, or had not answered in time; it may have happened. */
+  /** `unknown`: the process was lost or did not answer in time, so the command may have run. */
   readonly state: 'done' | 'failed' | 'refused' | 'unknown'
   readonly result?: Result
   readonly reason?: string
 }
 
 export interface CommandCallOptions {
-  /** Makes a repeated call the same one. Default: a new one. */
+  /** An idempotency key: calls with the same id are the same command. Default: a random id. */
   readonly id?: string
   /** How many instances run it at a time. Default: all. */
   readonly atOnce?: number
-  /** For each instance, without progress. It also bounds each wait for a keeper: E_TIMEOUT. Default: 30 s. */
+  /** Milliseconds that each instance may take without progress. Also limits each wait for a keeper. Default: 30 s. */
   readonly timeoutMs?: number
-  /** Ends the whole call with the signal's reason. A command that a keeper has accepted goes on. */
+  /** Rejects the call with the signal's reason. A command that a keeper has accepted continues. */
   readonly signal?: AbortSignal | undefined
 }
 
 /** A lock that this process holds. */
 export interface Lock extends Holding, AsyncDisposable {
+  /** Releases the lock. Resolves when a keeper has confirmed that, or when this process has left. */
   release(): Promise<void>
 }
 
-/** `joined`: it has not called `run`. */
+/** The lifecycle state of a process. `joined` means that it has not called `run`. */
 export type LifeState = 'joined' | 'standby' | 'starting' | 'active' | 'draining' | 'stopping'
 
 export type Labels = Readonly<Record<string, string>>
@@ -86,14 +89,14 @@ export interface Instance {
   readonly slot?: { readonly number: number; readonly epoch: number }
 }
 
-/** An instance, with what discovery knows beside it. */
+/** An instance with its connection state. */
 export interface Known {
   readonly instance: Instance
-  /** Its connection closed while its keeper lives. */
+  /** Its connection has closed while its keeper is up. */
   readonly away: boolean
 }
 
-/** What a strategy is asked for. */
+/** The request to a strategy. */
 export interface Ask {
   readonly key?: string
   readonly count: number
@@ -103,45 +106,50 @@ export interface Ask {
   readonly except?: Labels
 }
 
-/** Pure: the same instances and the same question give the same answer. */
+/** Picks instances, best first. It must be pure: the same arguments give the same result. */
 export type Strategy = (instances: readonly Instance[], ask: Ask) => readonly Instance[]
 
 /** A live list of a role's instances. */
 export interface Peers {
-  /** Everybody alive, whatever the state. */
+  /** All live instances, in any lifecycle state. */
   readonly all: readonly Instance[]
   /**
-   * An active one: with a key always the same, in a role with slots its holder or undefined; without a key the less
-   * loaded of two.
+   * Picks an active instance; undefined if there is none. The same key gives the same instance; in a role with slots
+   * that is the holder of the key's slot. Without a key it is the less loaded of two random instances.
    */
   pick(key?: string): Instance | undefined
-  /** Several, scattered over zones, hosts and ports, stable for a key. The holder of the key's slot comes first. */
+  /** Picks up to `count`, spread over zones, hosts and ports, stable for a key. The key's slot holder comes first. */
   pickMany(count: number, ask?: Omit<Ask, 'count'>): readonly Instance[]
-  /** The slot that a key belongs to, held or not. */
+  /** The slot that a key maps to, and its holder if any. Throws E_INVALID_ARGUMENT if the role has no slots. */
   slot(key: string): { readonly number: number; readonly holder: Instance | undefined }
-  /** Returns how to stop it. */
+  /** Calls `callback` after each change of the list. Returns a cancel function. */
   onChange(callback: () => void): () => void
 }
 
-/** `Peers` by a strategy that another process serves: it is asked for each choice. */
+/** `Peers` for a strategy that another process serves. Each pick is a remote call. */
 export interface AskedPeers extends Omit<Peers, 'pick' | 'pickMany'> {
-  /** The first of its choice. Rejects E_NOT_FOUND when nobody serves the strategy, E_STRATEGY when its answer is wrong, E_TIMEOUT. */
+  /**
+   * The strategy's first choice. Rejects E_NOT_FOUND if no process serves the strategy, E_STRATEGY if its result is
+   * invalid, and E_TIMEOUT.
+   */
   pick(key?: string): Promise<Instance | undefined>
+  /** Up to `count` instances, best first. Rejects as `pick`. */
   pickMany(count: number, ask?: Omit<Ask, 'count'>): Promise<readonly Instance[]>
 }
 
+/** A cluster event, as `onEvent` handlers get it. */
 export interface Event {
-  /** The same after a crash: give it to what the handler does, and its effect stays single. */
+  /** Stays the same when the event is delivered again after a crash. Use it as an idempotency key. */
   readonly id: string
   readonly kind: string
   readonly role?: string
   readonly instance?: string
-  /** Of `config.*` and `rollout.*`. */
+  /** Set for the kinds `config.*` and `rollout.*`. */
   readonly configs?: readonly string[]
   readonly revision?: number
-  /** Of `host.*`. */
+  /** Set for the kinds `host.*`. */
   readonly host?: string
-  /** Of `problem.*`. */
+  /** Set for the kinds `problem.*`. */
   readonly problem?: {
     /** As in `keeper status`, e.g. `crashing`. */
     readonly kind: string
@@ -151,9 +159,9 @@ export interface Event {
     readonly title: string
     /** Unix milliseconds. */
     readonly sinceMs: number
-    /** Of `problem.closed`. */
+    /** Unix milliseconds. Set for `problem.closed`. */
     readonly endedMs?: number
-    /** The first processes concerned, as `cluster/role/instance`. */
+    /** The first few affected processes, as `cluster/role/instance`. */
     readonly processes: readonly string[]
     readonly count: number
   }
@@ -163,7 +171,7 @@ export interface Event {
 
 /** One firing of a schedule. */
 export interface Firing {
-  /** The same after a crash. */
+  /** Stays the same when the firing is delivered again after a crash. Use it as an idempotency key. */
   readonly id: string
   /** When it was due. */
   readonly at: Date

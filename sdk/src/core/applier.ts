@@ -6,30 +6,30 @@ import { type ConfigSet, flagOnly } from './config-set.js'
 import { ofBrief, ofDelta } from './delta.js'
 import type { Entry } from './entry.js'
 import { Feed, type FeedDeps } from './feed.js'
-import { type Held, isLater, type Place, type Reported, wireState, withinFrame } from './held.js'
+import { type Held, isLater, type Position, type Reported, wireState, withinFrame } from './held.js'
 import type { Change, Done } from './listener.js'
 import { parseChecked, parseValue } from './values.js'
 
-/** One change of a push for a config that the process wants; `held` is undefined where it was removed. */
+/** One validated change of a subscribed config. `held` is undefined if the config was removed. */
 interface Prepared {
   readonly entry: Entry
   readonly held: Held | undefined
-  /** It came with an earlier push, and was withheld until now. */
+  /** The change came with an earlier push that was rejected, and was withheld until this one. */
   readonly late: boolean
 }
 
 /**
- * Takes pushes: every validate first, then all values at once, then the callbacks, then one answer. What was rejected
- * together is kept together: a later push that touches one of its configs brings the others with it.
+ * Applies pushes: it runs all validators, swaps all values at once, runs the callbacks, and sends one ack. The changes
+ * of a rejected push are withheld together: a later push that touches one of its configs retries the others with it.
  */
 export class Applier {
   readonly feed: Feed
   readonly #deps: FeedDeps
   #withheld: Map<string, ConfigChange__Output>[] = []
   #inProgress = 0
-  #idlers: (() => void)[] = []
+  #idleWaiters: (() => void)[] = []
   readonly #timers = new Set<CancelTimer>()
-  /** Values whose hash was looked at when they were made whole. */
+  /** Changes whose hash was already verified when their delta was expanded. */
   readonly #checked = new WeakSet<ConfigChange__Output>()
 
   constructor(deps: FeedDeps) {
@@ -37,24 +37,24 @@ export class Applier {
     this.#deps = deps
   }
 
-  /** Applies or refuses a push as a whole. Throws RangeError on numbers that are none. */
+  /** Applies or rejects a push as a whole. Throws RangeError for an unsafe integer. */
   receive(push: Push__Output, clusterId: string): void {
-    const place = { clusterId, storeEpoch: toSafe(push.storeEpoch), revision: toSafe(push.revision) }
+    const position = { clusterId, storeEpoch: toSafe(push.storeEpoch), revision: toSafe(push.revision) }
     const wanted = push.changes.filter((change) => this.#deps.configs.entry(change.name))
-    const mine = wanted.map((change) => this.#whole(change, push))
-    this.feed.inTurn(
+    const mine = wanted.map((change) => this.#expandDelta(change, push))
+    this.feed.enqueue(
       mine.map(({ name }) => name),
-      () => this.#sort(place, mine),
+      () => this.#applyOrAckAgain(position, mine),
     )
   }
 
-  #sort(place: Place, mine: readonly ConfigChange__Output[]): void {
-    const fresh = mine.filter((change) => isLater(placeOf(change, place), this.#entryOf(change)?.held))
-    if (fresh.length > 0) this.#take(place, this.#withWithheld(fresh), new Set(fresh))
-    else if (mine.length > 0) this.#repeat(place, mine)
+  #applyOrAckAgain(position: Position, mine: readonly ConfigChange__Output[]): void {
+    const fresh = mine.filter((change) => isLater(positionOf(change, position), this.#entryOf(change)?.held))
+    if (fresh.length > 0) this.#validateAndSwap(position, this.#withWithheld(fresh), new Set(fresh))
+    else if (mine.length > 0) this.#ackAgain(position, mine)
   }
 
-  /** The stream is gone: the next hello says what is held, and the keeper sends anew what is not. */
+  /** Drops withheld changes after a lost stream. The next hello makes the keeper send them again. */
   forgetWithheld(): void {
     this.#withheld = []
     this.feed.forgetPushes()
@@ -62,7 +62,7 @@ export class Applier {
 
   /** Resolves when no callback of any push is running. */
   idle(): Promise<void> {
-    return new Promise((resolve) => (this.#inProgress === 0 ? resolve() : this.#idlers.push(resolve)))
+    return new Promise((resolve) => (this.#inProgress === 0 ? resolve() : this.#idleWaiters.push(resolve)))
   }
 
   close(): void {
@@ -71,7 +71,7 @@ export class Applier {
     this.#timers.clear()
   }
 
-  /** A callback that belongs to no push (`initial`): counted for `idle`, a failure is reported for the values held. */
+  /** Tracks an `initial` callback, which has no push. `idle` waits for it. A failure is acked for the held values. */
   track(entries: readonly Entry[]): Done {
     const done = this.#begin()
     const swaps = entries.map((entry) => ({ entry, held: entry.held, late: false, goodBefore: entry.good }))
@@ -82,11 +82,11 @@ export class Applier {
     }
   }
 
-  /** A value told as a difference, made whole. Throws E_FRAME_GARBAGE: after a new hello the keeper knows what is held. */
-  #whole(change: ConfigChange__Output, push: Push__Output): ConfigChange__Output {
+  /** Expands a delta to the full value. Throws E_FRAME_GARBAGE, which reconnects and so resyncs the base. */
+  #expandDelta(change: ConfigChange__Output, push: Push__Output): ConfigChange__Output {
     if (change.delta.length === 0) return change
     const entry = this.#entryOf(change)
-    // A last good value was claimed, though no call may have taken it up yet.
+    // The hello may have claimed a last good value that no call has adopted yet.
     const held = entry?.held ?? entry?.good
     const whole = change.check.length > 0 ? ofBrief(change, held, push.revision) : ofDelta(change, held)
     this.#checked.add(whole)
@@ -106,44 +106,49 @@ export class Applier {
     return [...together.values()]
   }
 
-  #take(place: Place, changes: readonly ConfigChange__Output[], fresh: ReadonlySet<ConfigChange__Output>): void {
+  #validateAndSwap(
+    position: Position,
+    changes: readonly ConfigChange__Output[],
+    fresh: ReadonlySet<ConfigChange__Output>,
+  ): void {
     let prepared: Prepared[]
     try {
-      prepared = changes.flatMap((change) => this.#prepare(change, place, !fresh.has(change)))
+      prepared = changes.flatMap((change) => this.#prepare(change, position, !fresh.has(change)))
     } catch (error) {
-      this.#reject(place, changes, messageOf(error))
+      this.#reject(position, changes, messageOf(error))
       return
     }
     this.feed.check(new Map(prepared.map(({ entry, held }) => [entry, held])), (refusal) =>
-      refusal === undefined ? this.#swap(place, prepared) : this.#reject(place, changes, refusal),
+      refusal === undefined ? this.#swap(position, prepared) : this.#reject(position, changes, refusal),
     )
   }
 
-  #prepare(change: ConfigChange__Output, place: Place, late: boolean): Prepared[] {
+  #prepare(change: ConfigChange__Output, position: Position, late: boolean): Prepared[] {
     const entry = this.#entryOf(change)
     if (!entry) return []
     if (change.removed) return [{ entry, held: undefined, late }]
     const value = readValue(change, this.#checked.has(change))
     entry.validate(value)
     const { name, hash, value: bytes, secret } = change
-    return [{ entry, late, held: { name, ...placeOf(change, place), hash, value, bytes, secret } }]
+    return [{ entry, late, held: { name, ...positionOf(change, position), hash, value, bytes, secret } }]
   }
 
-  #reject(place: Place, changes: readonly ConfigChange__Output[], reason: string): void {
+  #reject(position: Position, changes: readonly ConfigChange__Output[], reason: string): void {
     const nowMs = this.#deps.runtime.wallMs()
     const entries = changes.flatMap((change) => this.#entryOf(change) ?? [])
     this.#withheld.push(new Map(changes.map((change) => [change.name, change])))
-    this.#deps.log.warn({ revision: place.revision, reason }, `config r${place.revision} rejected: ${reason}`)
+    this.#deps.log.warn({ revision: position.revision, reason }, `config r${position.revision} rejected: ${reason}`)
     const without = entries.filter((entry) => !this.#deps.configs.adoptGood(entry))
     for (const entry of entries) {
       entry.report('rejected', cutReason(reason), nowMs)
       this.feed.rejected(entry)
     }
-    this.#report(place, 'rejected', reason, entries)
-    for (const entry of without) entry.fail(new KeeperClientError('E_REJECTED', reason, { revision: place.revision }))
+    this.#report(position, 'rejected', reason, entries)
+    for (const entry of without)
+      entry.fail(new KeeperClientError('E_REJECTED', reason, { revision: position.revision }))
   }
 
-  #swap(place: Place, prepared: readonly Prepared[]): void {
+  #swap(position: Position, prepared: readonly Prepared[]): void {
     const nowMs = this.#deps.runtime.wallMs()
     const changes = new Map<string, Change>()
     const swaps = prepared.map(({ entry, held, late }) => {
@@ -151,73 +156,75 @@ export class Applier {
       const moved = held ? moveTo(entry, held) : removeFrom(entry, this.#deps.configs)
       if (moved) changes.set(entry.name, moved)
       entry.report('received', '', nowMs)
-      entry.onFed?.(place)
+      entry.onFed?.(position)
       return { entry, held: entry.held, late, goodBefore }
     })
-    if (prepared.some(({ entry }) => entry.onFed)) this.#report(place, 'received', '', [])
+    if (prepared.some(({ entry }) => entry.onFed)) this.#report(position, 'received', '', [])
     this.#deps.goodChanged()
     for (const { entry } of prepared) if (entry.held) entry.wake()
-    this.#callBack(place, swaps, changes)
+    this.#callBack(position, swaps, changes)
   }
 
-  #callBack(place: Place, swaps: readonly SwapOf[], changes: ReadonlyMap<string, Change>): void {
+  #callBack(position: Position, swaps: readonly Swap[], changes: ReadonlyMap<string, Change>): void {
     const done = this.#begin()
     let cancelReceived: CancelTimer = () => {}
     const progress = new Progress((failures) => {
       cancelReceived()
       this.#timers.delete(cancelReceived)
-      this.#conclude(place, swaps, failures)
+      this.#conclude(position, swaps, failures)
       done()
     })
-    this.#deps.configs.deliver({ revision: place.revision, changes }, () => progress.add())
+    this.#deps.configs.deliver({ revision: position.revision, changes }, () => progress.add())
     if (progress.started()) return
-    cancelReceived = this.#deps.runtime.setTimer(limits.receivedAfterMs, () => this.#report(place, 'received', '', []))
+    cancelReceived = this.#deps.runtime.setTimer(limits.receivedAfterMs, () =>
+      this.#report(position, 'received', '', []),
+    )
     this.#timers.add(cancelReceived)
   }
 
-  /** Says how a push went, unless later ones took the place of all that it brought. */
-  #conclude(place: Place, swaps: readonly SwapOf[], failures: readonly string[]): void {
-    const standing = swaps.filter(({ entry, held }) => entry.held === held && !entry.onFed)
-    if (standing.length === 0) return
+  /** Acks a push as applied or failed, unless later pushes have replaced all its values. */
+  #conclude(position: Position, swaps: readonly Swap[], failures: readonly string[]): void {
+    const current = swaps.filter(({ entry, held }) => entry.held === held && !entry.onFed)
+    if (current.length === 0) return
     const reported: Reported = failures.length > 0 ? 'failed' : 'applied'
     const reason = cutReason(failures.join('; '))
-    for (const { entry, goodBefore } of standing) {
+    for (const { entry, goodBefore } of current) {
       entry.report(reported, reason, this.#deps.runtime.wallMs())
       if (reported === 'failed' && entry.good === entry.held) entry.good = goodBefore
     }
-    if (reported === 'failed') this.#warnFailed(place, reason)
-    const differs = ({ entry, held, late }: SwapOf): boolean => late || entry.held !== held || entry.onFed !== undefined
+    if (reported === 'failed') this.#warnFailed(position, reason)
+    const differs = ({ entry, held, late }: Swap): boolean => late || entry.held !== held || entry.onFed !== undefined
     const named = reported === 'failed' ? swaps : swaps.filter(differs)
     this.#report(
-      place,
+      position,
       reported,
       reason,
       named.map(({ entry }) => entry),
     )
   }
 
-  #warnFailed(place: Place, reason: string): void {
-    this.#deps.log.warn({ revision: place.revision, reason }, `config r${place.revision} failed: ${reason}`)
+  #warnFailed(position: Position, reason: string): void {
+    this.#deps.log.warn({ revision: position.revision, reason }, `config r${position.revision} failed: ${reason}`)
     this.#deps.goodChanged()
   }
 
-  /** The keeper sends again what is held: its ledger lacks our word. */
-  #repeat(place: Place, changes: readonly ConfigChange__Output[]): void {
+  /** Acks again when the keeper resends values that are already held, because its ledger lacks the ack. */
+  #ackAgain(position: Position, changes: readonly ConfigChange__Output[]): void {
     const entries = changes.flatMap((change) => this.#entryOf(change) ?? [])
     const worst = entries.find((entry) => entry.reported !== 'applied') ?? entries[0]
     const pending = entries.filter((entry) => entry.onFed && entry.reported === 'received')
-    for (const entry of pending) this.feed.repeated(entry, place)
-    // A config that an answer names counts as the one that runs.
+    for (const entry of pending) this.feed.repeated(entry, position)
+    // The keeper takes a config that an ack names as running, so pending ones are left out.
     const named = entries.filter((entry) => !pending.includes(entry))
-    if (worst) this.#report(place, worst.reported, worst.reason, named)
+    if (worst) this.#report(position, worst.reported, worst.reason, named)
   }
 
-  #report(place: Place, reported: Reported, reason: string, entries: readonly Entry[]): void {
+  #report(position: Position, reported: Reported, reason: string, entries: readonly Entry[]): void {
     this.#deps.ack({
-      storeEpoch: place.storeEpoch,
-      revision: place.revision,
+      storeEpoch: position.storeEpoch,
+      revision: position.revision,
       state: wireState[reported],
-      // A plain answer stays a handful of bytes: keepers read those without the general decoder.
+      // An ack without a reason stays tiny, and keepers read it without the general decoder.
       ...(reason === '' ? {} : { reason: cutReason(reason) }),
       atUnixMs: this.#deps.runtime.wallMs(),
       configs: withinFrame(entries.map((entry) => entry.asHeld())),
@@ -228,17 +235,17 @@ export class Applier {
     this.#inProgress++
     return () => {
       if (--this.#inProgress > 0) return
-      for (const resolve of this.#idlers.splice(0)) resolve()
+      for (const resolve of this.#idleWaiters.splice(0)) resolve()
     }
   }
 }
 
-/** One config after its value was put in place. */
-interface SwapOf extends Prepared {
+/** One config after its value was swapped in. */
+interface Swap extends Prepared {
   readonly goodBefore: Held | undefined
 }
 
-const placeOf = (change: ConfigChange__Output, push: Place): Place => ({
+const positionOf = (change: ConfigChange__Output, push: Position): Position => ({
   clusterId: push.clusterId,
   storeEpoch: push.storeEpoch,
   revision: toSafe(change.revision),
@@ -292,13 +299,13 @@ class Progress {
     this.#finish = finish
   }
 
-  /** One more to wait for: call the returned function when it is done. */
+  /** Counts one more callback. Call the returned function when it is done. */
   add(): (failure: string | undefined) => void {
     this.#outstanding++
     return (failure) => this.#done(failure)
   }
 
-  /** Every callback was started. True when all are done already. */
+  /** Call it once all callbacks have started. Returns true if all are already done. */
   started(): boolean {
     this.#done(undefined)
     return this.#outstanding === 0

@@ -1,19 +1,19 @@
 import { limits } from '../limits.js'
 
-/** Full jitter: anything between nothing and twice the mean, so that many clients never come back as one. */
+/** Full jitter: a delay from 0 to twice the mean, so that clients do not retry together. `unit` is in [0, 1). */
 export const jittered = (meanMs: number, unit: number): number => unit * 2 * meanMs
 
 /**
- * How long to wait before the next attempt. One endpoint that fails is no reason to wait for the next one: only a round
- * of them that failed doubles the mean, up to `backoffMaxMs`. A keeper may set the first mean, bounded, and may name
- * the wait itself, once: it knows how many others come.
+ * The reconnect backoff. The mean delay doubles only after all endpoints have failed, up to `backoffMaxMs`. A keeper
+ * may set the first mean, within a limit. It may also set the next delay exactly, because it knows how many clients
+ * are reconnecting.
  */
 export class Backoff {
   readonly #unit: () => number
   #firstMeanMs: number = limits.backoffFirstMs
   #ceilingMs: number = limits.backoffMaxMs
   #failures = 0
-  #askedMs = 0
+  #requestedMs = 0
 
   constructor(unit: () => number) {
     this.#unit = unit
@@ -24,15 +24,15 @@ export class Backoff {
     this.#firstMeanMs = Math.min(meanMs, limits.backoffServerMaxMs) || limits.backoffFirstMs
   }
 
-  /** Keepers that come back give a session its TTL, so a short TTL shortens the waits. */
+  /** Lowers the longest delay for a short TTL, because restarted keepers give a session only one TTL to return. */
   setTtl(ttlMs: number): void {
     const { backoffMaxMs, backoffAskingMaxMs, backoffTtlShare } = limits
     this.#ceilingMs = Math.max(backoffAskingMaxMs, Math.min(backoffMaxMs, ttlMs * backoffTtlShare))
   }
 
-  /** The keeper named the wait before the next attempt; 0 leaves it to us. */
-  askOnce(waitMs: number): void {
-    this.#askedMs = Math.min(waitMs, limits.backoffServerMaxMs)
+  /** Sets the next delay to the one that the keeper requested; 0 means none was requested. */
+  setNextDelay(waitMs: number): void {
+    this.#requestedMs = Math.min(waitMs, limits.backoffServerMaxMs)
   }
 
   reset(): void {
@@ -40,12 +40,12 @@ export class Backoff {
   }
 
   /**
-   * Milliseconds to wait now. `quick`: this round has not asked every endpoint yet. `isAsking`: a call waits, and an answer
-   * after its deadline would not help it.
+   * The next delay in milliseconds. `quick`: this round still has untried endpoints. `isAsking`: a call is pending, so
+   * the delay stays short enough for its deadline.
    */
   next(quick = false, isAsking = false): number {
-    const askedMs = this.#askedMs
-    this.#askedMs = 0
+    const askedMs = this.#requestedMs
+    this.#requestedMs = 0
     if (askedMs > 0) return askedMs
     if (quick) return jittered(this.#firstMeanMs, this.#unit())
     const ceilingMs = Math.max(isAsking ? limits.backoffAskingMaxMs : this.#ceilingMs, this.#firstMeanMs)

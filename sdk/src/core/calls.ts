@@ -16,32 +16,32 @@ import { limits } from '../limits.js'
 import type { Runtime } from '../runtime.js'
 import { Outstanding, Pending, type RequestsHost } from './outstanding.js'
 
-/** How a call ends early, and how it is answered in parts. */
-export interface CallParts<M extends Method> {
+/** The options of a call. */
+export interface CallOptions<M extends Method> {
   readonly signal?: AbortSignal | undefined
-  /** Gets the parts of the answer before the last. */
+  /** Receives each result before the last one. */
   readonly onPart?: (part: Plain.Responses[M]) => void
   /** Bounds each wait for a keeper that accepts the call. Default: no limit. */
   readonly timeoutMs?: number
-  /** It stays open by design, so a missing answer says nothing about the keeper. */
+  /** The call stays open by design, so a missing answer is no sign of a hung keeper. */
   readonly standing?: boolean
-  /** It states what this process wants, so it is also repeated when the keeper is full or busy. */
+  /** The call must get through, so it is also retried when the keeper is full or busy. */
   readonly insistent?: boolean
   /** Key/value requests wait for its first part. */
   readonly barrier?: boolean
 }
 
-/** A function gives the request for each attempt. */
+/** A request, or a function that builds it for each attempt. */
 export type RequestOf<M extends Method> = Plain.Requests[M] | (() => Plain.Requests[M])
 
 /** As `Calls.call`. */
 export type Caller = <M extends Method>(
   method: M,
   request: RequestOf<M>,
-  parts?: CallParts<M>,
+  options?: CallOptions<M>,
 ) => Promise<Plain.Responses[M] | undefined>
 
-interface Call extends Omit<CallParts<Method>, 'onPart'> {
+interface Call extends Omit<CallOptions<Method>, 'onPart'> {
   readonly method: Method
   write(form: CallForm): object
   takePart(form: CallForm, result: Result__Output): void
@@ -57,7 +57,7 @@ export class Calls {
   readonly #host: RequestsHost & { send(frame: ClientFrame): void }
   readonly #open: Outstanding<Call, Result__Output>
   readonly #barriers = new Set<PendingCall>()
-  /** What the keeper serves; undefined without a stream. */
+  /** The bits of `Welcome.serves`; undefined without a stream. */
   #serves: number | undefined
   #form: CallForm = typedCalls
 
@@ -85,22 +85,22 @@ export class Calls {
   call<M extends Method>(
     method: M,
     request: RequestOf<M>,
-    parts: CallParts<M> = {},
+    options: CallOptions<M> = {},
   ): Promise<Plain.Responses[M] | undefined> {
     const write = (form: CallForm): object =>
       form.writeCall(method, typeof request === 'function' ? request() : request)
     const takePart = (form: CallForm, result: Result__Output): void => {
       const part = form.readResult(method, result)
-      if (part) parts.onPart?.(part)
+      if (part) options.onPart?.(part)
     }
     const read = (result: Result__Output): unknown => this.#form.readResult(method, result)
     return new Promise<unknown>((resolve, reject) => {
       checkSize(method, () => write(this.#form))
-      const call = new Pending({ ...parts, method, write, takePart }, { read, resolve, reject })
-      call.isUrgent = !parts.standing || parts.barrier === true
+      const call = new Pending({ ...options, method, write, takePart }, { read, resolve, reject })
+      call.isUrgent = !options.standing || options.barrier === true
       const leastMs = this.#serves === undefined ? 0 : limits.receiptMsMin
-      this.#open.add(call, { timeoutMs: Math.max(parts.timeoutMs ?? Infinity, leastMs), signal: parts.signal })
-      if (parts.barrier) this.#barriers.add(call)
+      this.#open.add(call, { timeoutMs: Math.max(options.timeoutMs ?? Infinity, leastMs), signal: options.signal })
+      if (options.barrier) this.#barriers.add(call)
       this.#send(call)
     }) as Promise<Plain.Responses[M] | undefined>
   }
@@ -142,7 +142,7 @@ export class Calls {
   }
 
   close(error: KeeperClientError): void {
-    // A command that was sent goes on without this process.
+    // Marks the calls as unsent, so that no cancel goes out. A command that was sent continues without this process.
     this.away()
     this.#open.close(error)
   }

@@ -2,13 +2,13 @@ import { type Push__Output, type PushChunk__Output, push, toSafe } from '@keeper
 import { KeeperClientError } from '../errors.js'
 import { limits } from '../limits.js'
 
-/** Puts a push together that came in pieces. Memory is taken as pieces come, never as they are announced. */
+/** Reassembles a push from its chunks. It allocates only for bytes received, never for the announced size. */
 export class ChunkAssembler {
   #pieces: Buffer[] = []
   #received = 0
   #total = 0
 
-  /** The push once its last piece is there. Throws E_FRAME_GARBAGE or E_TOO_LARGE on what cannot be one. */
+  /** Returns the push after its last chunk. Throws E_FRAME_GARBAGE or E_TOO_LARGE for an invalid chunk. */
   add(chunk: PushChunk__Output): Push__Output | undefined {
     const offset = toSafe(chunk.offset)
     if (offset === 0) this.clear(toSafe(chunk.totalBytes))

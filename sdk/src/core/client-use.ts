@@ -6,13 +6,13 @@ import type { Listener } from './listener.js'
 import type { RequestBody, RequestOptions } from './requests.js'
 
 /**
- * What one `Keeper` does with a client. Several `Keeper`s of a process may share the client: `end` ends what this one
- * began, and nothing of the others.
+ * One `Keeper`'s share of a client. Several `Keeper`s of a process may use the same client, so `end` cancels only the
+ * subscriptions and listeners that this one has made.
  */
 export class ClientUse {
   readonly client: Client
   readonly #ends = new Set<(reason: KeeperClientError | undefined) => void>()
-  /** Configs that were asked for and given; each is wanted once, however often it was asked for. */
+  /** The configs that this `Keeper` has returned. It holds one reference to each, however often it was requested. */
   readonly #kept = new Set<Entry>()
   #ended: Connection | undefined
 
@@ -38,13 +38,13 @@ export class ClientUse {
     return this.#ended ? Promise.reject(stopped()) : this.client.requests.ask(body, read, options)
   }
 
-  /** `entry`, which was wanted, stays so until the end. */
+  /** Takes over the caller's reference to `entry`, and keeps the config subscribed until `end`. */
   keep(entry: Entry): void {
     if (this.#kept.has(entry)) this.client.configs.unwant(entry)
     else this.#kept.add(entry)
   }
 
-  /** Has `listener` called from now on; `initial`: also for the values there are, once this turn is over. */
+  /** Registers a config listener. With `initial` it is also called for the current values, asynchronously. */
   listen(listener: Listener, initial: boolean): () => void {
     if (this.#ended) return () => {}
     const close = this.client.configs.listen(listener)
@@ -57,7 +57,7 @@ export class ClientUse {
     const stop = this.client.watch(callback)
     return this.untilEnd((reason) => {
       stop()
-      if (reason && this.client.connection.state !== 'left') this.client.tell(callback, this.connection)
+      if (reason && this.client.connection.state !== 'left') this.client.notify(callback, this.connection)
     })
   }
 

@@ -9,9 +9,9 @@ import { Control } from '../control/control.js'
 import { HandlerScope } from '../control/handler-scope.js'
 import type { RememberedPeers } from '../control/peer-list.js'
 import type { RolePolicy } from '../control/role-policy.js'
+import type { SlotHolding } from '../control/slot-holding.js'
 import { KeeperClientError, messageOf } from '../errors.js'
 import type { Logger } from '../logger.js'
-import type { SlotHolding } from '../program-link.js'
 import type { Runtime } from '../runtime.js'
 import type { CaptureProfile } from '../telemetry/profiler.js'
 import type { Usage } from '../telemetry/sampler.js'
@@ -28,14 +28,18 @@ import type { RequestsHost } from './outstanding.js'
 import { Requests } from './requests.js'
 import { Session } from './session.js'
 
-/** `fenced`: a newer incarnation took this one's place, for good. It stops, and keeps its configs. */
+/**
+ * `joining`: before the first welcome. `live`: connected. `away`: disconnected, and retrying. `left`: after `leave`.
+ * `fenced`: a newer process took this name, permanently. The lifecycle stops, and configs keep their last values.
+ */
 export type ConnectionState = 'joining' | 'live' | 'away' | 'fenced' | 'left'
 
+/** The state of this process's connection to the keepers. */
 export interface Connection {
   readonly state: ConnectionState
   /** When this state began. */
   readonly since: Date
-  /** The keeper that this process talks, or last talked, to. */
+  /** The address of the current keeper, or of the last one. */
   readonly endpoint: string
   /** The newest config revision it runs with; undefined when there is none. */
   readonly revision: number | undefined
@@ -43,12 +47,12 @@ export interface Connection {
   readonly error: KeeperClientError | undefined
 }
 
-/** What the process knew before: from the last-good file. */
+/** The content of the last-good file. */
 export interface Memory {
   readonly clusterId: string
   readonly endpoint: string | undefined
   readonly good: ReadonlyMap<string, Held>
-  /** Who was in the roles that it followed; absent: none is known. */
+  /** The discovery lists by role; absent if there are none. */
   readonly lists?: ReadonlyMap<string, RememberedPeers>
   /** Absent in files of earlier versions. */
   readonly policy?: RolePolicy | undefined
@@ -64,7 +68,7 @@ export interface ClientDeps {
   readonly endpoints: readonly string[]
   readonly ttlMs: number
   readonly memory: Memory
-  /** What the process uses; absent in a simulation. */
+  /** Samples the process's resource usage; absent in a simulation. */
   readonly takeUsage?: (() => Usage | undefined) | undefined
   /** Profiles the process; absent where that is forbidden. */
   readonly captureProfile?: CaptureProfile | undefined
@@ -77,8 +81,8 @@ export interface ClientDeps {
 }
 
 /**
- * The SDK without its edges: one session, its configs, its requests, and one outbox that is emptied once a turn. It
- * knows no socket, file, clock or chance of its own.
+ * The core of the SDK: one session, its configs, its requests, and an outbox that is flushed once per tick. It does no
+ * I/O. Sockets, files, the clock and randomness all come through `ClientDeps`.
  */
 export class Client {
   readonly configs: ConfigSet
@@ -92,16 +96,16 @@ export class Client {
   #state: ConnectionState = 'joining'
   #since: Date
   #fencedOut = false
-  /** Its first session takes up a slot. */
+  /** The first session takes over a predecessor's slot, so its welcome must not end that slot. */
   #isClaiming: boolean
   #error: KeeperClientError | undefined
   #clusterId: string
-  /** After a restore the keepers leave a process of an agent the values that it names, if they are made for its program. */
+  /** The store epoch, under an agent. Keepers let such a process keep pre-restore values that fit its program. */
   #restoredEpoch = 0
   #goodEndpoint: string | undefined
   #failedAttempts = 0
   #acks: Ack[] = []
-  /** By name, the number of the subscription that the keeper knows. */
+  /** The subscriptions that were sent to the keeper: by config name, the value of `Entry.subscription`. */
   #subscribed: ReadonlyMap<string, number> = new Map()
   #subscriptionsChanged = false
   #subscribeId = 0
@@ -169,17 +173,17 @@ export class Client {
     return this.session.id
   }
 
-  /** True once every endpoint was tried, and none has ever answered. */
+  /** True once there were as many failed attempts as there are endpoints. */
   get everyEndpointFailed(): boolean {
     return this.#failedAttempts >= this.#endpoints.size
   }
 
-  /** A newer incarnation took this one's place, and with it the last-good file. */
+  /** True if a newer process took this name. The last-good file then belongs to that process. */
   get fencedOut(): boolean {
     return this.#fencedOut
   }
 
-  /** What the last-good file shall remember. */
+  /** The content to save in the last-good file. */
   get memory(): Memory {
     const good = new Map(this.configs.goodValues().map((held) => [held.name, held]))
     return {
@@ -195,16 +199,16 @@ export class Client {
     this.session.start(this.#clusterId)
   }
 
-  /** Called at each change of state; while joining also at each failed attempt. Returns how to stop it. */
+  /** Calls `callback` at each change of state, and at each failed attempt while joining. Returns a cancel function. */
   watch(callback: (connection: Connection) => unknown): () => void {
-    // A function of its own per call, so that a callback given twice is called twice.
+    // Each registration gets its own wrapper, so that a callback given twice is called twice.
     const listener = (connection: Connection) => callback(connection)
     this.#listeners.add(listener)
     return () => this.#listeners.delete(listener)
   }
 
-  /** Calls one of them; what it throws, at once or later, is logged. */
-  tell(listener: (connection: Connection) => unknown, connection: Connection): void {
+  /** Calls one connection listener, and logs its error or rejection. */
+  notify(listener: (connection: Connection) => unknown, connection: Connection): void {
     const warn = (error: unknown) => this.#deps.log.warn({ error }, `a connection callback failed: ${messageOf(error)}`)
     try {
       const result = listener(connection)
@@ -214,7 +218,7 @@ export class Client {
     }
   }
 
-  /** Has `listener` called for the values there are, once this turn is over. */
+  /** Calls `listener` for the current values, asynchronously. */
   callInitially(listener: Listener): void {
     const entries = [...listener.names].flatMap((name) => this.configs.entry(name) ?? [])
     const round = initialRound(entries)
@@ -223,8 +227,8 @@ export class Client {
     this.#deps.runtime.defer(() => listener.drain())
   }
 
-  /** A call waits for the first value of a config: one line that says why, and where to look. */
-  tellWaiting({ name, absent }: Entry): void {
+  /** Logs why a call still waits for the first value of a config. */
+  logWaiting({ name, absent }: Entry): void {
     const why = absent
       ? 'it does not exist. `keeper status` lists the configs'
       : this.#state === 'live'
@@ -233,14 +237,14 @@ export class Client {
     this.#deps.log.warn({ config: name, state: this.#state }, `keeper: waiting for config ${name}: ${why}`)
   }
 
-  /** No keeper answered while joining: go on with the last good values. */
+  /** Starts from the last good values, because no keeper answered while joining. */
   startAway(): void {
     this.configs.away()
     this.control.lifecycle.startAlone()
-    this.#become('away', this.#error)
+    this.#setState('away', this.#error)
   }
 
-  /** Sends what still waits to be sent, and ends. Resolves when the keeper has taken it, or after a bounded wait. */
+  /** Flushes the outbox and ends the session. Resolves when the keeper has confirmed that, or after a timeout. */
   leave(reason: string): Promise<void> {
     this.#left ??= this.#leave(reason)
     return this.#left
@@ -254,7 +258,7 @@ export class Client {
     this.applier.close()
     this.requests.close(error)
     this.control.close(error)
-    this.#become('left', undefined)
+    this.#setState('left', undefined)
     return new Promise((resolve) => this.session.leave(reason, resolve))
   }
 
@@ -302,7 +306,7 @@ export class Client {
     this.requests.welcomed(welcome.resumed)
     this.configs.live()
     this.configs.answered(welcome)
-    this.#become('live', undefined)
+    this.#setState('live', undefined)
     this.control.welcomed(welcome.serves)
     this.#flushSoon()
   }
@@ -311,13 +315,13 @@ export class Client {
     this.applier.forgetWithheld()
     this.control.away()
     this.configs.away()
-    this.#become('away', error)
+    this.#setState('away', error)
   }
 
   #attemptFailed(error: KeeperClientError): void {
     this.#failedAttempts++
     this.#error = error
-    if (this.#state === 'joining') this.#tell()
+    if (this.#state === 'joining') this.#notifyAll()
   }
 
   #fenced(cause: KeeperClientError): void {
@@ -330,7 +334,7 @@ export class Client {
     this.configs.away()
     this.configs.failWaiting(error)
     this.requests.close(error)
-    this.#become('fenced', error)
+    this.#setState('fenced', error)
   }
 
   #receive(frame: ServerFrame__Output): void {
@@ -339,16 +343,16 @@ export class Client {
     for (const reply of frame.replies?.replies ?? []) this.requests.onReply(reply)
   }
 
-  #become(state: ConnectionState, error: KeeperClientError | undefined): void {
+  #setState(state: ConnectionState, error: KeeperClientError | undefined): void {
     this.#state = state
     this.#error = error
     this.#since = new Date(this.#deps.runtime.wallMs())
-    this.#tell()
+    this.#notifyAll()
   }
 
-  #tell(): void {
+  #notifyAll(): void {
     const { connection } = this
-    for (const listener of [...this.#listeners]) this.tell(listener, connection)
+    for (const listener of [...this.#listeners]) this.notify(listener, connection)
   }
 
   #ack(ack: Ack): void {
@@ -356,7 +360,7 @@ export class Client {
     this.#flushSoon()
   }
 
-  /** What is sent in one turn goes out together. */
+  /** Flushes the outbox at the end of this tick, so that its messages are batched. */
   #flushSoon(): void {
     if (this.#flushing) return
     this.#flushing = true
@@ -374,7 +378,7 @@ export class Client {
     for (const requests of this.requests.take()) this.session.send({ requests })
   }
 
-  /** A name that was let go and is wanted again is cancelled and asked for in one frame: keepers cancel first. */
+  /** Sends changed subscriptions. A renewed one is in both `cancel` and `names`, because keepers cancel first. */
   #sendSubscriptions(): void {
     if (!this.#subscriptionsChanged) return
     this.#subscriptionsChanged = false
@@ -389,5 +393,5 @@ export class Client {
   }
 }
 
-/** Bits in hello: values may come as differences (1), and those in the brief form (2); `queued` frames are welcome (8). */
+/** `Hello.features`: this SDK accepts deltas (1), deltas in the brief form (2) and `queued` frames (8). */
 const FEATURES = 1 | 2 | 8

@@ -8,8 +8,8 @@ import { type Held, withinFrame } from './held.js'
 import type { Done, Listener, Round } from './listener.js'
 import { runValidate, type Validate } from './validators.js'
 
-/** What a keeper says about subscribed names, after hello or after a later subscription. */
-export interface Answer {
+/** The keeper's response to subscriptions, in a Welcome or a SubscribeResult. */
+export interface SubscribeOutcome {
   readonly refused: readonly SubscribeFailure__Output[]
   readonly absent: readonly string[]
   readonly current: readonly string[]
@@ -24,7 +24,7 @@ export interface ConfigSetDeps {
   goodChanged(): void
 }
 
-/** The configs of one process: which it wants, what it holds of them, and its callbacks. */
+/** The configs of one process: its subscriptions, their values, and their listeners. */
 export class ConfigSet {
   readonly #deps: ConfigSetDeps
   readonly #entries = new Map<string, Entry>()
@@ -42,8 +42,8 @@ export class ConfigSet {
   }
 
   /**
-   * Wants `name` once more; with every keeper away it starts from the last good value. Throws E_REJECTED when
-   * `validate` refuses the value that is live, E_TOO_MANY past the limit; the name is then not wanted by this call.
+   * Adds a reference to a config, and subscribes at the first one. Without a keeper it adopts the last good value.
+   * Throws E_REJECTED if `validate` refuses the current value, and E_TOO_MANY above the limit; it then adds none.
    */
   want(name: string, validate?: Validate, user: object = this): Entry {
     const before = this.#entries.get(name)
@@ -57,6 +57,7 @@ export class ConfigSet {
     return entry
   }
 
+  /** Drops a reference to a config, and unsubscribes at the last one. */
   unwant(entry: Entry): void {
     if (--entry.wanted > 0 || this.#entries.get(entry.name) !== entry) return
     if (entry.good) this.#good.set(entry.name, entry.good)
@@ -64,7 +65,7 @@ export class ConfigSet {
     this.#deps.subscriptionsChanged()
   }
 
-  /** Subscribes to a config anew. That tells the keeper how the process stands with it. */
+  /** Subscribes to a config again, which reports its current state to the keeper. */
   restate(entry: Entry): void {
     entry.askAgain()
     this.#deps.subscriptionsChanged()
@@ -78,19 +79,19 @@ export class ConfigSet {
     }
   }
 
-  /** Every callback is told by its signal, and none is called again; calls that wait for a value fail. */
+  /** Aborts and removes all listeners, and fails the calls that wait for a value. */
   close(reason: KeeperClientError): void {
     for (const listener of this.#listeners) listener.close(reason)
     this.#listeners.clear()
     this.failWaiting(reason)
   }
 
-  /** No value will come any more. */
+  /** Fails the calls that wait for a first value. */
   failWaiting(reason: KeeperClientError): void {
     for (const entry of this.#entries.values()) entry.fail(reason)
   }
 
-  /** Wanted, and without a value yet. */
+  /** The configs for which a call waits. */
   waiting(): Entry[] {
     return [...this.#entries.values()].filter((entry) => entry.waiters.size > 0)
   }
@@ -100,14 +101,14 @@ export class ConfigSet {
     return new Map([...this.#entries].map(([name, { subscription }]) => [name, subscription]))
   }
 
-  /** Values of another cluster count if their epoch is below `restoredEpoch`. */
+  /** The `held` list of a hello or subscribe. It includes another cluster's values below the epoch `restoredEpoch`. */
   claims(names: Iterable<string>, clusterId: string, restoredEpoch = 0): HeldConfig[] {
     const counts = (held: Held): boolean => held.clusterId === clusterId || held.storeEpoch < restoredEpoch
     const nowMs = this.#deps.runtime.wallMs()
     return withinFrame([...names].flatMap((name) => this.#entries.get(name)?.claim(nowMs, counts) ?? []))
   }
 
-  /** What the last-good file shall hold; names that were not asked for this time keep their place. */
+  /** The values for the last-good file. It keeps the configs of earlier runs that this run has not requested. */
   goodValues(): Held[] {
     const values = new Map(this.#good)
     for (const { name, good } of this.#entries.values()) if (good) values.set(name, good)
@@ -125,16 +126,16 @@ export class ConfigSet {
     this.#away = false
   }
 
-  /** No keeper answers: calls that wait for a first value get the last good one. */
+  /** Gives the last good values to the calls that wait for a first value, because no keeper answers. */
   away(): void {
     this.#away = true
     for (const entry of this.#entries.values()) this.adoptGood(entry)
   }
 
-  answered({ refused, absent, current }: Answer): void {
+  answered({ refused, absent, current }: SubscribeOutcome): void {
     for (const { name, status } of refused) this.#refused(name, status ? errorOfStatus(status) : undefined)
-    for (const name of absent) this.#with(name, (entry) => this.#isAbsent(entry))
-    for (const name of current) this.#with(name, (entry) => this.#isCurrent(entry))
+    for (const name of absent) this.#with(name, (entry) => this.#markAbsent(entry))
+    for (const name of current) this.#with(name, (entry) => this.#markCurrent(entry))
   }
 
   /** Starts `entry` from its last good value if it has none yet. True when it holds a value then. */
@@ -150,7 +151,7 @@ export class ConfigSet {
     return true
   }
 
-  /** Tells every listener its part of `round`; `add` is asked for one receipt per callback that will run. */
+  /** Passes each listener its part of `round`. `add` supplies the completion callback for each listener that runs. */
   deliver(round: Round, add: () => Done = () => this.#warn): void {
     for (const listener of [...this.#listeners]) {
       const part = listener.concerns(round)
@@ -158,7 +159,7 @@ export class ConfigSet {
     }
   }
 
-  /** For callbacks that no answer to the keeper can speak of. */
+  /** The completion callback for listeners whose outcome no ack reports. */
   readonly #warn: Done = (failure) => {
     if (failure !== undefined) this.#deps.log.warn({ failure }, `a config callback failed: ${failure}`)
   }
@@ -182,13 +183,13 @@ export class ConfigSet {
     if (!entry) return
     const { code } = error
     this.#deps.log.warn({ config: name, code }, `keeper refuses config ${name}: ${error.message}`)
-    // A keeper that cannot open a secret is like one that is away: the process runs on what it had.
+    // If the keeper cannot decrypt or find a secret, the process uses its last good value, as without a keeper.
     if (secretTrouble.has(code) && this.adoptGood(entry)) return
     entry.refusal = error
     entry.fail(error)
   }
 
-  #isAbsent(entry: Entry): void {
+  #markAbsent(entry: Entry): void {
     entry.absent = true
     this.adoptGood(entry)
     if (!entry.held || entry.removed) return
@@ -198,7 +199,7 @@ export class ConfigSet {
     this.deliver({ revision: held.revision, changes: new Map([[entry.name, flagOnly(held, true)]]) })
   }
 
-  #isCurrent(entry: Entry): void {
+  #markCurrent(entry: Entry): void {
     this.adoptGood(entry)
     if (!entry.held) return
     entry.from = 'live'
@@ -212,7 +213,7 @@ export class ConfigSet {
 
 const secretTrouble: ReadonlySet<string> = new Set(['E_SECRET_KEY', 'E_SECRET_UNKNOWN'])
 
-/** The values there are, as if they had just come. */
+/** A round that presents the current values as new. */
 export function initialRound(entries: readonly Entry[]): Round {
   const held = entries.flatMap((entry) => entry.held ?? [])
   const changes = new Map(held.map((value) => [value.name, firstValue(value)]))

@@ -6,15 +6,15 @@ import { hashOf } from './values.js'
 
 const CHECK_BYTES_MIN = 8
 
-/** A change told as a difference, with its value. Throws E_FRAME_GARBAGE when it is not one from what is held. */
+/** Expands a delta change to its full value. Throws E_FRAME_GARBAGE if the held value is not its base. */
 export function ofDelta(change: ConfigChange__Output, held: Held | undefined): ConfigChange__Output {
   const { hash, baseHash, delta } = change
-  if (held?.hash === hash) return wholly(change, held.bytes, hash)
+  if (held?.hash === hash) return withValue(change, held.bytes, hash)
   const value = held?.hash === baseHash ? applyDelta(held.bytes, delta) : undefined
   return checked(change, value, hash)
 }
 
-/** The same in the brief form: from whatever is held, and of the hash only the beginning is known. */
+/** As `ofDelta`, for the brief form: the base is the held value, and `check` is a prefix of the new hash. */
 export function ofBrief(
   change: ConfigChange__Output,
   held: Held | undefined,
@@ -27,23 +27,23 @@ export function ofBrief(
     revision: change.revision === '0' ? pushRevision : change.revision,
     check: Buffer.alloc(0),
   }
-  if (held?.hash.startsWith(check)) return wholly(whole, held.bytes, held.hash)
+  if (held?.hash.startsWith(check)) return withValue(whole, held.bytes, held.hash)
   return checked(whole, held && applyDelta(held.bytes, change.delta), check)
 }
 
 function checked(change: ConfigChange__Output, value: Buffer | undefined, check: string): ConfigChange__Output {
   const hash = value && hashOf(value)
   if (!hash?.startsWith(check)) throw garbage(`for ${change.name} from what is not held`)
-  return wholly(change, value as Buffer, hash)
+  return withValue(change, value as Buffer, hash)
 }
 
-const wholly = (change: ConfigChange__Output, value: Buffer, hash: string): ConfigChange__Output => {
+const withValue = (change: ConfigChange__Output, value: Buffer, hash: string): ConfigChange__Output => {
   return { ...change, value, hash, baseHash: '', delta: Buffer.alloc(0) }
 }
 
 /**
- * Makes a value of the one it differs from. Instructions, each a varint n and what follows it: n even, copy n/2 bytes of
- * `base` from the offset in the next varint; n odd, insert the (n-1)/2 bytes that follow. Throws E_FRAME_GARBAGE,
+ * Applies a delta to `base`. Each instruction begins with a varint n. If n is even, it copies n/2 bytes of `base` from
+ * the offset in the next varint. If n is odd, it inserts the (n-1)/2 bytes that follow. Throws E_FRAME_GARBAGE,
  * E_TOO_LARGE.
  */
 export function applyDelta(base: Buffer, delta: Buffer): Buffer {

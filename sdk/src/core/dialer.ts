@@ -3,7 +3,7 @@ import { KeeperClientError } from '../errors.js'
 import { limits } from '../limits.js'
 import type { CancelTimer } from '../runtime.js'
 import type { ClientStream } from '../transport.js'
-import { waitPatiently } from './patience.js'
+import { waitWhileResponsive } from './patience.js'
 import type { SessionDeps } from './session-deps.js'
 
 export interface DialerDeps extends Pick<SessionDeps, 'runtime' | 'transport' | 'endpoints' | 'isAsking'> {
@@ -12,7 +12,7 @@ export interface DialerDeps extends Pick<SessionDeps, 'runtime' | 'transport' | 
   /** Events of the chosen stream. */
   onFrame(frame: ServerFrame__Output): void
   onClosed(error: KeeperClientError | undefined): void
-  /** The endpoint is slow, and the attempt goes on. */
+  /** The endpoint is slow, but the attempt continues. */
   onSlow(error: KeeperClientError): void
   /** The attempt has failed. */
   onTimeout(error: KeeperClientError): void
@@ -21,30 +21,30 @@ export interface DialerDeps extends Pick<SessionDeps, 'runtime' | 'transport' | 
 interface Dial {
   readonly endpoint: string
   readonly stream: ClientStream
-  /** `connected`: the kernel of the keeper's host has the connection. `queued`: the keeper says that its queue moves. */
+  /** `connected`: TCP is up. `reached`: the keeper speaks HTTP/2. `queued`: the hello is in its admission queue. */
   stage: 'dialling' | 'connected' | 'reached' | 'queued'
 }
 
 const none: CancelTimer = () => {}
 
 /**
- * Finds the stream of a session. A keeper that has not accepted a connection may hang or be busy, and a host that is gone says
- * nothing. So the dialer keeps its place there and dials others beside it. The first keeper that answers gets the hello.
+ * Opens the stream of a session. A keeper that has not accepted a connection may be hung or just busy. So the dialer
+ * keeps that connection open, and dials other keepers in parallel. The first keeper that responds gets the hello.
  */
 export class Dialer {
   readonly #deps: DialerDeps
   #chosen: Dial | undefined
-  #beside: Dial[] = []
+  #parallel: Dial[] = []
   #endpoint = ''
   #isGreeting = false
   #cancelWait = none
-  #cancelHurry = none
-  /** Attempts without an answer since a stream was good. */
+  #cancelDialMore = none
+  /** Attempts that timed out since the last stable stream. */
   #unanswered = 0
   #greetedAtMs = 0
-  /** When a keeper said last that its queue moves, or else when the process began to dial. */
+  /** The time of the last `queued` frame, or else of the dialer's creation. */
   #progressAtMs: number
-  /** A host has taken a connection, and its keeper did not answer the handshake in time. */
+  /** A TCP connection was established, but its keeper did not answer the handshake in time. */
   #wasInBacklog = false
   #leftQueueAtMs = Number.NEGATIVE_INFINITY
 
@@ -57,7 +57,7 @@ export class Dialer {
     return this.#chosen?.stream
   }
 
-  /** Of the stream, or of the last one. */
+  /** The endpoint of the current stream, or of the last one. */
   get endpoint(): string {
     return this.#endpoint
   }
@@ -67,8 +67,8 @@ export class Dialer {
   }
 
   /**
-   * The last time at which the process had a place in a queue. Any attempt without an answer counts: a host whose backlog is full
-   * answers no dial. A host that is gone gives a place for `backlogMsMax`, and a keeper that hangs for `handshakeMsMax`.
+   * The last time at which the process was waiting in a keeper's queue. An unanswered dial counts, because a full
+   * backlog drops dials. That lasts at most `backlogMsMax` for a dead host, and `handshakeMsMax` for a hung keeper.
    */
   get inQueueAtMs(): number {
     const stage = this.#isGreeting ? this.#chosen?.stage : undefined
@@ -77,7 +77,7 @@ export class Dialer {
     return Math.min(atMs, this.#progressAtMs + (this.#wasInBacklog ? limits.handshakeMsMax : limits.backlogMsMax))
   }
 
-  /** The keeper of the stream is busy with a crowd. A process that left it would queue again. */
+  /** The current keeper was admitting a burst recently. A process that left it would have to queue again. */
   get wasQueuedLately(): boolean {
     return this.#chosen?.stage === 'queued' && this.#now() - this.#progressAtMs < limits.busyAfterQueueMs
   }
@@ -85,19 +85,19 @@ export class Dialer {
   /** Begins an attempt. */
   start(): void {
     this.#isGreeting = true
-    this.#greet(this.#dial(this.#deps.endpoints.next()))
-    if (this.#deps.isAsking()) this.#hurry()
+    this.#sendHello(this.#dial(this.#deps.endpoints.next()))
+    if (this.#deps.isAsking()) this.#dialMoreSoon()
   }
 
-  /** The hello waits in a queue that moves. */
+  /** Extends the timeout after a `queued` frame. */
   queued({ nextWithinMs }: Queued__Output): void {
     if (!this.#chosen) return
     this.#chosen.stage = 'queued'
     this.#progressAtMs = this.#now()
-    this.#wait(Math.min(Math.max(nextWithinMs, this.#patienceMs), limits.backlogMsMax))
+    this.#wait(Math.min(Math.max(nextWithinMs, this.#timeoutMs), limits.backlogMsMax))
   }
 
-  /** The attempt is over. The chosen stream stays. */
+  /** Ends the attempt, and keeps the chosen stream open. */
   stop(): void {
     this.#leftQueueAtMs = this.inQueueAtMs
     this.#isGreeting = false
@@ -111,7 +111,7 @@ export class Dialer {
     this.#chosen = undefined
   }
 
-  /** A stream was good for a while. */
+  /** Resets the timeouts after a stream was stable. */
   forgetTimeouts(): void {
     this.#unanswered = 0
   }
@@ -131,13 +131,13 @@ export class Dialer {
     return dial
   }
 
-  #greet(dial: Dial): void {
-    this.#beside = this.#beside.filter((other) => other !== dial)
+  #sendHello(dial: Dial): void {
+    this.#parallel = this.#parallel.filter((other) => other !== dial)
     this.dropStream()
     this.#chosen = dial
     this.#endpoint = dial.endpoint
     this.#greetedAtMs = this.#now()
-    this.#wait(this.#patienceMs)
+    this.#wait(this.#timeoutMs)
     dial.stream.send({ hello: this.#deps.hello() })
   }
 
@@ -145,32 +145,32 @@ export class Dialer {
     if (!this.#isGreeting || dial.stage === 'queued') return
     this.#leftQueueAtMs = this.inQueueAtMs
     dial.stage = 'reached'
-    if (dial === this.#chosen) this.#wait(this.#patienceMs)
-    else this.#greet(dial)
+    if (dial === this.#chosen) this.#wait(this.#timeoutMs)
+    else this.#sendHello(dial)
     this.#dropOthers()
   }
 
   #closed(dial: Dial, error: KeeperClientError | undefined): void {
-    this.#beside = this.#beside.filter((other) => other !== dial)
+    this.#parallel = this.#parallel.filter((other) => other !== dial)
     if (dial !== this.#chosen) return
     this.#leftQueueAtMs = this.inQueueAtMs
     this.#chosen = undefined
-    const [other] = this.#beside
-    if (other) this.#greet(other)
+    const [other] = this.#parallel
+    if (other) this.#sendHello(other)
     else this.#deps.onClosed(error)
   }
 
   #wait(ms: number): void {
     this.#cancelWait()
-    this.#cancelWait = waitPatiently(this.#deps.runtime, ms, () => this.#noAnswer())
+    this.#cancelWait = waitWhileResponsive(this.#deps.runtime, ms, () => this.#noAnswer())
   }
 
   #noAnswer(): void {
     const error = new KeeperClientError('E_TIMEOUT', `${this.#endpoint} does not answer`)
     if (this.#chosen?.stage === 'connected' && this.#now() - this.#greetedAtMs < limits.handshakeMsMax) {
       this.#wasInBacklog = true
-      this.#beside.push(this.#dial(this.#freeEndpoint()))
-      this.#wait(Math.min(limits.connectTimeoutMsMax, this.#patienceMs * 2 ** this.#beside.length))
+      this.#parallel.push(this.#dial(this.#freeEndpoint()))
+      this.#wait(Math.min(limits.connectTimeoutMsMax, this.#timeoutMs * 2 ** this.#parallel.length))
       this.#deps.onSlow(error)
     } else {
       this.#unanswered++
@@ -178,40 +178,40 @@ export class Dialer {
     }
   }
 
-  /** One that is not dialled yet. If all are, a second connection still helps where a proxy lost the first. */
+  /** An endpoint that is not being dialled. If all are, a second connection still helps if a proxy lost the first. */
   #freeEndpoint(): string {
     const { endpoints } = this.#deps
     const isDialled = (endpoint: string): boolean =>
-      endpoint === this.#endpoint || this.#beside.some((dial) => dial.endpoint === endpoint)
+      endpoint === this.#endpoint || this.#parallel.some((dial) => dial.endpoint === endpoint)
     let endpoint = endpoints.next()
     for (let left = 2 * endpoints.size; left > 0 && isDialled(endpoint); left--) endpoint = endpoints.next()
     return endpoint
   }
 
-  /** A call waits: one more endpoint is dialled after each pause. */
-  #hurry(): void {
+  /** Dials one more endpoint after each short delay, because a call is pending. */
+  #dialMoreSoon(): void {
     const { runtime, endpoints } = this.#deps
-    this.#cancelHurry = waitPatiently(runtime, limits.dialNextAfterMs * this.#slowness, () => {
+    this.#cancelDialMore = waitWhileResponsive(runtime, limits.dialNextAfterMs * this.#timeoutFactor, () => {
       if (!endpoints.hasUntried) return
-      this.#beside.push(this.#dial(endpoints.next()))
-      this.#hurry()
+      this.#parallel.push(this.#dial(endpoints.next()))
+      this.#dialMoreSoon()
     })
   }
 
   #dropOthers(): void {
-    this.#cancelHurry()
-    for (const { stream } of this.#beside.splice(0)) stream.cancel()
+    this.#cancelDialMore()
+    for (const { stream } of this.#parallel.splice(0)) stream.cancel()
   }
 
-  /** Short at first where there are others to try. */
-  get #patienceMs(): number {
+  /** The connect timeout. It starts shorter if there are other endpoints to try. */
+  get #timeoutMs(): number {
     const { connectTimeoutMs, connectFirstTimeoutMs, connectTimeoutMsMax } = limits
     const firstMs = this.#deps.endpoints.size < 2 ? connectTimeoutMs : connectFirstTimeoutMs
-    return Math.min(connectTimeoutMsMax, firstMs * this.#slowness)
+    return Math.min(connectTimeoutMsMax, firstMs * this.#timeoutFactor)
   }
 
-  /** Doubles with each round without an answer, because all keepers may be busy. */
-  get #slowness(): number {
+  /** A factor on timeouts. It doubles with each round without an answer, because all keepers may be busy. */
+  get #timeoutFactor(): number {
     return 2 ** Math.min(Math.floor(this.#unanswered / this.#deps.endpoints.size), 8)
   }
 

@@ -1,8 +1,8 @@
 import { limits } from '../limits.js'
 
 /**
- * The endpoint to ask next: the last good one first, the rest scattered, so that a thousand clients spread over the
- * members. Endpoints that keepers name are added; those the user gave always stay.
+ * Chooses the next endpoint to dial: the last good one first, then the rest in random order, so that clients spread
+ * over the members. It adds the endpoints that keepers announce, and always keeps the configured ones.
  */
 export class EndpointRing {
   readonly #configured: readonly string[]
@@ -31,30 +31,30 @@ export class EndpointRing {
     return this.#round.shift() ?? this.#configured[0] ?? ''
   }
 
-  /** This one welcomed us: it is the first choice of the next round. */
+  /** Makes an endpoint that sent a welcome the first choice of the next round. */
   succeeded(endpoint: string): void {
     this.#lastGood = endpoint
     this.#round = []
   }
 
-  /** Has this round not asked every endpoint yet? */
+  /** Whether this round still has untried endpoints. */
   get hasUntried(): boolean {
     return this.#round.length > 0
   }
 
-  /** The stream to this one is over, on purpose or not: try the others first. */
+  /** Moves an endpoint to the end of a new round, because its stream has ended. */
   leaving(endpoint: string): void {
     if (this.#lastGood === endpoint) this.#lastGood = undefined
     this.#round = [...this.#newRound().filter((other) => other !== endpoint), endpoint]
   }
 
-  /** A keeper named all there are. */
+  /** Replaces the learned endpoints with a keeper's complete list. */
   learn(endpoints: readonly string[]): void {
     const fit = endpoints.filter((endpoint) => endpoint.length > 0 && endpoint.length <= 256)
     if (fit.length > 0) this.#learned = fit.slice(0, limits.endpointsMax)
   }
 
-  /** A keeper named some to go to; the others stay known. */
+  /** Adds to the learned endpoints. */
   learnMore(endpoints: readonly string[]): void {
     this.learn([...new Set([...endpoints, ...this.#learned])])
   }
@@ -64,7 +64,7 @@ export class EndpointRing {
   }
 
   #newRound(): string[] {
-    const rest = scatter(
+    const rest = shuffled(
       this.#all().filter((endpoint) => endpoint !== this.#lastGood),
       this.#unit,
     )
@@ -72,8 +72,8 @@ export class EndpointRing {
   }
 }
 
-/** A copy in random order (Fisher and Yates). */
-function scatter(items: readonly string[], unit: () => number): string[] {
+/** Returns a shuffled copy. */
+function shuffled(items: readonly string[], unit: () => number): string[] {
   const left = [...items]
   const out: string[] = []
   while (left.length > 0) out.push(...left.splice(Math.floor(unit() * left.length), 1))

@@ -1,6 +1,6 @@
 import type { HeldConfig } from '@keeper/proto/wire'
 import type { KeeperClientError } from '../errors.js'
-import { type Held, heldConfig, type Place, type Reported } from './held.js'
+import { type Held, heldConfig, type Position, type Reported } from './held.js'
 import { Validators } from './validators.js'
 
 export interface Waiter {
@@ -10,19 +10,20 @@ export interface Waiter {
 
 let nextSubscription = 1
 
-/** One config that the process wants, and where it stands with it. */
+/** The state of one subscribed config. */
 export class Entry {
   readonly name: string
   readonly validators = new Validators()
   readonly waiters = new Set<Waiter>()
-  /** How many calls want it; at none it is no longer subscribed. */
+  /** The reference count. At 0 the config is unsubscribed. */
   wanted = 0
-  /** Tells one subscription to the name from the next: a keeper is asked again when it changes. */
+  /** Identifies the current subscription. A new number makes the client subscribe again. */
   subscription = nextSubscription++
-  /** Why a keeper does not give it. */
+  /** The error with which a keeper refused the subscription. */
   refusal: KeeperClientError | undefined
+  /** The value that the process runs with. */
   held: Held | undefined
-  /** What the last-good file keeps: held, unless its callbacks failed. */
+  /** The value for the last-good file: `held`, or the previous value if the callbacks for `held` failed. */
   good: Held | undefined
   from: 'live' | 'last-good' = 'last-good'
   removed = false
@@ -31,10 +32,10 @@ export class Entry {
   reported: Reported = 'received'
   reason = ''
   reportedAtMs = 0
-  /** Of an applied value: `written` or `signalled`, if no more is known. */
+  /** `written` or `signalled` if an agent delivered the value without a confirmation; otherwise empty. */
   taken = ''
-  /** Set while a feed answers for the config. It is called for each new value, with the push that brought it. */
-  onFed: ((push?: Place) => void) | undefined
+  /** Set while a `Feed` sends the acks for this config. It is called for each new value, with its push. */
+  onFed: ((push?: Position) => void) | undefined
 
   constructor(name: string, good: Held | undefined) {
     this.name = name
@@ -46,7 +47,7 @@ export class Entry {
     this.validators.run(this.name, value)
   }
 
-  /** The last good value, if every validator of today takes it. */
+  /** The last good value, if all current validators accept it. */
   acceptableGood(): Held | undefined {
     if (!this.good) return undefined
     try {
@@ -57,7 +58,7 @@ export class Entry {
     }
   }
 
-  /** A keeper that refused it may have changed its mind: it is asked again. */
+  /** Clears a refusal, and makes the client subscribe again. */
   askAgain(): void {
     this.refusal = undefined
     this.subscription = nextSubscription++
@@ -71,8 +72,8 @@ export class Entry {
   }
 
   /**
-   * What the process holds, or could take up without being sent it again, of this cluster's history: revisions of
-   * another one mean nothing to it.
+   * The version to claim in a hello: the held value, or else an acceptable last good value. A value from another
+   * cluster is not claimed, because its revision means nothing here.
    */
   claim(nowMs: number, isOfThisCluster: (held: Held) => boolean): HeldConfig | undefined {
     if (this.held) return isOfThisCluster(this.held) ? this.asHeld() : undefined
@@ -86,7 +87,7 @@ export class Entry {
     return this.taken === '' ? held : { ...held, taken: this.taken }
   }
 
-  /** There is a value now. */
+  /** Resolves the calls that wait for a first value. */
   wake(): void {
     for (const waiter of [...this.waiters]) waiter.resolve()
     this.waiters.clear()

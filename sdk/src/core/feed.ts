@@ -1,4 +1,4 @@
-/** Configs for a program that this process runs. The program takes its time to check them, and to apply them. */
+/** Feeds configs to a child program, as an agent does. Checking and applying them are asynchronous. */
 
 import type { Ack } from '@keeper/proto/wire'
 import { codeOf, cutReason, KeeperClientError, messageOf } from '../errors.js'
@@ -6,14 +6,14 @@ import type { Logger } from '../logger.js'
 import type { Runtime } from '../runtime.js'
 import type { ConfigSet } from './config-set.js'
 import type { Entry } from './entry.js'
-import { type Held, type Place, type Reported, wireState, withinFrame } from './held.js'
+import { type Held, type Position, type Reported, wireState, withinFrame } from './held.js'
 
 /** `bytes` is the JSON of the value, as the keeper wrote it. */
 export type FedConfigs = Readonly<
   Record<string, { readonly value: unknown; readonly isSecret: boolean; readonly bytes?: Uint8Array | undefined }>
 >
 
-/** What is known of a program that got a config. Keepers count all three as applied, and show the word. */
+/** How far delivery to the program is confirmed. Keepers count all three as applied, and show which it was. */
 export type Taken = 'applied' | 'written' | 'signalled'
 
 /** Both callbacks get all configs of the feed, and only when each has a value. */
@@ -21,8 +21,8 @@ export interface ConfigReader {
   /** Rejects to refuse values before they become live. */
   readonly check?: (configs: FedConfigs, signal: AbortSignal) => Promise<void>
   /**
-   * Brings the program to the live values. They are pending until it resolves, and failed if it rejects; with E_REJECTED they
-   * are rejected. `signal` aborts when the next call begins, and the result then counts for nothing.
+   * Delivers the live values to the program. They are pending until it resolves. A rejection reports them as failed,
+   * or with E_REJECTED as rejected. `signal` aborts when the next call begins, and the result is then ignored.
    */
   apply(configs: FedConfigs, context: { readonly revision: number; readonly signal: AbortSignal }): Promise<Taken>
 }
@@ -40,9 +40,10 @@ export class Feed {
   #entries: readonly Entry[] = []
   #reader: ConfigReader | undefined
   /** The entries whose value the program has not applied. */
-  readonly #open = new Set<Entry>()
-  /** The push of this stream that brought each value, and the value that the program applied last. */
-  #pushes = new WeakMap<Held, Place>()
+  readonly #unapplied = new Set<Entry>()
+  /** For each value, the push on this stream that brought it. */
+  #pushes = new WeakMap<Held, Position>()
+  /** For each config, the value that the program applied last. */
   readonly #applied = new WeakMap<Entry, Held>()
   #applying = new AbortController()
   #checking: AbortController | undefined
@@ -54,7 +55,7 @@ export class Feed {
     this.#deps = deps
   }
 
-  /** Why the program cannot have its configs; undefined while they may still come. */
+  /** The error that keeps the program from getting its configs; undefined while they may still come. */
   get trouble(): unknown {
     for (const { name, held, refusal, absent, reported, reason } of this.#entries) {
       if (held) continue
@@ -71,7 +72,7 @@ export class Feed {
     const before = this.#entries
     this.#entries = [...new Set(names)].map((name) => configs.want(name))
     this.#reader = reader
-    this.#open.clear()
+    this.#unapplied.clear()
     for (const entry of before) {
       entry.onFed = undefined
       configs.unwant(entry)
@@ -83,8 +84,8 @@ export class Feed {
     this.#applySoon()
   }
 
-  /** Takes a push now, or after the check in progress. A waiting push is dropped when this one brings all its names. */
-  inTurn(names: readonly string[], take: () => void): void {
+  /** Runs `take` now, or after the check in progress. It drops queued pushes whose names are all in this one. */
+  enqueue(names: readonly string[], take: () => void): void {
     this.#queue = [...this.#queue.filter((one) => !one.names.every((name) => names.includes(name))), { names, take }]
     this.#takeQueued()
   }
@@ -111,17 +112,17 @@ export class Feed {
       .catch((error: unknown) => this.#deps.log.warn({ error }, `a push is dropped: ${messageOf(error)}`))
   }
 
-  /** A newer value was rejected. Its ledger row stays so, whatever becomes of the value before. */
+  /** Notes that a newer value was rejected, so that the outcome of the previous value does not overwrite that ack. */
   rejected(entry: Entry): void {
-    this.#open.delete(entry)
+    this.#unapplied.delete(entry)
   }
 
-  /** A keeper has sent a value again that the program has not applied yet. */
-  repeated({ held }: Entry, push: Place): void {
+  /** Records the push of a value that the program has not applied yet, so that its ack can name that push. */
+  repeated({ held }: Entry, push: Position): void {
     if (held) this.#pushes.set(held, push)
   }
 
-  /** The stream is gone. The next keeper sends again what was not taken. */
+  /** Drops pending pushes after a lost stream. The next keeper sends them again. */
   forgetPushes(): void {
     this.#checking?.abort()
     this.#checking = undefined
@@ -147,14 +148,14 @@ export class Feed {
     )
   }
 
-  #changed(entry: Entry, push?: Place): void {
+  #changed(entry: Entry, push?: Position): void {
     if (push) this.repeated(entry, push)
     entry.report('received', '', this.#deps.runtime.wallMs())
-    this.#open.add(entry)
+    this.#unapplied.add(entry)
     this.#applySoon()
   }
 
-  /** The changes of one turn make one call. */
+  /** Batches the changes of one tick into one call of `apply`. */
   #applySoon(): void {
     this.#applying.abort()
     this.#applying = new AbortController()
@@ -177,12 +178,12 @@ export class Feed {
 
   #succeeded(taken: Taken): void {
     this.#answer('applied', '', taken === 'applied' ? '' : taken)
-    for (const entry of this.#open) {
+    for (const entry of this.#unapplied) {
       if (entry.held) this.#applied.set(entry, entry.held)
       if (entry.good !== entry.held) this.#deps.goodChanged()
       entry.good = entry.held
     }
-    this.#open.clear()
+    this.#unapplied.clear()
   }
 
   #failed(error: unknown, revision: number): void {
@@ -191,18 +192,18 @@ export class Feed {
     this.#failure = error
     this.#deps.log.warn({ revision, reason }, `config r${revision} ${state}: ${reason}`)
     this.#answer(state, reason, '')
-    for (const entry of this.#open) entry.good = this.#applied.get(entry) ?? entry.good
+    for (const entry of this.#unapplied) entry.good = this.#applied.get(entry) ?? entry.good
     this.#deps.goodChanged()
   }
 
   #answer(state: Reported, reason: string, taken: string): void {
     const atUnixMs = this.#deps.runtime.wallMs()
-    const byPush = new Map<Place, Entry[]>()
-    for (const entry of this.#open) {
+    const byPush = new Map<Position, Entry[]>()
+    for (const entry of this.#unapplied) {
       entry.report(state, reason, atUnixMs, taken)
-      const place = entry.held && this.#pushes.get(entry.held)
-      if (place) byPush.set(place, [...(byPush.get(place) ?? []), entry])
-      // An ack without a push would not count for a value from before a restore.
+      const position = entry.held && this.#pushes.get(entry.held)
+      if (position) byPush.set(position, [...(byPush.get(position) ?? []), entry])
+      // Without a push it subscribes again, because an ack would be ignored for a value from before a restore.
       else this.#deps.configs.restate(entry)
     }
     for (const [{ storeEpoch, revision }, entries] of byPush) {

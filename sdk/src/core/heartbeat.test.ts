@@ -11,7 +11,7 @@ test('heartbeats of processes that began at different times arrive in groups, ea
       send: () => times.push(runtime.wallMs()),
       onSilent: () => {},
       rhythmMs: (intervalMs) => intervalMs,
-      patienceMs: () => 60_000,
+      timeoutMs: () => 60_000,
     }).start(5_000, at * 49)
     return times
   })

@@ -1,16 +1,16 @@
 import { type HeartbeatReply__Output, toSafe } from '@keeper/proto/wire'
 import type { CancelTimer, Runtime } from '../runtime.js'
-import { waitPatiently } from './patience.js'
+import { waitWhileResponsive } from './patience.js'
 
 export interface HeartbeatDeps {
   readonly runtime: Runtime
   send(sequence: number, lagMs: number): void
   /** The keeper left a heartbeat unanswered, and sent nothing else either. */
   onSilent(): void
-  /** Time until the next heartbeat, where the keeper wants one after `intervalMs`. */
+  /** The time until the next heartbeat, given the interval that the keeper requests. */
   rhythmMs(intervalMs: number): number
-  /** How long the keeper may take to answer now; its slowest answer took `slowestMs` lately. */
-  patienceMs(slowestMs: number): number
+  /** The timeout for a response, given the keeper's slowest recent response time. */
+  timeoutMs(slowestMs: number): number
 }
 
 const intervalMsMin = 10
@@ -19,31 +19,31 @@ const stepsPerInterval = 20
 const none: CancelTimer = () => {}
 
 /**
- * Says that this process lives, and notices when the keeper no longer does: any frame from the keeper after a heartbeat
- * counts as its answer. A keeper that has been slow to answer is given more time.
+ * Sends heartbeats, and detects a dead keeper. Any frame from the keeper counts as the response to a heartbeat. A
+ * keeper that was slow recently gets a longer timeout.
  */
 export class Heartbeat {
   readonly #deps: HeartbeatDeps
   #cancelBeat: CancelTimer = none
-  #cancelLook: CancelTimer = none
-  /** When the heartbeat that is waited for went out. */
-  #askedAtMs: number | undefined
-  /** When the wait for its answer ends, if the event loop is free. */
-  #lookAtMs = 0
+  #cancelTimeout: CancelTimer = none
+  /** When the oldest unanswered heartbeat was sent. */
+  #unansweredSinceMs: number | undefined
+  /** When that heartbeat times out, if the event loop is not blocked. */
+  #timeoutAtMs = 0
   #sequence = 0
   /** Sequence → when it was sent, of heartbeats whose renewal is not known to be confirmed. */
   readonly #unconfirmed = new Map<number, number>()
   #heardAtMs = 0
   #sentAtMs = 0
   #intervalMs = intervalMsMin
-  /** The longest that an answer took lately. It halves with each quicker answer. */
+  /** The slowest recent response time. It halves with each quicker response. */
   #slowestMs = 0
 
   constructor(deps: HeartbeatDeps) {
     this.#deps = deps
   }
 
-  /** Begins with a stream; the first heartbeat goes out after `firstMs`. */
+  /** Starts on a new stream. The first heartbeat goes out after `firstMs`. */
   start(intervalMs: number, firstMs: number): void {
     this.stop()
     this.#intervalMs = intervalMs
@@ -56,13 +56,13 @@ export class Heartbeat {
   stop(): void {
     this.#cancelBeat()
     this.#cancelBeat = none
-    this.#cancelLook()
-    this.#askedAtMs = undefined
+    this.#cancelTimeout()
+    this.#unansweredSinceMs = undefined
   }
 
   /**
-   * The keeper may set another pace with its answer. Gives when the newest heartbeat was sent whose renewal a quorum
-   * confirmed, once for each.
+   * Takes a response, which may change the interval. If it confirms a renewal for the first time, it returns the time
+   * at which that heartbeat was sent.
    */
   onReply(reply: HeartbeatReply__Output): number | undefined {
     if (toSafe(reply.sequence) > this.#sequence) return undefined
@@ -78,22 +78,22 @@ export class Heartbeat {
     return sentAtMs
   }
 
-  /** Something came from the keeper. */
+  /** Call it for each frame from the keeper. */
   heard(): void {
     this.#heardAtMs = this.#now()
-    if (this.#askedAtMs === undefined) return
-    this.#slowestMs = Math.max(this.#heardAtMs - this.#askedAtMs, this.#slowestMs / 2)
-    this.#askedAtMs = undefined
-    this.#cancelLook()
+    if (this.#unansweredSinceMs === undefined) return
+    this.#slowestMs = Math.max(this.#heardAtMs - this.#unansweredSinceMs, this.#slowestMs / 2)
+    this.#unansweredSinceMs = undefined
+    this.#cancelTimeout()
   }
 
-  /** Asks now, not at the next beat, because a call waits. */
+  /** Sends a heartbeat at once, or shortens the running timeout, because a call is pending. */
   probe(): void {
-    if (this.#askedAtMs === undefined) this.#send()
-    else if (this.#now() + this.#patienceMs < this.#lookAtMs) this.#lookLater()
+    if (this.#unansweredSinceMs === undefined) this.#send()
+    else if (this.#now() + this.#timeoutMs < this.#timeoutAtMs) this.#startTimeout()
   }
 
-  /** `rhythmMs` of the dependencies gives another time from now on. */
+  /** Reschedules the next heartbeat, because `deps.rhythmMs` may have changed. */
   rhythmChanged(): void {
     if (this.#cancelBeat === none) return
     this.#cancelBeat()
@@ -104,8 +104,8 @@ export class Heartbeat {
     return Math.max(intervalMsMin, this.#deps.rhythmMs(this.#intervalMs))
   }
 
-  get #patienceMs(): number {
-    return Math.max(intervalMsMin, this.#deps.patienceMs(this.#slowestMs))
+  get #timeoutMs(): number {
+    return Math.max(intervalMsMin, this.#deps.timeoutMs(this.#slowestMs))
   }
 
   #now(): number {
@@ -124,25 +124,25 @@ export class Heartbeat {
     this.#unconfirmed.set(++this.#sequence, this.#sentAtMs)
     if (this.#unconfirmed.size > unconfirmedMax) this.#unconfirmed.delete(this.#sequence - unconfirmedMax)
     this.#deps.send(this.#sequence, Math.round(this.#deps.runtime.takeLagMs()))
-    if (this.#askedAtMs !== undefined) return
-    this.#askedAtMs = this.#sentAtMs
-    this.#lookLater()
+    if (this.#unansweredSinceMs !== undefined) return
+    this.#unansweredSinceMs = this.#sentAtMs
+    this.#startTimeout()
   }
 
-  #lookLater(): void {
-    const patienceMs = this.#patienceMs
-    this.#lookAtMs = this.#now() + patienceMs
-    this.#cancelLook()
-    this.#cancelLook = waitPatiently(this.#deps.runtime, patienceMs, () => {
-      this.#askedAtMs = undefined
+  #startTimeout(): void {
+    const timeoutMs = this.#timeoutMs
+    this.#timeoutAtMs = this.#now() + timeoutMs
+    this.#cancelTimeout()
+    this.#cancelTimeout = waitWhileResponsive(this.#deps.runtime, timeoutMs, () => {
+      this.#unansweredSinceMs = undefined
       this.#deps.onSilent()
     })
   }
 }
 
 /**
- * About `intervalMs`, ending where the wall clock is a multiple of a twentieth of it. Heartbeats of many processes then arrive
- * in groups, because waking up costs a keeper more than a heartbeat does.
+ * Rounds `intervalMs` so that it ends when the wall clock is at a multiple of a twentieth of it. Heartbeats of many
+ * processes then arrive in groups. That helps, because waking up costs a keeper more than a heartbeat does.
  */
 function aligned(intervalMs: number, wallMs: number): number {
   const stepMs = intervalMs / stepsPerInterval

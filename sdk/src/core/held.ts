@@ -5,20 +5,20 @@ import { limits } from '../limits.js'
 /** One value of one config, as a process may run with it. */
 export interface Held {
   readonly name: string
-  /** Of the keepers it came from: numbers of another cluster's history mean nothing here. */
+  /** The cluster that it came from. Revisions of different clusters are not comparable. */
   readonly clusterId: string
   readonly storeEpoch: number
   readonly revision: number
   readonly hash: string
-  /** Frozen all the way down. */
+  /** Deeply frozen. */
   readonly value: unknown
   /** Canonical JSON as it came, for the last-good file. */
   readonly bytes: Buffer
-  /** It holds secrets: never written down in the clear. */
+  /** It holds secrets, so it must not be stored unencrypted. */
   readonly secret?: boolean
 }
 
-/** What a process reported last about a config. */
+/** The state that the process last reported for a config. */
 export type Reported = 'received' | 'applied' | 'rejected' | 'failed'
 
 export const wireState: Record<Reported, AckState> = {
@@ -28,21 +28,21 @@ export const wireState: Record<Reported, AckState> = {
   failed: 'ACK_STATE_FAILED',
 }
 
-/** Where a value stands in history. */
-export type Place = Pick<Held, 'clusterId' | 'storeEpoch' | 'revision'>
+/** A position in a cluster's history. */
+export type Position = Pick<Held, 'clusterId' | 'storeEpoch' | 'revision'>
 
 /**
- * Is `place` later than what is held? A newer epoch always is, an older one never; within an epoch revisions count,
- * but only within one cluster's history: after a restore numbers begin anew.
+ * Whether `place` is later than `held`. A newer epoch always is, and an older one never. Within an epoch the revision
+ * decides. A value of another cluster always counts as later, because its revisions are not comparable.
  */
-export function isLater(place: Place, held: Place | undefined): boolean {
+export function isLater(position: Position, held: Position | undefined): boolean {
   if (held === undefined) return true
-  if (place.storeEpoch !== held.storeEpoch) return place.storeEpoch > held.storeEpoch
-  if (held.clusterId !== '' && place.clusterId !== held.clusterId) return true
-  return place.revision > held.revision
+  if (position.storeEpoch !== held.storeEpoch) return position.storeEpoch > held.storeEpoch
+  if (held.clusterId !== '' && position.clusterId !== held.clusterId) return true
+  return position.revision > held.revision
 }
 
-/** As hello and acks name it; a process that runs with nothing says revision 0. */
+/** Builds the HeldConfig for a hello or an ack. A process without a value reports revision 0. */
 export function heldConfig(
   name: string,
   held: Held | undefined,
@@ -61,7 +61,7 @@ export function heldConfig(
   }
 }
 
-/** One change set may fail for a thousand configs, with a long reason each: together they must fit in a frame. */
+/** Truncates the reasons so that all fit in one frame, because a change set may fail for a thousand configs. */
 export function withinFrame(held: readonly HeldConfig[]): HeldConfig[] {
   const reasonBytes = Math.floor(limits.sentFrameBytes / Math.max(1, held.length))
   return held.map((one) => ({ ...one, reason: cutReason(one.reason ?? '', reasonBytes) }))

@@ -6,25 +6,27 @@ export interface Change {
   readonly previous: unknown
   readonly revision: number
   readonly removed: boolean
-  /** False where only the revision or the flag moved. */
+  /** False if only the revision or `removed` changed. */
   readonly valueChanged: boolean
 }
 
+/** The changes, by config name, that one call of a callback gets. */
 export interface Round {
-  /** Of the newest push in it. */
+  /** The revision of the newest push in the round. */
   readonly revision: number
   readonly changes: ReadonlyMap<string, Change>
 }
 
-/** Told once how it went; undefined is well. */
+/** Called once with the outcome: the reason of a failure, or undefined on success. */
 export type Done = (failure: string | undefined) => void
 
-/** Node makes a signal when it is first read, which costs more than the rest of a call. */
+/** The signal is passed lazily, because Node creates it at the first read, which costs more than the call itself. */
 export type Callback = (round: Round, abort: { readonly signal: AbortSignal }) => unknown
 
 /**
- * One callback of the service. It never runs twice at a time: what comes meanwhile is merged into one round, and the
- * signal of a run that was wholly overtaken is aborted. So each revision reaches it at most once, the newest always.
+ * Wraps one config callback of the user, and never runs it concurrently. Changes that arrive during a run are merged
+ * into one round. A run is aborted if all its changes are superseded. So the callback sees each revision at most once,
+ * and always sees the newest.
  */
 export class Listener {
   readonly names: ReadonlySet<string>
@@ -40,7 +42,7 @@ export class Listener {
     this.#valuesOnly = options.valuesOnly
   }
 
-  /** The part of `round` that is for this callback; undefined when none is. */
+  /** The part of `round` for this listener; undefined if it is empty. */
   concerns(round: Round): Round | undefined {
     if (this.#closed) return undefined
     const mine = [...round.changes].filter(
@@ -71,7 +73,7 @@ export class Listener {
     else this.#run(pending.round, pending.done)
   }
 
-  /** No more calls; the run in progress is told by its signal. */
+  /** Prevents further calls, and aborts the signal of the run in progress. */
   close(reason?: unknown): void {
     this.#closed = true
     this.#running?.controller.abort(reason)
@@ -83,7 +85,7 @@ export class Listener {
     this.#running = { round, controller }
     const finish = (thrown?: { error: unknown }) => {
       this.#running = undefined
-      // A callback that stops because it was overtaken has not failed.
+      // A callback that throws after it was aborted has not failed.
       settle(done, thrown && !controller.signal.aborted ? messageOf(thrown.error) : undefined)
       this.drain()
     }
@@ -108,14 +110,14 @@ export class Listener {
 }
 
 function settle(done: readonly Done[], failure: string | undefined): void {
-  for (const tell of done) tell(failure)
+  for (const callback of done) callback(failure)
 }
 
 export function isThenable(value: unknown): value is PromiseLike<unknown> {
   return typeof value === 'object' && value !== null && 'then' in value && typeof value.then === 'function'
 }
 
-/** Two rounds as if they had been one: from before the first to after the second. */
+/** Merges two consecutive rounds: the previous values of the first, and the new values of the second. */
 function mergeRounds(first: Round, second: Round): Round {
   const changes = new Map(first.changes)
   for (const [name, change] of second.changes) {

@@ -1,44 +1,46 @@
 import { limits } from '../limits.js'
 
-/** What decides how often a process says that it lives, and how long its keeper may be silent. Milliseconds. */
-export interface Standing {
+/** The state of the session's lease, which decides the heartbeat interval and timeout. */
+export interface LeaseState {
   readonly ttlMs: number
-  /** Since the newest heartbeat whose renewal a quorum confirmed was sent. */
+  /** The time since the newest heartbeat that a quorum confirmed was sent. */
   readonly sinceConfirmedMs: number
-  /** It holds, or waits for, a slot or a lock: it gives them up when no keeper confirms it in time. */
+  /** The process holds or waits for a slot or lock, which it loses without confirmed heartbeats. */
   readonly isHolding: boolean
 }
 
-/** Time until the next heartbeat. What is held must be confirmed often, and soon when the last time is long ago. */
-export function rhythmMs(intervalMs: number, { isHolding, ttlMs, sinceConfirmedMs }: Standing): number {
+/** The time until the next heartbeat. It is shorter for a holder, and shorter still if its confirmation is old. */
+export function rhythmMs(intervalMs: number, { isHolding, ttlMs, sinceConfirmedMs }: LeaseState): number {
   if (!isHolding) return intervalMs
   if (sinceConfirmedMs >= aliveMs(ttlMs)) return limits.confirmEveryMs
   const isLate = sinceConfirmedMs > ttlMs / 2
   return Math.min(intervalMs, ttlMs / (isLate ? limits.lateBeatsPerTtl : limits.holderBeatsPerTtl))
 }
 
-/** How the keeper did so far, and who waits. */
-export interface Circumstances {
-  /** What the keeper asks for while a call waits. */
+/** The inputs of the heartbeat timeout, besides the lease. */
+export interface TimeoutInputs {
+  /** The timeout that the keeper requests for a process with a pending call. */
   readonly silenceMs: number
-  /** `count` of `Silences`. */
+  /** Recent heartbeat timeouts: `Silences.count`. */
   readonly count: number
-  /** The longest that an answer took lately. */
+  /** The slowest recent response time. */
   readonly slowestMs: number
+  /** A call is pending. */
   readonly isAsking: boolean
+  /** There are other endpoints to try. */
   readonly hasOthers: boolean
 }
 
 /**
- * How long a keeper may leave a heartbeat unanswered. A process with a call that waits leaves soon, if there is another
- * keeper. Others give a busy keeper more time, because their return would cost it more than they do now. What is held
- * limits the time: another keeper must confirm it before it is lost.
+ * The heartbeat timeout. It is short if a call is pending and another keeper exists. Otherwise a busy keeper gets more
+ * time, because a reconnect would add to its load. For a holder of a slot or lock it ends early enough for another
+ * keeper to confirm the lease.
  */
-export function patienceMs(
-  standing: Standing,
-  { silenceMs, count, slowestMs, isAsking, hasOthers }: Circumstances,
+export function heartbeatTimeoutMs(
+  lease: LeaseState,
+  { silenceMs, count, slowestMs, isAsking, hasOthers }: TimeoutInputs,
 ): number {
-  const { ttlMs, sinceConfirmedMs, isHolding } = standing
+  const { ttlMs, sinceConfirmedMs, isHolding } = lease
   const idleMs = ttlMs * (hasOthers ? limits.idleSilenceShare : limits.lonelySilenceShare)
   const isHurried = isAsking && hasOthers
   const firstMs = isHurried ? Math.min(silenceMs, idleMs) : idleMs
@@ -49,25 +51,25 @@ export function patienceMs(
   return Math.min(ttlMs, busyMs, Math.max(leftMs / 2, ttlMs * limits.holderSilenceShareMin))
 }
 
-/** For how long after a confirmed heartbeat the keepers surely take a process for alive, whatever the clocks say. */
+/** How long a session is certain to live after a confirmed heartbeat, allowing for clock drift. */
 export const aliveMs = (ttlMs: number): number => ttlMs * (1 - limits.clockDriftShare)
 
-/** Streams given up for silence lately. Each doubles the patience, because an overloaded keeper must not get more hellos. */
+/** Counts recent heartbeat timeouts. Each doubles the next timeout, so that an overloaded keeper gets fewer hellos. */
 export class Silences {
   count = 0
-  /** When a stream was given up while a call waited; undefined once another stream is good. */
-  #askedAtMs: number | undefined
+  /** The time of the last timeout with a pending call; undefined after the next welcome. */
+  #timedOutAtMs: number | undefined
 
   add(nowMs: number, isAsking: boolean): void {
     this.count++
-    if (isAsking) this.#askedAtMs = nowMs
+    if (isAsking) this.#timedOutAtMs = nowMs
   }
 
-  /** A keeper that answered at once shows that only the silent one was in trouble: that silence does not count. */
+  /** Takes back the last timeout if the next keeper responded quickly, because then only one keeper was in trouble. */
   welcomed(nowMs: number): void {
-    const askedAtMs = this.#askedAtMs
-    this.#askedAtMs = undefined
-    if (askedAtMs !== undefined && nowMs - askedAtMs <= limits.quickMoveMs) this.count--
+    const timedOutAtMs = this.#timedOutAtMs
+    this.#timedOutAtMs = undefined
+    if (timedOutAtMs !== undefined && nowMs - timedOutAtMs <= limits.quickMoveMs) this.count--
   }
 
   forget(): void {

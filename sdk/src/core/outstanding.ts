@@ -5,15 +5,15 @@ import { limits } from '../limits.js'
 import type { CancelTimer, Runtime } from '../runtime.js'
 import { jittered } from './backoff.js'
 
-/** What a caller waits for. */
+/** The promise of a caller. */
 export interface Caller<Answer> {
-  /** Makes the result of the answer, or throws. */
+  /** Converts the answer to the result, or throws. */
   readonly read: (answer: Answer) => unknown
   readonly resolve: (value: unknown) => void
   readonly reject: (error: unknown) => void
 }
 
-/** A request without an answer. A class, not a literal: there is one for each call, so all must have one shape. */
+/** A request that waits for its answer. It is a class, so that all instances have one shape in V8. */
 export class Pending<Body, Answer> {
   sequence = 0
   readonly body: Body
@@ -26,10 +26,10 @@ export class Pending<Body, Answer> {
   isUrgent = true
   /** Written to the current stream. */
   sent = false
-  /** Written to some stream: it may have happened. */
+  /** Written to any stream, so it may have taken effect. */
   maybeDone = false
   sentAtMs = 0
-  /** Refusals in a row, and the last one's code. */
+  /** The number of consecutive refusals, and the error code of the last one. */
   refusals = 0
   refused = ''
   /** Stops listening to the caller's signal. */
@@ -42,15 +42,15 @@ export class Pending<Body, Answer> {
 }
 
 export interface RequestsHost {
-  /** There is something to write. */
+  /** Called when there is something to send. */
   wake(): void
-  /** A request waits longer than it should: does the keeper still live? */
+  /** Called when a request is overdue, so that the session probes the keeper. */
   slow(): void
-  /** For some time this keeper has only refused. */
+  /** Called when the keeper has refused all requests for some time. */
   stuck(why: string): void
 }
 
-/** How one kind of request travels. */
+/** The hooks for one kind of request. */
 interface Framing<Request> {
   sendAgain(request: Request): void
   /** The request was answered or has failed. */
@@ -58,8 +58,8 @@ interface Framing<Request> {
 }
 
 /**
- * The one request mechanism: deadlines, abort signals, retries with backoff, and the check for a hung keeper. `Requests`
- * and `Calls` add only their frames.
+ * Tracks requests in flight: deadlines, abort signals, retries with backoff, and the detection of a hung keeper.
+ * `Requests` and `Calls` both use it, and add only their frames.
  */
 export class Outstanding<Body, Answer> {
   /** By sequence, oldest first. */
@@ -105,7 +105,7 @@ export class Outstanding<Body, Answer> {
     this.startDeadline(request)
   }
 
-  /** A deadline that runs already stays. */
+  /** Starts the timeout of a request, unless it is already running. */
   startDeadline(request: Pending<Body, Answer>): void {
     request.deadlineMs = Math.min(request.deadlineMs, this.#runtime.monotonicMs() + request.timeoutMs)
     if (request.deadlineMs < this.#sweepAtMs) this.#armSweep(request.deadlineMs)
@@ -118,7 +118,7 @@ export class Outstanding<Body, Answer> {
     this.#watch()
   }
 
-  /** The keeper answered, or a new stream began: earlier refusals are no reason to leave it. */
+  /** Resets the record of refusals, because the keeper answered or a new stream began. */
   served(): void {
     this.#refusedSinceMs = undefined
   }
@@ -143,7 +143,7 @@ export class Outstanding<Body, Answer> {
     const meanMs = Math.min(limits.repeatMaxMs, limits.repeatFirstMs * 2 ** Math.min(request.refusals++, 8))
     const before = request.sentAtMs
     this.#runtime.setTimer(jittered(meanMs, this.#runtime.unit()), () => {
-      // Not when another stream has sent it meanwhile.
+      // Skips the retry if another stream has sent the request meanwhile.
       if (request.sentAtMs === before && request.sent) this.#framing.sendAgain(request)
     })
     const now = this.#runtime.monotonicMs()
@@ -169,7 +169,7 @@ export class Outstanding<Body, Answer> {
     if (this.pending.size === 0) this.#stopSweep()
   }
 
-  /** Looks again and again at what waits, as long as something does. */
+  /** Checks periodically for overdue requests, while any urgent request is in flight. */
   #watch(): void {
     this.#cancelWatch ??= this.#runtime.setTimer(limits.slowAfterMs, () => {
       this.#cancelWatch = undefined
@@ -188,7 +188,7 @@ export class Outstanding<Body, Answer> {
     this.#sweepAtMs = Number.POSITIVE_INFINITY
   }
 
-  /** Most calls have the same timeout and are answered long before it: while others wait the timer is seldom set. */
+  /** Sets the one timer for all deadlines. Most requests share a timeout and finish early, so it is seldom reset. */
   #armSweep(atMs: number): void {
     this.#cancelSweep?.()
     this.#sweepAtMs = atMs

@@ -1,17 +1,19 @@
 import type { CancelTimer, Runtime } from '../runtime.js'
 
+/** Timeouts that do not count time in which the process was blocked or queued. */
+
 const slices = 4
-/** Patience ends in any case, after so many times what was asked for, and one part more in which to read what came. */
+/** The wait ends in any case after this multiple of `waitMs`, plus one slice in which to read the sockets. */
 const stretchMax = 4
-/** Timers come before sockets in a turn: a busy one that just ended has read nothing yet. */
-const lookMs = 1
+/** A last short delay lets the event loop read its sockets, because it runs timers first. */
+const readSocketsMs = 1
 
 /**
- * Calls `fire` when `waitMs` have passed in which this process could have heard something. What came while its event
- * loop was busy waits unread in a socket: a part of the wait that ends late does not count, so that a busy process does
- * not take the keeper for dead.
+ * Calls `fire` after `waitMs` in which the event loop was responsive. The wait is cut into slices, and a slice that
+ * ends late does not count. A response may lie unread in a socket then, and a blocked process must not take its keeper
+ * for dead.
  */
-export function waitPatiently(runtime: Runtime, waitMs: number, fire: () => void): CancelTimer {
+export function waitWhileResponsive(runtime: Runtime, waitMs: number, fire: () => void): CancelTimer {
   const sliceMs = waitMs / slices
   const endMs = runtime.monotonicMs() + waitMs * stretchMax
   let left = slices
@@ -23,7 +25,7 @@ export function waitPatiently(runtime: Runtime, waitMs: number, fire: () => void
       const lateMs = runtime.monotonicMs() - dueMs
       if (lateMs < sliceMs / 2) left--
       if (left === 0) return fire()
-      if (isLast) cancel = runtime.setTimer(lookMs, fire)
+      if (isLast) cancel = runtime.setTimer(readSocketsMs, fire)
       else arm()
       isLast = runtime.monotonicMs() >= endMs
     })
@@ -32,18 +34,18 @@ export function waitPatiently(runtime: Runtime, waitMs: number, fire: () => void
   return () => cancel()
 }
 
-/** Calls `fire` after `waitMs`, or later if the process had a place in a keeper's queue within that time. */
+/** Calls `fire` after `waitMs`, counted from the last time that the process was waiting in a keeper's queue. */
 export function waitOutsideQueue(
   runtime: Runtime,
   session: { readonly inQueueAtMs: number },
   waitMs: number,
   fire: () => void,
 ): CancelTimer {
-  const look = (): void => {
+  const check = (): void => {
     const leftMs = session.inQueueAtMs + waitMs - runtime.monotonicMs()
-    if (leftMs > 0) cancel = runtime.setDeadline(leftMs, look)
+    if (leftMs > 0) cancel = runtime.setDeadline(leftMs, check)
     else fire()
   }
-  let cancel = runtime.setDeadline(waitMs, look)
+  let cancel = runtime.setDeadline(waitMs, check)
   return () => cancel()
 }

@@ -13,7 +13,7 @@ import type { Runtime } from '../runtime.js'
 import { type Caller, Outstanding, Pending, type RequestsHost } from './outstanding.js'
 import { WriteOrder } from './write-order.js'
 
-/** A request's body as the wire has it, made for this request alone: its sequence is written into it when it is taken up. */
+/** A request in its wire form. It must not be shared, because its sequence is written into it when it is sent. */
 export type RequestBody = Omit<Request, 'traceparent' | 'body'>
 
 export interface RequestOptions {
@@ -23,22 +23,22 @@ export interface RequestOptions {
 
 type PendingRequest = Pending<RequestBody, Reply__Output>
 
-/** Asking twice does no harm, whatever the session. */
+/** A read is safe to repeat, even in a new session. */
 const readOnly = ({ body }: PendingRequest): boolean => body.range !== undefined
 
 /**
- * Pipelined requests of one session. A request keeps its sequence until it is answered, over as many streams as that
- * takes, so that a keeper that saw it before gives the same result. A new session begins anew: what was never written
- * is asked again there, what was written may have happened and fails as E_UNCERTAIN.
+ * The pipelined key-value requests of one session. A request keeps its sequence across streams until it is answered, so
+ * that keepers can deduplicate it. In a new session, reads and unsent requests are sent again. A write that was sent
+ * fails with E_UNCERTAIN, because it may have taken effect.
  */
 export class Requests {
   readonly #runtime: Runtime
   readonly #host: RequestsHost
   readonly #open: Outstanding<RequestBody, Reply__Output>
-  /** Those to be written, in order; one that is settled meanwhile stays here until it is taken. */
+  /** The send queue. A request that is settled meanwhile stays here until `take` skips it. */
   #unsent: PendingRequest[] = []
   readonly #order = new WriteOrder()
-  /** Of the requests that were sent and not answered. */
+  /** The size of the requests that were sent and not answered. */
   #bytesInFlight = 0
 
   constructor(runtime: Runtime, host: RequestsHost) {
@@ -46,22 +46,22 @@ export class Requests {
     this.#host = host
     this.#open = new Outstanding(runtime, host, {
       sendAgain: (pending) => {
-        this.#putAgain(pending)
+        this.#requeue(pending)
         host.wake()
       },
       ended: (pending) => {
         if (this.#order.remove(pending) && this.#unsent.length > 0) host.wake()
-        this.#land(pending)
+        this.#markNotInFlight(pending)
       },
     })
   }
 
-  /** Does any wait for an answer? */
+  /** Whether any request waits for an answer. */
   get waiting(): boolean {
     return this.#open.pending.size > 0
   }
 
-  /** Resolves with what `read` makes of the answer; rejects with what `body` or `read` throws, too. */
+  /** Sends a request, and resolves with `read` of its reply. It also rejects if `body` or `read` throws. */
   ask<Result>(
     body: () => RequestBody,
     read: (reply: Reply__Output) => Result,
@@ -75,7 +75,7 @@ export class Requests {
     })
   }
 
-  /** What is to be written now, in frames that keepers take; the rest is written when answers came. */
+  /** Yields the frames to send now. Requests above the in-flight limit stay queued until answers arrive. */
   *take(): Generator<RequestBatch> {
     let [requests, bytes, taken]: [Request[], number, number] = [[], 0, 0]
     const now = this.#runtime.monotonicMs()
@@ -113,7 +113,7 @@ export class Requests {
     else this.#open.answer(pending, reply)
   }
 
-  /** A stream was welcomed: what is unanswered goes out again, under the same numbers if the session goes on. */
+  /** Resends the unanswered requests on a new stream, with the same sequences if the session was resumed. */
   welcomed(resumed: boolean): void {
     this.#open.served()
     const unanswered = [...this.#open.pending.values()]
@@ -125,8 +125,8 @@ export class Requests {
       this.#open.nextSequence = 1
     }
     for (const pending of unanswered) {
-      if (resumed) this.#putAgain(pending)
-      else this.#takeOver(pending)
+      if (resumed) this.#requeue(pending)
+      else this.#moveToNewSession(pending)
     }
   }
 
@@ -143,28 +143,28 @@ export class Requests {
     }
     this.#open.add(pending, wait)
     this.#order.add(pending)
-    // while no keeper is there, they come and fail without being taken
+    // Without a keeper, timed-out requests would pile up in the queue.
     if (this.#unsent.length >= 2 * limits.requestsInFlightMax) this.#unsent = this.#unsent.filter(this.#open.has)
     this.#unsent.push(pending)
     this.#host.wake()
   }
 
-  #putAgain(pending: PendingRequest): void {
-    this.#land(pending)
+  #requeue(pending: PendingRequest): void {
+    this.#markNotInFlight(pending)
     // In front of later requests, because they may wait for this one.
     const at = this.#unsent.findLastIndex(({ sequence }) => sequence < pending.sequence) + 1
     this.#unsent.splice(at, 0, pending)
   }
 
-  /** It is no longer on its way; there may be room for those that wait. */
-  #land(pending: PendingRequest): void {
+  /** Takes a request out of the bytes in flight, which may make room for queued ones. */
+  #markNotInFlight(pending: PendingRequest): void {
     if (!pending.sent) return
     pending.sent = false
     this.#bytesInFlight -= pending.bytes
     if (this.#unsent.length > 0) this.#host.wake()
   }
 
-  #takeOver(pending: PendingRequest): void {
+  #moveToNewSession(pending: PendingRequest): void {
     if (pending.maybeDone && !readOnly(pending)) {
       this.#open.fail(
         pending,
@@ -174,7 +174,7 @@ export class Requests {
     }
     pending.sequence = this.#open.nextSequence++
     this.#open.pending.set(pending.sequence, pending)
-    this.#putAgain(pending)
+    this.#requeue(pending)
   }
 
   #lowWater(): number {

@@ -3,7 +3,7 @@ import { limits } from '../limits.js'
 import type { Logger } from '../logger.js'
 import type { CancelTimer, Runtime } from '../runtime.js'
 
-/** Writes what changed after a short while, one write at a time; many changes are one write. */
+/** Debounces the writes of the last-good file, and runs one at a time. */
 export class Saver {
   readonly #deps: { runtime: Runtime; log: Logger; write(): Promise<void> }
   #cancel: CancelTimer | undefined
@@ -19,7 +19,7 @@ export class Saver {
     this.#cancel ??= this.#deps.runtime.setTimer(limits.saveAfterMs, () => void this.flush())
   }
 
-  /** Resolves when all changes so far are written, or were tried: a full disk must not stop a service. */
+  /** Writes pending changes now. It resolves even if the write fails, because a full disk must not stop a service. */
   flush(): Promise<void> {
     this.#cancel?.()
     this.#cancel = undefined

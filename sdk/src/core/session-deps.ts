@@ -1,18 +1,18 @@
 import type { Hello, Push__Output, ServerFrame__Output, Welcome__Output } from '@keeper/proto/wire'
+import type { SlotHolding } from '../control/slot-holding.js'
 import type { KeeperClientError } from '../errors.js'
-import type { SlotHolding } from '../program-link.js'
 import type { Runtime } from '../runtime.js'
 import type { Transport } from '../transport.js'
 import type { EndpointRing } from './endpoints.js'
 
-/** What another process needs to go on with a session. */
+/** The state that another process needs to resume a session. */
 export type Resumable = Pick<SlotHolding, 'session' | 'ttlMs' | 'confirmedAgoMs'>
 
 export interface SessionDeps {
   readonly runtime: Runtime
   readonly transport: Transport
   readonly endpoints: EndpointRing
-  /** All of hello but the id and secret of the session. */
+  /** Builds the hello, without the session's id and secret. */
   hello(): Hello
   onWelcome(welcome: Welcome__Output, endpoint: string): void
   /** A welcomed stream was lost. */
@@ -23,11 +23,11 @@ export interface SessionDeps {
   onFenced(error: KeeperClientError): void
   onPush(push: Push__Output, clusterId: string): void
   onFrame(frame: ServerFrame__Output): void
-  /** Do requests wait for an answer? */
+  /** Whether a request or call is pending. */
   isAsking(): boolean
-  /** Does this process hold, or wait for, something that it must give up at `aliveUntilMs`? */
+  /** Whether this process holds or waits for a slot or lock, which it loses at `aliveUntilMs`. */
   isHolding(): boolean
-  /** `aliveUntilMs` grew. */
+  /** A confirmed heartbeat has extended `aliveUntilMs`. */
   onConfirmed(): void
   onBeat(): void
   readonly resumed?: Resumable | undefined

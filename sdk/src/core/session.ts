@@ -16,17 +16,17 @@ import { Backoff } from './backoff.js'
 import { ChunkAssembler } from './chunks.js'
 import { Dialer } from './dialer.js'
 import { Heartbeat } from './heartbeat.js'
-import { aliveMs, patienceMs, rhythmMs, Silences, type Standing } from './liveness.js'
+import { aliveMs, heartbeatTimeoutMs, type LeaseState, rhythmMs, Silences } from './liveness.js'
 import type { Resumable, SessionDeps } from './session-deps.js'
 
 type Phase = 'idle' | 'waiting' | 'greeting' | 'live' | 'over'
 
-/** The session ended at the keepers: the next hello asks for a new one. */
+/** After these errors the next hello opens a new session. */
 const sessionIsLost = new Set(['E_SESSION_UNKNOWN', 'E_UNAUTHENTICATED'])
 
 /**
- * One session over one stream at a time: hello, welcome, heartbeats, and again after each loss, until it is fenced or
- * closed. A new start of the process is a new session, unless it holds a slot for a program that runs on.
+ * Keeps one session alive over one stream at a time: hello, welcome, heartbeats, and a reconnect after each loss, until
+ * it is fenced or closed. A restarted process opens a new session, unless it holds a slot for a running program.
  */
 export class Session implements SessionLease {
   readonly #deps: SessionDeps
@@ -45,9 +45,9 @@ export class Session implements SessionLease {
   #clusterId = ''
   #onEnded: (() => void) | undefined
   #ttlMs = 0
-  /** How long a keeper may leave a heartbeat unanswered while somebody waits. */
+  /** The heartbeat timeout while a call is pending. */
   #silenceMs = 0
-  /** When the newest renewal that a quorum confirmed was asked for. */
+  /** When the newest heartbeat that a quorum confirmed was sent. */
   #confirmedAtMs = 0
 
   constructor(deps: SessionDeps) {
@@ -60,8 +60,8 @@ export class Session implements SessionLease {
         deps.onBeat()
       },
       onSilent: () => this.#silent(),
-      rhythmMs: (intervalMs) => rhythmMs(intervalMs, this.#standing),
-      patienceMs: (slowestMs) => this.#silencePatienceMs(slowestMs),
+      rhythmMs: (intervalMs) => rhythmMs(intervalMs, this.#leaseState),
+      timeoutMs: (slowestMs) => this.#heartbeatTimeoutMs(slowestMs),
     })
     this.#dialer = new Dialer({
       ...deps,
@@ -69,7 +69,7 @@ export class Session implements SessionLease {
       onFrame: (frame) => this.#receive(frame),
       onClosed: (error) => this.#closed(error),
       onSlow: (error) => deps.onFailed(error),
-      onTimeout: (error) => this.#broke(error),
+      onTimeout: (error) => this.#onBroken(error),
     })
     if (!deps.resumed) return
     const { session, ttlMs, confirmedAgoMs } = deps.resumed
@@ -99,7 +99,7 @@ export class Session implements SessionLease {
     return this.#dialer.endpoint
   }
 
-  /** The last time at which the process had a place in a keeper's queue. */
+  /** The last time at which the process was waiting in a keeper's queue. */
   get inQueueAtMs(): number {
     return this.#dialer.inQueueAtMs
   }
@@ -121,17 +121,17 @@ export class Session implements SessionLease {
     this.#attempt()
   }
 
-  /** Sends on the live stream; without one the frame is dropped: hello says all that matters. */
+  /** Sends on the live stream. Without one the frame is dropped, and the next hello restores the state. */
   send(frame: ClientFrame): void {
     if (this.#phase === 'live') this.#dialer.stream?.send(frame)
   }
 
-  /** A call waits for this keeper: asks whether it still lives. */
+  /** Checks that the keeper is alive, because a call is overdue. */
   probe(): void {
     if (this.#phase === 'live') this.#heartbeat.probe()
   }
 
-  /** `isHolding` may give another answer. */
+  /** Call it when `isHolding` may have changed. */
   holdingChanged(): void {
     this.#heartbeat.rhythmChanged()
   }
@@ -139,14 +139,14 @@ export class Session implements SessionLease {
   /** Leaves a keeper that cannot serve, if there is another one to try. */
   move(why: string): void {
     if (this.#phase !== 'live' || this.#deps.endpoints.size < 2) return
-    this.#broke(new KeeperClientError('E_UNAVAILABLE', `${this.endpoint} ${why}`))
+    this.#onBroken(new KeeperClientError('E_UNAVAILABLE', `${this.endpoint} ${why}`))
   }
 
   reconnect(why: string): void {
-    if (this.#phase === 'live') this.#broke(new KeeperClientError('E_STOPPED', why))
+    if (this.#phase === 'live') this.#onBroken(new KeeperClientError('E_STOPPED', why))
   }
 
-  /** Says goodbye on a live stream. `onEnded` is called once, at the latest after `leaveTimeoutMs`. */
+  /** Sends `leave` if there is a live stream. `onEnded` is called once, at the latest after `leaveTimeoutMs`. */
   leave(reason: string, onEnded: () => void): void {
     const wasLive = this.#phase === 'live'
     this.send({ leave: { reason } })
@@ -185,14 +185,14 @@ export class Session implements SessionLease {
     }
   }
 
-  /** Whatever a frame does wrong costs the stream, never the process. */
+  /** Handles a frame. An error ends the stream, and never reaches the process. */
   #receive(frame: ServerFrame__Output): void {
     if (this.#phase !== 'greeting' && this.#phase !== 'live') return
     try {
       this.#handle(frame)
     } catch (cause) {
       const code = cause instanceof KeeperClientError ? cause.code : 'E_FRAME_GARBAGE'
-      this.#broke(new KeeperClientError(code, `${this.endpoint}: ${messageOf(cause)}`, {}, { cause }))
+      this.#onBroken(new KeeperClientError(code, `${this.endpoint}: ${messageOf(cause)}`, {}, { cause }))
     }
   }
 
@@ -204,7 +204,7 @@ export class Session implements SessionLease {
     else if (this.#phase !== 'live') throw new KeeperClientError('E_FRAME_ORDER', 'a frame before welcome')
     else if (frame.push) this.#deps.onPush(frame.push, this.#clusterId)
     else if (frame.chunk) this.#chunk(frame.chunk)
-    else if (frame.heartbeat) this.#beaten(frame.heartbeat)
+    else if (frame.heartbeat) this.#onHeartbeatReply(frame.heartbeat)
     else this.#deps.onFrame(frame)
   }
 
@@ -213,9 +213,9 @@ export class Session implements SessionLease {
     if (push) this.#deps.onPush(push, this.#clusterId)
   }
 
-  #beaten(reply: HeartbeatReply__Output): void {
-    const askedAtMs = this.#heartbeat.onReply(reply)
-    if (askedAtMs !== undefined) this.#confirmed(askedAtMs)
+  #onHeartbeatReply(reply: HeartbeatReply__Output): void {
+    const sentAtMs = this.#heartbeat.onReply(reply)
+    if (sentAtMs !== undefined) this.#confirmed(sentAtMs)
     if (reply.reconnectDelayMs > 0) this.#backoff.setFirstMean(reply.reconnectDelayMs)
     const patienceMs = this.#deps.isAsking() ? limits.moveAfterMs : limits.moveIdleAfterMs
     if (reply.leaderlessMs >= patienceMs) this.move('knows no leader')
@@ -234,7 +234,7 @@ export class Session implements SessionLease {
     const ttlMs = Math.min(welcome.ttlMs || 15_000, limits.ttlMsMax)
     this.#ttlMs = ttlMs
     this.#backoff.setTtl(ttlMs)
-    // A new session began with a lease; an earlier one is confirmed by the next heartbeat.
+    // A new session has a fresh lease. A resumed one is confirmed by its next heartbeat.
     if (!welcome.resumed) this.#confirmedAtMs = this.#dialer.greetedAtMs
     const intervalMs = Math.min(welcome.heartbeatIntervalMs || ttlMs / 3, ttlMs)
     this.#silenceMs = welcome.silenceMs || ttlMs - intervalMs
@@ -242,26 +242,26 @@ export class Session implements SessionLease {
     this.#deps.onWelcome(welcome, this.endpoint)
   }
 
-  get #standing(): Standing {
+  get #leaseState(): LeaseState {
     const sinceConfirmedMs = this.#deps.runtime.monotonicMs() - this.#confirmedAtMs
     return { ttlMs: this.#ttlMs, sinceConfirmedMs, isHolding: this.#deps.isHolding() }
   }
 
-  #silencePatienceMs(slowestMs: number): number {
+  #heartbeatTimeoutMs(slowestMs: number): number {
     const isAsking = this.#deps.isAsking() && !this.#dialer.wasQueuedLately
     const hasOthers = this.#deps.endpoints.size > 1
     const { count } = this.#silences
-    return patienceMs(this.#standing, { silenceMs: this.#silenceMs, count, slowestMs, isAsking, hasOthers })
+    return heartbeatTimeoutMs(this.#leaseState, { silenceMs: this.#silenceMs, count, slowestMs, isAsking, hasOthers })
   }
 
-  #confirmed(askedAtMs: number): void {
-    this.#confirmedAtMs = Math.max(this.#confirmedAtMs, askedAtMs)
+  #confirmed(sentAtMs: number): void {
+    this.#confirmedAtMs = Math.max(this.#confirmedAtMs, sentAtMs)
     this.#deps.onConfirmed()
   }
 
   #silent(): void {
     this.#silences.add(this.#deps.runtime.monotonicMs(), this.#deps.isAsking())
-    this.#broke(new KeeperClientError('E_TIMEOUT', `${this.endpoint} is silent`))
+    this.#onBroken(new KeeperClientError('E_TIMEOUT', `${this.endpoint} is silent`))
   }
 
   #adopt(welcome: Welcome__Output): void {
@@ -275,17 +275,17 @@ export class Session implements SessionLease {
       ? errorOfStatus(goodbye.status)
       : new KeeperClientError('E_UNAVAILABLE', `${this.endpoint} said goodbye`)
     this.#deps.endpoints.learnMore(goodbye.endpoints)
-    this.#backoff.askOnce(goodbye.reconnectAfterMs)
-    this.#broke(error)
+    this.#backoff.setNextDelay(goodbye.reconnectAfterMs)
+    this.#onBroken(error)
   }
 
   #closed(error: KeeperClientError | undefined): void {
     if (this.#phase === 'over') this.#ended()
-    else this.#broke(error ?? new KeeperClientError('E_UNAVAILABLE', `${this.endpoint} ended the stream`))
+    else this.#onBroken(error ?? new KeeperClientError('E_UNAVAILABLE', `${this.endpoint} ended the stream`))
   }
 
-  /** The stream is of no more use, for this reason. */
-  #broke(error: KeeperClientError): void {
+  /** Drops the stream, and schedules the next attempt unless the process is fenced. */
+  #onBroken(error: KeeperClientError): void {
     if (this.#phase === 'over') return
     const wasLive = this.#phase === 'live'
     this.#phase = 'waiting'
@@ -302,7 +302,7 @@ export class Session implements SessionLease {
     else this.#deps.onFailed(error)
   }
 
-  /** A stream that was good is sought elsewhere at once; one that broke soon after it began waits like a failure. */
+  /** The delay before the next attempt. It is short after a stable stream. A short-lived stream counts as a failure. */
   #waitMs(wasLive: boolean, { code }: KeeperClientError): number {
     const { endpoints, runtime } = this.#deps
     const isAsking = this.#deps.isAsking()

@@ -3,26 +3,26 @@ import { KeeperClientError, messageOf } from '../errors.js'
 import { limits } from '../limits.js'
 import { isThenable } from './listener.js'
 
-/** Throws when the value will not do. Pure: it may be called for values that never become live. */
+/** Throws to refuse a value. It must be pure, because it may be called for values that never become live. */
 export type Validate = (value: unknown) => unknown
 
 const answeredFalse = 'validate answered false, which refuses the value; to accept a value, return true or nothing'
 
-/** So many stay for good; a service may ask for a config only to have it checked. */
+/** Up to this many validators outlive their `Config`, because a service may request a config only to validate it. */
 const keptMax = 16
 
-/** Calls what belongs to a `Config` when nothing refers to that any more. */
+/** Releases a validator when its `Config` is garbage-collected. */
 const inUse = new FinalizationRegistry<() => void>((release) => release())
 
-/** What the calls that asked for one config demand of its values. */
+/** The validators that callers have registered for one config. */
 export class Validators {
-  /** Oldest first; each with the `Keeper`s that it came through, and how often it did. */
+  /** Oldest first. Each validator has a reference count for each `Keeper` that registered it. */
   readonly #all = new Map<Validate, Map<object, number>>()
 
   add(validate: Validate, user: object): void {
     const users = this.#all.get(validate) ?? new Map<object, number>()
     const calls = (users.get(user) ?? 0) + 1
-    // A function that is given again and again is one of the service's own, and stays.
+    // A function that is registered this often is long-lived, so it is kept permanently.
     users.set(user, calls > keptMax ? Number.POSITIVE_INFINITY : calls)
     this.#all.set(validate, users)
     const [oldest] = this.#all.keys()
@@ -31,7 +31,7 @@ export class Validators {
     inUse.unregister(oldest)
   }
 
-  /** The call was answered with `config`: its demand ends when nothing can read the value through that any more. */
+  /** Drops one reference to the validator when `config` is garbage-collected. */
   endWith(config: object, validate: Validate, user: object): void {
     if (this.#all.get(validate)?.get(user) === Number.POSITIVE_INFINITY) return
     const release = () => {
@@ -40,7 +40,7 @@ export class Validators {
     inUse.register(config, release, validate)
   }
 
-  /** One call less demands it. */
+  /** Drops one reference to the validator. */
   delete(validate: Validate, user: object): void {
     const users = this.#all.get(validate)
     const left = (users?.get(user) ?? 0) - 1
@@ -53,13 +53,13 @@ export class Validators {
     for (const [validate, users] of this.#all) if (users.delete(user) && users.size === 0) this.#all.delete(validate)
   }
 
-  /** Throws E_REJECTED with the first complaint, the config's name before it. */
+  /** Runs all validators. Throws E_REJECTED with the config's name and the first refusal. */
   run(name: string, value: unknown): void {
     for (const validate of this.#all.keys()) runValidate(name, validate, value)
   }
 }
 
-/** Throws E_REJECTED with the validator's words. */
+/** Throws E_REJECTED with the validator's message if it refuses the value. */
 export function runValidate(name: string, validate: Validate, value: unknown): void {
   let result: unknown
   try {
@@ -76,9 +76,9 @@ export function runValidate(name: string, validate: Validate, value: unknown): v
 }
 
 /**
- * Why `validate` refuses `value`, when it answers instead of throwing; undefined when it does not. Checkers answer with
- * false (ajv), `{ success: false }` (zod, valibot), `{ issues }` (Standard Schema), `{ error }` (joi) or an error. One
- * that gives back the value itself refuses nothing, whatever the value is.
+ * The reason for a refusal that a validator returned instead of throwing; undefined if it accepts. Libraries return
+ * false (ajv), `{ success: false }` (zod, valibot), `{ issues }` (Standard Schema), `{ error }` (joi) or an error. A
+ * validator that returns the value itself always accepts.
  */
 function refusalOf(result: unknown, value: unknown, validate: object): string | undefined {
   if (result === false) {
@@ -98,7 +98,7 @@ const isError = (thing: unknown): boolean => isNativeError(thing) || thing insta
 
 const has = (value: unknown, key: string): boolean => typeof value === 'object' && value !== null && key in value
 
-/** What ajv, zod and others say of a value: where, and what is wrong there. */
+/** Formats the issues of ajv, zod and similar libraries, each as its path and message. */
 function textOf(issues: unknown): string {
   if (!Array.isArray(issues)) return ''
   return issues

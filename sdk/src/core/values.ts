@@ -5,15 +5,15 @@ import { KeeperClientError } from '../errors.js'
 export const hashOf = (bytes: Uint8Array): string => digest('sha256', bytes)
 
 /**
- * A pushed value, checked against its hash, parsed and frozen all the way down.
- * Throws E_CORRUPT when bytes and hash differ or the bytes are no JSON, E_REJECTED for keys made to poison prototypes.
+ * Verifies a pushed value against its hash, parses it and freezes it deeply. Throws E_CORRUPT for a wrong hash or
+ * invalid JSON, and E_REJECTED for keys that could pollute prototypes.
  */
 export function parseValue(bytes: Uint8Array, hash: string): unknown {
   if (hashOf(bytes) !== hash) throw new KeeperClientError('E_CORRUPT', 'its bytes do not match their hash')
   return parseChecked(bytes)
 }
 
-/** The same for bytes whose hash was looked at before. */
+/** As `parseValue`, for bytes whose hash is already verified. */
 export const parseChecked = (bytes: Uint8Array): unknown => freezeValue(parse(bytes))
 
 const utf8 = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true })
@@ -26,21 +26,21 @@ function parse(bytes: Uint8Array): unknown {
   }
 }
 
-/** Freezes without recursion: nesting is the sender's choice. */
+/** Freezes deeply without recursion, because a value may be nested deeper than the stack allows. */
 export function freezeValue<T>(value: T): T {
   const open: unknown[] = [value]
   while (open.length > 0) {
     const item = open.pop()
     if (typeof item !== 'object' || item === null) continue
-    refusePoison(item)
+    refusePollution(item)
     Object.freeze(item)
     for (const key of Object.keys(item)) open.push((item as Record<string, unknown>)[key])
   }
   return value
 }
 
-/** JSON.parse makes `__proto__` an own key; it harms only when a service copies it, which services do. */
-function refusePoison(item: object): void {
+/** Refuses prototype pollution. JSON.parse makes `__proto__` an own key, which harms a service that copies it. */
+function refusePollution(item: object): void {
   if (Object.hasOwn(item, '__proto__')) throw new KeeperClientError('E_REJECTED', 'a key is named __proto__')
   const builder: unknown = Object.hasOwn(item, 'constructor') ? item.constructor : undefined
   if (typeof builder === 'object' && builder !== null && Object.hasOwn(builder, 'prototype')) {

@@ -13,8 +13,8 @@ const isDelete = (operation: Operation): boolean => Boolean(operation.delete)
 const operationsOf = ({ body: { txn } }: Write): Operation[] => [...(txn?.success ?? []), ...(txn?.failure ?? [])]
 
 /**
- * Keeps a put behind the unanswered deletes of its key. A delete that is lost with its leader is sent again, and would
- * then erase a put that the program made after it.
+ * Delays a put until earlier deletes of its key are answered. A delete that is lost in a leader change is sent again,
+ * and would otherwise erase a put that the program made after it.
  */
 export class WriteOrder {
   readonly #deletes = new Map<Write, readonly DeleteRequest[]>()
@@ -48,7 +48,7 @@ export class WriteOrder {
   }
 }
 
-/** No end means one key, and a zero byte means all keys from the first on. */
+/** An empty `rangeEnd` means one key, and a zero byte means no upper bound. */
 function covers(range: DeleteRequest, key: Uint8Array): boolean {
   const order = Buffer.compare(key, range.key as Uint8Array)
   const end = range.rangeEnd as Uint8Array | undefined

@@ -8,13 +8,13 @@ import { fileURLToPath, pathToFileURL } from 'node:url'
 import { KeeperClientError } from '../errors.js'
 import type { HeapRequest, Profile } from '../telemetry/profiler.js'
 
-/** 97 Hz: no rhythm of a program hides behind it. */
+/** Samples at 97 Hz, a prime, so that sampling does not fall in step with a program's periodic work. */
 const SAMPLE_US = Math.round(1_000_000 / 97)
 /** In a longer gap between two samples the process did not run: it was stopped, or got no CPU. */
 const SAMPLE_US_MAX = 50_000
 
 const HEAP_SAMPLE_BYTES = 64 * 1024
-/** About how much of a heap of small objects V8 collects in a millisecond. */
+/** An estimate of how many bytes of small objects V8's garbage collector handles per millisecond. */
 const COLLECTED_BYTES_PER_MS = 1_000_000
 const LONG_PAUSE_MS = 100
 
@@ -27,12 +27,13 @@ interface CallFrame {
 
 type Frame = Profile['frames'][number]
 
-/** Frames of V8's own in which no time is spent. */
+/** V8's pseudo-frames, which do not count as busy time. */
 const idle = new Set(['(idle)', '(program)', '(root)'])
 
 /**
- * Profiles the main thread for so long, or until `signal` aborts. Each capture opens a session on the main thread, because a
- * worker that ends after its session aborts the process. Rejects E_REJECTED for a long pause that `heap` does not allow.
+ * Profiles the main thread for `seconds`, or until `signal` aborts. The inspector session runs on the main thread,
+ * because a worker that ends after its session aborts the process. Rejects E_REJECTED if a heap profile would cause a
+ * long pause that `heap` does not allow.
  */
 export async function captureProfile(seconds: number, signal: AbortSignal, heap?: HeapRequest): Promise<Profile> {
   if (heap && !heap.allowLongPause) refuseLongPause()
@@ -57,7 +58,7 @@ function refuseLongPause(): void {
 
 type Sampled = Omit<Profile, 'frames' | 'stacks' | 'pauseMs'> & { readonly stacks: Stacks }
 
-/** V8 samples wall time, so the CPU time of the same interval stands beside it. */
+/** V8 samples wall time, so the result also has the CPU time of the same interval. */
 async function sampleTime(session: Session, pauses: Pauses, ms: number, signal: AbortSignal): Promise<Sampled> {
   await pauses.during(async () => {
     await session.post('Profiler.enable')
@@ -90,7 +91,7 @@ function busyStacks({ nodes, samples = [], timeDeltas = [] }: Profiler.Profile):
   for (const [leaf, us] of spent) {
     const stack: CallFrame[] = []
     for (let node = byId.get(leaf); node; node = parents.get(node.id)) stack.push(node.callFrame)
-    // Starting and stopping the profiler count as its pause.
+    // Starting and stopping the profiler count as its pause, not as the program's time.
     if (!stack.some(({ url }) => url === 'node:inspector')) stacks.add(stack, us)
   }
   return { stacks, samples: busy }
@@ -115,11 +116,11 @@ async function sampleHeap(session: Session, pauses: Pauses, ms: number, signal: 
   return { stacks, samples: stacks.count, durationMs: ms, heap: true, externalBytes }
 }
 
-/** The times for which a capture holds the event loop. */
+/** Measures how long a capture blocks the event loop. */
 class Pauses {
   readonly #ms: number[] = []
 
-  /** `work` must not wait for I/O. The inspector answers without a turn of the event loop. */
+  /** `work` must not wait for I/O. The inspector responds within the same iteration of the event loop. */
   async during<T>(work: () => T | Promise<T>): Promise<T> {
     const began = performance.now()
     const result = await work()
@@ -134,7 +135,7 @@ class Pauses {
 
 async function mainPackage(): Promise<Pick<Profile, 'mainPackage'>> {
   const [, started = ''] = process.argv
-  // A package's command is a link. `node main` names no file at all.
+  // A package's executable is a symlink. With `node main` the path does not exist as given.
   const file = await realpath(started).catch(() => started)
   const name = /^.*\/node_modules\/((?:@[^/]+\/)?[^/]+)/.exec(file.replaceAll('\\', '/'))?.[1]
   return name ? { mainPackage: name } : {}
@@ -169,15 +170,18 @@ class Stacks {
     this.#stacks.push([numbers, Math.round(cost)])
   }
 
-  /** With the places that the source maps of the running files give. */
+  /** Returns the frames and stacks, with positions translated through source maps. */
   async inSources(pauses: Pauses): Promise<Pick<Profile, 'frames' | 'stacks'>> {
     const maps = new Map<string, LoadedMap | undefined>()
     for (const { url } of this.#functions) if (!maps.has(url)) maps.set(url, await loadMap(url, pauses))
-    return { frames: this.#functions.map((frame) => placeOf(frame, maps.get(frame.url))), stacks: this.#stacks }
+    return { frames: this.#functions.map((frame) => sourceFrameOf(frame, maps.get(frame.url))), stacks: this.#stacks }
   }
 }
 
-function placeOf({ functionName, url, lineNumber, columnNumber }: CallFrame, loaded: LoadedMap | undefined): Frame {
+function sourceFrameOf(
+  { functionName, url, lineNumber, columnNumber }: CallFrame,
+  loaded: LoadedMap | undefined,
+): Frame {
   const at = (source: string, line: number, column: number): Frame =>
     functionName ? [functionName, shorter(source), line + 1] : ['(anonymous)', shorter(source), line + 1, column + 1]
   const entry = loaded?.map.findEntry(lineNumber, columnNumber)
@@ -193,7 +197,7 @@ function shorter(url: string): string {
   return path.startsWith('..') ? file : path
 }
 
-/** Undefined for code without a file, and for a file without a sound map. */
+/** Undefined for code without a file, and for a file without a valid source map. */
 async function loadMap(url: string, pauses: Pauses): Promise<LoadedMap | undefined> {
   if (!url.startsWith('file:') && !isAbsolute(url)) return undefined
   try {

@@ -1,6 +1,6 @@
 /**
- * One gRPC call both ways, on an HTTP/2 connection of its own, as gRPC’s PROTOCOL-HTTP2.md says: what a service that embeds the
- * SDK needs of gRPC, and for each message a third of what a library for all of it does.
+ * One bidirectional gRPC call on its own HTTP/2 connection, following gRPC's PROTOCOL-HTTP2.md. The SDK needs no more
+ * of gRPC, and this costs a third of a full library's work per message.
  */
 
 import {
@@ -17,7 +17,7 @@ import { limits } from '../limits.js'
 import { MessageFault, MessageReader, prefixed } from './message-reader.js'
 import { clearInterval, clearTimeout, setImmediate, setInterval, setTimeout } from './timers.js'
 
-/** gRPC's codes, as far as they are told apart here. */
+/** The gRPC status codes that the SDK distinguishes. */
 export const GrpcStatus = {
   ok: 0,
   permissionDenied: 7,
@@ -30,18 +30,18 @@ export const GrpcStatus = {
 export interface Outcome {
   readonly status: number
   readonly message: string
-  /** Headers behind the last message; binary ones in base64. */
+  /** The HTTP/2 trailers. Binary ones are in base64. */
   readonly trailers: IncomingHttpHeaders
   readonly cause?: unknown
 }
 
 /** Never called from within the constructor or `send`; nothing comes after `onEnded`. */
 export interface CallEvents {
-  /** The TCP connection stands. */
+  /** The TCP connection is established. */
   onConnected?(): void
   /** The other side speaks HTTP/2. */
   onReached(): void
-  /** A view of what came. A MessageFault ends the call. */
+  /** `message` is a view of the received bytes. Throwing a MessageFault ends the call. */
   onMessage(message: Buffer): void
   onEnded(outcome: Outcome): void
 }
@@ -55,11 +55,11 @@ export class GrpcCall {
   #headers: IncomingHttpHeaders = {}
   #trailers: IncomingHttpHeaders | undefined
   #error: Error | undefined
-  /** A message was too long to be sent, and none behind it is. */
+  /** Set once a message was too large to send. Later messages are dropped. */
   #tooLarge: NodeJS.Immediate | undefined
   #ended = false
 
-  /** Throws where `endpoint` is no host and port, or `tls` cannot be used. */
+  /** Throws if `endpoint` is not host:port, or if `tls` is invalid. */
   constructor(
     endpoint: string,
     path: string,
@@ -100,7 +100,7 @@ export class GrpcCall {
     if (!this.#ended) this.#stream.end()
   }
 
-  /** Gone at once; no event follows. */
+  /** Aborts the call. No event follows. */
   cancel(): void {
     if (this.#ended) return
     this.#ended = true
@@ -126,7 +126,7 @@ export class GrpcCall {
     this.#stream.on('error', (error) => {
       this.#error ??= error
     })
-    // all that came before was given out; what was sent meanwhile is lost
+    // The server has finished, and all its data was delivered. Anything still being sent is dropped.
     this.#stream.once('end', () => this.#stream.close())
     this.#stream.once('close', () => this.#streamClosed())
   }
@@ -150,7 +150,7 @@ export class GrpcCall {
   }
 
   #streamClosed(): void {
-    // where nothing but a status was answered, it stands in the first headers
+    // A trailers-only response has its status in the first headers.
     const trailers = this.#trailers ?? this.#headers
     const { 'grpc-status': status, 'grpc-message': message } = trailers
     if (typeof status === 'string') {
@@ -170,7 +170,7 @@ export class GrpcCall {
     })
   }
 
-  /** Nothing comes through this connection any more. */
+  /** Ends the call after the connection was lost. */
   #lost(error: Error | undefined): void {
     this.#error ??= error
     const message = messageOfConnection(error)
@@ -194,7 +194,7 @@ export class GrpcCall {
     this.#close()
   }
 
-  /** The other side is told, and this one does not wait for it. */
+  /** Closes the stream and the connection, without waiting for the peer. */
   #close(): void {
     clearInterval(this.#keepalive)
     if (!this.#stream.closed) this.#stream.close(constants.NGHTTP2_CANCEL)
@@ -206,7 +206,7 @@ export class GrpcCall {
   }
 }
 
-/** gRPC's table; whatever says nothing else is a lost connection. */
+/** Maps an HTTP/2 reset code to a gRPC status. Other codes count as a lost connection. */
 const statusOfReset = (code: number): number =>
   code === constants.NGHTTP2_ENHANCE_YOUR_CALM
     ? GrpcStatus.resourceExhausted
@@ -216,7 +216,7 @@ const statusOfReset = (code: number): number =>
         ? GrpcStatus.internal
         : GrpcStatus.unavailable
 
-/** Percent-encoded, by others than keepers perhaps not well. */
+/** Decodes `grpc-message`. A server that is no keeper may have encoded it badly. */
 function unescaped(message: string | string[] | undefined): string {
   const text = String(message ?? '')
   try {
@@ -226,7 +226,7 @@ function unescaped(message: string | string[] | undefined): string {
   }
 }
 
-/** Of a name with several addresses, all of which were tried, Node's error has no words of its own. */
+/** When all addresses of a name fail, Node's AggregateError has no message, so this takes the first cause. */
 function messageOfConnection(error: Error | undefined): string {
   if (!error) return 'the connection was closed'
   if ('errors' in error && Array.isArray(error.errors) && error.errors.length > 0) return messageOf(error.errors[0])

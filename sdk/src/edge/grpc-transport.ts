@@ -15,14 +15,14 @@ import type { ClientStream, StreamEvents, Transport } from '../transport.js'
 import { type CallEvents, GrpcCall, GrpcStatus, type Outcome } from './grpc-call.js'
 import { MessageFault } from './message-reader.js'
 import { setImmediate } from './timers.js'
-import { Security, TlsTroubles } from './tls.js'
+import { Security, TlsDiagnosis } from './tls.js'
 
 /** The trailer with the keeper's own Status. */
 const errorTrailer = 'keeper-error-bin'
 
 const attach = '/keeper.v1.Sessions/Attach'
 
-/** Streams to keepers over gRPC, with TLS where there are files. Throws E_INVALID_ARGUMENT when they cannot be used. */
+/** The gRPC transport to keepers, with TLS if `tls` is set. Throws E_INVALID_ARGUMENT for unusable files. */
 export function grpcTransport(
   tls: TlsFiles | undefined,
   source: TokenSource = {},
@@ -30,26 +30,26 @@ export function grpcTransport(
 ): Transport {
   const token = tokenReader(source)
   const security = new Security(tls, given)
-  const troubles = new TlsTroubles(tls)
+  const diagnosis = new TlsDiagnosis(tls)
   const open = (endpoint: string, events: StreamEvents) => {
     const onFrame = (frame: ServerFrame__Output) => {
-      troubles.none(endpoint)
+      diagnosis.markReachable(endpoint)
       events.onFrame(frame)
     }
-    const onClosed = (error: KeeperClientError | undefined) => events.onClosed(troubles.explain(endpoint, error))
+    const onClosed = (error: KeeperClientError | undefined) => events.onClosed(diagnosis.explain(endpoint, error))
     return new GrpcStream(endpoint, security.now(endpoint), { ...events, onFrame, onClosed }, token())
   }
   return { open }
 }
 
-/** Gives the token as it is at each call. Throws E_INVALID_ARGUMENT when it cannot be read at first. */
+/** Returns a function that reads the token anew at each call. Throws E_INVALID_ARGUMENT if the first read fails. */
 function tokenReader(source: TokenSource): () => string | undefined {
   let last: string | undefined
   const read = (): string | undefined => {
     try {
       last = readToken(source)
     } catch (cause) {
-      // Later, the file is being written: the last token goes on.
+      // A later failure may mean that the file is being rewritten, so the last token is kept.
       if (last === undefined) throw new KeeperClientError('E_INVALID_ARGUMENT', `token: ${messageOf(cause)}`)
     }
     return last
@@ -102,14 +102,14 @@ function frameOf(message: Buffer): ServerFrame__Output {
   }
 }
 
-/** The keeper's own Status where the trailer has it, else what gRPC knows; undefined for an end as it should be. */
+/** The error of a call: the keeper's Status from the trailer, or else gRPC's status. Undefined for OK. */
 function errorOf({ status, message, trailers, cause }: Outcome): KeeperClientError | undefined {
   if (status === GrpcStatus.ok) return undefined
   const trailer = trailers[errorTrailer]
   try {
     if (typeof trailer === 'string') return errorOfStatus(statusCodec.decode(Buffer.from(trailer, 'base64')))
   } catch {
-    // A trailer that is no Status says less than gRPC's own words.
+    // A malformed trailer falls back to gRPC's status and message.
   }
   return new KeeperClientError(codes[status] ?? 'E_CONNECTION', message, {}, { cause })
 }

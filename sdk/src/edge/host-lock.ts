@@ -1,5 +1,5 @@
 /**
- * Locks between the processes of one host. A lock is a listening socket, which the system closes however its process ends.
+ * Locks between the processes of one host. A lock is a listening socket, which the OS closes however its process ends.
  * The package exports this module for the agent only.
  */
 
@@ -44,7 +44,7 @@ async function takeAbstract(name: string): Promise<HostLock | undefined> {
   return undefined
 }
 
-/** Replaces the socket of a dead process. A folder guards that step, or two processes could remove each other's socket. */
+/** Replaces a dead process's socket file. A guard folder keeps two processes from removing each other's socket. */
 async function takeFile(path: string): Promise<HostLock | undefined> {
   const guard = `${path}.taking`
   try {

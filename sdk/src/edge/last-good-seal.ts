@@ -9,17 +9,17 @@ const keyBytes = 32
 const nonceBytes = 12
 const tagBytes = 16
 
-/** A key that the process has, for what its last-good file holds. */
+/** The key that encrypts (seals) a process's last-good file. */
 export type LastGoodKey = Uint8Array
 
-/** From its text: base64 of 32 bytes. Throws E_INVALID_ARGUMENT, never with the key in its words. */
-export function parseLastGoodKey(text: string, whence: string): LastGoodKey {
+/** Parses the base64 of 32 bytes. Throws E_INVALID_ARGUMENT; the message never contains the key. */
+export function parseLastGoodKey(text: string, source: string): LastGoodKey {
   const key = Buffer.from(text.trim(), 'base64')
   if (key.length === keyBytes) return key
-  throw new KeeperClientError('E_INVALID_ARGUMENT', `${whence}: expected the base64 of ${keyBytes} random bytes`)
+  throw new KeeperClientError('E_INVALID_ARGUMENT', `${source}: expected the base64 of ${keyBytes} random bytes`)
 }
 
-/** From a file that only its user may read. Throws E_INVALID_ARGUMENT. */
+/** Reads the key from a file that only its owner may read. Throws E_INVALID_ARGUMENT. */
 export async function readLastGoodKey(file: string): Promise<LastGoodKey> {
   let text: string
   try {
@@ -34,7 +34,7 @@ export async function readLastGoodKey(file: string): Promise<LastGoodKey> {
   return parseLastGoodKey(text, file)
 }
 
-/** The text as only a holder of the key can read it (AES-256-GCM): a header line, then base64. */
+/** Encrypts text with AES-256-GCM. The result is a header line, then base64. */
 export function sealText(text: string, key: LastGoodKey): string {
   const nonce = randomBytes(nonceBytes)
   const sealing = createCipheriv(cipher, key, nonce).setAAD(Buffer.from(header))
@@ -44,7 +44,7 @@ export function sealText(text: string, key: LastGoodKey): string {
 
 export const isSealed = (text: string): boolean => text.startsWith(`${header}\n`)
 
-/** Throws E_CORRUPT when there is no key, or another one, or a changed byte. */
+/** Decrypts sealed text. Throws E_CORRUPT for a missing or wrong key, and for changed bytes. */
 export function openText(text: string, key: LastGoodKey | undefined): string {
   if (!key) throw new KeeperClientError('E_CORRUPT', 'it is sealed, and this process has no KEEPER_LAST_GOOD_KEY')
   const bytes = Buffer.from(text.slice(header.length + 1), 'base64')

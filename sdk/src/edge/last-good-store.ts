@@ -15,9 +15,9 @@ import { platform, syncFile } from './platform.js'
 
 /** Where a process' last good values are kept between its runs. */
 export interface LastGoodStore {
-  /** What was saved last; undefined when there is nothing of use. Never throws. */
+  /** Loads the last save; undefined if it is missing or unusable. Never throws. */
   load(): Promise<Memory | undefined>
-  /** Durable, and all or nothing, when it resolves. */
+  /** Saves atomically, and resolves when the data is durable. */
   save(memory: Memory): Promise<void>
 }
 
@@ -35,20 +35,20 @@ export interface FileIdentity {
  */
 export function fileStore(folder: string, identity: FileIdentity, log: Logger, key?: LastGoodKey): LastGoodStore {
   const file = join(folder, fileName(identity))
-  const told = new Set<string>()
+  const warned = new Set<string>()
   return {
     load: () => loadFile(file, log, key),
     async save(memory) {
-      const text = key ? sealText(encodeMemory(memory), key) : encodeMemory(withoutSecrets(memory, log, told))
+      const text = key ? sealText(encodeMemory(memory), key) : encodeMemory(withoutSecrets(memory, log, warned))
       await saveFile(file, text)
     },
   }
 }
 
-function withoutSecrets(memory: Memory, log: Logger, told: Set<string>): Memory {
+function withoutSecrets(memory: Memory, log: Logger, warned: Set<string>): Memory {
   const left = [...memory.good.values()].filter(({ secret }) => secret).map(({ name }) => name)
-  const fresh = left.filter((name) => !told.has(name))
-  for (const name of fresh) told.add(name)
+  const fresh = left.filter((name) => !warned.has(name))
+  for (const name of fresh) warned.add(name)
   if (fresh.length > 0)
     log.warn(
       { configs: fresh },
@@ -60,7 +60,7 @@ function withoutSecrets(memory: Memory, log: Logger, told: Set<string>): Memory 
 /** Keeps nothing. */
 export const noStore: LastGoodStore = { load: async () => undefined, save: async () => {} }
 
-/** Readable, and unique however odd the names. */
+/** A readable file name. A hash keeps it unique when names have special characters. */
 export function fileName({ namespace, cluster, role, instance }: FileIdentity): string {
   const parts = [cluster, role, instance]
   const readable = parts.map((part) => part.replaceAll(/[^\w-]/g, '_').slice(0, 48)).join('.')
@@ -123,7 +123,7 @@ async function syncFolder(folder: string): Promise<void> {
   }
 }
 
-/** Some places take writes and refuse this, as `node --permission` does: the file is as durable as it gets there. */
+/** Calls fsync, and ignores a refusal, because some file systems and `node --permission` allow writes but no fsync. */
 async function sync(handle: FileHandle): Promise<void> {
   await syncFile(handle).catch((error: unknown) => {
     if (!syncRefused.has(codeOf(error))) throw error
@@ -133,8 +133,8 @@ async function sync(handle: FileHandle): Promise<void> {
 const syncRefused: ReadonlySet<unknown> = new Set(['ERR_ACCESS_DENIED', 'EINVAL', 'ENOSYS', 'ENOTSUP', 'EOPNOTSUPP'])
 
 /**
- * The folder when none is given: systemd's STATE_DIRECTORY, XDG_STATE_HOME, or the home folder; where there is none to
- * write to, one of our own below the temporary folder. Throws when another user owns that: it may be a trap.
+ * The default state folder: below systemd's STATE_DIRECTORY, XDG_STATE_HOME, or the home folder. If that is not
+ * writable, it is a folder below the temporary folder. Throws if another user owns that one, which may be an attack.
  */
 export async function defaultStateDir(env: NodeJS.ProcessEnv, homeFolder: () => string = homedir): Promise<string> {
   const given = env.STATE_DIRECTORY?.split(delimiter)[0] || env.XDG_STATE_HOME
@@ -146,7 +146,7 @@ export async function defaultStateDir(env: NodeJS.ProcessEnv, homeFolder: () => 
   return fallback
 }
 
-/** Undefined for a user without a name and a home, as containers have them: asking for the home throws then. */
+/** Undefined if the user has no home folder, as in some containers. `homedir` throws then. */
 function stateBelow(homeFolder: () => string): string | undefined {
   try {
     return join(homeFolder(), '.local', 'state', 'keeper')
@@ -155,7 +155,7 @@ function stateBelow(homeFolder: () => string): string | undefined {
   }
 }
 
-/** The folder may be there and belong to another user, as in the home of an image. */
+/** Creates the folder and checks access, because it may already exist and belong to another user. */
 async function canWriteTo(folder: string): Promise<boolean> {
   try {
     await mkdir(folder, { recursive: true, mode: 0o700 })
@@ -183,8 +183,8 @@ function ignoreExisting(error: unknown): void {
 }
 
 /**
- * The last-good file: a header line with the checksum of the rest, then one JSON document. Values stand in it as text,
- * so that their bytes, and with them their hash, come back exactly.
+ * The last-good file: a header line with the checksum of the rest, then one JSON document. Values are stored in it as
+ * strings, so that their bytes and hashes are preserved exactly.
  */
 const format = 'keeper last-good 1'
 
@@ -213,7 +213,7 @@ function encodeMemory(memory: Memory): string {
   return `${format} ${hashOf(Buffer.from(body))}\n${body}\n`
 }
 
-/** Throws E_CORRUPT when the file is not, to the byte, what `encodeMemory` gave. */
+/** Throws E_CORRUPT if the checksum does not match. */
 function decodeMemory(text: string): Memory {
   const end = text.indexOf('\n')
   const body = text.slice(end + 1, -1)
@@ -231,7 +231,7 @@ function decodeMemory(text: string): Memory {
   }
 }
 
-function heldOf({ text, ...place }: Body['configs'][number], clusterId: string): Held {
+function heldOf({ text, ...position }: Body['configs'][number], clusterId: string): Held {
   const bytes = Buffer.from(text)
-  return { ...place, clusterId, bytes, value: parseValue(bytes, place.hash) }
+  return { ...position, clusterId, bytes, value: parseValue(bytes, position.hash) }
 }

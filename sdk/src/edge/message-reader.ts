@@ -1,20 +1,20 @@
-/** Flag and length in front of each message. */
+/** The size of gRPC's prefix: one byte of flags and four of length. */
 export const PREFIX_BYTES = 5
 
-/** Messages out of the bytes of a gRPC call, as they come: any number in a chunk, or one over many. */
+/** Splits the byte stream of a gRPC call into messages. A chunk may hold several, and a message may span chunks. */
 export class MessageReader {
   readonly #bytesMax: number
-  /** The begin of a message whose end has not come. */
+  /** The chunks of an incomplete message. */
   #held: Buffer[] = []
   #heldBytes = 0
-  /** So many must be held before there is anything to see. */
+  /** How many bytes are needed before parsing can continue. */
   #wanted = PREFIX_BYTES
 
   constructor(bytesMax: number) {
     this.#bytesMax = bytesMax
   }
 
-  /** Calls `each` with every message that ends in this chunk: a view. Throws MessageFault. */
+  /** Calls `each` with a view of every message that this chunk completes. Throws MessageFault. */
   take(chunk: Buffer, each: (message: Buffer) => void): void {
     if (this.#heldBytes + chunk.length < this.#wanted) {
       this.#hold(chunk)
@@ -55,7 +55,7 @@ export class MessageReader {
   }
 }
 
-/** What comes is not what was agreed on. */
+/** A message is malformed or too large. */
 export class MessageFault extends Error {
   readonly kind: 'garbage' | 'tooLarge'
 

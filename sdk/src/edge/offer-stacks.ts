@@ -8,12 +8,12 @@ import { type Route, type ThreadData, threadSource } from './stack-thread.js'
 import { clearInterval, setInterval } from './timers.js'
 
 export interface StackOffers {
-  /** The keeper that has the session is asked first. */
+  /** Makes the thread try this endpoint first. Pass the keeper that has the session. */
   prefer(endpoint: string | undefined): void
   close(): void
 }
 
-/** Starts the thread that gives the stack of this process while it is blocked. A failure is a warning. */
+/** Starts the thread that sends this process's stack while it is blocked. A failure only logs a warning. */
 export function offerStacks(options: ResolvedOptions): StackOffers | undefined {
   const { namespace, cluster, role, instance, endpoints, tls, token, logger } = options
   const warn = (error: unknown): void =>

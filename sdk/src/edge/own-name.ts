@@ -9,12 +9,12 @@ export interface NamelessIdentity {
   readonly role: string
 }
 
-/** Names that this process took, by what it is. It keeps them until it ends. */
+/** The names that this process has taken, by namespace, cluster and role. It keeps them until it exits. */
 const names = new Map<string, Promise<string>>()
 
 /**
- * The name of an instance that was given none: the machine's, and `-2`, `-3` and so on for further processes of the role
- * there. No other living process of the machine has it. A process that is started again gets it again.
+ * The default instance name: the host name, with `-2`, `-3` and so on for further processes of the role on that host.
+ * A host lock keeps it unique among live processes. A restarted process takes the first free name.
  */
 export function ownName({ namespace, cluster, role }: NamelessIdentity): Promise<string> {
   const key = JSON.stringify([namespace, cluster, role])

@@ -7,7 +7,7 @@ import { promisify } from 'node:util'
 export interface Platform {
   /** The kind of a local socket. Only a `file` outlives its process. */
   readonly sockets: 'abstract' | 'pipe' | 'file'
-  /** A file's mode says who may read it. */
+  /** File modes control who may read a file. */
   readonly hasFileModes: boolean
   readonly syncsFolders: boolean
 }

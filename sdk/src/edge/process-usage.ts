@@ -3,10 +3,10 @@ import { limits } from '../limits.js'
 import type { Usage } from '../telemetry/sampler.js'
 import { clearInterval, setInterval } from './timers.js'
 
-// As the timers: real, whatever a test fakes later.
+// Captured at load, like the timers, so that a test's fake clock does not affect the SDK.
 const now = performance.now.bind(performance)
 
-/** Delays are measured by a timer of so many milliseconds. */
+/** The interval of the timer that measures event-loop delays. */
 const resolutionMs = 50
 
 interface Tick {
@@ -14,7 +14,7 @@ interface Tick {
   readonly delayMs: number
 }
 
-/** The event loop is one for all sessions of a process, so they share its timer. The ticks are in their order. */
+/** All sessions of a process share one event loop, and so one timer. The ticks are oldest first. */
 const loop = { users: 0, timer: undefined as NodeJS.Timeout | undefined, tickedAt: 0, ticks: [] as Tick[] }
 
 /** The delay of a tick that would come now. */
@@ -30,8 +30,8 @@ function tick(): void {
 }
 
 /**
- * Measures this process from now on; each call of `take` tells of the time since the last one.
- * Node's `monitorEventLoopDelay` drops the delay that spans a reset, and a sample is often due at the end of a stall.
+ * Starts measuring this process. Each `take` reports the usage since the previous one. It does not use Node's
+ * `monitorEventLoopDelay`, which drops a delay that spans a reset, because a sample is often due just after a stall.
  */
 export function processUsage(): { take(): Usage; close(): void } {
   let cpu = process.cpuUsage()

@@ -1,19 +1,25 @@
 import { constants } from 'node:os'
-import type { Keeper } from '../keeper.js'
+import type { Connection } from '../core/client.js'
+
+/** The part of a `Keeper` that signal handling uses. */
+interface Leavable {
+  leave(reason: string): Promise<void>
+  onConnection(callback: (connection: Connection) => void): unknown
+}
 
 const signals = ['SIGTERM', 'SIGINT'] as const
 
-/** Those that leave when the process is told to end. */
-const keepers = new Set<Keeper>()
+/** The `Keeper`s that leave at a signal. */
+const keepers = new Set<Leavable>()
 
-/** Set on our own listener: another copy of the SDK in the process does not close the service. */
+/** Marks the SDK's listener, so that another copy of the SDK does not take it for the service's own handler. */
 const mark = Symbol.for('@keeper/sdk signal listener')
 
 /**
  * Leaves on SIGTERM and SIGINT. Then the process ends by the signal, unless it has a listener of its own.
  */
-export function leaveOnSignals(keeper: Keeper): void {
-  // In front of all others: one that listens with `once` is gone when the next listener is called.
+export function leaveOnSignals(keeper: Leavable): void {
+  // Runs first, because a `once` listener of the service is already removed when later listeners run.
   if (keepers.size === 0) for (const signal of signals) process.prependListener(signal, onSignal)
   keepers.add(keeper)
   keeper.onConnection(({ state }) => {
@@ -42,7 +48,7 @@ function stopListening(): void {
 const othersListen = (signal: NodeJS.Signals): boolean =>
   process.listeners(signal).some((listener) => !(mark in listener))
 
-/** The kernel ignores a signal that the first process of a container sends itself without listening to it. */
+/** Raises the signal again. PID 1 of a container exits instead, because the kernel ignores its unhandled signals. */
 function end(signal: NodeJS.Signals): void {
   if (process.pid === 1) process.exit(128 + constants.signals[signal])
   process.kill(process.pid, signal)

@@ -28,7 +28,7 @@ export interface Route {
 }
 
 export interface ThreadData {
-  /** The main thread counts this up while its event loop runs. */
+  /** A counter that the main thread increments while its event loop runs. */
   readonly beats: Int32Array
   readonly routes: readonly Route[]
   readonly tls: TlsFiles | undefined
@@ -47,7 +47,7 @@ interface Offer extends Captured {
   readonly id?: string
 }
 
-/** Pauses the main thread for a moment. The debugger is attached only so long, and opens no port. */
+/** Pauses the main thread briefly to read its stack. The debugger is attached only for that, and opens no port. */
 function capture(load: Load, { beats, limits }: ThreadData, beat: number): Promise<Captured> {
   const cut = (text: string): string => (text.length > limits.nameChars ? `${text.slice(0, limits.nameChars)}…` : text)
   const fileOf = (url: string): string => {
@@ -86,7 +86,7 @@ function capture(load: Load, { beats, limits }: ThreadData, beat: number): Promi
       isOver = true
       const isStillBlocked = Atomics.load(beats, 0) === beat
       clearTimeout(timer)
-      // This resumes the main thread. Node must not lose a session inside one of that session's callbacks.
+      // Disconnecting resumes the main thread. It is deferred, because Node forbids it inside the session's callbacks.
       setImmediate(() => {
         session.disconnect()
         resolve(isStillBlocked ? (frames ? { frames } : inNativeCall()) : wentOn)
@@ -171,7 +171,7 @@ async function call(load: Load, { tls, token, limits }: ThreadData, route: Route
     let response = Buffer.alloc(0)
     for await (const chunk of stream) response = Buffer.concat([response, chunk]).subarray(0, 256)
     if (response.length < 5) throw new Error('the keeper refuses the offer')
-    // Behind the prefix stand the tag of field 1, and its length in one byte.
+    // After the prefix come the tag of field 1 and its length, one byte each.
     return response[5] === 10 ? response.toString('utf8', 7, 7 + (response[6] ?? 0)) : ''
   } finally {
     clearTimeout(timer)
@@ -179,7 +179,7 @@ async function call(load: Load, { tls, token, limits }: ThreadData, route: Route
   }
 }
 
-/** It has a connection only while the main thread is blocked. */
+/** The thread's main loop. It connects to a keeper only while the main thread is blocked. */
 async function watch(load: Load, take: typeof capture, encode: typeof encodeOffer, send: typeof call): Promise<never> {
   const { workerData, parentPort } = load('worker_threads')
   const data: ThreadData = workerData
@@ -189,7 +189,7 @@ async function watch(load: Load, take: typeof capture, encode: typeof encodeOffe
     routes = newer
     failures = 0
   })
-  // Looks are counted, because the time also passes while the whole process is suspended.
+  // It counts missed beats and not time, because time also passes while the whole process is suspended.
   setInterval(() => {
     if (Atomics.load(beats, 0) === beat) misses++
     else [beat, beatAtMs, misses] = [Atomics.load(beats, 0), performance.now(), 0]
@@ -211,7 +211,7 @@ async function watch(load: Load, take: typeof capture, encode: typeof encodeOffe
   }
 }
 
-/** The thread's program. With `keepNames`, esbuild wraps inner functions in a helper, whose name the sample tells. */
+/** The thread's source. With `keepNames`, esbuild wraps inner functions in a helper; `sample` reveals its name. */
 export function threadSource(): string {
   const sample = (): unknown => {
     const inner = (): void => {}

@@ -3,7 +3,7 @@ import { performance } from 'node:perf_hooks'
 import type { Runtime } from '../runtime.js'
 import { clearInterval, clearTimeout, setImmediate, setInterval, setTimeout } from './timers.js'
 
-// As the timers: real, whatever a test fakes later.
+// Captured at load, like the timers, so that a test's fake clock does not affect the SDK.
 const wallMs = Date.now
 const now = performance.now.bind(performance)
 
@@ -41,7 +41,7 @@ export function systemRuntime(): Runtime & { close(): void } {
   }
 }
 
-/** Keeps the process running, as an open connection would, until the returned function is called: also when fenced. */
+/** Keeps the event loop alive until the returned function is called, even without a connection. */
 export function holdProcess(): () => void {
   const hold = setInterval(() => {}, 2 ** 30)
   return () => clearInterval(hold)

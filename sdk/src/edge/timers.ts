@@ -1,7 +1,7 @@
 import * as timers from 'node:timers'
 
 /**
- * Node's own, taken when this module loads: a test that fakes the timers of its code, before or after, must not stop the
- * SDK's. The globals may be fake by now.
+ * Node's real timers, captured from node:timers at load. A test of the service that fakes its timers, earlier or later,
+ * must not stop the SDK's.
  */
 export const { setTimeout, clearTimeout, setImmediate, setInterval, clearInterval } = timers

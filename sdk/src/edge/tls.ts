@@ -3,13 +3,13 @@ import { expecting, placeOf, type SecureContext, secureContext, type TlsFiles, t
 import { KeeperClientError, messageOf } from '../errors.js'
 import { limits } from '../limits.js'
 
-/** What secures each new connection, from files that may be renewed. */
+/** Builds the TLS options for each new connection. It reads the files each time, because they may be renewed. */
 export class Security {
   readonly #files: TlsFiles | undefined
   readonly #given: readonly string[]
   #last: SecureContext | undefined
 
-  /** `given`: the endpoints of the options. Throws E_INVALID_ARGUMENT for files that cannot be used. */
+  /** `given` are the configured endpoints. Throws E_INVALID_ARGUMENT for unusable files. */
   constructor(files: TlsFiles | undefined, given: readonly string[]) {
     this.#given = given
     this.#files = files
@@ -20,58 +20,58 @@ export class Security {
     }
   }
 
-  /** As the files are now; while they are being written, as they were. Undefined without any. */
+  /** The options from the current files, or from the last valid ones. Undefined without TLS. */
   now(endpoint: string): ConnectionOptions | undefined {
     try {
       this.#last = this.#files && secureContext(this.#files)
     } catch {
-      // as they were
+      // The files may be in the middle of a renewal, so the last context is kept.
     }
     const name = this.#files?.serverName
-    // A keeper that the others named may have a certificate for its own address only.
+    // A keeper that was learned from other keepers may have a certificate for its own address only.
     const own = this.#given.includes(endpoint) ? [] : [placeOf(endpoint).host]
     return this.#last && { secureContext: this.#last, ...(name !== undefined && expecting(name, ...own)) }
   }
 }
 
 /**
- * An error of a connection does not tell a certificate that is not trusted from a keeper that is not there. So a connection that failed is
- * looked into behind its back, seldom, and the next failure says what was found. Endpoints that have answered are left
- * alone: keepers that have too much to do are not asked for more.
+ * Diagnoses TLS failures, because a connection error does not distinguish an untrusted certificate from a keeper that
+ * is down. After a failure it probes the endpoint in the background, rate-limited, and the next failure reports the
+ * result. It never probes an endpoint that has responded before, so that it adds no load to a busy keeper.
  */
-export class TlsTroubles {
+export class TlsDiagnosis {
   readonly #files: TlsFiles | undefined
   readonly #found = new Map<string, string>()
   readonly #good = new Set<string>()
-  readonly #lookedAt = new Map<string, number>()
+  readonly #probedAt = new Map<string, number>()
 
   constructor(files: TlsFiles | undefined) {
     this.#files = files
   }
 
-  /** It answers. */
-  none(endpoint: string): void {
+  /** Notes that an endpoint has responded. */
+  markReachable(endpoint: string): void {
     this.#good.add(endpoint)
   }
 
-  /** The error, or E_TLS when that is known to be why. */
+  /** Returns E_TLS if a probe has found a TLS problem, and otherwise the given error. */
   explain(endpoint: string, error: KeeperClientError | undefined): KeeperClientError | undefined {
     if (error?.code !== 'E_CONNECTION' || this.#good.has(endpoint)) return error
-    this.#look(endpoint)
+    this.#probe(endpoint)
     const trouble = this.#found.get(endpoint)
     return trouble === undefined ? error : new KeeperClientError('E_TLS', trouble, { endpoint }, { cause: error })
   }
 
-  #look(endpoint: string): void {
+  #probe(endpoint: string): void {
     const now = performance.now()
-    if (now - (this.#lookedAt.get(endpoint) ?? Number.NEGATIVE_INFINITY) < limits.tlsLookEveryMs) return
-    this.#lookedAt.set(endpoint, now)
+    if (now - (this.#probedAt.get(endpoint) ?? Number.NEGATIVE_INFINITY) < limits.tlsProbeEveryMs) return
+    this.#probedAt.set(endpoint, now)
     tlsTrouble(endpoint, this.#files, limits.connectTimeoutMs).then(
       (trouble) => {
         if (trouble === undefined) this.#found.delete(endpoint)
         else this.#found.set(endpoint, trouble)
       },
-      // files that are being written
+      // The files may be in the middle of a renewal.
       () => {},
     )
   }

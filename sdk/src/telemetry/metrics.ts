@@ -1,4 +1,4 @@
-import { shown, wrong } from '../arguments.js'
+import { invalidArgument, shown } from '../arguments.js'
 import { limits } from '../limits.js'
 import type { Logger } from '../logger.js'
 import type { Runtime } from '../runtime.js'
@@ -8,27 +8,27 @@ export interface PromMetric {
   get(): unknown
 }
 
-/** What a metric was since the last sample: a value, a rate a second, or how many fell into each bucket. */
+/** A metric since the last sample: a gauge's value, a counter's rate per second, or a histogram's bucket counts. */
 export type Reading =
   | { readonly value: number }
   | { readonly rate: number }
-  /** Upper bound of each bucket and how many fell into it; the last bound may be null: no bound. */
+  /** Each bucket's upper bound and count. The last bound may be null, which means infinity. */
   | { readonly buckets: readonly (readonly [number | null, number])[] }
 
 interface Registered {
   readonly name: string
   readonly read: () => unknown
-  /** Sums of the last reading: counters only grow, so the difference counts. */
+  /** The totals at the last reading. Counters only grow, so the difference is reported. */
   before: Map<string, number> | undefined
   /** When it gave its last reading. */
   readAtMs: number
-  /** Readings in a row that held the process. One alone may be the fault of a busy host. */
+  /** Consecutive slow readings. A single one may be caused by a busy host. */
   strikes: number
-  restsUntilMs: number
+  suspendedUntilMs: number
   isLogged: boolean
 }
 
-/** The users' metrics, read before each sample. A metric that keeps holding the process is read rarely. */
+/** The user's metrics, read before each sample. A metric that repeatedly blocks the process is read rarely. */
 export class Metrics {
   readonly #runtime: Runtime
   readonly #log: Logger
@@ -39,19 +39,19 @@ export class Metrics {
     this.#log = log
   }
 
-  /** Returns how to take it off. Throws E_INVALID_ARGUMENT. */
+  /** Registers a metric. Returns a function that removes it. Throws E_INVALID_ARGUMENT. */
   add(name: string, read: () => unknown): () => void {
     if (!/^[a-zA-Z_][\w:.-]{0,127}$/.test(name))
-      throw wrong(`metric ${shown(name)}: expected letters, digits, "_", ":", "." or "-"`)
-    if (this.#all.has(name)) throw wrong(`metric ${name} is there already`)
-    if (this.#all.size >= limits.metricsMax) throw wrong(`a process has at most ${limits.metricsMax} metrics`)
+      throw invalidArgument(`metric ${shown(name)}: expected letters, digits, "_", ":", "." or "-"`)
+    if (this.#all.has(name)) throw invalidArgument(`metric ${name} is there already`)
+    if (this.#all.size >= limits.metricsMax) throw invalidArgument(`a process has at most ${limits.metricsMax} metrics`)
     const registered: Registered = {
       name,
       read,
       before: undefined,
       readAtMs: 0,
       strikes: 0,
-      restsUntilMs: 0,
+      suspendedUntilMs: 0,
       isLogged: false,
     }
     this.#all.set(name, registered)
@@ -64,7 +64,7 @@ export class Metrics {
   async read(): Promise<Record<string, Reading>> {
     const readings: Record<string, Reading> = {}
     for (const metric of this.#all.values()) {
-      if (this.#runtime.monotonicMs() < metric.restsUntilMs) continue
+      if (this.#runtime.monotonicMs() < metric.suspendedUntilMs) continue
       const reading = await this.#readOne(metric).catch(() => undefined)
       if (reading) readings[metric.name] = reading
     }
@@ -74,10 +74,10 @@ export class Metrics {
   async #readOne(metric: Registered): Promise<Reading | undefined> {
     const began = this.#runtime.monotonicMs()
     const value = await withDeadline(this.#runtime, this.#timed(metric, began))
-    // An async reader does its work later, where its time cannot be told from that of the program.
+    // An async reader's work cannot be timed, so its number of series is limited instead.
     const series = (value as { values?: readonly unknown[] } | undefined)?.values?.length ?? 0
     if (series > limits.metricSeriesMax) {
-      this.#rest(metric, `it has ${series} series, more than ${limits.metricSeriesMax}`)
+      this.#suspend(metric, `it has ${series} series, more than ${limits.metricSeriesMax}`)
       return undefined
     }
     const seconds = Math.max(0.001, (began - metric.readAtMs) / 1_000)
@@ -92,19 +92,19 @@ export class Metrics {
       const tookMs = this.#runtime.monotonicMs() - began
       metric.strikes = tookMs > limits.metricReadMsMax ? metric.strikes + 1 : 0
       if (metric.strikes >= limits.metricStrikesMax)
-        this.#rest(
+        this.#suspend(
           metric,
           `${metric.strikes} readings in a row held the process, the last for ${Math.round(tookMs)} ms`,
         )
     }
   }
 
-  #rest(metric: Registered, why: string): void {
+  #suspend(metric: Registered, why: string): void {
     const { name } = metric
     const rule = `is read only every ${limits.metricRestMs / 60_000} minutes while this lasts`
     if (!metric.isLogged) this.#log.warn({ metric: name }, `keeper: metric ${name} ${rule}: ${why}`)
     metric.isLogged = true
-    metric.restsUntilMs = this.#runtime.monotonicMs() + limits.metricRestMs
+    metric.suspendedUntilMs = this.#runtime.monotonicMs() + limits.metricRestMs
   }
 }
 
@@ -138,7 +138,7 @@ interface PromValue {
   readonly labels?: Readonly<Record<string, string | number>>
 }
 
-/** Prometheus counts each bucket with all smaller ones: here each counts for itself. */
+/** Converts Prometheus's cumulative buckets to a count for each bucket. */
 function bucketsOf(values: readonly PromValue[]): Map<string, number> {
   const sums = new Map<string, number>()
   for (const { value, labels } of values)
@@ -149,7 +149,7 @@ function bucketsOf(values: readonly PromValue[]): Map<string, number> {
 
 const boundOf = (le: string): number | null => (Number.isFinite(Number(le)) ? Number(le) : null)
 
-/** What was added since the last reading; nothing at the first one. A counter that went back began anew. */
+/** The increase since the last reading; empty at the first one. A counter that decreased was reset. */
 function grownBy(metric: Registered, sums: Map<string, number>): Map<string, number> {
   const { before } = metric
   metric.before = sums

@@ -5,7 +5,7 @@ import { limits } from '../limits.js'
 
 /** Where a process spends its time or memory. */
 export interface Profile extends Stacks {
-  /** The file that it was read from, gzipped. The keepers get it untouched. */
+  /** The original pprof file, gzipped. The keepers get it unchanged. */
   readonly pprof?: Buffer
 }
 
@@ -15,7 +15,7 @@ export interface HeapRequest {
 }
 
 export type CaptureProfile = ((seconds: number, signal: AbortSignal, heap?: HeapRequest) => Promise<Profile>) & {
-  /** Of a Go program that this process stands for. */
+  /** Profiles the goroutines of a Go program that this process supervises. */
   readonly goroutines?: (signal: AbortSignal) => Promise<Profile>
 }
 
@@ -31,7 +31,7 @@ interface Request {
   readonly heap?: HeapRequest
 }
 
-/** Takes profiles of this process when the keepers ask. One at a time: a second request gets the same one. */
+/** Takes profiles at the keepers' request, one at a time. A concurrent request shares the running capture. */
 export class Profiler {
   readonly #deps: ProfilerDeps
   #running:
@@ -50,7 +50,7 @@ export class Profiler {
     try {
       const { pprof, ...profile } = await this.#take(command)
       const bytes = takesPprof ? (pprof ?? pprofOf(profile, 'cpu')) : gzipSync(JSON.stringify(profile))
-      // One part at a time: heartbeats never wait behind a profile.
+      // Parts go one at a time, so that heartbeats never queue behind a profile.
       for (let at = 0; at < bytes.length; at += limits.profilePartBytes) {
         const end = at + limits.profilePartBytes
         await sendPart({ ...empty, data: bytes.subarray(at, end), last: end >= bytes.length, pauseMs: profile.pauseMs })
@@ -62,7 +62,7 @@ export class Profiler {
     }
   }
 
-  /** Ends a capture that is under way. */
+  /** Cancels the running capture. */
   stop(): void {
     this.#running?.controller.abort(new KeeperClientError('E_STOPPED', 'the capture was cancelled'))
   }

@@ -5,14 +5,14 @@ import type { Metrics, Reading } from './metrics.js'
 
 /** What the process used since the last call. */
 export interface Usage {
-  /** Of one core, 0 to the number of cores. */
+  /** CPU usage in cores, from 0 to the number of cores. */
   readonly cores: number
   readonly rssBytes: number
   /** How late the event loop was: the p99 of its delays, in milliseconds. */
   readonly lagMs: number
   /** The longest of those delays. Absent: the program has no event loop to measure. */
   readonly stallMs?: number
-  /** Since the end of that stall. */
+  /** The time since the end of that stall. */
   readonly stallAgoMs?: number
 }
 
@@ -24,12 +24,12 @@ export interface SamplerDeps {
   send(frame: ClientFrame): void
 }
 
-/** The wire has 32 bits for them. */
+/** Converts to microseconds, clamped to the wire's 32 bits. */
 const microseconds = (ms: number): number => Math.min(Math.round(ms * 1_000), 2 ** 32 - 1)
 
 /**
- * Tells the keepers about every ten seconds what the process uses. A sample goes with a heartbeat, because two frames in
- * one packet cost a keeper little more than one.
+ * Reports the process's resource usage about every ten seconds. A sample is sent with a heartbeat, because two frames
+ * in one packet cost a keeper little more than one.
  */
 export class Sampler {
   readonly #deps: SamplerDeps
@@ -43,7 +43,7 @@ export class Sampler {
     this.#deps = deps
   }
 
-  /** A keeper is there that takes samples. The first one follows soon, at a time of its own for each process. */
+  /** Starts sampling on a new stream. The first sample is due after a random delay, to spread the load. */
   start(isTyped: boolean): void {
     this.#isTyped = isTyped
     this.stop()
@@ -59,12 +59,12 @@ export class Sampler {
     this.#dueAtMs = Number.POSITIVE_INFINITY
   }
 
-  /** A heartbeat goes out. */
+  /** Called when a heartbeat is sent. */
   beat(): void {
     const { runtime, takeUsage } = this.#deps
     const nowMs = runtime.monotonicMs()
     if (!takeUsage || nowMs < this.#dueAtMs) return
-    // A little less than the time, so that a heartbeat that comes early is not missed.
+    // Slightly less than the interval, so that a heartbeat that comes early still carries the sample.
     this.#dueAtMs = nowMs + limits.sampleEveryMs * 0.9
     void this.#sample(takeUsage)
   }

@@ -1,4 +1,4 @@
-/** The common keywords of JSON Schema, with the messages of a keeper. The SDK has no schema library. */
+/** A small JSON Schema validator with a keeper's error messages, because the SDK has no schema library. */
 
 import { isDeepStrictEqual } from 'node:util'
 import { unsupported } from './refusals.js'
@@ -6,13 +6,13 @@ import { unsupported } from './refusals.js'
 type Json = Readonly<Record<string, unknown>>
 
 interface Keyword {
-  /** Is this a value of the keyword that the test keeper knows? Throws for a schema inside it that it does not. */
+  /** Whether the test keeper supports this value of the keyword. Throws for an unsupported nested schema. */
   accepts(given: unknown): boolean
   /** `at` is the path of `value`. */
   faultOf(given: never, value: unknown, at: string, schema: Json): string | undefined
 }
 
-/** What is wrong with the arguments of a command; undefined when they fit. Throws E_UNSUPPORTED for other keywords. */
+/** The first validation error of a command's arguments, or undefined. Throws E_UNSUPPORTED for unknown keywords. */
 export function faultOfArguments(schemaJson: string, args: string): string | undefined {
   if (schemaJson === '') return undefined
   const schema: unknown = JSON.parse(schemaJson)

@@ -14,7 +14,7 @@ export interface Delivery {
   readonly name: string
   /** JSON; empty: none. */
   readonly args: string
-  /** Without progress; 0: no limit. */
+  /** The limit on time without progress; 0: none. */
   readonly timeoutMs: number
   readonly checksSchema: boolean
 }

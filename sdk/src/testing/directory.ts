@@ -1,7 +1,7 @@
 import { execFile } from 'node:child_process'
 import { createRequire } from 'node:module'
 import { resolve } from 'node:path'
-import { wrong } from '../arguments.js'
+import { invalidArgument } from '../arguments.js'
 import type { Labels } from '../control/types.js'
 import { limits } from '../limits.js'
 
@@ -22,7 +22,7 @@ export function readConfigs(directory: string, labels: Labels): Promise<Director
   return new Promise((done, fail) => {
     const args = [compilerPath(directory), directory, JSON.stringify(labels)]
     execFile(process.execPath, args, { maxBuffer: limits.lastGoodFileBytesMax }, (error, stdout, stderr) =>
-      error ? fail(wrong(`${directory}: ${stderr || error.message}`)) : done(JSON.parse(stdout)),
+      error ? fail(invalidArgument(`${directory}: ${stderr || error.message}`)) : done(JSON.parse(stdout)),
     )
   })
 }
@@ -39,5 +39,5 @@ function compilerPath(directory: string): string {
       // The next name may be installed.
     }
   }
-  throw wrong('`directory` needs the compiler in the package keeper: add that package to the devDependencies')
+  throw invalidArgument('`directory` needs the compiler in the package keeper: add that package to the devDependencies')
 }

@@ -1,11 +1,11 @@
 import { setImmediate } from '../edge/timers.js'
 
-/** More turns of the event loop than a request and its answer take. */
+/** More event-loop iterations than a request and its answer take. */
 const quietTurns = 10
-/** A test that never stops asking counts as idle after so many turns. */
+/** A test that never stops sending counts as idle after this many iterations. */
 const turnsMax = 1_000
 
-/** Tells when a test has stopped talking to its keeper. It counts turns, not time, so that a slow machine changes nothing. */
+/** Detects when a test has stopped sending frames. It counts event-loop iterations, so a slow machine is harmless. */
 export class Idle {
   readonly #work = new Set<Promise<unknown>>()
   #quietFor = 0
@@ -21,7 +21,7 @@ export class Idle {
     return work.finally(() => this.#work.delete(work))
   }
 
-  /** For one caller at a time. */
+  /** Resolves when the test is idle. Only one caller may wait at a time. */
   async reached(): Promise<void> {
     this.interrupt()
     for (let turn = 0; turn < turnsMax && this.#quietFor++ < quietTurns; turn++) {

@@ -1,4 +1,4 @@
-/** The limits of a real keeper that the test keeper enforces. A test holds them equal to the keeper's own. */
+/** The limits of a real keeper that the test keeper enforces. A test checks that they equal the keeper's. */
 export const keeperLimits = {
   // names
   nameBytesMax: 512,

@@ -34,13 +34,13 @@ const idOf = (key: Buffer): string => key.toString('latin1')
 
 /** Keys with their whole history. */
 export class KeySpace {
-  /** Oldest first, with those of the open transaction. */
+  /** Oldest first, including those of the open transaction. */
   readonly changes: Change[] = []
   readonly #rows = new Map<string, Row>()
-  /** Without the open transaction. */
+  /** The revision before the open transaction. */
   #committed = 1
 
-  /** Of the newest change; 1 for the empty store. */
+  /** The revision of the newest change; 1 for the empty store. */
   get revision(): number {
     return this.changes.at(-1)?.kv.modRevision ?? 1
   }
@@ -76,7 +76,7 @@ export class KeySpace {
     return this.changes.slice(this.changes.findLastIndex(({ kv }) => kv.modRevision < revision) + 1)
   }
 
-  /** Gives the version before. */
+  /** Writes a key, and returns its previous version. */
   put(key: Buffer, value: Buffer, lease: string): Row | undefined {
     const before = this.get(key)
     const modRevision = this.#committed + 1

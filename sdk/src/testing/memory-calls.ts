@@ -35,15 +35,16 @@ export class MemoryCalls {
     if (cancel) return this.#cancel(id)
     const controller = new AbortController()
     const { signal } = controller
-    const tell = (result: Result): void => {
+    const sendResult = (result: Result): void => {
       if (!signal.aborted) this.#peer.send({ results: { results: [{ id, ...result }] } })
     }
     const answer = async <M extends Method>(method: M): Promise<void> => {
       const serve: Serve<M> | undefined = this.#methods[method]
       if (!serve) throw unsupported(`the call ${method}`)
-      const send = (part: Plain.Responses[M]): void => tell({ ...typedCalls.writeResult(method, part), more: true })
+      const send = (part: Plain.Responses[M]): void =>
+        sendResult({ ...typedCalls.writeResult(method, part), more: true })
       const response = await serve({ process, body: typedCalls.readCall(method, call), signal, send })
-      tell(typedCalls.writeResult(method, response ?? undefined))
+      sendResult(typedCalls.writeResult(method, response ?? undefined))
     }
     try {
       const { callsInFlightMax } = keeperLimits
@@ -54,7 +55,7 @@ export class MemoryCalls {
       this.#open.set(id, controller)
       await answer(method)
     } catch (error) {
-      tell({ error: statusOf(error) })
+      sendResult({ error: statusOf(error) })
     } finally {
       if (this.#open.get(id) === controller) this.#open.delete(id)
     }

@@ -1,5 +1,5 @@
 import type { Plain } from '@keeper/proto/wire'
-import { shown, wrong } from '../arguments.js'
+import { invalidArgument, shown } from '../arguments.js'
 import type { Answer, Labels } from '../control/types.js'
 import { KeeperClientError } from '../errors.js'
 import type { Deliveries } from './deliveries.js'
@@ -10,7 +10,7 @@ import type { Process, Processes } from './processes.js'
 import { matcherOf } from './targets.js'
 import type { Timers } from './timers.js'
 
-/** What a test answers to a command: answers, or a function that makes them of the arguments. */
+/** A test's stub for a command: the answers, or a function that computes them from the arguments. */
 export type Reply = readonly Answer[] | ((args: unknown, to: string | Labels) => readonly Answer[])
 
 type Request = Plain.CommandRun
@@ -56,20 +56,20 @@ export class MemoryCommands {
     const isTarget = matcherOf(to)
     const command = this.#commandOf(body)
     const reply = this.replies.get(body.name)
-    const tell = (answers: readonly Answer[]): void =>
+    const sendAnswers = (answers: readonly Answer[]): void =>
       send({ part: 0, answers: answers.map((one) => ({ ...one, resultJson: jsonOf(one.result) })) })
     if (reply)
-      return tell(
+      return sendAnswers(
         typeof reply === 'function' ? reply(body.argsJson ? JSON.parse(body.argsJson) : undefined, to) : reply,
       )
     // This first part is the receipt: the command is accepted.
-    tell([])
+    sendAnswers([])
     if (!command.running && command.call !== body.call)
       command.running = this.#attempt(command, body, this.#deps.processes.all().filter(isTarget)).finally(() => {
         command.running = undefined
       })
     await command.running
-    tell([...command.answers.values()])
+    sendAnswers([...command.answers.values()])
   }
 
   /** A command of the test itself, without a time limit and without the check of the schema. */
@@ -100,7 +100,7 @@ export class MemoryCommands {
     return command
   }
 
-  /** Asks the targets that have not answered `done`. */
+  /** Sends the command to the targets that have not answered `done`. */
   async #attempt(command: Command, request: Request, targets: readonly Process[]): Promise<void> {
     const { name, args, answers } = command
     const { commandsAtOnceMax, commandTimeoutMs } = keeperLimits
@@ -130,9 +130,9 @@ export class MemoryCommands {
 function checkRequest({ id, name, atOnce, timeoutMs }: Request): void {
   for (const [what, text] of Object.entries({ id, command: name }))
     if (!/^[\w.:-]{1,128}$/.test(text))
-      throw wrong(`${what} ${shown(text)}: expected 1 to 128 letters, digits, "_", "-", "." or ":"`)
-  if (name.startsWith('keeper:')) throw wrong(`command ${name}: names that begin with "keeper:" are reserved`)
-  if (Math.max(atOnce, timeoutMs) > 2 ** 31) throw wrong('atOnce and timeoutMs are at most 2^31')
+      throw invalidArgument(`${what} ${shown(text)}: expected 1 to 128 letters, digits, "_", "-", "." or ":"`)
+  if (name.startsWith('keeper:')) throw invalidArgument(`command ${name}: names that begin with "keeper:" are reserved`)
+  if (Math.max(atOnce, timeoutMs) > 2 ** 31) throw invalidArgument('atOnce and timeoutMs are at most 2^31')
 }
 
 const jsonOf = (value: unknown): string => JSON.stringify(value) ?? ''

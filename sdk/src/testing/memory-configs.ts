@@ -7,7 +7,7 @@ import {
   type SubscribeFailure,
   toSafe,
 } from '@keeper/proto/wire'
-import { shown, wrong } from '../arguments.js'
+import { invalidArgument, shown } from '../arguments.js'
 import { hashOf } from '../core/values.js'
 import { KeeperClientError, messageOf } from '../errors.js'
 import type { DirectoryConfigs } from './directory.js'
@@ -33,15 +33,15 @@ interface Subscriber {
   readonly subscribed: Set<string>
   /** Revision of the push that brought each config last. */
   readonly sent: Map<string, number>
-  /** Configs of which the final state of what was sent last is not known. */
-  readonly owes: Set<string>
+  /** Configs whose last push has no final ack yet. */
+  readonly unacked: Set<string>
   /** The newest final state of each config. */
   readonly finals: Map<string, TestAck>
 }
 
 type Config = ConfigChange & { readonly name: string; readonly revision: number }
 
-/** What a keeper says about subscriptions. The pushes follow it. */
+/** The response to subscriptions. The pushes follow it. */
 interface Subscribed {
   readonly refused: SubscribeFailure[]
   readonly absent: string[]
@@ -115,13 +115,13 @@ export class MemoryConfigs {
 
   /** Resolves when every connected process has reported the final state of all that it was sent. */
   async quiet(): Promise<void> {
-    await this.#processes.until(() => this.#connected().every(({ owes }) => owes.size === 0))
+    await this.#processes.until(() => this.#connected().every(({ unacked }) => unacked.size === 0))
   }
 
   /** A process has a new stream. */
   attach(process: Process, peer: Peer): void {
-    const told = { subscribed: new Set<string>(), owes: new Set<string>(), sent: new Map(), finals: new Map() }
-    this.#subscribers.set(process, { process, peer, ...told })
+    const record = { subscribed: new Set<string>(), unacked: new Set<string>(), sent: new Map(), finals: new Map() }
+    this.#subscribers.set(process, { process, peer, ...record })
   }
 
   /** Calls `answer`, then pushes what the process lacks. */
@@ -134,7 +134,7 @@ export class MemoryConfigs {
     if (!subscriber) return
     for (const name of cancel) {
       subscriber.subscribed.delete(name)
-      subscriber.owes.delete(name)
+      subscriber.unacked.delete(name)
     }
     const refused: SubscribeFailure[] = []
     const [absent, current, lacking]: [string[], string[], Config[]] = [[], [], []]
@@ -153,7 +153,7 @@ export class MemoryConfigs {
     this.#push(subscriber, lacking)
   }
 
-  /** An ack is for the configs that its push brought and no later one did; it names those that differ. */
+  /** An ack covers the configs whose newest push it answers. It names those whose state differs. */
   onAck(process: Process, ack: Ack__Output): void {
     const subscriber = this.#subscribers.get(process)
     if (!subscriber) return
@@ -164,11 +164,11 @@ export class MemoryConfigs {
       if (!named.has(config) && subscriber.sent.get(config) !== revision) continue
       const state = states[named.get(config) ?? ack.state]
       if (!state) continue
-      const told = { instance, config, revision, state, reason: ack.reason }
-      this.acks.push(told)
+      const record = { instance, config, revision, state, reason: ack.reason }
+      this.acks.push(record)
       if (state === 'received') continue
-      subscriber.owes.delete(config)
-      subscriber.finals.set(config, told)
+      subscriber.unacked.delete(config)
+      subscriber.finals.set(config, record)
       if (state === 'rejected') this.#emit('config.refused', [config], { instance })
     }
   }
@@ -193,12 +193,12 @@ export class MemoryConfigs {
     if (changes.length === 0) return
     for (const { name } of changes) {
       subscriber.sent.set(name, revision)
-      subscriber.owes.add(name)
+      subscriber.unacked.add(name)
     }
     subscriber.peer.send({ push: { storeEpoch: 1, revision, changes } })
   }
 
-  /** Processes that refuse the same change are one subject, so that a role gets few events of it. */
+  /** Emits an event. All refusals of one change share a subject, so that a role gets few events for it. */
   #emit(kind: string, configs: readonly string[], more: { readonly instance?: string } = {}): void {
     const { revision } = this
     this.#processes.emit(`${kind}/${revision}/${configs[0]}`, { kind, configs, revision, labels: {}, ...more })
@@ -229,7 +229,7 @@ function jsonOf(name: string, value: unknown): string {
   } catch (cause) {
     throw new KeeperClientError('E_INVALID_ARGUMENT', `${name}: no JSON: ${messageOf(cause)}`, {}, { cause })
   }
-  throw wrong(`${name}: ${shown(value)} is no JSON`)
+  throw invalidArgument(`${name}: ${shown(value)} is no JSON`)
 }
 
 const states: Partial<Record<AckState, TestAck['state']>> = {

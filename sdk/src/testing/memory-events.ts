@@ -18,7 +18,7 @@ interface Task {
   next?: Event | undefined
   attempt: number
   failures: number
-  /** Runs the handler. */
+  /** The process that runs the handler. */
   process?: Process | undefined
   /** Set while the task waits for a retry or for the rate limit. */
   isPaused?: boolean
@@ -40,10 +40,10 @@ export class MemoryEvents {
   readonly #processes: Processes
   readonly #serving: Serving
   readonly #timers: Timers
-  /** What each role has ever handled. Such events wait while none of its processes is there. */
+  /** The event filters that each role has ever registered. Matching events wait while the role has no process. */
   readonly #handled = new Map<string, Served['events']>()
   readonly #tasks = new Map<string, Task>()
-  /** When a role got the events of a slot, instance or config. */
+  /** The times of a role's recent events for one slot, instance or config, for the rate limit. */
   readonly #recent = new Map<string, readonly number[]>()
   #ids = 0
 
@@ -55,14 +55,14 @@ export class MemoryEvents {
     processes.onChange(() => this.#assign())
   }
 
-  /** A process has said what it serves. Its new call gets the tasks that it has not finished. */
+  /** Registers a process's handlers, and resends its unfinished tasks on the new call. */
   serves({ process, body }: OpenCall<'handlers.serve'>): void {
     const before = this.#handled.get(process.role) ?? []
     this.#handled.set(process.role, [...before, ...body.events.filter((one) => !handles({ events: before }, one))])
     for (const task of this.#tasks.values()) if (task.process === process) this.#send(task)
   }
 
-  /** Makes no further events until a process says again what it serves. */
+  /** Creates no further events until a process registers its handlers again. */
   stop(): void {
     this.#handled.clear()
   }
@@ -79,7 +79,7 @@ export class MemoryEvents {
       throw new KeeperClientError('E_FENCED', 'this handler was replaced: its event went to another process')
   }
 
-  /** Gives an event of the test to each role that `eventFor` has one for. Rejects with the reason of a handler. */
+  /** Delivers a test's event to each role for which `eventFor` returns one. Rejects with a handler's failure. */
   async play(what: string, eventFor: (served: Served) => Pick<Event, 'kind'> | undefined): Promise<void> {
     const roles = new Set<string>()
     for (const { process, body } of this.#candidates()) {
@@ -140,7 +140,7 @@ export class MemoryEvents {
     }
   }
 
-  /** False, and the task is paused, when its role has had too many events of this subject in the last minute. */
+  /** Applies the rate limit. Returns false and pauses the task if its subject had too many events in a minute. */
   #spend(task: Task): boolean {
     const { configs } = task.event
     const about = configs ? `${task.role} config ${configs[0]}` : task.path
@@ -165,7 +165,7 @@ export class MemoryEvents {
   }
 
   #send({ process, path, attempt, event }: Task): void {
-    if (process) this.#serving.tell(process, { task: { task: path, attempt, event: { configs: [], ...event } } })
+    if (process) this.#serving.send(process, { task: { task: path, attempt, event: { configs: [], ...event } } })
   }
 
   #finish(task: Task, reason: string | undefined): void {

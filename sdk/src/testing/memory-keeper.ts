@@ -76,7 +76,7 @@ export class MemoryKeeper {
     this.processes.changed()
   }
 
-  /** Each session and lease begins anew, as with a new leader. */
+  /** Accepts streams again. Each session and lease gets a full TTL, as with a new leader. */
   comeBack(): void {
     if (!this.#isDown) return
     this.#isDown = false

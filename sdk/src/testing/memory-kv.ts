@@ -1,6 +1,6 @@
 import { once } from 'node:events'
 import type { Reply, Request__Output, RequestBatch__Output } from '@keeper/proto/wire'
-import { wrong } from '../arguments.js'
+import { invalidArgument } from '../arguments.js'
 import { KeeperClientError } from '../errors.js'
 import type { CancelTimer } from '../runtime.js'
 import { keeperLimits } from './keeper-limits.js'
@@ -27,7 +27,7 @@ export class MemoryKv {
   /** By sequence, for requests that the SDK repeats. */
   readonly #answered = new WeakMap<Process, Map<string, Reply>>()
   readonly #watchers = new Set<() => void>()
-  /** As a keeper's ids, these do not fit a number. */
+  /** Like a real keeper's lease ids, these are too large for a number. */
   #lastLease = 2n ** 62n
 
   constructor(timers: Timers) {
@@ -52,18 +52,18 @@ export class MemoryKv {
     let next = Number(body.startRevision) || space.revision + 1
     if (next > space.revision + 1)
       throw new KeeperClientError('E_FUTURE_REVISION', `there is no r${next - 1} yet, only r${space.revision}`)
-    const tell = (): void => {
+    const sendChanges = (): void => {
       const news = space.since(next).filter(({ kv }) => contains(body, kv.key))
       const events = body.prevKv ? news : news.map((change) => ({ ...change, prevKv: null }))
       next = space.revision + 1
       if (events.length > 0) send({ events, revision: space.revision })
     }
     send({ created: true, storeEpoch: 1, revision: space.revision })
-    tell()
-    this.#watchers.add(tell)
+    sendChanges()
+    this.#watchers.add(sendChanges)
     this.#armAll()
     await once(signal, 'abort')
-    this.#watchers.delete(tell)
+    this.#watchers.delete(sendChanges)
     this.#armAll()
   }
 
@@ -73,7 +73,7 @@ export class MemoryKv {
     this.#armAll()
   }
 
-  /** Each lease begins anew, as with a new leader. */
+  /** Gives each lease a full TTL, as a new leader does. */
   resume(): void {
     for (const id of this.#leases.keys()) this.#renew(id)
   }
@@ -85,7 +85,7 @@ export class MemoryKv {
     } catch (error) {
       return { sequence, error: statusOf(error) }
     } finally {
-      for (const tell of this.#watchers) tell()
+      for (const sendChanges of this.#watchers) sendChanges()
     }
   }
 
@@ -106,7 +106,7 @@ export class MemoryKv {
   }
 
   #grant(given: string, seconds: number): { id: string; ttlSeconds: number } {
-    if (given.startsWith('-')) throw wrong(`lease id ${given} is negative`)
+    if (given.startsWith('-')) throw invalidArgument(`lease id ${given} is negative`)
     if (this.#leases.has(given)) throw new KeeperClientError('E_LEASE_EXISTS', `lease ${given} exists`)
     const id = given === '0' ? String(++this.#lastLease) : given
     this.#leases.set(id, { ttlSeconds: Math.max(keeperLimits.leaseTtlSecondsMin, seconds), endMs: 0, cancel() {} })
@@ -126,11 +126,11 @@ export class MemoryKv {
     for (const [id, lease] of this.#leases) this.#arm(id, lease)
   }
 
-  /** Only through a watch can a test wait for the end of a lease without a timer of its own. */
+  /** Sets a lease's timer. It keeps the process alive only during a watch, the one way to await an expiry. */
   #arm(id: string, lease: Lease): void {
     const expire = (): void => {
       this.#revoke(id)
-      for (const tell of this.#watchers) tell()
+      for (const sendChanges of this.#watchers) sendChanges()
     }
     lease.cancel()
     lease.cancel = this.#timers.set(lease.endMs - this.#timers.nowMs(), expire, this.#watchers.size > 0)

@@ -5,13 +5,13 @@ import type { MemorySlots } from './memory-slots.js'
 import type { Peer } from './memory-transport.js'
 import type { Process, Processes } from './processes.js'
 
-/** An instance that a test makes up: what it does not say has a default, and it is active. */
+/** A fake instance for `peers`. Omitted fields have defaults, and the default state is `active`. */
 export type TestInstance = Pick<Instance, 'name'> & Partial<Omit<Instance, 'role'>>
 
 const ALL_FIELDS = 4
 const defaults = { state: 'active', labels: {}, addresses: {}, load: 0 } as const
 
-/** The live lists of roles: the processes that have joined, or what the test says. */
+/** The discovery lists of roles: the processes that have joined, or the list that the test has set. */
 export class MemoryPresence {
   readonly #processes: Processes
   readonly #slots: MemorySlots
@@ -24,7 +24,7 @@ export class MemoryPresence {
   constructor(processes: Processes, slots: MemorySlots) {
     this.#processes = processes
     this.#slots = slots
-    processes.onChange(() => this.#tellAll())
+    processes.onChange(() => this.#sendAll())
   }
 
   script(role: string, list: readonly TestInstance[], slots: number | undefined): void {
@@ -57,15 +57,15 @@ export class MemoryPresence {
     return { name, role, state, labels, addresses, load: Math.max(0, process.load - 1) / 20, ...slot }
   }
 
-  #tellAll(): void {
+  #sendAll(): void {
     const frames = new Map<string, { readonly presence: object; readonly text: string }>()
     for (const { peer } of this.#processes.all()) {
       const roles = peer && this.#followed.get(peer)
-      for (const [role, told] of roles ?? []) {
+      for (const [role, lastSent] of roles ?? []) {
         const frame = frames.get(role) ?? this.#frameOf(role)
         frames.set(role, frame)
         roles?.set(role, frame.text)
-        if (frame.text !== told) peer?.send({ presence: frame.presence })
+        if (frame.text !== lastSent) peer?.send({ presence: frame.presence })
       }
     }
   }

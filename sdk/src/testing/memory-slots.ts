@@ -1,5 +1,5 @@
 import type { Assignment } from '@keeper/proto/wire'
-import { wrong } from '../arguments.js'
+import { invalidArgument } from '../arguments.js'
 import type { Idle } from './idle.js'
 import type { Peer } from './memory-transport.js'
 import type { Process, Processes } from './processes.js'
@@ -30,22 +30,22 @@ interface Newest {
   readonly held: Held
 }
 
-/** Gives the slots of roles to standbys, and tells each process its assignment. */
+/** Assigns the slots of roles to standbys, and sends each process its assignment. */
 export class MemorySlots {
   /** Only the test gives slots, in every role. */
   isManual = false
   readonly #processes: Processes
   readonly #idle: Idle
   readonly #fileOf: (role: string) => RoleFile
-  /** An entry outlives its session until the process is over. */
+  /** An entry outlives its session until `Processes.isOver` is true. */
   readonly #held = new Map<Process, Held>()
   /** By `cluster/role/number`. */
   readonly #newest = new Map<string, Newest>()
   /** Roles in which the test has given a slot, with their number of slots. From then on only the test gives them. */
   readonly #scripted = new Map<string, number>()
-  /** What the test has said of a process: whether it needs a slot to start, and that it gets none by itself. */
+  /** Set by the test: whether a process needs a slot to start. A process with an entry gets no slot automatically. */
   readonly #needsSlot = new WeakMap<Process, boolean>()
-  readonly #told = new WeakMap<Peer, string>()
+  readonly #lastSent = new WeakMap<Peer, string>()
   #isFilling = false
 
   constructor(processes: Processes, idle: Idle, fileOf: (role: string) => RoleFile) {
@@ -64,7 +64,7 @@ export class MemorySlots {
     return this.#held.get(process)
   }
 
-  /** Does a process stand by for a slot that it will not get? */
+  /** Whether a process is on standby for a slot that it will not get. */
   isWaiting(process: Process): boolean {
     const { role, state, needsSlot } = process
     const { hasSlots, epoch } = this.#assignmentOf(process)
@@ -78,12 +78,12 @@ export class MemorySlots {
     this.#scripted.set(role, of ?? Math.max(this.countOf(role), slot + 1))
   }
 
-  /** Gives a slot. A holder that the test has named keeps it, so that a test can have two. */
+  /** Assigns a slot. An earlier holder that the test assigned keeps it too, so that a test can have two holders. */
   give(process: Process, { slot: number, epoch }: TestSlot): void {
     const before = this.#held.get(process)
     const isKept = before?.number === number && (epoch === undefined ? !before.isScripted : epoch === before.epoch)
     if (!isKept && epoch !== undefined && epoch <= Math.max(process.epoch, before?.epoch ?? 0))
-      throw wrong(
+      throw invalidArgument(
         `epoch ${epoch} is over: ${process.identity.instance} has had a slot with this epoch or a greater one`,
       )
     for (const [other, held] of this.#holdersOf(process.role))
@@ -129,12 +129,12 @@ export class MemorySlots {
     const all = this.#processes.all()
     for (const process of all) this.#restore(process)
     // A test expects a process without `needsSlot` to start at once.
-    for (const [one, number] of this.#vacancies()) if (!one.needsSlot && one.epoch === 0) this.#name(one, number)
+    for (const [one, number] of this.#vacancies()) if (!one.needsSlot && one.epoch === 0) this.#assign(one, number)
     if (!this.#isFilling && this.#vacancies().length > 0) void this.#fill()
-    for (const process of all) this.#tell(process)
+    for (const process of all) this.#sendAssignment(process)
   }
 
-  /** With `whenCutOff: keep`, a holder that returns with a new session keeps its slot, unless another has had it. */
+  /** With `whenCutOff: keep`, a holder that returns with a new session keeps its slot, unless it was reassigned. */
   #restore(process: Process): void {
     if (process.epoch === 0 || this.#held.has(process) || hasGivenBack(process, process.epoch)) return
     if (this.#fileOf(process.role).whenCutOff !== 'keep') return
@@ -144,16 +144,16 @@ export class MemorySlots {
     if (own) this.#held.set(process, own.held)
   }
 
-  /** It waits, because a test that is setting up may go on to give the slots itself, and a standby may be leaving. */
+  /** Fills free slots once the test is idle, because it may still assign them itself, or a standby may be leaving. */
   async #fill(): Promise<void> {
     this.#isFilling = true
     await this.#idle.reached()
     this.#isFilling = false
-    for (const [process, number] of this.#vacancies()) this.#name(process, number)
+    for (const [process, number] of this.#vacancies()) this.#assign(process, number)
     this.#processes.changed()
   }
 
-  #name(holder: Process, number: number): void {
+  #assign(holder: Process, number: number): void {
     this.#hold(holder, { number, epoch: this.#processes.nextEpoch(), of: this.countOf(holder.role) })
   }
 
@@ -168,7 +168,7 @@ export class MemorySlots {
     return standbys.flatMap((one) => (free.get(one.role)?.splice(0, 1) ?? []).map((number) => [one, number] as const))
   }
 
-  /** None while a holder from before a change of their number is left. */
+  /** After the number of slots has changed, none is free until all earlier holders are gone. */
   #freeSlots(role: string): number[] {
     const holders = this.#holdersOf(role)
     if (holders.some(([process, held]) => this.#isResized(process, held))) return []
@@ -199,13 +199,13 @@ export class MemorySlots {
     this.#processes.emit(`slot/${role}/${number}`, { kind, role, instance, slot: { number, epoch }, labels })
   }
 
-  #tell(process: Process): void {
+  #sendAssignment(process: Process): void {
     const { peer, hasReported } = process
     if (!peer || !hasReported) return
     const assignment = this.#assignmentOf(process)
     const text = JSON.stringify(assignment)
-    if (this.#told.get(peer) === text) return
-    this.#told.set(peer, text)
+    if (this.#lastSent.get(peer) === text) return
+    this.#lastSent.set(peer, text)
     peer.send({ assignment })
   }
 
@@ -229,5 +229,5 @@ export class MemorySlots {
   }
 }
 
-const hasGivenBack = ({ state, epoch: told }: Process, epoch: number): boolean =>
-  told > epoch || (told === epoch && (state === 'standby' || state === 'joined'))
+const hasGivenBack = ({ state, epoch: reported }: Process, epoch: number): boolean =>
+  reported > epoch || (reported === epoch && (state === 'standby' || state === 'joined'))

@@ -10,7 +10,7 @@ import type { Timers } from './timers.js'
 type Question = Plain.StrategyQuestion
 type Choice = Plain.StrategyAnswer
 
-/** Asks the processes that serve a named strategy, in turn. */
+/** Sends picks to the processes that serve a named strategy, round-robin. */
 export class MemoryStrategies {
   readonly #serving: Serving
   readonly #presence: MemoryPresence
@@ -56,7 +56,7 @@ export class MemoryStrategies {
         cancel()
         resolve(choice)
       })
-      this.#serving.tell(process, { ask: { id, question } })
+      this.#serving.send(process, { ask: { id, question } })
     }).finally(() => this.#open.delete(id))
   }
 }

@@ -12,8 +12,8 @@ export interface Peer {
 
 /** What the keeper does with a stream's frames. */
 export interface PeerHandler {
-  /** The connection is not taken yet, or never will be. */
-  readonly isInTheAir?: boolean
+  /** The connection gets no response, as if the host were unreachable. */
+  readonly isUnreachable?: boolean
   onFrame(frame: ClientFrame__Output): void
   /** The process ended or dropped the stream. Not called after `Peer.end`. */
   onClosed(): void
@@ -22,10 +22,7 @@ export interface PeerHandler {
 /** Takes a stream, or refuses it by throwing. */
 export type Accept = (peer: Peer, endpoint: string) => PeerHandler
 
-/**
- * Streams within this process. Every frame is encoded and decoded as on a socket, and arrives in a later turn, in
- * order.
- */
+/** An in-process transport. Frames are encoded and decoded as on a socket, and arrive asynchronously, in order. */
 export function memoryTransport(accept: Accept, defer: (run: () => void) => void): Transport {
   // As on a socket, a frame arrives in the async context of its stream, not in that of the code that sent it.
   return { open: (endpoint, events) => openStream(accept, AsyncResource.bind(defer), endpoint, events) }
@@ -48,7 +45,7 @@ function openStream(accept: Accept, defer: (run: () => void) => void, endpoint: 
   defer(() => {
     try {
       handler = accept(peer, endpoint)
-      if (open && !handler.isInTheAir) events.onReached?.()
+      if (open && !handler.isUnreachable) events.onReached?.()
     } catch (cause) {
       peer.end(cause instanceof KeeperClientError ? cause : new KeeperClientError('E_CONNECTION', String(cause)))
     }

@@ -30,18 +30,18 @@ export class Process {
   /** It lost its stream while the keeper was up. */
   isAway = false
   state: LifeState = 'joined'
-  /** Of the slot that it holds or gave back last. */
+  /** The epoch of the slot that it holds or released last. */
   epoch = 0
   needsSlot = false
   /** Why its `start` failed. */
   reason = ''
-  /** As on the wire: 1 + steps of 5 %. */
+  /** The wire encoding: 1 + load × 20, or 0 if not reported. */
   load = 0
   commands: readonly CommandInfo__Output[] = []
   /** As by `keeper stop`. */
   isStopped = false
   ended: 'left' | 'lost' | 'replaced' | undefined
-  /** From then on it surely works no more, so that others may have its slot and its locks. */
+  /** After this time it has certainly stopped working, so others may take its slot and its locks. */
   overAtMs = Number.POSITIVE_INFINITY
   cancelExpiry: CancelTimer = () => {}
 
@@ -59,7 +59,7 @@ export class Process {
 /** Takes an event for handlers. Events of one subject come in order. */
 export type EventListener = (subject: string, event: Omit<Event, 'id'>) => void
 
-/** The processes that have joined, their sessions, and the signal that anything in the test keeper has changed. */
+/** The sessions of the processes that have joined. It also notifies listeners of any change in the test keeper. */
 export class Processes {
   /** Set by the part that serves handlers. */
   emit: EventListener = () => {}
@@ -112,7 +112,7 @@ export class Processes {
     return process
   }
 
-  /** Begins its TTL anew. A test may wait for the end of a process that has no stream. */
+  /** Restarts its TTL. Without a stream the timer keeps Node alive, because a test may wait for the expiry. */
   renew(process: Process): void {
     process.cancelExpiry()
     process.cancelExpiry = this.#timers.set(process.ttlMs, () => this.end(process, 'lost'), !process.peer)
@@ -127,7 +127,8 @@ export class Processes {
     process.load = life.load
     process.hasReported = true
     if (!life.sameCommands) process.commands = life.commands
-    if (process.state !== before && ['active', 'draining'].includes(process.state)) this.#tell(process, process.state)
+    if (process.state !== before && ['active', 'draining'].includes(process.state))
+      this.#emitInstanceEvent(process, process.state)
   }
 
   /** Its stream has ended; its session lasts for the TTL. */
@@ -146,13 +147,13 @@ export class Processes {
     this.#byPath.delete(process.path)
     if (why !== 'left') peer?.send({ goodbye: { status: statusOf(why === 'lost' ? sessionUnknown() : fenced()) } })
     peer?.end()
-    if (why !== 'replaced') this.#tell(process, why)
-    // A replaced process may not have heard of it.
+    if (why !== 'replaced') this.#emitInstanceEvent(process, why)
+    // A replaced process may not know it yet, so it may work for one more TTL.
     process.overAtMs = this.#timers.nowMs() + (why === 'replaced' ? process.ttlMs : 0)
     this.changed()
   }
 
-  /** May another process have what this one holds? If only time is missing, its end is reported as a change. */
+  /** Whether others may take this process's slot and locks. If that is only a matter of time, it sets a timer. */
   isOver(process: Process): boolean {
     if (!process.ended) return false
     const leftMs = process.overAtMs - this.#timers.nowMs()
@@ -170,12 +171,12 @@ export class Processes {
     for (const listener of [...this.#listeners]) if (this.#listeners.has(listener)) listener()
   }
 
-  /** Calls `look` now and after each change, until it gives a truthy value or throws. */
-  until<Value>(look: () => Value | undefined | false): Promise<Value> {
+  /** Calls `check` now and after each change, until it returns a truthy value or throws. */
+  until<Value>(check: () => Value | undefined | false): Promise<Value> {
     return new Promise((resolve, reject) => {
       const listener = (): void => {
         try {
-          const value = look()
+          const value = check()
           if (!value) return
           resolve(value)
         } catch (error) {
@@ -188,7 +189,7 @@ export class Processes {
     })
   }
 
-  #tell({ path, role, identity: { instance, labels } }: Process, what: string): void {
+  #emitInstanceEvent({ path, role, identity: { instance, labels } }: Process, what: string): void {
     this.emit(`instance/${path}`, { kind: `instance.${what}`, role, instance, labels })
   }
 }

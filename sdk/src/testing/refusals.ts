@@ -9,7 +9,7 @@ export const unsupported = (feature: string): KeeperClientError =>
     { feature },
   )
 
-/** An error as it travels to a process. */
+/** Converts an error to a keeper.v1.Status. */
 export const statusOf = (error: unknown): Status =>
   error instanceof KeeperClientError
     ? { code: error.code, message: error.message, detailsJson: JSON.stringify(error.details) }

@@ -1,4 +1,4 @@
-import { checkObject, shown, wrong } from '../arguments.js'
+import { checkObject, invalidArgument, shown } from '../arguments.js'
 import { keeperLimits } from './keeper-limits.js'
 import { unsupported } from './refusals.js'
 
@@ -23,7 +23,7 @@ function missingFeature(name: string, value: unknown): string | undefined {
 
 const warned = new Set<string>()
 
-/** A directory is the one of production, so what the test keeper lacks of it is a warning, once for each feature. */
+/** Warns once for each unsupported feature. It is no error, because a test may use its production directory. */
 export function warnOfMissingFeatures(configs: readonly (readonly [name: string, value: unknown])[]): void {
   for (const feature of configs.flatMap(([name, value]) => missingFeature(name, value) ?? [])) {
     if (!warned.has(feature)) process.emitWarning(unsupported(feature).message, { code: 'E_UNSUPPORTED' })
@@ -40,12 +40,12 @@ export function checkOwnConfig(name: string, value: unknown): void {
   for (const [key, given] of Object.entries(value as object)) {
     if (!['slots', 'whenCutOff', 'start', 'drain', 'stop'].includes(key)) throw unsupported(`\`${key}\` in a role file`)
     if (typeof given === 'string' && key !== 'whenCutOff') throw unsupported('units in a role file outside `directory`')
-    const most = key === 'slots' ? keeperLimits.slotsMax : timeLimitMsMax
-    const fits = key === 'whenCutOff' ? ['stop', 'keep'].includes(given) : isWhole(given, most)
-    const expected = key === 'whenCutOff' ? 'stop or keep' : `a number from 1 to ${most}`
-    if (!fits) throw wrong(`${name}: ${key} is ${shown(given)}: expected ${expected}`)
+    const max = key === 'slots' ? keeperLimits.slotsMax : timeLimitMsMax
+    const fits = key === 'whenCutOff' ? ['stop', 'keep'].includes(given) : isWhole(given, max)
+    const expected = key === 'whenCutOff' ? 'stop or keep' : `a number from 1 to ${max}`
+    if (!fits) throw invalidArgument(`${name}: ${key} is ${shown(given)}: expected ${expected}`)
   }
 }
 
-const isWhole = (value: unknown, most: number): boolean =>
-  typeof value === 'number' && Number.isInteger(value) && value >= 1 && value <= most
+const isWhole = (value: unknown, max: number): boolean =>
+  typeof value === 'number' && Number.isInteger(value) && value >= 1 && value <= max

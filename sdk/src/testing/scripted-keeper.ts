@@ -66,7 +66,7 @@ export class ScriptedKeeper {
     return this.now.frames.flatMap((frame) => frame[kind] ?? [])
   }
 
-  /** What it said of pushes, in short: `r5 APPLIED`, with the reason where there is one. */
+  /** The process's acks in short: `r5 APPLIED`, with the reason where there is one. */
   get acks(): string[] {
     return this.sent('acks').flatMap(({ acks }) =>
       acks.map((ack) => `r${ack.revision} ${ack.state.slice('ACK_STATE_'.length)} ${ack.reason}`.trim()),
@@ -103,7 +103,7 @@ export class ScriptedKeeper {
     await this.runtime.settle()
   }
 
-  /** A config that was asked for and has its first value. */
+  /** Requests a config, and pushes its first value. */
   async config(name: string, revision: number, value: unknown, options: object = {}) {
     const config = this.keeper.config<unknown>(name, options)
     await this.runtime.settle()
@@ -119,7 +119,7 @@ export class ScriptedKeeper {
     const attempt: Attempt = { endpoint, peer, frames: [], closed: false }
     this.attempts.push(attempt)
     return {
-      isInTheAir: this.unplugged.has(endpoint),
+      isUnreachable: this.unplugged.has(endpoint),
       onFrame: (frame: ClientFrame__Output) => void attempt.frames.push(frame),
       onClosed: () => {
         attempt.closed = true

@@ -5,7 +5,7 @@ import { keeperLimits } from './keeper-limits.js'
 import type { OpenCall } from './memory-calls.js'
 import type { Process } from './processes.js'
 
-/** What a process says in `handlers.serve`. */
+/** The strategies and handlers that a process registers. */
 export type Served = Plain.HandlersServe
 
 /** The open calls by which processes get their events and the questions for their strategies. */
@@ -16,20 +16,20 @@ export class Serving {
   /** Serves `handlers.serve` until the process replaces the call. Throws E_TOO_MANY. */
   open(call: OpenCall<'handlers.serve'>): Promise<unknown> {
     const { strategies, events, schedules } = call.body
-    const most = keeperLimits.handlersPerProcessMax
-    if (strategies.length + events.length + schedules.length > most)
-      throw new KeeperClientError('E_TOO_MANY', `a process serves at most ${most} strategies and handlers`)
+    const max = keeperLimits.handlersPerProcessMax
+    if (strategies.length + events.length + schedules.length > max)
+      throw new KeeperClientError('E_TOO_MANY', `a process serves at most ${max} strategies and handlers`)
     this.#calls.set(call.process, call)
     return once(call.signal, 'abort')
   }
 
-  /** Of processes that have a session, with or without a stream. */
+  /** The calls of processes that have a session, with or without a stream. */
   all(): OpenCall<'handlers.serve'>[] {
     return [...this.#calls.values()].filter(({ process }) => !process.ended)
   }
 
   /** Without a stream the message is lost. */
-  tell(process: Process, work: Plain.HandlersWork): void {
+  send(process: Process, work: Plain.HandlersWork): void {
     this.#calls.get(process)?.send(work)
   }
 }

@@ -1,12 +1,12 @@
-import { wrong } from '../arguments.js'
+import { invalidArgument } from '../arguments.js'
 import type { Labels } from '../control/types.js'
 import type { Process } from './processes.js'
 
-/** Which processes the target of a command names. Throws E_INVALID_ARGUMENT. */
+/** A predicate for the processes that a command's target selects. Throws E_INVALID_ARGUMENT. */
 export function matcherOf(target: string | Labels): (process: Process) => boolean {
   const pairs = typeof target === 'string' ? pairsOf(target) : Object.entries(target)
   if (pairs.length === 0 || pairs.some(([, value]) => typeof value !== 'string'))
-    throw wrong(
+    throw invalidArgument(
       `target ${JSON.stringify(target)}: expected a role (push/room), an instance (room-7) or labels (role=room,zone=bj)`,
     )
   return ({ role: fullRole, identity: { labels, cluster, role, instance } }) => {
@@ -15,7 +15,7 @@ export function matcherOf(target: string | Labels): (process: Process) => boolea
   }
 }
 
-/** A text as labels; none when it is malformed. */
+/** Parses a target into label pairs; none if it is malformed. */
 function pairsOf(text: string): (readonly [string, string])[] {
   const parts = text.split('/')
   if (parts.length > 3 || parts.includes('')) return []

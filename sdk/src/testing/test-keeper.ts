@@ -1,4 +1,4 @@
-import { wrong } from '../arguments.js'
+import { invalidArgument } from '../arguments.js'
 import type { Answer, LifeState } from '../control/types.js'
 import { noStore } from '../edge/last-good-store.js'
 import { holdProcess, systemRuntime } from '../edge/system-runtime.js'
@@ -46,7 +46,7 @@ interface Joined {
 class InMemoryTestKeeper implements TestKeeper {
   readonly #keeper: MemoryKeeper
   readonly #joined = new Map<Keeper, Joined>()
-  // Retries at once: a test waits for nothing that it did not ask for.
+  // Tiny random numbers shorten all backoffs, so that tests do not wait for retries.
   readonly #runtime = { ...systemRuntime(), unit: () => Math.random() * 0.02 }
   readonly #directory: string | undefined
   #instances = 0
@@ -69,13 +69,15 @@ class InMemoryTestKeeper implements TestKeeper {
     const options = { ...resolved, instance, logger: notingFailures(resolved.logger, joined.failures) }
     await this.#compileFor(path, options)
     const transport = memoryTransport((peer) => this.#accept(joined, peer), this.#runtime.defer)
-    const keeper = new Keeper(await held(join(options, { runtime: this.#runtime, transport, store: noStore })))
+    const keeper = new Keeper(
+      await keepAliveDuring(join(options, { runtime: this.#runtime, transport, store: noStore })),
+    )
     this.#joined.set(keeper, joined)
     return keeper
   }
 
   async set(name: string, value: unknown): Promise<readonly TestAck[]> {
-    if (value === undefined) throw wrong('to remove a config, use remove')
+    if (value === undefined) throw invalidArgument('to remove a config, use remove')
     return this.setAll({ [name]: value })
   }
 
@@ -93,7 +95,7 @@ class InMemoryTestKeeper implements TestKeeper {
     const { slots } = this.#keeper
     // Before any wait, so that the role file gives no slot meanwhile.
     if (slot) slots.script(keeper.self.role, slot)
-    await this.#bring(keeper, 'active', (process) => {
+    await this.#driveTo(keeper, 'active', (process) => {
       if (slot) slots.give(process, slot)
       else slots.admit(process)
       process.isStopped = false
@@ -101,13 +103,13 @@ class InMemoryTestKeeper implements TestKeeper {
   }
 
   drain(keeper: Keeper): Promise<void> {
-    return this.#bring(keeper, 'standby', (process) => {
+    return this.#driveTo(keeper, 'standby', (process) => {
       process.isStopped = true
     })
   }
 
   lose(keeper: Keeper): Promise<void> {
-    return this.#bring(keeper, 'standby', (process) => {
+    return this.#driveTo(keeper, 'standby', (process) => {
       this.#keeper.slots.take(process)
       process.isStopped = false
     })
@@ -119,12 +121,14 @@ class InMemoryTestKeeper implements TestKeeper {
 
   async command(keeper: Keeper, name: string, args?: unknown): Promise<Answer> {
     await this.#delivered()
-    return await held(this.#keeper.commands.send(this.#runningProcess(keeper, 'E_CONNECTION'), name, args))
+    return await keepAliveDuring(this.#keeper.commands.send(this.#runningProcess(keeper, 'E_CONNECTION'), name, args))
   }
 
   async play(event: TestEvent): Promise<void> {
     await this.#delivered()
-    await held(this.#keeper.events.play(event.kind, (served) => (handles(served, event) ? event : undefined)))
+    await keepAliveDuring(
+      this.#keeper.events.play(event.kind, (served) => (handles(served, event) ? event : undefined)),
+    )
   }
 
   async fire(cron: string, at = new Date()): Promise<void> {
@@ -133,7 +137,7 @@ class InMemoryTestKeeper implements TestKeeper {
       const found = schedules.find((one) => one.cron === cron.trim().replace(/\s+/g, ' '))
       return found && { kind: 'schedule', schedule: `${found.timeZone} ${found.cron}`, atWallMs: at.getTime() }
     })
-    await held(handled)
+    await keepAliveDuring(handled)
   }
 
   answer(command: string, reply: Reply): void {
@@ -154,14 +158,14 @@ class InMemoryTestKeeper implements TestKeeper {
     const keepers = this.#oneOrAll(keeper)
     for (const one of keepers) this.#joinedAs(one).isCutOff = false
     this.#keeper.comeBack()
-    await held(Promise.all(keepers.map((one) => reaches(one, (state) => state !== 'away'))))
+    await keepAliveDuring(Promise.all(keepers.map((one) => reaches(one, (state) => state !== 'away'))))
     await this.#delivered()
     await this.#keeper.configs.quiet()
   }
 
   async close(): Promise<void> {
     this.#keeper.events.stop()
-    await held(Promise.all([...this.#joined.keys()].map((keeper) => keeper.leave())))
+    await keepAliveDuring(Promise.all([...this.#joined.keys()].map((keeper) => keeper.leave())))
     this.#keeper.timers.clear()
     this.#runtime.close()
   }
@@ -173,8 +177,8 @@ class InMemoryTestKeeper implements TestKeeper {
     this.#keeper.configs.load(path, files)
   }
 
-  /** Changes what the keeper wants of a process, and waits until the process and the lists of others show the result. */
-  async #bring(keeper: Keeper, wanted: LifeState, change: (process: Process) => void): Promise<void> {
+  /** Changes a process's desired state, and waits until the process and the discovery lists show it. */
+  async #driveTo(keeper: Keeper, wanted: LifeState, change: (process: Process) => void): Promise<void> {
     const { processes, slots } = this.#keeper
     const { instance, failures } = this.#joinedAs(keeper)
     failures.length = 0
@@ -183,15 +187,16 @@ class InMemoryTestKeeper implements TestKeeper {
     change(process)
     process.reason = ''
     processes.changed()
-    // What it was before may be what is wanted.
+    // Lets the change arrive first, because the old state may already equal `wanted`.
     await this.#delivered()
     const isThere = (): boolean => {
       if (process.ended) throw new KeeperClientError('E_STOPPED', `${instance} has left`)
       if (process.reason !== '') throw new KeeperClientError('E_STOPPED', `start failed: ${process.reason}`)
-      if (wanted === 'active' && slots.isWaiting(process)) throw wrong(`${instance} stands by, because it has no slot`)
+      if (wanted === 'active' && slots.isWaiting(process))
+        throw invalidArgument(`${instance} stands by, because it has no slot`)
       return process.state === wanted
     }
-    await held(processes.until(isThere))
+    await keepAliveDuring(processes.until(isThere))
     await this.#delivered()
     if (wanted === 'standby' && failures.length > 0) throw new KeeperClientError('E_REJECTED', failures.join('; '))
   }
@@ -201,7 +206,7 @@ class InMemoryTestKeeper implements TestKeeper {
     const { instance } = this.#joinedAs(keeper)
     const process = this.#connectedProcess(keeper)
     if (!process) throw new KeeperClientError(code, `${instance} has left, or is not connected`)
-    if (process.state === 'joined') throw wrong(`${instance} has not called run`)
+    if (process.state === 'joined') throw invalidArgument(`${instance} has not called run`)
     return process
   }
 
@@ -219,7 +224,7 @@ class InMemoryTestKeeper implements TestKeeper {
 
   #joinedAs(keeper: Keeper): Joined {
     const joined = this.#joined.get(keeper)
-    if (!joined) throw wrong('this Keeper has not joined here')
+    if (!joined) throw invalidArgument('this Keeper has not joined here')
     return joined
   }
 
@@ -227,7 +232,7 @@ class InMemoryTestKeeper implements TestKeeper {
     return keeper ? [keeper] : [...this.#joined.keys()]
   }
 
-  /** What processes have reported until now has arrived: a frame takes a turn to be sent and one to come. */
+  /** Waits until all frames so far have arrived. A frame takes one tick to be sent and one to be received. */
   async #delivered(): Promise<void> {
     for (let turn = 0; turn < 3; turn++) await new Promise<void>((resolve) => this.#runtime.defer(resolve))
   }
@@ -247,8 +252,8 @@ const notingFailures = (logger: Logger, failures: string[]): Logger => ({
   },
 })
 
-/** Keeps the process running until `promise` is settled. Nothing else here does: a test that fails must end. */
-function held<T>(promise: Promise<T>): Promise<T> {
+/** Keeps Node alive until `promise` settles. Nothing else here does, so that a failed test still exits. */
+function keepAliveDuring<T>(promise: Promise<T>): Promise<T> {
   return promise.finally(holdProcess())
 }
 

@@ -3,7 +3,7 @@ import { clearTimeout, setTimeout } from '../edge/timers.js'
 import { limits } from '../limits.js'
 import type { CancelTimer } from '../runtime.js'
 
-/** A test that never closes its keeper ends at most so much later. */
+/** Longer timers never keep Node alive, so a test that forgets `close` exits at most this much later. */
 const awaitedMsMax = 35_000
 
 /** The test keeper's clock. It is the machine's, whatever timers a test fakes. */

@@ -11,7 +11,7 @@ import {
   toBigInt,
   toSafe,
 } from '@keeper/proto/wire'
-import { wrong } from '../arguments.js'
+import { invalidArgument } from '../arguments.js'
 import { KeeperClientError } from '../errors.js'
 import { keeperLimits } from './keeper-limits.js'
 import { contains, EMPTY, type KeySpace, type Row } from './key-space.js'
@@ -43,7 +43,7 @@ export function runTxn(space: KeySpace, txn: TxnRequest__Output, checkLease: (id
       for (const row of gone) space.delete(row)
       return { delete: { deleted: gone.length, prevKvs: answered(remove.prevKv ? gone : []) } }
     }
-    if (!range) throw wrong('an operation is neither put, delete nor range')
+    if (!range) throw invalidArgument('an operation is neither put, delete nor range')
     const revision = toSafe(range.revision)
     if (revision > 0 && revision < space.revision)
       throw new KeeperClientError('E_UNSUPPORTED', `a transaction reads the newest versions, not revision ${revision}`)
@@ -52,7 +52,7 @@ export function runTxn(space: KeySpace, txn: TxnRequest__Output, checkLease: (id
   return space.transact(() => ({ succeeded, results: (succeeded ? txn.success : txn.failure).map(run) }))
 }
 
-/** One page of a range. A transaction gives the room that its answer has left, and counts the rows. */
+/** Reads one page. A transaction passes the room left in its reply, and `answered` to account for the rows. */
 export function readRange(
   space: KeySpace,
   request: RangeRequest__Output,
@@ -68,7 +68,7 @@ export function readRange(
   return { kvs, count: all.length, more, revision: revision || space.revision }
 }
 
-/** As many as fit, and at least one. */
+/** The first rows that fit in `bytesMax`, and at least one. */
 function firstRows(rows: Row[], bytesMax: number, overheadBytes: number): Row[] {
   let bytes = 0
   return rows.filter(({ key, value }, at) => {
@@ -77,7 +77,7 @@ function firstRows(rows: Row[], bytesMax: number, overheadBytes: number): Row[] 
   })
 }
 
-/** A tag and a varint for each field, and the same for the whole. */
+/** The encoded size of a row: a tag and a varint for each field, and the same for the message. */
 function encodedBytes({ key, value, createRevision, modRevision, version, lease }: Row): number {
   const fieldBytes = (number: number): number => 1 + Math.ceil(number.toString(2).length / 7)
   const numbers = [key.length, value.length, createRevision, modRevision, version]
@@ -90,7 +90,7 @@ function checkTxn({ compares, success, failure }: TxnRequest__Output): void {
   const parts = [...compares, ...[...success, ...failure].flatMap((one) => one.put ?? one.delete ?? one.range ?? [])]
   if (parts.length > txnOperationsMax) throw tooLarge(`more than ${txnOperationsMax} operations and compares`)
   for (const { key } of parts) {
-    if (key.length === 0) throw wrong('the key is empty')
+    if (key.length === 0) throw invalidArgument('the key is empty')
     if (key.length > keyBytesMax) throw tooLarge(`key of ${key.length} bytes, limit ${keyBytesMax}`)
   }
   for (const branch of [success, failure]) {

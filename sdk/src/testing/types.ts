@@ -52,8 +52,8 @@ export interface TestKeeper<Types = Untyped> {
   /** Resolves when every process that has not left, or `keeper`, is connected again and runs with what it missed. */
   reconnect(keeper?: Keeper): Promise<void>
   /**
-   * Gives a process that called `run` its start. Resolves when it is active, rejects when its `start` fails. With a
-   * slot, only the test gives the slots of this role from now on. A process that needs no slot starts without this call.
+   * Starts a process that has called `run`. Resolves when it is active, and rejects when its `start` fails. After a
+   * call with a slot, only the test assigns this role's slots. A process that needs no slot starts without this call.
    */
   start(keeper: Keeper, slot?: TestSlot): Promise<void>
   /** Stops a process until `start`. Resolves when its `drain` and `stop` have ended; rejects E_REJECTED if one failed. */
@@ -71,10 +71,10 @@ export interface TestKeeper<Types = Untyped> {
   play(event: TestEvent): Promise<void>
   /** As `play`, for the schedules with this cron expression. */
   fire(cron: string, at?: Date): Promise<void>
-  /** What `command(…, name)` resolves with from now on. No process gets the command then. */
+  /** Stubs a command: `keeper.command` resolves with `reply` from now on, and no process gets the command. */
   answer(command: string, reply: Reply): void
-  /** All that processes reported, oldest first. */
+  /** All acks of configs, oldest first. */
   readonly acks: readonly TestAck[]
-  /** Every joined process leaves. */
+  /** Makes every joined process leave, and stops the test keeper's timers. */
   close(): Promise<void>
 }

@@ -5,7 +5,7 @@ interface Timer {
   readonly fire: () => void
 }
 
-/** Time that passes only when it is told to, and chance that is always the same. */
+/** A runtime with a clock that only the test advances, and a fixed random number. */
 export class VirtualRuntime implements Runtime {
   /** What `unit` gives. */
   chance = 0.5
@@ -57,7 +57,7 @@ export class VirtualRuntime implements Runtime {
     this.#nowMs = Math.max(this.#nowMs, untilMs)
   }
 
-  /** A busy turn of the event loop: time passes, and no timer fires. */
+  /** Simulates a blocked event loop: time passes, and no timer fires. */
   block(ms: number): void {
     this.#nowMs += ms
   }

@@ -2,7 +2,7 @@ import { Server, ServerCredentials, type ServerDuplexStream } from '@grpc/grpc-j
 import { type ClientFrame__Output, type ServerFrame, serverFrame, services } from '@keeper/proto'
 import type { Peer, PeerHandler } from './memory-transport.js'
 
-/** A keeper's session service on a real socket of the loopback, over whatever takes the streams. */
+/** A session service on a real loopback socket. The test supplies the handler of its streams. */
 export interface WireServer {
   readonly endpoint: string
   close(): void
@@ -17,7 +17,7 @@ export type AcceptWire = (peer: WirePeer) => PeerHandler
 
 const notAFrame = Buffer.from([0x0a, 0xff, 0xff, 0xff, 0xff, 0x0f])
 
-/** Sessions as the wire has them, but for frames that are given as bytes. */
+/** The real service definition, except that a Buffer is sent as raw bytes. */
 const sessions = {
   Attach: {
     ...(services.sessions.Attach as NonNullable<typeof services.sessions.Attach>),
