@@ -7,11 +7,12 @@ import { type AllowList, offerOf, readAllowList } from './allow-list.js'
 import { roleOfName } from './bindings.js'
 import { withDefaultUser } from './default-user.js'
 import { AgentError, reasonOf } from './errors.js'
-import type { AgentOptions, Host } from './host.js'
+import type { Host } from './host.js'
 import { limits } from './limits.js'
 import { Link } from './link.js'
 import { type LocalExits, type LocalProcess, type LocalRequest, pathNamed, serveLocally } from './local.js'
 import { type Machine, sleep, thisMachine } from './machine.js'
+import type { AgentOptions } from './options.js'
 import { closeDataFolder } from './own-files.js'
 import { isHostStopping, requireLinux } from './platform.js'
 import { readMarkers } from './proc.js'
@@ -31,9 +32,10 @@ import type {
   Used,
   WantedArtefact,
 } from './protocol.js'
+import type { Saved } from './saved-state.js'
 import { Secrets } from './secrets.js'
 import { requireTools } from './shell.js'
-import { folderOf, newState, type Saved } from './state-file.js'
+import { folderOf, newState } from './state-file.js'
 import { Supervisor } from './supervisor.js'
 import { Trials } from './trials.js'
 import { isSameArtefact, wantedBy } from './wanted.js'
@@ -41,15 +43,16 @@ import { isSameArtefact, wantedBy } from './wanted.js'
 const features: readonly Feature[] = ['trials', 'data', 'process-values', 'secrets', 'exits']
 
 /**
- * Runs an agent until `signal` aborts. The caller must then end the process: the programs run on, and the next agent adopts
- * them. While the host shuts down it stops them first. Rejects E_INVALID_ARGUMENT, E_DATA_LOCKED, E_UNSUPPORTED, and when the keepers refuse the agent.
+ * Runs an agent until `signal` aborts. The caller must then exit: the programs keep running, and the next agent adopts
+ * them. If the host is shutting down, the agent stops them first. Rejects E_INVALID_ARGUMENT, E_DATA_LOCKED,
+ * E_UNSUPPORTED, and when the keepers refuse the agent.
  */
 export async function runAgent(options: AgentOptions, signal: AbortSignal): Promise<void> {
   requireLinux()
   requireTools()
   const stopped = once(signal, 'abort').then(isHostStopping)
   const allowed = await readAllowList(options.allowUsers, options.allowDirs)
-  // The users of programs must reach their artefacts.
+  // The programs' users must be able to read their artefacts.
   process.umask(0o022)
   await mkdir(join(options.dataDir, 'processes'), { recursive: true }).catch((error: unknown) => {
     throw new AgentError('E_INVALID_ARGUMENT', `--data-dir: ${reasonOf(error)}`)
@@ -71,7 +74,7 @@ export async function runAgent(options: AgentOptions, signal: AbortSignal): Prom
   await Promise.race([agent.run(), ended]).finally(() => agent.close())
 }
 
-/** Hands orders to the supervisors of a host, and their reports to the keepers. */
+/** Passes the keepers' orders to one supervisor per instance name, and sends their reports to the keepers. */
 export class Agent {
   readonly #host: Host
   readonly #link: Link
@@ -81,10 +84,10 @@ export class Agent {
   #inventory: Inventory | undefined
   #ability: Ability | undefined
   #fetched: readonly Fetched[] = []
-  /** The reports, lists and ability that the keepers have. */
+  /** The report objects that the keepers have already received on this stream. */
   #reported = new WeakSet<object>()
   #reporting: Promise<void> = Promise.resolve()
-  #tellInformed: () => void = () => {}
+  #resolveInformed: () => void = () => {}
 
   constructor(options: AgentOptions, machine: Machine, allowed: AllowList, survivors: ReadonlySet<string>) {
     this.#link = new Link(options, machine)
@@ -103,7 +106,7 @@ export class Agent {
       stack: (path) => this.#link.stack(path),
       secrets: new Secrets(),
       informed: new Promise((resolve) => {
-        this.#tellInformed = resolve
+        this.#resolveInformed = resolve
       }),
       drain: async (request, signal) => void (await this.#link.ask('agent.drain', request, signal, limits.awayMs)),
       report: () => this.#report(),
@@ -115,15 +118,15 @@ export class Agent {
     const { dataDir, tell, connection, machine } = this.#host
     for (const saved of machine.readStates(dataDir, tell)) this.#supervise(saved)
     this.#every(limits.lookMs, () => {
-      for (const supervisor of this.#supervisors.values()) supervisor.look()
-      this.#scrubInTurn()
+      for (const supervisor of this.#supervisors.values()) supervisor.poll()
+      this.#scrubSomeLogs()
     })
-    this.#every(limits.usageMs, () => void Promise.all([this.#lookAtDisk(), this.#link.showRenewedCertificate()]))
+    this.#every(limits.usageMs, () => void Promise.all([this.#checkDisk(), this.#link.reconnectIfCertificateRenewed()]))
     this.#every(limits.tidyMs, () => void this.#tidy().catch(() => {}))
     this.#every(limits.dataFoldersMs, () => void this.#report())
     machine.setTimer(limits.firstOrdersMs, () => {
       if (!this.#inventory) tell(`no orders from ${connection.endpoints.join(', ')} yet: following the saved ones`)
-      this.#tellInformed()
+      this.#resolveInformed()
     })
     const onStream = (): Following => {
       this.#reported = new WeakSet()
@@ -139,16 +142,16 @@ export class Agent {
     await Promise.all([...this.#supervisors.values()].map(({ file }) => file.save()))
   }
 
-  /** Drains and stops all processes, and resolves when the keepers know that or are out of reach. The next agent starts them. */
+  /** Drains and stops all processes, and reports that if the keepers are reachable. The next agent restarts them. */
   async shutDown(): Promise<string[]> {
     const host = this.#host
     const living = (): string[] => [...this.#supervisors].flatMap(([path, { saved }]) => (saved.started ? [path] : []))
-    const isResting = ({ saved }: Supervisor): boolean => ['stopped', 'done'].includes(saved.report.state)
+    const isStopped = ({ saved }: Supervisor): boolean => ['stopped', 'done'].includes(saved.report.state)
     const paths = living()
     host.tell(`the host shuts down: stopping ${paths.length} processes`)
     host.isShuttingDown = true
     for (const supervisor of this.#supervisors.values()) supervisor.wake()
-    while (![...this.#supervisors.values()].every(isResting)) await sleep(host.machine, limits.lookMs)
+    while (![...this.#supervisors.values()].every(isStopped)) await sleep(host.machine, limits.lookMs)
     await Promise.race([this.#report(), sleep(host.machine, limits.awayMs)])
     return paths
   }
@@ -194,7 +197,7 @@ export class Agent {
     return supervisor.log.read(question)
   }
 
-  /** Exits outlast the placement of their name. */
+  /** Reads the stored exits, also of a name that is no longer placed here. */
   #readExits(name: string): LocalExits {
     const { exits, machine } = this.#host
     const path = pathNamed(this.#host.name, name, [...this.#supervisors.keys(), ...exits.paths(machine.wallMs())])
@@ -237,7 +240,7 @@ export class Agent {
     return supervisor
   }
 
-  /** The log of a name that has left stays for a while, so its last output is masked, too. */
+  /** Forgets a name that has left. Its log stays for a while, so the last output is masked first. */
   async #release({ saved, log }: Supervisor): Promise<void> {
     const { secrets, machine } = this.#host
     const mask = secrets.maskOf(saved.order.path)
@@ -246,8 +249,8 @@ export class Agent {
     while (mask && log.scrub(mask)) await sleep(machine, limits.lookMs)
   }
 
-  /** Long logs must not hold up the agent, so the next look goes on where this one ends. */
-  #scrubInTurn(): void {
+  /** Masks secrets in the logs for a bounded time, so that the agent stays responsive. The next call continues. */
+  #scrubSomeLogs(): void {
     const { monotonicMs } = this.#host.machine
     const endMs = monotonicMs() + limits.scrubMs
     if (this.#unscrubbed.length === 0) this.#unscrubbed = [...this.#supervisors.values()]
@@ -274,7 +277,7 @@ export class Agent {
     const supervisor =
       this.#supervisors.get(order.path) ?? this.#supervise(newState(order, this.#host.machine.wallMs()))
     const { saved } = supervisor
-    // Restored keepers name a session from their snapshot. It has not taken the name from the process that runs.
+    // After a restore the keepers report an old session from their snapshot. It must not count as a rival holder.
     if (saved.session && order.storeEpoch !== saved.order.storeEpoch) saved.session = ''
     supervisor.follow(order)
   }
@@ -289,7 +292,7 @@ export class Agent {
     this.#fetched = this.#fetched.filter(({ artefact }) => inventory.fetch.some((one) => isSameArtefact(one, artefact)))
     for (const artefact of inventory.fetch) void this.#fetchAhead(artefact)
     this.#trials.follow(inventory.trials ?? [])
-    this.#tellInformed()
+    this.#resolveInformed()
     void this.#report()
   }
 
@@ -312,7 +315,7 @@ export class Agent {
     await this.#report()
   }
 
-  /** The orders that its processes were started from, and those that it is about to start. */
+  /** The orders of the processes that run or are about to start, for `AgentFollow.follows`. */
   #followed(): Order[] {
     let bytes = 0
     return [...this.#supervisors.values()].flatMap(({ saved: { order, started }, isDismissed }) => {
@@ -327,7 +330,7 @@ export class Agent {
     return [...this.#supervisors.values()].map(({ saved }) => saved.report)
   }
 
-  /** One call at a time, so that an older report never follows a newer one. */
+  /** Sends reports one call at a time, so that an older report never overwrites a newer one. */
   #report(): Promise<void> {
     this.#reporting = this.#reporting
       .then(() => this.#sendReports())
@@ -335,7 +338,7 @@ export class Agent {
     return this.#reporting
   }
 
-  /** Without keepers it gives up: their next stream begins with an inventory, and all is reported again. */
+  /** Sends the changed reports. It gives up when disconnected, because the next stream reports everything again. */
   async #sendReports(): Promise<void> {
     await this.#readAbility()
     while (this.#inventory) {
@@ -343,19 +346,19 @@ export class Agent {
       const runs = this.#reports()
         .filter((one) => !reported.has(one))
         .slice(0, limits.reportsPerCall)
-      const isNews = (one: object): boolean => this.#inventory?.trials !== undefined && !reported.has(one)
-      const news = {
-        ...(this.#ability && isNews(this.#ability) && { ability: this.#ability }),
-        ...(isNews(this.#trials.results) && { trials: this.#trials.results }),
+      const isUnreported = (one: object): boolean => this.#inventory?.trials !== undefined && !reported.has(one)
+      const updates = {
+        ...(this.#ability && isUnreported(this.#ability) && { ability: this.#ability }),
+        ...(isUnreported(this.#trials.results) && { trials: this.#trials.results }),
       }
-      const all = [...runs, fetched, ...Object.values(news)]
+      const all = [...runs, fetched, ...Object.values(updates)]
       if (all.every((one) => reported.has(one))) return
-      if (!(await this.#link.ask('agent.report', { runs, fetched, trials: [], ...news }))) return
+      if (!(await this.#link.ask('agent.report', { runs, fetched, trials: [], ...updates }))) return
       for (const one of all) reported.add(one)
     }
   }
 
-  /** An operator may copy a data folder here at any time. */
+  /** Refreshes the host's capabilities, because an operator may copy a data folder here at any time. */
   async #readAbility(): Promise<void> {
     const { allowed, machine, data, exits } = this.#host
     const ability: Ability = {
@@ -368,7 +371,7 @@ export class Agent {
     if (!isDeepStrictEqual(ability, this.#ability)) this.#ability = ability
   }
 
-  async #lookAtDisk(): Promise<void> {
+  async #checkDisk(): Promise<void> {
     const host = this.#host
     const fault = (await host.machine.isFull(host.dataDir))
       ? 'the disk of its agent is full: its log lines are lost'

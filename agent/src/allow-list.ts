@@ -14,45 +14,47 @@ export interface User {
   readonly home: string
 }
 
-/** What the owner of a host permits, whatever the keepers ask for. */
+/** The users and folders that the host's owner permits. They limit every order of the keepers. */
 export interface AllowList {
   readonly users: readonly User[]
-  /** Of roles without `deploy.user`: the user that is or was the only one. */
+  /** The user for roles without `deploy.user`: the one that is, or was, the only allowed user. */
   readonly defaultUser?: string
-  /** Without symbolic links. The first is the working folder of programs without an artefact. */
+  /** Real paths. The first is the working folder of programs without an artefact. */
   readonly folders: readonly [string, ...string[]]
   readonly bindings?: readonly Binding[]
-  /** In the list of one role: the folders of other roles. */
+  /** Set by `allowedFor`: the folders that are reserved for other roles. */
   readonly closed?: readonly string[]
 }
 
-const wrong = (message: string): AgentError => new AgentError('E_INVALID_ARGUMENT', message)
+const invalidArgument = (message: string): AgentError => new AgentError('E_INVALID_ARGUMENT', message)
 
 /** Without `users` an agent that is not root allows its own user. Rejects E_INVALID_ARGUMENT. */
 export async function readAllowList(users: readonly string[], folders: readonly string[]): Promise<AllowList> {
   const own = userInfo()
   if (users.length === 0 && own.uid === 0)
-    throw wrong('--allow-user is missing: name the user that programs run as. Root must be allowed by name')
+    throw invalidArgument('--allow-user is missing: name the user that programs run as. Root must be allowed by name')
   const dirs = await Promise.all(folders.map(readFolder))
   const named = users.map((value) => readBinding('user', value))
   const [first, ...others] = dirs.map(({ name }) => name)
-  if (first === undefined) throw wrong('--allow-dir is missing: name the folder of programs and artefacts')
+  if (first === undefined) throw invalidArgument('--allow-dir is missing: name the folder of programs and artefacts')
   const found = await Promise.all((users.length > 0 ? named.map(({ name }) => name) : [own.username]).map(lookUp))
   const other = own.uid !== 0 && found.find(({ uid }) => uid !== own.uid)
   if (other)
-    throw wrong(`--allow-user ${other.name}: only an agent that runs as root can start programs as another user`)
+    throw invalidArgument(
+      `--allow-user ${other.name}: only an agent that runs as root can start programs as another user`,
+    )
   return { users: found, folders: [first, ...others], bindings: joinBindings([...named, ...dirs]) }
 }
 
 const options = { user: '--allow-user', folder: '--allow-dir' } as const
 
-/** `NAME`, or `NAME=ROLES`. Without roles it is for all. */
+/** Parses `NAME` or `NAME=ROLES`. Without roles it is open to all roles. */
 function readBinding(kind: Binding['kind'], value: string): Binding {
   const at = value.lastIndexOf('=')
   if (at < 0) return { kind, name: value, roles: [] }
   const roles = value.slice(at + 1).split(',')
   if (!roles.every((role) => /^[^/\s*]+\/[^/\s*]*$/.test(role)))
-    throw wrong(
+    throw invalidArgument(
       `${options[kind]} ${value}: ${kind === 'folder' ? 'no such folder; ' : ''}after "=" come roles, as in billing/ or push/room,push/gate`,
     )
   return { kind, name: value.slice(0, at), roles }
@@ -61,12 +63,12 @@ function readBinding(kind: Binding['kind'], value: string): Binding {
 const isFolder = async (path: string): Promise<boolean> =>
   (await stat(path).catch(() => undefined))?.isDirectory() === true
 
-/** A folder may have `=` in its name. */
+/** Parses an `--allow-dir`. An existing folder wins, because its name may contain `=`. */
 async function readFolder(value: string): Promise<Binding> {
   const binding: Binding = (await isFolder(value))
     ? { kind: 'folder', name: value, roles: [] }
     : readBinding('folder', value)
-  if (!(await isFolder(binding.name))) throw wrong(`--allow-dir ${binding.name}: no such folder`)
+  if (!(await isFolder(binding.name))) throw invalidArgument(`--allow-dir ${binding.name}: no such folder`)
   return { ...binding, name: await realpath(binding.name) }
 }
 
@@ -75,12 +77,14 @@ function joinBindings(all: readonly Binding[]): Binding[] {
   return all.flatMap((one) => {
     const same = all.filter(({ kind, name }) => kind === one.kind && name === one.name)
     if (one.roles.length > 0 && same.some(({ roles }) => roles.length === 0))
-      throw wrong(`${options[one.kind]} ${one.name} is given for all roles and for ${one.roles.join()}: remove one`)
+      throw invalidArgument(
+        `${options[one.kind]} ${one.name} is given for all roles and for ${one.roles.join()}: remove one`,
+      )
     return same[0] === one && one.roles.length > 0 ? [{ ...one, roles: same.flatMap(({ roles }) => roles) }] : []
   })
 }
 
-/** As the keepers get it. */
+/** The allow list in the form that the agent reports to the keepers. */
 export const offerOf = ({
   users,
   defaultUser,
@@ -112,7 +116,7 @@ async function lookUp(name: string): Promise<User> {
   if (name === own.username) return { name, uid: own.uid, gid: own.gid, home: own.homedir }
   const { stdout } = await promisify(execFile)('getent', ['passwd', '--', name]).catch(() => ({ stdout: '' }))
   const [found, , uid, gid, , home = '/'] = stdout.split(':')
-  if (found !== name) throw wrong(`--allow-user ${name}: this host has no such user`)
+  if (found !== name) throw invalidArgument(`--allow-user ${name}: this host has no such user`)
   return { name, uid: Number(uid), gid: Number(gid), home }
 }
 
@@ -125,13 +129,13 @@ export function allowedUser({ users, defaultUser }: AllowList, wanted = defaultU
   return user
 }
 
-/** The path of what is open, which no rename and no link can change. */
+/** A path to an open descriptor. No rename or symbolic link can redirect it. */
 export const pathOf = ({ fd }: { readonly fd: number }): string => `/proc/self/fd/${fd}`
 
 /** The folders that an agent makes in its data folder. */
 const agentFolders = ['processes', 'artefacts', 'private', 'data']
 
-/** Why no role may name this path, which is without links. The data folder counts even below an allowed folder. */
+/** Why a role may not use this real path, or undefined. The data folder is off limits even below an allowed one. */
 export function whyOutOfReach(
   { folders, closed = [] }: Pick<AllowList, 'folders' | 'closed'>,
   dataDir: string,
@@ -146,5 +150,5 @@ export function whyOutOfReach(
   return isAgents ? "is in the agent's --data-dir, where a role reaches only its own files" : undefined
 }
 
-/** The path by which a program in `cwd` reaches `path`. It needs no right to the folders above its own. */
+/** `path` relative to `cwd` if it is below it. A program then needs no permission on the folders above `cwd`. */
 export const pathFrom = (cwd: string, path: string): string => (isBelow(cwd, path) ? `./${relative(cwd, path)}` : path)

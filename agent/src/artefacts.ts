@@ -28,7 +28,7 @@ function nameOf(artefact: Artefact, ...more: unknown[]): string {
 const sharedNameOf = (artefact: Artefact): string => nameOf(artefact)
 const isSharedName = (name: string): boolean => /-[0-9a-f]{16}$/.test(name)
 
-/** A role that some folders are closed to gets no copy that was made for a role with other folders. */
+/** The part of a copy's name that keeps roles with different allowed folders from sharing a local artefact. */
 const reachOf = (
   { from }: Artefact,
   { folders, closed = [] }: { folders: readonly string[]; closed?: readonly string[] },
@@ -38,8 +38,8 @@ const ownNameOf = (artefact: WantedArtefact, { uid }: User, reach: readonly stri
   `${nameOf(artefact, artefact.login, artefact.staysFile === true, ...reach)}.${uid}`
 
 /**
- * The artefacts of a host: a folder for each artefact and user. A folder appears whole, with its sum checked, or not at all.
- * It belongs to its user, whose mode keeps others out. The files in it belong to the agent.
+ * The artefact cache of a host: one folder for each artefact and user. A folder appears atomically, after its checksum
+ * was verified. The user owns the folder, and its mode keeps other users out. The agent owns the files in it.
  */
 export class Artefacts {
   readonly #folder: string
@@ -67,7 +67,7 @@ export class Artefacts {
     )
   }
 
-  /** Removes the artefacts that are not `used`, except those that were used last. Never rejects. */
+  /** Removes the artefacts that are not in `used`, except the most recently used ones. Never rejects. */
   prune(used: readonly WantedArtefact[]): Promise<void> {
     const names = used.flatMap((one) => {
       const reach = reachOf(one, shareOf(offerOf(this.#allowed), one.role ?? ''))
@@ -133,7 +133,7 @@ export class Artefacts {
   ): Promise<void> {
     // The installer of an agent that was killed may still be writing into its own folder.
     const work = `${to}.${randomUUID().slice(0, 8)}.part`
-    // A server may quote the login in its answer.
+    // A server may quote the login in its response, so messages are masked.
     let mask = new Mask([])
     const named = (text: string): string => `artefact ${fileNameOf(artefact)}: ${mask.text(text)}`
     try {
@@ -161,22 +161,22 @@ async function giveTo(user: User, folder: string): Promise<void> {
   await chown(folder, user.uid, -1)
 }
 
-/** Keepers up to 0.5.0 do not say whose artefact is to be fetched ahead. The start of a process always does. */
+/** The users to fetch for. Keepers up to 0.5.0 name no user in a prefetch, so each allowed user is tried. */
 const usersOf = (allowed: AllowList, { user, staysFile }: WantedArtefact): [User, ...User[]] =>
   staysFile === undefined ? (allowed.users as [User, ...User[]]) : [allowedUser(allowed, user)]
 
 const possibleUsers = ({ users }: AllowList, { user }: WantedArtefact): User[] =>
   users.filter(({ name }) => user === undefined || name === user)
 
-/** An earlier agent unpacked by the name alone. */
+/** Whether a shared copy is still an archive, because an older agent recognised archives by their name only. */
 function isPacked(shared: string, artefact: WantedArtefact): boolean {
   const file = join(shared, fileNameOf(artefact))
   return !artefact.staysFile && lstatSync(file, { throwIfNoEntry: false })?.isFile() === true && !!formatOf(file)
 }
 
 /**
- * Closes the copies that an earlier agent left open to all users. A copy goes to the user whose processes have it, because they
- * may run in it and its source may be gone. One that root or several users have stays open until it is pruned.
+ * Restricts the copies that an older agent left readable by all users. A copy goes to the user whose processes use it,
+ * because they may run in it and its source may be gone. A copy that root or several users use stays open until pruned.
  */
 export async function closeSharedCopies(
   folder: string,

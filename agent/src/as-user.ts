@@ -1,4 +1,4 @@
-/** Asks the kernel what the user of a role may do, by a child process of that user. The agent never changes its own user. */
+/** Checks a user's permissions by running a child process as that user. The agent never changes its own user. */
 
 import { execFile, spawn } from 'node:child_process'
 import { once } from 'node:events'
@@ -10,7 +10,7 @@ import { limits } from './limits.js'
 export const idsOf = ({ uid, gid }: User): Pick<User, 'uid' | 'gid'> | undefined =>
   uid === process.getuid?.() ? undefined : { uid, gid }
 
-/** Runs a fixed shell script with `path` as `$1` and `descriptor` as 3. Resolves with why it failed, or with undefined. */
+/** Runs a fixed shell script as `user`, with `path` as `$1` and `descriptor` as fd 3. Returns the failure, if any. */
 export async function runAs(
   user: User,
   cwd: string,
@@ -23,23 +23,23 @@ export async function runAs(
     stdio: ['ignore', 'ignore', 'pipe', descriptor ?? 'ignore'],
     ...idsOf(user),
   })
-  let said = ''
+  let stderr = ''
   child.stderr?.on('data', (chunk: Buffer) => {
-    said = (said + chunk).slice(0, limits.reasonChars)
+    stderr = (stderr + chunk).slice(0, limits.reasonChars)
   })
   const [code, signal] = await once(child, 'close')
-  return code === 0 ? undefined : said.split('\n')[0] || `it ended with ${signal ?? `exit code ${code}`}`
+  return code === 0 ? undefined : stderr.split('\n')[0] || `it ended with ${signal ?? `exit code ${code}`}`
 }
 
 /** May the user execute this file? A relative path begins at `cwd`, as it does for a program there. */
 export const mayExecute = async (user: User, cwd: string, path: string): Promise<boolean> =>
   (await runAs(user, cwd, 'test -x "$1"', { path })) === undefined
 
-/** May the user enter the open folder by this path? One call of the kernel decides, so no rename meanwhile can deceive it. */
+/** Whether the user can enter `path`, and it is the open folder. One command checks both, so a rename cannot race. */
 export const mayEnter = async (user: User, cwd: string, path: string, descriptor: number): Promise<boolean> =>
   (await runAs(user, cwd, 'test "$1/." -ef /proc/self/fd/3', { path, descriptor })) === undefined
 
-/** For a folder that a program's user can change. Unlike Node's, this rm follows no link that appears meanwhile. */
+/** Removes a folder that a program's user can write to. Unlike Node's rm, this follows no link that is swapped in. */
 export async function removeTree(folder: string): Promise<void> {
   const remove = (): Promise<unknown> => promisify(execFile)('rm', ['-rf', '--', folder])
   // An agent that is not root cannot empty a folder that a program made read-only.

@@ -1,10 +1,10 @@
-/** Users and folders that an agent keeps for some roles. The keepers place by the same rules. Pure. */
+/** Bindings reserve an agent's users and folders for some roles. Pure: the keepers' scheduler uses the same rules. */
 
 import type { Ability, Binding, Program } from './protocol.js'
 
 type Offer = Pick<Ability, 'users' | 'defaultUser' | 'folders' | 'bindings'>
 
-/** What an agent allows one role. */
+/** The users and folders that an agent allows one role. */
 export interface Share {
   readonly users: readonly string[]
   readonly defaultUser: string | undefined
@@ -42,7 +42,7 @@ export function shareOf(offer: Offer, role: string): Share {
   }
 }
 
-/** Of the allowed folders above a path, the deepest one decides. */
+/** Whether a path is reserved for other roles. The deepest allowed folder above it decides. */
 export const isClosed = ({ folders, closed }: Pick<Share, 'folders' | 'closed'>, path: string): boolean =>
   closed.some((one) => isBelow(one, path) && !folders.some((open) => isBelow(one, open) && isBelow(open, path)))
 

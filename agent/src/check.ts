@@ -10,7 +10,7 @@ import { identify, signal as sendSignal } from './proc.js'
 import { Tree } from './tree.js'
 
 export interface Check {
-  /** `{file}` stands for the file to check. No shell reads it. */
+  /** `{file}` is replaced by the file to check. The command runs without a shell. */
   readonly command: readonly string[]
   readonly cwd?: string
   readonly env: NodeJS.ProcessEnv
@@ -19,13 +19,13 @@ export interface Check {
   readonly marker: string
 }
 
-/** `how` it failed, and what it printed. The output may hold secrets. */
+/** A failed check: how it ended, and what it printed. The output may hold secrets. */
 export interface Refusal {
   readonly how: string
   readonly output: readonly string[]
 }
 
-/** Resolves when the command and all that it started are gone; with undefined if it accepts the file. */
+/** Runs a check. Resolves with undefined if it accepts the file. It waits until all its descendants are gone. */
 export async function runCheck(check: Check, file: string, signal: AbortSignal): Promise<Refusal | undefined> {
   signal.throwIfAborted()
   const { cwd, env, user, marker } = check
@@ -72,7 +72,7 @@ export async function runCheck(check: Check, file: string, signal: AbortSignal):
   })
   for (const one of [signal, timeout]) one.removeEventListener('abort', onAbort)
   if (id) {
-    // The group reaches its children where there is no /proc.
+    // Killing the process group reaches the children on systems without /proc.
     if (!sendSignal(-id.pid, 'SIGKILL')) child.kill('SIGKILL')
     await new Tree(id, marker).end()
     // A child that escaped may keep the pipes open.
@@ -91,36 +91,37 @@ const textsIn = (value: unknown): string[] =>
   typeof value === 'string' ? [value] : Object.values(value instanceof Object ? value : {}).flatMap(textsIn)
 
 /**
- * The reason for people. Only the keepers know which part of a value is a secret, and a command may quote any part of a file.
- * So it hides all that the output shares with a text of a config that holds secrets, as it is and as JSON, URLs and base64 write it.
+ * Formats a failed check for people. Only the keepers know which part of a value is secret, and a check may quote any
+ * part of a file. So this masks every piece of the output that occurs in a string of a config with secrets, whether
+ * plain or encoded as JSON, URL or base64.
  */
 export function reasonFor({ how, output }: Refusal, configs: FedConfigs): string {
   const texts = Object.values(configs)
     .flatMap(({ value, isSecret }) => (isSecret ? textsIn(value) : []))
     .flatMap((text) => [text, JSON.stringify(text).slice(1, -1), urlForm(text), Buffer.from(text).toString('base64')])
   const [head = '', tail] = output.map((part) => masked(part, texts))
-  // What a cut leaves of a secret may be too short to be found.
+  // Truncation may leave a piece of a secret that is too short to be found, so a margin is dropped.
   const margin = limits.secretPieceChars - 1
   const shown = tail === undefined ? head : `${head.slice(0, -margin)} … ${tail.slice(margin)}`
   return [how, shown.replace(/[\s\p{Cc}]+/gu, ' ').trim()].filter(Boolean).join(': ')
 }
 
-/** A lone surrogate has no form in a URL, so the text goes through UTF-8. */
+/** URL-encodes text. It goes through UTF-8 first, because `encodeURIComponent` throws on a lone surrogate. */
 const urlForm = (text: string): string => encodeURIComponent(Buffer.from(text).toString())
 
 function masked(output: string, texts: readonly string[]): string {
   const size = limits.secretPieceChars
   const hidden = new Array<boolean>(output.length).fill(false)
-  const places = new Map<string, number[]>()
+  const offsets = new Map<string, number[]>()
   for (let at = 0; at + size <= output.length; at++) {
     const piece = output.slice(at, at + size)
-    places.set(piece, [...(places.get(piece) ?? []), at])
+    offsets.set(piece, [...(offsets.get(piece) ?? []), at])
   }
   for (const text of texts) {
     for (let from = 0; from + size <= text.length; from++) {
       const piece = text.slice(from, from + size)
-      for (const at of places.get(piece) ?? []) hidden.fill(true, at, at + size)
-      places.delete(piece)
+      for (const at of offsets.get(piece) ?? []) hidden.fill(true, at, at + size)
+      offsets.delete(piece)
     }
     if (text === '' || text.length >= size) continue
     for (let at = output.indexOf(text); at >= 0; at = output.indexOf(text, at + 1))

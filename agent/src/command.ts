@@ -1,4 +1,4 @@
-/** Finds out why a command cannot start. The kernel says ENOENT alike for a missing file and for its missing interpreter. */
+/** Diagnoses why a command cannot start. The kernel gives ENOENT both for a missing file and a missing interpreter. */
 
 import { constants } from 'node:fs'
 import { type FileHandle, open, stat } from 'node:fs/promises'
@@ -6,27 +6,27 @@ import { basename, join, resolve } from 'node:path'
 import type { User } from './allow-list.js'
 import { mayExecute } from './as-user.js'
 
-export interface Surroundings {
+export interface ExecContext {
   readonly cwd: string
   /** The PATH of the program. */
   readonly path: string | undefined
   readonly user: User
 }
 
-/** Linux reads so much of a `#!` line, and follows so many interpreters that are scripts themselves. */
+/** Linux's limits: the bytes of a `#!` line that it reads, and the depth of interpreters that are scripts. */
 const [HEAD_BYTES, INTERPRETERS_MAX] = [256, 4]
 const PATH_BYTES_MAX = 4096
 const PT_INTERP = 3
 
-/** The reason that follows `cannot start FILE: `. Undefined if nothing is known against the command. Never rejects. */
-export async function whyNotRunnable(file: string, where: Surroundings): Promise<string | undefined> {
+/** The reason that follows `cannot start FILE: `; undefined if no problem is found. Never rejects. */
+export async function whyNotRunnable(file: string, where: ExecContext): Promise<string | undefined> {
   try {
     const found = await find(file, where)
     if (found === 'missing') return `there is no such command in ${file.includes('/') ? where.cwd : 'PATH'}`
     if (found === 'forbidden') return `user ${where.user.name} may not execute it in ${where.cwd}`
     return await whyNoInterpreter(found.file, where, INTERPRETERS_MAX)
   } catch {
-    // The start itself will tell.
+    // The diagnosis failed. The start itself will report any problem.
     return undefined
   }
 }
@@ -34,7 +34,7 @@ export async function whyNotRunnable(file: string, where: Surroundings): Promise
 /** Searches as `execvp` does: the first file that the user may execute. */
 async function find(
   name: string,
-  { cwd, path = '/usr/bin:/bin', user }: Surroundings,
+  { cwd, path = '/usr/bin:/bin', user }: ExecContext,
 ): Promise<{ readonly file: string } | 'missing' | 'forbidden'> {
   let outcome: 'missing' | 'forbidden' = 'missing'
   for (const file of name.includes('/') ? [name] : path.split(':').map((folder) => join(folder, name))) {
@@ -45,7 +45,7 @@ async function find(
   return outcome
 }
 
-async function whyNoInterpreter(file: string, where: Surroundings, depth: number): Promise<string | undefined> {
+async function whyNoInterpreter(file: string, where: ExecContext, depth: number): Promise<string | undefined> {
   const handle = await open(resolve(where.cwd, file), constants.O_RDONLY | constants.O_NONBLOCK)
   const needed = await interpretersOf(handle).finally(() => handle.close())
   for (const { name, isLoader } of needed) {

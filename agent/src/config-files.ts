@@ -1,4 +1,4 @@
-/** Brings a program without the SDK to its configs, and says what is known of that. Agents and `keeper exec` share it. */
+/** Delivers configs as files to a program without the SDK, and reports the outcome. `keeper exec` uses it too. */
 
 import { createHash } from 'node:crypto'
 import { EventEmitter, once } from 'node:events'
@@ -7,7 +7,7 @@ import type { ConfigReader, FedConfigs, Taken } from '@keeper/sdk'
 import { type Check, reasonFor, runCheck } from './check.js'
 import { limits } from './limits.js'
 import type { OnChange } from './protocol.js'
-import type { Refusal } from './reload.js'
+import type { ReloadCheck } from './reload.js'
 
 export interface Rendering {
   readonly file: string
@@ -19,13 +19,15 @@ export interface Rendering {
 /** File → the SHA-256 of its text. */
 export type Hashes = Readonly<Record<string, string>>
 
-/** The files of a running program: those that it was started with, and those that it was told of last. */
+/** The file versions of a running program. Agents store this in their state file. */
 export interface ProgramFiles {
+  /** The files that the program started with. */
   readonly started: Hashes
+  /** The files that the program was last notified of, by its start or a signal, or that it rereads itself. */
   readonly told: Hashes
 }
 
-/** How the configs become files, and how the program takes them. */
+/** How configs are rendered into files, and how the program picks up a change. */
 export interface FileRules {
   readonly onChange: OnChange | undefined
   readonly check: Check | undefined
@@ -33,24 +35,24 @@ export interface FileRules {
   write(files: readonly Rendering[]): Promise<void>
   /** Writes the text beside its file, and removes it after `use`. */
   withDraft<Result>(file: Rendering, use: (draft: string) => Promise<Result>): Promise<Result>
-  /** Rejects when the program dies of a file that it gets no signal for. */
+  /** For a change without a signal: rejects if the program dies of the new file. */
   settle?(revision: number): Promise<void>
-  signal(): Refusal
+  signal(): ReloadCheck
   /** Rejects when the program is not healthy after the signal. */
   confirm(revision: number, signal: AbortSignal): Promise<void>
 }
 
 export interface ConfigFilesOptions {
-  /** Of a program that runs already. */
+  /** Set when the program is already running. */
   readonly running?: ProgramFiles | undefined
   /** Files that need no check, because this program had them before. */
   readonly passed?: Hashes | undefined
   /** The program may have to wait for a slot. */
   readonly mayStandBy: boolean
-  /** The files are there, and the program may start. */
+  /** Called when the files are written, so that the program may start. */
   ready(files: Hashes): void
   remember?(files: ProgramFiles): void
-  /** Why the program needs a restart; undefined when it needs none. */
+  /** Called with the reason why the program needs a restart, or with undefined. */
   restartFor?(reason: string | undefined): void
 }
 
@@ -67,14 +69,14 @@ export class ConfigFiles {
   readonly #events = new EventEmitter()
   #running: ProgramFiles | undefined
   #isUp = false
-  /** Of the last signal, until that is confirmed. */
-  #refusal: Refusal | undefined
+  /** Detects whether the program refused the last reload signal. It is set until that signal is confirmed. */
+  #refusal: ReloadCheck | undefined
   #hasStoodBy = false
   /** Why the program ended. */
   #failure: unknown
   #written: Hashes = {}
   #passed: Hashes = {}
-  #turn: Promise<unknown> = Promise.resolve()
+  #queue: Promise<unknown> = Promise.resolve()
 
   constructor(options: ConfigFilesOptions) {
     this.#options = options
@@ -83,22 +85,22 @@ export class ConfigFiles {
 
   readerFor(rules: FileRules): ConfigReader {
     const check = (configs: FedConfigs, signal: AbortSignal): Promise<void> =>
-      this.#inTurn(async () => this.#check(rules, this.#unchecked(await rules.render(configs)), configs, signal))
+      this.#serialized(async () => this.#check(rules, this.#unchecked(await rules.render(configs)), configs, signal))
     return { ...(rules.check && { check }), apply: (configs, context) => this.#apply(rules, configs, context) }
   }
 
-  /** Rejects when other rules cannot render, write or check these configs. It changes no file. */
+  /** A dry run of new rules: rejects if they cannot render, write or check these configs. It changes no file. */
   tryOut(rules: FileRules, configs: FedConfigs, signal: AbortSignal): Promise<void> {
-    return this.#inTurn(async () => {
+    return this.#serialized(async () => {
       const files = await rules.render(configs)
       for (const file of files) await rules.withDraft(file, async () => {})
       await this.#check(rules, files, configs, signal)
     })
   }
 
-  /** The program starts with the files that are there when this resolves. */
+  /** Records that the program starts with the current files, after any write in progress. */
   starting(): Promise<ProgramFiles> {
-    return this.#inTurn(async () => {
+    return this.#serialized(async () => {
       this.#running = { started: this.#written, told: this.#written }
       this.#failure = undefined
       this.#events.emit('change')
@@ -111,7 +113,7 @@ export class ConfigFiles {
     this.#events.emit('change')
   }
 
-  /** The program has ended. With `failure`, a change that waits for it has failed. */
+  /** Records that the program has ended. With `failure`, a pending change fails. */
   ended(failure?: unknown): void {
     this.#running = undefined
     this.#isUp = false
@@ -122,23 +124,23 @@ export class ConfigFiles {
 
   /** Resolves when no write and no check is in progress. */
   idle(): Promise<void> {
-    return this.#inTurn(async () => {})
+    return this.#serialized(async () => {})
   }
 
   async #apply(rules: FileRules, configs: FedConfigs, context: Parameters<ConfigReader['apply']>[1]): Promise<Taken> {
     const { revision, signal } = context
     const { onChange } = rules
-    const hashes = await this.#inTurn(() => this.#place(rules, configs, signal))
+    const hashes = await this.#serialized(() => this.#writeFiles(rules, configs, signal))
     this.#options.ready(hashes)
     await this.#awaitStart(signal)
-    const untold = this.#running ? differing(hashes, this.#running.told) : []
-    const needsRestart = onChange === 'restart' && untold.length > 0
-    const names = untold.map((file) => basename(file)).join(', ')
+    const changed = this.#running ? differing(hashes, this.#running.told) : []
+    const needsRestart = onChange === 'restart' && changed.length > 0
+    const names = changed.map((file) => basename(file)).join(', ')
     this.#options.restartFor?.(needsRestart ? `r${revision} changes ${names}` : undefined)
-    // The session of the next process answers.
+    // This never resolves, because the session of the restarted process sends the ack.
     if (needsRestart) await this.#until(() => false, signal)
-    if (untold.length > 0 && onChange !== 'signal') {
-      if (onChange === 'reread') this.#tell(hashes)
+    if (changed.length > 0 && onChange !== 'signal') {
+      if (onChange === 'reread') this.#markNotified(hashes)
       await rules.settle?.(revision)
       return onChange === 'reread' ? 'applied' : 'written'
     }
@@ -147,15 +149,15 @@ export class ConfigFiles {
     if (!running || onChange !== 'signal') return 'applied'
     if (differing(hashes, running.told).length > 0) {
       this.#refusal = rules.signal()
-      this.#tell(hashes)
+      this.#markNotified(hashes)
     }
     if (this.#refusal) {
       await rules.confirm(revision, signal)
       const reason = await this.#refusal?.(signal)
       signal.throwIfAborted()
       if (reason) {
-        // So the next attempt signals again, also that of the next agent.
-        this.#tell({})
+        // Forgets the notification, so that the next attempt signals again, also in the next agent.
+        this.#markNotified({})
         throw new Error(reason)
       }
     }
@@ -164,19 +166,19 @@ export class ConfigFiles {
     return rules.check || differing(hashes, running.started).length === 0 ? 'applied' : 'signalled'
   }
 
-  /** Checks and writes. A program that takes its files by a restart keeps the old ones until then. */
-  async #place(rules: FileRules, configs: FedConfigs, signal: AbortSignal): Promise<Hashes> {
+  /** Renders, checks and writes the files. With `onChange: restart` the old files stay until the restart. */
+  async #writeFiles(rules: FileRules, configs: FedConfigs, signal: AbortSignal): Promise<Hashes> {
     signal.throwIfAborted()
     const files = await rules.render(configs)
     const hashes = hashesOf(files)
     await this.#check(rules, this.#unchecked(files), configs, signal)
     signal.throwIfAborted()
     const running = this.#running
-    const untold = running ? differing(hashes, running.told) : []
-    if (rules.onChange === 'restart' && untold.length > 0) return hashes
+    const changed = running ? differing(hashes, running.told) : []
+    if (rules.onChange === 'restart' && changed.length > 0) return hashes
     // A starting program may read this text, so it needs the signal even if the next change brings the old text back.
-    if (rules.onChange === 'signal' && running && untold.length > 0)
-      this.#tell({ ...running.told, ...Object.fromEntries(untold.map((file) => [file, ''])) })
+    if (rules.onChange === 'signal' && running && changed.length > 0)
+      this.#markNotified({ ...running.told, ...Object.fromEntries(changed.map((file) => [file, ''])) })
     await rules.write(files.filter(({ file }) => hashes[file] !== this.#written[file]))
     this.#written = hashes
     return hashes
@@ -203,7 +205,7 @@ export class ConfigFiles {
     }
   }
 
-  /** The files of a standby are applied when they are written. A program that gets a slot at once must come up first. */
+  /** Waits for the program's start. Without a slot after a short time it is a standby, and writing is enough. */
   async #awaitStart(signal: AbortSignal): Promise<void> {
     const standBy = (): void => {
       this.#hasStoodBy = true
@@ -213,7 +215,7 @@ export class ConfigFiles {
     await this.#until(() => this.#running !== undefined || this.#hasStoodBy, signal).finally(() => clearTimeout(timer))
   }
 
-  #tell(told: Hashes): void {
+  #markNotified(told: Hashes): void {
     if (!this.#running) return
     this.#running = { ...this.#running, told }
     this.#options.remember?.(this.#running)
@@ -227,9 +229,10 @@ export class ConfigFiles {
     }
   }
 
-  #inTurn<Result>(work: () => Promise<Result>): Promise<Result> {
-    const result = this.#turn.then(work)
-    this.#turn = result.catch(() => {})
+  /** Runs `work` after all earlier work has finished. */
+  #serialized<Result>(work: () => Promise<Result>): Promise<Result> {
+    const result = this.#queue.then(work)
+    this.#queue = result.catch(() => {})
     return result
   }
 }

@@ -1,4 +1,4 @@
-/** The lasting folders of names with `deploy.data`: `data/<cluster>,<role>,<name>`. Only `keeper data delete` removes one. */
+/** The persistent folders for `deploy.data`: `data/<cluster>,<role>,<name>`. Only `keeper data delete` removes one. */
 
 import { execFile } from 'node:child_process'
 import { randomUUID } from 'node:crypto'
@@ -13,7 +13,7 @@ import { folderNameOf } from './state-file.js'
 
 const run = promisify(execFile)
 
-/** No cluster of a deployed role begins with `_`. */
+/** The prefix of deleted folders. It cannot collide, because no deployed role's cluster begins with `_`. */
 const DELETED = '_deleted-'
 
 export class DataFolders {
@@ -35,7 +35,7 @@ export class DataFolders {
       .sort()
   }
 
-  /** Gives the folder of a name to its user, and makes it if it is missing. No process of the name may run. */
+  /** Creates a name's folder if needed, and makes its user the owner. No process of the name may be running. */
   async open(path: string, { uid, gid }: User): Promise<string> {
     const folder = join(this.#parent, folderNameOf(path))
     try {
@@ -45,8 +45,8 @@ export class DataFolders {
         await syncFolder(this.#parent)
       }
       const before = await stat(folder)
-      // It follows no link, and takes only the files of the former user. The folder itself comes last, so the next start goes on
-      // where a crash interrupted it. The dot lets an operator put a link to another disk in the folder's place.
+      // chown follows no link, and changes only the former user's files. It changes the folder itself last, so after a
+      // crash the next start repeats it. The `/.` lets an operator replace the folder with a link to another disk.
       if (before.uid !== uid) await run('chown', ['-RPh', `--from=+${before.uid}`, `+${uid}:+${gid}`, `${folder}/.`])
       if (before.mode & 0o077) await chmod(folder, 0o700)
       return await realpath(folder)
@@ -55,7 +55,7 @@ export class DataFolders {
     }
   }
 
-  /** The folder is gone at once. Its files go in the background, which takes long for a large one. */
+  /** Renames the folder away at once, and deletes its files in the background, because that can be slow. */
   async remove(path: string): Promise<void> {
     const folder = join(this.#parent, folderNameOf(path))
     if (!(await this.list()).includes(path)) return

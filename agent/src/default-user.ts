@@ -1,18 +1,18 @@
-/** The user of roles without `deploy.user`. The agent remembers it, so that a second `--allow-user` breaks none of them. */
+/** The user for roles without `deploy.user`. It is stored, so that adding a second `--allow-user` breaks no role. */
 
 import { readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { AllowList } from './allow-list.js'
 import { readStates } from './state-file.js'
 
-/** Adds the user that is or was the only one, as long as it is allowed. */
+/** Sets `defaultUser` to the user that is, or was, the only allowed one, provided that it is still allowed. */
 export async function withDefaultUser(allowed: AllowList, dataDir: string): Promise<AllowList> {
   const file = join(dataDir, 'default-user')
   const names = [...new Set(allowed.users.map(({ name }) => name))]
   const remembered = (await readFile(file, 'utf8').catch(() => '')).trim()
   const defaultUser = names.length === 1 ? names[0] : remembered || userOfEarlierAgent(dataDir)
   if (defaultUser === undefined || !names.includes(defaultUser)) return allowed
-  // On a full disk the states of the processes still have it.
+  // A failed write is harmless, because the state files of the processes also have the user.
   if (defaultUser !== remembered) await writeFile(file, `${defaultUser}\n`, { flush: true }).catch(() => {})
   return { ...allowed, defaultUser }
 }

@@ -1,4 +1,4 @@
-/** An error for the command line, with a code of the keepers' registry. */
+/** An error for the command line, with one of Keeper's error codes. */
 export class AgentError extends Error {
   readonly code: 'E_INVALID_ARGUMENT' | 'E_NOT_FOUND' | 'E_DATA_LOCKED' | 'E_UNSUPPORTED'
 
@@ -14,6 +14,6 @@ export const codeOf = (thrown: unknown): string => String((thrown as { code?: un
 export function reasonOf(thrown: unknown): string {
   if (codeOf(thrown) === 'ENOSPC') return 'the disk is full'
   if (!(thrown instanceof Error)) return String(thrown)
-  // `fetch` says no more than "fetch failed" itself.
+  // `fetch` only says "fetch failed", and has the real reason in `cause`.
   return thrown instanceof TypeError && thrown.cause ? reasonOf(thrown.cause) : thrown.message
 }

@@ -1,23 +1,23 @@
-/** The exits of the names of this host, with their last log lines: `processes/<name>/exits.json`. */
+/** Stores the exits of this host's processes, with their last log lines, in `processes/<name>/exits.json`. */
 
 import { readdirSync, readFileSync } from 'node:fs'
 import { rename, rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { reasonOf } from './errors.js'
-import type { Host } from './host.js'
 import { versionOf } from './launch.js'
 import { limits } from './limits.js'
-import type { ProgramLog } from './machine.js'
+import type { ProgramLog } from './log.js'
 import type { Mask } from './mask.js'
 import type { KeptExit } from './protocol.js'
-import type { Started } from './running.js'
+import type { Started } from './saved-state.js'
+import type { Secrets } from './secrets.js'
 import { folderOf } from './state-file.js'
 
 const FILE = 'exits.json'
 
-/** Keeps the end of a process whose last output is written. */
+/** Records the exit of a process. Call it after the process's last output is in the log. */
 export function keepExit(
-  { exits, secrets, name }: Host,
+  { exits, secrets, name }: { readonly exits: Pick<Exits, 'add'>; readonly secrets: Secrets; readonly name: string },
   { id: { pid }, launch, stack }: Started,
   log: ProgramLog,
   end: Pick<KeptExit, 'wallMs' | 'reason' | 'ageMs' | 'planned'>,
@@ -35,21 +35,21 @@ export function keepExit(
   })
 }
 
-/** Exits that follow each other closely, and differ only in their times and sizes, are one series. */
-function goesOn(before: KeptExit, exit: KeptExit): boolean {
+/** Whether two exits belong to one series: they are close in time, and differ only in their times and sizes. */
+function isSameSeries(before: KeptExit, exit: KeptExit): boolean {
   const kindOf = ({ planned, version, reason }: KeptExit): string =>
     planned ? '' : `${version} ${reason.replace(/ after [\d.]+ s.*/s, '')}`
   const isClose = exit.planned || exit.omittedBefore > 0 || exit.wallMs - before.wallMs <= limits.exitSeriesMs
   return isClose && kindOf(before) === kindOf(exit)
 }
 
-/** Drops the oldest exits from the inside of a series, so that its first ones and its last one stay. */
+/** Trims exits to the limits. It drops from the inside of a series first, so its first ones and its last stay. */
 export function bounded(all: readonly KeptExit[]): KeptExit[] {
   const exits = [...all]
   const isInside = (_exit: KeptExit, at: number): boolean =>
     [-2, -1, 0].every((step) => {
       const [before, exit] = [exits[at + step], exits[at + step + 1]]
-      return before && exit && goesOn(before, exit)
+      return before && exit && isSameSeries(before, exit)
     })
   const isTooMuch = (): boolean =>
     exits.length > limits.keptExitsMax || Buffer.byteLength(JSON.stringify(exits)) > limits.keptExitsBytes
@@ -64,7 +64,7 @@ export function bounded(all: readonly KeptExit[]): KeptExit[] {
   return exits
 }
 
-/** Writes in the background, so that a slow or full disk delays no restart. */
+/** The exit files. They are written in the background, so that a slow or full disk delays no restart. */
 export class Exits {
   readonly #dataDir: string
   readonly #tell: (line: string) => void
@@ -83,7 +83,7 @@ export class Exits {
     }
   }
 
-  /** The names that have exits. Those of a name go together, a day after the newest one. */
+  /** The names that have exits. It first deletes all exits of a name whose newest one is over a day old. */
   paths(nowMs: number): string[] {
     for (const [path, wallMs] of this.#newest) if (nowMs - wallMs > limits.exitsKeptMs) this.#save(path, [])
     return [...this.#newest.keys()].slice(-limits.exitNamesMax).sort()
@@ -97,13 +97,13 @@ export class Exits {
 
   add(path: string, exit: KeptExit): void {
     const exits = this.read(path)
-    // An agent that died before it saved its state sees the same end again.
+    // Skips a duplicate: an agent that died before it saved its state makes the next one see the same exit.
     const last = exits.at(-1)
     if (last?.pid === exit.pid && last.wallMs >= exit.wallMs - exit.ageMs) return
     this.#save(path, bounded([...exits, exit]))
   }
 
-  /** An agent that has just started may have kept lines before it knew the secrets. */
+  /** Masks stored log lines, because an agent that has just started may store lines before it knows the secrets. */
   scrub(path: string, mask: Mask | undefined): void {
     const exits = this.read(path)
     const masked = exits.map((exit) => ({ ...exit, log: exit.log.replace(/.+/g, (line) => mask?.text(line) ?? line) }))

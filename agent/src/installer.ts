@@ -1,4 +1,4 @@
-/** Runs the installer of an artefact as a child process, so that its work takes neither the agent's time nor its memory. */
+/** Runs an artefact's installer as a child process, so that it neither blocks the agent nor grows its memory. */
 
 import { fork } from 'node:child_process'
 import { mkdir } from 'node:fs/promises'
@@ -9,10 +9,10 @@ import { type Installed, type Job, type Notice, TransientError } from './install
 import { limits } from './limits.js'
 import { isUrl } from './wanted.js'
 
-/** This path holds from `src/` too, where tests begin. */
+/** The path goes through `dist/`, so that it also works when tests run from `src/`. */
 const installer = fileURLToPath(new URL('../dist/install/main.js', import.meta.url))
 
-/** Lets so many installers run at a time. */
+/** Limits the number of concurrent installers. */
 class Pool {
   #free = limits.installersMax
   readonly #waiting: (() => void)[] = []
@@ -31,7 +31,7 @@ class Pool {
 /** One for each server, and one for local artefacts, so that a server that stalls delays no other artefact. */
 const pools = new Map<string, Pool>()
 
-/** Tries again after a transient failure. `job.work` is left for the caller to remove. Rejects with a reason for people. */
+/** Runs the installer and retries transient failures. The caller removes `job.work`. Its errors are for people. */
 export async function runInstaller(job: Job, onProgress: (text: string) => void): Promise<Installed> {
   const { from } = job.artefact
   const server = isUrl(from) && URL.canParse(from) ? new URL(from).host : ''
@@ -51,7 +51,7 @@ export async function runInstaller(job: Job, onProgress: (text: string) => void)
   }
 }
 
-/** Settles when the child is gone. The job goes through its channel, because a login may stand in no command line. */
+/** Settles when the child has exited. The job goes over IPC, so that a login never appears in a command line. */
 function runOnce(job: Job, onProgress: (text: string) => void): Promise<Installed> {
   return new Promise((resolve, reject) => {
     const child = fork(installer, { cwd: job.folders[0], execArgv: [], stdio: ['ignore', 'ignore', 'ignore', 'ipc'] })

@@ -1,24 +1,24 @@
-/** The run of a job: one generation of its name. The agent counts its attempts and ends it, so that this needs no keeper. */
+/** One run of a job: one generation of its instance. The agent counts attempts and ends the run without a keeper. */
 
 import { limits } from './limits.js'
 import type { Machine } from './machine.js'
 import type { JobReport, JobResult, JobRules } from './protocol.js'
-import type { Saved } from './state-file.js'
+import type { Saved } from './saved-state.js'
 import { SHUTDOWN } from './stops.js'
 
 /** How the process of an attempt ended. */
 export interface AttemptEnd {
   readonly reason: string
   readonly code?: number | undefined
-  /** It may have ended while no agent ran. */
+  /** When it ended, which may have been while no agent ran. */
   readonly wallMs?: number
-  /** Nobody saw the exit code, so the job may have done its work. */
+  /** The exit code was lost, so the job may have done its work. */
   readonly isUnknown?: boolean | undefined
 }
 
 const TIMED_OUT = 'it ran longer than its timeout of '
 
-/** Changes `saved.report.job` and `saved.done`, which the caller then saves and reports. Does nothing for a name that is no job. */
+/** Updates `saved.report.job` and `saved.done`; the caller saves and reports them. It does nothing for a non-job. */
 export class Job {
   readonly #saved: Saved
   readonly #machine: Pick<Machine, 'wallMs'>
@@ -28,7 +28,7 @@ export class Job {
     this.#machine = machine
   }
 
-  /** Call it while no process runs. Ends a run that may have no further attempt. */
+  /** Ends the run if no further attempt is allowed. Call it while no process runs. */
   review(): void {
     const { order, report, done, isAttemptOpen } = this.#saved
     const { job } = report
@@ -40,7 +40,7 @@ export class Job {
       this.#end(job.hasTimedOut ? 'timed-out' : 'failed', job.reason)
   }
 
-  /** Counts an attempt. The state must be on disk before its process starts, or the next agent could repeat a finished job. */
+  /** Counts an attempt, and saves that before its process starts. Otherwise the next agent could repeat a done job. */
   async starting(save: () => Promise<void>): Promise<void> {
     if (!this.#saved.order.isJob) return
     this.#count()
@@ -48,20 +48,20 @@ export class Job {
     await save()
   }
 
-  /** The attempt got no process. */
+  /** Counts an attempt whose process could not be started. */
   couldNotStart(reason: string): void {
     if (!this.#saved.order.isJob) return
     if (!this.#saved.isAttemptOpen) this.#count()
     this.ended({ reason })
   }
 
-  /** `stop` says why the agent ended the process. A stop that somebody asked for uses up no retry. */
+  /** Records the end of an attempt. `stop` says why the agent stopped it. A requested stop uses up no retry. */
   ended(
     { reason, code, isUnknown, wallMs = this.#machine.wallMs() }: AttemptEnd,
     stop?: { readonly why: string; readonly isFault?: boolean },
   ): void {
     this.#saved.isAttemptOpen = undefined
-    // An earlier agent counted no attempts.
+    // An older agent that started the process did not count its attempt.
     if (!this.#saved.report.job && this.#rules) this.#count(this.#saved.started?.wallMs)
     const { job } = this.#saved.report
     if (!job) return
@@ -74,7 +74,7 @@ export class Job {
     this.review()
   }
 
-  /** The time that a process of this age has left; undefined without a timeout. */
+  /** The time until the next check of the timeout, for a process of this age; undefined without a timeout. */
   leftMs(ageMs: number): number | undefined {
     const timeoutMs = this.#rules?.timeoutMs
     return timeoutMs === undefined ? undefined : Math.min(limits.tidyMs, Math.max(0, timeoutMs - ageMs))
@@ -86,7 +86,7 @@ export class Job {
     return ageMs < timeoutMs ? undefined : { why: `${TIMED_OUT}${timeoutMs / 1_000} s`, isFault: true }
   }
 
-  /** Older keepers give none: only exit code 0 ends their runs. */
+  /** The timeout and retry limits. Older keepers send none, and then only exit code 0 ends a run. */
   get #rules(): JobRules | undefined {
     const { order, report } = this.#saved
     return order.generation === report.generation ? order.job : undefined

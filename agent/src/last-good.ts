@@ -1,13 +1,13 @@
-/** Each version of a program has its own folders of last good values, so that none starts with the configs of another. */
+/** Each version of a program has its own folders of last good values, so it never starts with another's configs. */
 
 import { basename, join } from 'node:path'
 import { hashOf } from './config-files.js'
 import { limits } from './limits.js'
 import type { Machine } from './machine.js'
 import type { Program } from './protocol.js'
-import type { Saved } from './state-file.js'
+import type { Saved } from './saved-state.js'
 
-/** Equal for two programs if the keepers restart no process for their difference. */
+/** Identifies a program's version: a hash of the fields whose change restarts its processes. */
 export const keyOf = ({ command, artefact, env, ports, user, limits, data }: Program): string =>
   hashOf(JSON.stringify([command, artefact, env, ports, user, limits, ...(data ? [data] : [])])).slice(0, 16)
 
@@ -17,7 +17,7 @@ export function lastGoodFolder(folder: string, kind: string, saved: Saved, progr
   return join(folder, key === saved.firstVersion ? kind : `${kind}@${key}`)
 }
 
-/** Has this version had a session here? Then it has values to start from while the keepers are away. */
+/** Whether this version has had a session here, and so has last good values to start from. */
 export const hasJoinedBefore = ({ versions = [] }: Saved, program: Program): boolean =>
   versions.includes(keyOf(program))
 
@@ -26,7 +26,7 @@ export function noteJoined(saved: Saved, program: Program): void {
   saved.versions = [key, ...(saved.versions ?? []).filter((one) => one !== key)].slice(0, limits.spareArtefacts + 1)
 }
 
-/** An earlier agent kept one folder for all versions. It stays with the version that used it last, if that is known. */
+/** Assigns an older agent's single folder for all versions to the version that used it last, if that is known. */
 export function claimSharedFolders(saved: Saved): void {
   if (saved.versions) return
   const { order, report, started, session } = saved
@@ -38,7 +38,7 @@ export function claimSharedFolders(saved: Saved): void {
   if (saved.versions[0]) saved.firstVersion = saved.versions[0]
 }
 
-/** Removes the folders of all versions but `program` and those that joined last. */
+/** Removes the folders of all versions except `program` and those that joined most recently. */
 export function removeOldFolders(machine: Machine, folder: string, saved: Saved, program: Program): Promise<void> {
   const kept = [keyOf(program), ...(saved.versions ?? [])]
   const isUsed = (path: string): boolean => {

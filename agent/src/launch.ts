@@ -1,41 +1,21 @@
-/** From a program of a role file to the identity, words and environment of a process. */
+/** Derives the identity, arguments and environment of a process from the program in its role file. */
 
 import { isIPv6 } from 'node:net'
 import { resolve } from 'node:path'
-import type { User } from './allow-list.js'
-import type { Host } from './host.js'
 import { limits } from './limits.js'
+import type { AgentOptions } from './options.js'
 import { type PortNumbers, portNamed } from './ports.js'
 import type { ProbeTarget } from './probe.js'
-import type { Order, Program } from './protocol.js'
+import type { Program } from './protocol.js'
+import type { Launch } from './saved-state.js'
 import { fileNameOf } from './wanted.js'
 
-/** All that was chosen for one start of a process. */
-export interface Launch {
-  readonly order: Order
-  readonly user: User
-  readonly cwd: string
-  /** Its lasting folder, if its role has `data`. */
-  readonly data?: string | undefined
-  readonly ports: PortNumbers
-  /** Its KEEPER_PROCESS, which its descendants inherit. */
-  readonly marker: string
-  /** Its credential. */
-  readonly token: string
-  /** A folder that its user may write to. */
-  readonly stateDir: string
-  /** Seals the secrets in that folder. */
-  readonly lastGoodKey?: string
-  /** It has no last good values, so it cannot run before a keeper answers. */
-  readonly needsKeepers?: boolean
-}
-
-/** These keys say that a program has no SDK. */
+/** Whether the agent holds a session for the program (see proxy.ts). These keys imply that it has no SDK. */
 export const needsProxy = ({ up, render, pprof }: Program): boolean => (up ?? render ?? pprof) !== undefined
 
 export const versionOf = ({ version, artefact }: Program): string => version ?? (artefact ? fileNameOf(artefact) : '')
 
-export function addressesOf({ address }: Host, ports: PortNumbers): Record<string, string> {
+export function addressesOf({ address }: AgentOptions, ports: PortNumbers): Record<string, string> {
   const host = isIPv6(address) ? `[${address}]` : address
   return Object.fromEntries(Object.entries(ports).map(([name, port]) => [name, `${host}:${port}`]))
 }
@@ -49,7 +29,7 @@ export interface Identity {
   readonly addresses: Readonly<Record<string, string>>
 }
 
-export function identityOf(host: Host, { order, ports }: Launch): Identity {
+export function identityOf(host: AgentOptions, { order, ports }: Launch): Identity {
   const [cluster = '', role = '', instance = ''] = order.path.split('/')
   const labels = { ...host.labels, host: host.name, deployed: String(order.revision) }
   return { cluster, role, instance, version: versionOf(order.program), labels, addresses: addressesOf(host, ports) }
@@ -87,7 +67,7 @@ const pairs = (map: object): string =>
 /** The only variables of the agent that a process inherits. */
 const inherited = ['PATH', 'LANG', 'TZ', 'KEEPER_TTL_MS']
 
-export function environmentOf(host: Host, launch: Launch): NodeJS.ProcessEnv {
+export function environmentOf(host: AgentOptions, launch: Launch): NodeJS.ProcessEnv {
   const { order, user, ports, marker, token, stateDir } = launch
   const own = Object.entries(order.program.env ?? {})
   const refused = own.find(([name]) => /^(?:LD_|NODE_OPTIONS$)|\W/.test(name))
@@ -123,3 +103,5 @@ export function environmentOf(host: Host, launch: Launch): NodeJS.ProcessEnv {
     KEEPER_TOKEN: token,
   }
 }
+
+export type { Launch }

@@ -3,13 +3,13 @@ import { readFile } from 'node:fs/promises'
 import { createSecureContext } from 'node:tls'
 import type { Method, Plain } from '@keeper/proto/wire'
 import { codeOf, reasonOf } from './errors.js'
-import type { AgentOptions } from './host.js'
 import { limits } from './limits.js'
 import { type Machine, type Session, sleep } from './machine.js'
+import type { AgentOptions } from './options.js'
 import type { Answering, Following, Message, Stack } from './protocol.js'
 
-/** Refusals that another attempt does not change. */
-const final: ReadonlySet<string> = new Set([
+/** Errors that a retry cannot fix. */
+const fatalCodes: ReadonlySet<string> = new Set([
   'E_PERMISSION',
   'E_UNAUTHENTICATED',
   'E_INVALID_ARGUMENT',
@@ -26,7 +26,7 @@ export class Link {
   #certificate = ''
   /** Aborted while the keepers are out of reach. */
   #reach = new AbortController()
-  /** Set while it answers without a session. */
+  /** Set while the agent answers the keepers without a session. */
   #away: AbortController | undefined
   #cancelAway: () => void = () => {}
 
@@ -37,8 +37,8 @@ export class Link {
   }
 
   /**
-   * Joins and follows the keepers for ever. `onStream` opens each new stream, on which all is said again. Rejects when
-   * the keepers refuse the agent, and when another agent takes its name.
+   * Joins the keepers and receives their orders for ever. `onStream` builds the request for each new stream.
+   * Rejects when the keepers refuse the agent, and when another agent takes its name.
    */
   async follow(onStream: () => Following, onMessage: (message: Message) => void, answer: Answering): Promise<never> {
     const { tell, whileAway } = this.#options
@@ -52,7 +52,7 @@ export class Link {
       )
     }
     this.#cancelAway = this.#machine.setTimer(limits.firstOrdersMs, goAway)
-    await this.showRenewedCertificate()
+    await this.reconnectIfCertificateRenewed()
     const keeper = await this.#join()
     this.#keeper = keeper
     this.#reached()
@@ -63,33 +63,33 @@ export class Link {
       else if (state !== 'live') this.#cancelAway = this.#machine.setTimer(limits.awayMs, goAway)
       else if (this.#reach.signal.aborted) this.#reached()
     })
-    for (let told = ''; ; await sleep(this.#machine, limits.retryMs)) {
+    for (let lastPrinted = ''; ; await sleep(this.#machine, limits.retryMs)) {
       const reason = await keeper
         .call('agent.follow', onStream, { onPart: onMessage, signal: fenced.signal })
         .then(() => '', reasonOf)
       fenced.signal.throwIfAborted()
-      if (reason !== told && keeper.status.state === 'live') tell(`no orders: ${reason}`)
-      told = reason
+      if (reason !== lastPrinted && keeper.status.state === 'live') tell(`no orders: ${reason}`)
+      lastPrinted = reason
     }
   }
 
   /**
-   * Asks until the keepers answer. Resolves with undefined when they are out of reach, or fail for `patienceMs` as they do
-   * without a quorum. Rejects with their refusal.
+   * Makes a call, with retries. Resolves with undefined when the keepers are unreachable, or have failed for
+   * `retryForMs`, as they do without a quorum. Rejects with an error that a retry cannot fix.
    */
   async ask<M extends Method & `agent.${string}`>(
     method: M,
     request: Plain.Requests[M],
     signal?: AbortSignal,
-    patienceMs = Number.POSITIVE_INFINITY,
+    retryForMs = Number.POSITIVE_INFINITY,
   ): Promise<{ readonly response: Plain.Responses[M] | undefined } | undefined> {
     const over = signal ? AbortSignal.any([signal, this.#reach.signal]) : this.#reach.signal
     let failedMs: number | undefined
-    while (!over.aborted && (failedMs === undefined || this.#machine.monotonicMs() - failedMs < patienceMs)) {
+    while (!over.aborted && (failedMs === undefined || this.#machine.monotonicMs() - failedMs < retryForMs)) {
       try {
         return this.#keeper && { response: await this.#keeper.call(method, request, { signal: over }) }
       } catch (error) {
-        if (final.has(codeOf(error))) throw error
+        if (fatalCodes.has(codeOf(error))) throw error
         failedMs ??= this.#machine.monotonicMs()
         if (!over.aborted) await sleep(this.#machine, limits.retryMs)
       }
@@ -97,7 +97,7 @@ export class Link {
     return undefined
   }
 
-  /** Asks once, and waits for `limits.stackMs` at most. Never rejects. */
+  /** Requests a process's stack once, and waits for `limits.stackMs` at most. Never rejects. */
   async stack(path: string): Promise<Stack> {
     const late = new AbortController()
     const cancel = this.#machine.setTimer(limits.stackMs, () => late.abort())
@@ -117,8 +117,8 @@ export class Link {
     }
   }
 
-  /** A connection keeps the certificate that it began with, and the keepers warn of that one. */
-  async showRenewedCertificate(): Promise<void> {
+  /** Reconnects after the certificate was renewed, because the keepers would keep warning about the old one. */
+  async reconnectIfCertificateRenewed(): Promise<void> {
     const { cert: certFile, key: keyFile } = this.#options.connection.tls ?? {}
     if (!certFile || !keyFile) return
     try {
@@ -129,7 +129,7 @@ export class Link {
       if (this.#certificate) this.#keeper?.program.reconnect?.('the certificate was renewed')
       this.#certificate = cert
     } catch {
-      // The connection that works stays.
+      // Keeps the working connection.
     }
   }
 
@@ -137,12 +137,12 @@ export class Link {
     await this.#keeper?.leave('the agent stops; its processes run on')
   }
 
-  /** Tries for ever, and says why it fails. */
+  /** Joins, with endless retries. It prints each new reason of a failure. */
   async #join(): Promise<Session> {
     const { name, labels, connection, tell } = this.#options
     const say = (_fields: object, line: string): void => tell(line.replace(/^keeper: /, ''))
     const identity = { cluster: '_keeper', role: 'agent', instance: name, labels }
-    for (let told = ''; ; await sleep(this.#machine, limits.retryMs)) {
+    for (let lastPrinted = ''; ; await sleep(this.#machine, limits.retryMs)) {
       try {
         return await this.#machine.join({
           ...connection,
@@ -152,9 +152,10 @@ export class Link {
           logger: { info: say, warn: say },
         })
       } catch (error) {
-        if (final.has(codeOf(error))) throw error
-        if (codeOf(error) !== told) tell(`cannot join, and tries on: ${reasonOf((error as Error).cause ?? error)}`)
-        told = codeOf(error)
+        if (fatalCodes.has(codeOf(error))) throw error
+        if (codeOf(error) !== lastPrinted)
+          tell(`cannot join, and tries on: ${reasonOf((error as Error).cause ?? error)}`)
+        lastPrinted = codeOf(error)
       }
     }
   }
@@ -164,7 +165,7 @@ export class Link {
     this.#away?.abort()
     this.#away = undefined
     this.#reach = new AbortController()
-    // Each process may wait for an answer.
+    // Each process may have a call that listens to this signal.
     setMaxListeners(0, this.#reach.signal)
   }
 }

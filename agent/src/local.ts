@@ -12,7 +12,7 @@ import type { KeptExit, LogQuestion, Report, Used } from './protocol.js'
 
 /** `path` may be a name alone. */
 export type LocalRequest =
-  // `exits` is no kind of its own, because a released agent takes every unknown kind for `start`.
+  // `exits` is a flag and not a kind, because released agents treat every unknown kind as `start`.
   | (LogQuestion & { readonly exits?: true })
   | { readonly kind: 'ps' }
   | { readonly kind: 'shutdown' }
@@ -27,7 +27,7 @@ export interface LocalExits {
   readonly exits: readonly KeptExit[]
 }
 
-/** The one path among those of a host that a name means. Throws E_NOT_FOUND, E_INVALID_ARGUMENT. */
+/** Resolves a full path or a short name among a host's paths. Throws E_NOT_FOUND, E_INVALID_ARGUMENT. */
 export function pathNamed(host: string, name: string, paths: readonly string[]): string {
   const [found, other] = new Set(paths.filter((path) => path === name || path.endsWith(`/${name}`)))
   if (!found) throw new AgentError('E_NOT_FOUND', `host ${host} has no process ${name}`)
@@ -35,7 +35,7 @@ export function pathNamed(host: string, name: string, paths: readonly string[]):
   return found
 }
 
-/** Reads until the other side has ended its half. */
+/** Reads one JSON value, until the peer half-closes the socket. */
 async function readJson<Value>(socket: Socket): Promise<Value> {
   const chunks: Buffer[] = []
   await once(
@@ -51,7 +51,7 @@ export async function serveLocally(
   answer: (request: LocalRequest) => Promise<unknown>,
 ): Promise<void> {
   await mkdir(join(dataDir, 'private'), { recursive: true, mode: 0o700 })
-  // The path of a socket has at most 108 bytes; that of a descriptor is short.
+  // A socket's path has at most 108 bytes, so it goes through the folder's descriptor.
   const folder = await open(join(dataDir, 'private'))
   try {
     const { dev, ino } = await folder.stat()

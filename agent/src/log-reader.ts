@@ -1,4 +1,7 @@
-/** Reads the files of a log while the relay renames them. A cursor names a file by its identity, so it survives that and the agent. */
+/**
+ * Reads a log while the relay (see log.ts) rotates its files. A cursor names a file by its identity and not by its
+ * name, so it stays valid across rotations and agent restarts.
+ */
 
 import { type BigIntStats, closeSync, fstatSync, openSync, readSync, statSync } from 'node:fs'
 import { codeOf } from './errors.js'
@@ -9,13 +12,13 @@ import type { LogPage, LogQuestion } from './protocol.js'
 
 const NEWLINE = 10
 
-export interface Part {
+export interface LogFile {
   readonly file: string
   readonly id: string
   readonly size: number
 }
 
-/** A new file often gets the inode of the one that was just deleted. */
+/** Identifies a file. It includes the birth time, because a new file often reuses the inode of a deleted one. */
 export const idOf = ({ ino, birthtimeNs }: BigIntStats): string => `${ino.toString(36)}-${birthtimeNs.toString(36)}`
 
 class Renamed extends Error {}
@@ -34,9 +37,9 @@ export function readLog(file: string, question: Pick<LogQuestion, 'lines' | 'cur
   }
 }
 
-/** Newest first. A rotation moves each file to a higher number, so a listing in this direction misses none. */
-export function partsOf(log: string): Part[] {
-  const parts = new Map<string, Part>()
+/** The files of a log, newest first. A rotation moves files to higher numbers, so this order misses none. */
+export function partsOf(log: string): LogFile[] {
+  const parts = new Map<string, LogFile>()
   for (let age = 0, gaps = 0; gaps < 2 && age <= limits.logsKeptMax; age++) {
     const file = age === 0 ? log : `${log}.${age}`
     const stats = statSync(file, { bigint: true, throwIfNoEntry: false })
@@ -46,8 +49,8 @@ export function partsOf(log: string): Part[] {
   return [...parts.values()]
 }
 
-function pageOf(parts: readonly Part[], { lines, cursor }: Pick<LogQuestion, 'lines' | 'cursor'>): LogPage {
-  let [age, offset] = cursor === '' ? lastLines(parts, lines) : placeOf(parts, cursor)
+function pageOf(parts: readonly LogFile[], { lines, cursor }: Pick<LogQuestion, 'lines' | 'cursor'>): LogPage {
+  let [age, offset] = cursor === '' ? lastLines(parts, lines) : positionOf(parts, cursor)
   while (age > 0 && offset >= (parts[age]?.size ?? 0)) [age, offset] = [age - 1, 0]
   const part = parts[age]
   if (!part) return { base64: '', cursor: '-:0', more: false }
@@ -60,8 +63,8 @@ function pageOf(parts: readonly Part[], { lines, cursor }: Pick<LogQuestion, 'li
   }
 }
 
-/** A reader whose file is gone goes on with the oldest one. */
-function placeOf(parts: readonly Part[], cursor: string): [age: number, offset: number] {
+/** Resolves a cursor. If its file is gone, reading continues with the oldest file. */
+function positionOf(parts: readonly LogFile[], cursor: string): [age: number, offset: number] {
   const [id = '', text = ''] = cursor.split(':')
   const offset = Math.max(0, Number.parseInt(text, 10) || 0)
   // Agents before 0.6.0 counted rotations.
@@ -71,7 +74,7 @@ function placeOf(parts: readonly Part[], cursor: string): [age: number, offset: 
   return [offset > (parts[age]?.size ?? 0) ? age + 1 : age, offset]
 }
 
-function* pagesFromEnd(parts: readonly Part[]): Generator<{ age: number; from: number; bytes: Buffer }> {
+function* pagesFromEnd(parts: readonly LogFile[]): Generator<{ age: number; from: number; bytes: Buffer }> {
   for (const [age, part] of parts.entries())
     for (let to = part.size; to > 0; to -= limits.logPageBytes) {
       const { bytes, from } = readPart(part, Math.max(0, to - limits.logPageBytes), to)
@@ -84,14 +87,14 @@ function* newlinesFromEnd(bytes: Buffer): Generator<number> {
   for (let at = bytes.lastIndexOf(NEWLINE); at >= 0; at = at === 0 ? -1 : bytes.lastIndexOf(NEWLINE, at - 1)) yield at
 }
 
-function lastLines(parts: readonly Part[], lines: number): [age: number, offset: number] {
+function lastLines(parts: readonly LogFile[], lines: number): [age: number, offset: number] {
   let left = lines
   for (const { age, from, bytes } of pagesFromEnd(parts))
     for (const at of newlinesFromEnd(bytes)) if (left-- === 0) return [age, from + at + 1]
   return [parts.length - 1, 0]
 }
 
-/** The last lines behind `start`, masked and then cut. A long line keeps its beginning and its end. */
+/** The last lines after the marker `start`, masked and then truncated. A long line keeps its beginning and end. */
 export function readTail(file: string, start: string, mask: Mask | undefined): string {
   const pages: Buffer[] = []
   let [newlines, size] = [0, 0]
@@ -113,12 +116,12 @@ export function readTail(file: string, start: string, mask: Mask | undefined): s
       : `${line.slice(0, half)}… [${line.length - 2 * half} characters] …${line.slice(-half)}`
   const lines = text.trimEnd().split(/\r?\n/).slice(-limits.exitLines).map(cut)
   while (lines.join('\n').length > limits.exitLogChars) lines.shift()
-  // A copy has no half characters, and does not keep the long text in memory.
+  // The copy replaces split surrogate pairs, and does not keep the long original string in memory.
   return Buffer.from(lines.join('\n')).toString()
 }
 
-/** It begins later than `wanted` in a file with a hole in front. */
-function readPart({ file, id }: Part, wanted: number, to: number): { bytes: Buffer; from: number } {
+/** Reads a byte range. It starts after `wanted` if the file begins with a hole (see old-log.ts). */
+function readPart({ file, id }: LogFile, wanted: number, to: number): { bytes: Buffer; from: number } {
   const descriptor = openSync(file, 'r')
   try {
     if (idOf(fstatSync(descriptor, { bigint: true })) !== id) throw new Renamed()

@@ -1,14 +1,14 @@
 /**
- * Overwrites the secrets in the files of a log. The relay cannot mask, because it runs on without an agent and must know no
- * secret. A file keeps its size, so the relay and all cursors stay right.
+ * Overwrites secrets in the files of a log. The relay cannot mask them, because it outlives the agent and must know no
+ * secret. Files keep their size, so the relay's position and all cursors stay valid.
  */
 
 import { closeSync, fstatSync, openSync, readSync, writeSync } from 'node:fs'
 import { limits } from './limits.js'
-import { idOf, type Part, partsOf } from './log-reader.js'
+import { idOf, type LogFile, partsOf } from './log-reader.js'
 import { FILLER, MASK, type Mask } from './mask.js'
 
-/** The bytes in front of a short secret tell whether it is a word. */
+/** The bytes before a short secret that are needed to check whether it is a whole word. */
 const CONTEXT_BYTES = 12
 
 export class LogScrubber {
@@ -21,12 +21,12 @@ export class LogScrubber {
     this.#file = file
   }
 
-  /** Searches a bounded part, the newest file first. A new mask begins anew. True if more is left. Never throws. */
+  /** Scrubs a bounded part, newest file first. A new mask restarts the scan. True if more is left. Never throws. */
   step(mask: Mask): boolean {
     try {
       const parts = partsOf(this.#file)
       const known = mask === this.#mask ? this.#done : undefined
-      const doneOf = ({ id, size }: Part, done = known?.get(id) ?? 0): number => (done > size ? 0 : done)
+      const doneOf = ({ id, size }: LogFile, done = known?.get(id) ?? 0): number => (done > size ? 0 : done)
       this.#done = new Map(parts.map((part) => [part.id, doneOf(part)]))
       this.#mask = mask
       let room: number = limits.scrubBytes
@@ -39,14 +39,14 @@ export class LogScrubber {
       }
       return room === 0
     } catch {
-      // The relay has renamed a file, or the disk refuses. The next step tries again.
+      // The relay has renamed a file, or a write failed. The next step retries.
       return false
     }
   }
 }
 
-/** A secret may begin before `from`, also in the older file. */
-function scrub(mask: Mask, part: Part, older: Part | undefined, from: number, to: number): void {
+/** Scrubs one byte range. It also reads the bytes before it, even in the older file, as a secret may start there. */
+function scrub(mask: Mask, part: LogFile, older: LogFile | undefined, from: number, to: number): void {
   const start = from - mask.longestBytes - limits.secretColourBytes - CONTEXT_BYTES
   const ranges = [
     ...(older && start < 0 ? [{ part: older, from: Math.max(0, older.size + start), to: older.size }] : []),

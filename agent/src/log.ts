@@ -1,4 +1,4 @@
-/** Writes the output of one name to `log`, and before it `log.1`, `log.2` and so on. */
+/** Writes the output of one name to the file `log`, which rotates to `log.1`, `log.2` and so on. */
 
 import { execFile } from 'node:child_process'
 import * as fs from 'node:fs'
@@ -13,13 +13,13 @@ import type { Mask } from './mask.js'
 import { copyAndTruncate } from './old-log.js'
 import { isAlive, type ProcessId } from './proc.js'
 import type { LogPage, LogQuestion, Program } from './protocol.js'
-import type { Running, Started } from './running.js'
+import type { Started } from './saved-state.js'
 import { killScript, startScript, toolOf } from './shell.js'
 
 /**
- * Copies the pipe to the log until the last writer has closed it. `dd` ends after a number of reads and leaves the rest in the
- * pipe, so a rename between two rounds loses nothing. Fewer reads, which it prints as `3+5 records in`, mean
- * the end. Output that the disk refuses is dropped, because the program must not wait.
+ * The relay: it copies the pipe to the log until the last writer closes the pipe. Each `dd` stops after `count` reads
+ * and leaves the rest in the pipe, so a rotation between two of them loses nothing. `dd` prints its reads as `3+5
+ * records in`; fewer than `count` means EOF. Output that cannot be written is dropped, so the program never blocks.
  */
 const relayScript = `umask 077
 size=$1 keep=$2 lost=
@@ -53,13 +53,13 @@ const rotationOf = ({ size = limits.logBytes, keep = limits.logsKept }: Program[
   keep,
 ]
 
-/** A program writes to a pipe, and a relay copies that to the files. Both run on without an agent. */
+/** A program writes to a named pipe, and the relay copies it to the files. Both keep running without an agent. */
 export class Log {
   readonly #folder: string
   readonly #file: string
   readonly #pipe: string
   readonly #scrubber: LogScrubber
-  /** Lines of the agent wait here while a program writes, because they could land inside one of its lines. */
+  /** The agent's own lines are buffered here while a program writes, because they could split one of its lines. */
   #held: string[] | undefined
   #rotation = ''
   #isBusy = false
@@ -71,15 +71,15 @@ export class Log {
     this.#scrubber = new LogScrubber(this.#file)
   }
 
-  /** The output for a program; the caller closes it. On a disk without room for the pipe, the program runs without a log. */
+  /** Opens a program's output descriptor, which the caller closes. On a full disk the program runs without a log. */
   async open(uid: number, logs: Program['logs']): Promise<{ output: number; relay?: ProcessId }> {
     let output: number | undefined
     try {
       fs.mkdirSync(this.#folder, { recursive: true, mode: 0o711 })
       if (!fs.existsSync(this.#pipe)) await promisify(execFile)(toolOf('mkfifo'), ['-m', '600', this.#pipe])
-      // Also for reading: a program must not get SIGPIPE while its relay is started again.
+      // Opened for reading too, so that the program gets no SIGPIPE while its relay restarts.
       output = fs.openSync(this.#pipe, 'r+')
-      // A program may open /dev/stderr only if the pipe is its user's.
+      // A program can open /dev/stderr only if its user owns the pipe.
       fs.fchownSync(output, uid, -1)
       return { output, relay: await this.#startRelay(logs) }
     } catch (error) {
@@ -89,20 +89,20 @@ export class Log {
     }
   }
 
-  /** A program writes from here on, until `end`. */
+  /** Starts buffering the agent's own lines, until `end`. */
   begin(line?: string): void {
     if (line) this.note(line)
     this.#held ??= []
   }
 
-  /** Keeps the log of a running program in order. Resolves with true if `started` has changed. Never rejects. */
-  async tend({ started }: Running, logs: Program['logs']): Promise<boolean> {
+  /** Updates the rotation, and restarts a dead relay. Resolves with true if `started` has changed. Never rejects. */
+  async tend({ started }: { readonly started: Started }, logs: Program['logs']): Promise<boolean> {
     if (this.#isBusy) return false
     this.#isBusy = true
     try {
       if (!started.parent) await copyAndTruncate(this.#file, ...rotationOf(logs))
       if (!started.relay) return false
-      this.#tellRotation(logs)
+      this.#writeRotation(logs)
       if (isAlive(started.relay) || !isAlive(started.id)) return false
       killScript(started.relay)
       started.relay = await this.#startRelay(logs)
@@ -156,7 +156,7 @@ export class Log {
     }
   }
 
-  /** With `isShared` it writes only between two lines of a quiet program. False if it has not written. */
+  /** Appends text. With `isShared` it does so only between two lines of a quiet program. Returns whether it wrote. */
   #append(text: string, isShared: boolean): boolean {
     if (text === '') return true
     let descriptor: number | undefined
@@ -178,8 +178,8 @@ export class Log {
   }
 
   async #startRelay(logs: Program['logs']): Promise<ProcessId> {
-    this.#tellRotation(logs)
-    // To open a pipe for reading waits until it has a writer.
+    this.#writeRotation(logs)
+    // Opening a pipe for reading blocks until it has a writer.
     const writer = fs.openSync(this.#pipe, 'r+')
     const input = fs.openSync(this.#pipe, 'r')
     const script = { name: 'keeper-log', text: relayScript, args: rotationOf(logs), cwd: this.#folder, input }
@@ -188,14 +188,17 @@ export class Log {
     })
   }
 
-  #tellRotation(logs: Program['logs']): void {
+  #writeRotation(logs: Program['logs']): void {
     const text = `${rotationOf(logs).join(' ')}\n`
     if (text === this.#rotation) return
     try {
       fs.writeFileSync(join(this.#folder, 'rotation'), text, { mode: 0o600 })
       this.#rotation = text
     } catch {
-      // The disk is full. The relay keeps the figures that it has.
+      // The disk is full. The relay keeps its current settings.
     }
   }
 }
+
+/** The part of `Log` that the simulator replaces. */
+export type ProgramLog = Pick<Log, 'open' | 'begin' | 'tend' | 'end' | 'note' | 'read' | 'scrub' | 'tail'>

@@ -1,4 +1,4 @@
-/** The clock, processes, files and connections that an agent uses. The simulator hands in its own. */
+/** The clock, processes, files and connections that an agent uses. The simulator injects its own. */
 
 import { chown, mkdir, readdir, stat, statfs } from 'node:fs/promises'
 import { hostname, totalmem } from 'node:os'
@@ -11,32 +11,26 @@ import { whyNotRunnable } from './command.js'
 import { DataFolders } from './data.js'
 import { Exits } from './exits.js'
 import type { Host } from './host.js'
-import type { Launch } from './launch.js'
 import { limits } from './limits.js'
+import type { ProgramLog } from './log.js'
 import { Log } from './log.js'
+import type { Child } from './parent.js'
 import { type Ending, readEnding, spawnProgram, watchEnding } from './parent.js'
 import { listeningPorts } from './ports.js'
 import * as proc from './proc.js'
-import type { Started } from './running.js'
-import { readStates, type Saved, StateFile } from './state-file.js'
+import type { Launch, Saved, Started } from './saved-state.js'
+import { readStates, StateFile } from './state-file.js'
 import { Tree } from './tree.js'
-
-/** A program that this agent has started. */
-export interface Child extends Pick<Started, 'id' | 'parent' | 'relay'> {
-  /** Resolves when its parent has ended, with the program's exit code unless the parent was killed. */
-  readonly exited: Promise<number | null>
-}
 
 export type ProcessTree = Pick<Tree, 'find' | 'signal' | 'end' | 'spent' | 'descriptors' | 'isSuspended'>
 export type Session = Pick<Keeper, 'call' | 'leave' | 'onConnection' | 'status' | 'program'>
-export type ProgramLog = Pick<Log, 'open' | 'begin' | 'tend' | 'end' | 'note' | 'read' | 'scrub' | 'tail'>
 export type ExitFiles = Pick<Exits, 'paths' | 'read' | 'add' | 'scrub' | 'flush'>
 export type SavedFile = Pick<StateFile, 'save' | 'remove'>
 export type ArtefactFolder = Pick<Artefacts, 'fetch' | 'prune'>
 export type DataFolder = Pick<DataFolders, 'list' | 'open' | 'remove' | 'sweep'>
 
 export interface Machine {
-  /** Of the agent's own process. */
+  /** The pid of the agent itself. */
   readonly pid: number
   readonly proc: Pick<typeof proc, 'exists' | 'seemsAlive' | 'isAlive' | 'signal'>
   treeOf(leader: proc.ProcessId | undefined, marker: string): ProcessTree
@@ -44,13 +38,13 @@ export interface Machine {
   watchEnding(started: Started, onChange: () => void): () => void
   isFull(folder: string): Promise<boolean>
   hostname(): string
-  /** Of the machine, or of the agent's container if that has less. */
+  /** The memory of the machine, or the limit of the agent's container if that is lower. */
   memoryBytes(): number
   listeningPorts(): Promise<number[]>
   readonly whyNotRunnable: typeof whyNotRunnable
   monotonicMs(): number
   wallMs(): number
-  /** Returns how to cancel the timer. */
+  /** Returns a function that cancels the timer. */
   setTimer(delayMs: number, fire: () => void): () => void
   join(options: JoinOptions): Promise<Session>
   spawn(host: Host, launch: Launch, log: ProgramLog): Promise<Child>
@@ -113,3 +107,5 @@ export const thisMachine: Machine = {
     }
   },
 }
+
+export type { Child }

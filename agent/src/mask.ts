@@ -1,30 +1,30 @@
-/** Hides secrets in what a process says or prints. Agents and keepers share it. Pure. */
+/** Masks secrets in the messages and output of a process. Pure; agents and keepers share it. */
 
 import { limits } from './limits.js'
 
-/** From a byte up to the one before `to`. */
+/** A byte range; `to` is exclusive. */
 export type Span = readonly [from: number, to: number]
 
 export const MASK = '***'
 
-/** DEL. In a log file it follows the mask, up to the length of the secret. */
+/** DEL. In a log file it pads the mask to the secret's length, so that offsets do not change. */
 export const FILLER = 0x7f
 
 const ESCAPE = 0x1b
 
 const fillers = new RegExp(`(^\\*{0,2}|\\*{3})${String.fromCharCode(FILLER)}+`, 'g')
 
-/** A page of a log file as people read it. A page that begins inside a mask keeps one filler, by which a keeper knows that. */
+/** Removes the padding from a page of a log. A page that begins inside a mask keeps one filler to mark that. */
 export function withoutFillers(page: Buffer): Buffer {
   if (!page.includes(FILLER)) return page
   const shorter = (all: string, stars: string): string => (stars === MASK ? MASK : all.slice(0, stars.length + 1))
   return Buffer.from(page.toString('latin1').replace(fillers, shorter), 'latin1')
 }
 
-/** One character for each byte of UTF-8, so that texts and the bytes of logs are searched alike. */
+/** One character for each UTF-8 byte, so that strings and log bytes are searched in the same way. */
 const binaryOf = (text: string): string => Buffer.from(text).toString('latin1')
 
-/** As a string between each kind of quotes, as JSON, as the JSON of Go, and as JSON inside JSON. */
+/** The escaped forms of a secret: inside either kind of quotes, JSON, Go's JSON, and JSON inside JSON. */
 function quotedFormsOf(secret: string): string[] {
   const jsonOf = (text: string): string => JSON.stringify(text).slice(1, -1)
   const json = jsonOf(secret)
@@ -33,7 +33,7 @@ function quotedFormsOf(secret: string): string[] {
   return [json, jsonOf(json), ofGo, bare, bare.replaceAll("'", "\\'")]
 }
 
-/** The secret itself, quoted, and as URLs and base64 write it. A program may print the lines of a secret one by one. */
+/** All forms to search for: plain, escaped, URL-encoded and base64, and each line, which a program may print alone. */
 function formsOf(secret: string): string[] {
   const bytes = Buffer.from(secret)
   const lines = secret.split('\n').map((line) => line.trim())
@@ -46,7 +46,7 @@ function formsOf(secret: string): string[] {
   ]
 }
 
-/** The length of the longest start of `form` with which `text` ends. Knuth-Morris-Pratt, because clients choose both. */
+/** The length of the longest prefix of `form` that ends `text`. Knuth-Morris-Pratt keeps hostile input linear. */
 function overlap(text: string, form: string): number {
   const tail = text.slice(-form.length)
   if (!tail.includes(form.charAt(0))) return 0
@@ -62,13 +62,13 @@ function overlap(text: string, form: string): number {
   return length
 }
 
-/** A short secret counts only as a word of its own. An escape or a colour in front of it is no part of a word. */
+/** Whether a span is part of a longer word, where a short secret is not masked. Escapes and colours end a word. */
 function isInWord(text: string, [from, to]: Span): boolean {
   const before = text.slice(Math.max(0, from - 12), from).replace(/(?:\\[nrt]|%[\dA-F]{2}|\[[\d;]*m)$/, ' ')
   return [before.slice(-1) + text.charAt(from), text.slice(to - 1, to + 1)].some((pair) => /^[a-z\d]{2}$/i.test(pair))
 }
 
-/** Spans that touch become one `***`. */
+/** Replaces spans with `***`. Adjacent spans become one. */
 function replaced(bytes: Buffer, spans: readonly Span[]): Buffer {
   const parts: Buffer[] = []
   let at = 0
@@ -79,18 +79,18 @@ function replaced(bytes: Buffer, spans: readonly Span[]): Buffer {
   return Buffer.concat([...parts, bytes.subarray(at)])
 }
 
-/** What follows the place at which a sender has cut a text: the end, or an ellipsis. */
+/** The marks of a truncation by the sender: an ellipsis, or the end of the text. */
 const cutMarks = /(?:\xEF\xBF\xBD)?(?:['"]?(?:\xE2\x80\xA6|\.\.\.)|$)/g
 
-/** Colours, with the `[K` of grep and the `(B` of terminfo beside them. The last one may be unfinished. */
+/** ANSI colour codes, with grep's `[K` and terminfo's `(B`. The last one may be incomplete. */
 const colours = new RegExp(`${String.fromCharCode(ESCAPE)}(?:\\[[\\d;:]{0,64}(?:[mK]|$)|\\((?:B|$)|$)`, 'g')
 
-/** A text without its colours, as a reader sees it. `placeOf` gives the index of one of its bytes in the whole text. */
-function uncoloured(text: string): { readonly plain: string; placeOf(at: number): number } {
-  const places = new Int32Array(text.length + 1)
+/** Strips colour codes. `originalIndexOf` maps an index in the result to the index in `text`. */
+function uncoloured(text: string): { readonly plain: string; originalIndexOf(at: number): number } {
+  const indexes = new Int32Array(text.length + 1)
   let [length, from] = [0, 0]
   const keepUntil = (to: number): void => {
-    while (from < to) places[length++] = from++
+    while (from < to) indexes[length++] = from++
   }
   const plain = text.replace(colours, (colour: string, at: number) => {
     keepUntil(at)
@@ -98,32 +98,34 @@ function uncoloured(text: string): { readonly plain: string; placeOf(at: number)
     return ''
   })
   keepUntil(text.length + 1)
-  return { plain, placeOf: (at) => places[at] ?? text.length }
+  return { plain, originalIndexOf: (at) => indexes[at] ?? text.length }
 }
 
 const reversed = (text: string): string => Buffer.from(text, 'latin1').reverse().toString('latin1')
 
 /** The secrets of one process. */
 export class Mask {
-  /** Of its longest form. */
+  /** The length of the longest form of any secret. */
   readonly longestBytes: number
   readonly #forms: readonly string[]
 
   constructor(secrets: Iterable<string>) {
     this.#forms = [...new Set([...secrets].flatMap(formsOf))].filter((form) => form !== '').map(binaryOf)
-    this.longestBytes = this.#forms.reduce((most, { length }) => Math.max(most, length), 0)
+    this.longestBytes = this.#forms.reduce((max, { length }) => Math.max(max, length), 0)
   }
 
-  /** Where whole secrets stand, in no order. A secret may have colours inside. */
+  /** The spans of complete secrets, unordered. A secret may have colour codes inside. */
   find(bytes: Buffer): Span[] {
     const text = bytes.toString('latin1')
     if (!bytes.includes(ESCAPE)) return this.#spansIn(text)
-    const { plain, placeOf } = uncoloured(text)
-    const coloured = this.#spansIn(plain).map(([from, to]): Span => [placeOf(from), placeOf(to - 1) + 1])
+    const { plain, originalIndexOf } = uncoloured(text)
+    const coloured = this.#spansIn(plain).map(
+      ([from, to]): Span => [originalIndexOf(from), originalIndexOf(to - 1) + 1],
+    )
     return [...this.#spansIn(text), ...coloured]
   }
 
-  /** For a text that nobody has cut. */
+  /** Masks a text that was not truncated. */
   whole(text: string): string {
     const bytes = Buffer.from(text)
     const spans = this.find(bytes)
@@ -131,15 +133,15 @@ export class Mask {
   }
 
   /**
-   * Also hides a secret that the sender has cut. If the text `isAtLimit` of a sender, its last bytes go whatever they are: to
-   * hide them only when they begin a secret would let readers guess it byte by byte.
+   * Masks a text, including a secret that the sender has truncated. With `isAtLimit` the last bytes are always masked,
+   * because masking them only when they match would let readers guess a secret byte by byte.
    */
   text(text: string, isAtLimit = false): string {
     const bytes = Buffer.from(text)
     const binary = bytes.toString('latin1')
     const spans = this.find(bytes)
     for (const { index } of [...binary.matchAll(cutMarks)].slice(-limits.secretCutsMax)) {
-      const length = this.#begun(binary.slice(0, index))
+      const length = this.#partialSecretLength(binary.slice(0, index))
       if (length >= limits.secretStartBytes) spans.push([index - length, index])
     }
     if (isAtLimit) spans.push([Buffer.byteLength(text.slice(0, -limits.secretStartBytes)), bytes.length])
@@ -147,22 +149,22 @@ export class Mask {
   }
 
   /**
-   * One page of a stream. `held` is its end that may begin a secret, and goes in front of the next page. With `isAfterCut`
-   * the page may begin with the rest of a secret.
+   * Masks one page of a stream. `held` is its tail that may start a secret; prepend it to the next page. With
+   * `isAfterCut` the page may begin in the middle of a secret.
    */
   page(bytes: Buffer, isAfterCut: boolean): { shown: Buffer; held: Buffer } {
     const binary = bytes.toString('latin1')
     const spans = this.find(bytes)
     if (isAfterCut) {
       const start = reversed(binary.slice(0, this.longestBytes))
-      const length = this.#forms.reduce((most, form) => Math.max(most, overlap(start, reversed(form))), 0)
+      const length = this.#forms.reduce((max, form) => Math.max(max, overlap(start, reversed(form))), 0)
       if (length >= limits.secretPieceChars) spans.push([0, length])
     }
-    let end = bytes.length - this.#begun(binary, true)
+    let end = bytes.length - this.#partialSecretLength(binary, true)
     if (bytes.includes(ESCAPE)) {
-      const { plain, placeOf } = uncoloured(binary)
-      const begun = placeOf(plain.length - this.#begun(plain, true))
-      // Endless colours must not hold a stream back.
+      const { plain, originalIndexOf } = uncoloured(binary)
+      const begun = originalIndexOf(plain.length - this.#partialSecretLength(plain, true))
+      // An endless run of colour codes must not hold the stream back.
       if (bytes.length - begun <= this.longestBytes + limits.secretColourBytes) end = Math.min(end, begun)
     }
     for (const [from, to] of spans.sort(([a], [b]) => b - a)) if (from < end && to > end) end = from
@@ -182,9 +184,9 @@ export class Mask {
     return spans
   }
 
-  /** How many bytes at the end of a text are the start of a secret. */
-  #begun(text: string, isUnfinished = false): number {
+  /** How many bytes at the end of a text match the start of a secret. */
+  #partialSecretLength(text: string, isUnfinished = false): number {
     const lengthOf = (form: string): number => overlap(text, isUnfinished ? form.slice(0, -1) || '\u0100' : form)
-    return this.#forms.reduce((most, form) => Math.max(most, lengthOf(form)), 0)
+    return this.#forms.reduce((max, form) => Math.max(max, lengthOf(form)), 0)
   }
 }

@@ -1,4 +1,7 @@
-/** Keys of `deploy` that restart no process are tried on the running one. Otherwise a wrong key would break its next start. */
+/**
+ * Tries out changed keys of `deploy` that need no restart, such as `up` and `render`, on the running process. Otherwise
+ * a wrong key would go unnoticed and break its next start.
+ */
 
 import { setTimeout as sleep } from 'node:timers/promises'
 import { isDeepStrictEqual } from 'node:util'
@@ -6,12 +9,12 @@ import type { FedConfigs, Keeper } from '@keeper/sdk'
 import type { ConfigFiles, FileRules } from './config-files.js'
 import { reasonOf } from './errors.js'
 import { keyOf } from './last-good.js'
-import { type Launch, pprofUrl, upTargetOf } from './launch.js'
+import { pprofUrl, upTargetOf } from './launch.js'
 import { limits } from './limits.js'
 import { probe } from './probe.js'
 import type { Order } from './protocol.js'
 import { targetsOf } from './rendered.js'
-import type { Saved } from './state-file.js'
+import type { Launch, Saved } from './saved-state.js'
 
 /** `launch` with the keys of `order`; undefined if it has them, or if the order needs another process. */
 export function withNewKeys(launch: Launch, { generation, program }: Order): Launch | undefined {
@@ -20,13 +23,13 @@ export function withNewKeys(launch: Launch, { generation, program }: Order): Lau
   return keyOf(program) === keyOf(order.program) ? { ...launch, order: { ...order, program } } : undefined
 }
 
-/** The order for the next start. It has the keys that worked, in place of those that failed. */
+/** The order for the next start. If its keys were refused, it has the last keys that worked. */
 export function workingOrder({ order, refused }: Saved): Order {
   const isRefused = refused?.generation === order.generation && isDeepStrictEqual(refused.program, order.program)
   return isRefused ? { ...order, program: refused.kept } : order
 }
 
-/** The process runs in the folder that all processes of its artefact share, so it can have no files before its next start. */
+/** Whether the process runs in its artefact's shared folder, and so can get rendered files only at its next start. */
 export const lacksOwnFolder = ({ order: { program } }: Launch, next: Launch): boolean =>
   program.artefact !== undefined && !program.render && next.order.program.render !== undefined
 

@@ -1,4 +1,4 @@
-/** A program that an agent before 0.6.0 started writes to its log file itself, until its next start. */
+/** Log rotation for a program that an agent before 0.6.0 started, which writes to its log file directly. */
 
 import { fstatSync, ftruncateSync, readSync, statSync } from 'node:fs'
 import { type FileHandle, open, rename, rm } from 'node:fs/promises'
@@ -6,7 +6,7 @@ import { limits } from './limits.js'
 
 const CHUNK_BYTES = 1024 * 1024
 
-/** Rotates the file if it takes `size` bytes of the disk. The program keeps its descriptor. Rejects when lines were lost. */
+/** Rotates the file once it uses `size` bytes of disk. The program keeps its descriptor. Rejects if lines were lost. */
 export async function copyAndTruncate(file: string, size: number, keep: number): Promise<void> {
   const found = statSync(file, { throwIfNoEntry: false })
   if (!found || Math.min(found.size, found.blocks * 512) < size) return
@@ -25,11 +25,14 @@ export async function copyAndTruncate(file: string, size: number, keep: number):
   }
 }
 
-/** A program that opened /dev/stdout itself writes on at its old offset after a truncation, which leaves a hole in front. */
+/**
+ * The offset at which the text begins. A program that opened /dev/stdout itself keeps its offset after a truncation,
+ * which leaves a hole at the start of the file.
+ */
 export function textStartOf(descriptor: number): number {
   const { size, blocks } = fstatSync(descriptor)
   if (blocks * 512 >= size) return 0
-  // The count of blocks does not say where the hole ends, because file systems may compress.
+  // It searches for the hole's end, because compression makes the block count unreliable.
   const byte = Buffer.alloc(1)
   let [start, text] = [0, size]
   while (start < text) {
@@ -41,7 +44,7 @@ export function textStartOf(descriptor: number): number {
   return start
 }
 
-/** Copies until nothing is new, then truncates at once. Offsets stay as they were. Rejects after `bytesMax`. */
+/** Copies up to the end of the file, then truncates it at once. Offsets are preserved. Rejects after `bytesMax`. */
 async function moveAll(log: FileHandle, copy: FileHandle, bytesMax: number): Promise<void> {
   const buffer = Buffer.allocUnsafe(CHUNK_BYTES)
   const start = textStartOf(log.fd)

@@ -1,4 +1,4 @@
-/** The modes of the agent's data folder, and the copy of an artefact that one process has for itself. */
+/** Sets the permissions in the agent's data folder, and makes a process's private copy of an artefact. */
 
 import { chmod, chown, lstat, mkdir, open, readdir, stat } from 'node:fs/promises'
 import { join } from 'node:path'
@@ -6,12 +6,13 @@ import type { AllowList, User } from './allow-list.js'
 import { closeSharedCopies } from './artefacts.js'
 import { removeTree, runAs } from './as-user.js'
 import { reasonOf } from './errors.js'
-import { folderOf, type Saved } from './state-file.js'
+import type { Saved } from './saved-state.js'
+import { folderOf } from './state-file.js'
 import { wantedBy } from './wanted.js'
 
 export const workFolderOf = (nameFolder: string): string => join(nameFolder, 'work')
 
-/** Copies an artefact into the folder of a name. The user does it, because the user can change the artefact's folder meanwhile. */
+/** Copies an artefact into a name's folder. The copy runs as the user, who could swap files in the source meanwhile. */
 export async function makeWorkFolder(artefact: string, nameFolder: string, user: User): Promise<string> {
   const work = workFolderOf(nameFolder)
   const from = await open(artefact)
@@ -23,7 +24,7 @@ export async function makeWorkFolder(artefact: string, nameFolder: string, user:
     const failure = await runAs(user, work, 'cp -a /proc/self/fd/3/. .', { descriptor: from.fd })
     if (failure) throw new Error(/No space left/.test(failure) ? 'the disk is full' : failure)
     await chmod(work, ((await from.stat()).mode & 0o755) | 0o700)
-    // The open copy of an earlier agent gives no reason to open this one.
+    // The copy is private, even if an older agent left the source readable by all.
     if (user.uid !== 0) await chmod(work, 0o700)
     return work
   } catch (cause) {
@@ -34,7 +35,7 @@ export async function makeWorkFolder(artefact: string, nameFolder: string, user:
   }
 }
 
-/** Lets users pass through the agent's folders, but list none. It also closes what an earlier agent left open. */
+/** Lets users traverse the agent's folders, but not list them. It also restricts what an older agent left open. */
 export async function closeDataFolder(dataDir: string, allowed: AllowList, states: readonly Saved[]): Promise<void> {
   const [processes, artefacts] = [join(dataDir, 'processes'), join(dataDir, 'artefacts')]
   await mkdir(artefacts, { recursive: true })

@@ -1,4 +1,4 @@
-/** Each program has a shell as its parent. It waits for the program and writes the exit code down, so no agent has to be there. */
+/** Each program has a shell as its parent. The shell records the exit code in a file, even while no agent runs. */
 
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
@@ -10,12 +10,18 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { idsOf } from './as-user.js'
 import { whyNotRunnable } from './command.js'
 import { reasonOf } from './errors.js'
-import type { Host } from './host.js'
-import { environmentOf, expand, type Launch } from './launch.js'
-import type { Child, ProgramLog } from './machine.js'
+import { environmentOf, expand } from './launch.js'
+import type { ProgramLog } from './log.js'
+import type { AgentOptions } from './options.js'
 import { exists, identify, isAlive } from './proc.js'
-import type { Started } from './running.js'
+import type { Launch, Started } from './saved-state.js'
 import { quoted, toolOf } from './shell.js'
+
+/** A program that this agent has started. */
+export interface Child extends Pick<Started, 'id' | 'parent' | 'relay'> {
+  /** Resolves when its parent has ended, with the program's exit code unless the parent was killed. */
+  readonly exited: Promise<number | null>
+}
 
 /** How a program ended: with a code, or by a signal. */
 export interface Ending {
@@ -30,8 +36,9 @@ const exitFileOf = (folder: string): string => join(folder, 'exit')
 const blanks = Buffer.alloc(4_096, '\n')
 
 /**
- * The shell prints the pid, its own remark if a signal ended the program, and the code. Descriptor 3 is the program's output.
- * On 4 it tells the pid and waits for the agent's answer. It reads the script from its input, so `pkill -f` finds only the program.
+ * The parent's script. It prints the pid, the shell's own message if a signal ended the program, and the exit code.
+ * Descriptor 3 is the program's output. On descriptor 4 it sends the pid and waits for the agent's go-ahead. The shell
+ * reads the script from stdin, so that `pkill -f` matches only the program.
  */
 const scriptOf = (marker: string, words: readonly string[]): string => `{
 trap : HUP INT QUIT TERM USR1 USR2
@@ -50,14 +57,14 @@ exit "$KEEPER_CODE"
 `
 
 /** Starts the program as the leader of a session, so that it outlives the agent. Rejects with a reason for people. */
-export async function spawnProgram(host: Host, launch: Launch, log: ProgramLog): Promise<Child> {
+export async function spawnProgram(host: AgentOptions, launch: Launch, log: ProgramLog): Promise<Child> {
   const { order, user, cwd, marker } = launch
   const { command, logs, limits: { openFiles } = {} } = order.program
   const words = command.map((word) => expand(word, launch))
   const { KEEPER_PROCESS: _, ...env } = environmentOf(host, launch)
   const fault = await whyNotRunnable(words[0] ?? '', { cwd, path: env.PATH, user })
   if (fault) throw new Error(`cannot start ${words[0]}: ${fault}`)
-  // Node cannot set a resource limit. prlimit sets it and becomes the program.
+  // Node cannot set a resource limit, so prlimit sets it and then execs the program.
   const limited = openFiles === undefined ? [] : [toolOf('prlimit'), `--nofile=${openFiles}`, '--']
   const { output, relay } = await log.open(user.uid, logs)
   const record = openExitFile(marker)
@@ -74,8 +81,8 @@ export async function spawnProgram(host: Host, launch: Launch, log: ProgramLog):
     await once(parent, 'spawn')
     parent.stdin?.on('error', () => {}).end(scriptOf(marker, [...limited, ...words]))
     const line = (parent.stdio[4] as Duplex).on('error', () => {})
-    const told = await Promise.race([once(line, 'data'), exited.then(() => [])])
-    const [id, parentId] = [identify(Number(String(told[0]))), identify(parent.pid ?? 0)]
+    const pidLine = await Promise.race([once(line, 'data'), exited.then(() => [])])
+    const [id, parentId] = [identify(Number(String(pidLine[0]))), identify(parent.pid ?? 0)]
     if (id.startTicks < 0) throw new Error('its parent shell ended at once')
     log.begin(`started pid ${id.pid}`)
     line.end('\n').resume()
@@ -88,7 +95,7 @@ export async function spawnProgram(host: Host, launch: Launch, log: ProgramLog):
   }
 }
 
-/** On a disk that is full before the first start, only the agent that started a program learns its exit code. */
+/** Opens the exit file, or /dev/null on a full disk. Then only the agent that started the program learns its code. */
 function openExitFile(folder: string): number {
   let descriptor: number | undefined
   try {
@@ -100,22 +107,22 @@ function openExitFile(folder: string): number {
   return descriptor ?? openSync('/dev/null', 'w')
 }
 
-/** What the parent has written. Undefined if it was killed, or if an earlier agent started the program without one. */
+/** Reads the exit file. Undefined if the parent was killed, or if an older agent started the program without one. */
 export function readEnding({ id, launch }: Started): Ending | undefined {
   const file = exitFileOf(launch.marker)
   try {
-    const [, pid, remark, text] = /^(\d+)\n(.*?)code (\d+)\n/s.exec(readFileSync(file, 'utf8')) ?? []
+    const [, pid, signalMessage, text] = /^(\d+)\n(.*?)code (\d+)\n/s.exec(readFileSync(file, 'utf8')) ?? []
     if (Number(pid) !== id.pid) return undefined
     const [code, wallMs] = [Number(text), statSync(file).mtimeMs]
-    // A shell gives 128 + n for signal n, and also for that exit code. It remarks on a signal only.
-    const signal = remark && Object.entries(system.signals).find(([, number]) => number === code - 128)?.[0]
+    // A shell gives 128 + n both for signal n and for that exit code. It prints a message only for a signal.
+    const signal = signalMessage && Object.entries(system.signals).find(([, number]) => number === code - 128)?.[0]
     return signal ? { signal, wallMs } : { code, wallMs }
   } catch {
     return undefined
   }
 }
 
-/** Calls `onChange` when the parent may have written. Returns how to end that. Where the kernel refuses, the agent only looks. */
+/** Watches the exit file. Returns a function that stops watching. If the watch fails, polling finds the exit. */
 export function watchEnding({ launch, parent }: Started, onChange: () => void): () => void {
   try {
     const watcher = parent && watch(exitFileOf(launch.marker), onChange).on('error', () => {})

@@ -21,7 +21,7 @@ export async function isFree(port: number): Promise<boolean> {
 
 const LISTEN = '0A'
 
-/** The TCP ports on which some program listens, in rising order. To bind them instead could take one from a starting process. */
+/** The listening TCP ports, ascending. It reads /proc, because a test bind could take one from a starting process. */
 export async function listeningPorts(): Promise<number[]> {
   const ports = new Set<number>()
   for (const table of ['tcp', 'tcp6']) {
@@ -42,8 +42,8 @@ export async function listeningPorts(): Promise<number[]> {
 }
 
 /**
- * The ports of one name. Each is reserved by a host lock, so that no agent of the machine gives it away while the
- * process is starting or down. The kernel ends the reservation with the agent.
+ * The ports of one name. A host lock reserves each, so that no agent on the machine assigns it to another process while
+ * this one is starting or down. The kernel releases the locks when the agent exits.
  */
 export class Ports {
   readonly #reserved = new Map<number, HostLock>()
@@ -54,7 +54,7 @@ export class Ports {
     return lock !== undefined
   }
 
-  /** A port of each range: the `former` one, even if it is still taken, or the first that is free. */
+  /** Picks a port from each range: the `former` one, even if it is still in use, or else the first free one. */
   async choose(ranges: Program['ports'] = {}, former: PortNumbers): Promise<PortNumbers> {
     const chosen: Record<string, number> = {}
     const isNew = (port: number): boolean => !Object.values(chosen).includes(port)

@@ -3,13 +3,14 @@ import { allowedFor, allowedUser, type User } from './allow-list.js'
 import { roleOfName } from './bindings.js'
 import type { Host } from './host.js'
 import { hasJoinedBefore, lastGoodFolder, removeOldFolders } from './last-good.js'
-import { type Launch, upTargetOf } from './launch.js'
+import { upTargetOf } from './launch.js'
 import { limits } from './limits.js'
 import { sleep } from './machine.js'
 import { makeWorkFolder } from './own-files.js'
 import { isFree, type PortNumbers, type Ports } from './ports.js'
 import type { Order, RunState } from './protocol.js'
-import { folderNameOf, type Saved } from './state-file.js'
+import type { Launch, Saved } from './saved-state.js'
+import { folderNameOf } from './state-file.js'
 import { wantedBy } from './wanted.js'
 
 export interface Preparation {
@@ -17,11 +18,11 @@ export interface Preparation {
   readonly order: Order
   /** The folder of the name. */
   readonly folder: string
-  /** Takes the ports and the credential. */
+  /** `prepare` stores the chosen ports and the credential here. */
   readonly saved: Saved
   readonly ports: Ports
-  say(state: RunState, reason?: string): void
-  /** Rejects as soon as the order no longer holds. */
+  setState(state: RunState, reason?: string): void
+  /** Waits for `work`, but rejects as soon as the order changes. */
   whileWanted<Result>(work: Promise<Result>): Promise<Result>
 }
 
@@ -34,10 +35,10 @@ export async function prepare(preparation: Preparation): Promise<Launch> {
   saved.ports = await freePorts(preparation)
   upTargetOf({ order, ports: saved.ports })
   const data = await dataFolder(preparation, user)
-  // A crashed process gets the credential that it had, so that its restart waits for no keeper.
+  // A crashed process keeps its credential, so that its restart needs no keeper.
   if (saved.token === '') {
     saved.token = host.newToken()
-    preparation.say('launching')
+    preparation.setState('launching')
     await whileWanted(Promise.race([host.report(), sleep(host.machine, limits.credentialMs)]))
   }
   const stateDir = lastGoodFolder(folder, `state-${user.name}`, saved, order.program)
@@ -60,16 +61,16 @@ export async function prepare(preparation: Preparation): Promise<Launch> {
 }
 
 async function artefactFolder(
-  { host, order, folder, saved, say, whileWanted }: Preparation,
+  { host, order, folder, saved, setState, whileWanted }: Preparation,
   user: User,
 ): Promise<string | undefined> {
   const artefact = wantedBy(order.program, roleOfName(order.path))
   if (!artefact) return undefined
-  if (saved.report.state === 'placed') say('fetching')
+  if (saved.report.state === 'placed') setState('fetching')
   let isWaiting = true
-  // A name that has failed keeps its reason, because each report is a write of the keepers.
+  // A failed name keeps its reason and gets no progress, because each report costs the keepers a write.
   const onProgress = (text: string): void => {
-    if (isWaiting && saved.report.state !== 'failed') say('fetching', text)
+    if (isWaiting && saved.report.state !== 'failed') setState('fetching', text)
   }
   const shared = await whileWanted(host.artefacts.fetch(artefact, onProgress)).finally(() => {
     isWaiting = false
@@ -78,7 +79,7 @@ async function artefactFolder(
   return order.program.render ? makeWorkFolder(shared, folder, user) : shared
 }
 
-/** An empty folder in the place of a lost one would hide the loss. */
+/** Opens the data folder. A lost folder is an error, because a new empty one would hide the loss. */
 async function dataFolder({ host, order }: Preparation, user: User): Promise<string | undefined> {
   const { path, program, pin } = order
   if (!program.data) return undefined
@@ -93,13 +94,13 @@ async function dataFolder({ host, order }: Preparation, user: User): Promise<str
 }
 
 /** Waits for the ports that the name had, and takes others when they stay taken. */
-async function freePorts({ host, order, saved, ports, say, whileWanted }: Preparation): Promise<PortNumbers> {
+async function freePorts({ host, order, saved, ports, setState, whileWanted }: Preparation): Promise<PortNumbers> {
   const chosen = await ports.choose(order.program.ports, saved.ports)
   const deadline = host.machine.monotonicMs() + limits.portWaitMs
   for (const port of Object.values(chosen))
     while (!(await isFree(port))) {
       if (host.machine.monotonicMs() > deadline) return ports.choose(order.program.ports, {})
-      say('launching', `waits for port ${port}, which is still taken`)
+      setState('launching', `waits for port ${port}, which is still taken`)
       await whileWanted(sleep(host.machine, limits.lookMs))
     }
   return chosen

@@ -1,4 +1,4 @@
-/** Asks a program whether it is up. Agents and `keeper exec` share it. */
+/** Health probes over TCP or HTTP. Agents and `keeper exec` share them. */
 
 import { get } from 'node:http'
 import { connect } from 'node:net'
@@ -20,21 +20,21 @@ export function probe({ name, host, port, path }: ProbeTarget): Promise<string |
   const signal = AbortSignal.timeout(limits.probeMs)
   return new Promise<string | undefined>((resolve, reject) => {
     const answered = (status = 200): void => {
-      asking.destroy()
+      request.destroy()
       resolve(status >= 200 && status < 300 ? undefined : `${name} answers ${status}`)
     }
-    const asking = path
+    const request = path
       ? get({ host, port, signal, path, agent: false }, ({ statusCode }) => answered(statusCode))
       : connect({ host, port, signal }, answered)
-    asking.on('error', reject)
-    asking.on('close', () => reject(new Error('it closed the connection')))
+    request.on('error', reject)
+    request.on('close', () => reject(new Error('it closed the connection')))
   }).catch(
     (error: unknown) =>
       `${name} does not answer${signal.aborted ? ` within ${limits.probeMs / 1_000} s` : `: ${reasonOf(error)}`}`,
   )
 }
 
-/** As `probe`, but it fails only when the program would count as unhealthy. */
+/** As `probe`, but it retries, and fails only after `limits.probeFailures` attempts. */
 export async function confirmUp(target: ProbeTarget, signal: AbortSignal): Promise<string | undefined> {
   for (let tries = 1; ; tries++) {
     const reason = await probe(target)
@@ -46,7 +46,7 @@ export async function confirmUp(target: ProbeTarget, signal: AbortSignal): Promi
 /** A program is not expected to survive these signals. */
 export const endsProgram = (signal: string): boolean => ['SIGTERM', 'SIGINT', 'SIGQUIT'].includes(signal)
 
-/** Asks a program at a fixed rhythm. It reports each success, and the failure that makes the program unhealthy. */
+/** Probes a program at a fixed interval. It reports each success, and the failure that makes the program unhealthy. */
 export class Prober {
   /** Why the last probes failed; empty while the program is healthy. */
   fault = ''

@@ -7,7 +7,7 @@ import { closeSync, existsSync, openSync, readdirSync, readSync } from 'node:fs'
 import { readdir, readFile, stat } from 'node:fs/promises'
 import { setTimeout as sleep } from 'node:timers/promises'
 
-/** Names one process for ever: pids are reused, but not within one clock tick of one boot. */
+/** Identifies a process uniquely, because a pid is never reused within one clock tick of one boot. */
 export interface ProcessId {
   readonly bootId: string
   readonly pid: number
@@ -23,13 +23,13 @@ export interface Stat {
   /** Its own time, and that of the children that it has waited for. */
   readonly cpuSeconds: number
   readonly rssBytes: number
-  /** It still runs the program of its parent. */
+  /** It has forked but not called exec yet. */
   readonly isFork: boolean
-  /** By a signal or a debugger. */
+  /** It is stopped by a signal or a debugger. */
   readonly isSuspended: boolean
 }
 
-/** One read takes a whole file, and `readFileSync` would ask for its size and allocate for each. */
+/** One buffer for all reads, because `readFileSync` would stat and allocate for each file. */
 const buffer = Buffer.allocUnsafe(8_192)
 
 /** Empty when the process is gone, or belongs to a user who hides it. */
@@ -83,7 +83,7 @@ export function isAlive(id: ProcessId): boolean {
   return stat !== undefined && stat.startTicks === id.startTicks && stat.session === id.pid
 }
 
-/** A quick look: true if some process with this pid runs. False says nothing, because a process may hide its program. */
+/** A cheap check: true if some process has this pid. False is inconclusive, because a process may hide its `exe`. */
 export const seemsAlive = (pid: number): boolean => existsSync(`/proc/${pid}/exe`)
 
 /** False when the process is gone, or this user may not signal it. */
@@ -110,7 +110,7 @@ export function otherPids(): number[] {
 export async function markerOf(pid: number): Promise<string> {
   for (let attempt = 1; ; attempt++) {
     const environment = await readFile(`/proc/${pid}/environ`, 'utf8').catch(() => undefined)
-    // It is empty for a moment while the process changes its program.
+    // The environment is empty for a moment during exec.
     if (environment !== '' || attempt === 4 || !statOf(pid)?.session)
       return /(?:^|\0)KEEPER_PROCESS=([^\0]*)/.exec(environment ?? '')?.[1] ?? ''
     await sleep(attempt * 2)

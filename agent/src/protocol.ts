@@ -1,4 +1,4 @@
-/** What keepers and agents say to each other. proto/keeper/v1/agent.proto defines and explains each message. */
+/** The messages between keepers and agents. proto/keeper/v1/agent.proto defines and explains each one. */
 
 import type { Plain } from '@keeper/proto/wire'
 
@@ -30,14 +30,14 @@ export type Message = Plain.AgentMessage
 /** The values of `Following.features`. */
 export type Feature = 'trials' | 'data' | 'process-values' | 'secrets' | 'exits'
 
-/** What a rendered config may ask of its process, by `${ref:process#/…}`. */
+/** The values that a rendered config can reference as `${ref:process#/…}`. */
 export interface ProcessValues {
   readonly instance: string
   readonly data: string | undefined
   port(name: string): number | undefined
 }
 
-/** Without a cursor: the last `lines`. */
+/** A request for a page of a log. Without a cursor it asks for the last `lines`. */
 export interface LogQuestion {
   readonly kind: 'logs'
   readonly path: string

@@ -7,15 +7,15 @@ import { codeOf, reasonOf } from './errors.js'
 import { goCapture } from './go-capture.js'
 import type { Host } from './host.js'
 import { hasJoinedBefore, keyOf, lastGoodFolder, noteJoined } from './last-good.js'
-import { identityOf, type Launch, needsProxy, pprofUrl, upTargetOf } from './launch.js'
+import { identityOf, needsProxy, pprofUrl, upTargetOf } from './launch.js'
 import { limits } from './limits.js'
 import { lacksOwnFolder, tryKeys, withNewKeys } from './new-keys.js'
 import { Prober } from './probe.js'
 import type { Program, Report } from './protocol.js'
 import { filesOnDisk, rulesOf, targetsOf } from './rendered.js'
 import type { Running } from './running.js'
+import type { Launch, Saved } from './saved-state.js'
 import { SlotGuard, slotOfEarlierAgent } from './slot-guard.js'
-import type { Saved } from './state-file.js'
 
 export interface ProxyOptions {
   readonly host: Host
@@ -28,13 +28,13 @@ export interface ProxyOptions {
   changed(): void
 }
 
-/** The session that an agent holds for a program without the SDK: discovery, slots, config files, probes, samples and profiles. */
+/** The session that an agent holds for a program without the SDK, for its discovery, slot, configs and telemetry. */
 export class ProxySession {
-  /** `wanted`: the program shall run. `over`: it has drained or lost its slot, and shall end. */
+  /** `wanted`: the program should run. `over`: it has drained or lost its slot, and should stop. */
   state: 'joining' | 'standby' | 'wanted' | 'over' | 'failed' = 'joining'
   /** Why it failed, or why the check refuses its first files. */
   reason = ''
-  /** With the newest keys that work. */
+  /** The launch, with the newest keys of `deploy` that work (see new-keys.ts). */
   launch: Launch
   readonly #options: ProxyOptions
   readonly #closed = new AbortController()
@@ -45,7 +45,7 @@ export class ProxySession {
   #prober: Prober | undefined
   #trial: { readonly program: Program; readonly over: AbortController; hasEnded: boolean } | undefined
   #isUp = false
-  /** Signals whose outcome is not reported yet. */
+  /** The number of reload signals whose outcome is not reported yet. */
   #confirming = 0
   #starting: { resolve(): void; reject(error: Error): void } | undefined
 
@@ -55,7 +55,7 @@ export class ProxySession {
     this.#guard = new SlotGuard(options.launch.marker, options.saved.started)
     this.#opened = this.#open().catch((error: unknown) => {
       this.reason = reasonOf(error)
-      this.#become('failed')
+      this.#setState('failed')
     })
   }
 
@@ -78,12 +78,12 @@ export class ProxySession {
     return this.#files?.starting()
   }
 
-  /** Makes sure that the program ends with its slot, also if this agent does not live to see that. */
+  /** Renews the guard that stops the program when its slot expires, even if this agent has died by then. */
   guard(): void {
     this.#guard.renew(this.#options.running(), this.#keeper?.program.holding, this.state === 'over')
   }
 
-  /** The program has come up: others may find it. With `up` they do so after a probe, unless one `hasAnswered` just now. */
+  /** Makes the program discoverable. With `deploy.up` a probe must pass first, unless one `hasAnswered` just now. */
   up(hasAnswered = false): void {
     const keeper = this.#keeper
     if (!keeper || this.#prober) return
@@ -95,7 +95,7 @@ export class ProxySession {
     const report = (fault: string): void => {
       keeper.program.probed(fault)
       if (fault === '') this.#becomeUp()
-      // A new file may be the cure of an adopted program.
+      // An unhealthy adopted program still gets new files, because one may fix it.
       else this.#files?.up()
       this.#options.changed()
     }
@@ -182,7 +182,7 @@ export class ProxySession {
     this.#starting?.resolve()
   }
 
-  #become(state: ProxySession['state']): void {
+  #setState(state: ProxySession['state']): void {
     this.state = state
     if (state === 'over') this.guard()
     this.#options.changed()
@@ -215,23 +215,23 @@ export class ProxySession {
           const usage = running()?.usage
           return usage && { ...usage, lagMs: 0 }
         },
-        ...(pprof && { profile: goCapture((...asked) => host.profile(pprofUrl(this.launch) ?? pprof, ...asked)) }),
+        ...(pprof && { profile: goCapture((...args) => host.profile(pprofUrl(this.launch) ?? pprof, ...args)) }),
       },
     })
     this.#keeper = keeper
     if (isResumed) this.#run(keeper, true)
     await this.#awaitFiles(keeper)
     noteJoined(saved, program)
-    if (this.state === 'joining') this.#become(isResumed ? 'wanted' : 'standby')
+    if (this.state === 'joining') this.#setState(isResumed ? 'wanted' : 'standby')
     if (!isResumed) this.#run(keeper, false)
   }
 
-  /** A session that is resumed is active already, and gets no `start`. */
+  /** Starts the SDK's lifecycle. A resumed session is already active, and gets no `start`. */
   #run(keeper: Keeper, isResumed: boolean): void {
     const { launch, running } = this.#options
     const life: Life<Task> = {
       start: ({ signal, progress }) => {
-        // Progress lifts the SDK's time limit. The supervisor has its own, and none for a program that it adopted.
+        // Fake progress defeats the SDK's timeout. The supervisor has its own, and none for an adopted program.
         let ticks = 1
         const timer = setInterval(() => progress(1 - 1 / ticks++), limits.lookMs)
         return new Promise<void>((resolve, reject) => {
@@ -239,17 +239,17 @@ export class ProxySession {
           this.#starting = { resolve, reject }
           if (this.#isUp) resolve()
           signal.addEventListener('abort', () => {
-            // A program that has the SDK after all takes the name itself, and runs on.
-            if (codeOf(signal.reason) !== 'E_FENCED') this.#become('over')
-            // The program may run, so it needs `stop`.
+            // E_FENCED means that the program has the SDK after all and took the name itself. It keeps running.
+            if (codeOf(signal.reason) !== 'E_FENCED') this.#setState('over')
+            // Resolves, because the program may be running and then needs `stop`.
             resolve()
           })
-          this.#become('wanted')
+          this.#setState('wanted')
         }).finally(() => clearInterval(timer))
       },
       drain: () => running() && sleep(limits.lastRequestsMs),
       stop: ({ signal }) => {
-        if (isResumed) this.#become('over')
+        if (isResumed) this.#setState('over')
         return this.#awaitEnd(signal)
       },
     }
@@ -258,7 +258,7 @@ export class ProxySession {
     else keeper.run(life)
   }
 
-  /** Keeps the slot until the supervisor has ended the program and closes this session. Kills it before a successor starts. */
+  /** Keeps the slot until the supervisor closes this session. Kills the program before a successor may start. */
   async #awaitEnd(overdue: AbortSignal): Promise<void> {
     const kill = (): void => {
       if (codeOf(overdue.reason) === 'E_SLOT_LOST') this.#options.running()?.kill('the loss of its slot')
@@ -302,8 +302,8 @@ export class ProxySession {
       const { trouble } = feed
       troubleMs = trouble ? troubleMs + limits.lookMs : 0
       // The session stays for a while, so that the ledger shows a refusal and the next value arrives at once.
-      const patienceMs = { E_REJECTED: limits.backoffMsMax, E_NOT_FOUND: limits.steadyMs }[codeOf(trouble)] ?? 0
-      if (troubleMs > patienceMs && !isReady) throw trouble
+      const graceMs = { E_REJECTED: limits.backoffMsMax, E_NOT_FOUND: limits.steadyMs }[codeOf(trouble)] ?? 0
+      if (troubleMs > graceMs && !isReady) throw trouble
       this.reason = codeOf(trouble) === 'E_REJECTED' ? reasonOf(trouble) : ''
       this.#options.changed()
     }
@@ -311,12 +311,12 @@ export class ProxySession {
 
   #feed(keeper: Keeper, files: ConfigFiles): ReturnType<Keeper['program']['feed']> {
     const rules = rulesOf(this.#options.host, this.launch, this.#options.running)
-    const confirm: typeof rules.confirm = async (...asked) => {
+    const confirm: typeof rules.confirm = async (...args) => {
       this.#confirming++
       try {
-        await rules.confirm(...asked)
+        await rules.confirm(...args)
       } catch (error) {
-        // A program that was told to stop has not died of the signal. The session of the next one answers.
+        // A program that is being stopped has not died of the signal. The next process's session sends the ack.
         if (this.#options.saved.report.state === 'stopping') await new Promise(() => {})
         throw error
       } finally {

@@ -1,6 +1,6 @@
 /**
- * nginx stays healthy when it refuses a reload, and `nginx -t` passes a port that is taken. Only a new worker shows that it runs the
- * new file. Agents and `keeper exec` share this.
+ * Detects a reload that nginx refused. nginx stays healthy then, and `nginx -t` does not notice a port that is in use.
+ * Only a new worker proves that it runs the new file. Agents and `keeper exec` share this.
  */
 
 import { setTimeout as sleep } from 'node:timers/promises'
@@ -8,13 +8,13 @@ import { limits } from './limits.js'
 import { otherPids, statOf, titleOf } from './proc.js'
 
 /** Resolves with the reason why the program kept its old files, or undefined. */
-export type Refusal = (signal: AbortSignal) => Promise<string | undefined>
+export type ReloadCheck = (signal: AbortSignal) => Promise<string | undefined>
 
-/** Call it before the signal is sent. Other programs give no such evidence, so the result finds no refusal for them. */
-export function watchReload(pid: number | undefined, name: string | undefined): Refusal {
+/** Call it before the signal is sent. For programs other than nginx the result never reports a refusal. */
+export function watchReload(pid: number | undefined, name: string | undefined): ReloadCheck {
   if (pid === undefined || name !== 'SIGHUP' || !isNginx(pid)) return async () => undefined
   const before = new Set(childrenOf(pid))
-  // nginx reads its file as a check does, so it gets as much time.
+  // A reload parses the file as a check does, so it gets the same timeout.
   const endMs = performance.now() + limits.checkMs
   return async (signal) => {
     while (childrenOf(pid).every((child) => before.has(child))) {

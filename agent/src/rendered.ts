@@ -1,4 +1,4 @@
-/** The files of a program under an agent, as the keys of its `deploy` describe them. */
+/** Renders and writes the config files of a program under an agent, as its `deploy` describes them. */
 
 import { randomUUID } from 'node:crypto'
 import { constants, lstatSync, renameSync } from 'node:fs'
@@ -11,13 +11,14 @@ import { isBelow, roleOfName } from './bindings.js'
 import { type FileRules, hashOf, type ProgramFiles, type Rendering } from './config-files.js'
 import { codeOf, reasonOf } from './errors.js'
 import type { Host } from './host.js'
-import { environmentOf, expand, type Launch, upTargetOf } from './launch.js'
+import { environmentOf, expand, upTargetOf } from './launch.js'
 import { limits } from './limits.js'
 import { workFolderOf } from './own-files.js'
 import { confirmUp, endsProgram } from './probe.js'
 import type { ProcessValues } from './protocol.js'
 import { watchReload } from './reload.js'
-import type { Running, Started } from './running.js'
+import type { Running } from './running.js'
+import type { Launch, Started } from './saved-state.js'
 
 /** The KEEPER_PROCESS of the checks of a name. */
 export const checkMarkerOf = (marker: string): string => join(marker, 'check')
@@ -56,7 +57,7 @@ export function rulesOf(host: Host, launch: Launch, running: () => Running | und
     write: (files) =>
       withDrafts(host, launch, files, async (drafts) => {
         try {
-          // Nothing waits between the two steps, so no other role of this agent can make its file there meanwhile.
+          // Both loops are synchronous, so no other role of this agent can create its file between check and rename.
           for (const draft of drafts) requireReplaceable(launch, draft)
           for (const { from, to } of drafts) renameSync(from, to)
         } catch (error) {
@@ -82,7 +83,10 @@ export function rulesOf(host: Host, launch: Launch, running: () => Running | und
   }
 }
 
-/** An earlier agent has kept no hashes. It told the program of each file, and one that is newer than the program came later. */
+/**
+ * Reconstructs the hashes for a program that an older agent started without storing them. That agent signalled each
+ * change. A file that is newer than the process is not one that it started with.
+ */
 export async function filesOnDisk(host: Host, { launch, wallMs }: Started): Promise<ProgramFiles> {
   const [started, told]: [Record<string, string>, Record<string, string>] = [{}, {}]
   const { signal, onChange } = launch.order.program
@@ -102,7 +106,7 @@ export async function filesOnDisk(host: Host, { launch, wallMs }: Started): Prom
   return { started, told }
 }
 
-/** The folder of a target, open. It checks what it has opened, because a program may swap a folder for a link meanwhile. */
+/** Opens a target's folder. It checks the opened descriptor, because a program may swap the folder for a link. */
 async function openFolder(host: Host, launch: Launch, file: string): Promise<Folder> {
   const { user, data, stateDir, marker } = launch
   const allowed = allowedFor(host.allowed, roleOfName(launch.order.path))
@@ -127,7 +131,7 @@ async function openFolder(host: Host, launch: Launch, file: string): Promise<Fol
 
 interface Folder {
   readonly handle: FileHandle
-  /** It is in the copy of the artefact that the process has for itself. An earlier agent kept those files as its own. */
+  /** It is in the process's own copy of the artefact. Files that an older agent wrote there belong to that agent. */
   readonly isWork: boolean
 }
 
@@ -150,7 +154,7 @@ interface Draft {
   readonly to: string
 }
 
-/** Writes all texts beside their files before `use`, so that a full disk changes none. Only the program's user can read them. */
+/** Writes all texts to temporary files before `use`, so that a full disk changes no file. Only the user reads them. */
 async function withDrafts<Result>(
   host: Host,
   launch: Launch,
@@ -160,7 +164,7 @@ async function withDrafts<Result>(
   const drafts: Draft[] = []
   const write = async ({ file, text }: Rendering): Promise<void> => {
     const folder = await openFolder(host, launch, file)
-    // A check may tell the format by the extension.
+    // The draft keeps the extension, because a check may detect the format by it.
     const from = join(pathOf(folder.handle), `.keeper-${randomUUID()}-${basename(file).slice(-50)}`)
     const draft = { folder, from, to: join(pathOf(folder.handle), basename(file)) }
     drafts.push(draft)

@@ -1,40 +1,7 @@
-import type { ProgramFiles } from './config-files.js'
-import type { Launch } from './launch.js'
 import { limits } from './limits.js'
-import type { Child, Machine, ProcessTree } from './machine.js'
-import type { Ending } from './parent.js'
-import type { ProcessId } from './proc.js'
-import type { Stack } from './protocol.js'
-
-/** Why a process is stopped. A fault counts as an exit, and a backoff follows. */
-export interface Stop {
-  readonly why: string
-  readonly isFault?: boolean
-  /** It is restarted because it is unhealthy. */
-  readonly wantsStack?: boolean | undefined
-}
-
-/** What an agent must remember of a process to adopt it. */
-export interface Started {
-  readonly id: ProcessId
-  /** Absent if an agent before 0.6.0 started it. */
-  readonly parent?: ProcessId | undefined
-  relay?: ProcessId | undefined
-  launch: Launch
-  readonly wallMs: number
-  files?: ProgramFiles | undefined
-  /** The newest `deploy.stopSignal` of its version. */
-  stopSignal?: string | undefined
-  /** It has had a session of its own. */
-  hasSdk?: boolean
-  stop?: Stop
-  /** Taken before its stop. */
-  stack?: Stack
-  /** When its `stop` time began. Many programs end at once on a second signal, so the next agent sends none. */
-  signalledWallMs?: number
-  /** What the main process left behind has got the signal, too. */
-  isRestSignalled?: boolean
-}
+import type { Machine, ProcessTree } from './machine.js'
+import type { Child, Ending } from './parent.js'
+import type { Started } from './saved-state.js'
 
 export interface RunningOptions {
   readonly machine: Machine
@@ -54,7 +21,7 @@ export class Running {
   readonly tree: ProcessTree
   /** Resolves when the main process has ended. */
   readonly ended: Promise<void>
-  /** Resolves when all that it started is gone, too. */
+  /** Resolves when all its descendants are gone too. */
   readonly gone: Promise<void>
   usage = { cores: 0, rssBytes: 0 }
   /** Set once the main process has ended. */
@@ -67,31 +34,31 @@ export class Running {
         readonly isUnknown?: true
       }
     | undefined
-  /** What keeps the tree from being gone, for people. */
+  /** Which descendants the agent still waits for, as text for people. */
   delay = ''
   /** What had to be killed after the `stop` time, for people. */
   forced = ''
   /** Its age when it was first seen with a session. */
   joinedAtMs: number | undefined
-  /** The time in which it could not come up, because the keepers were away. */
+  /** Time that does not count for its start timeout, because the keepers were unreachable. */
   excusedMs = 0
   #excusedAtMs: number | undefined
   readonly #options: RunningOptions
   readonly #machine: Machine
   readonly #beganMs: number
-  /** Its parent tells of its end. Otherwise only a look finds that. */
-  #isTold: boolean
+  /** Its parent shell reports its exit. Otherwise only polling detects that. */
+  #hasLiveParent: boolean
   #measured: { readonly cpuSeconds?: number; readonly atMs: number }
   #measuring: Promise<void> | undefined
   #isGone = false
-  #looks = 0
+  #polls = 0
   #missedAtMs: number | undefined
   #peakBytes = 0
   #killedFor: string | undefined
-  /** Set when the `stop` time is over. */
+  /** Set when the stop timeout has expired: the text that says so. */
   #ignored: string | undefined
   #cancelDeadline: (() => void) | undefined
-  #tellEnded: () => void = () => {}
+  #resolveEnded: () => void = () => {}
 
   constructor(options: RunningOptions) {
     const { machine, started, child } = options
@@ -99,15 +66,15 @@ export class Running {
     this.#machine = machine
     this.started = started
     this.tree = machine.treeOf(started.id, started.launch.marker)
-    this.#isTold = child !== undefined || (started.parent !== undefined && machine.proc.isAlive(started.parent))
+    this.#hasLiveParent = child !== undefined || (started.parent !== undefined && machine.proc.isAlive(started.parent))
     this.#beganMs = machine.monotonicMs() - Math.max(0, machine.wallMs() - started.wallMs)
     this.#measured = { ...(child && { cpuSeconds: 0 }), atMs: machine.monotonicMs() }
     this.ended = new Promise<void>((resolve) => {
-      this.#tellEnded = resolve
+      this.#resolveEnded = resolve
     })
-    this.gone = this.ended.then(() => this.#endRest())
+    this.gone = this.ended.then(() => this.#endDescendants())
     void child?.exited.then((code) => {
-      this.#isTold = false
+      this.#hasLiveParent = false
       if (!machine.proc.isAlive(started.id)) this.#end(code === null ? undefined : { code })
     })
     if (child) return
@@ -130,17 +97,17 @@ export class Running {
     return `SIG${this.started.stopSignal?.replace(/^SIG/, '') ?? 'TERM'}`
   }
 
-  /** Says whether the time until the next call counts for its deadline. */
-  excuse(isExcused: boolean): void {
+  /** Pauses or resumes the start timeout, until the next call. */
+  pauseStartTimeout(isExcused: boolean): void {
     this.excusedMs += this.ageMs - (this.#excusedAtMs ?? this.ageMs)
     this.#excusedAtMs = isExcused ? this.ageMs : undefined
   }
 
-  /** Called every `limits.lookMs`. True for each look that is more than a quick one. */
-  look(): boolean {
+  /** Polls the process, every `limits.lookMs`. Returns true when this poll was a thorough one. */
+  poll(): boolean {
     if (this.#isGone) return false
-    const isThorough = this.#looks++ % limits.quickLooks === 0
-    const isInDoubt = isThorough || (!this.#isTold && !this.#machine.proc.seemsAlive(this.pid))
+    const isThorough = this.#polls++ % limits.quickLooks === 0
+    const isInDoubt = isThorough || (!this.#hasLiveParent && !this.#machine.proc.seemsAlive(this.pid))
     if (!this.exit && isInDoubt && this.#hasEnded()) this.#end()
     const isWatched = this.#memory !== undefined || this.ageMs < limits.usageMs
     void this.measure(isWatched ? limits.memoryMs : limits.usageMs)
@@ -156,7 +123,7 @@ export class Running {
     return this.#measuring
   }
 
-  /** To the main process alone. */
+  /** Signals the main process alone. */
   signal(name: string): void {
     const { isAlive, signal } = this.#machine.proc
     if (isAlive(this.started.id)) signal(this.pid, name)
@@ -169,14 +136,14 @@ export class Running {
     void this.tree.signal('SIGKILL')
   }
 
-  /** The signal goes to the main process alone, because many programs end at once on a second one from their parent. */
+  /** Sends the stop signal to the main process alone, because its children would otherwise get it twice and exit. */
   async terminate(): Promise<void> {
-    // A child that has left the session is known by its parent only.
+    // Finds the descendants first, because a child that has left the session is known only through its parent.
     await this.tree.find()
     if (this.exit) return
     if (this.started.signalledWallMs === undefined) {
       this.signal(this.stopSignal)
-      // A paused process takes the signal only when it continues.
+      // A suspended process handles the signal only after SIGCONT.
       this.signal('SIGCONT')
     }
     this.#beginStopTime()
@@ -197,7 +164,7 @@ export class Running {
     if (memory !== undefined && rssBytes > memory) this.kill(`its memory limit of ${megabytes(memory)}`)
   }
 
-  /** The parent ends after it has written the exit code. One that is paused is not waited for. */
+  /** Whether the program and its parent shell, which writes the exit code, have ended. The shell has a timeout. */
   #hasEnded(): boolean {
     const { id, parent } = this.started
     const { isAlive } = this.#machine.proc
@@ -213,7 +180,7 @@ export class Running {
     started.signalledWallMs ??= nowMs
     const leftMs = Math.min(stopMs, Math.max(0, started.signalledWallMs + stopMs - nowMs))
     this.#cancelDeadline = this.#machine.setTimer(leftMs, () => {
-      // An agent that was paused has not seen the end yet.
+      // If the agent was suspended, the process may have exited in time.
       if (!this.exit && this.#hasEnded()) return this.#end()
       const ignoring = `ignoring ${this.stopSignal} for ${stopMs / 1_000} s`
       this.#ignored = ignoring
@@ -227,15 +194,15 @@ export class Running {
     this.#cancelDeadline = undefined
   }
 
-  /** What the main process leaves behind gets the signal, and the rest of the `stop` time. */
-  async #endRest(): Promise<void> {
+  /** Signals the descendants that outlive the main process, and gives them the rest of the stop timeout. */
+  async #endDescendants(): Promise<void> {
     const { started, tree } = this
     let late = 'it'
     this.#endStopTime()
     if (this.#killedFor === undefined) {
       const [first, ...others] = await tree.signal(started.isRestSignalled ? 'SIGCONT' : this.stopSignal)
       if (first !== undefined) {
-        // The time in which no agent gave it the signal does not count.
+        // The time between the main process's exit and this signal does not count for the timeout.
         if (!started.isRestSignalled && started.signalledWallMs !== undefined)
           started.signalledWallMs += Math.max(
             0,
@@ -275,6 +242,6 @@ export class Running {
       ...(code !== undefined && { code }),
       ...(isUnknown && { isUnknown }),
     }
-    this.#tellEnded()
+    this.#resolveEnded()
   }
 }

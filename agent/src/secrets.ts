@@ -6,7 +6,7 @@ import { Mask } from './mask.js'
 export class Secrets {
   readonly #known = new Map<string, { readonly values: readonly string[]; readonly mask: Mask }>()
 
-  /** The earlier values stay, because the process may still have them. */
+  /** Adds a name's secret values. Earlier values stay, because the process may still have them. */
   add(path: string, given: readonly string[]): void {
     const before = this.#known.get(path)?.values ?? []
     if (given.every((value) => before.includes(value))) return
@@ -24,7 +24,7 @@ export class Secrets {
     return this.#known.get(path)?.mask
   }
 
-  /** Call it before the text is cut. */
+  /** Masks a text. Call it before the text is truncated. */
   hide(path: string, text: string): string {
     return (text && this.maskOf(path)?.text(text)) || text
   }

@@ -28,7 +28,7 @@ export function requireTools(): void {
     toolOf(name)
 }
 
-/** One word of a script, whatever the text holds. */
+/** Quotes any text as one shell word. */
 export const quoted = (text: string): string => `'${text.replaceAll("'", "'\\''")}'`
 
 export interface Script {
@@ -52,7 +52,7 @@ export async function startScript({ name, text, args, cwd, input }: Script): Pro
   return identify(child.pid ?? 0)
 }
 
-/** Kills a script and its commands. The number of a group goes to no other process while the group has a member. */
+/** Kills a script's process group. That is safe after its leader has exited, because a group's id is not reused. */
 export function killScript(id: ProcessId): void {
   const now = identify(id.pid)
   if (id.pid > 1 && (isAlive(id) || (now.bootId === id.bootId && now.startTicks === -1))) signal(-id.pid, 'SIGKILL')

@@ -1,6 +1,6 @@
 /**
- * The agent holds the slot of a program without the SDK. A file lets the next agent go on with that slot.
- * A guard ends the program if no agent does so in time.
+ * The agent holds the slot of a program without the SDK. It saves the slot in a file, so that the next agent can resume
+ * it. A watchdog script, the guard, stops the program if no agent renews the slot in time.
  */
 
 import { closeSync, constants, existsSync, openSync, readFileSync, rmSync, writeSync } from 'node:fs'
@@ -11,11 +11,11 @@ import type { Host } from './host.js'
 import { needsProxy } from './launch.js'
 import { limits } from './limits.js'
 import { isAlive, type ProcessId, uptimeMs } from './proc.js'
-import type { Running, Started } from './running.js'
+import type { Running } from './running.js'
+import type { Saved, Started } from './saved-state.js'
 import { killScript, startScript } from './shell.js'
-import type { Saved } from './state-file.js'
 
-/** The file begins with the times of the stop signal and of SIGKILL, in hundredths of a second since the boot. 0 means never. */
+/** The guard. The file `slot` begins with the deadlines for the stop signal and SIGKILL: uptime in 10 ms; 0: never. */
 const guardScript = `pid=$1 ticks=$2 marker=$3 sent=
 group() {
   { [ ! -e /proc/$pid ] || grep -q " $ticks " /proc/$pid/stat; } && kill -$1 -$pid && true >cut-off
@@ -36,17 +36,17 @@ while set -f; set -- $(cat slot); set +f; [ "$1" -gt 0 ]; do
   sleep $((left / 100)).$((left / 10 % 10))$((left % 10)) || sleep 1
 done`
 
-/** The file has one size and is written in place, so a full disk does not keep it from changing. */
+/** The file has a fixed size and is written in place, so that it can be updated on a full disk. */
 const FILE_BYTES = 2_048
 
-interface Kept {
+interface SlotFile {
   readonly program: ProcessId
   readonly guard: ProcessId | undefined
   readonly holding: SlotHolding
   readonly uptimeMs: number
 }
 
-function readKept(folder: string): Kept | undefined {
+function readKept(folder: string): SlotFile | undefined {
   try {
     return JSON.parse(readFileSync(join(folder, 'slot'), 'utf8').split('\n')[1] ?? '')
   } catch {
@@ -54,7 +54,7 @@ function readKept(folder: string): Kept | undefined {
   }
 }
 
-function keptOf({ id, launch }: Started): Kept | undefined {
+function keptOf({ id, launch }: Started): SlotFile | undefined {
   const kept = needsProxy(launch.order.program) ? readKept(launch.marker) : undefined
   return isDeepStrictEqual(kept?.program, id) ? kept : undefined
 }
@@ -63,7 +63,7 @@ function keptOf({ id, launch }: Started): Kept | undefined {
 export const wasCutOff = (started: Started): boolean =>
   keptOf(started) !== undefined && existsSync(join(started.launch.marker, 'cut-off'))
 
-/** The slot that an earlier agent held for the running process. One before 0.6.0 kept no file, so the keepers name it. */
+/** The slot that the previous agent held for the running process. Before 0.6.0 only the order records it. */
 export function slotOfEarlierAgent(
   { started, order: { holder }, session }: Saved,
   host: Host,
@@ -86,24 +86,24 @@ export class SlotGuard {
   #starting: Promise<void> | undefined
   #isClosed = false
 
-  /** It takes over the guard of a process that runs, and ends any other. */
+  /** Takes over the guard of a running process, and kills any other guard. */
   constructor(folder: string, started: Started | undefined) {
     this.#folder = folder
     this.#guard = readKept(folder)?.guard
     if (!started || !keptOf(started)) this.#remove()
   }
 
-  /** Moves the deadlines. With `isStopping` the agent sends the stop signal itself. */
+  /** Extends the deadlines. With `isStopping` the agent sends the stop signal itself. */
   renew(running: Running | undefined, held: ProgramLink['holding'], isStopping: boolean): void {
     if (!running || !held || this.#isClosed) return
     const program = running.started.id
     const { stopInMs, killInMs, ...holding } = held
     const nowMs = uptimeMs()
-    // An agent that is there comes first.
+    // The guard's signal is slightly later, so that a live agent acts first.
     const signalInMs = isStopping ? killInMs : Math.min(stopInMs + limits.lookMs, (stopInMs + killInMs) / 2)
     const times = [signalInMs, killInMs].map((ms) => (holding.policy.keepWhenCutOff ? 0 : Math.ceil((nowMs + ms) / 10)))
     this.#save = () => {
-      const kept: Kept = { program, guard: this.#guard, holding, uptimeMs: nowMs }
+      const kept: SlotFile = { program, guard: this.#guard, holding, uptimeMs: nowMs }
       return this.#write(`${times.join(' ')} ${running.stopSignal.slice(3)}\n${JSON.stringify(kept)}`)
     }
     // A guard with old deadlines would end a program whose slot is confirmed.

@@ -2,41 +2,10 @@ import { randomBytes } from 'node:crypto'
 import { mkdirSync, readdirSync, readFileSync, renameSync, rmSync } from 'node:fs'
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import type { Hashes } from './config-files.js'
 import { codeOf, reasonOf } from './errors.js'
 import { limits } from './limits.js'
-import type { PortNumbers } from './ports.js'
-import type { Order, Program, Report } from './protocol.js'
-import type { Started } from './running.js'
-
-/** What an agent remembers of one name: `processes/<cluster>,<role>,<name>/state.json`. */
-export interface Saved {
-  readonly v: 1
-  order: Order
-  report: Report
-  ports: PortNumbers
-  token: string
-  readonly lastGoodKey: string
-  started?: Started | undefined
-  /** The newest session of a process that this agent started. Empty: it had one before a restore. */
-  session?: string | undefined
-  /** The last command whose process joined by itself, as JSON. */
-  sdkCommand?: string
-  /** By `keeper agent stop`. */
-  isStoppedHere?: boolean
-  /** The generation of a job whose run has ended. */
-  done?: number
-  /** A job's process may have started, and its end is not counted yet. */
-  isAttemptOpen?: true | undefined
-  /** The keys of the versions that had a session here, newest first. Absent in the state of an earlier agent. */
-  versions?: readonly string[]
-  /** The version that has the folders of an earlier agent. */
-  firstVersion?: string
-  /** The files that passed their check last. */
-  checked?: { readonly version: string; readonly files: Hashes }
-  /** A program whose keys did not work, and the one that runs in its place. */
-  refused?: { readonly generation: number; readonly program: Program; readonly kept: Program } | undefined
-}
+import type { Order, Report } from './protocol.js'
+import type { Saved } from './saved-state.js'
 
 export const folderNameOf = (path: string): string => path.replace(/[%,]/g, encodeURIComponent).replaceAll('/', ',')
 

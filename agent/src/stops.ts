@@ -1,17 +1,18 @@
-/** Why a name has no process, and why its process must stop. */
+/** Decides whether a name should have no process, and whether its running process must stop. */
 
 import type { Host } from './host.js'
 import { needsProxy } from './launch.js'
 import type { Machine } from './machine.js'
 import type { Holder, RunState } from './protocol.js'
 import type { ProxySession } from './proxy.js'
-import type { Running, Stop } from './running.js'
-import type { Saved } from './state-file.js'
+import type { Running } from './running.js'
+import type { Saved, Stop } from './saved-state.js'
 
-/** The keepers know these words: a job that was stopped so runs again when its host is back. */
+/** The keepers match this text: a job that was stopped for it runs again when its host is back. */
 export const SHUTDOWN = 'its host shuts down'
 
-export function reasonToRest(saved: Saved, host: Host): [RunState, string] | undefined {
+/** The state and reason to report if no process should be started; undefined if one should. */
+export function reasonNotToStart(saved: Saved, host: Host): [RunState, string] | undefined {
   const { order, isStoppedHere, done } = saved
   if (done === order.generation) return ['done', '']
   if (isStoppedHere) return ['stopped', `stopped on its host: keeper agent start ${order.path.split('/')[2]}`]
@@ -46,7 +47,7 @@ export function reasonToStop(
   if (order.generation !== generation) return { why: order.why, wantsStack: order.wantsStack }
   if (report.state === 'stopping') return { why: report.reason }
   if (host.isShuttingDown) return { why: SHUTDOWN }
-  // A process that lost its name is fenced for good: only a new one can have the name again. The other process
+  // A process that lost its name is fenced permanently, so only a new one can take the name again. The other process
   // may be dead already, because a keeper can commit a hello long after it was sent.
   if (session && order.holder && order.holder.session !== session) return { why: 'another process took its name' }
   if (program.up && report.state === 'launching' && ageMs - excusedMs > startMs)

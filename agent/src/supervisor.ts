@@ -5,23 +5,26 @@ import { keepExit } from './exits.js'
 import type { Host } from './host.js'
 import { Job } from './job.js'
 import { claimSharedFolders, keyOf, noteJoined } from './last-good.js'
-import { addressesOf, type Launch, needsProxy, versionOf } from './launch.js'
+import { addressesOf, needsProxy, versionOf } from './launch.js'
 import { limits } from './limits.js'
-import type { Child, Machine, ProgramLog, SavedFile } from './machine.js'
+import type { ProgramLog } from './log.js'
+import type { Machine, SavedFile } from './machine.js'
 import { lacksOwnFolder, withNewKeys, workingOrder } from './new-keys.js'
+import type { Child } from './parent.js'
 import { Ports } from './ports.js'
 import { prepare } from './prepare.js'
 import type { Order, Report, RunState } from './protocol.js'
 import { ProxySession } from './proxy.js'
 import { checkMarkerOf } from './rendered.js'
-import { Running, type Started, type Stop } from './running.js'
+import { Running } from './running.js'
+import type { Launch, Saved, Started, Stop } from './saved-state.js'
 import { slotOfEarlierAgent, wasCutOff } from './slot-guard.js'
-import { folderOf, type Saved } from './state-file.js'
-import { reasonToRest, reasonToStop } from './stops.js'
+import { folderOf } from './state-file.js'
+import { reasonNotToStart, reasonToStop } from './stops.js'
 import { hasJoinedItself, UpWatch } from './up.js'
 import { Wakeups } from './wakeups.js'
 
-/** Keeps one name as its order says. One loop starts, watches and stops its processes, so there are never two. */
+/** Runs one instance as its order says. One loop starts, watches and stops its processes, so never two run. */
 export class Supervisor {
   readonly saved: Saved
   readonly file: SavedFile
@@ -47,7 +50,7 @@ export class Supervisor {
     this.#wakeups = new Wakeups(host.machine)
     this.saved = saved
     this.#job = new Job(saved, host.machine)
-    this.#upWatch = new UpWatch({ host, saved, say: (...said) => this.#say(...said), changed: () => this.wake() })
+    this.#upWatch = new UpWatch({ host, saved, setState: this.#setState.bind(this), changed: () => this.wake() })
     claimSharedFolders(saved)
     this.#folder = folderOf(host.dataDir, saved.order.path)
     this.file = host.machine.openState(this.#folder, saved, host.tell)
@@ -64,17 +67,17 @@ export class Supervisor {
     this.#wakeups.wake()
   }
 
-  /** Something of the host has changed. */
+  /** Makes the loop check its state again, because something on the host has changed. */
   wake(): void {
     this.#wakeups.wake()
   }
 
   /** Called every `limits.lookMs`. */
-  look(): void {
+  poll(): void {
     const { running } = this
     if (!running) return
-    // The log of a process without a parent is rotated by the agent.
-    if (!running.look() && running.started.parent) return
+    // A process without a parent shell needs each poll, because the agent itself rotates its log.
+    if (!running.poll() && running.started.parent) return
     void this.log.tend(running, this.saved.order.program.logs).then((isChanged) => void (isChanged && this.file.save()))
   }
 
@@ -84,7 +87,7 @@ export class Supervisor {
     this.isDismissed = true
   }
 
-  /** `keeper agent stop` and `start`. */
+  /** Serves `keeper agent stop` and `keeper agent start`. */
   setStoppedHere(isStopped: boolean): void {
     this.saved.isStoppedHere = isStopped
     void this.file.save()
@@ -100,7 +103,7 @@ export class Supervisor {
       if (order.generation !== report.generation) {
         this.#failures = 0
         this.saved.token = ''
-        this.#say('placed', '', {
+        this.#setState('placed', '', {
           generation: order.generation,
           restarts: 0,
           restartFor: undefined,
@@ -109,11 +112,11 @@ export class Supervisor {
         })
       }
       this.#job.review()
-      const rest = reasonToRest(this.saved, this.#host)
-      if (rest) {
+      const idle = reasonNotToStart(this.saved, this.#host)
+      if (idle) {
         this.#failures = 0
         this.saved.token = ''
-        this.#say(rest[0], [rest[1], this.#forced].filter(Boolean).join(' · '))
+        this.#setState(idle[0], [idle[1], this.#forced].filter(Boolean).join(' · '))
         await this.#wakeups.next()
       } else await this.#attempt(workingOrder(this.saved))
     }
@@ -129,7 +132,7 @@ export class Supervisor {
     if (this.#host.survivors.has(checks)) await this.#machine.treeOf(undefined, checks).end()
     if (started) {
       this.log.begin()
-      if (this.#machine.proc.isAlive(started.id)) this.#tell(`adopted pid ${started.id.pid}`)
+      if (this.#machine.proc.isAlive(started.id)) this.#logLine(`adopted pid ${started.id.pid}`)
       if (wasCutOff(started)) started.stop ??= { why: 'its agent was away beyond the TTL of its slot' }
       await this.#watch(started)
     }
@@ -137,9 +140,10 @@ export class Supervisor {
     if (this.#host.survivors.has(this.#folder)) await this.#machine.treeOf(undefined, this.#folder).end()
   }
 
-  #holds({ generation, hasSlots }: Order): boolean {
+  /** Whether an attempt that began with this order should continue. */
+  #isCurrent({ generation, hasSlots }: Order): boolean {
     const { order } = this.saved
-    return order.generation === generation && order.hasSlots === hasSlots && !reasonToRest(this.saved, this.#host)
+    return order.generation === generation && order.hasSlots === hasSlots && !reasonNotToStart(this.saved, this.#host)
   }
 
   #hasOtherKeys({ program }: Order): boolean {
@@ -155,10 +159,10 @@ export class Supervisor {
         folder: this.#folder,
         saved: this.saved,
         ports: this.#ports,
-        say: (state, reason) => this.#say(state, reason),
-        whileWanted: (work) => this.#wakeups.while(() => this.#holds(order), work),
+        setState: (state, reason) => this.#setState(state, reason),
+        whileWanted: (work) => this.#wakeups.while(() => this.#isCurrent(order), work),
       })
-      const launch = await this.#awaitTurn(prepared)
+      const launch = await this.#awaitMayStart(prepared)
       const files = await this.#proxy?.starting()
       await this.#job.starting(() => this.file.save())
       const child = await this.#machine.spawn(this.#host, launch, this.log)
@@ -167,7 +171,7 @@ export class Supervisor {
       const started = { id, parent, relay, launch, files, stopSignal, wallMs: this.#machine.wallMs() }
       this.saved.started = started
       this.#forced = ''
-      this.#say('launching', '', {
+      this.#setState('launching', '', {
         pid: id.pid,
         version: versionOf(launch.order.program),
         addresses: addressesOf(this.#host, launch.ports),
@@ -177,30 +181,30 @@ export class Supervisor {
     } catch (error) {
       const reason = this.#host.secrets.hide(order.path, reasonOf(error))
       await this.#closeProxy(reason)
-      if (!this.#holds(order) || this.#hasOtherKeys(order)) return
+      if (!this.#isCurrent(order) || this.#hasOtherKeys(order)) return
       this.#failures++
-      if (this.saved.report.reason !== reason) this.#tell(reason)
+      if (this.saved.report.reason !== reason) this.#logLine(reason)
       this.#job.couldNotStart(reason)
-      this.#say('failed', reason, order.isJob ? {} : undefined)
+      this.#setState('failed', reason, order.isJob ? {} : undefined)
     }
     if (this.#failures === 0) return
     const { monotonicMs } = this.#machine
     const until = monotonicMs() + Math.min(limits.backoffMsMax, limits.backoffFirstMs * 2 ** (this.#failures - 1))
-    while (this.#holds(order) && !this.#hasOtherKeys(order) && monotonicMs() < until)
+    while (this.#isCurrent(order) && !this.#hasOtherKeys(order) && monotonicMs() < until)
       await this.#wakeups.next(until - monotonicMs())
   }
 
-  /** A program without the SDK starts when its files are written and, in a role with slots, when it has one. */
-  async #awaitTurn(launch: Launch): Promise<Launch> {
+  /** Waits until a program without the SDK may start: its files are written, and it has a slot if it needs one. */
+  async #awaitMayStart(launch: Launch): Promise<Launch> {
     const proxy = this.#openProxy(launch)
-    for (; this.#holds(launch.order); await this.#wakeups.next()) {
+    for (; this.#isCurrent(launch.order); await this.#wakeups.next()) {
       if (!proxy || proxy.state === 'wanted') return proxy?.launch ?? launch
       if (proxy.state === 'joining' && this.#hasOtherKeys(launch.order)) break
       proxy.followKeys()
       if (proxy.state === 'failed' || proxy.state === 'over') throw new Error(proxy.reason || 'it lost its slot')
-      if (proxy.state === 'standby' && launch.order.hasSlots) this.#say('running', 'it starts when it gets a slot')
-      else if (proxy.reason) this.#say('failed', proxy.reason)
-      else if (this.#failures === 0) this.#say('launching', 'waits for its configs')
+      if (proxy.state === 'standby' && launch.order.hasSlots) this.#setState('running', 'it starts when it gets a slot')
+      else if (proxy.reason) this.#setState('failed', proxy.reason)
+      else if (this.#failures === 0) this.#setState('launching', 'waits for its configs')
     }
     throw new Error('stopped before it started')
   }
@@ -216,7 +220,7 @@ export class Supervisor {
         const { report } = this.saved
         if (!more) void this.file.save()
         else if (Object.entries(more).some(([key, value]) => report[key as keyof Report] !== value))
-          this.#say(report.state, report.reason, more)
+          this.#setState(report.state, report.reason, more)
       },
       changed: () => this.#wakeups.wake(),
     })
@@ -237,7 +241,7 @@ export class Supervisor {
       stopMs: () => this.saved.order.stopMs,
       changed: () => {
         const why = started.stop?.why ?? running.exit?.reason
-        if (running.delay) this.#say('stopping', `${why} · ${running.delay}`)
+        if (running.delay) this.#setState('stopping', `${why} · ${running.delay}`)
         void this.file.save()
       },
     })
@@ -268,24 +272,24 @@ export class Supervisor {
     this.#ended(started, exit)
   }
 
-  /** The slot of an adopted program without the SDK must be confirmed before its TTL ends. */
+  /** Resumes the slot of an adopted program without the SDK early, because it must be confirmed within its TTL. */
   #keepSlot({ started, exit }: Running): void {
     if (this.#proxy) this.#proxy.guard()
     else if (!exit && needsProxy(started.launch.order.program) && slotOfEarlierAgent(this.saved, this.#host))
       this.#openProxy(started.launch)
   }
 
-  /** An adopted program runs on while its session cannot be opened. */
+  /** Keeps the proxy session of a running program open. The program keeps running while the session fails. */
   async #keepProxy({ started }: Running): Promise<void> {
     if (this.#proxy?.state === 'failed') {
-      this.#say('running', this.#proxy.reason)
+      this.#setState('running', this.#proxy.reason)
       await this.#closeProxy(this.#proxy.reason)
       await this.#wakeups.next(limits.steadyMs)
     }
     const next = needsProxy(started.launch.order.program)
       ? undefined
       : withNewKeys(started.launch, workingOrder(this.saved))
-    // A session for a program that runs without a slot would stop it.
+    // In a role with slots, a new proxy session would stop a program that runs without a slot.
     if (next && !this.saved.session && !next.order.hasSlots && !lacksOwnFolder(started.launch, next))
       started.launch = next
     // A second session would take the name from a program that has the SDK after all.
@@ -293,10 +297,11 @@ export class Supervisor {
     if (!this.#proxy) this.#openProxy(started.launch)
     this.#proxy?.followKeys()
     const { state, reason, revision } = this.saved.report
-    if (!this.#proxy && revision !== undefined) this.#say(state, reason, { revision: undefined, keysFault: undefined })
+    if (!this.#proxy && revision !== undefined)
+      this.#setState(state, reason, { revision: undefined, keysFault: undefined })
   }
 
-  /** Notes the session of the name if it is that of this process. */
+  /** Records the session that holds the name, if it belongs to this process or to its proxy. */
   async #recognise({ pid, started, tree }: Running): Promise<void> {
     const { holder } = this.saved.order
     const { hostname, pid: agentPid } = this.#machine
@@ -305,10 +310,10 @@ export class Supervisor {
     this.saved.session = holder.session
     started.hasSdk = holder.pid !== agentPid
     if (started.hasSdk) noteJoined(this.saved, started.launch.order.program)
-    this.#say(this.saved.report.state, this.saved.report.reason, {})
+    this.#setState(this.saved.report.state, this.saved.report.reason, {})
   }
 
-  /** Drain, the stop signal, SIGKILL. */
+  /** Drains the process, then sends the stop signal, and SIGKILL after the stop timeout. */
   async #stop(running: Running, stop: Stop): Promise<void> {
     const { session, order, report } = this.saved
     const { why, isFault } = stop
@@ -320,11 +325,11 @@ export class Supervisor {
       running.started.signalledWallMs === undefined &&
       this.#machine.proc.exists(order.holder?.pid ?? 0) &&
       (!this.#proxy || report.state === 'running')
-    this.#say('stopping', why)
-    this.#tell(`stops: ${why}`)
+    this.#setState('stopping', why)
+    this.#logLine(`stops: ${why}`)
     if (stop.wantsStack && !running.started.stack) {
       running.started.stack = await this.#host.stack(order.path)
-      if (running.started.stack.error) this.#tell(`no stack: ${running.started.stack.error}`)
+      if (running.started.stack.error) this.#logLine(`no stack: ${running.started.stack.error}`)
     }
     if (mayDrain) {
       const over = new AbortController()
@@ -356,18 +361,19 @@ export class Supervisor {
     keepExit(this.#host, started, this.log, { ...last, planned: isDone || (wasAsked && !stop.wantsStack) })
     this.saved.started = this.saved.session = undefined
     this.#failures = wasAsked ? 0 : this.#failures + 1
-    this.#tell(exit.reason)
-    if (this.#forced && !exit.reason.startsWith('killed for')) this.#tell(this.#forced)
+    this.#logLine(exit.reason)
+    if (this.#forced && !exit.reason.startsWith('killed for')) this.#logLine(this.#forced)
     if (isDone) this.saved.done = generation
-    // The keepers would take the next process for the successor of the last crash.
-    const isCured = !isJob && last.ageMs >= limits.steadyMs
-    if (wasAsked)
-      this.#say('stopping', reason, { ...gone, ...(stop.wantsStack && { exits }), ...(isCured && { restarts: 0 }) })
-    else if (isDone) this.#say('done', '', { ...gone, exits })
-    else this.#say('backoff', reason, { ...gone, exits, restarts: report.restarts + 1 })
+    // A stop after a steady run resets `restarts`. Otherwise the keepers would link the next start to the last crash.
+    const wasStable = !isJob && last.ageMs >= limits.steadyMs
+    const stopped = { ...gone, ...(stop?.wantsStack && { exits }), ...(wasStable && { restarts: 0 }) }
+    if (wasAsked) this.#setState('stopping', reason, stopped)
+    else if (isDone) this.#setState('done', '', { ...gone, exits })
+    else this.#setState('backoff', reason, { ...gone, exits, restarts: report.restarts + 1 })
   }
 
-  #say(state: RunState, why = '', more?: Partial<Report>): void {
+  /** Updates the instance's report, saves it and sends it, unless nothing has changed. */
+  #setState(state: RunState, why = '', more?: Partial<Report>): void {
     const { report, token, session } = this.saved
     const credential = token && createHash('sha256').update(token).digest('hex')
     const reason = this.#host.secrets.hide(report.path, why).slice(0, limits.reasonChars)
@@ -385,7 +391,7 @@ export class Supervisor {
     void this.#host.report()
   }
 
-  #tell(text: string): void {
+  #logLine(text: string): void {
     const line = this.#host.secrets.hide(this.saved.order.path, text)
     this.log.note(line)
     this.#host.tell(`${this.saved.order.path}: ${line}`)

@@ -1,10 +1,10 @@
-/** A program and all that it has started. Agents and `keeper exec` share it. */
+/** Finds, measures and signals a program with all its descendants. Agents and `keeper exec` share it. */
 
 import { setTimeout as sleep } from 'node:timers/promises'
 import { limits } from './limits.js'
 import * as proc from './proc.js'
 
-/** A process as it was first seen. So it names its parent also after that has ended. */
+/** A process as it was first seen, so `parent` stays the original one after that has exited. */
 type Seen = proc.Stat & { marker?: string; isMarkerFinal?: boolean; reading?: Promise<void> | undefined }
 
 /** All processes of the host. One listing serves all trees. */
@@ -19,7 +19,7 @@ function takeCensus(isExact: boolean): ReadonlyMap<number, Seen> {
     if (stat)
       all.set(pid, stat.startTicks === known?.startTicks ? Object.assign(known, { session: stat.session }) : stat)
   }
-  // A tree has nothing to search in a census that it has seen.
+  // An unchanged census keeps its identity, so that trees can skip it.
   const isSame =
     !isExact &&
     !census.hasNewMarker &&
@@ -29,7 +29,7 @@ function takeCensus(isExact: boolean): ReadonlyMap<number, Seen> {
   return census.all
 }
 
-/** The fork of a parent shell gets its marker when it becomes the program. */
+/** Reads a process's KEEPER_PROCESS. It is not final before exec, when a parent shell's fork gets its marker. */
 function readMarker(pid: number, one: Seen): Promise<void> {
   if (one.reading) return one.reading
   const isFinal = proc.statOf(pid)?.isFork === false
@@ -44,24 +44,24 @@ export interface Spent {
   readonly cpuSeconds: number
   /** Shared pages count once. */
   readonly rssBytes: number
-  /** The most that it had at any call. */
+  /** The highest `rssBytes` so far. */
   readonly peakBytes: number
 }
 
 /**
- * A process belongs to the tree if its parent does, if it is in the leader's session, or if it has the marker as KEEPER_PROCESS.
- * A member stays one, whatever it does later.
+ * A process belongs to the tree if its parent does, if it is in the leader's session, or if its KEEPER_PROCESS is the
+ * marker. Once it is a member, it stays one.
  */
 export class Tree {
   readonly #leader: proc.ProcessId | undefined
   readonly #marker: string | undefined
-  /** Pid → its start. */
+  /** The start ticks of each member, by pid. */
   readonly #members = new Map<number, number>()
   #shared = { bytes: 0, pids: '', atMs: 0 }
   #peakBytes = 0
   #grownFrom: ReadonlyMap<number, Seen> | undefined
 
-  /** With a marker, a living `leader` counts only if it leads a session: a state file may name any pid. */
+  /** With a marker, a living `leader` counts only if it leads a session, because a state file may name any pid. */
   constructor(leader: proc.ProcessId | undefined, marker?: string) {
     const isOwn = (id: proc.ProcessId): boolean => marker === undefined || proc.isAlive(id) || !proc.exists(id.pid)
     this.#leader = leader?.bootId === proc.bootId && leader.pid > 1 && isOwn(leader) ? leader : undefined
@@ -93,14 +93,14 @@ export class Tree {
   async end(isOverdue = (): boolean => true): Promise<void> {
     for (let pauseMs = 5; ; pauseMs = Math.min(limits.treePauseMsMax, pauseMs * 2)) {
       const name = isOverdue() ? 'SIGKILL' : 0
-      // A search costs much more than a look at the members. One that this user may not signal is not waited for.
+      // Checking the known members is much cheaper than a search. Members that cannot be signalled are ignored.
       const isAnyLeft = name === 0 && this.#living().some(([pid]) => proc.signal(pid, name))
       if (!isAnyLeft && (await this.find()).filter((pid) => proc.signal(pid, name)).length === 0) return
       await sleep(pauseMs)
     }
   }
 
-  /** A figure above `limitBytes` is always exact. A smaller one may count the shared pages as they were a while ago. */
+  /** Measures CPU time and memory. Above `limitBytes` it is exact. Below, the count of shared pages may be stale. */
   async spent(limitBytes = Number.POSITIVE_INFINITY): Promise<Spent> {
     const all = takeCensus(false)
     if (all !== this.#grownFrom) this.#grow(all)
@@ -133,7 +133,7 @@ export class Tree {
     return count
   }
 
-  /** Where the kernel hides the shares, as from root without CAP_SYS_PTRACE, a fork counts as sharing all. */
+  /** The summed PSS. If the kernel hides it, as from root without CAP_SYS_PTRACE, a fork counts as fully shared. */
   async #shares(): Promise<number> {
     let sum = 0
     for (const [pid, { isFork, rssBytes }] of this.#living())
@@ -164,7 +164,7 @@ export class Tree {
       const isChild = parentTicks !== undefined && parentTicks === (all.get(one.parent)?.startTicks ?? parentTicks)
       if (one.session === session || (isChild && parentTicks <= one.startTicks)) return true
       if (this.#marker === undefined) return false
-      // A daemon has left its session and its parent. Its marker counts from the next call on.
+      // A daemon has left its session and its parent. Its marker is read in the background, for the next call.
       if (one.marker === undefined && one.session !== all.get(one.parent)?.session) {
         one.marker = ''
         void readMarker(pid, one)

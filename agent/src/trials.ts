@@ -1,4 +1,4 @@
-/** The keepers ask whether this host can run a program, before they place a name here or stop its old process. */
+/** Trials are dry runs: the keepers ask whether this host can run a program before they place or restart it. */
 
 import { isDeepStrictEqual } from 'node:util'
 import { allowedFor, allowedUser } from './allow-list.js'
@@ -14,46 +14,46 @@ import { wantedBy } from './wanted.js'
 const roleOf = ({ id }: Trial): string => id.split('/').slice(1, 3).join('/')
 
 export class Trials {
-  /** The newest result of each trial that is still asked for. A change makes a new list. */
+  /** The newest result of each trial that is still requested. A change replaces the list. */
   results: readonly TrialResult[] = []
   readonly #host: Host
-  #asked = new Map<string, Trial>()
+  #requested = new Map<string, Trial>()
 
   constructor(host: Host) {
     this.#host = host
   }
 
   get artefacts(): WantedArtefact[] {
-    return [...this.#asked.values()].flatMap((trial) => wantedBy(trial.program, roleOf(trial)) ?? [])
+    return [...this.#requested.values()].flatMap((trial) => wantedBy(trial.program, roleOf(trial)) ?? [])
   }
 
   follow(trials: readonly Trial[]): void {
-    const before = this.#asked
-    this.#asked = new Map(trials.map((trial) => [trial.id, before.get(trial.id) ?? trial]))
-    if (this.results.some(({ id }) => !this.#asked.has(id)))
-      this.results = this.results.filter(({ id }) => this.#asked.has(id))
+    const before = this.#requested
+    this.#requested = new Map(trials.map((trial) => [trial.id, before.get(trial.id) ?? trial]))
+    if (this.results.some(({ id }) => !this.#requested.has(id)))
+      this.results = this.results.filter(({ id }) => this.#requested.has(id))
     for (const trial of trials) if (!before.has(trial.id)) void this.#repeat(trial)
   }
 
-  /** A result may change at any time: an operator copies the artefact, or another program takes a port. */
+  /** Repeats a trial, because its result can change: an operator copies the artefact, or a program takes a port. */
   async #repeat(trial: Trial): Promise<void> {
     const { machine, report } = this.#host
-    const isAsked = (): boolean => this.#asked.get(trial.id) === trial
+    const isRequested = (): boolean => this.#requested.get(trial.id) === trial
     const pauseMsMax = trial.program.artefact?.from.startsWith('https://') ? limits.backoffMsMax : limits.trialMsMax
-    for (let pauseMs: number = limits.backoffFirstMs; isAsked(); pauseMs = Math.min(pauseMsMax, 2 * pauseMs)) {
+    for (let pauseMs: number = limits.backoffFirstMs; isRequested(); pauseMs = Math.min(pauseMsMax, 2 * pauseMs)) {
       const beganMs = machine.monotonicMs()
       const result = { id: trial.id, ...(await tryProgram(this.#host, trial)) }
-      if (isAsked() && !this.results.some((one) => isDeepStrictEqual(one, result))) {
+      if (isRequested() && !this.results.some((one) => isDeepStrictEqual(one, result))) {
         this.results = [...this.results.filter(({ id }) => id !== trial.id), result]
         void report()
       }
-      // A large artefact with a wrong sum must not keep the disk busy.
+      // The pause grows with the trial's duration, so that a large artefact with a wrong checksum cannot hog the disk.
       await sleep(machine, Math.max(pauseMs, Math.min(limits.backoffMsMax, 10 * (machine.monotonicMs() - beganMs))))
     }
   }
 }
 
-/** Starts nothing and binds no port. The artefact stays, so that the start does not wait for it. */
+/** Checks a program without starting it or binding a port. The fetched artefact is kept for the real start. */
 async function tryProgram(host: Host, trial: Trial): Promise<Omit<TrialResult, 'id'>> {
   const { artefacts, machine } = host
   const { program } = trial

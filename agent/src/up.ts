@@ -8,24 +8,24 @@ import { withNewKeys } from './new-keys.js'
 import { Prober, type ProbeTarget, probe } from './probe.js'
 import type { Report, RunState } from './protocol.js'
 import type { ProxySession } from './proxy.js'
-import type { Running, Started } from './running.js'
-import type { Saved } from './state-file.js'
+import type { Running } from './running.js'
+import type { Saved, Started } from './saved-state.js'
 
 export interface UpWatchOptions {
   readonly host: Host
   readonly saved: Saved
-  say(state: RunState, reason: string, more?: Partial<Report>): void
+  setState(state: RunState, reason: string, more?: Partial<Report>): void
   /** A probe has given a result. */
   changed(): void
 }
 
-/** Has the program the SDK, and has it joined? That stays true while it hangs and its session is over. */
+/** Whether the program has joined with its own SDK. That stays true if it hangs and its session expires. */
 export const hasJoinedItself = ({ started, order: { holder } }: Saved, { machine }: Host): boolean =>
   started?.hasSdk === true || (holder !== undefined && holder.pid !== machine.pid && machine.proc.exists(holder.pid))
 
 /**
- * The agent's session reports the probes of a program without the SDK. This class probes a program with the SDK, because
- * heartbeats prove little: those of a Go program go on through a deadlock.
+ * Decides when a process is up, and probes a program that has the SDK, because a Go program's heartbeats continue
+ * through a deadlock. The proxy session probes a program without the SDK.
  */
 export class UpWatch {
   readonly #options: UpWatchOptions
@@ -39,13 +39,13 @@ export class UpWatch {
 
   /** Brings the report of a living process up to date. */
   async check(running: Running, proxy: ProxySession | undefined): Promise<void> {
-    const { host, saved, say } = this.#options
+    const { host, saved, setState } = this.#options
     if (saved.report.state === 'running') return await this.#checkRunning(running.started, proxy)
     const reason = await whyNotUp(running, saved)
     // A program without rendered files may fetch its configs itself.
-    running.excuse(proxy?.isAway === true && !running.started.launch.order.program.render)
+    running.pauseStartTimeout(proxy?.isAway === true && !running.started.launch.order.program.render)
     if (running.exit) return
-    say(reason === undefined ? 'running' : 'launching', reason ?? host.diskFault)
+    setState(reason === undefined ? 'running' : 'launching', reason ?? host.diskFault)
     if (reason !== undefined) return
     proxy?.up(true)
     await this.#checkRunning(running.started, proxy)
@@ -57,24 +57,24 @@ export class UpWatch {
   }
 
   async #checkRunning(started: Started, proxy: ProxySession | undefined): Promise<void> {
-    const { host, saved, say } = this.#options
+    const { host, saved, setState } = this.#options
     const isOwn = hasJoinedItself(saved, host)
     // A program may close its port while it stands by, starts or drains.
-    const isAsked = isOwn && !saved.order.hasSlots && saved.order.holder?.state !== 'busy'
-    if (isAsked && !proxy) await this.#tryNewUp(started)
-    this.#probe(isAsked ? upTargetOf(started.launch) : undefined)
+    const shouldProbe = isOwn && !saved.order.hasSlots && saved.order.holder?.state !== 'busy'
+    if (shouldProbe && !proxy) await this.#tryNewUp(started)
+    this.#probe(shouldProbe ? upTargetOf(started.launch) : undefined)
     if (isOwn) proxy?.stopProbing()
     else proxy?.up()
     if (!isOwn && proxy && proxy.state !== 'wanted') return
     const { report } = saved
     const probeFault = this.#prober?.fault.slice(0, limits.reasonChars) || undefined
     const reason = (isOwn ? probeFault : proxy?.probeFault) || report.keysFault || host.diskFault
-    say('running', reason, probeFault === report.probeFault ? undefined : { probeFault })
+    setState('running', reason, probeFault === report.probeFault ? undefined : { probeFault })
   }
 
-  /** A changed `up` must answer before it counts, for this process and for the next. The agent's session tries it where there is one. */
+  /** Adopts a changed `deploy.up` only after it passes a probe. With a proxy session, that session does this. */
   async #tryNewUp(started: Started): Promise<void> {
-    const { host, saved, say, changed } = this.#options
+    const { host, saved, setState, changed } = this.#options
     const [{ launch }, { order }] = [started, saved]
     const next = withNewKeys(launch, order)
     const isNew = next !== undefined && order.program.up !== launch.order.program.up
@@ -93,7 +93,7 @@ export class UpWatch {
     const revision = fault ? order.revision : undefined
     const isTaken = isNew && !fault
     if (isTaken || keysFault !== saved.report.keysFault || revision !== saved.report.revision)
-      say(saved.report.state, saved.report.reason, { keysFault, revision })
+      setState(saved.report.state, saved.report.reason, { keysFault, revision })
   }
 
   #probe(target: ProbeTarget | undefined): void {
@@ -101,12 +101,12 @@ export class UpWatch {
     this.#prober?.stop()
     this.#target = target
     this.#prober = target && new Prober(target, this.#options.changed)
-    // Only an answer ends a fault that an earlier agent has found.
+    // Keeps a fault that the previous agent found, until a probe succeeds.
     if (this.#prober) this.#prober.fault = this.#options.saved.report.probeFault ?? ''
   }
 }
 
-/** Undefined when a process is up. The reason is empty where the process tells it to the keepers itself. */
+/** Why a process is not up; undefined if it is. Empty if the process reports its own state to the keepers. */
 async function whyNotUp(running: Running, saved: Saved): Promise<string | undefined> {
   const { order } = running.started.launch
   const { holder } = saved.order

@@ -1,6 +1,6 @@
 import type { Machine } from './machine.js'
 
-/** Wakes the one loop of a name when something has changed. */
+/** Wakes a supervisor's loop when something has changed. */
 export class Wakeups {
   readonly #machine: Machine
   #resolve: () => void = () => {}

@@ -1,4 +1,4 @@
-/** What a program needs of its artefact. The keepers use it too, for the artefacts that agents fetch ahead of a rollout. */
+/** Describes the artefact that a program needs. The keepers use it too, for prefetches ahead of a rollout. */
 
 import type { Artefact, Fetched, Program, WantedArtefact } from './protocol.js'
 
@@ -10,12 +10,13 @@ export function fileNameOf({ from }: Artefact): string {
   return path.split('/').findLast((part) => part !== '') ?? ''
 }
 
-/** A file with such a name must be an archive, and only its content is kept. */
+/** A file with such a name must be an archive, and is always unpacked. */
 export const isTarName = (name: string): boolean => /\.(?:tar|tar\.gz|tgz)$/i.test(name)
 
 /** Zip files that a runtime opens itself. */
 const packageNames = /\.(?:[jwe]ar|[hj]pi|whl|egg|pyz|pex|phar)$/i
 
+/** The program's artefact. It stays packed (`staysFile`) if it is a package, or if the program's arguments name it. */
 export function wantedBy(
   { artefact, user, command, check = [], env = {} }: Program,
   role?: string,
@@ -35,7 +36,7 @@ export function wantedBy(
 export const isSameArtefact = (a: WantedArtefact, b: WantedArtefact): boolean =>
   (['from', 'sha256', 'login', 'user', 'staysFile', 'role'] as const).every((key) => a[key] === b[key])
 
-/** Does this report of an agent say whether it has the artefact? */
+/** Whether a `Fetched` report is about this artefact. Older agents report for all users or roles at once. */
 export function isOutcomeFor(wanted: WantedArtefact, { artefact, isForUser, isForRole }: Fetched): boolean {
   if (!isForUser) return artefact.from === wanted.from && artefact.sha256 === wanted.sha256
   return isForRole

@@ -1,4 +1,4 @@
-/** One try to download an artefact. It uses no `fetch`, because that decodes the body and knows no proxy. */
+/** One attempt to download an artefact. It avoids `fetch`, which decodes the body and supports no proxy. */
 
 import { createReadStream, openSync } from 'node:fs'
 import { request as httpRequest, type IncomingMessage } from 'node:http'
@@ -12,7 +12,7 @@ import { HttpsProxyAgent } from 'https-proxy-agent'
 import { codeOf, reasonOf } from '../errors.js'
 import { limits } from '../limits.js'
 import { fileNameOf } from '../wanted.js'
-import type { Copied } from './install.js'
+import type { Copied } from './job.js'
 import { type Job, TransientError } from './job.js'
 import { proxyFor } from './proxies.js'
 import type { Tree } from './tree.js'
@@ -27,7 +27,7 @@ const decoders: ReadonlyMap<string, () => Transform> = new Map([
   ['br', createBrotliDecompress],
 ])
 
-/** No reason has more of a URL than its host, because logins and signatures stand in URLs. Rejects TransientError and others. */
+/** Downloads into `to`. Errors name only a URL's host, because URLs may hold credentials. May reject TransientError. */
 export async function download(job: Job, to: Tree, onProgress: (text: string) => void): Promise<Copied> {
   const { from, sha256 } = job.artefact
   if (!from.startsWith('https://') || sha256 === undefined) throw new Error('a URL needs https and a sha256')
@@ -40,10 +40,10 @@ export async function download(job: Job, to: Tree, onProgress: (text: string) =>
   const stalled = (): void =>
     stall.abort(new TransientError(`the download stalls: no data for ${job.stallMs / 1_000} s, after ${sofar()}`))
   const watchdog = setTimeout(stalled, job.stallMs)
-  let toldBytes = 0
+  let reportedBytes = 0
   const progress = setInterval(() => {
-    onProgress(seen.bytes === toldBytes ? `the download stalls after ${sofar()}` : `has ${sofar()}`)
-    toldBytes = seen.bytes
+    onProgress(seen.bytes === reportedBytes ? `the download stalls after ${sofar()}` : `has ${sofar()}`)
+    reportedBytes = seen.bytes
   }, limits.progressMs)
   async function* bodyOf(answer: IncomingMessage): AsyncGenerator<Buffer> {
     try {
@@ -62,12 +62,12 @@ export async function download(job: Job, to: Tree, onProgress: (text: string) =>
   try {
     const answer = await follow(url, authorization, stall.signal)
     seen.of = Number(answer.headers['content-length'])
-    to.room.expect(seen.of || 0, 1)
+    to.budget.expect(seen.of || 0, 1)
     const stored = await to.save(name, { mode: 0o755 }, bodyOf(answer))
     const encoding = answer.headers['content-encoding']?.toLowerCase() ?? ''
     const isRight = (sum: string | undefined): boolean => sum === sha256.toLowerCase()
     const decoded = isRight(stored) ? undefined : await decode(to, name, encoding)
-    // Without a length and without chunks, only the sum shows that the connection ended early.
+    // Without Content-Length or chunked encoding, only the checksum reveals a truncated download.
     if (!isRight(stored) && !isRight(decoded) && Number.isNaN(seen.of) && !answer.headers['transfer-encoding'])
       throw new TransientError(`its sha256 is ${stored}, not ${sha256}: the server may have cut it after ${sofar()}`)
     const sum = decoded !== undefined && isRight(decoded) ? decoded : stored
@@ -79,11 +79,11 @@ export async function download(job: Job, to: Tree, onProgress: (text: string) =>
   }
 }
 
-/** Some servers compress on the way although nobody asks for it. Resolves with the sum of the decoded file. */
+/** Undoes a Content-Encoding that the server applied unasked. Resolves with the checksum of the decoded file. */
 async function decode(tree: Tree, name: string, encoding: string): Promise<string | undefined> {
   const decoder = decoders.get(encoding)?.()
   if (!decoder) return undefined
-  // The open file outlives its name.
+  // The file is opened first, because `save` replaces it under the same name.
   const encoded = createReadStream('', { fd: openSync(join(tree.root, name), 'r') })
   return tree.save(name, { mode: 0o755 }, encoded.pipe(decoder)).catch((error: unknown) => {
     if (/^(?:Z_|ERR_)/.test(codeOf(error))) return undefined
@@ -91,7 +91,7 @@ async function decode(tree: Tree, name: string, encoding: string): Promise<strin
   })
 }
 
-/** `user:password` is a Basic login, and any other text a Bearer token. A text that begins with one of the two schemes stays. */
+/** `user:password` becomes Basic, and other text a Bearer token. Text that has one of these schemes is kept. */
 function authorizationOf(given: string | undefined, { username, password }: URL): string | undefined {
   const basic = (pair: string): string => `Basic ${Buffer.from(pair).toString('base64')}`
   const login = given?.replace(/^\uFEFF|[\r\n]+$/g, '')
@@ -102,7 +102,7 @@ function authorizationOf(given: string | undefined, { username, password }: URL)
   return hasScheme ? login : `Bearer ${login}`
 }
 
-/** Resolves with an answer of 2xx. Only the origin of `first` gets the login. */
+/** Follows redirects, and resolves with a 2xx response. Only the origin of `first` gets the login. */
 async function follow(first: URL, authorization: string | undefined, signal: AbortSignal): Promise<IncomingMessage> {
   for (let url = first, left: number = limits.redirectsMax; ; left--) {
     const login = url.origin === first.origin ? authorization : undefined
@@ -133,28 +133,28 @@ function get(url: URL, authorization: string | undefined, signal: AbortSignal): 
   const bare = Object.assign(new URL(url), { username: '', password: '' })
   const headers = { accept: '*/*', 'accept-encoding': 'identity', 'user-agent': 'keeper-agent' }
   return new Promise((resolve, reject) => {
-    const asked = (url.protocol === 'https:' ? httpsRequest : httpRequest)(bare, {
+    const request = (url.protocol === 'https:' ? httpsRequest : httpRequest)(bare, {
       headers: { ...headers, ...(authorization && { authorization }) },
       agent: proxy ? new HttpsProxyAgent(proxy, { signal }) : false,
-      // Behind the proxy's library, Node would compare the certificate of an address with `localhost`.
+      // With the proxy agent, Node would check the certificate of an IP address against `localhost`.
       checkServerIdentity: (_host, certificate) =>
         checkServerIdentity(url.hostname.replace(/^\[|\]$/g, ''), certificate),
       signal,
     })
     signal.addEventListener('abort', () => reject(signal.reason))
-    asked.on('proxyConnect', (answer: IncomingMessage) => {
+    request.on('proxyConnect', (answer: IncomingMessage) => {
       if (answer.statusCode !== 200) reject(refusal(`the proxy ${proxy?.host} answers ${answer.statusCode}`, answer))
     })
-    asked.on('response', resolve).on('error', (error) => {
+    request.on('response', resolve).on('error', (error) => {
       const where = `${url.host}${proxy ? ` through the proxy ${proxy.host}` : ''}`
-      const cure = /SELF_SIGNED|UNABLE_TO/.test(codeOf(error))
+      const hint = /SELF_SIGNED|UNABLE_TO/.test(codeOf(error))
         ? '; NODE_EXTRA_CA_CERTS of the agent adds an authority'
         : ''
       const reason = `cannot reach ${where}: ${reasonOf(error) || codeOf(error)}`
       if (signal.aborted) reject(signal.reason)
-      else if (/CERT|SIGNATURE/.test(codeOf(error))) reject(new Error(`${reason}${cure}`))
+      else if (/CERT|SIGNATURE/.test(codeOf(error))) reject(new Error(`${reason}${hint}`))
       else reject(new TransientError(reason))
     })
-    asked.end()
+    request.end()
   })
 }

@@ -1,11 +1,11 @@
-/** Tells the format of a file by its first bytes. */
+/** Detects the format of a file by its magic bytes. */
 
 import { closeSync, openSync, readSync } from 'node:fs'
 
 export const TAR_BLOCK_BYTES = 512
 
-/** The first bytes, in hex. The parallel `pzstd` begins with a frame to skip. */
-const marks = {
+/** The magic bytes, in hex. `pzstd` output begins with a skippable frame. */
+const magicBytes = {
   zip: /^504b(?:0304|0506|0708)/,
   gzip: /^1f8b08/,
   xz: /^fd377a585a00/,
@@ -15,9 +15,9 @@ const marks = {
   rar: /^526172211a07/,
 } as const
 
-export type Format = keyof typeof marks | 'tar'
+export type Format = keyof typeof magicBytes | 'tar'
 
-/** Old tar formats have no mark, but each header has the sum of its bytes. */
+/** Recognises a tar header by its checksum, because old tar formats have no magic bytes. */
 export function isTarHeader(block: Buffer): boolean {
   if (block.length < TAR_BLOCK_BYTES) return false
   const header = Buffer.from(block.subarray(0, TAR_BLOCK_BYTES))
@@ -33,5 +33,7 @@ export function formatOf(file: string): Format | undefined {
     closeSync(descriptor)
   }
   const hex = head.toString('hex', 0, 16)
-  return isTarHeader(head) ? 'tar' : (Object.keys(marks) as (keyof typeof marks)[]).find((one) => marks[one].test(hex))
+  return isTarHeader(head)
+    ? 'tar'
+    : (Object.keys(magicBytes) as (keyof typeof magicBytes)[]).find((one) => magicBytes[one].test(hex))
 }

@@ -1,4 +1,4 @@
-/** From the source of an artefact to a checked folder. It blocks, and changes the effective user, so only the installer runs it. */
+/** Installs an artefact into a verified folder. It blocks and changes the effective user, so it runs in a child. */
 
 import { existsSync, renameSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
@@ -6,26 +6,20 @@ import { fileNameOf, isTarName, isUrl } from '../wanted.js'
 import { formatOf } from './formats.js'
 import type { Installed, Job } from './job.js'
 import { copyLocal } from './local.js'
-import { Room, Tree } from './tree.js'
-
-export interface Copied {
-  readonly sum: string
-  readonly isFolder: boolean
-  readonly isPublic: boolean
-}
+import { DiskBudget, Tree } from './tree.js'
 
 /** Rejects with a reason for people. */
 export async function install(job: Job, onProgress: (text: string) => void): Promise<Installed> {
   const { artefact, work } = job
   const name = fileNameOf(artefact)
-  const room = new Room(work)
-  const copy = new Tree(join(work, 'copy'), room)
+  const budget = new DiskBudget(work)
+  const copy = new Tree(join(work, 'copy'), budget)
   const { sum, isFolder, isPublic } = isUrl(artefact.from)
     ? await (await import('./download.js')).download(job, copy, onProgress)
     : await copyLocal(job, copy)
   if (artefact.sha256 !== undefined && sum !== artefact.sha256.toLowerCase())
     throw new Error(`its sha256 is ${sum}, not ${artefact.sha256}`)
-  const tree = (!isFolder && !artefact.staysFile && (await unpacked(job, join(copy.root, name), room))) || copy
+  const tree = (!isFolder && !artefact.staysFile && (await unpacked(job, join(copy.root, name), budget))) || copy
   await tree.finish()
   const beside = join(tree.root, name)
   // A program may open the archive itself, although its command does not name it.
@@ -38,9 +32,9 @@ export async function install(job: Job, onProgress: (text: string) => void): Pro
 }
 
 /** Undefined for a file that is no archive. */
-async function unpacked({ artefact, work, user }: Job, file: string, room: Room): Promise<Tree | undefined> {
+async function unpacked({ artefact, work, user }: Job, file: string, budget: DiskBudget): Promise<Tree | undefined> {
   const format = formatOf(file)
-  const tree = new Tree(join(work, 'unpacked'), room)
+  const tree = new Tree(join(work, 'unpacked'), budget)
   if (format && (await (await import('./unpack.js')).unpack({ file, format, user }, tree))) return tree
   if (isTarName(fileNameOf(artefact))) throw new Error('it is no tar or zip archive')
   return undefined

@@ -1,4 +1,4 @@
-/** What the agent and its installer say to each other. */
+/** The messages between the agent and its installer process. */
 
 import type { AllowList, User } from '../allow-list.js'
 import type { WantedArtefact } from '../protocol.js'
@@ -13,12 +13,19 @@ export interface Job {
   readonly work: string
   /** The value of `artefact.login`, with its secrets. */
   readonly login?: string | undefined
-  /** A download without data for so long has stalled. */
+  /** A download without data for this long has stalled. */
   readonly stallMs: number
 }
 
+/** The outcome of copying or downloading the source of an artefact. */
+export interface Copied {
+  readonly sum: string
+  readonly isFolder: boolean
+  readonly isPublic: boolean
+}
+
 export interface Installed {
-  /** Below `work`: whole, checked and on disk. */
+  /** The result, below `work`: complete, verified and synced. */
   readonly folder: string
   /** Every user of the host could have read the source. */
   readonly isPublic: boolean
@@ -29,9 +36,9 @@ export type Notice =
   | { readonly installed: Installed }
   | { readonly reason: string; readonly retryAfterMs: number | undefined }
 
-/** A failure that another try may not have. */
+/** A failure that a retry may fix. */
 export class TransientError extends Error {
-  /** The wait that the server asks for, or 0. */
+  /** The server's Retry-After, or 0. */
   readonly retryAfterMs: number
 
   constructor(message: string, retryAfterMs = 0) {

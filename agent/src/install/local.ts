@@ -8,8 +8,7 @@ import { pathFrom, pathOf, type User, whyOutOfReach } from '../allow-list.js'
 import { isBelow } from '../bindings.js'
 import { codeOf } from '../errors.js'
 import { fileNameOf } from '../wanted.js'
-import type { Copied } from './install.js'
-import type { Job } from './job.js'
+import type { Copied, Job } from './job.js'
 import { specialFile, type Tree } from './tree.js'
 
 type Ids = Pick<User, 'uid' | 'gid'>
@@ -17,7 +16,7 @@ type Ids = Pick<User, 'uid' | 'gid'>
 const READ = constants.O_RDONLY | constants.O_NONBLOCK | constants.O_NOCTTY
 const nobody: Ids = { uid: 65_534, gid: 65_534 }
 
-/** `work` must be synchronous, and no other work may be in flight: the effective user is that of all threads. */
+/** Runs `work` as a user. It must be synchronous, with no I/O in flight, because the user changes for all threads. */
 function asUser<Result>({ uid, gid }: Ids, work: () => Result): Result {
   if (uid === process.getuid?.()) return work()
   process.setgroups?.([])
@@ -52,7 +51,7 @@ export async function copyLocal(job: Job, to: Tree): Promise<Copied> {
   }
 }
 
-/** A change of user stops all threads, so one change opens so many entries. */
+/** Entries are opened in batches, because each change of user stops all threads. */
 const BATCH_ENTRIES = 32
 const chunk = Buffer.allocUnsafe(1024 * 1024)
 
@@ -60,14 +59,14 @@ function* chunksOf(fd: number): Generator<Buffer> {
   for (let bytes = readSync(fd, chunk); bytes > 0; bytes = readSync(fd, chunk)) yield chunk.subarray(0, bytes)
 }
 
-/** Where a file is opened, and how a reason names it. */
-interface Place {
+/** `from` is the path to open, and `path` is the name for messages and for the copy. */
+interface SourcePath {
   readonly from: string
   readonly path: string
 }
 
 class Source {
-  /** Any user could open all that was opened. Only a role that runs as root asks. */
+  /** True while every user could read all files so far. It is tracked only for a role that runs as root. */
   isPublic: boolean
   readonly #user: User
   readonly #to: Tree
@@ -79,43 +78,43 @@ class Source {
     this.isPublic = user.uid === 0
   }
 
-  /** After a failure the installer ends, which closes what is open. */
-  open(places: readonly Place[], flags: number): { readonly fd: number; readonly path: string }[] {
+  /** Opens files as the user. A failure leaks descriptors, which is harmless because the installer then exits. */
+  open(items: readonly SourcePath[], flags: number): { readonly fd: number; readonly path: string }[] {
     try {
-      if (this.isPublic) asUser(nobody, () => places.map(({ from }) => closeSync(openSync(from, flags))))
+      if (this.isPublic) asUser(nobody, () => items.map(({ from }) => closeSync(openSync(from, flags))))
     } catch {
       this.isPublic = false
     }
-    return this.#asUser(places, ({ from, path }) => ({ fd: openSync(from, flags), path }))
+    return this.#asUser(items, ({ from, path }) => ({ fd: openSync(from, flags), path }))
   }
 
   copyFile(fd: number, path: string, withMode = 0): Promise<string> {
     const { mode, mtime, size } = fstatSync(fd)
-    this.#to.room.expect(size, 1)
+    this.#to.budget.expect(size, 1)
     return this.#to.save(path, { mode: mode | withMode, mtime }, chunksOf(fd))
   }
 
-  /** The sum of a folder is that of `sha256sum`'s lines for its files, in the order of their paths' bytes. */
+  /** Copies a folder. Its checksum is the SHA-256 of the `sha256sum` lines of its files, sorted bytewise by path. */
   async copyFolder(fd: number): Promise<string> {
     await this.#walk(fd, '.')
     const lines = this.#sums.sort((a, b) => a.path.compare(b.path)).map(({ path, sum }) => `${sum}  ${path}\n`)
     return createHash('sha256').update(lines.join('')).digest('hex')
   }
 
-  /** Each entry is opened from the descriptor of its folder, so a link that appears meanwhile leads nowhere. */
+  /** Opens each entry through its folder's descriptor, so that a link that is swapped in is never followed. */
   async #walk(folderFd: number, folder: string): Promise<void> {
     this.#to.folder(folder)
-    const [links, others]: [Place[], Place[]] = [[], []]
+    const [links, others]: [SourcePath[], SourcePath[]] = [[], []]
     for (const entry of readdirSync(pathOf({ fd: folderFd }), { withFileTypes: true })) {
-      const place = { from: `${pathOf({ fd: folderFd })}/${entry.name}`, path: `${folder}/${entry.name}` }
-      if (entry.isSymbolicLink()) links.push(place)
-      else if (entry.isFile() || entry.isDirectory()) others.push(place)
-      else throw specialFile(place.path)
+      const item = { from: `${pathOf({ fd: folderFd })}/${entry.name}`, path: `${folder}/${entry.name}` }
+      if (entry.isSymbolicLink()) links.push(item)
+      else if (entry.isFile() || entry.isDirectory()) others.push(item)
+      else throw specialFile(item.path)
     }
     for (const { path, target } of this.#asUser(links, ({ from, path }) => ({ path, target: readlinkSync(from) })))
       this.#to.link(path, target)
     for (let at = 0; at < others.length; at += BATCH_ENTRIES) {
-      // The installer must notice the end of its agent.
+      // Yields to the event loop, so that the installer notices when its agent exits.
       await nextTurn()
       for (const { fd, path } of this.open(others.slice(at, at + BATCH_ENTRIES), READ | constants.O_NOFOLLOW)) {
         const found = fstatSync(fd)
@@ -127,16 +126,16 @@ class Source {
     }
   }
 
-  #asUser<Result>(places: readonly Place[], read: (place: Place) => Result): Result[] {
-    const explained = (place: Place): Result => {
+  #asUser<Result>(items: readonly SourcePath[], read: (item: SourcePath) => Result): Result[] {
+    const explained = (item: SourcePath): Result => {
       try {
-        return read(place)
+        return read(item)
       } catch (cause) {
         const code = codeOf(cause)
-        if (code === 'ENOENT' || code === 'ENOTDIR') throw new Error(`${place.path} does not exist`, { cause })
-        throw code === 'EACCES' ? new Error(`user ${this.#user.name} may not read ${place.path}`, { cause }) : cause
+        if (code === 'ENOENT' || code === 'ENOTDIR') throw new Error(`${item.path} does not exist`, { cause })
+        throw code === 'EACCES' ? new Error(`user ${this.#user.name} may not read ${item.path}`, { cause }) : cause
       }
     }
-    return places.length === 0 ? [] : asUser(this.#user, () => places.map(explained))
+    return items.length === 0 ? [] : asUser(this.#user, () => items.map(explained))
   }
 }

@@ -4,13 +4,13 @@ import { reasonOf } from '../errors.js'
 import { install } from './install.js'
 import { type Job, type Notice, TransientError } from './job.js'
 
-const tell = (notice: Notice): void => void process.send?.(notice, undefined, undefined, () => {})
+const send = (notice: Notice): void => void process.send?.(notice, undefined, undefined, () => {})
 
 process.on('disconnect', () => process.exit())
 process.once('message', (job: Job) => {
-  install(job, (progress) => tell({ progress })).then(
-    (installed) => tell({ installed }),
+  install(job, (progress) => send({ progress })).then(
+    (installed) => send({ installed }),
     (error: unknown) =>
-      tell({ reason: reasonOf(error), retryAfterMs: error instanceof TransientError ? error.retryAfterMs : undefined }),
+      send({ reason: reasonOf(error), retryAfterMs: error instanceof TransientError ? error.retryAfterMs : undefined }),
   )
 })

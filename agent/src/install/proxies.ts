@@ -1,4 +1,4 @@
-/** Reads `https_proxy` and `no_proxy` as curl and Go do. Node's libraries for it know neither bare domains nor networks. */
+/** Reads `https_proxy` and `no_proxy` as curl and Go do. Node's libraries support neither bare domains nor CIDR. */
 
 import { BlockList, isIP } from 'node:net'
 
@@ -13,7 +13,7 @@ export function proxyFor(url: URL, env: NodeJS.ProcessEnv): URL | undefined {
   throw new Error(`the agent's ${name} is no http or https URL`)
 }
 
-/** `*`, a domain with its hosts, an address or a network. A port may follow a domain or an address. */
+/** Matches a `no_proxy` entry: `*`, a domain with its subdomains, an address or a network, with an optional port. */
 function covers(exception: string, url: URL): boolean {
   const bare = (host: string): string => host.replace(/^\[|\]$|\.$/g, '')
   const [, pattern = '', port] = (!isIP(exception) && /^(.*):(\d+)$/.exec(exception)) || ['', exception]

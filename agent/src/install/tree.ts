@@ -17,24 +17,24 @@ import { dirname, join } from 'node:path'
 import { limits } from '../limits.js'
 import { syncFile } from '../platform.js'
 
-/** Linux follows so many links in one path. */
+/** Linux's limit on symbolic links in one path. */
 const HOPS_MAX = 40
 
-/** Counts what an artefact takes. Its methods throw when that is too much. */
-export class Room {
+/** Counts the bytes and files of an artefact. Its methods throw above the limits, or if the disk would fill up. */
+export class DiskBudget {
   readonly #folder: string
   readonly #blockBytes: number
   #bytes = 0
   #files = 0
-  /** Others write to the disk too, so it is asked again at this count of bytes. */
-  #lookAtBytes = 0
+  /** Free space is checked again at this byte count, because other programs write to the disk too. */
+  #recheckAtBytes = 0
 
   constructor(folder: string) {
     this.#folder = folder
     this.#blockBytes = statfsSync(folder).bsize
   }
 
-  /** Would so much more fit? */
+  /** Throws unless this many more bytes and files would fit. */
   expect(bytes: number, files: number): void {
     const more = this.#withinLimits(bytes, files)
     const { bavail, bsize, ffree, files: inodes } = statfsSync(this.#folder)
@@ -45,9 +45,9 @@ export class Room {
 
   take(bytes: number, files: number): void {
     const more = this.#withinLimits(bytes, files)
-    if (this.#bytes + more > this.#lookAtBytes) {
+    if (this.#bytes + more > this.#recheckAtBytes) {
       this.expect(bytes, files)
-      this.#lookAtBytes = this.#bytes + more + limits.diskLookBytes
+      this.#recheckAtBytes = this.#bytes + more + limits.diskLookBytes
     }
     this.#bytes += more
     this.#files += files
@@ -75,16 +75,16 @@ export interface FileFacts {
 
 type Entry = 'folder' | 'file' | { readonly target: string }
 
-/** Its methods take the paths of an archive as they are, and throw with a reason for people. */
+/** The folder that an artefact is written to. Its methods take untrusted archive paths, and throw for unsafe ones. */
 export class Tree {
   readonly root: string
-  readonly room: Room
+  readonly budget: DiskBudget
   /** By the path without `.` and empty parts. The root is `.`. */
   readonly #entries = new Map<string, Entry>([['.', 'folder']])
 
-  constructor(root: string, room: Room) {
+  constructor(root: string, budget: DiskBudget) {
     this.root = root
-    this.room = room
+    this.budget = budget
     mkdirSync(root, 0o755)
   }
 
@@ -100,12 +100,12 @@ export class Tree {
     mkdirSync(this.#add(path, 'folder'), 0o755)
   }
 
-  /** Nothing is setuid, and only the agent may write. The mode of the root decides who reads. */
+  /** Creates a file. It is never setuid, and only the agent may write it. The root's mode decides who may read. */
   file(path: string, { mode, mtime }: FileFacts): FileWriter {
     const descriptor = openSync(this.#add(inside(path), 'file'), 'wx', mode & 0o111 ? 0o755 : 0o644)
     return {
       write: (chunk) => {
-        this.room.take(chunk.length, 0)
+        this.budget.take(chunk.length, 0)
         writeFileSync(descriptor, chunk)
       },
       end() {
@@ -150,7 +150,7 @@ export class Tree {
     if (found === 'file') linkSync(join(this.root, inside(to)), at)
   }
 
-  /** Checks and makes the symbolic links, then syncs: after a loss of power an artefact must not have empty files. */
+  /** Checks and creates the symbolic links, then fsyncs all files, so that a power failure leaves none empty. */
   async finish(): Promise<void> {
     const paths: string[] = []
     for (const [path, entry] of this.#entries)
@@ -167,19 +167,19 @@ export class Tree {
     await Promise.all([syncing(), syncing(), syncing(), syncing()])
   }
 
-  /** Returns where the entry goes. A later entry of an archive replaces an earlier one. */
+  /** Registers an entry, and returns its path on disk. A later entry of an archive replaces an earlier one. */
   #add(path: string, entry: Entry): string {
     const before = this.#entries.get(path)
     if (before === 'folder') throw clash(path, entry)
     if (path.length > limits.linkCharsMax) throw new Error(`the path ${path.slice(0, 100)}… is too long`)
     this.folder(dirname(path))
-    this.room.take(0, 1)
+    this.budget.take(0, 1)
     if (before === 'file') unlinkSync(join(this.root, path))
     this.#entries.set(path, entry)
     return join(this.root, path)
   }
 
-  /** Follows a link as the kernel will, part by part and through other links. */
+  /** Throws if a link leaves the tree. It resolves the link as the kernel will, through other links. */
   #requireInside(link: string): void {
     const [at, ahead] = [[] as string[], link.split('/').reverse()]
     const through: string[] = []
@@ -205,11 +205,11 @@ function inside(path: string): string {
 }
 
 function leadsOut(link: string, through: readonly string[]): Error {
-  const cure = /(?:^|\/)bin\/python[\d.]*$/.test(link)
+  const hint = /(?:^|\/)bin\/python[\d.]*$/.test(link)
     ? 'make the venv with python3 -m venv --copies'
     : 'pack the file itself, or a relative link to a file inside'
   const way = through.length > 3 ? [through[0], '…', through.at(-1)] : through
-  return new Error(`the link ${link} leads out of the artefact (${way.join(' → ')}): ${cure}`)
+  return new Error(`the link ${link} leads out of the artefact (${way.join(' → ')}): ${hint}`)
 }
 
 const clash = (path: string, other: Entry): Error =>

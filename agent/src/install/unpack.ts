@@ -1,4 +1,4 @@
-/** Reads tar and zip archives into a tree. Each is measured first, so that one beyond a limit takes no room on the disk. */
+/** Unpacks tar and zip archives. Each is measured first, so that an oversized one never reaches the disk. */
 
 import { isUtf8 } from 'node:buffer'
 import { spawn } from 'node:child_process'
@@ -33,7 +33,7 @@ export async function unpack(archive: Archive, tree: Tree): Promise<boolean> {
   const total = { bytes: 0, files: 0 }
   await readTar(archive, ({ size }) => {
     total.bytes += size
-    tree.room.expect(total.bytes, ++total.files)
+    tree.budget.expect(total.bytes, ++total.files)
   })
   await readTar(archive, (entry) => addEntry(entry, tree))
   return true
@@ -55,7 +55,7 @@ async function* decompressed({ file, format, user }: Archive): AsyncGenerator<Bu
       bytes.destroy()
     }
   }
-  // As with tar itself, the host's program of that name does it: Node 20 has none of these formats.
+  // Node 20 cannot read these formats, so the host's program of that name decompresses, as it does for tar.
   const input = openSync(file, 'r')
   const child = spawn(format, ['-dc'], {
     stdio: [input, 'pipe', 'pipe'],
@@ -71,8 +71,8 @@ async function* decompressed({ file, format, user }: Archive): AsyncGenerator<Bu
   const ended = Promise.all([once(child, 'close'), child.stderr && text(child.stderr)])
   try {
     if (child.stdout) yield* child.stdout
-    const [[code], said] = await ended
-    if (code !== 0) throw damaged(said?.trim().split('\n')[0] || `${format} failed`)
+    const [[code], stderr] = await ended
+    if (code !== 0) throw damaged(stderr?.trim().split('\n')[0] || `${format} failed`)
   } finally {
     child.kill('SIGKILL')
   }
@@ -87,7 +87,7 @@ async function holdsTar(archive: Archive): Promise<boolean> {
   return isTarHeader(head)
 }
 
-/** `take` may listen for the data of its entry. The parser works within `write`, so what `take` throws ends the reading. */
+/** Calls `take` for each entry, which may listen for its data. Parsing is synchronous, so a throw ends the read. */
 async function readTar(archive: Archive, take: (entry: ReadEntry) => void): Promise<void> {
   const parser = new Parser({
     onwarn(_code, message) {
@@ -99,14 +99,14 @@ async function readTar(archive: Archive, take: (entry: ReadEntry) => void): Prom
     },
   })
   parser.on('ignoredEntry', ({ path, type }: ReadEntry) => {
-    const cure = type === 'SparseFile' ? ': pack it without --sparse' : ''
-    if (type !== 'TapeVolumeHeader') throw new Error(`${path} is a tar entry of the type ${type}${cure}`)
+    const hint = type === 'SparseFile' ? ': pack it without --sparse' : ''
+    if (type !== 'TapeVolumeHeader') throw new Error(`${path} is a tar entry of the type ${type}${hint}`)
   })
   let [bytes, isOver] = [0, false]
   parser.on('eof', () => {
     isOver = true
   })
-  // It reads on behind the last entry, because the checksum of the compression stands at the end.
+  // Reads past the last entry, because the compression's checksum is at the end.
   for await (const chunk of decompressed(archive)) {
     bytes += chunk.length
     if (bytes > limits.artefactBytesMax) throw new Error(`it takes more than ${limits.artefactBytesMax} bytes`)
@@ -138,7 +138,7 @@ async function unzip(file: string, tree: Tree): Promise<void> {
     throw damaged(cause)
   })
   try {
-    tree.room.expect(0, zip.entryCount)
+    tree.budget.expect(0, zip.entryCount)
     const entries: Entry[] = []
     try {
       for await (const entry of zip.eachEntry()) entries.push(entry)
@@ -146,7 +146,7 @@ async function unzip(file: string, tree: Tree): Promise<void> {
       throw damaged(cause)
     }
     const bytes = entries.reduce((sum, { uncompressedSize }) => sum + uncompressedSize, 0)
-    tree.room.expect(bytes, entries.length)
+    tree.budget.expect(bytes, entries.length)
     for (const entry of entries) await addZipEntry(zip, entry, tree)
   } finally {
     zip.close()
@@ -154,7 +154,7 @@ async function unzip(file: string, tree: Tree): Promise<void> {
 }
 
 async function addZipEntry(zip: ZipFile, entry: Entry, tree: Tree): Promise<void> {
-  // Info-ZIP and macOS write UTF-8 without saying so.
+  // Info-ZIP and macOS write UTF-8 names without setting the flag.
   const flags = isUtf8(entry.fileNameRaw) ? UTF8_FLAG : 0
   const path = getFileNameLowLevel(flags, entry.fileNameRaw, entry.extraFields, false)
   // An archive from Windows does not say which files are programs.
