@@ -10,7 +10,7 @@ export function followParent(pid: number, onEnd: () => void): () => void {
   return () => clearInterval(timer)
 }
 
-/** `npx` runs a command in a shell, and ends that shell alone: without this, `keeper serve` would run on. */
+/** `npx` runs a command in a shell and kills only that shell. Without this, `keeper serve` would keep running. */
 export function followShell(stop: () => void): () => void {
   return process.env.npm_lifecycle_event === 'npx' ? followParent(process.ppid, stop) : () => {}
 }

@@ -1,4 +1,4 @@
-/** Starts the command line in a Node that has the flags of KEEPER_NODE_FLAGS. */
+/** Starts the command line, and first restarts Node with the flags of KEEPER_NODE_FLAGS if that is set. */
 
 import { platform } from '../base/platform.js'
 import { followParent, followShell } from './follow-parent.js'
@@ -18,13 +18,15 @@ export async function launch(args: readonly string[]): Promise<number> {
   return run(args)
 }
 
-/** Node reads most flags only at its start. The new Node replaces this process where it can, and is a child elsewhere. */
+/**
+ * Node reads most flags only at startup. The new Node replaces this process if it can, and otherwise runs as a child.
+ */
 async function relaunch(flags: readonly string[]): Promise<number> {
   const argv = [process.execPath, ...process.execArgv, ...flags, ...process.argv.slice(1)]
   const env = { ...process.env, KEEPER_LAUNCHER_PID: String(process.pid) }
   if (platform.hasExec) execve?.(process.execPath, argv, env)
   const { Child } = await import('./exec/child.js')
-  const child = await Child.start(argv, { env, tell: console.error })
+  const child = await Child.start(argv, { env, log: console.error })
   followShell(() => child.signal('SIGTERM'))
   return child.ended
 }

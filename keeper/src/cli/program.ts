@@ -7,7 +7,7 @@ import { withOverview } from './help.js'
 import { exitCodeOf } from './output/exit-codes.js'
 import { createOutput } from './output/output.js'
 
-/** The program with all its commands. `env` gives defaults of options. */
+/** The program with all its commands. `env` supplies the defaults of options. */
 export const createProgram = async (env: NodeJS.ProcessEnv = process.env): Promise<Command> =>
   withCommands(bareProgram(env), await loadCommands())
 
@@ -49,12 +49,12 @@ function bareProgram(env: NodeJS.ProcessEnv): Command {
     .showSuggestionAfterError()
     .showHelpAfterError('(add --help for usage)')
     .configureOutput({
-      outputError: (text) => createOutput(false).error(hanging(text.replace(/-----BEGIN[^']*/g, '-----BEGIN…'))),
+      outputError: (text) => createOutput(false).error(indentedLines(text.replace(/-----BEGIN[^']*/g, '-----BEGIN…'))),
     })
     .exitOverride()
     .hook('preAction', (_, command) => {
-      refuseNothing(command)
-      return refuseContents(command)
+      refuseBlanks(command)
+      return refuseInlineKeys(command)
     })
 }
 
@@ -64,14 +64,16 @@ function withCommands(program: Command, commands: readonly Command[]): Command {
   return program
 }
 
-/** An option that a command has itself is no global one there: `keeper discover --key`. Its variable still counts. */
-function leaveOptions(program: Command, command: Command | undefined): void {
+/**
+ * Removes the global options that the command defines itself, such as `discover --key`. Their variables still apply.
+ */
+function removeShadowedOptions(program: Command, command: Command | undefined): void {
   const own = new Set(command?.options.map(({ long }) => long))
   const left = program.options.filter(({ long }) => !own.has(long))
   ;(program.options as Option[]).splice(0, program.options.length, ...left)
 }
 
-/** Subcommands report wrong usage in the same way. */
+/** Copies the parent's help and error settings to a command and its subcommands. */
 function inherit(command: Command, parent: Command): Command {
   command.copyInheritedSettings(parent)
   for (const child of command.commands) inherit(child, command)
@@ -79,20 +81,20 @@ function inherit(command: Command, parent: Command): Command {
 }
 
 /** Ignores a closed pipe, as in `keeper … | head`. Rethrows every other error. */
-function readerGone(error: NodeJS.ErrnoException): void {
+function ignoreClosedPipe(error: NodeJS.ErrnoException): void {
   if (error.code !== 'EPIPE') throw error
 }
 
 /** Runs the command line; returns the exit code. */
 export async function run(argv: readonly string[]): Promise<number> {
-  for (const stream of [process.stdout, process.stderr]) stream.on('error', readerGone)
+  for (const stream of [process.stdout, process.stderr]) stream.on('error', ignoreClosedPipe)
   const program = bareProgram(process.env)
   try {
-    // ends here with --version
+    // --version exits here, before any command is loaded.
     const [name] = bareProgram(process.env).parseOptions([...argv]).operands
     tuneHeap(name)
     const commands = await loadCommands(name)
-    leaveOptions(
+    removeShadowedOptions(
       program,
       commands.find((command) => command.name() === name),
     )
@@ -104,8 +106,8 @@ export async function run(argv: readonly string[]): Promise<number> {
   }
 }
 
-/** Further lines of an error are indented, so that none passes for a message of its own. */
-const hanging = (text: string): string[] =>
+/** Indents the later lines of an error, so that none looks like a separate message. */
+const indentedLines = (text: string): string[] =>
   text
     .trimEnd()
     .split('\n')
@@ -115,53 +117,53 @@ function report(error: KeeperError, json: boolean): number {
   const output = createOutput(json, process.stderr)
   if (json) output.value({ error: { code: error.code, message: error.message, ...error.details } })
   else {
-    output.error(hanging(`keeper: ${error.message} (${error.code})\n${error.kind.fix}`))
+    output.error(indentedLines(`keeper: ${error.message} (${error.code})\n${error.kind.fix}`))
     if (error.code === 'E_INTERNAL' && process.env.KEEPER_DEBUG)
-      output.error(hanging(`${error.stack}\n${String(error.cause)}`))
+      output.error(indentedLines(`${error.stack}\n${String(error.cause)}`))
   }
   return error.kind.exit
 }
 
-/** Options and commands that take an empty text: the whole value, every key, a value of no bytes. */
-const mayBeNothing = new Set(['get --path', 'kv put', 'kv get', 'kv remove', 'kv del', 'kv watch'])
+/** The options and commands that accept an empty string, which means the whole value, every key, or an empty value. */
+const mayBeBlank = new Set(['get --path', 'kv put', 'kv get', 'kv remove', 'kv del', 'kv watch'])
 
 /**
- * Refuses empty and blank options and arguments, because they come from unset variables of scripts. They mean neither the
- * default nor the current folder. Throws E_INVALID_ARGUMENT.
+ * Refuses blank options and arguments, because they usually come from an unset shell variable. Throws
+ * E_INVALID_ARGUMENT.
  */
-function refuseNothing(command: Command): void {
-  for (let of: Command | null = command; of; of = of.parent) refuseOptions(of, command)
-  if (mayBeNothing.has(nameOf(command))) return
+function refuseBlanks(command: Command): void {
+  for (let owner: Command | null = command; owner; owner = owner.parent) refuseBlankOptions(owner, command)
+  if (mayBeBlank.has(nameOf(command))) return
   command.registeredArguments.forEach((argument, at) => {
-    if (!argument.variadic && isNothing(command.args[at])) throw nothing(`<${argument.name()}>`, argument.required)
+    if (!argument.variadic && isBlank(command.args[at])) throw blankError(`<${argument.name()}>`, argument.required)
   })
 }
 
-function refuseOptions(of: Command, command: Command): void {
-  for (const option of of.options) {
+function refuseBlankOptions(owner: Command, command: Command): void {
+  for (const option of owner.options) {
     const key = option.attributeName()
     const flag = option.long ?? option.flags
-    if (of.getOptionValueSource(key) !== 'cli' || mayBeNothing.has(`${nameOf(command)} ${flag}`)) continue
-    if ([of.getOptionValue(key)].flat().some(isNothing)) throw nothing(flag, option.mandatory)
+    if (owner.getOptionValueSource(key) !== 'cli' || mayBeBlank.has(`${nameOf(command)} ${flag}`)) continue
+    if ([owner.getOptionValue(key)].flat().some(isBlank)) throw blankError(flag, option.mandatory)
   }
 }
 
-const isNothing = (given: unknown): boolean => typeof given === 'string' && given.trim() === ''
+const isBlank = (given: unknown): boolean => typeof given === 'string' && given.trim() === ''
 
 /**
- * Refuses options and arguments that hold a key in place of the name of its file, before any message shows them. Throws
+ * Refuses a key or certificate that is given instead of its file name, before an error message can print it. Throws
  * E_INVALID_ARGUMENT.
  */
-async function refuseContents(command: Command): Promise<void> {
+async function refuseInlineKeys(command: Command): Promise<void> {
   const { fileNameTrouble } = await import('@keeper/proto/wire')
   const namesFile = /[<[](file|dir|path)[>\]]/
   const given: [string, unknown][] = command.registeredArguments.map((argument, at) => [
     `<${argument.name()}>`,
     command.args[at],
   ])
-  for (let of: Command | null = command; of; of = of.parent)
-    for (const option of of.options)
-      given.push([option.flags.replace(/^-\w, /, ''), of.getOptionValue(option.attributeName())])
+  for (let owner: Command | null = command; owner; owner = owner.parent)
+    for (const option of owner.options)
+      given.push([option.flags.replace(/^-\w, /, ''), owner.getOptionValue(option.attributeName())])
   for (const [name, value] of given) {
     const trouble =
       namesFile.test(name) && typeof value === 'string' && fileNameTrouble(name.replace(/ [<[].*/, ''), value)
@@ -175,5 +177,5 @@ function nameOf(command: Command): string {
   return above?.parent ? `${nameOf(above)} ${command.name()}` : command.name()
 }
 
-const nothing = (what: string, isNeeded: boolean): KeeperError =>
+const blankError = (what: string, isNeeded: boolean): KeeperError =>
   new KeeperError('E_INVALID_ARGUMENT', `${what} is empty: give it a value${isNeeded ? '' : ', or leave it out'}`)

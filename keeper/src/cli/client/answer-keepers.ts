@@ -4,7 +4,7 @@ import { type AgentAnswer, fromPlain, type Plain, toPlain } from '@keeper/proto'
 import { limits } from '../../base/limits.js'
 import { KeeperClient } from './client.js'
 
-/** Lets each keeper ask an agent that has no session, until `signal` aborts. Never rejects. */
+/** Answers each keeper's requests to an agent that has no session, until `signal` aborts. Never rejects. */
 export async function answerKeepers(
   host: string,
   { endpoints, tls, tokenFile }: AgentOptions['connection'],
@@ -31,7 +31,7 @@ export async function answerKeepers(
   const serve = async (endpoint: string): Promise<void> => {
     for (; !signal.aborted; await sleep(limits.agentAnswerMs)) {
       const client = new KeeperClient([endpoint], options)
-      // The agent's session tells why a keeper cannot be reached.
+      // The agent's session already logs why a keeper is unreachable.
       await follow(client).catch(() => {})
       client.close()
     }

@@ -15,19 +15,19 @@ import {
 import { readToken, type TokenSource, tokenHeader } from '@keeper/proto/wire'
 import { GrpcStatus, isErrorCode, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
-import { isKeeperFailure, newRequestId, untilAnswered } from './repeating.js'
+import { isKeeperFailure, newRequestId, withRetries } from './retry.js'
 
-/** As in session/grpc/calls.ts. */
+/** The metadata key of the request id. It must match session/grpc/calls.ts. */
 const REQUEST_ID = 'keeper-request-id'
 /** Trailer that carries a serialized keeper.v1.Status. */
 const ERROR_TRAILER = 'keeper-error-bin'
 
-/** The answers of a call. */
-export interface Answers<Response> extends AsyncIterable<Response> {
+/** The response stream of a call. */
+export interface ResponseStream<Response> extends AsyncIterable<Response> {
   cancel(): void
 }
 
-export interface StreamCall<Request, Response> extends Answers<Response> {
+export interface StreamCall<Request, Response> extends ResponseStream<Response> {
   write<Given extends Request>(request: Exact<Given, Request>): Promise<void>
   end(): void
 }
@@ -37,7 +37,7 @@ export interface ClientOptions extends TokenSource {
   readonly tls?: TlsFiles | undefined
 }
 
-interface Ask {
+interface UnaryCall {
   readonly service: ServiceName
   readonly method: string
   readonly request: object
@@ -46,11 +46,11 @@ interface Ask {
 }
 
 /**
- * One-shot calls to the first keeper that answers. Every failure is a KeeperError: the keeper's own when it sent one,
- * E_CONNECTION when no keeper answers, E_TLS when certificates do not fit, E_TIMEOUT past the deadline.
+ * A gRPC client that fails over between keepers. Every failure is a KeeperError: the keeper's own if it sent one,
+ * E_CONNECTION if no keeper responds, E_TLS if the certificates do not match, E_TIMEOUT after the deadline.
  */
 export class KeeperClient {
-  /** Those that failed last stand at the end. */
+  /** In the order in which they are tried. An endpoint that fails moves to the end. */
   #endpoints: readonly string[]
   readonly #closed = new AbortController()
   readonly #failing = new Set<string>()
@@ -67,8 +67,8 @@ export class KeeperClient {
   }
 
   /**
-   * Asks endpoint after endpoint until one answers, each for `waitMs`. The request has an id, so that a keeper carries
-   * it out once.
+   * Tries the endpoints in order until one responds, each with a timeout of `waitMs`. All attempts share a request id,
+   * so the request is executed once.
    */
   call<
     Service extends ServiceName,
@@ -81,38 +81,38 @@ export class KeeperClient {
     waitMs: number = this.#deadlineMs,
   ): Promise<ResponseOf<Service, Method>> {
     const requestId = newRequestId()
-    return untilAnswered((reached) => this.#askEach({ service, method, request, requestId, waitMs }, reached), {
+    return withRetries((reached) => this.#tryEndpoints({ service, method, request, requestId, waitMs }, reached), {
       client: this,
       signal: this.#closed.signal,
     })
   }
 
-  /** Does a keeper take connections that has not failed since the last answer? */
+  /** True if a keeper that has not failed since the last response accepts a connection. */
   async hasAnother(): Promise<boolean> {
     return (await this.#firstReady(this.#endpoints.filter((each) => !this.#failing.has(each)))) !== undefined
   }
 
-  async #askEach<Response>(ask: Ask, reached: () => void): Promise<Response> {
-    const quick = await this.#firstReady()
-    if (quick !== undefined) reached()
+  async #tryEndpoints<Response>(ask: UnaryCall, reached: () => void): Promise<Response> {
+    const ready = await this.#firstReady()
+    if (ready !== undefined) reached()
     let last = new KeeperError('E_CONNECTION', 'no endpoint given')
-    for (const endpoint of quick === undefined ? this.#endpoints : inFront(quick, this.#endpoints)) {
+    for (const endpoint of ready === undefined ? this.#endpoints : inFront(ready, this.#endpoints)) {
       try {
         const response = await this.#unary<Response>(endpoint, ask)
         this.#failing.clear()
         return response
       } catch (error) {
-        this.#failed(endpoint, error as KeeperError)
-        last = await this.#explained(error as KeeperError, endpoint)
-        // The caller must know that a keeper got the request, before the next one is asked.
-        if (endpoint === quick && last.code !== 'E_TLS') throw last
+        this.#markFailed(endpoint, error as KeeperError)
+        last = await this.#withTlsDiagnosis(error as KeeperError, endpoint)
+        // This keeper may have received the request, so the caller decides whether to retry.
+        if (endpoint === ready && last.code !== 'E_TLS') throw last
         if (last.code !== 'E_CONNECTION' && last.code !== 'E_STOPPED' && last.code !== 'E_TLS') throw last
       }
     }
     throw last
   }
 
-  /** A server's stream of answers to one request, from the first endpoint that connects. */
+  /** Opens a server stream at the first endpoint that connects. */
   async watch<
     Service extends ServiceName,
     Method extends MethodOf<Service, 'serverStream'>,
@@ -121,7 +121,7 @@ export class KeeperClient {
     service: Service,
     method: Method,
     request: Exact<Given, RequestOf<Service, Method>>,
-  ): Promise<Answers<ResponseOf<Service, Method>>> {
+  ): Promise<ResponseStream<ResponseOf<Service, Method>>> {
     const { client, definition, endpoint } = await this.#connected(service, method)
     const call = client.makeServerStreamRequest(
       definition.path,
@@ -130,10 +130,10 @@ export class KeeperClient {
       request,
       this.#metadata(endpoint),
     )
-    return readable(call, call, (error) => this.#failed(endpoint, error))
+    return wrapStream(call, call, (error) => this.#markFailed(endpoint, error))
   }
 
-  /** A stream of requests, and its answers. With an id the request may be sent again, in another stream. */
+  /** Opens a bidirectional stream. With `requestId` the request can safely be sent again in another stream. */
   async stream<Service extends ServiceName, Method extends MethodOf<Service, 'clientStream' | 'bidi'>>(
     service: Service,
     method: Method,
@@ -146,24 +146,24 @@ export class KeeperClient {
       definition.responseDeserialize,
       this.#metadata(endpoint, requestId),
     )
-    return readable(call, call, (error) => this.#failed(endpoint, error))
+    return wrapStream(call, call, (error) => this.#markFailed(endpoint, error))
   }
 
-  /** The next call begins with another keeper: one that hangs or is cut off still has its connection. */
-  #failed(endpoint: string, error: KeeperError): void {
+  /** Moves the endpoint to the end, because a hung or partitioned keeper still looks connected. */
+  #markFailed(endpoint: string, error: KeeperError): void {
     if (!isKeeperFailure(error)) return
     this.#failing.add(endpoint)
     this.#endpoints = [...this.#endpoints.filter((each) => each !== endpoint), endpoint]
   }
 
-  /** Calls that are being repeated fail. */
+  /** Closes all connections. Calls that are being retried fail. */
   close(): void {
     this.#closed.abort()
     for (const client of this.#clients.values()) client.close()
   }
 
-  #unary<Response>(endpoint: string, { service, method, request, requestId, waitMs }: Ask): Promise<Response> {
-    const definition = method_(service, method)
+  #unary<Response>(endpoint: string, { service, method, request, requestId, waitMs }: UnaryCall): Promise<Response> {
+    const definition = methodDefinition(service, method)
     return new Promise((resolve, reject) => {
       this.#client(endpoint).makeUnaryRequest(
         definition.path,
@@ -172,15 +172,15 @@ export class KeeperClient {
         request,
         this.#metadata(endpoint, requestId),
         { deadline: Date.now() + waitMs },
-        (error, response) => (error ? reject(asTyped(error, endpoint)) : resolve(response as Response)),
+        (error, response) => (error ? reject(fromGrpcError(error, endpoint)) : resolve(response as Response)),
       )
     })
   }
 
   async #connected(service: ServiceName, method: string) {
-    const quick = await this.#firstReady()
-    const definition = method_(service, method)
-    if (quick !== undefined) return { client: this.#client(quick), definition, endpoint: quick }
+    const ready = await this.#firstReady()
+    const definition = methodDefinition(service, method)
+    if (ready !== undefined) return { client: this.#client(ready), definition, endpoint: ready }
     let last = new KeeperError('E_CONNECTION', 'no endpoint given')
     for (const endpoint of this.#endpoints) {
       const client = this.#client(endpoint)
@@ -188,7 +188,7 @@ export class KeeperClient {
         client.waitForReady(Date.now() + this.#deadlineMs, done),
       )
       if (!error) return { client, definition, endpoint }
-      last = await this.#explained(
+      last = await this.#withTlsDiagnosis(
         new KeeperError('E_CONNECTION', `no keeper answers at ${endpoint}`, { endpoint }, { cause: error }),
         endpoint,
       )
@@ -224,7 +224,7 @@ export class KeeperClient {
   }
 
   /** Finds out whether TLS is the reason, because gRPC reports an untrusted certificate as a missing keeper. */
-  async #explained(error: KeeperError, endpoint: string): Promise<KeeperError> {
+  async #withTlsDiagnosis(error: KeeperError, endpoint: string): Promise<KeeperError> {
     if (error.code !== 'E_CONNECTION') return error
     const trouble = await tlsTrouble(endpoint, this.#tls, limits.tlsTroubleMs)
     return trouble === undefined ? error : new KeeperError('E_TLS', trouble, { endpoint }, { cause: error })
@@ -240,7 +240,7 @@ export class KeeperClient {
       'grpc.enable_http_proxy': 0,
       'grpc.initial_reconnect_backoff_ms': 100,
       'grpc.max_reconnect_backoff_ms': 1_000,
-      // A host that lost its power closes no connection.
+      // Keepalives detect a host that lost power, which never closes its connections.
       'grpc.keepalive_time_ms': 10_000,
       'grpc.keepalive_timeout_ms': 20_000,
     })
@@ -249,7 +249,7 @@ export class KeeperClient {
   }
 }
 
-/** Does the channel connect before the deadline? False as soon as the first try fails. */
+/** True if the channel connects before the deadline. False as soon as the first attempt fails. */
 async function isReady(channel: ReturnType<grpc.Client['getChannel']>, deadline: number): Promise<boolean> {
   for (;;) {
     const state = channel.getConnectivityState(true)
@@ -265,14 +265,14 @@ const inFront = (first: string, all: readonly string[]): readonly string[] => [
   ...all.filter((each) => each !== first),
 ]
 
-const method_ = (service: ServiceName, method: string) => {
+const methodDefinition = (service: ServiceName, method: string) => {
   const definition = services[service][method]
   if (!definition) throw new KeeperError('E_INTERNAL', `no method ${service}.${method}`)
   return definition
 }
 
-/** A gRPC failure as the KeeperError it carries, or the nearest one. */
-export function asTyped(error: grpc.ServiceError, endpoint: string): KeeperError {
+/** Converts a gRPC failure to the KeeperError in its trailer, or to the closest match. */
+export function fromGrpcError(error: grpc.ServiceError, endpoint: string): KeeperError {
   const trailer = error.metadata?.get(ERROR_TRAILER)[0]
   if (trailer instanceof Buffer) {
     const sent = statusCodec.decode(trailer)
@@ -311,13 +311,13 @@ function fromProxy(error: grpc.ServiceError, endpoint: string): KeeperError | un
   return new KeeperError(code, message, { endpoint }, { cause: error })
 }
 
-/** A proxy whose keeper dies resets the stream, which gRPC calls cancelled or internal. */
+/** True if the connection broke. When a keeper behind a proxy dies, gRPC reports `cancelled` or `internal`. */
 const isBroken = ({ code, details }: grpc.ServiceError): boolean =>
   code === GrpcStatus.unavailable ||
   code === GrpcStatus.cancelled ||
   (code === GrpcStatus.internal && details.includes('RST_STREAM'))
 
-function readable<Request, Response>(
+function wrapStream<Request, Response>(
   call: AsyncIterable<Response> & { cancel(): void; getPeer(): string },
   writer: object,
   onError: (error: KeeperError) => void,
@@ -328,7 +328,7 @@ function readable<Request, Response>(
     write: (request) =>
       new Promise((resolve, reject) =>
         duplex.write(request, (error?: Error | null) =>
-          error ? reject(asTyped(error as grpc.ServiceError, call.getPeer())) : resolve(),
+          error ? reject(fromGrpcError(error as grpc.ServiceError, call.getPeer())) : resolve(),
         ),
       ),
     end: () => duplex.end(),
@@ -341,7 +341,7 @@ function readable<Request, Response>(
         yield* call
       } catch (error) {
         if (isCancelled) return
-        const typed = asTyped(error as grpc.ServiceError, call.getPeer())
+        const typed = fromGrpcError(error as grpc.ServiceError, call.getPeer())
         onError(typed)
         throw typed
       }

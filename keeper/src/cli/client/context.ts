@@ -7,9 +7,9 @@ import { followShell } from '../follow-parent.js'
 import { parseEndpoints } from '../input/arguments.js'
 import { exitWith } from '../output/exit-codes.js'
 import { createOutput, type Output } from '../output/output.js'
-import { type Client, LateClient } from './late-client.js'
+import { type Client, LazyClient } from './lazy-client.js'
 
-/** What every command works with; created once per run, closed at its end. */
+/** The client and output of one run of a command. */
 export interface Context {
   readonly output: Output
   readonly client: Client
@@ -35,16 +35,17 @@ export interface GlobalOptions {
   tokenFile?: string
 }
 
-/** Runs a command's action with a context and closes what it opened. */
+/** A command's action. It resolves with the exit code. */
 export type Action = (context: Context, ...rest: never[]) => Promise<number | undefined>
 
+/** Wraps an action for commander: creates its context, records its exit code, and closes the client. */
 export function withContext<Options, Args extends unknown[]>(
   body: (context: Context, args: Args, options: Options) => Promise<number | undefined>,
   { outlivesReader = false }: ContextOptions = {},
 ): (...received: unknown[]) => Promise<void> {
   return async (...received) => {
     const command = received.at(-1) as Command
-    // A command may have an option of the same name as one for all commands: `discover --key`.
+    // A command's own option hides the global option of the same name, as in `discover --key`.
     const globals = command.optsWithGlobals<Options & GlobalOptions>()
     for (const own of command.options) Reflect.deleteProperty(globals, own.attributeName())
     const options = { ...globals, ...(command.opts() as Options) }
@@ -55,7 +56,7 @@ export function withContext<Options, Args extends unknown[]>(
     const unfollow = followShell(stop)
     if (!outlivesReader) process.stdout.once('error', stop)
     const endpoints = parseEndpoints(options.endpoints)
-    const client = new LateClient(endpoints, {
+    const client = new LazyClient(endpoints, {
       tls: tlsFiles(globalsOf(command)),
       token: process.env.KEEPER_TOKEN || undefined,
       tokenFile: globalsOf(command).tokenFile,

@@ -1,9 +1,9 @@
 import type { Exact, Sendable } from '@keeper/proto'
 
 /**
- * Checks a message that is built away from its call: `exact<ApplyHeader>()({ ...common, dryRun })`. A type annotation
- * would hide a misspelled field of a spread or a variable from the call. Two calls, because TypeScript infers all type
- * arguments or none.
+ * Type-checks a message that is built apart from its call: `exact<ApplyHeader>()({ ...common, dryRun })`. A type
+ * annotation would miss a misspelled field in a spread or a variable. It takes two calls, because TypeScript infers
+ * either all type arguments or none.
  */
 export const exact =
   <Message>() =>

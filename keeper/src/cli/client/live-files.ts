@@ -1,20 +1,23 @@
 import type { FilesRequest } from '@keeper/proto'
 import { KeeperError } from '../../base/errors.js'
 import type { Context } from './context.js'
-import { untilAnswered } from './repeating.js'
+import { withRetries } from './retry.js'
 
 /** The text of a source file of a live config. */
 export interface LiveText {
   readonly path: string
   readonly bytes: Buffer
   readonly config: string
-  /** Revision of that config. */
+  /** The revision of that config. */
   readonly revision: string
 }
 
-/** Of these configs, the base of each first; of all when there are none. `source` leaves out all others. Rejects E_NOT_FOUND. */
+/**
+ * Fetches the source files of the named configs, or of all if `names` is empty. Each config's base file comes first.
+ * `source` limits the result to one source. Rejects E_NOT_FOUND.
+ */
 export function fetchFiles(context: Context, names: readonly string[], source = ''): Promise<LiveText[]> {
-  return untilAnswered((reached) => fetchOnce(context, { names: [...names], source }, reached), context)
+  return withRetries((reached) => fetchOnce(context, { names: [...names], source }, reached), context)
 }
 
 async function fetchOnce(context: Context, wanted: FilesRequest, reached: () => void): Promise<LiveText[]> {

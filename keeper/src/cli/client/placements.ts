@@ -4,7 +4,7 @@ import { asKeeperError, ExitCode, KeeperError } from '../../base/errors.js'
 import { oneLine } from '../../base/one-line.js'
 import type { Context } from './context.js'
 
-/** The deployed names that a target means; all for ''. Empty where the keeper is too old to know agents. */
+/** The placements that match a target; all for ''. Empty if the keeper is too old to support agents. */
 export async function placementsOf(
   { client, namespace }: Pick<Context, 'client' | 'namespace'>,
   target: string,
@@ -31,7 +31,9 @@ export async function placementsOf(
 
 const POLL_MS = 300
 
-/** Shows progress until `unfinished` gives no process. Resolves with the exit code; rejects E_TIMEOUT. */
+/**
+ * Polls `unfinished` and shows progress until it returns no process. Resolves with the exit code; rejects E_TIMEOUT.
+ */
 export async function untilFinished(
   { output, signal }: Context,
   unfinished: () => Promise<readonly PlacementView__Output[]>,

@@ -5,10 +5,10 @@ import { parseSelector } from '../../model/selector.js'
 import type { Context } from './context.js'
 import { placementsOf } from './placements.js'
 
-type Asked = Pick<ListProcessesRequest, 'orOld' | 'sessionsOnly' | 'withAgentUsage'> & { readonly target: string }
+type ListRequest = Pick<ListProcessesRequest, 'orOld' | 'sessionsOnly' | 'withAgentUsage'> & { readonly target: string }
 
 /** The keeper's list of processes, in the natural order of their names. */
-export async function listProcesses(context: Context, request: Asked): Promise<ProcessList__Output> {
+export async function listProcesses(context: Context, request: ListRequest): Promise<ProcessList__Output> {
   const { client, namespace } = context
   const list = await client.call('operations', 'List', { ...request, namespace }).catch((thrown: unknown) => {
     if (asKeeperError(thrown).code !== 'E_UNSUPPORTED') throw thrown
@@ -19,10 +19,10 @@ export async function listProcesses(context: Context, request: Asked): Promise<P
   return list
 }
 
-/** A keeper before 0.4.0 has the parts only. */
+/** A keeper before 0.4.0 has no `List` call, so this joins the separate lists itself. */
 async function fromOlderKeeper(
   context: Context,
-  { target, sessionsOnly }: Asked,
+  { target, sessionsOnly }: ListRequest,
 ): Promise<Omit<ProcessList__Output, 'roles' | 'oldSinceMs'>> {
   const { client, namespace } = context
   const none = { sessions: [], lives: [], placements: [], usage: [] }

@@ -2,8 +2,9 @@ import { expect, test } from 'vitest'
 import { type ErrorCode, KeeperError } from '../../base/errors.js'
 import { createOutput } from '../output/output.js'
 import type { StreamCall } from './client.js'
-import type { Client } from './late-client.js'
-import { following, untilAnswered } from './repeating.js'
+import type { Client } from './lazy-client.js'
+import { following } from './repeating.js'
+import { withRetries } from './retry.js'
 
 const failure = (code: ErrorCode) => new KeeperError(code, 'gone')
 
@@ -12,7 +13,7 @@ test('when no keeper says what became of a request in time, its outcome is uncer
     reached()
     throw failure('E_CONNECTION')
   }
-  await expect(untilAnswered(lost, { patienceMs: 0 })).rejects.toMatchObject({ code: 'E_UNCERTAIN' })
+  await expect(withRetries(lost, { retryForMs: 0 })).rejects.toMatchObject({ code: 'E_UNCERTAIN' })
 })
 
 test('a request that no leader ever took fails as that, not as uncertain', async () => {
@@ -20,7 +21,7 @@ test('a request that no leader ever took fails as that, not as uncertain', async
     reached()
     throw failure('E_PROPOSAL_DROPPED')
   }
-  await expect(untilAnswered(dropped, { patienceMs: 0 })).rejects.toMatchObject({ code: 'E_PROPOSAL_DROPPED' })
+  await expect(withRetries(dropped, { retryForMs: 0 })).rejects.toMatchObject({ code: 'E_PROPOSAL_DROPPED' })
 })
 
 /** Streams that each give these answers and then fail or end. */

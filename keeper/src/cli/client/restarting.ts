@@ -1,4 +1,4 @@
-/** How `keeper restart` waits. */
+/** Waits for the processes that `keeper restart` restarts. */
 
 import type { PlacementView__Output, ProcessHealth__Output } from '@keeper/proto'
 import { asKeeperError, ExitCode } from '../../base/errors.js'
@@ -10,7 +10,7 @@ import { listProcesses } from './processes.js'
 
 interface Restarting {
   readonly placed: PlacementView__Output
-  /** An older keeper sends none. */
+  /** Null from an older keeper. */
   readonly health: ProcessHealth__Output | null
 }
 
@@ -43,7 +43,7 @@ export async function untilRestarted(
   return ExitCode.failed
 }
 
-/** A job that is scheduled again has run, but perhaps not well. An older keeper cannot tell. */
+/** A job that is `scheduled` again has finished its run, so this checks the result. An older keeper lists no runs. */
 async function exitCodeOfJobs(
   { client, namespace, output }: Context,
   target: string,

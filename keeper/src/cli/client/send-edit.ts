@@ -1,10 +1,10 @@
 import type { EditHeader, Exact, PublishResult__Output, Sendable } from '@keeper/proto'
 import { KeeperError } from '../../base/errors.js'
 import type { Context } from './context.js'
-import { newRequestId, untilAnswered } from './repeating.js'
-import { pieces, telling } from './send-tree.js'
+import { newRequestId, withRetries } from './retry.js'
+import { pieces, reportRetry } from './send-tree.js'
 
-/** Sends the new text of one file of a live config, until a keeper has answered. */
+/** Sends the new text of one file of a live config, and retries until a keeper responds. */
 export async function sendEdit<Header extends Sendable<EditHeader>>(
   context: Context,
   header: Exact<Header, EditHeader>,
@@ -13,7 +13,7 @@ export async function sendEdit<Header extends Sendable<EditHeader>>(
   const { output, signal } = context
   const requestId = newRequestId()
   const once = (reached: () => void) => sendOnce(context, header, file, requestId, reached)
-  return await untilAnswered(once, { client: context.client, signal, onRepeat: telling(output) })
+  return await withRetries(once, { client: context.client, signal, onRetry: reportRetry(output) })
 }
 
 async function sendOnce(
@@ -23,7 +23,7 @@ async function sendOnce(
   requestId: string,
   reached: () => void,
 ): Promise<PublishResult__Output> {
-  // An older keeper refuses GuardedEdit. In Edit it would ignore the guard.
+  // An older keeper would ignore the guard in Edit, but it refuses GuardedEdit.
   const method = header.maxAffected === undefined ? 'Edit' : 'GuardedEdit'
   const stream = await client.stream('changes', method, requestId)
   reached()

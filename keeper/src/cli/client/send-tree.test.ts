@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { type ErrorCode, KeeperError } from '../../base/errors.js'
 import { createOutput } from '../output/output.js'
 import type { StreamCall } from './client.js'
-import type { Client } from './late-client.js'
+import type { Client } from './lazy-client.js'
 import { sendTree } from './send-tree.js'
 
 const tree = { files: [], problems: [] }

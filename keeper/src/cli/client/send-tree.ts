@@ -5,14 +5,14 @@ import type { SourceTree } from '../../features/config/compile/types.js'
 import type { Output } from '../output/output.js'
 import type { StreamCall } from './client.js'
 import type { Context } from './context.js'
-import { newRequestId, untilAnswered } from './repeating.js'
+import { newRequestId, withRetries } from './retry.js'
 
 type TreeStream<Answer> = StreamCall<Sendable<ApplyRequest>, Answer>
 
 /**
- * Sends a header and the files of a directory in the call that `open` begins; returns the answers. When the keeper fails
- * during the call, the next keeper that answers gets the same request, under the same id. Every call has ended when this
- * resolves. Rejects as the call does, with E_CONNECTION when no keeper answers.
+ * Sends a header and the files of a directory on the stream that `open` creates, and returns the responses. If the
+ * keeper fails during the call, the next keeper gets the same request under the same id. Every stream is closed when
+ * this resolves. Rejects as the call does, or with E_CONNECTION if no keeper responds.
  */
 export async function sendTree<Answer, Header extends Sendable<ApplyHeader>>(
   { client, output, signal }: Pick<Context, 'client' | 'output' | 'signal'>,
@@ -24,18 +24,18 @@ export async function sendTree<Answer, Header extends Sendable<ApplyHeader>>(
   const send = async (reached: () => void): Promise<Answer[]> => {
     const stream = await open(requestId)
     reached()
-    return await answersOf(stream, header, tree, signal)
+    return await sendAndCollect(stream, header, tree, signal)
   }
-  return await untilAnswered(send, { client, signal, onRepeat: telling(output) })
+  return await withRetries(send, { client, signal, onRetry: reportRetry(output) })
 }
 
-/** Says that the request is sent again, because it may take long. */
-export const telling =
+/** Tells the user about a retry, because it may take long. */
+export const reportRetry =
   (output: Output) =>
   ({ message, code }: KeeperError): void =>
     output.error(`${message} (${code}): the next keeper is asked`)
 
-async function answersOf<Answer>(
+async function sendAndCollect<Answer>(
   stream: TreeStream<Answer>,
   header: Sendable<ApplyHeader>,
   tree: SourceTree,
@@ -43,7 +43,7 @@ async function answersOf<Answer>(
 ): Promise<Answer[]> {
   const stop = () => stream.cancel()
   signal.addEventListener('abort', stop)
-  // A keeper that refuses early ends the call. Its answer says more than the failed write.
+  // A keeper that refuses early ends the call. Its response is more informative than the write error.
   write(stream, header, tree).catch(() => {})
   const answers: Answer[] = []
   try {
@@ -58,7 +58,7 @@ async function answersOf<Answer>(
 async function write(stream: TreeStream<unknown>, header: Sendable<ApplyHeader>, tree: SourceTree): Promise<void> {
   const pace = windowed()
   await pace(stream.write({ header }), 0)
-  // Only the compiler sets `missingRef`, so no problem of reading has it.
+  // Only the compiler sets `missingRef`, so a read error never has it.
   for (const { missingRef: _, ...problem } of tree.problems) await pace(stream.write({ problem }), 0)
   for (const file of tree.files)
     for (const piece of pieces(file)) await pace(stream.write({ file: piece }), piece.bytes.length)
@@ -74,7 +74,7 @@ function windowed(): (written: Promise<void>, bytes: number) => Promise<void> {
   return async (written, bytes) => {
     waiting += bytes + MESSAGE_BYTES
     if (waiting < WINDOW_BYTES) {
-      // An error appears in the answers, and in the next awaited write.
+      // A write error also surfaces in the responses, and in the next awaited write.
       written.catch(() => {})
       return
     }
@@ -83,7 +83,7 @@ function windowed(): (written: Promise<void>, bytes: number) => Promise<void> {
   }
 }
 
-/** A file in pieces that each fit into a message. */
+/** Splits a file into chunks that each fit into a message. */
 export function* pieces({ path, bytes }: { readonly path: string; readonly bytes: Uint8Array }) {
   for (let at = 0; at === 0 || at < bytes.length; at += limits.blobChunkBytes) {
     const last = at + limits.blobChunkBytes >= bytes.length

@@ -6,9 +6,10 @@ import { isOwnFile, plainName, qualifiedName } from '../../model/sources.js'
 import type { Context } from './context.js'
 
 /**
- * The name in the store for a name that the user gave. `_shared/redis` means that of the only source
- * that the user may read, or else the config of that name. `_shared/redis@billing` and `source` choose a source. Any other name
- * stays as it is. Rejects E_INVALID_ARGUMENT if several sources fit.
+ * Resolves a config name that the user typed to its name in the store. Each source can have its own `_shared/redis`:
+ * that name resolves to the file of the only source that the user may read, or else to the config of exactly that name.
+ * `_shared/redis@billing` and `source` select a source. Other names are unchanged. Rejects E_INVALID_ARGUMENT if
+ * several sources match.
  */
 export async function storedName(context: Context, given: string, source?: string): Promise<string> {
   if (!isOwnFile(given)) return given
@@ -29,7 +30,7 @@ export async function storedName(context: Context, given: string, source?: strin
   return given
 }
 
-/** The source of a directory, and the names of `--release` as the store has them. */
+/** The source name of a directory, and the stored names of the configs in `--release`. */
 export async function sourceHeader(
   context: Context,
   dir: string,

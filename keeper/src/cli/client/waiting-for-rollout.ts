@@ -1,4 +1,4 @@
-/** `--wait` for a change set that goes by steps. */
+/** `--wait` for a change set that is rolled out in steps. */
 
 import type { PublishResult__Output, RolloutView__Output } from '@keeper/proto'
 import { asKeeperError, ExitCode, KeeperError } from '../../base/errors.js'
@@ -13,7 +13,7 @@ import { type Changed, firstView, neededOf, type Wait, waitForProcesses } from '
 
 type Views = readonly RolloutView__Output[]
 
-/** Follows what was published, through its rollout if it has one; returns the exit code. */
+/** Waits for a published change set, and for its rollout if it has one. Returns the exit code. */
 export function waitForPublished(
   context: Context,
   { deltas, revision, rollouts }: PublishResult__Output,
@@ -24,24 +24,24 @@ export function waitForPublished(
 }
 
 /**
- * Waits for the roles and configs of a folder that changed nothing. A pipeline that runs again after a failed wait
- * would pass otherwise.
+ * Waits for the roles and configs of a folder whose apply changed nothing. Otherwise a pipeline that is rerun after a
+ * failed wait would pass.
  */
 export async function waitForUnchanged(context: Context, { files }: SourceTree, wait: Wait): Promise<number> {
   const roles = files.flatMap(({ path }) => /^_keeper\/roles\/[^/]+\/[^/.@]+/.exec(path) ?? [])
   const names = [...roles, ...(await unappliedConfigs(context, files))]
   if (names.length === 0) return ExitCode.done
   try {
-    return await waitForProcesses(context, { names: [...new Set(names)], revision: 0, isTold: true }, wait)
+    return await waitForProcesses(context, { names: [...new Set(names)], revision: 0, isResultPrinted: true }, wait)
   } catch (thrown) {
-    // A folder may hold the role files of others.
+    // The folder may hold role files of other teams, which this client may not read.
     if (asKeeperError(thrown).code !== 'E_PERMISSION') throw thrown
     context.output.error(`note · --wait does not see whether programs run: ${asKeeperError(thrown).message}`)
     return ExitCode.done
   }
 }
 
-/** The configs of these files that some process may lack, as far as the client may read them. */
+/** The readable configs among these files that some process may not have applied. */
 async function unappliedConfigs({ client, namespace }: Context, files: SourceTree['files']): Promise<string[]> {
   const own = new Set(files.map(({ path }) => nameOf(path)).flatMap((one) => (one.kind === 'base' ? [one.name] : [])))
   try {
@@ -55,17 +55,20 @@ async function unappliedConfigs({ client, namespace }: Context, files: SourceTre
   }
 }
 
-/** `--wait 100%` ends with the rollout, a smaller goal when it is reached. Gives exit code 5 if the rollout went back. */
+/**
+ * `--wait 100%` waits for the end of the rollout, and a smaller goal until it is reached. Returns exit code 5 if the
+ * rollout was reverted.
+ */
 export async function waitForRollout(context: Context, changed: Changed, wait: Wait): Promise<number> {
   const { output, namespace } = context
-  const deadline = wait.isPatient ? Number.POSITIVE_INFINITY : Date.now() + wait.timeoutMs
+  const deadline = wait.hasDefaultTimeout ? Number.POSITIVE_INFINITY : Date.now() + wait.timeoutMs
   const request = () => ({ namespace, target: `r${changed.revision}` })
   const lists = following(context, 'rollouts', 'Watch', request, () => Date.now() < deadline)
   let before: Views = []
   for await (const { rollouts: views } of lists) {
     const state = views[0]?.state
     if (state === undefined) throw new KeeperError('E_NOT_FOUND', `the rollout r${changed.revision} is no longer known`)
-    const isEnough = sum(views, 'have') > 0 && (await isReached(context, changed, wait, views))
+    const isEnough = sum(views, 'have') > 0 && (await isPartialGoalReached(context, changed, wait, views))
     if (state === 'reverted' || state === 'done' || isEnough || Date.now() >= deadline) {
       printRollouts(output, views)
       if (state === 'reverted') return ExitCode.rejected
@@ -84,26 +87,26 @@ async function afterDone(context: Context, changed: Changed, wait: Wait, views: 
     context.output.error(`no process of ${unreached.role} is known to have the change: all were passed over`)
     return ExitCode.timedOut
   }
-  // Roles without steps, and processes that were passed over, may still be unsettled.
-  return await waitForProcesses(context, { ...changed, isTold: changed.names.every(isRoleFile) }, wait)
+  // Roles without steps, and processes that the rollout skipped, may not have applied the change yet.
+  return await waitForProcesses(context, { ...changed, isResultPrinted: changed.names.every(isRoleFile) }, wait)
 }
 
 const isRoleFile = (name: string): boolean => name.startsWith('_keeper/')
 
 const sum = (views: Views, field: 'have' | 'processes'): number => views.reduce((all, view) => all + view[field], 0)
 
-/** Is a goal reached that is less than all processes? */
-async function isReached(context: Context, changed: Changed, wait: Wait, views: Views): Promise<boolean> {
+/** True if `wait` asks for fewer than all processes, and enough of them have the change. */
+async function isPartialGoalReached(context: Context, changed: Changed, wait: Wait, views: Views): Promise<boolean> {
   const isForAll = Object.keys(wait.selector).length === 0
   if (isForAll && (wait.share === 1 || sum(views, 'have') < neededOf({ processes: sum(views, 'processes') }, wait)))
     return false
   const view = await firstView(context, changed, wait)
   if (view?.settling) return view.enough
-  // The ledger of an older keeper knows the labels, but nothing of programs.
+  // An older keeper can filter by labels, but does not report whether programs run.
   return isForAll || (!changed.names.some(isRoleFile) && view?.enough === true)
 }
 
-/** A terminal gets one line that changes, a log one line for each step and for each wait that needs a repair. */
+/** On a terminal, updates one line. In a log, prints a line for each step and whenever the rollout is blocked. */
 function showProgress(output: Output, views: Views, before: Views): void {
   const stageOf = (view?: RolloutView__Output) =>
     `${view?.step} ${view?.state} ${view?.braked} ${Boolean(view?.blockedMs)}`

@@ -1,4 +1,4 @@
-/** Waits until processes are settled after a change, shows the progress, and lists the processes that are not. */
+/** `--wait`: waits until processes have applied a change and are healthy, shows progress, and lists the rest. */
 
 import type { FollowView__Output, UnsettledProcess__Output } from '@keeper/proto'
 import { type Command, Option } from 'commander'
@@ -7,10 +7,10 @@ import { oneLine } from '../../base/one-line.js'
 import { pathOf } from '../../model/process.js'
 import { roleOfFile } from '../../model/role.js'
 import { parseDuration, parseLabelOption } from '../input/arguments.js'
+import { deliveryAdvice, deliverySummary } from '../output/delivery.js'
 import { type Output, paint } from '../output/output.js'
 import { plain } from '../output/plain.js'
 import { isUnconfirmed } from '../output/published.js'
-import { takenAdvice, takenSummary } from '../output/taken.js'
 import type { Context } from './context.js'
 import { following } from './repeating.js'
 
@@ -25,7 +25,7 @@ export interface WaitOptions {
 }
 
 /** Adds the options for waiting, and `--spread`, to a command that publishes. */
-export const waitOptions = (command: Command): Command =>
+export const waitAndSpreadOptions = (command: Command): Command =>
   waitingOptions(command).option(
     '--spread <duration>',
     'spread the change evenly over this time, so that processes apply it at different moments',
@@ -66,16 +66,17 @@ function allowBareWait(command: Command): Command {
   return command
 }
 
-/** What to wait for; undefined: nothing. Throws E_INVALID_ARGUMENT. */
+/** The goal of `--wait`: a share of 1 or a count of the processes that match `selector`. */
 export interface Wait {
   readonly share: number
   readonly count: number
   readonly selector: Readonly<Record<string, string>>
   readonly timeoutMs: number
   /** No `--timeout` was given. */
-  readonly isPatient?: boolean
+  readonly hasDefaultTimeout?: boolean
 }
 
+/** Undefined without `--wait`. Throws E_INVALID_ARGUMENT. */
 export function parseWait(options: WaitOptions, output: Pick<Output, 'error'>): Wait | undefined {
   const spreadMs = parseSpread(options)
   const timeoutMs = options.timeout === undefined ? spreadMs + 30_000 : parseDuration('--timeout', options.timeout)
@@ -86,14 +87,14 @@ export function parseWait(options: WaitOptions, output: Pick<Output, 'error'>): 
     if (labels !== undefined) output.error(`note · ${flag} has no effect without --wait: all processes get the change`)
     return undefined
   }
-  return { ...parseHowMany(options.wait), selector, timeoutMs, isPatient: options.timeout === undefined }
+  return { ...parseGoal(options.wait), selector, timeoutMs, hasDefaultTimeout: options.timeout === undefined }
 }
 
 export const parseSpread = ({ spread }: WaitOptions): number =>
   spread === undefined ? 0 : parseDuration('--spread', spread)
 
 /** `100%` and `0.5` are shares, `20` is a number of processes. */
-export function parseHowMany(text: string): { share: number; count: number } {
+export function parseGoal(text: string): { share: number; count: number } {
   const match = /^(\d+(?:\.\d+)?)(%?)$/.exec(text)
   const number = match ? Number(match[1]) : Number.NaN
   if (match?.[2]) {
@@ -109,16 +110,18 @@ export function parseHowMany(text: string): { share: number; count: number } {
 export interface Changed {
   readonly names: readonly string[]
   readonly revision: string | number
-  /** The command has said its result already, so a success adds nothing to the standard output. */
-  readonly isTold?: boolean
+  /** The command has already printed its result, so a successful wait adds nothing to stdout. */
+  readonly isResultPrinted?: boolean
 }
 
-/** Follows a change set until `wait` is satisfied, and says how that went; returns the exit code. */
+/** Follows a change set until `wait` is satisfied or times out, and prints the result. Returns the exit code. */
 export async function waitForProcesses(context: Context, changed: Changed, wait: Wait): Promise<number> {
   const { output } = context
-  const isSome = Object.keys(wait.selector).length > 0
-  // The selector picks whom to wait for. Everyone gets the change.
-  const all = isSome ? await firstView(context, changed, { share: 1, count: 0, selector: {}, timeoutMs: 1 }) : undefined
+  const hasSelector = Object.keys(wait.selector).length > 0
+  // The selector limits only the waiting. All processes get the change.
+  const all = hasSelector
+    ? await firstView(context, changed, { share: 1, count: 0, selector: {}, timeoutMs: 1 })
+    : undefined
   let view: FollowView__Output | undefined
   let shown = ''
   for await (const next of viewsToTheEnd(context, changed, wait)) {
@@ -128,8 +131,8 @@ export async function waitForProcesses(context: Context, changed: Changed, wait:
     const first = view.settling?.unsettled[0]
     const why = first ? ` · ${first.instance} ${first.state}: ${oneLine(first.reason)}` : ''
     output.progress(`${bar(view)} ${summary(view)}${why}`)
-    // A log gets a line each time that a deployment outlasts the default timeout.
-    if (!output.terminal && !output.json && view.ended && goesOn(view, wait) && why !== shown) {
+    // Without a terminal, print a line whenever a deployment outlasts the default timeout.
+    if (!output.terminal && !output.json && view.ended && extendsTimeout(view, wait) && why !== shown) {
       output.error(`${summary(view)}${why}`)
       shown = why
     }
@@ -138,13 +141,13 @@ export async function waitForProcesses(context: Context, changed: Changed, wait:
   if (!view.settling && changed.names.some(roleOfFile))
     output.error('note · this keeper is too old to report health: --wait does not see whether programs run')
   if (!output.json) for (const line of skippedLines(view)) output.error(line)
-  return changed.isTold && view.enough ? ExitCode.done : verdict(output, view, all)
+  return changed.isResultPrinted && view.enough ? ExitCode.done : printResult(output, view, all)
 }
 
-/** Without `--timeout`, the time does not run out while agents bring processes up. */
-function goesOn(view: FollowView__Output, wait: Wait): boolean {
+/** True if the wait continues past the default timeout, because agents are still starting processes. */
+function extendsTimeout(view: FollowView__Output, wait: Wait): boolean {
   const { processes, enough, rejected, failed, settling } = view
-  if (!wait.isPatient || enough || !settling || settling.deploying === 0) return false
+  if (!wait.hasDefaultTimeout || enough || !settling || settling.deploying === 0) return false
   return processes - rejected - failed - settling.unhealthy >= neededOf(view, wait)
 }
 
@@ -153,9 +156,9 @@ async function* viewsToTheEnd(context: Context, changed: Changed, wait: Wait): A
   while (!context.signal.aborted) {
     const deadline = Date.now() + wait.timeoutMs
     for await (const view of viewsOf(context, changed, wait, deadline, () => isDeploying || Date.now() < deadline)) {
-      isDeploying = goesOn(view, wait)
+      isDeploying = extendsTimeout(view, wait)
       yield view
-      if (view.ended && !goesOn(view, wait)) return
+      if (view.ended && !extendsTimeout(view, wait)) return
       if (view.ended) break
     }
   }
@@ -166,7 +169,7 @@ const counted = (processes: number): string => (processes === 1 ? '1 process' : 
 export const neededOf = ({ processes }: { processes: number }, { share, count }: Wait): number =>
   count > 0 ? count : Math.ceil(processes * share - 1e-9)
 
-/** Goes on at another keeper when one dies. */
+/** Streams the progress of a change, and reconnects if the keeper fails. */
 function viewsOf(
   context: Context,
   { names, revision }: Changed,
@@ -192,11 +195,11 @@ export async function firstView(
   changed: Changed,
   wait: Wait,
 ): Promise<FollowView__Output | undefined> {
-  for await (const view of viewsOf(context, changed, wait, Date.now() + PATIENCE_MS)) return view
+  for await (const view of viewsOf(context, changed, wait, Date.now() + FIRST_VIEW_TIMEOUT_MS)) return view
   return undefined
 }
 
-const PATIENCE_MS = 15_000
+const FIRST_VIEW_TIMEOUT_MS = 15_000
 
 const BAR_CELLS = 24
 
@@ -224,13 +227,13 @@ export function summary(view: Omit<FollowView__Output, 'missing' | 'unreachableM
   const words = rest.filter(([count]) => count > 0).map(([count, what]) => `, ${count} ${what}`)
   const nodes = view.unbridged.length > 0 ? `, ${view.unbridged.length} not bridged` : ''
   const crowd = view.joining > 0 ? `, at least ${view.joining} still joining` : ''
-  return `${takenSummary(view)}${words.join('')}${crowd}${nodes}`
+  return `${deliverySummary(view)}${words.join('')}${crowd}${nodes}`
 }
 
 const missingShown = 50
 
-/** Lists the missing processes with their reasons. The exit code says whether enough processes applied the change. */
-function verdict(output: Output, view: FollowView__Output, all: FollowView__Output | undefined): number {
+/** Prints the result, with the reason for each process that lacks the change. Returns the exit code. */
+function printResult(output: Output, view: FollowView__Output, all: FollowView__Output | undefined): number {
   const missing = view.enough ? [] : view.missing
   if (output.json) output.value(plain({ ...view, missing, ...(all && { allProcesses: all.processes }) }))
   else
@@ -239,7 +242,7 @@ function verdict(output: Output, view: FollowView__Output, all: FollowView__Outp
         ? 'no process concerned'
         : summary(view),
     )
-  if (!output.json) for (const line of takenAdvice(view)) output.line(line)
+  if (!output.json) for (const line of deliveryAdvice(view)) output.line(line)
   if (!output.json && view.settling?.unchecked)
     output.line(
       `not checked: ${counted(view.settling.unchecked)}, only known to live; the SDK or deploy.up would tell more`,

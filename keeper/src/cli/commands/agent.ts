@@ -29,7 +29,7 @@ const localTargetHelp = 'one instance on this host (room-7 or push/room/room-7)'
 
 const collect = (value: string, before: string[] = []): string[] => [...before, value]
 
-/** `keeper agent`, and what an operator asks it on its own host. */
+/** `keeper agent`, with the subcommands that query the agent on this host. */
 export const agentCommand = (): Command =>
   new Command('agent')
     .description('Run the processes that the keepers place on this host')
@@ -88,15 +88,15 @@ const stateHome = (): string =>
     'keeper-agent',
   )
 
-const wrong = (message: string): KeeperError => new KeeperError('E_INVALID_ARGUMENT', message)
+const usageError = (message: string): KeeperError => new KeeperError('E_INVALID_ARGUMENT', message)
 
 function agentOptions({ output, namespace }: Context, options: Options): AgentOptions {
   const { name = hostname(), label } = options
-  if (!/^\w[\w.-]*$/.test(name)) throw wrong(`--name: expected letters, digits, ".", "_" or "-", got "${name}"`)
-  if (namespace !== 'default') throw wrong('--namespace: agents run processes of the default namespace only')
+  if (!/^\w[\w.-]*$/.test(name)) throw usageError(`--name: expected letters, digits, ".", "_" or "-", got "${name}"`)
+  if (namespace !== 'default') throw usageError('--namespace: agents run processes of the default namespace only')
   const labels = label ? parseLabelOption('--label', label.join(',')) : {}
   const reserved = ['cluster', 'role', 'instance', 'host', 'deployed'].find((one) => one in labels)
-  if (reserved) throw wrong(`--label: the agent itself gives each process the label ${reserved}`)
+  if (reserved) throw usageError(`--label: the agent itself gives each process the label ${reserved}`)
   const endpoints = parseEndpoints(options.endpoints)
   const isOneMachine = endpoints.every((endpoint) => /^(?:127\.|localhost:|\[::1\])/.test(endpoint))
   const tls = tlsFiles(options)
@@ -130,15 +130,15 @@ async function run(context: Context, _args: [], options: Options): Promise<numbe
     if (typed.code !== 'E_PERMISSION') throw typed
     throw new KeeperError(typed.code, withNameAdvice(typed.message, settings.name), typed.details, { cause: error })
   } finally {
-    // The children would keep this process alive. By then the exit code is set.
+    // The child processes would keep this process alive. The exit code is set before this callback runs.
     setImmediate(() => process.exit())
   }
 }
 
-/** Without --name and --data-dir it asks the only agent of this user. */
-async function ask<Answer>({ dataDir, name }: Options, request: LocalRequest): Promise<Answer> {
+/** Sends a request to the local agent. Without --name and --data-dir, that is this user's only agent. */
+async function askAgent<Answer>({ dataDir, name }: Options, request: LocalRequest): Promise<Answer> {
   const known = dataDir || name ? [] : await readdir(stateHome()).catch(() => [])
-  if (known.length > 1) throw wrong(`this host has several agents: say --name ${known.join(' or --name ')}`)
+  if (known.length > 1) throw usageError(`this host has several agents: say --name ${known.join(' or --name ')}`)
   const { askLocally } = await import('@keeper/agent')
   return askLocally<Answer>(dataDir ?? join(stateHome(), name ?? known[0] ?? hostname()), request).catch(
     (error: unknown) => {
@@ -148,7 +148,7 @@ async function ask<Answer>({ dataDir, name }: Options, request: LocalRequest): P
 }
 
 async function ps({ output }: Context, _args: [], options: Options): Promise<number> {
-  const processes = await ask<LocalProcess[]>(options, { kind: 'ps' })
+  const processes = await askAgent<LocalProcess[]>(options, { kind: 'ps' })
   const rows = processes.map(
     ({ path, state, sinceWallMs, pid, restarts, cores, rssBytes, descriptors, version, reason }) => [
       path,
@@ -171,7 +171,7 @@ async function ps({ output }: Context, _args: [], options: Options): Promise<num
 
 async function shutdown({ output }: Context, _args: [], options: Options): Promise<number> {
   if (!output.json) output.line('draining and stopping the processes of this host')
-  const stopped = await ask<string[]>(options, { kind: 'shutdown' })
+  const stopped = await askAgent<string[]>(options, { kind: 'shutdown' })
   if (output.json) output.value({ stopped })
   else output.line(`stopped: ${stopped.join(', ') || 'nothing ran'}. The next agent starts them again`)
   return ExitCode.done
@@ -180,10 +180,16 @@ async function shutdown({ output }: Context, _args: [], options: Options): Promi
 async function logs(context: Context, [path]: [string], options: Options & LogOptions): Promise<number> {
   if (!options.exits)
     return printLog(context, options, async (from) => {
-      const { base64, ...page } = await ask<LogPage>(options, { kind: 'logs', path, ...from })
+      const { base64, ...page } = await askAgent<LogPage>(options, { kind: 'logs', path, ...from })
       return { ...page, text: Buffer.from(base64, 'base64') }
     })
-  const answer = await ask<LocalExits | LogPage>(options, { kind: 'logs', path, lines: 0, cursor: '', exits: true })
+  const answer = await askAgent<LocalExits | LogPage>(options, {
+    kind: 'logs',
+    path,
+    lines: 0,
+    cursor: '',
+    exits: true,
+  })
   if (!('exits' in answer)) throw new KeeperError('E_UNSUPPORTED', '--exits needs an agent of 0.11.0 or later')
   printExitList(context.output, answer.path, answer.exits, linesOf(options.lines))
   return ExitCode.done
@@ -196,7 +202,7 @@ const switchCommand = (kind: 'stop' | 'start', description: string): Command =>
     .addHelpText('after', `\nExamples:\n  keeper agent ${kind} room-7`)
     .action(
       withContext<Options, [string]>(async ({ output }, [name], options) => {
-        const { path, want, why } = await ask<Order>(options, { kind, path: name })
+        const { path, want, why } = await askAgent<Order>(options, { kind, path: name })
         if (kind === 'start' && want !== 'run')
           throw new KeeperError('E_CONFLICT', `the keepers do not want ${name} to run: ${why}`)
         if (output.json) output.value({ path, stopped: kind === 'stop' })

@@ -9,7 +9,7 @@ import { type Context, withContext } from '../client/context.js'
 import { exact } from '../client/exact.js'
 import { sendTree } from '../client/send-tree.js'
 import { sourceHeader } from '../client/stored-name.js'
-import { parseSpread, parseWait, type WaitOptions, waitOptions } from '../client/waiting.js'
+import { parseSpread, parseWait, type WaitOptions, waitAndSpreadOptions } from '../client/waiting.js'
 import { waitForPublished, waitForUnchanged } from '../client/waiting-for-rollout.js'
 import { readPlanFile } from '../files/plan-file.js'
 import { readDirectory } from '../files/read-directory.js'
@@ -26,12 +26,12 @@ interface Options extends WaitOptions, GuardOptions {
   acceptTypes?: boolean
 }
 
-/** `keeper apply`: publishes a directory as one change set, or does what a plan says. */
+/** `keeper apply`: publishes a directory or a saved plan as one change set. */
 export function applyCommand(): Command {
   const command = new Command('apply')
     .description('Publish a config directory as one atomic change set')
     .argument('<dir>', 'the config directory, or a saved plan')
-  waitOptions(command)
+  waitAndSpreadOptions(command)
     .option('--reason <text>', 'the reason, shown in `keeper history`', '')
     .option('--source <name>', 'the name of the publishing source (default: the absolute path of the directory)')
     .option('--dry-run', 'compile and compare, but change nothing; `keeper plan` shows more detail')
@@ -54,24 +54,24 @@ export function applyCommand(): Command {
     .action(
       withContext<Options, [string]>(async (context, [path], options) => {
         const wait = parseWait(options, context.output)
-        const { header, tree } = await whatToSend(path, options, context)
+        const { header, tree } = await readRequest(path, options, context)
         const result = await publish(context, header, tree, path)
         const code = printPublished(context.output, result, header.asPlanned ? '' : path)
         if (!wait || options.dryRun) return code
         if (!result.changed) return code || (await waitForUnchanged(context, tree, wait))
-        // A hold keeps its config out; all others were published.
+        // A held config is left out of the change set, but the others were published, so wait for them.
         return (await waitForPublished(context, result, wait)) || code
       }),
     )
 }
 
-interface Sending {
+interface ApplyInput {
   readonly header: ApplyHeader
   readonly tree: SourceTree
 }
 
-/** A directory as it is now, or the files of a plan as they were. */
-async function whatToSend(path: string, options: Options, context: Context): Promise<Sending> {
+/** Reads the directory, or the files that a saved plan contains. */
+async function readRequest(path: string, options: Options, context: Context): Promise<ApplyInput> {
   const { namespace } = context
   const { reason, dryRun = false } = options
   const maxAffected = maxAffectedOf(options)
@@ -91,7 +91,7 @@ async function whatToSend(path: string, options: Options, context: Context): Pro
   const { header, tree } = await readPlanFile(path)
   if (header.namespace !== namespace)
     throw new KeeperError('E_INVALID_ARGUMENT', `the plan is for --namespace ${header.namespace}`)
-  // The plan showed the changes of types.
+  // The plan already showed the type changes.
   return {
     header: exact<ApplyHeader>()({ ...header, author: await authorOf(), ...common, refuseTypeChanges: false }),
     tree,

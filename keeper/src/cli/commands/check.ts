@@ -6,12 +6,12 @@ import type { TestReport } from '../../features/config/compile/config/expectatio
 import type { CompileOutput, SourceFile, SourceTree } from '../../features/config/compile/types.js'
 import { SETTINGS_CONFIG } from '../../model/sources.js'
 import { withContext } from '../client/context.js'
-import { compileDirectory, printFound } from '../files/compiled.js'
+import { compileDirectory, printCompilerDiagnostics } from '../files/compiled.js'
 import { readDirectory } from '../files/read-directory.js'
 import { parseLabelOption } from '../input/arguments.js'
 import { type Output, paint } from '../output/output.js'
 
-/** `keeper check`: compiles a directory here, without a keeper, and runs its tests. */
+/** `keeper check`: compiles a directory locally and runs its tests. */
 export function checkCommand(): Command {
   return new Command('check')
     .description('Compile a config directory and run its tests, without publishing it; needs no keeper')
@@ -43,7 +43,7 @@ Each file _keeper/tests/*.yaml is a list of tests:
         )
         const tests = compiled.ok ? await runTests(dir, tree, compiled) : noTests
         const found = [...compiled.diagnostics, ...tests.diagnostics]
-        printFound(output, found, dir)
+        printCompilerDiagnostics(output, found, dir)
         const errors = found.filter((one) => one.severity === 'error').length
         const configs = compiled.configs.filter(({ name }) => name !== SETTINGS_CONFIG).length
         printVerdict(output, configs, tests, errors)

@@ -22,7 +22,7 @@ interface Options {
   id?: string
 }
 
-/** `keeper cmd`: a command for processes, and the answer of each. */
+/** `keeper cmd`: runs a command in processes and prints each response. */
 export function cmdCommand(): Command {
   return new Command('cmd')
     .description('Run a command in the processes that handle it with `onCommand`, and print each response')
@@ -55,7 +55,7 @@ async function run(
     target,
     name,
     argsJson: checkedJson(json),
-    atOnce: wholeOf('--at-once', options.atOnce),
+    atOnce: parseCount('--at-once', options.atOnce),
     timeoutMs: parseDuration('--timeout', options.timeout),
     author: await authorOf(),
     attempt: randomBytes(6).toString('hex'),
@@ -74,21 +74,21 @@ async function run(
   return summary(context, last)
 }
 
-/** Goes on at another keeper when one dies: the id and the attempt make it the same call. */
+/** Reconnects if the keeper fails. The id and the attempt identify the same run at the next keeper. */
 async function* updates(context: Context, request: RunCommandRequest): AsyncGenerator<CommandUpdate__Output> {
-  const told = new Set<string>()
-  const mayWait = (silentMs: number) => silentMs < PATIENCE_MS
+  const printed = new Set<string>()
+  const mayWait = (silentMs: number) => silentMs < RETRY_FOR_MS
   for await (const update of following(context, 'operations', 'Run', () => request, mayWait)) {
-    const isNew = ({ instance, state }: CommandAnswer__Output) => state === 'running' || !told.has(instance)
+    const isNew = ({ instance, state }: CommandAnswer__Output) => state === 'running' || !printed.has(instance)
     const answers = update.answers.filter(isNew)
-    for (const { instance, state } of answers) if (state !== 'running') told.add(instance)
+    for (const { instance, state } of answers) if (state !== 'running') printed.add(instance)
     yield { ...update, answers }
     if (update.ended) return
   }
 }
 
-/** How long no keeper may answer. */
-const PATIENCE_MS = 15_000
+/** How long to retry while no keeper responds. */
+const RETRY_FOR_MS = 15_000
 
 function print({ output }: Context, answer: CommandAnswer__Output): void {
   const { instance, state, reason, resultJson } = answer
@@ -190,7 +190,7 @@ function checkedJson(text: string): string {
   }
 }
 
-function wholeOf(option: string, text: string | undefined): number {
+function parseCount(option: string, text: string | undefined): number {
   if (text === undefined) return 0
   if (/^[1-9]\d{0,5}$/.test(text)) return Number(text)
   throw new KeeperError('E_INVALID_ARGUMENT', `${option}: expected a whole number from 1 on, got "${text}"`)

@@ -2,7 +2,7 @@ import { Argument, Command } from 'commander'
 import { withContext } from '../client/context.js'
 import { completionScript, type Shell, shells } from '../input/completion.js'
 
-/** `keeper completion`: the script that makes a shell complete this command line. */
+/** `keeper completion`: prints a shell completion script. */
 export function completionCommand(): Command {
   const command = new Command('completion')
   return command

@@ -62,7 +62,7 @@ async function liftBrakes({ client, namespace, output }: Context, _args: [], { r
   return 0
 }
 
-const switchCommand = (name: 'pause' | 'resume', description: string, told: readonly string[]): Command =>
+const switchCommand = (name: 'pause' | 'resume', description: string, lines: readonly string[]): Command =>
   new Command(name)
     .description(description)
     .option('--reason <text>', 'the reason, shown in `keeper events`', '')
@@ -73,7 +73,7 @@ const switchCommand = (name: 'pause' | 'resume', description: string, told: read
         const request = { namespace, paused: name === 'pause', author, reason }
         const view = await client.call('operations', 'SetPaused', request)
         if (output.json) output.value(plain(view))
-        else for (const line of told) output.line(line)
+        else for (const line of lines) output.line(line)
         return 0
       }),
     )

@@ -27,7 +27,7 @@ interface Options {
   secret: string[]
 }
 
-/** `keeper dev`: runs a keeper as long as one command runs. */
+/** `keeper dev`: runs a temporary keeper for as long as one command runs. */
 export function devCommand(): Command {
   return new Command('dev')
     .description('Run a command against a temporary keeper that watches a config directory')
@@ -73,11 +73,11 @@ async function dev(
   const errorOutput = createOutput(output.json, process.stderr, process.stderr)
   let keeper: RunningKeeper | undefined
   try {
-    keeper = await startBeside(dir, folder, secrets, environmentOf(identity.KEEPER_LABELS), configPollMs)
+    keeper = await startDevKeeper(dir, folder, secrets, environmentOf(identity.KEEPER_LABELS), configPollMs)
     const narrator = new Narrator(keeper, errorOutput)
     narrator.ready()
-    const env = { ...process.env, ...identity, ...placesOf(keeper, folder) }
-    const child = await Child.start(command, { env, killAfterMs, tell: (line) => errorOutput.error(`keeper: ${line}`) })
+    const env = { ...process.env, ...identity, ...keeperVariables(keeper, folder) }
+    const child = await Child.start(command, { env, killAfterMs, log: (line) => errorOutput.error(`keeper: ${line}`) })
     if (signal.aborted) void child.stop()
     const code = await child.ended
     narrator.stop()
@@ -88,13 +88,13 @@ async function dev(
   }
 }
 
-/** The command's `env` label is also the keeper's, because no other process joins. */
+/** The keeper takes the command's `env` label, because no other process joins it. */
 const environmentOf = (labels = ''): Record<string, string> => {
   const { env } = labels === '' ? {} : parseLabelOption('--as', labels)
   return env === undefined ? {} : { env }
 }
 
-async function startBeside(
+async function startDevKeeper(
   dir: string,
   folder: string,
   secrets: ReadonlyMap<string, Uint8Array>,
@@ -125,7 +125,7 @@ async function startBeside(
   throw refusal
 }
 
-/** Records why the directory was refused. */
+/** Returns a getter for the error with which the keeper refused the directory, if it did. */
 function firstRefusal(keeper: RunningKeeper): () => KeeperError | undefined {
   let error: KeeperError | undefined
   keeper.onOutcome((outcome) => {
@@ -134,13 +134,15 @@ function firstRefusal(keeper: RunningKeeper): () => KeeperError | undefined {
   return () => error
 }
 
-const placesOf = ({ addresses }: RunningKeeper, folder: string): Record<string, string> => ({
+const keeperVariables = ({ addresses }: RunningKeeper, folder: string): Record<string, string> => ({
   KEEPER_ENDPOINTS: addresses.client,
   KEEPER_HTTP: `http://${addresses.http}`,
   KEEPER_STATE_DIR: join(folder, 'state'),
 })
 
-/** KEEPER_* variables of the command: from `as`, then the environment, then the directory when it has only one choice. */
+/**
+ * The command's KEEPER_* variables: from `--as`, else the environment, else the directory if it has only one candidate.
+ */
 async function identityOf(dir: string, as: string | undefined): Promise<Record<string, string>> {
   const given = processIdentity(as)
   const cluster = given.cluster ?? (process.env.KEEPER_CLUSTER || (await onlyCluster(dir)))
@@ -172,11 +174,11 @@ async function onlyRole(dir: string, cluster: string): Promise<string | undefine
 const isData = (name: string): boolean => !/^[._]/.test(name)
 
 /**
- * The secrets of `--secret NAME=FILE`. Throws E_SECRET_UNKNOWN when a config of `dir` names another secret, because the
- * command would wait for it forever. The keeper reports errors of the config files.
+ * Reads the secrets of `--secret NAME=FILE`. Throws E_SECRET_UNKNOWN if a config in `dir` refers to any other secret,
+ * because the command would wait for it forever. The keeper reports errors in the config files.
  */
 async function devSecrets(dir: string, options: Options, output: Output): Promise<ReadonlyMap<string, Uint8Array>> {
-  const secrets = new Map(await Promise.all(options.secret.map(readGiven)))
+  const secrets = new Map(await Promise.all(options.secret.map(readSecretOption)))
   if (!options.keepNewline) for (const [name, bytes] of secrets) secrets.set(name, withoutNewline(name, bytes, output))
   const { files } = await readDirectory(dir)
   if (!files.some(({ bytes }) => Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length).includes('${secret:')))
@@ -189,7 +191,7 @@ async function devSecrets(dir: string, options: Options, output: Output): Promis
   return secrets
 }
 
-async function readGiven(text: string): Promise<[string, Buffer]> {
+async function readSecretOption(text: string): Promise<[string, Buffer]> {
   const at = text.indexOf('=')
   if (at < 1 || at === text.length - 1)
     throw new KeeperError(

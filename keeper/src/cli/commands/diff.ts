@@ -16,7 +16,7 @@ interface Options {
   as?: string
 }
 
-/** `keeper diff`: what differs between revisions, or between live and a directory, path by path. */
+/** `keeper diff`: compares two revisions, or the live config with a directory. */
 export function diffCommand(): Command {
   return new Command('diff')
     .description('Compare two revisions of a config, or the live config with a directory, path by path')

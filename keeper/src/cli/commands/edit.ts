@@ -7,7 +7,7 @@ import { exact } from '../client/exact.js'
 import { fetchFiles, type LiveText } from '../client/live-files.js'
 import { sendEdit } from '../client/send-edit.js'
 import { storedName } from '../client/stored-name.js'
-import { parseSpread, parseWait, type WaitOptions, waitOptions } from '../client/waiting.js'
+import { parseSpread, parseWait, type WaitOptions, waitAndSpreadOptions } from '../client/waiting.js'
 import { waitForPublished } from '../client/waiting-for-rollout.js'
 import { Draft } from '../files/editor.js'
 import { authorOf } from '../input/author.js'
@@ -19,7 +19,7 @@ interface Options extends WaitOptions, GuardOptions {
   file?: string
 }
 
-/** `keeper edit`: the live text of a config in an editor, checked when saved, published and held. */
+/** `keeper edit`: opens a live config in an editor, then validates, publishes and holds it. */
 export function editCommand(): Command {
   const command = new Command('edit')
     .description(
@@ -28,7 +28,7 @@ export function editCommand(): Command {
     .argument('<name>', 'a config, such as push/room')
     .requiredOption('--reason <text>', 'the reason, shown in `keeper history`')
     .option('--file <path>', 'the file to edit, such as push/room@zone=bj.yaml (default: the base file)')
-  return guardOption(waitOptions(command))
+  return guardOption(waitAndSpreadOptions(command))
     .addHelpText(
       'after',
       '\nThe config is compiled with the settings and _shared/ of its own source.\n\nExamples:\n  keeper edit _shared/redis --reason "new address"    # also changes the configs that refer to it\n  keeper edit push/room --reason "fewer connections until the disk is replaced"\n  EDITOR="code --wait" keeper edit push/room --file push/room@zone=bj.yaml --reason "only in bj" --wait\n  keeper pull push/room --out config/push/room.yaml && keeper release push/room    # copy it to the source, then end the hold',
@@ -49,7 +49,7 @@ export function editCommand(): Command {
           spreadMs: parseSpread(options),
           ...(maxAffected !== undefined && { maxAffected }),
         })
-        const result = await editUntilTaken(context, header, file)
+        const result = await editUntilAccepted(context, header, file)
         if (typeof result === 'number') return result
         const code = printPublished(context.output, result)
         if (result.changed && !context.output.json)
@@ -71,8 +71,8 @@ function fileOf(name: string, path: string | undefined, files: readonly LiveText
   )
 }
 
-/** Reopens the text below the errors until a keeper accepts it or the user gives up. */
-async function editUntilTaken(
+/** Reopens the editor, with the errors at the top, until a keeper accepts the text or the user gives up. */
+async function editUntilAccepted(
   context: Context,
   header: EditHeader,
   file: LiveText,
@@ -91,7 +91,7 @@ async function editUntilTaken(
     if (problems.length > 0 && text === before) return givenUp(context, draft, text)
     const result = await sendEdit(context, header, { path: file.path, bytes: Buffer.from(text) }).catch(
       async (error) => {
-        throw await withPlace(error, draft, text)
+        throw await withDraftPath(error, draft, text)
       },
     )
     if (result.ok) {
@@ -102,7 +102,7 @@ async function editUntilTaken(
       context.output.error(`your text is kept in ${await draft.keep(text)}`)
       return result
     }
-    problems = problemWords(result.diagnostics, file.path, intro(header, file).length)
+    problems = errorLines(result.diagnostics, file.path, intro(header, file).length)
     if (!context.output.json) context.output.error(`not taken: ${result.status.message}`)
   }
 }
@@ -112,8 +112,8 @@ const intro = ({ name, baseRevision }: EditHeader, { path }: LiveText): string[]
   'Save and close: it is checked, published and held. Leave it as it is, or empty, to do nothing.',
 ]
 
-/** Lines are those of the file as it is opened again. */
-function problemWords(diagnostics: readonly Diagnostic__Output[], path: string, above: number): string[] {
+/** The error lines for the editor. Line numbers include the note that will be above the text. */
+function errorLines(diagnostics: readonly Diagnostic__Output[], path: string, above: number): string[] {
   const errors = diagnostics.filter(({ severity }) => severity === 'error')
   return errors.map(({ file, line, column, pointer, message }) => {
     const place =
@@ -135,7 +135,7 @@ async function givenUp({ output }: Context, draft: Draft, text: string): Promise
 }
 
 /** Keeps the user's text in a file after an error, and adds the file's path to the message. */
-async function withPlace(error: unknown, draft: Draft, text: string): Promise<unknown> {
+async function withDraftPath(error: unknown, draft: Draft, text: string): Promise<unknown> {
   const place = await draft.keep(text)
   if (!(error instanceof KeeperError)) return error
   return new KeeperError(error.code, `${error.message}; your text is kept in ${place}`, { ...error.details })

@@ -10,7 +10,7 @@ import { type Context, withContext } from '../client/context.js'
 import { listProcesses } from '../client/processes.js'
 import { following } from '../client/repeating.js'
 import { targetHelp } from '../input/arguments.js'
-import { markOld } from '../output/old.js'
+import { warnIfStale } from '../output/stale.js'
 import { TimelineView } from '../output/timeline-view.js'
 
 interface Options {
@@ -53,7 +53,7 @@ export function eventsCommand(): Command {
     .action(withContext<Options, []>(run))
 }
 
-/** The leader records a line a little after its cause. */
+/** `--until` waits this much longer, because the leader records an event shortly after its cause. */
 const LATE_LINES_MS = 1_000
 const TIMER_MS_MAX = 2 ** 31 - 1
 
@@ -64,7 +64,7 @@ async function run(context: Context, _args: [], options: Options): Promise<numbe
   const [limit, folds] = [limitOf(options), options.fold && !output.json]
   const view = new TimelineView(output, { last: limit, folds })
   let after = options.after === undefined ? 0 : count('--after', options.after)
-  // The last lines that pass are known only when all were seen.
+  // With a client-side filter, the last n matching events are known only after reading all events.
   const needsAll =
     folds ||
     target?.includes('=') ||
@@ -76,12 +76,12 @@ async function run(context: Context, _args: [], options: Options): Promise<numbe
   const last = needsAll ? 0 : Math.max(1, limit)
   const follow = options.follow === true && untilMs > Date.now()
   const signal = follow ? abortedAt(untilMs + LATE_LINES_MS, context.signal) : context.signal
-  const { isAboutTarget, ...whose } = await targetFilter(context, target)
-  const request = () => ({ namespace, after, last: after === 0 ? last : 0, follow, orOld: true, ...whose })
+  const { isAboutTarget, ...serverFilter } = await targetFilter(context, target)
+  const request = () => ({ namespace, after, last: after === 0 ? last : 0, follow, orOld: true, ...serverFilter })
   let found = 0
   try {
     for await (const batch of following({ ...context, signal }, 'control', 'Events', request, () => follow)) {
-      if (whose.process && !batch.byProcess)
+      if (serverFilter.process && !batch.byProcess)
         throw new KeeperError(
           'E_UNSUPPORTED',
           '--target needs a keeper of 0.11.0 or later; --search works with this one',
@@ -94,7 +94,7 @@ async function run(context: Context, _args: [], options: Options): Promise<numbe
       found += lines.length
       after = Number(batch.revision)
       if (!batch.caughtUp) continue
-      markOld(output, batch.oldSinceMs)
+      warnIfStale(output, batch.oldSinceMs)
       view.caughtUp()
       if (!follow) break
     }
@@ -145,7 +145,7 @@ async function targetFilter(context: Context, target: string | undefined): Promi
 
 function isBy({ author }: EventView__Output, name: string | undefined): boolean {
   const principal = principalOf(author)
-  // A stated author never counts as a principal.
+  // A filter such as `token:ci` matches only the authenticated principal, never an author that a client claims.
   if (name === undefined || principalOf(name) === name) return name === undefined || principal === name
   return [author, author.replace(` (${principal})`, ''), principal.replace(/^\w+:/, '')].includes(name)
 }

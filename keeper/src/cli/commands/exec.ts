@@ -7,7 +7,7 @@ import { limits } from '../../base/limits.js'
 import { type Context, type GlobalOptions, tlsFiles, withContext } from '../client/context.js'
 import { parseSignal } from '../exec/child.js'
 import { goProfile, parsePprof } from '../exec/go-profile.js'
-import { takePart } from '../exec/life.js'
+import { runLifecycle } from '../exec/lifecycle.js'
 import { parseCheck, parseOnChange } from '../exec/on-change.js'
 import { ProgramUsage } from '../exec/program-usage.js'
 import { Supervisor } from '../exec/supervisor.js'
@@ -33,7 +33,7 @@ interface Options extends GlobalOptions {
 const seconds = (ms: number): string => `${ms / 1_000}s`
 const collect = (value: string, before: string[] = []): string[] => [...before, value]
 
-/** `keeper exec`: runs a program that reads files, with the files kept current. */
+/** `keeper exec`: runs a program that reads config files, and keeps the files current. */
 export function execCommand(): Command {
   return new Command('exec')
     .description('Run a program that reads config files, keep the files current, and report which revisions it runs')
@@ -86,7 +86,7 @@ async function exec({ output, signal }: Context, command: readonly string[], opt
   // Without a listener SIGUSR1 opens Node's debugger.
   process.on('SIGUSR1', () => {})
   const targets = parseTargets(options.render)
-  const tell = (line: string) => output.error(`keeper: ${line}`)
+  const log = (line: string) => output.error(`keeper: ${line}`)
   const reload = parseSignal(options.signal ?? 'none')
   if (targets.length === 0 && (options.check ?? options.onChange) !== undefined)
     throw new KeeperError('E_INVALID_ARGUMENT', '--check and --on-change are about rendered files: add --render')
@@ -103,19 +103,19 @@ async function exec({ output, signal }: Context, command: readonly string[], opt
     signal: reload,
     onChange: parseOnChange(options.onChange, reload !== undefined),
     check: options.check === undefined ? undefined : parseCheck(options.check),
-    child: { killAfterMs: parseDuration('--kill-after', options.killAfter), tell },
+    child: { killAfterMs: parseDuration('--kill-after', options.killAfter), log },
   })
   await checkTargets(targets)
   const pprof = options.pprof === undefined ? undefined : parsePprof(options.pprof)
   const join: JoinOptions = {
-    ...joinOptions(options, parseDuration('--timeout', options.timeout), signal, tell),
+    ...joinOptions(options, parseDuration('--timeout', options.timeout), signal, log),
     program: {
       usage: () => usage?.take(),
       ...(pprof && { profile: goCapture((...asked) => goProfile(pprof, ...asked)) }),
     },
   }
   const { Keeper } = await import('@keeper/sdk')
-  const keeper = await Keeper.join(join).catch((error) => failed(error, signal))
+  const keeper = await Keeper.join(join).catch((error) => throwUnlessAborted(error, signal))
   if (!keeper) return endedBySignal
   signal.addEventListener('abort', () => supervisor.stopping(), { once: true })
   let reason = 'the command did not start'
@@ -124,7 +124,7 @@ async function exec({ output, signal }: Context, command: readonly string[], opt
     reason = usage?.ended(code) ?? `exit code ${code}`
     return code
   } catch (error) {
-    if (failed(error, signal) === undefined) return endedBySignal
+    if (throwUnlessAborted(error, signal) === undefined) return endedBySignal
     throw error
   } finally {
     await keeper.leave(reason)
@@ -135,7 +135,7 @@ async function exec({ output, signal }: Context, command: readonly string[], opt
 const endedBySignal = 128 + 15
 
 /** Returns when a signal ended the wait; otherwise throws the error as a KeeperError. */
-function failed(error: unknown, signal: AbortSignal): undefined {
+function throwUnlessAborted(error: unknown, signal: AbortSignal): undefined {
   if (!signal.aborted) throw typedError(error)
   return undefined
 }
@@ -151,16 +151,16 @@ async function supervise(
   const written = supervisor.keepFiles(keeper.program, keeper.self.name).then(() => {
     hasFiles = true
   })
-  // These calls say why a config does not come.
+  // These calls reject with the reason if a config is unavailable.
   await Promise.all(targets.map(({ name }) => keeper.config<unknown>(name, wait)))
   while (!hasFiles) {
     signal?.throwIfAborted()
     if (supervisor.trouble) throw supervisor.trouble
     await Promise.race([written, sleep(limits.childProgressMs)])
   }
-  await takePart(keeper, signal, supervisor)
+  await runLifecycle(keeper, signal, supervisor)
   const code = await supervisor.ended()
-  // The final state of a change is sent before the process leaves, so that a waiting `keeper apply` receives it.
+  // Leave time to report the failed change, so that a waiting `keeper apply` receives it.
   const died = await supervisor.hasFailed()
   if (died) await sleep(limits.childFinalStateMs)
   return code
@@ -170,9 +170,9 @@ function joinOptions(
   options: Options,
   timeoutMs: number,
   signal: AbortSignal,
-  tell: (line: string) => void,
+  log: (line: string) => void,
 ): JoinOptions {
-  const say = (_fields: object, line: string) => tell(line.replace(/^keeper:? ?/, ''))
+  const say = (_fields: object, line: string) => log(line.replace(/^keeper:? ?/, ''))
   const tls = tlsFiles(options)
   return {
     ...processIdentity(options.as),

@@ -56,13 +56,13 @@ function explanationLines(
   const value = valueJson === '' ? absent : cut(valueJson)
   return [
     `${indent}${paint(output, 'bold', `${indent === '' ? '' : name}${indent === '' && pointer !== '' ? '' : '#'}${pointer}`)} ${value}`,
-    ...(from ? [`${indent}  ${from.effect === 'deleted' ? 'deleted in' : 'from'} ${layerWords(output, from)}`] : []),
+    ...(from ? [`${indent}  ${from.effect === 'deleted' ? 'deleted in' : 'from'} ${layerText(output, from)}`] : []),
     ...refs.flatMap(({ from: target }) => (target ? explanationLines(output, target, `${indent}    `) : [])),
-    ...below.map((layer) => `${indent}  over ${layerWords(output, layer)}`),
+    ...below.map((layer) => `${indent}  over ${layerText(output, layer)}`),
   ]
 }
 
-function layerWords(
+function layerText(
   output: Output,
   { kind, file, line, column, pointer, when, effect, valueJson }: ExplainedLayer__Output,
 ): string {

@@ -21,7 +21,7 @@ Examples:
   keeper export zookeeper --snapshot keeper.snapshot --out ./back
   keeper export zookeeper --abort`
 
-/** `keeper export`: the way back to another system. */
+/** `keeper export`: migrates data back to another system. */
 export const exportCommand = (): Command =>
   new Command('export')
     .description('Export data that another system can start from')

@@ -5,7 +5,7 @@ import { safeJson } from '../../base/safe-text.js'
 import { withContext } from '../client/context.js'
 import { storedName } from '../client/stored-name.js'
 import { atPointer, parseAs, parseRevision } from '../input/arguments.js'
-import { markOld } from '../output/old.js'
+import { warnIfStale } from '../output/stale.js'
 
 interface Options {
   as?: string
@@ -46,7 +46,7 @@ export function getCommand(): Command {
           ...parseRevision(options.revision),
         })
         if (view.removed) throw new KeeperError('E_NOT_FOUND', `${name} was removed at r${view.revision}`)
-        markOld(output, view.oldSinceMs)
+        warnIfStale(output, view.oldSinceMs)
         const value: unknown = JSON.parse(view.valueJson)
         const part = path === undefined ? value : atPointer(value, path)
         if (part === undefined) throw new KeeperError('E_NOT_FOUND', `${name} has nothing at ${path}`)

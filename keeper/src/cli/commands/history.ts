@@ -4,15 +4,15 @@ import { KeeperError } from '../../base/errors.js'
 import { few } from '../../base/few.js'
 import { type Context, withContext } from '../client/context.js'
 import { storedName } from '../client/stored-name.js'
-import { parseSpread, parseWait, type WaitOptions, waitOptions } from '../client/waiting.js'
+import { parseSpread, parseWait, type WaitOptions, waitAndSpreadOptions } from '../client/waiting.js'
 import { waitForPublished } from '../client/waiting-for-rollout.js'
 import { parseRevision } from '../input/arguments.js'
 import { authorOf } from '../input/author.js'
 import { type GuardOptions, guardOption, maxAffectedOf } from '../input/guarded.js'
-import { markOld } from '../output/old.js'
 import { table } from '../output/output.js'
 import { plain } from '../output/plain.js'
 import { pathChange, printPublished } from '../output/published.js'
+import { warnIfStale } from '../output/stale.js'
 import { RevisionUsage } from '../profile/revision-usage.js'
 
 interface HistoryOptions {
@@ -57,7 +57,7 @@ interface Listing {
 async function listRevisions(context: Context, request: Listing & { readonly name: string }): Promise<void> {
   const { client, output } = context
   const { entries, oldSinceMs } = await client.call('configs', 'History', { ...request, orOld: true })
-  markOld(output, oldSinceMs)
+  warnIfStale(output, oldSinceMs)
   const used = await RevisionUsage.of(context, request.name)
   if (output.json) {
     for (const entry of entries) {
@@ -77,7 +77,7 @@ async function listRevisions(context: Context, request: Listing & { readonly nam
     entry.author,
     entry.source,
     entry.changeSet,
-    approvedWords(entry.reason, entry.approvedBy),
+    reasonText(entry.reason, entry.approvedBy),
     ...used.cells(entry.revision),
   ])
   const head = ['REVISION', 'TIME', 'ACTION', 'AUTHOR', 'SOURCE', 'CHANGE SET', 'REASON', ...used.head]
@@ -88,7 +88,7 @@ async function listRevisions(context: Context, request: Listing & { readonly nam
 
 async function listChangeSets({ client, output }: Context, request: Listing): Promise<void> {
   const { sets, oldSinceMs } = await client.call('control', 'ChangeSets', { ...request, orOld: true })
-  markOld(output, oldSinceMs)
+  warnIfStale(output, oldSinceMs)
   if (output.json) {
     for (const set of sets) output.value({ ...(plain(set) as object), ...oldJson(oldSinceMs) })
     return
@@ -101,7 +101,7 @@ async function listChangeSets({ client, output }: Context, request: Listing): Pr
     set.author,
     set.source,
     few([...set.names, ...set.removed.map((name) => `-${name}`)], 3),
-    approvedWords(set.reason, set.approvedBy),
+    reasonText(set.reason, set.approvedBy),
   ])
   const head = ['CHANGE SET', 'REVISION', 'TIME', 'ACTION', 'AUTHOR', 'SOURCE', 'CONFIGS', 'REASON']
   const below = request.diff
@@ -116,10 +116,10 @@ async function listChangeSets({ client, output }: Context, request: Listing): Pr
 
 const oldJson = (sinceMs: string): object => (sinceMs === '0' ? {} : { oldSinceMs: Number(sinceMs) })
 
-const approvedWords = (reason: string, approvedBy: string): string =>
+const reasonText = (reason: string, approvedBy: string): string =>
   approvedBy === '' ? reason : `${reason}${reason === '' ? '' : ' · '}approved by ${approvedBy}`
 
-/** A table with lines below each of its rows. */
+/** Inserts extra lines below each row of a table. */
 const withBelow = (lines: readonly string[], below: readonly (readonly string[])[]): string[] =>
   lines.flatMap((line, at) => [line, ...(below[at - 1] ?? [])])
 
@@ -136,7 +136,7 @@ export function rollbackCommand(): Command {
     )
     .argument('<name>', 'a config, such as push/room')
     .requiredOption('--to <rev>', 'a revision (7) or steps back (~1)')
-  return guardOption(waitOptions(command))
+  return guardOption(waitAndSpreadOptions(command))
     .option('--reason <text>', 'the reason, shown in `keeper history`', '')
     .option('--dry-run', 'show what would change, and whether it would need approval; change nothing')
     .addHelpText(
@@ -146,7 +146,7 @@ export function rollbackCommand(): Command {
     .action(
       withContext<RollbackOptions, [string]>(async (context, [name], options) => {
         const wait = parseWait(options, context.output)
-        const result = await goBack(context, await storedName(context, name), options)
+        const result = await sendRollback(context, await storedName(context, name), options)
         const code = printPublished(context.output, result)
         if (code !== 0 || !wait || !result.changed) return code
         return waitForPublished(context, result, wait)
@@ -154,11 +154,11 @@ export function rollbackCommand(): Command {
     )
 }
 
-/** A separate method carries the guard, because an older keeper would ignore the guard in the plain method. */
-async function goBack(context: Context, name: string, options: RollbackOptions): Promise<PublishResult__Output> {
+/** The guard needs its own RPC, because an older keeper would ignore it in the plain one. */
+async function sendRollback(context: Context, name: string, options: RollbackOptions): Promise<PublishResult__Output> {
   const { reason, dryRun = false } = options
   const { client, namespace } = context
-  const target = await revisionMeant(context, name, parseRevision(options.to))
+  const target = await resolveRevision(context, name, parseRevision(options.to))
   const by = { author: await authorOf(), reason }
   const rollback = { name, namespace, ...target, ...by, spreadMs: parseSpread(options) }
   const maxAffected = maxAffectedOf(options)
@@ -166,8 +166,8 @@ async function goBack(context: Context, name: string, options: RollbackOptions):
   return dryRun ? client.call('changes', 'PlanRollback', rollback) : client.call('configs', 'Rollback', rollback)
 }
 
-/** Steps back as the revision that they mean now, so that a repeated request goes back no further. */
-async function revisionMeant(
+/** Resolves `~n` to a revision first, so that a retried request does not go back further. */
+async function resolveRevision(
   { client, namespace }: Context,
   name: string,
   { revision: toRevision = 0, stepsBack = 0 }: ReturnType<typeof parseRevision>,

@@ -7,8 +7,8 @@ import { type Context, withContext } from '../client/context.js'
 import { placementsOf, untilFinished } from '../client/placements.js'
 import { parseDuration } from '../input/arguments.js'
 import { authorOf } from '../input/author.js'
-import { markOld } from '../output/old.js'
 import { ago, paint, table } from '../output/output.js'
+import { warnIfStale } from '../output/stale.js'
 
 interface Options {
   reason: string
@@ -18,7 +18,7 @@ interface Options {
 
 const removeDescription = 'Remove a host whose agent is gone, and replace its processes at once, except those with data'
 
-/** `keeper host`. */
+/** `keeper host`: lists, drains, resumes and removes the hosts that have an agent. */
 export const hostCommand = (): Command =>
   new Command('host')
     .description('List, drain, resume or remove the hosts that have an agent')
@@ -66,7 +66,7 @@ const changeCommand = (verb: string, description: string, result: string): Comma
       }),
     )
 
-/** No wait moves a name that has its data on the host. */
+/** Waits until the host is empty. Processes with data on the host never move, so it fails if one still runs. */
 async function awaitDrain(context: Context, host: string, timeoutMs: number | undefined): Promise<number> {
   let pinned: PlacementView__Output[] = []
   const unfinished = async (): Promise<PlacementView__Output[]> => {
@@ -102,7 +102,7 @@ const brakeText = ({ brake, brakeMs }: HostsResponse__Output): string =>
 
 async function list({ client, namespace, output }: Context): Promise<number> {
   const answer = await client.call('deploy', 'Hosts', { namespace, orOld: true })
-  markOld(output, answer.oldSinceMs)
+  warnIfStale(output, answer.oldSinceMs)
   if (output.json) {
     for (const host of answer.hosts)
       output.value({ ...host, sinceMs: Number(host.sinceMs), drainedMs: Number(host.drainedMs) })
@@ -123,7 +123,7 @@ async function list({ client, namespace, output }: Context): Promise<number> {
   return ExitCode.done
 }
 
-/** For `keeper status`: a line for each drained host. Empty where the keeper does not say. */
+/** A line for each drained host, for `keeper status`. Empty if the call fails. */
 export async function drainedHosts({ client, namespace }: Pick<Context, 'client' | 'namespace'>): Promise<string[]> {
   const answer = await client.call('deploy', 'Hosts', { namespace }).catch(() => undefined)
   return (answer?.hosts ?? [])

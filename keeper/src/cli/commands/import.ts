@@ -12,7 +12,7 @@ import { openEtcd } from '../import/etcd.js'
 import type { Login } from '../import/http.js'
 import { type ImportSource, isSkipped, type Skipped } from '../import/item.js'
 import { openNacos } from '../import/nacos.js'
-import { parsePlace } from '../import/place.js'
+import { parseSourceAddress } from '../import/source-address.js'
 import { openZooKeeper } from '../import/zookeeper.js'
 import { type Output, paint } from '../output/output.js'
 import { printDiagnostics } from '../output/published.js'
@@ -28,7 +28,7 @@ interface Options extends Login, TreeImportOptions {
 
 type Open = (from: string, options: Options) => ImportSource | Promise<ImportSource>
 
-interface Kind {
+interface SourceKind {
   readonly name: string
   readonly from: string
   readonly what: string
@@ -38,7 +38,7 @@ interface Kind {
 
 const schemeOf = (from: string): 'http' | 'https' => (from.startsWith('https://') ? 'https' : 'http')
 
-/** The options, or else the variables of the system's own tools. A user may be given as `name:password`. */
+/** The login from the options, or else from the source system's own variables. A user may be `name:password`. */
 function loginOf(options: Options, variables: Login = {}): Login {
   const [user, password] = (options.user ?? options.auth ?? variables.user)?.split(/:(.*)/s) ?? []
   const token = (options.token ?? variables.token)?.trim()
@@ -51,7 +51,7 @@ function digestOf(options: Options): string | undefined {
   return user && `${user}:${password}`
 }
 
-const kinds: readonly Kind[] = [
+const kinds: readonly SourceKind[] = [
   {
     name: 'zookeeper',
     from: '<host[:port][,host…][/path]>',
@@ -62,7 +62,7 @@ const kinds: readonly Kind[] = [
       'zk1:2181,zk2:2181/billing --tree --replace --dry-run',
       'zk1:2181,zk2:2181/billing --tree --replace',
     ].join('\n  keeper import zookeeper '),
-    open: (from, options) => openZooKeeper(parsePlace(from, 2181), digestOf(options)),
+    open: (from, options) => openZooKeeper(parseSourceAddress(from, 2181), digestOf(options)),
   },
   {
     name: 'etcd',
@@ -71,7 +71,7 @@ const kinds: readonly Kind[] = [
     example: 'http://etcd1:2379/config/ --out ./config',
     open: (from, options) =>
       openEtcd(
-        parsePlace(from, 2379),
+        parseSourceAddress(from, 2379),
         schemeOf(from),
         loginOf(options, { user: process.env.ETCDCTL_USER, password: process.env.ETCDCTL_PASSWORD }),
       ),
@@ -105,7 +105,7 @@ A value in JSON, YAML, TOML or properties format becomes a file. The plain value
 As with rsync, /push is the folder push, and /push/ is its contents. The first folder is the cluster, the second the role.
 Values that cannot be configs are skipped, and listed with the reason in OUT/${skippedFile}.`
 
-/** `keeper import`: another system's configuration as a config directory. */
+/** `keeper import`: converts another system's configuration to a config directory. */
 export function importCommand(): Command {
   const command = new Command('import')
     .description('Convert another system’s data to a config directory that you can review, check and apply')
@@ -143,7 +143,7 @@ function addTreeOptions(command: Command): void {
   for (const option of options) command.addOption(option.conflicts('out'))
 }
 
-function kindCommand({ name, from, what, example, open }: Kind): Command {
+function kindCommand({ name, from, what, example, open }: SourceKind): Command {
   const command = new Command(name)
     .description(what)
     .argument(from)
@@ -189,12 +189,12 @@ async function importFrom({ output, signal }: Context, source: ImportSource, opt
   })
   const compiled = await compile(out)
   if (output.json) output.value({ out, ...imported.counts, configs: compiled.configs.length, ok: compiled.ok })
-  else tell(output, source, options, imported, compiled)
+  else printSummary(output, source, options, imported, compiled)
   return compiled.ok ? ExitCode.done : ExitCode.invalidConfig
 }
 
 async function compile(out: string): Promise<CompileOutput> {
-  // An import may be larger than one apply, so that the compiler needs more time.
+  // An import may be larger than an apply, so the compiler gets more time.
   const worker = new CompileWorker({ deadlineMs: limits.importCompileMs })
   try {
     return await worker.compile(await readDirectory(out))
@@ -203,7 +203,7 @@ async function compile(out: string): Promise<CompileOutput> {
   }
 }
 
-function tell(
+function printSummary(
   output: Output,
   { title }: ImportSource,
   { out }: Options,
@@ -237,10 +237,10 @@ interface Imported {
 
 interface ImportOptions {
   readonly out: string
-  /** The folder for values that lie in no folder. */
+  /** The folder for top-level values. */
   readonly cluster: string
   readonly signal: AbortSignal
-  /** Of a directory; those of base/limits.ts when absent. */
+  /** The size limits of the directory. Default: base/limits.ts. */
   readonly bounds?: ImportBounds
   /** Called every few hundred values. */
   progress(counts: Readonly<ImportCounts>): void
@@ -248,14 +248,16 @@ interface ImportOptions {
 
 const progressEvery = 500
 
-/** Writes all values of `source` below `out`. Rejects with the source's errors and E_DATA_EXISTS; written files stay. */
+/**
+ * Writes all values of `source` below `out`. Rejects with the source's errors and E_DATA_EXISTS; written files stay.
+ */
 export async function runImport(source: ImportSource, options: ImportOptions): Promise<Imported> {
   try {
     const writer = await ConfigWriter.open(options.out, options.cluster, options.bounds)
     try {
-      await written(source, writer, options).finally(() => writer.finish())
+      await writeItems(source, writer, options).finally(() => writer.finish())
     } catch (thrown) {
-      await writer.giveUp()
+      await writer.removeIfEmpty()
       throw thrown
     }
     return { counts: writer.counts, examples: writer.examples }
@@ -264,7 +266,7 @@ export async function runImport(source: ImportSource, options: ImportOptions): P
   }
 }
 
-async function written(source: ImportSource, writer: ConfigWriter, options: ImportOptions): Promise<void> {
+async function writeItems(source: ImportSource, writer: ConfigWriter, options: ImportOptions): Promise<void> {
   for await (const found of source.items()) {
     if (options.signal.aborted) throw new KeeperError('E_STOPPED', `stopped; ${options.out} holds a part`)
     if (isSkipped(found)) await writer.skip(found)

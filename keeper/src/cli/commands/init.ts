@@ -3,7 +3,7 @@ import { Command } from 'commander'
 import { limits } from '../../base/limits.js'
 import { type Context, withContext } from '../client/context.js'
 import type { Written } from '../init/cluster.js'
-import { ADMIN, endpointOf, type Host, type HostOptions, keepersOf, wrong } from '../init/hosts.js'
+import { ADMIN, endpointOf, type Host, type HostOptions, keepersOf, usageError } from '../init/hosts.js'
 import { shellWord } from '../init/texts.js'
 import { table } from '../output/output.js'
 
@@ -21,7 +21,9 @@ const addExamples = `  keeper init add cluster --agents h3=10.0.0.6 --team push/
   keeper init add cluster --clients room.push`
 const renewExamples = '  keeper init renew cluster\n  keeper init renew cluster n1 h3 --days 90'
 
-/** `keeper init`, with `add` and `renew`. Commander gives all options to `init`, wherever they stand. */
+/**
+ * `keeper init`, with `add` and `renew`. The subcommands read the options of `init`, wherever they appear on the line.
+ */
 export function initCommand(): Command {
   const add = new Command('add')
     .description('Add hosts or clients to the folder; takes the options of `keeper init`')
@@ -72,7 +74,7 @@ for clients, PORT + 1 for its peers and PORT + 80 for HTTP.`,
 
 function daysOf({ days }: Options): number {
   const most = Math.floor(limits.initAuthorityMs / 86_400_000) - 1
-  if (!/^[1-9]\d*$/.test(days) || Number(days) > most) throw wrong(`--days: expected 1 to ${most}, got "${days}"`)
+  if (!/^[1-9]\d*$/.test(days) || Number(days) > most) throw usageError(`--days: expected 1 to ${most}, got "${days}"`)
   return Number(days)
 }
 
@@ -117,7 +119,7 @@ async function addHosts(context: Context, [folder]: [string], options: Options):
 async function renewHosts(context: Context, [folder, names]: [string, string[]], options: Options): Promise<number> {
   const { keepers, alias, agents, clients, team, label, allowUser, allowDir, ca = false } = options
   if (keepers || alias || agents || clients || team || label || allowUser || allowDir)
-    throw wrong('renew takes only --days and --ca; name the hosts behind the folder: keeper init renew cluster n1')
+    throw usageError('renew takes only --days and --ca; name the hosts behind the folder: keeper init renew cluster n1')
   const written = await (await load()).renewHosts(folder, names, daysOf(options), ca)
   const hasHosts = written.hosts.some(({ address }) => address)
   return report(context, folder, written, hasHosts ? [`${installStep(folder)}. Nothing needs a restart`] : [])

@@ -6,7 +6,7 @@ import { listProcesses } from '../client/processes.js'
 import { ago, table } from '../output/output.js'
 import { plain } from '../output/plain.js'
 
-/** Silence of several heartbeats: the event loop of a connected process is blocked. */
+/** A connected process that misses this many milliseconds of heartbeats has a blocked event loop. */
 const busyAfterMs = 2 * limits.heartbeatIntervalMs
 
 const stateOf = ({ fenced, connected, silentMs }: { fenced: boolean; connected: boolean; silentMs: string }): string =>
@@ -17,7 +17,7 @@ interface InstanceOptions {
   role?: string
 }
 
-/** `keeper instances`: the processes that are registered. */
+/** `keeper instances`: a hidden command that keeps its released output. `keeper ps` replaces it. */
 export function instancesCommand(): Command {
   return new Command('instances')
     .description('List the registered processes; `keeper ps` replaces this command')

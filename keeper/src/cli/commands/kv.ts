@@ -20,7 +20,7 @@ interface WatchOptions extends RangeOptions {
   epoch?: string
 }
 
-/** `keeper kv`: the users' own keys, etcd's model. */
+/** `keeper kv`: the key-value store for users, with etcd's data model. */
 export function kvCommand(): Command {
   const kv = new Command('kv').description('Read, write and watch your own keys, in a store with etcd’s data model')
   for (const command of [putCommand(), getCommand(), removeCommand('remove'), watchCommand()]) kv.addCommand(command)
@@ -59,7 +59,7 @@ async function valueToPut(given: string | undefined, file: string | undefined, s
   if (given === undefined && file !== undefined) return readValue(file, signal)
   if (given === undefined || file !== undefined)
     throw new KeeperError('E_INVALID_ARGUMENT', 'give either a value or --from-file')
-  // With nothing piped in, a dash is a value like any other.
+  // If nothing is piped in, `-` is a literal value.
   const piped = given === '-' && !process.stdin.isTTY ? await readValue('-', signal) : undefined
   return piped?.length ? piped : Buffer.from(given)
 }
@@ -109,7 +109,7 @@ function getCommand(): Command {
     )
 }
 
-/** A delete of millions of keys takes longer than other calls may. */
+/** Deleting millions of keys takes longer than the default timeout. */
 const largeDeleteMs = 3_600_000
 
 function removeCommand(name: string): Command {
@@ -150,7 +150,7 @@ function watchCommand(): Command {
         const { output } = context
         let startRevision = count('--revision', options.revision)
         let epoch = count('--epoch', options.epoch)
-        const printed = new Printed()
+        const printed = new EventDeduplicator()
         const request = () => ({ ...range(key, options.prefix), startRevision, storeEpoch: epoch })
         const responses = following(context, 'kv', 'Watch', request)
         for await (const { events, created, storeEpoch, revision } of responses) {
@@ -158,7 +158,7 @@ function watchCommand(): Command {
             epoch = Number(storeEpoch)
             printed.streamBegins()
           }
-          // The first message names the newest revision, which a watch of the past has not reached.
+          // The first response carries the newest revision, which a watch from an older revision has not reached yet.
           if (!created || startRevision === 0) startRevision = Number(revision) + 1
           for (const { deleted, kv } of events) {
             if (kv && printed.isNew(Number(kv.modRevision)))
@@ -177,26 +177,27 @@ function watchCommand(): Command {
 }
 
 /**
- * Which events were printed. A stream begins with a whole revision, of which the stream before it may have given a part.
+ * Drops duplicate events after a reconnect. A new stream replays a whole revision, of which the previous stream may
+ * have delivered a part.
  */
-class Printed {
+class EventDeduplicator {
   #last = { revision: 0, at: 0 }
-  #here = { revision: 0, at: 0 }
+  #position = { revision: 0, at: 0 }
 
   streamBegins(): void {
-    this.#here = { revision: 0, at: 0 }
+    this.#position = { revision: 0, at: 0 }
   }
 
   isNew(revision: number): boolean {
     const last = this.#last
-    this.#here = { revision, at: revision === this.#here.revision ? this.#here.at + 1 : 1 }
-    if (revision < last.revision || (revision === last.revision && this.#here.at <= last.at)) return false
-    this.#last = this.#here
+    this.#position = { revision, at: revision === this.#position.revision ? this.#position.at + 1 : 1 }
+    if (revision < last.revision || (revision === last.revision && this.#position.at <= last.at)) return false
+    this.#last = this.#position
     return true
   }
 }
 
-/** etcd's prefix range: up to the first key that no longer begins with it. */
+/** The key range as in etcd. A prefix ends before the first key that does not begin with it. */
 function range(key: string, prefix = false): { key: Buffer; rangeEnd?: Buffer } {
   const start = Buffer.from(key)
   if (!prefix) return { key: start }

@@ -1,6 +1,6 @@
 import { Command } from 'commander'
 import { type Context, withContext } from '../client/context.js'
-import { say } from './member.js'
+import { printMemberResult } from './member.js'
 
 /** `keeper leader transfer`. */
 export function leaderCommand(): Command {
@@ -13,7 +13,7 @@ export function leaderCommand(): Command {
         const to = name ?? (await nextLeader(context))
         const { members, memberId } = await context.client.call('members', 'TransferLeadership', { to })
         const leader = members.find((member) => member.id === memberId)?.name ?? memberId
-        return say(context.output, members, memberId, `${leader} leads`)
+        return printMemberResult(context.output, members, memberId, `${leader} leads`)
       }),
     )
   return new Command('leader')
@@ -22,7 +22,9 @@ export function leaderCommand(): Command {
     .addCommand(transfer)
 }
 
-/** The voter that is most up to date. A repeated request names the same one. Empty: the leader decides. */
+/**
+ * The most up-to-date voter. The client chooses it, so that a retry names the same one. Empty lets the leader choose.
+ */
 async function nextLeader(context: Context): Promise<string> {
   const { members } = await context.client.call('members', 'List', {})
   const voters = members.filter(({ role, active }) => role === 'follower' && active)

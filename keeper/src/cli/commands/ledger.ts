@@ -7,14 +7,13 @@ import { type Context, withContext } from '../client/context.js'
 import { listProcesses } from '../client/processes.js'
 import { following } from '../client/repeating.js'
 import { storedName } from '../client/stored-name.js'
-
-import { markOld } from '../output/old.js'
+import { deliveryAdvice } from '../output/delivery.js'
 import { ago, type Output, paint, table } from '../output/output.js'
 import { plain } from '../output/plain.js'
-import { fencedIn, isUnconfirmed, ledgerSummary, takenIn } from '../output/published.js'
-import { takenAdvice } from '../output/taken.js'
+import { deliveryCounts, fencedIn, isUnconfirmed, ledgerSummary } from '../output/published.js'
+import { warnIfStale } from '../output/stale.js'
 
-/** `keeper ledger`: which process runs which revision since when, and the reasons of refusals. */
+/** `keeper ledger`: shows which process runs which revision, and why a process rejected one. */
 export function ledgerCommand(): Command {
   return new Command('ledger')
     .description('Show which process runs which revision of a config and since when, and why a process rejected one')
@@ -28,9 +27,9 @@ export function ledgerCommand(): Command {
         const request = { name: name ?? '', namespace }
         if (!options.follow) {
           const view = await client.call('configs', 'Ledger', { ...request, orOld: true })
-          markOld(output, view.oldSinceMs)
+          warnIfStale(output, view.oldSinceMs)
           printLedger(output, view)
-          if (name && !output.json) for (const line of await withoutRows(context, name, view)) output.line(line)
+          if (name && !output.json) for (const line of await sessionlessWarning(context, name, view)) output.line(line)
           return 0
         }
         let printed = ''
@@ -44,11 +43,14 @@ export function ledgerCommand(): Command {
     )
 }
 
-/** A deployed process that hangs or crashes has no session, and so no row. Empty if the keepers do not tell this client. */
-async function withoutRows(context: Context, name: string, { rows }: LedgerView__Output): Promise<string[]> {
+/**
+ * A warning about deployed processes that hang or crash: they have no session, and so no ledger row. Empty if this
+ * client cannot list processes.
+ */
+async function sessionlessWarning(context: Context, name: string, { rows }: LedgerView__Output): Promise<string[]> {
   const roles = new Set(rows.map(({ cluster, role }) => `${cluster}/${role}`))
   const listed = new Set(rows.map(pathOf))
-  // Without any row, nothing tells which roles read it.
+  // Without rows, the roles that read the config are unknown, so list the whole cluster.
   const target = roles.size === 1 ? [...roles].join() : `cluster=${name.split('/')[0]}`
   const { processes } = await listProcesses(context, { target, orOld: true }).catch(() => ({ processes: [] }))
   const missing = processes.filter(
@@ -70,8 +72,8 @@ async function withoutRows(context: Context, name: string, { rows }: LedgerView_
   ]
 }
 
-/** `applied`, `applied (away)`, `waiting (in 12 s)`, `not yet (received)`: where a process stands. */
-function standingWords(row: LedgerRow__Output, now: number): string {
+/** The STATE cell: `applied`, `applied (away)`, `waiting (in 12 s)`, `not yet (received)`. */
+function stateText(row: LedgerRow__Output, now: number): string {
   const { standing, taken, connected, dueUnixMs } = row
   if (standing === 'waiting') return `waiting (in ${Math.max(0, Math.ceil((Number(dueUnixMs) - now) / 1000))} s)`
   if (isUnconfirmed(row)) return 'not yet (received)'
@@ -91,7 +93,7 @@ function printLedger(output: Output, view: LedgerView__Output): void {
       row.name,
       row.revision === '0' ? '-' : `r${row.revision}`,
       `r${row.wantedRevision}`,
-      standingWords(row, now),
+      stateText(row, now),
       ago(Number(row.atUnixMs), now),
       row.reason,
     ]
@@ -100,7 +102,7 @@ function printLedger(output: Output, view: LedgerView__Output): void {
   output.line(paint(output, view.rejected + view.failed + fencedIn(view) > 0 ? 'red' : 'dim', ledgerSummary(view)))
   if (view.rows.some(isUnconfirmed))
     output.line('received: the process has not confirmed its newest value. RUNS is the last revision that it reported.')
-  for (const line of takenAdvice(takenIn(view))) output.line(line)
+  for (const line of deliveryAdvice(deliveryCounts(view))) output.line(line)
   if (view.joining > 0) output.line(`a crowd is joining: at least ${view.joining} more may run on old values`)
   for (const member of view.unreachableMembers) output.line(`${member} did not answer: its processes are unknown`)
 }

@@ -5,7 +5,7 @@ import { Command, Option } from 'commander'
 import { ExitCode, KeeperError } from '../../base/errors.js'
 import { type Context, withContext } from '../client/context.js'
 import { typedError } from '../input/as-process.js'
-import { markOld } from '../output/old.js'
+import { warnIfStale } from '../output/stale.js'
 import { logPages } from '../profile/log-text.js'
 import { printExits } from '../profile/print-stacks.js'
 
@@ -20,7 +20,7 @@ type ReadPage = (from: { lines: number; cursor: string }) => Promise<Omit<LogsRe
 
 const POLL_MS = 250
 
-/** What `keeper logs` and `keeper agent logs` have in common. */
+/** The argument and options that `keeper logs` and `keeper agent logs` share. */
 export const bareLogsCommand = (targetHelp: string): Command =>
   new Command('logs')
     .argument('<target>', targetHelp)
@@ -31,7 +31,7 @@ export const bareLogsCommand = (targetHelp: string): Command =>
       new Option('--exits', 'list recent exits, each with its last lines and its stack').conflicts(['follow', 'raw']),
     )
 
-/** `keeper logs`. */
+/** `keeper logs`: prints the output of a process that an agent runs. */
 export const logsCommand = (): Command =>
   bareLogsCommand('an instance (room-7 or push/room/room-7), or a role or labels that match one process')
     .description('Print the stdout and stderr of a process that an agent runs')
@@ -46,21 +46,21 @@ export const logsCommand = (): Command =>
         let wasOld = false
         return printLog(context, options, async (from) => {
           const page = await client.call('deploy', 'Logs', { namespace, target, orOld: true, ...from })
-          if (!wasOld) markOld(output, page.oldSinceMs)
+          if (!wasOld) warnIfStale(output, page.oldSinceMs)
           wasOld = page.oldSinceMs !== '0'
           return page
         })
       }),
     )
 
-/** With `follow` it outlasts keepers, agents and moves of the process. */
+/** Prints a log page by page. With `follow` it retries while a keeper or agent is down, or the process moves. */
 export async function printLog(
   { output, signal }: Context,
   { follow, raw, lines }: LogOptions,
   read: ReadPage,
 ): Promise<number> {
   const [decoder, asText] = [new StringDecoder(), logPages()]
-  let [cursor, trouble] = ['', '']
+  let [cursor, lastError] = ['', '']
   while (!signal.aborted) {
     const page = await read({ lines: linesOf(lines), cursor }).catch(typedError)
     if (page instanceof KeeperError) {
@@ -70,11 +70,11 @@ export async function printLog(
         !(page.kind.retry || page.code === 'E_NOT_FOUND' || page.code === 'E_HOST_SILENT')
       )
         throw page
-      if (page.message !== trouble) output.error(`${page.message}: trying again`)
-      trouble = page.message
+      if (page.message !== lastError) output.error(`${page.message}: trying again`)
+      lastError = page.message
     } else {
       cursor = page.cursor
-      trouble = ''
+      lastError = ''
       const text = decoder.write(page.text)
       if (!output.json) await write(raw ? page.text : asText(page.text))
       else if (text !== '') output.value({ text })

@@ -4,9 +4,9 @@ import { parseHostPort } from '../../base/address.js'
 import { KeeperError } from '../../base/errors.js'
 import { type Context, withContext } from '../client/context.js'
 import { parseDuration } from '../input/arguments.js'
-import { markOld } from '../output/old.js'
 import { type Output, table } from '../output/output.js'
 import { plain } from '../output/plain.js'
+import { warnIfStale } from '../output/stale.js'
 import { recoverQuorumCommand } from './recover-quorum.js'
 
 /** `keeper member …`: lists and changes the keepers of the cluster. */
@@ -28,7 +28,7 @@ function listCommand(): Command {
     .action(
       withContext<object, []>(async (context) => {
         const { members, clusterId, oldSinceMs } = await context.client.call('members', 'List', { orOld: true })
-        markOld(context.output, oldSinceMs)
+        warnIfStale(context.output, oldSinceMs)
         if (context.output.json) for (const member of members) context.output.value(plain({ ...member, clusterId }))
         else printMembers(context.output, members)
         return 0
@@ -58,9 +58,9 @@ function addCommand(): Command {
           const [any] = answer.members.filter((member) => member.name !== name).map((member) => member.peer)
           const next = `start it: keeper serve --name ${name} --listen-peer ${peer} --join ${any ?? 'HOST:PORT'}`
           if (options.wait) context.output.error(next)
-          const members = options.wait ? await untilThere(context, name, learner, timeoutMs) : answer.members
+          const members = options.wait ? await untilCaughtUp(context, name, learner, timeoutMs) : answer.members
           const done = options.wait ? (learner ? 'is there as a learner' : 'votes') : `added; ${next}`
-          return say(context.output, members, answer.memberId, `${name} ${done}`)
+          return printMemberResult(context.output, members, answer.memberId, `${name} ${done}`)
         },
       ),
     )
@@ -74,7 +74,7 @@ function promoteCommand(): Command {
     .action(
       withContext<object, [string]>(async (context, [name]) => {
         const { members, memberId } = await context.client.call('members', 'Promote', { name })
-        return say(context.output, members, memberId, `${name} votes`)
+        return printMemberResult(context.output, members, memberId, `${name} votes`)
       }),
     )
 }
@@ -91,19 +91,29 @@ function removeCommand(): Command {
     .action(
       withContext<{ force?: boolean }, [string]>(async (context, [name], { force = false }) => {
         const { members, memberId } = await context.client.call('members', 'Remove', { name, force })
-        return say(context.output, members, memberId, `${name} removed; its data folder is of no use any more`)
+        return printMemberResult(
+          context.output,
+          members,
+          memberId,
+          `${name} removed; its data folder is of no use any more`,
+        )
       }),
     )
 }
 
-/** Says what was done, or gives the member concerned as JSON. */
-export function say(output: Output, members: readonly MemberStatus__Output[], id: string, text: string): number {
+/** Prints `text`, or with `--output json` the member with this id. */
+export function printMemberResult(
+  output: Output,
+  members: readonly MemberStatus__Output[],
+  id: string,
+  text: string,
+): number {
   if (output.json) output.value(plain(members.find((member) => member.id === id) ?? { id }))
   else output.line(text)
   return 0
 }
 
-async function untilThere(
+async function untilCaughtUp(
   context: Context,
   name: string,
   learner: boolean,
@@ -114,10 +124,10 @@ async function untilThere(
     const { members } = await context.client.call('members', 'List', {})
     const found = members.find((member) => member.name === name)
     if (!found) throw new KeeperError('E_NOT_FOUND', `${name} was removed meanwhile`)
-    const there = learner
+    const isCaughtUp = learner
       ? found.active && Number(found.lag) === 0
       : found.role === 'follower' || found.role === 'leader'
-    if (there) return members
+    if (isCaughtUp) return members
     if (context.signal.aborted || performance.now() >= deadline)
       throw new KeeperError('E_TIMEOUT', `stopped waiting: ${name} is ${stateOf(found)}`)
     context.output.progress(`${name}: ${stateOf(found)}`)

@@ -37,7 +37,7 @@ function stateOf({ rejectedBy, stale, lacksSecrets }: PendingSet__Output): strin
   return lacksSecrets.length > 0 ? `lacks secret ${lacksSecrets.join(', ')}` : 'waits'
 }
 
-/** Of a rollback, an undo or an edit the action is the source. */
+/** A rollback, an undo or an edit has its action as its source. */
 const titleOf = ({ id, action, source }: PendingSet__Output): string =>
   source === action ? `${action} ${id}` : `${id} of ${source}`
 
@@ -82,7 +82,11 @@ export function approveCommand(): Command {
     .action(
       withContext<WaitOptions & { reason: string }, [string]>(async (context, [id], options) => {
         const wait = parseWait(options, context.output)
-        const result = await context.client.call('control', 'Approve', await verdict(context, id, options.reason))
+        const result = await context.client.call(
+          'control',
+          'Approve',
+          await decisionRequest(context, id, options.reason),
+        )
         // Given the revision of a rollout, `approve` is the released spelling of `rollout promote`.
         if (!result.changed) return reportPromotion(context, id, 'approved', wait)
         const code = printPublished(context.output, result)
@@ -102,7 +106,7 @@ export function rejectCommand(): Command {
     .addHelpText('after', '\nExample:\n  keeper reject 4f2a --reason "not before the weekend"')
     .action(
       withContext<{ reason: string }, [string]>(async (context, [id], { reason }) => {
-        const set = await context.client.call('control', 'Reject', await verdict(context, id, reason))
+        const set = await context.client.call('control', 'Reject', await decisionRequest(context, id, reason))
         if (context.output.json) context.output.value(plain(set))
         else context.output.line(`${titleOf(set)} is rejected; nothing was changed`)
         return 0
@@ -110,7 +114,7 @@ export function rejectCommand(): Command {
     )
 }
 
-const verdict = async ({ namespace }: Context, id: string, reason: string) => ({
+const decisionRequest = async ({ namespace }: Context, id: string, reason: string) => ({
   namespace,
   id,
   reason,

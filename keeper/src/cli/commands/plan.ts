@@ -55,7 +55,7 @@ export function planCommand(): Command {
         const plan = await fetchPlan(context, header, tree)
         const code = show(context, plan, dir)
         if (options.out !== undefined && plan.summary.ok && plan.summary.refusals.length === 0)
-          await keep(context, options.out, dir, header, tree, plan)
+          await savePlan(context, options.out, dir, header, tree, plan)
         return code
       }),
     )
@@ -72,7 +72,7 @@ const headerOf = async (dir: string, options: Options, context: Context): Promis
     place: placeOf(dir),
   })
 
-/** Asks a keeper what a directory would do. */
+/** Asks a keeper what applying a directory would change. */
 export async function fetchPlan<Header extends Sendable<ApplyHeader>>(
   context: Context,
   header: Exact<Header, ApplyHeader>,
@@ -85,7 +85,7 @@ export async function fetchPlan<Header extends Sendable<ApplyHeader>>(
   return { summary, configs: pieces.flatMap(({ config }) => config ?? []) }
 }
 
-/** How a folder differs from live, whatever its source published last. */
+/** Compares a folder with the live configs, regardless of what its source last published. */
 export async function planAgainstLive(context: Context, dir: string): Promise<Plan> {
   const tree = await readDirectory(dir)
   const header = { source: `dir:${resolve(dir)}`, namespace: context.namespace, againstLive: true }
@@ -104,7 +104,7 @@ function show({ output }: Context, plan: Plan, dir: string): number {
   return isErrorCode(refusal.code) ? errorKinds[refusal.code].exit : ExitCode.failed
 }
 
-async function keep(
+async function savePlan(
   { output }: Context,
   out: string,
   dir: string,

@@ -21,7 +21,7 @@ interface Options {
   yes?: boolean
 }
 
-/** `keeper profile`: in which functions processes spend their time. */
+/** `keeper profile`: shows in which functions processes spend their time. */
 export function profileCommand(): Command {
   return new Command('profile')
     .description('Show the functions in which the three busiest processes spend their time; restarts nothing')
@@ -63,7 +63,9 @@ export function profileCommand(): Command {
     .addCommand(switchCommand('on', 'Enable profiling again'))
 }
 
-/** Profiles the target, and asks before a long pause. Throws E_INVALID_ARGUMENT. */
+/**
+ * Profiles the target. Asks the user before a profile that would pause a process for long. Throws E_INVALID_ARGUMENT.
+ */
 async function take(context: Context, target: string, options: Options): Promise<ProfileResponse__Output | undefined> {
   const { client, namespace, output } = context
   const { seconds, before, heap = false, yes = false } = options
@@ -76,7 +78,7 @@ async function take(context: Context, target: string, options: Options): Promise
   if (before !== undefined && beforeRevision === 0)
     throw new KeeperError('E_INVALID_ARGUMENT', `--before: expected a revision such as r43, got "${before}"`)
   if (options.id !== undefined)
-    return await kept(context, { id: options.id, beforeRevision, withPprof: options.out !== undefined })
+    return await fetchStoredProfile(context, { id: options.id, beforeRevision, withPprof: options.out !== undefined })
   output.progress(options.goroutine ? `profiling ${target}` : `profiling ${target} for ${seconds} s`)
   const kind = options.goroutine
     ? 'PROFILE_KIND_GOROUTINE'
@@ -93,8 +95,8 @@ async function take(context: Context, target: string, options: Options): Promise
   return answer
 }
 
-/** A kept profile in the form of a new one. Rejects E_NOT_FOUND. */
-async function kept(
+/** Fetches a stored profile, in the shape of a new one. Rejects E_NOT_FOUND. */
+async function fetchStoredProfile(
   { client, namespace, output }: Context,
   request: KeptProfileRequest,
 ): Promise<ProfileResponse__Output> {

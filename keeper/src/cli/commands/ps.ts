@@ -13,8 +13,8 @@ import { labelText } from '../../model/selector.js'
 import { type Context, withContext } from '../client/context.js'
 import { listProcesses } from '../client/processes.js'
 import { targetHelp } from '../input/arguments.js'
-import { markOld } from '../output/old.js'
 import { ago, table } from '../output/output.js'
+import { warnIfStale } from '../output/stale.js'
 
 /** `LIFE_STATE_ACTIVE` → `active`. */
 const stateWord = ({ state }: ProcessView__Output): string => String(state).replace('LIFE_STATE_', '').toLowerCase()
@@ -40,7 +40,10 @@ const jsonOf = (one: ProcessView__Output) => ({
 
 const loadOf = ({ load }: ProcessView__Output): number | undefined => (load > 0 ? (load - 1) / 20 : undefined)
 
-/** One name: its session, what it says it uses, what its agent says, and its health. An older keeper sends no health. */
+/**
+ * One process: its session, lifecycle state (`live`), own usage report (`used`), agent's report (`placed`) and health.
+ * An older keeper sends no health.
+ */
 interface Row {
   readonly role: string
   readonly name: string
@@ -52,7 +55,7 @@ interface Row {
   readonly health?: ProcessHealth__Output | undefined
 }
 
-/** Empty where nothing measures stalls. */
+/** Empty if the process does not measure stalls. */
 export const stallJson = ({ stallUs }: { stallUs: number }): object => (stallUs > 0 ? { stallMs: stallUs / 1_000 } : {})
 
 const healthJson = (health: ProcessHealth__Output | undefined): object | undefined =>
@@ -73,15 +76,15 @@ const usageJson = (used: ProcessUsage__Output | undefined) =>
     metrics: JSON.parse(used.metricsJson || '{}'),
   }
 
-/** Nothing measures the delays of a program without the SDK. */
+/** A program without the SDK reports no event loop lag. */
 const hasLag = ({ lagUs, stallUs }: ProcessUsage__Output): boolean => lagUs > 0 || stallUs > 0
 
-/** Of a core. */
+/** Formats CPU usage, given in thousandths of a core. */
 export const percentOf = (thousandths: number): string => `${(thousandths / 10).toFixed(thousandths < 100 ? 1 : 0)} %`
 export const megabytesOf = (bytes: string): string => `${Math.round(Number(bytes) / 1e6)} MB`
 export const lagOf = (us: number): string => `${us < 10_000 ? (us / 1_000).toFixed(1) : Math.round(us / 1_000)} ms`
 
-/** A process that waits for its name is not the one that has it. */
+/** While a new placement waits for the old process to end, this is the old process's host. */
 const hostOf = ({ session, live, placed }: Row): string =>
   live && placed?.state === 'placed' ? live.host : placed?.host || live?.host || session?.identity?.host || ''
 
@@ -133,7 +136,7 @@ function rowJson(row: Row): object {
 const slowness = ({ lagUs, stallUs }: ProcessUsage__Output): string =>
   stallUs > limits.slowStallMs * 1_000 ? `stalled for ${lagOf(stallUs)}` : `is ${lagOf(lagUs)} late`
 
-/** Why it does not work, or what keeps it from it. */
+/** The WHY NOT cell: why the process is not working, or not healthy. */
 function remark({ live, used, placed, health }: Row): string {
   const now = Date.now()
   if (live && isStopped(live))
@@ -145,24 +148,24 @@ function remark({ live, used, placed, health }: Row): string {
     placed?.reason,
     exit && !placed?.reason.includes(exit.reason) && `last exit ${ago(Number(exit.wallMs), now)}: ${exit.reason}`,
   ].filter((text): text is string => Boolean(text))
-  // For the other states, the columns and the remarks say what the reason says.
+  // In the other health states, the reason only repeats the columns and the remarks.
   const reason = health && ['healthy', 'unhealthy', 'unknown'].includes(health.state) ? health.reason : ''
   if (reason === '' || remarks.some((text) => text.includes(reason))) return remarks.join(' · ')
   return [reason, ...remarks.filter((text) => !reason.includes(text))].join(' · ')
 }
 
 /** The agent's figures are newer, and include the children of the process. */
-const spent = ({ used, placed }: Row): { cpu: number; rssBytes: string } | undefined => placed?.usage ?? used
+const usageOf = ({ used, placed }: Row): { cpu: number; rssBytes: string } | undefined => placed?.usage ?? used
 
 const metricsOf = ({ used }: Row): Record<string, number> => JSON.parse(used?.metricsJson || '{}')
 
-/** At most so many metrics have a column, beside `errors`. */
+/** The maximum number of metric columns, not counting `errors`. */
 const METRICS_SHOWN = 2
 
 /** Heading and cell of each column. */
 function cellsOf(row: Row, hasAgents: boolean, metrics: readonly string[], isWide = false): [string, string][] {
   const { name, role, session, live, used, placed, health } = row
-  const [load, usage] = [live && loadOf(live), spent(row)]
+  const [load, usage] = [live && loadOf(live), usageOf(row)]
   const sinceMs = placed?.pid ? placed.sinceMs : (live?.startedMs ?? session?.startedUnixMs)
   const cells = {
     INSTANCE: name,
@@ -215,7 +218,7 @@ function printProcesses({ output }: Context, rows: readonly Row[], empty: string
   )
 }
 
-/** What `keeper discover` prints. */
+/** Prints the result of `keeper discover`. */
 export function printPeers({ output }: Context, peers: readonly ProcessView__Output[], empty: string): void {
   const head = ['INSTANCE', 'ROLE', 'STATE', 'SLOT', 'LOAD']
   const rows = peers.map((live) => {
@@ -233,7 +236,7 @@ interface Options {
   all?: boolean
 }
 
-/** `keeper ps`. */
+/** `keeper ps`: lists processes. */
 export function psCommand(): Command {
   return new Command('ps')
     .description('List processes with their state, health and resource usage, and whether they run the live configs')
@@ -258,8 +261,8 @@ export function psCommand(): Command {
 }
 
 const orders: Readonly<Record<'cpu' | 'memory' | 'lag' | 'stall' | 'load', (row: Row) => number>> = {
-  cpu: (row) => spent(row)?.cpu ?? -1,
-  memory: (row) => Number(spent(row)?.rssBytes ?? -1),
+  cpu: (row) => usageOf(row)?.cpu ?? -1,
+  memory: (row) => Number(usageOf(row)?.rssBytes ?? -1),
   lag: ({ used }) => used?.lagUs ?? -1,
   stall: ({ used }) => used?.stallUs ?? -1,
   load: ({ live }) => live?.load ?? 0,
@@ -271,7 +274,7 @@ async function rowsOf(context: Context, target: string, withFenced: boolean): Pr
     withAgentUsage: true,
     orOld: true,
   })
-  markOld(context.output, oldSinceMs)
+  warnIfStale(context.output, oldSinceMs)
   for (const member of membersWithoutUsage)
     context.output.error(`${member} did not answer: what its processes use is unknown`)
   // `keeper host list` shows the agents.

@@ -20,7 +20,7 @@ interface Options {
   source?: string
 }
 
-/** `keeper pull`: the texts of what is live, back into files. */
+/** `keeper pull`: writes the source of live configs back to files. */
 export function pullCommand(): Command {
   return new Command('pull')
     .description(
@@ -56,11 +56,11 @@ async function pullOne(context: Context, name: string, files: readonly LiveText[
   if (to === undefined) {
     process.stdout.write(base.bytes)
   } else if (await isFolder(to)) {
-    // Only a folder that had the config is its source. No other folder is sent to a keeper.
+    // Only a folder that already has the config is its source. Other folders are not sent to a keeper for comparison.
     const isSource = existsSync(join(to, base.path))
     const changed = await writeAll(to, files)
     const warnings = isSource ? await differences(context, name, to, files) : []
-    if (output.json || changed.length > 0 || warnings.length === 0) tell(context, to, changed, files)
+    if (output.json || changed.length > 0 || warnings.length === 0) printWritten(context, to, changed, files)
     output.error(warnings)
     return
   } else {
@@ -72,7 +72,10 @@ async function pullOne(context: Context, name: string, files: readonly LiveText[
     output.error(`${name} has ${others.map(({ path }) => path).join(', ')} besides: give a folder to get all`)
 }
 
-/** The live texts may give other values in a folder: it has a further overlay, or a file that they refer to differs. */
+/**
+ * Warns if the folder still compiles to other values than the live ones, because it has an extra overlay or a
+ * referenced file differs.
+ */
 async function differences(context: Context, name: string, dir: string, files: readonly LiveText[]): Promise<string[]> {
   const plan = await planAgainstLive(context, dir).catch(typedError)
   if (plan instanceof KeeperError || !plan.summary.ok)
@@ -94,7 +97,7 @@ async function differences(context: Context, name: string, dir: string, files: r
 async function pullAll(context: Context, dir: string, files: readonly LiveText[]): Promise<number> {
   await makeFolder(dir)
   const changed = await writeAll(dir, files)
-  tell(context, dir, changed, files)
+  printWritten(context, dir, changed, files)
   if (files.some(({ path }) => path.startsWith('_sources/')))
     context.output.error(
       `note · sources have files of the same name, so some are in ${join(dir, '_sources')}: --source NAME gives one source`,
@@ -109,7 +112,7 @@ async function pullAll(context: Context, dir: string, files: readonly LiveText[]
   return 0
 }
 
-function tell({ output }: Context, dir: string, changed: readonly string[], files: readonly LiveText[]): void {
+function printWritten({ output }: Context, dir: string, changed: readonly string[], files: readonly LiveText[]): void {
   if (output.json) {
     output.value({ dir, files: files.length, changed })
     return
@@ -122,7 +125,7 @@ function tell({ output }: Context, dir: string, changed: readonly string[], file
 /** Writes the files and returns the changed paths. Writes nothing when one path is not allowed. */
 async function writeAll(dir: string, files: readonly LiveText[]): Promise<string[]> {
   const places: { file: LiveText; place: string }[] = []
-  for (const file of files) places.push({ file, place: await placeBelow(dir, file.path) })
+  for (const file of files) places.push({ file, place: await safeDestination(dir, file.path) })
   const changed: string[] = []
   for (const { file, place } of places) {
     await makeFolder(dirname(place))
@@ -131,8 +134,10 @@ async function writeAll(dir: string, files: readonly LiveText[]): Promise<string
   return changed
 }
 
-/** Where a path of the store may be written: below `dir`, also where links lead. Throws E_INVALID_ARGUMENT. */
-async function placeBelow(dir: string, path: string): Promise<string> {
+/**
+ * The destination of a stored path. It must be inside `dir`, even after resolving symlinks. Throws E_INVALID_ARGUMENT.
+ */
+async function safeDestination(dir: string, path: string): Promise<string> {
   const steps = path.split('/')
   const isPlain = steps.every((step) => step !== '' && step !== '.' && step !== '..' && !/[\\\0]/.test(step))
   const root = await realpath(dir)
@@ -143,11 +148,13 @@ async function placeBelow(dir: string, path: string): Promise<string> {
 }
 
 const isBelow = (root: string, place: string): boolean => {
-  const way = relative(root, place)
-  return way === '' || (!isAbsolute(way) && way !== '..' && !way.startsWith(`..${sep}`))
+  const relativePath = relative(root, place)
+  return (
+    relativePath === '' || (!isAbsolute(relativePath) && relativePath !== '..' && !relativePath.startsWith(`..${sep}`))
+  )
 }
 
-/** The nearest folder above that there is, with links resolved. */
+/** The nearest existing ancestor folder, with symlinks resolved. */
 async function realParent(place: string): Promise<string> {
   for (let folder = dirname(place); ; folder = dirname(folder)) {
     const found = await realpath(folder).catch(() => undefined)

@@ -5,7 +5,7 @@ import { type Context, withContext } from '../client/context.js'
 import { parseWait, type Wait, type WaitOptions, waitingOptions } from '../client/waiting.js'
 import { waitForRollout } from '../client/waiting-for-rollout.js'
 import { authorOf } from '../input/author.js'
-import { isUnderWay, printRollouts } from '../output/rollout-view.js'
+import { isInProgress, printRollouts } from '../output/rollout-view.js'
 
 const TARGET = 'a role (push/room) or the revision of a rollout (r51)'
 
@@ -35,10 +35,10 @@ export const rolloutCommand = (): Command =>
           const { rollouts } = await client.call('rollouts', 'List', { namespace, target })
           if (target !== '' && rollouts.length === 0)
             throw new KeeperError('E_NOT_FOUND', `no rollout of ${target} is known: give ${TARGET}`)
-          if (!rollouts.some(isUnderWay) && !output.json) output.line('no rollout is under way')
+          if (!rollouts.some(isInProgress) && !output.json) output.line('no rollout is under way')
           printRollouts(
             output,
-            rollouts.filter((view) => all || isUnderWay(view) || view.revision === rollouts[0]?.revision),
+            rollouts.filter((view) => all || isInProgress(view) || view.revision === rollouts[0]?.revision),
           )
           return 0
         },
@@ -79,7 +79,7 @@ async function promote(
   const { client, output, namespace } = context
   const wait = parseWait(options, output)
   const { rollouts } = await client.call('rollouts', 'List', { namespace, target })
-  const running = rollouts.find(isUnderWay)
+  const running = rollouts.find(isInProgress)
   if (!running)
     throw new KeeperError('E_NOT_FOUND', `no rollout of ${target} is in progress: see \`keeper rollout --all\``)
   const id = `r${running.revision}`
@@ -103,12 +103,12 @@ export async function reportPromotion(
   return ExitCode.done
 }
 
-/** For `keeper status`. Empty if the keeper is older, or cannot say. */
-export const rolloutsUnderWay = ({
+/** The rollouts in progress, for `keeper status`. Empty if the call fails, as at an older keeper. */
+export const rolloutsInProgress = ({
   client,
   namespace,
 }: Pick<Context, 'client' | 'namespace'>): Promise<RolloutView__Output[]> =>
   client.call('rollouts', 'List', { namespace }).then(
-    ({ rollouts }) => rollouts.filter(isUnderWay),
+    ({ rollouts }) => rollouts.filter(isInProgress),
     () => [],
   )

@@ -6,11 +6,11 @@ import { makeFolder } from '../../base/make-folder.js'
 import { schemaToReview } from '../../features/config/compile/typegen/infer.js'
 import { type TypedConfig, typedConfigs } from '../../features/config/compile/typegen/typed-configs.js'
 import { type Context, withContext } from '../client/context.js'
-import { compileDirectory, printFound } from '../files/compiled.js'
+import { compileDirectory, printCompilerDiagnostics } from '../files/compiled.js'
 import { exportSchemas } from '../files/editor-files.js'
 import { readDirectory } from '../files/read-directory.js'
 
-/** `keeper schema init|export`: schemas out of values, and schemas for editors. */
+/** `keeper schema`: generates schemas from values (`init`), or for editors (`export`). */
 export function schemaCommand(): Command {
   return new Command('schema')
     .description('Generate schemas from the current values, or for editors')
@@ -31,7 +31,7 @@ function initCommand(): Command {
       withContext<object, [string, string | undefined]>(async (context, [dir, name]) => {
         const { tree, compiled } = await compileDirectory(dir)
         if (!compiled.ok) {
-          printFound(context.output, compiled.diagnostics, dir)
+          printCompilerDiagnostics(context.output, compiled.diagnostics, dir)
           return ExitCode.invalidConfig
         }
         const configs = typedConfigs(compiled, tree)

@@ -6,7 +6,7 @@ import { keepNewlineOption, readSecret, withoutNewline } from '../input/secret-i
 import { ago, table } from '../output/output.js'
 import { plain } from '../output/plain.js'
 
-/** `keeper secret`: what configs name by ${secret:NAME}. */
+/** `keeper secret`: manages the secrets that configs refer to as ${secret:NAME}. */
 export function secretCommand(): Command {
   return new Command('secret')
     .description(

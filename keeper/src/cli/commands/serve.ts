@@ -238,15 +238,15 @@ async function serve({ output, signal }: Context, options: Options): Promise<num
     },
     signal,
   }
-  // Loaded here: the other commands start faster without the whole keeper.
+  // Imported lazily, so that other commands start faster.
   const { startKeeper } = await import('../../main.js')
   const keeper = await startKeeper(keeperOptions)
   const narrator = output.terminal ? new Narrator(keeper, output) : undefined
-  const over = Promise.race([aborted(signal), keeper.failed])
-  isReady = await Promise.race([keeper.ready().then(() => true), over.then(() => false)])
-  if (isReady) sayReady(keeper, output, narrator)
+  const ended = Promise.race([aborted(signal), keeper.failed])
+  isReady = await Promise.race([keeper.ready().then(() => true), ended.then(() => false)])
+  if (isReady) printReady(keeper, output, narrator)
   const beside = isReady && options.run !== undefined ? await runBeside(options.run, keeper, keeperOptions) : undefined
-  await over
+  await ended
   await beside?.stop()
   narrator?.stop()
   await keeper.close()
@@ -278,7 +278,7 @@ async function runBeside(
   return beside
 }
 
-function sayReady({ name, addresses }: RunningKeeper, output: Output, narrator: Narrator | undefined): void {
+function printReady({ name, addresses }: RunningKeeper, output: Output, narrator: Narrator | undefined): void {
   if (narrator) narrator.ready()
   else if (output.json) output.value({ event: 'ready', name, ...addresses })
   else output.line(`keeper ${name} ready · ${addresses.client}`)
@@ -345,7 +345,7 @@ async function readYaml(file: string): Promise<unknown> {
   }
 }
 
-/** Files of `keeper serve`, each absent when it was not given. */
+/** The TLS options of `keeper serve`. */
 export interface TlsOptions {
   readonly certFile?: string
   readonly keyFile?: string

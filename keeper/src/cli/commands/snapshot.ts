@@ -8,7 +8,7 @@ import { type Context, withContext } from '../client/context.js'
 import { parseCluster, requireOut } from '../input/arguments.js'
 import type { Output } from '../output/output.js'
 
-/** `keeper snapshot …`: all state as a file, and back. */
+/** `keeper snapshot`: saves all state to a file, inspects such a file, or restores from it. */
 export const snapshotCommand = (): Command =>
   new Command('snapshot')
     .description('Save, inspect or restore a snapshot of all state')
@@ -106,7 +106,7 @@ function restoreCommand(): Command {
 }
 
 async function save({ client, output, signal }: Context, file: string): Promise<number> {
-  if (await isThere(file)) throw new KeeperError('E_DATA_EXISTS', `${file} is there already`)
+  if (await exists(file)) throw new KeeperError('E_DATA_EXISTS', `${file} is there already`)
   const call = await client.watch('snapshots', 'Save', {})
   const cancel = () => call.cancel()
   signal.addEventListener('abort', cancel)
@@ -114,7 +114,7 @@ async function save({ client, output, signal }: Context, file: string): Promise<
   try {
     const { bytes, records } = await writePieces(partial, call, output)
     if (signal.aborted) throw new KeeperError('E_TIMEOUT', 'stopped before the snapshot was whole')
-    // the file was read again before the rename, so that it is whole
+    // Verify the file before the rename, so that only a complete snapshot gets the final name.
     const { examineSnapshot } = await import('../../main.js')
     const { systemRevision, userRevision } = await examineSnapshot(partial)
     await rename(partial, file)
@@ -148,7 +148,7 @@ async function writePieces(partial: string, pieces: AsyncIterable<SnapshotPiece_
   return { bytes, records }
 }
 
-const isThere = (path: string): Promise<boolean> =>
+const exists = (path: string): Promise<boolean> =>
   access(path).then(
     () => true,
     () => false,

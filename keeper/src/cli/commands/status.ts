@@ -14,14 +14,14 @@ import { plain } from '../output/plain.js'
 import type { WordedProblem } from '../output/problem-view.js'
 import { type Activity, noActivity, statusLines } from '../output/status-view.js'
 import { drainedHosts } from './host.js'
-import { rolloutsUnderWay } from './rollout.js'
+import { rolloutsInProgress } from './rollout.js'
 
 interface StatusOptions {
   readonly all?: boolean
   readonly check?: boolean
 }
 
-/** `keeper status`: what is wrong, what a keeper is and holds, and how far its processes are. */
+/** `keeper status`: shows problems, the state of a keeper, and its configs. */
 export function statusCommand(): Command {
   return new Command('status')
     .description('Show the current problems, the state of this keeper, its configs, and how many processes run them')
@@ -62,7 +62,7 @@ async function showStatus(context: Context, { all = false, check = false }: Stat
 /** The field `deploy` of the JSON has a line for each problem of these kinds. */
 const deployKinds: readonly ProblemKind[] = ['brake', 'not-running', 'crashing', 'host-silent']
 
-/** Without the keeper's list, what its status says of itself, and that the rest is not known. */
+/** If the keeper cannot list problems, returns those in its own status, and one that says that the rest is unknown. */
 async function readProblems({ client, namespace }: Context, status: StatusResponse__Output): Promise<WordedProblem[]> {
   try {
     const { problems } = await client.call('problems', 'List', { namespace })
@@ -88,7 +88,7 @@ async function readActivity(context: Context): Promise<Activity> {
     client.call('operations', 'Automation', { namespace }).catch(() => undefined),
     client.call('telemetry', 'Usage', { namespace }).catch(() => undefined),
     drainedHosts(context),
-    rolloutsUnderWay(context),
+    rolloutsInProgress(context),
   ])
   const slow = (usage?.processes ?? []).filter((one) => one.slow).map(({ role, name }) => `${role}/${name}`)
   return { slow, drained, rollouts, ...(control && { automation: { ...control, profilingOff: usage?.profilingOff } }) }

@@ -8,7 +8,7 @@ import { type GeneratedTypes, staleIn } from '../../features/config/compile/type
 import { typesOf } from '../../features/config/compile/typegen/typescript.js'
 import type { CompileOutput, SourceTree } from '../../features/config/compile/types.js'
 import { withContext } from '../client/context.js'
-import { compileDirectory, printFound } from '../files/compiled.js'
+import { compileDirectory, printCompilerDiagnostics } from '../files/compiled.js'
 import { counted } from '../output/plan-view.js'
 
 interface Options {
@@ -26,7 +26,7 @@ const languages = {
     goOf(compiled, tree, packageFor(options), options.sdk ? options.sdkModule : undefined),
 }
 
-/** `keeper types`: the module that types `keeper.config(name)` in the SDK, or structs and handles for Go. */
+/** `keeper types`: generates types for `keeper.config(name)` in the Node SDK, or structs and handles for Go. */
 export function typesCommand(): Command {
   return new Command('types')
     .description('Generate TypeScript types for keeper.config(…), or Go structs, from a config directory')
@@ -63,7 +63,7 @@ Missing folders of --out are created.`,
           )
         const { tree, compiled } = await compileDirectory(dir, undefined, output)
         if (!compiled.ok) {
-          printFound(output, compiled.diagnostics, dir)
+          printCompilerDiagnostics(output, compiled.diagnostics, dir)
           return ExitCode.invalidConfig
         }
         const { out } = options
@@ -77,11 +77,11 @@ Missing folders of --out are created.`,
     )
 }
 
-/** Throws E_STALE with what differs. */
+/** Throws E_STALE, with the differences, unless the file is up to date. */
 async function refuseStale(out: string, types: GeneratedTypes): Promise<void> {
-  const standing = await readFile(out, 'utf8').catch(() => undefined)
-  if (standing === undefined) throw new KeeperError('E_STALE', `${out} does not exist`)
-  const stale = staleIn(standing, types)
+  const existing = await readFile(out, 'utf8').catch(() => undefined)
+  if (existing === undefined) throw new KeeperError('E_STALE', `${out} does not exist`)
+  const stale = staleIn(existing, types)
   if (stale.length > 0) throw new KeeperError('E_STALE', `${out} is stale: ${stale.join('; ')}`, { out, stale })
 }
 
@@ -97,7 +97,7 @@ async function writeModule(out: string, { text }: GeneratedTypes): Promise<void>
 const goKeywords =
   /^(?:break|case|chan|const|continue|default|defer|else|fallthrough|for|func|go|goto|if|import|interface|map|package|range|return|select|struct|switch|type|var)$/
 
-/** As asked for, or as Go names packages: like the folder. */
+/** The value of `--package`, or else the name of the folder, as is usual in Go. */
 function packageFor({ out, package: given }: Options): string {
   const name =
     given ??

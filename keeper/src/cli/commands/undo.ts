@@ -4,7 +4,7 @@ import { ExitCode, KeeperError } from '../../base/errors.js'
 import { oneLine } from '../../base/one-line.js'
 import { type Context, withContext } from '../client/context.js'
 import { storedName } from '../client/stored-name.js'
-import { parseSpread, parseWait, type WaitOptions, waitOptions } from '../client/waiting.js'
+import { parseSpread, parseWait, type WaitOptions, waitAndSpreadOptions } from '../client/waiting.js'
 import { waitForPublished } from '../client/waiting-for-rollout.js'
 import { authorOf } from '../input/author.js'
 import { confirmed } from '../input/confirm.js'
@@ -25,7 +25,7 @@ export function undoCommand(): Command {
       '[what]',
       'the id or revision (r12) of a change set, or a config or role for its newest change; default: the newest change set',
     )
-  return guardOption(waitOptions(command))
+  return guardOption(waitAndSpreadOptions(command))
     .option('--reason <text>', 'the reason, shown in `keeper history`', '')
     .option('--dry-run', 'show what would change, and whether it would need approval; change nothing')
     .option('--yes', 'skip the confirmation when the newest change is itself an undo')
@@ -37,9 +37,9 @@ export function undoCommand(): Command {
       withContext<Options, [string | undefined]>(async (context, [what = ''], options) => {
         const { output } = context
         const wait = parseWait(options, output)
-        const changeSet = await whichChangeSet(context, await storedName(context, what), options)
+        const changeSet = await resolveChangeSet(context, await storedName(context, what), options)
         if (changeSet === undefined) return ExitCode.failed
-        const result = await takeBack(context, changeSet, options)
+        const result = await sendUndo(context, changeSet, options)
         const code = printPublished(output, result)
         const names = result.deltas.map(({ name }) => name)
         if (code === ExitCode.done && result.changed && !output.json)
@@ -51,15 +51,15 @@ export function undoCommand(): Command {
 }
 
 /**
- * The id of the change set that is meant, so that a repeated request means the same. Undefined when the user does not
- * want it.
+ * Resolves the argument to a change set id, so that a retried request undoes the same one. Undefined if the user
+ * declines.
  */
-async function whichChangeSet(
+async function resolveChangeSet(
   { client, namespace, output }: Context,
   what: string,
   { dryRun = false, yes }: Options,
 ): Promise<string | undefined> {
-  const { set, afterUndo } = await found(client, { namespace, changeSet: what })
+  const { set, afterUndo } = await findChangeSet(client, { namespace, changeSet: what })
   if (!set) return what
   if (what !== '' || !afterUndo || dryRun) return set.id
   const names = [...set.names, ...set.removed]
@@ -72,8 +72,8 @@ async function whichChangeSet(
   return set.id
 }
 
-/** An older keeper cannot say it, and finds the change set when it carries out the undo. */
-async function found(
+/** Empty from an older keeper, which resolves the change set only when it executes the undo. */
+async function findChangeSet(
   client: Context['client'],
   request: FindChangeSetRequest,
 ): Promise<Partial<FoundChangeSet__Output>> {
@@ -85,8 +85,8 @@ async function found(
   }
 }
 
-/** A separate method carries the guard, because an older keeper would ignore the guard in the plain method. */
-async function takeBack(
+/** The guard needs its own RPC, because an older keeper would ignore it in the plain one. */
+async function sendUndo(
   { client, namespace }: Context,
   changeSet: string,
   options: Options,

@@ -6,7 +6,7 @@ import { following } from '../client/repeating.js'
 import { storedName } from '../client/stored-name.js'
 import { parseAs } from '../input/arguments.js'
 
-/** `keeper watch`: one JSON line per update, beginning with the value as it is. */
+/** `keeper watch`: prints the current value, then one JSON line for each update. */
 export function watchCommand(): Command {
   return new Command('watch')
     .description('Print one JSON line for each update of a config: {"name","revision","value"}')
@@ -20,7 +20,7 @@ export function watchCommand(): Command {
       withContext<{ as?: string }, [string]>(async (context, [given], options) => {
         const name = await storedName(context, given)
         const request = exact<Request>()({ name, namespace: context.namespace, ...parseAs(options.as) })
-        await sayWhenAbsent(context, name)
+        await warnIfAbsent(context, name)
         for await (const view of views(context, request)) {
           const revision = Number(view.revision)
           context.output.value(
@@ -34,7 +34,7 @@ export function watchCommand(): Command {
 
 type Request = Pick<GetConfigRequest, 'name' | 'namespace' | 'asInstance' | 'asLabels'>
 
-/** The value and each update of it, once, also when the keeper that sends them dies. */
+/** Yields the value and each update exactly once, even across a keeper failure. */
 async function* views(context: Context, request: Request): AsyncGenerator<ConfigView__Output> {
   let last: ConfigView__Output | undefined
   let isFirstOfStream = false
@@ -56,7 +56,7 @@ async function* views(context: Context, request: Request): AsyncGenerator<Config
 const isSame = (one: ConfigView__Output, other: ConfigView__Output): boolean =>
   one.removed === other.removed && one.hash === other.hash
 
-/** What was live between two views, oldest first. */
+/** The revisions between two views, oldest first. */
 async function viewsBetween(
   { client }: Context,
   request: Request,
@@ -76,8 +76,8 @@ async function viewsBetween(
 /** How many existing names are listed when the name does not exist. */
 const NAMES_SHOWN = 5
 
-/** Says that the config does not exist: its name may be misspelt, or it may be published later. */
-async function sayWhenAbsent({ client, output, namespace }: Context, name: string): Promise<void> {
+/** Warns if the config does not exist: its name may be misspelled, or it may be published later. */
+async function warnIfAbsent({ client, output, namespace }: Context, name: string): Promise<void> {
   const prefix = name.slice(0, name.indexOf('/') + 1)
   const { configs } = await client.call('configs', 'List', { namespace, prefix })
   const live = configs.filter(({ removed }) => !removed).map((config) => config.name)

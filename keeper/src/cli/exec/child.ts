@@ -13,23 +13,23 @@ export interface ChildOptions {
   readonly killAfterMs?: number
   /** The child is killed if this process dies first. Not on Windows. */
   readonly diesWithParent?: boolean
-  /** Prints one line at the terminal. */
-  tell(line: string): void
+  /** Prints a message for the user. */
+  log(line: string): void
 }
 
 /**
- * A child process that inherits the standard streams, receives each signal once, and decides the exit code. No shell reads its
- * arguments, except that Windows needs cmd.exe for a command such as npm.cmd.
+ * A child process that inherits the standard streams and receives each signal once. No shell parses its arguments,
+ * except that Windows needs cmd.exe for a command such as npm.cmd.
  */
 export class Child {
-  /** Resolves with the exit code; 128 + n where signal n ended it, as shells say it. */
+  /** Resolves with the exit code, or with 128 + n after signal n, as in a shell. */
   readonly ended: Promise<number>
   readonly #process: ChildProcess
   readonly #options: ChildOptions
   #escalation: NodeJS.Timeout | undefined
   #code: number | undefined
   readonly #tree: Tree
-  /** Set once it is told to end. What it leaves behind gets `signal`, unless all have got that. */
+  /** Set once the child is being stopped. Its surviving descendants get `signal`; undefined if they need none. */
   #ending: { readonly signal: NodeJS.Signals | undefined } | undefined
   #isKilled = false
 
@@ -54,10 +54,10 @@ export class Child {
     })
     if (options.diesWithParent) relay?.killWithThisProcess(this.pid)
     relay?.listen((signal, toAll) => {
-      const hasGotIt = toAll && sharesGroup(this.pid)
-      if (signal === 'SIGTERM') this.#beginEnd(hasGotIt ? undefined : signal)
-      if (!hasGotIt) this.signal(signal)
-      // A program may go on after any other signal: Java prints its threads at SIGQUIT.
+      const childReceivedIt = toAll && sharesGroup(this.pid)
+      if (signal === 'SIGTERM') this.#beginEnd(childReceivedIt ? undefined : signal)
+      if (!childReceivedIt) this.signal(signal)
+      // Only SIGTERM escalates. A program may survive other signals: Java prints its threads at SIGQUIT.
       if (signal === 'SIGTERM') this.#escalateAfter(signal)
     })
   }
@@ -68,7 +68,7 @@ export class Child {
     try {
       const child = spawn(command, args, { stdio: 'inherit', env: options.env ?? process.env })
       await once(child, 'spawn')
-      child.on('error', (error) => options.tell(`${command}: ${error.message}`))
+      child.on('error', (error) => options.log(`${command}: ${error.message}`))
       return new Child(child, relay, options)
     } catch (cause) {
       relay?.close()
@@ -85,7 +85,7 @@ export class Child {
     return this.#code
   }
 
-  /** False when it has ended already. */
+  /** Returns false if the child has already exited. */
   signal(signal: NodeJS.Signals): boolean {
     if (this.#code !== undefined) return false
     if (signal === 'SIGKILL') {
@@ -102,23 +102,23 @@ export class Child {
   async stop(signal: NodeJS.Signals = 'SIGTERM'): Promise<number> {
     this.#beginEnd(signal)
     this.signal(signal)
-    // A paused process takes the signal only when it continues.
+    // A stopped process handles the signal only after SIGCONT.
     if (platform.hasSignals) this.signal('SIGCONT')
     this.#escalateAfter(signal)
     return this.ended
   }
 
-  /** The children of a wrapper are known only while it lives. */
+  /** Records the descendants now, because they cannot be found after a wrapper script has exited. */
   #beginEnd(signal: NodeJS.Signals | undefined): void {
     this.#ending ??= { signal }
     void this.#tree.find()
   }
 
   #escalateAfter(signal: NodeJS.Signals): void {
-    const { killAfterMs, tell } = this.#options
+    const { killAfterMs, log } = this.#options
     if (this.#code !== undefined || killAfterMs === undefined) return
     this.#escalation ??= setTimeout(() => {
-      tell(`the command did not end within ${killAfterMs} ms of ${signal}: killing it`)
+      log(`the command did not end within ${killAfterMs} ms of ${signal}: killing it`)
       this.signal('SIGKILL')
     }, killAfterMs)
   }

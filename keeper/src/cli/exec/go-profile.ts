@@ -11,7 +11,10 @@ export function parsePprof(text: string): URL {
   throw new KeeperError('E_INVALID_ARGUMENT', `--pprof: expected a URL such as http://127.0.0.1:6060, got "${text}"`)
 }
 
-/** Fetches a CPU profile of a Go program, its goroutines, or with an object as `kind` its heap profile. Rejects when it gives none, or one that cannot be read. */
+/**
+ * Fetches a profile from a Go program: CPU without `kind`, goroutines for 'goroutine', and the heap for any object.
+ * Rejects if the program returns no readable profile.
+ */
 export async function goProfile(
   base: URL,
   seconds: number,

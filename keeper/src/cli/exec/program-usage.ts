@@ -1,29 +1,29 @@
 import { identify, peakOf, type Spent, Tree } from '@keeper/agent/programs'
 import type { ProcessUsage } from '@keeper/sdk'
 
-const LOOK_MS = 1_000
+const SAMPLE_INTERVAL_MS = 1_000
 
-/** Measures a program and all that it started, by Linux's /proc; elsewhere nothing is known. */
+/** Measures the CPU and memory of a program and its descendants from /proc, so only on Linux. */
 export class ProgramUsage {
   readonly #pid: number
   readonly #tree: Tree
   readonly #startedMs = performance.now()
   readonly #timer: NodeJS.Timeout
-  #now: Spent | undefined
+  #latest: Spent | undefined
   #before = { cpuSeconds: 0, atMs: performance.now() }
 
   constructor(pid: number) {
     this.#pid = pid
     this.#tree = new Tree(identify(pid))
-    void this.#look()
-    this.#timer = setInterval(() => void this.#look(), LOOK_MS)
+    void this.#sample()
+    this.#timer = setInterval(() => void this.#sample(), SAMPLE_INTERVAL_MS)
     this.#timer.unref()
   }
 
-  /** Since the last call; undefined where nothing is known. */
+  /** The usage since the last call; undefined without a sample. */
   take(): ProcessUsage | undefined {
-    if (!this.#now) return undefined
-    const { cpuSeconds, rssBytes } = this.#now
+    if (!this.#latest) return undefined
+    const { cpuSeconds, rssBytes } = this.#latest
     const atMs = performance.now()
     const seconds = Math.max(0.001, (atMs - this.#before.atMs) / 1_000)
     const cores = Math.max(0, cpuSeconds - this.#before.cpuSeconds) / seconds
@@ -31,16 +31,16 @@ export class ProgramUsage {
     return { cores, rssBytes, lagMs: 0 }
   }
 
-  /** How it ended, for the timeline. */
+  /** Stops sampling, and describes the exit for the timeline. */
   ended(code: number): string {
     clearInterval(this.#timer)
     const seconds = ((performance.now() - this.#startedMs) / 1_000).toFixed(1)
-    const memory = this.#now ? `, with ${Math.ceil(this.#now.peakBytes / 1e6)} MB at most` : ''
+    const memory = this.#latest ? `, with ${Math.ceil(this.#latest.peakBytes / 1e6)} MB at most` : ''
     return `exit code ${code} after ${seconds} s${memory}`
   }
 
-  async #look(): Promise<void> {
+  async #sample(): Promise<void> {
     const spent = await this.#tree.spent()
-    if (spent.rssBytes > 0) this.#now = { ...spent, peakBytes: Math.max(spent.peakBytes, peakOf(this.#pid)) }
+    if (spent.rssBytes > 0) this.#latest = { ...spent, peakBytes: Math.max(spent.peakBytes, peakOf(this.#pid)) }
   }
 }

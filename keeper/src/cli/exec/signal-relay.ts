@@ -18,8 +18,8 @@ const relayed = [
 ] as const
 
 /**
- * Prints each signal that it gets, and an empty line for each line that it reads. Ends with its input, and then kills the
- * process of the last line `pid N`, unless N is 0. On Linux it kills the descendants too.
+ * A shell script that prints each signal that it receives, and an empty line for each input line. When its input
+ * closes, it kills the process from the last `pid N` line, unless N is 0. On Linux it also kills the descendants.
  */
 const witnessScript = `${relayed.map((name) => `trap 'echo ${name}; got=1' ${name.slice(3)}`).join('; ')}
 pid=0
@@ -31,35 +31,36 @@ end() { kill -STOP "$1"; for child in $(cat /proc/"$1"/task/*/children); do end 
 export type OnSignal = (signal: NodeJS.Signals, toAll: boolean) => void
 
 /**
- * Catches the signals of this process, and tells whether its children got them too. Node does not say whom a signal was
- * sent to, so an idle shell in the same group is the witness. Without a shell every signal counts as for this process alone.
+ * Catches the signals of this process, and detects whether its children received them too. Node does not report whether
+ * a signal went to the whole group, so an idle shell in the same group acts as a witness. Without a shell, every signal
+ * counts as sent to this process alone.
  */
 export class SignalRelay {
   readonly #witness = spawn('/bin/sh', ['-c', witnessScript], { stdio: ['pipe', 'pipe', 'ignore'], env: {} })
   /** Signal → when the witness reported it. */
   readonly #witnessed = new Map<string, number>()
   readonly #pending = new Set<NodeJS.Signals>()
-  readonly #asked: (() => void)[] = []
+  readonly #waiters: (() => void)[] = []
   #hasWitness = true
   #onSignal: OnSignal = () => {}
 
   private constructor() {
     createInterface(this.#witness.stdout).on('line', (line) => {
-      if (line === '') this.#asked.shift()?.()
+      if (line === '') this.#waiters.shift()?.()
       else this.#witnessed.set(line, performance.now())
     })
     const gone = (): void => {
       this.#hasWitness = false
-      for (const resolve of this.#asked.splice(0)) resolve()
+      for (const resolve of this.#waiters.splice(0)) resolve()
     }
     this.#witness.on('error', gone).on('close', gone)
     this.#witness.stdin.on('error', gone)
   }
 
-  /** Resolves when the witness listens. */
+  /** Resolves when the witness has installed its traps. */
   static async open(): Promise<SignalRelay> {
     const relay = new SignalRelay()
-    await relay.#ask()
+    await relay.#roundTrip()
     for (const signal of relayed) process.on(signal, relay.#caught)
     return relay
   }
@@ -68,9 +69,9 @@ export class SignalRelay {
     this.#onSignal = onSignal
   }
 
-  /** Has the witness kill `pid` if this process dies before `close`. */
+  /** Makes the witness kill `pid` if this process dies before `close`. */
   killWithThisProcess(pid: number): void {
-    void this.#ask(`pid ${pid}`)
+    void this.#roundTrip(`pid ${pid}`)
   }
 
   close(): void {
@@ -84,8 +85,8 @@ export class SignalRelay {
     const earliest = performance.now() - limits.childSignalAgeMs
     // systemd signals the processes of a service one after the other.
     await setTimeout(limits.childSignalWaitMs)
-    await this.#ask()
-    // Node handles signals after input, so a repeated signal that the witness reported may still come.
+    await this.#roundTrip()
+    // Node handles signals after I/O, so let a duplicate of this signal arrive while it is still pending.
     await setImmediate()
     const toAll = (this.#witnessed.get(signal) ?? earliest) > earliest
     this.#witnessed.delete(signal)
@@ -94,10 +95,10 @@ export class SignalRelay {
   }
 
   /** Resolves when the witness has reported all signals that it got so far. */
-  async #ask(line = ''): Promise<void> {
+  async #roundTrip(line = ''): Promise<void> {
     if (!this.#hasWitness) return
     this.#witness.stdin.write(`${line}\n`)
-    await new Promise<void>((resolve) => this.#asked.push(resolve))
+    await new Promise<void>((resolve) => this.#waiters.push(resolve))
   }
 }
 

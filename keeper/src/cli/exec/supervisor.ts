@@ -31,20 +31,20 @@ export interface SupervisorOptions {
   onStarted(pid: number): void
 }
 
-/** Starts and stops the command, and keeps its files. */
+/** Starts and stops the command, and keeps its config files current. */
 export class Supervisor {
   readonly #options: SupervisorOptions
   readonly #files: ConfigFiles
   readonly #ready: Promise<void>
   #revision = 0
   #hasFailed = false
-  /** Resolves when the last run has ended, and its files know that. */
-  #over: Promise<void> | undefined
-  #trouble = (): unknown => undefined
+  /** Resolves when the last run has exited and `#files` has been notified. */
+  #lastRunEnded: Promise<void> | undefined
+  #feedError = (): unknown => undefined
   /** Resolves once the command runs. Rejects with the reason when it cannot start. */
   readonly started: Promise<Child>
-  #tellStarted: (child: Child) => void = () => {}
-  #tellFailed: (error: unknown) => void = () => {}
+  #resolveStarted: (child: Child) => void = () => {}
+  #rejectStarted: (error: unknown) => void = () => {}
   #child: Child | undefined
   #firstStart: Promise<void> | undefined
   #prober: Prober | undefined
@@ -56,8 +56,8 @@ export class Supervisor {
   constructor(options: SupervisorOptions) {
     this.#options = options
     this.started = new Promise((resolve, reject) => {
-      this.#tellStarted = resolve
-      this.#tellFailed = reject
+      this.#resolveStarted = resolve
+      this.#rejectStarted = reject
     })
     this.started.catch(ignore)
     let ready = ignore
@@ -67,7 +67,7 @@ export class Supervisor {
     this.#files = new ConfigFiles({ mayStandBy: true, ready: () => ready() })
   }
 
-  /** After this call, an end of the command does not fail a change. */
+  /** After this call, an exit of the command does not count as a failed change. */
   stopping(): void {
     this.#stopping = true
     this.#suspension?.end()
@@ -80,22 +80,22 @@ export class Supervisor {
     await this.#firstStart
     const suspension = this.#suspension
     if (!suspension) return
-    await this.#over
+    await this.#lastRunEnded
     if (this.#suspension !== suspension) return
     this.#suspension = undefined
     await this.#start().finally(suspension.end)
   }
 
   /**
-   * Resolves when the command answers `up`, and probes it from then on. When `signal` aborts first it resolves too, unless
-   * the start time is over: then it stops the command for another start, and rejects.
+   * Resolves when the `up` probe succeeds, and keeps probing afterwards. It also resolves if `signal` aborts first,
+   * unless the reason is the start timeout: then it stops the command for a restart, and rejects.
    */
   async awaitUp(signal: AbortSignal, report: (fault: string) => void): Promise<void> {
     const { up, child } = this.#options
     if (!up) return
     const reason = await untilUp(up, signal)
     if (signal.reason?.code === 'E_TIMEOUT') {
-      child.tell(`the command is not up in time, and starts again: ${reason}`)
+      child.log(`the command is not up in time, and starts again: ${reason}`)
       await this.stop(true)
       throw signal.reason
     }
@@ -117,7 +117,7 @@ export class Supervisor {
       this.#suspension = { over, end }
     }
     const kill = (): void => {
-      if (this.#child?.signal('SIGKILL')) this.#options.child.tell(`killing the command: ${overdue?.reason.message}`)
+      if (this.#child?.signal('SIGKILL')) this.#options.child.log(`killing the command: ${overdue?.reason.message}`)
     }
     if (overdue?.aborted) kill()
     overdue?.addEventListener('abort', kill)
@@ -133,7 +133,7 @@ export class Supervisor {
     }
   }
 
-  /** Hands the configs to the command from now on. Resolves when the first files are written. */
+  /** Starts writing the configs to their files. Resolves when the first files are written. */
   async keepFiles(program: ProgramLink, instance: string): Promise<void> {
     const reader = this.#files.readerFor(this.#rules(instance))
     const apply: ConfigReader['apply'] = (configs, context) => {
@@ -146,16 +146,16 @@ export class Supervisor {
     }
     const names = this.#options.targets.map(({ name }) => name)
     const feed = program.feed(names, { ...reader, apply })
-    this.#trouble = () => feed.trouble
+    this.#feedError = () => feed.trouble
     await this.#ready
   }
 
-  /** Why the command cannot have its files. */
+  /** The error that keeps the files from being written, if any. */
   get trouble(): unknown {
-    return this.#trouble()
+    return this.#feedError()
   }
 
-  /** Has the newest change failed? Ask after the command has ended. */
+  /** True if the newest change failed. Call it after the command has exited. */
   async hasFailed(): Promise<boolean> {
     await nextTurn()
     return this.#hasFailed
@@ -203,7 +203,7 @@ export class Supervisor {
       if (this.#stopping) throw new Error('stopped before the command ran')
       this.#child = await Child.start(command, { ...options, diesWithParent: this.#hasSlot })
     } catch (error) {
-      this.#tellFailed(error)
+      this.#rejectStarted(error)
       this.#files.ended(error)
       throw error
     }
@@ -211,10 +211,10 @@ export class Supervisor {
     // Forwards a signal that arrived during the start.
     if (this.#stopping) void child.stop()
     this.#options.onStarted(child.pid)
-    this.#tellStarted(child)
+    this.#resolveStarted(child)
     const settled = this.#settled(child, this.#revision, true)
     settled.then(() => !up && child.code === undefined && this.#files.up(), ignore)
-    this.#over = child.ended
+    this.#lastRunEnded = child.ended
       .then(() => settled.catch((error: unknown) => error))
       .then((failure) => this.#files.ended(failure))
   }

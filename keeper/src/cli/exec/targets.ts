@@ -13,11 +13,11 @@ import type { Json } from '../../features/config/compile/text/json.js'
 import { hasProcessMark } from '../../model/records/deploy.js'
 import { atPointer } from '../input/arguments.js'
 
-/** One file that is kept current. */
+/** One `--render` file. */
 export interface Target {
-  /** The config it shows. */
+  /** The config to render. */
   readonly name: string
-  /** JSON pointer of the part it shows; '' for all. */
+  /** The JSON pointer of the part to render; '' for the whole value. */
   readonly pointer: string
   readonly file: string
 }
@@ -43,11 +43,11 @@ function parseTarget(text: string): Target {
 export async function checkTargets(targets: readonly Target[]): Promise<void> {
   for (const { file } of targets) {
     try {
-      const probe = temporaryBeside((await behindLinks(file)).path)
+      const probe = temporaryBeside((await resolveLinks(file)).path)
       await (await open(probe, 'wx', 0o600)).close()
       await unlink(probe)
     } catch (cause) {
-      throw unfit(file, reasonOf(cause), cause)
+      throw writeError(file, reasonOf(cause), cause)
     }
   }
 }
@@ -65,8 +65,8 @@ const underExec: Lacks = {
 }
 
 /**
- * What the file shall hold. Throws E_NOT_FOUND where the value has nothing at the pointer, and E_INVALID_ARGUMENT where it asks for
- * a value that the process lacks.
+ * Renders the content of a file. Throws E_NOT_FOUND if the value has nothing at the pointer, and E_INVALID_ARGUMENT if
+ * it refers to a data folder or port that the process lacks.
  */
 export function rendered(target: Target, { value, bytes }: Config, own: ProcessValues, lacks = underAgent): string {
   const partOf = (whole: unknown): Json => {
@@ -89,23 +89,23 @@ export function renderedByExec(target: Target, config: Config, instance: string,
   return rendered(target, config, { instance, data: env.KEEPER_DATA_DIR || undefined, port: ports }, underExec)
 }
 
-/** A text that is on the disk, beside the file that it is for. */
+/** New content that has been written to a temporary file next to its destination. */
 interface Prepared {
   readonly path: string
   readonly temporary: string
   readonly text: string
   readonly mode: number
-  /** A rename would change the file's owner, or part it from its hard links. */
+  /** Overwrite the file, because a rename would change its owner or break its hard links. */
   readonly inPlace: boolean
 }
 
 /**
- * Replaces each file by rename, so that a reader sees the old text or the new text. All files are written before the first
- * is renamed, so that a full disk changes none. `mode` applies to new files; existing files keep mode, owner and links. By
- * default only the owner can read a file with secrets, and no mode lets every user read it.
+ * Replaces each file by rename, so that a reader sees the old text or the new text. All files are written before the
+ * first is renamed, so that a full disk changes none. `mode` applies to new files; existing files keep mode, owner and
+ * links. By default only the owner can read a file with secrets, and no mode lets every user read it.
  */
 export async function writeAll(renderings: readonly Rendering[], mode: number): Promise<void> {
-  const failed = (file: string) => (cause: unknown) => Promise.reject(unfit(file, reasonOf(cause), cause))
+  const failed = (file: string) => (cause: unknown) => Promise.reject(writeError(file, reasonOf(cause), cause))
   const prepared: Prepared[] = []
   try {
     for (const rendering of renderings) prepared.push(await prepare(rendering, mode).catch(failed(rendering.file)))
@@ -115,16 +115,19 @@ export async function writeAll(renderings: readonly Rendering[], mode: number): 
   }
 }
 
-/** Writes the text beside its file, for this user alone, and removes it after `use`. Throws E_RENDER_TARGET. */
+/**
+ * Writes the text to a private temporary file next to its destination, and removes it after `use`. Throws
+ * E_RENDER_TARGET.
+ */
 export async function withDraft<Result>(
   { file, text }: Rendering,
   use: (draft: string) => Promise<Result>,
 ): Promise<Result> {
-  // A check may tell the format by the extension.
+  // A check command may detect the format from the extension.
   const draft = `${temporaryBeside(file)}${extname(file)}`
   try {
     await writeFile(draft, text, { flag: 'wx', mode: 0o600 }).catch((cause) =>
-      Promise.reject(unfit(file, reasonOf(cause), cause)),
+      Promise.reject(writeError(file, reasonOf(cause), cause)),
     )
     return await use(draft)
   } finally {
@@ -136,15 +139,15 @@ export async function withDraft<Result>(
 export const defaultMode = 0o644
 
 async function prepare({ file, text, isSecret = false }: Rendering, newMode: number): Promise<Prepared> {
-  const { path, old } = await behindLinks(file)
+  const { path, old } = await resolveLinks(file)
   const wanted = old ? old.mode & 0o7777 : isSecret && newMode === defaultMode ? 0o600 : newMode
   const mode = isSecret ? wanted & 0o770 : wanted
   const temporary = temporaryBeside(path)
   const handle = await open(temporary, 'wx', 0o600)
   try {
     await handle.writeFile(text)
-    const inPlace = old !== undefined && (!(await giveOwner(handle, old)) || old.nlink > 1)
-    // The umask may take bits from what `open` is given.
+    const inPlace = old !== undefined && (!(await copyOwner(handle, old)) || old.nlink > 1)
+    // The umask may have cleared bits of the mode.
     await handle.chmod(mode)
     await syncFile(handle)
     return { path, temporary, text, mode, inPlace }
@@ -156,8 +159,8 @@ async function prepare({ file, text, isSecret = false }: Rendering, newMode: num
   }
 }
 
-/** False when this user may not give a file away. Then the file gets the group alone, if that is allowed. */
-async function giveOwner(handle: FileHandle, { uid, gid }: Stats): Promise<boolean> {
+/** Returns false if this user may not change the owner. It then sets only the group, if that is allowed. */
+async function copyOwner(handle: FileHandle, { uid, gid }: Stats): Promise<boolean> {
   try {
     await handle.chown(uid, gid)
     return true
@@ -167,7 +170,9 @@ async function giveOwner(handle: FileHandle, { uid, gid }: Stats): Promise<boole
   }
 }
 
-/** Each way falls back on the other: a file may be read-only, or be mounted into a container. */
+/**
+ * Renames or overwrites, and falls back on the other method: a file may be read-only, or bind-mounted into a container.
+ */
 function replace(prepared: Prepared): Promise<void> {
   const move = (): Promise<void> => rename(prepared.temporary, prepared.path)
   if (prepared.inPlace) return overwrite(prepared).catch(move)
@@ -186,11 +191,11 @@ async function overwrite({ path, text, mode }: Prepared): Promise<void> {
   }
 }
 
-/** As many as Linux follows. */
+/** Linux's limit on nested symlinks. */
 const linksMax = 40
 
-/** The file that `file` leads to, which need not exist. Rejects with the reason why it cannot be written. */
-async function behindLinks(
+/** Resolves the symlinks of `file`. The destination need not exist. Rejects if it cannot be written safely. */
+async function resolveLinks(
   file: string,
   links: readonly Stats[] = [],
 ): Promise<{ path: string; old: Stats | undefined }> {
@@ -198,7 +203,7 @@ async function behindLinks(
   const path = join(folder, basename(file))
   const old = await lstat(path).catch(() => undefined)
   if (links.length > linksMax) throw new Error('its links lead in a circle')
-  if (old?.isSymbolicLink()) return behindLinks(resolve(folder, await readlink(path)), [...links, old])
+  if (old?.isSymbolicLink()) return resolveLinks(resolve(folder, await readlink(path)), [...links, old])
   if (old && !old.isFile()) throw new Error(old.isDirectory() ? 'it is a folder' : 'it is no regular file')
   // Otherwise a service could point its link at any file, and root would overwrite that file.
   const trusted = [0, process.geteuid?.(), (old ?? (await stat(folder))).uid]
@@ -210,7 +215,7 @@ async function behindLinks(
 const temporaryBeside = (file: string): string =>
   join(dirname(file), `.${basename(file).slice(0, 100)}.${randomBytes(6).toString('hex')}`)
 
-const unfit = (file: string, why: string, cause?: unknown): KeeperError =>
+const writeError = (file: string, why: string, cause?: unknown): KeeperError =>
   new KeeperError('E_RENDER_TARGET', `cannot write ${file}: ${why}`, { file }, { cause })
 
 const reasons: Readonly<Record<string, string>> = {

@@ -16,7 +16,7 @@ export function parseUp(name: string): ProbeTarget {
   return { name, host: host.replace(/[[\]]/g, ''), port, path: path ?? (scheme && '/') }
 }
 
-/** Asks a starting program until it answers. When `signal` aborts first, it resolves at once with the reason why not. */
+/** Probes a starting program until it is up. If `signal` aborts first, resolves at once with the last failure. */
 export async function untilUp(target: ProbeTarget, signal: AbortSignal): Promise<string | undefined> {
   const aborted = once(signal, 'abort')
   let reason: string | undefined = `${target.name} does not answer`

@@ -5,8 +5,8 @@ import { printDiagnostics } from '../output/published.js'
 import { readDirectory } from './read-directory.js'
 
 /**
- * A directory compiled as a keeper would, in a thread with a deadline and a memory cap; as a keeper with these labels
- * would, or without them for every environment that the settings list.
+ * Compiles a directory as a keeper would, in a thread with a deadline and a memory cap. It compiles for a keeper with
+ * `labels`, or without them for every environment in the settings.
  */
 export async function compileDirectory(
   dir: string,
@@ -16,15 +16,15 @@ export async function compileDirectory(
   const worker = new CompileWorker(labels && { labels })
   try {
     const tree = await readDirectory(dir, (files) => output?.progress(`reading · ${files} files`))
-    const compiled = await worker.compile(tree).finally(shown(worker, tree.files.length, output))
+    const compiled = await worker.compile(tree).finally(showProgress(worker, tree.files.length, output))
     return { tree, compiled }
   } finally {
     await worker.close()
   }
 }
 
-/** Shows how far a compile is, if it takes its time. Gives how to stop that. */
-function shown(worker: CompileWorker, files: number, output: Pick<Output, 'progress'> | undefined): () => void {
+/** Shows the progress of a slow compile. Returns a function that stops it. */
+function showProgress(worker: CompileWorker, files: number, output: Pick<Output, 'progress'> | undefined): () => void {
   const timer = setInterval(
     () => output?.progress(`compiling ${files} ${files === 1 ? 'file' : 'files'} · ${worker.worksOn}`),
     progressMs,
@@ -34,8 +34,8 @@ function shown(worker: CompileWorker, files: number, output: Pick<Output, 'progr
 
 const progressMs = 250
 
-/** Prints what the compiler says of the files of `dir`. */
-export const printFound = (output: Output, diagnostics: readonly Diagnostic[], dir: string): void =>
+/** Prints the compiler's diagnostics for the files of `dir`. */
+export const printCompilerDiagnostics = (output: Output, diagnostics: readonly Diagnostic[], dir: string): void =>
   printDiagnostics(output, diagnostics.map(asWire), dir)
 
 const asWire = ({ missingRef: _, ...diagnostic }: Diagnostic) => ({

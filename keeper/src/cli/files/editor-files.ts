@@ -23,9 +23,9 @@ export interface EditorFiles {
 }
 
 /**
- * Schemas and settings for the config directory `dir`, seen from the folder that the editor opens. What an earlier
- * export wrote for the same directory is removed. Throws E_INVALID_ARGUMENT when `workspace` does not hold `dir`, and
- * E_INVALID_CONFIG when the settings that are there cannot be read.
+ * Builds the editor schemas and settings for the config directory `dir`, with paths relative to the workspace. Removes
+ * what an earlier export wrote for the same directory. Throws E_INVALID_ARGUMENT if `workspace` does not contain `dir`,
+ * and E_INVALID_CONFIG if the existing settings cannot be parsed.
  */
 export async function exportSchemas(tree: SourceTree, dir: string, workspace?: string): Promise<EditorFiles> {
   const home = resolve(workspace ?? (await nearestWorkspace(resolve(dir))))
@@ -81,18 +81,19 @@ function addSchemas(
 const schemaText = (schema: Schema): string => `${JSON.stringify(schema, null, 2)}\n`
 
 async function mergedSettings(file: string, base: string, associations: readonly Association[]): Promise<string> {
-  const standing = await readFile(file, 'utf8').catch((thrown: NodeJS.ErrnoException) => {
+  const existing = await readFile(file, 'utf8').catch((thrown: NodeJS.ErrnoException) => {
     if (thrown.code === 'ENOENT') return '{}\n'
     throw new KeeperError('E_INVALID_ARGUMENT', `cannot read ${file}: ${thrown.message}`, {}, { cause: thrown })
   })
-  const merged = mergeSettings(standing, base, associations)
+  const merged = mergeSettings(existing, base, associations)
   if (merged !== undefined) return merged
   throw new KeeperError('E_INVALID_CONFIG', `${file} is no JSON object: correct it first; it was left as it is`)
 }
 
 /**
- * The folder that an editor opens: the nearest repository or workspace, else the current folder, else the one above `dir`,
- * because files for editors are no configs. The home folder has a `.vscode` of the editor itself.
+ * Guesses the workspace: the nearest folder with `.git` or `.vscode`, else the current folder, else the parent of
+ * `dir`. It avoids `dir` itself, because editor files are not configs. The `.vscode` in the home folder belongs to the
+ * editor and does not count.
  */
 async function nearestWorkspace(dir: string): Promise<string> {
   for (let folder = dir; ; folder = dirname(folder)) {
@@ -109,20 +110,20 @@ const exists = (path: string): Promise<boolean> =>
     () => false,
   )
 
-/** A schema file and the config files it is for. Both paths are seen from the workspace. */
+/** A schema file and the config files that it applies to. Both paths are relative to the workspace. */
 interface Association {
   readonly url: string
   /** Path without extension. */
   readonly stem: string
-  /** `*` in the stem stands for anything. */
+  /** `*` in the stem is a wildcard. */
   readonly isPattern?: boolean
 }
 
 const options = { formattingOptions: { insertSpaces: true, tabSize: 2 } }
 
 /**
- * VS Code's settings with the associations among `json.schemas` and `yaml.schemas`, in place of those whose schemas
- * stand below `base` already. Everything else stays as it is written. Undefined when the text is no JSON object.
+ * Adds the associations to `json.schemas` and `yaml.schemas` in VS Code's settings, replacing earlier ones whose
+ * schemas are below `base`. The rest of the text is unchanged. Undefined if the text is not a JSON object.
  */
 export function mergeSettings(text: string, base: string, associations: readonly Association[]): string | undefined {
   const errors: ParseError[] = []
@@ -148,7 +149,7 @@ export function mergeSettings(text: string, base: string, associations: readonly
 const isRecord = (value: unknown): value is Record<string, unknown> =>
   typeof value === 'object' && value !== null && !Array.isArray(value)
 
-/** Globs: characters that mean something in one become `?`, any character. */
+/** The globs of an association. Glob metacharacters in the path are replaced by `?`, which matches any character. */
 const patterns = ({ stem, isPattern }: Association, extensions: readonly string[], start: string): string[] => {
   const escaped = stem.replace(isPattern ? /[?[\]{}!]/g : /[*?[\]{}!]/g, '?')
   return extensions.map((extension) => `${start}${escaped}.${extension}`)

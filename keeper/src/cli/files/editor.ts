@@ -8,9 +8,9 @@ import spawn from 'cross-spawn'
 import { KeeperError } from '../../base/errors.js'
 import { platform } from '../../base/platform.js'
 
-const slashes = new Set(['.json', '.jsonc', '.json5'])
+const slashCommentExtensions = new Set(['.json', '.jsonc', '.json5'])
 
-/** One file being edited; in a folder of its own that only its owner can read. */
+/** A temporary file for the editor, in a private folder. */
 export class Draft {
   readonly path: string
   readonly #folder: string
@@ -19,22 +19,22 @@ export class Draft {
   private constructor(folder: string, name: string) {
     this.#folder = folder
     this.path = join(folder, basename(name))
-    this.#mark = `${slashes.has(extname(name)) ? '//' : '#'} keeper:`
+    this.#mark = `${slashCommentExtensions.has(extname(name)) ? '//' : '#'} keeper:`
   }
 
-  /** `name` gives the file's name, by which editors know its language. */
+  /** The file gets the base name of `name`, so that the editor can detect its language. */
   static async open(name: string): Promise<Draft> {
     return new Draft(await mkdtemp(join(tmpdir(), 'keeper-edit-')), name)
   }
 
   /**
-   * Shows `text` below `words` and gives what it became, without them. Rejects E_EDITOR when the editor cannot be
-   * started or ends with a failure, E_INVALID_ARGUMENT for what is no text: it stays where it is.
+   * Opens `text` in the editor below a note, and returns the edited text without the note. Rejects E_EDITOR if the
+   * editor cannot start or fails. Rejects E_INVALID_ARGUMENT, and keeps the file, if the result is not UTF-8.
    */
   async edit(words: readonly string[], text: string): Promise<string> {
     await writeFile(this.path, `${words.map((word) => `${this.#mark} ${word}\n`).join('')}${text}`, { mode: 0o600 })
     await runEditor(this.path)
-    return this.#withoutWords(this.#text(await readFile(this.path)))
+    return this.#withoutNote(this.#text(await readFile(this.path)))
   }
 
   /** Keeps the file, without the note, so that the user can recover the text. Returns its path. */
@@ -56,14 +56,14 @@ export class Draft {
     }
   }
 
-  #withoutWords(text: string): string {
+  #withoutNote(text: string): string {
     const lines = text.split('\n')
     const first = lines.findIndex((line) => !line.startsWith(this.#mark))
     return first < 0 ? '' : lines.slice(first).join('\n')
   }
 }
 
-/** Runs $VISUAL, $EDITOR or the system's editor on a file: its words as they are, through no shell. */
+/** Runs $VISUAL, $EDITOR or the system's default editor on a file, without a shell. */
 async function runEditor(path: string): Promise<void> {
   const { VISUAL, EDITOR } = process.env
   const [command = platform.defaultEditor, ...args] = words(VISUAL || EDITOR || platform.defaultEditor)
@@ -75,6 +75,6 @@ async function runEditor(path: string): Promise<void> {
   if (problem !== '') throw new KeeperError('E_EDITOR', `the editor ${command} ${problem}; nothing was changed`)
 }
 
-/** `code --wait` → two words; quotes keep spaces together. */
+/** Splits a command such as `code --wait` at unquoted whitespace. */
 export const words = (command: string): string[] =>
   [...command.matchAll(/"([^"]*)"|'([^']*)'|(\S+)/g)].map(([, double, single, bare]) => double ?? single ?? bare ?? '')

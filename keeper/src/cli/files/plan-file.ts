@@ -1,6 +1,6 @@
 /**
- * A plan as a file: what `keeper plan --out` saw, with the very files it saw, for `keeper apply` to do that or nothing.
- * One line of JSON for the head, one for each file, one with the sum of all before it.
+ * The file that `keeper plan --out` writes and `keeper apply` reads. It holds the plan and the exact source files. The
+ * format is JSON lines: a header, one line for each file, and a SHA-256 of all earlier lines.
  */
 
 import { createHash } from 'node:crypto'
@@ -12,7 +12,7 @@ import type { SourceTree } from '../../features/config/compile/types.js'
 const FORMAT = 1
 
 export interface PlanFile {
-  /** As the apply shall send it, with what was planned. */
+  /** The header for the apply, including the planned changes. */
   readonly header: ApplyHeader
   readonly tree: SourceTree
   /** Shown to the user. */
@@ -20,7 +20,7 @@ export interface PlanFile {
   readonly madeAt: string
 }
 
-/** Replaces `path` as a whole; readable by its owner alone, for it holds the directory's texts. */
+/** Replaces `path` atomically. Only the owner can read the file, because it holds the source files. */
 export async function writePlanFile(path: string, { header, tree, directory, madeAt }: PlanFile): Promise<void> {
   const lines = [
     JSON.stringify({ keeperPlan: FORMAT, madeAt, directory, header }),
@@ -46,7 +46,7 @@ export async function writePlanFile(path: string, { header, tree, directory, mad
   }
 }
 
-/** Rejects E_INVALID_ARGUMENT for a file that is no plan, is cut or was changed. */
+/** Rejects E_INVALID_ARGUMENT if the file is not a plan, is truncated or was modified. */
 export async function readPlanFile(path: string): Promise<PlanFile> {
   const text = await readFile(path, 'utf8')
   const end = text.lastIndexOf('\n', text.length - 2)

@@ -2,7 +2,7 @@ import { KeeperError } from '../../base/errors.js'
 import { readTree } from '../../features/config/compile/source/read-tree.js'
 import type { SourceTree } from '../../features/config/compile/types.js'
 
-/** The config directory a person named. Throws E_INVALID_ARGUMENT when it is none. */
+/** Reads a config directory. Throws E_INVALID_ARGUMENT if it cannot be read. */
 export async function readDirectory(dir: string, onProgress?: (files: number) => void): Promise<SourceTree> {
   try {
     return await readTree(dir, onProgress)

@@ -8,7 +8,10 @@ interface ApolloItem {
   readonly comment?: string | null
 }
 
-/** The text of a namespace, from its file in an export of any version. Throws an Error that says why there is none. */
+/**
+ * The text of a namespace, from its file in an export of any Apollo version. Throws an Error with the reason if it has
+ * none.
+ */
 export function namespaceText(bytes: Buffer, extension: string): Buffer {
   const text = bytes.toString().trimStart()
   const items = itemsOf(text)
@@ -17,7 +20,7 @@ export function namespaceText(bytes: Buffer, extension: string): Buffer {
     if (/^(?:\[\s*[{["\d]|\{|<)/.test(text)) throw new Error('neither a list of Apollo’s items nor lines of key=value')
     return bytes
   }
-  // An older export has the namespace itself, which may be a list of keys and values too.
+  // An older export holds the raw text of the namespace, which may itself look like a list of items.
   if (!items?.every((item) => 'lineNum' in item || 'namespaceId' in item || item.key === 'content')) return bytes
   const content = items.find(({ key }) => key === 'content')?.value
   if (typeof content !== 'string') throw new Error('the namespace has no content')
@@ -41,11 +44,11 @@ function propertyLines({ key, value, comment }: ApolloItem): string {
   const notes = (comment?.match(/[^\r\n]+/g) ?? [])
     .map((line) => `${line.startsWith('#') ? '' : '# '}${line}\n`)
     .join('')
-  return key ? notes + withLetters(printValue('properties', { [key]: value ?? '' })) : notes || '\n'
+  return key ? notes + unescapeLetters(printValue('properties', { [key]: value ?? '' })) : notes || '\n'
 }
 
-/** People edit the file, and Keeper reads it as UTF-8. */
-const withLetters = (line: string): string =>
+/** Unescapes `\uXXXX` letters and punctuation, because people edit the file and Keeper reads it as UTF-8. */
+const unescapeLetters = (line: string): string =>
   line.replace(/\\\\|\\u(\w{4})/g, (written, hex = '0') => {
     const char = String.fromCharCode(Number.parseInt(hex, 16))
     return /[\p{L}\p{P}]/u.test(char) ? char : written

@@ -4,7 +4,7 @@ import { printValue } from '../../features/config/compile/formats/print.js'
 import { below, isObject, type Json } from '../../features/config/compile/text/json.js'
 import { sourceText } from '../../features/config/compile/text/text.js'
 import { namespaceText } from './apollo-items.js'
-import { openArchive, readOr } from './archive.js'
+import { openArchive, readOrSkip } from './archive.js'
 import { type ImportEntry, type ImportSource, type Item, isSkipped } from './item.js'
 import type { ArchivedFile } from './zip.js'
 
@@ -23,9 +23,9 @@ interface Namespace {
 const base = 'default'
 
 /**
- * Apollo's export (its portal's "export", a ZIP): an app is a folder, a namespace a config, a cluster other than
- * `default` an overlay for processes labelled `idc=` it. One environment at a time. Rejects E_INVALID_ARGUMENT when there
- * are several and `env` names none of them.
+ * Opens the ZIP that Apollo's portal exports. An app becomes a folder and a namespace a config. A cluster other than
+ * `default` becomes an overlay for processes with the label `idc=CLUSTER`. Only one environment is imported: rejects
+ * E_INVALID_ARGUMENT if there are several and `env` names none of them.
  */
 export async function openApollo(from: string, env: string | undefined): Promise<ImportSource> {
   const files = await openArchive(from)
@@ -60,7 +60,7 @@ async function* items(
   const bases = new Map<string, ImportEntry>()
   for (const { file, app, name, cluster, extension } of wanted) {
     const path = [...(app ? [app] : []), cluster === base ? name : `${name}@idc=${cluster}`]
-    const entry = await readOr(file, (bytes) => ({ path, bytes: namespaceText(bytes, extension), extension }))
+    const entry = await readOrSkip(file, (bytes) => ({ path, bytes: namespaceText(bytes, extension), extension }))
     const id = `${app}/${name}.${extension}`
     const under = bases.get(id)
     if (cluster === base) bases.set(id, entry)
@@ -74,7 +74,10 @@ async function* items(
       yield { path: one.file.path, reason: `of another environment: import it with --env ${one.env}` }
 }
 
-/** A cluster's YAML or JSON replaces that of `default`, while an overlay is merged. So the overlay deletes what it lacks. */
+/**
+ * In Apollo a cluster's YAML or JSON replaces that of `default`, but an overlay is merged. So the overlay deletes the
+ * keys that the cluster lacks.
+ */
 function overlayOf(under: Item, item: Item): Item {
   const overlay = { ...item, isOverlay: true }
   const format = formats.get(item.extension ?? '')

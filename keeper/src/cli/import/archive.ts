@@ -6,7 +6,10 @@ import { withSlashes } from '../../base/platform.js'
 import type { ImportEntry } from './item.js'
 import { type ArchivedFile, readZip } from './zip.js'
 
-/** The files of an export: a ZIP archive as it was downloaded, its folder, or one file. Sorted. Rejects E_INVALID_ARGUMENT, E_TOO_LARGE. */
+/**
+ * The sorted files of an export, which is a ZIP archive, an unpacked folder or a single file. Rejects
+ * E_INVALID_ARGUMENT, E_TOO_LARGE.
+ */
 export async function openArchive(from: string): Promise<ArchivedFile[]> {
   const stats = await stat(from).catch((cause) => {
     throw new KeeperError('E_INVALID_ARGUMENT', `cannot read ${from}: there is no such file`, { from }, { cause })
@@ -34,8 +37,8 @@ async function folderFiles(folder: string): Promise<ArchivedFile[]> {
 
 const byPath = (a: ArchivedFile, b: ArchivedFile): number => (a.path < b.path ? -1 : a.path > b.path ? 1 : 0)
 
-/** What `use` makes of a file's bytes, or the reason why reading or using them failed. */
-export async function readOr(file: ArchivedFile, use: (bytes: Buffer) => ImportEntry): Promise<ImportEntry> {
+/** Converts a file with `use`. If reading or converting fails, returns a skipped entry with the reason. */
+export async function readOrSkip(file: ArchivedFile, use: (bytes: Buffer) => ImportEntry): Promise<ImportEntry> {
   try {
     return use(await file.read())
   } catch (error) {

@@ -21,7 +21,7 @@ import type { Item, Skipped } from './item.js'
 
 export interface ImportCounts {
   items: number
-  /** Values without a structure of their own, kept together in their folder's file. */
+  /** Scalar values. They are collected in one file for each folder. */
   plain: number
   files: number
   skipped: number
@@ -33,16 +33,19 @@ interface PlainValues {
   bytes: number
 }
 
-/** What a directory may have, files and folders together, and bytes of its files. */
+/** The limits of a config directory: its number of files and folders, and its total bytes. */
 export type ImportBounds = Readonly<Record<'treeFilesMax' | 'treeBytesMax', number>>
 
-/** Where the list of what was left out stands: below a name that is no config. */
+/** The list of skipped values. The compiler ignores its folder. */
 export const skippedFile = '_import/skipped.jsonl'
 
-/** Writes what comes as a config directory. Plain values are written last, because their files take the names that are left. */
+/**
+ * Writes imported values as a config directory. Plain values are written last, because their files take the names that
+ * remain free.
+ */
 export class ConfigWriter {
   readonly counts: ImportCounts = { items: 0, plain: 0, files: 0, skipped: 0 }
-  /** The first few of what was left out. */
+  /** The first few skipped values. */
   readonly examples: Skipped[] = []
   readonly #out: string
   readonly #cluster: string
@@ -51,14 +54,14 @@ export class ConfigWriter {
   /** By the path of their folder. */
   readonly #plain = new Map<string, PlainValues>()
   #plainBytes = 0
-  /** Folded name → name, of the configs and folders that were written. */
+  /** Case-folded name → name, for the configs and folders that were written. */
   readonly #spellings = new Map<string, string>()
   readonly #configs = new Set<string>()
   readonly #folders = new Set<string>()
   /** Configs whose properties cannot be nested by their dots. */
   readonly #flat = new Set<string>()
   readonly #bounds: ImportBounds
-  #list: WriteStream | undefined
+  #skippedStream: WriteStream | undefined
   /** Files and folders so far; the list of left-out values counts as one file. */
   #entries = 1
   #bytes = 0
@@ -70,7 +73,7 @@ export class ConfigWriter {
     this.#cluster = cluster
   }
 
-  /** `cluster` takes what lies in no folder. Rejects E_DATA_EXISTS when `out` is there and not empty. */
+  /** Top-level values go into the folder `cluster`. Rejects E_DATA_EXISTS if `out` exists and is not empty. */
   static async open(out: string, cluster: string, bounds: ImportBounds = limits): Promise<ConfigWriter> {
     const there = await readdir(out).catch((error: NodeJS.ErrnoException) => {
       if (error.code === 'ENOENT') return []
@@ -86,22 +89,22 @@ export class ConfigWriter {
     this.counts.items++
     const path = given.length === 1 ? [this.#cluster, ...given] : given
     const content = contentOf(bytes, formats.has(extension) ? extension : extensionOf(path.at(-1) ?? ''))
-    const reason = await this.#take(path, content, bytes, isOverlay)
+    const reason = await this.#addContent(path, content, bytes, isOverlay)
     if (reason !== undefined) await this.skip({ path: path.join('/'), reason })
   }
 
   async skip(skipped: Skipped): Promise<void> {
     this.counts.skipped++
     if (this.examples.length < examplesMax) this.examples.push(skipped)
-    if (!this.#list) {
+    if (!this.#skippedStream) {
       await makeFolder(join(this.#out, dirname(skippedFile)))
-      this.#list = createWriteStream(join(this.#out, skippedFile))
+      this.#skippedStream = createWriteStream(join(this.#out, skippedFile))
     }
-    if (!this.#list.write(`${JSON.stringify(skipped)}\n`)) await once(this.#list, 'drain')
+    if (!this.#skippedStream.write(`${JSON.stringify(skipped)}\n`)) await once(this.#skippedStream, 'drain')
   }
 
   /** Called last after a failure: removes the directory when the writer created it and it is empty. */
-  async giveUp(): Promise<void> {
+  async removeIfEmpty(): Promise<void> {
     if (this.#isNew) await rmdir(this.#out).catch(() => {})
   }
 
@@ -112,13 +115,13 @@ export class ConfigWriter {
       await makeFolder(join(this.#out, keeperFolder))
       await writeFile(join(this.#out, settingsPath), printValue('yaml', { flatProperties: [...this.#flat] }))
     }
-    if (!this.#list) return
-    this.#list.end()
-    await once(this.#list, 'close')
+    if (!this.#skippedStream) return
+    this.#skippedStream.end()
+    await once(this.#skippedStream, 'close')
   }
 
   /** Returns the reason when the value is left out, as do the methods below. */
-  async #take(
+  async #addContent(
     path: readonly string[],
     content: Content,
     bytes: Uint8Array,
@@ -126,24 +129,24 @@ export class ConfigWriter {
   ): Promise<string | undefined> {
     if (content.kind === 'unfit') return content.reason
     if (content.kind === 'plain')
-      return isOverlay ? 'a plain text cannot be an overlay' : this.#keep(path, content.value, bytes.length)
+      return isOverlay ? 'a plain text cannot be an overlay' : this.#addPlain(path, content.value, bytes.length)
     const whole = path.join('/')
     const name = extensionOf(path.at(-1) ?? '') === '' ? whole : whole.slice(0, whole.lastIndexOf('.'))
     const config = name.replace(/@.*/, '')
     if (isOverlay && !this.#configs.has(config)) return `${config}, which it lies over, was left out`
-    // The settings and their folder count with the first flat config.
+    // The first flat config adds two entries: the settings file and its folder.
     if (content.isFlat && this.#flat.size === 0) this.#entries += 2
-    const reason = unfitPath(path, isOverlay) ?? (await this.#write(name, content.extension, bytes))
+    const reason = pathProblem(path, isOverlay) ?? (await this.#write(name, content.extension, bytes))
     if (reason === undefined && content.isFlat) this.#flat.add(config)
     return reason
   }
 
   /** The name of a plain value becomes a key, so it need not be a file name. */
-  #keep(path: readonly string[], value: Json, valueBytes: number): string | undefined {
+  #addPlain(path: readonly string[], value: Json, valueBytes: number): string | undefined {
     const [above, key = ''] = [path.slice(0, -1), path.at(-1)]
-    const reason = unfitPath([...above, 'values']) ?? keyProblem(key)
+    const reason = pathProblem([...above, 'values']) ?? keyProblem(key)
     if (reason !== undefined) return reason
-    if (key === '$delete') return meansSomething
+    if (key === '$delete') return reservedName
     const folder = this.#plain.get(above.join('/')) ?? { values: new Map<string, Json>(), bytes: 0 }
     const bytes = valueBytes + key.length
     if (folder.values.has(key)) return 'another value has this name'
@@ -157,11 +160,14 @@ export class ConfigWriter {
     return undefined
   }
 
-  /** A folder's plain values become the config of its name; `common` of a cluster; `values` below it where that is taken. */
+  /**
+   * Writes a folder's plain values as a config named after the folder, or `common` for a cluster's folder. If that name
+   * is taken, `/values` is appended.
+   */
   async #writePlain(folder: string, values: ReadonlyMap<string, Json>): Promise<void> {
     let name = folder.includes('/') ? folder : `${folder}/common`
     const isTaken = (): boolean => this.#configs.has(name) || (name !== folder && this.#plain.has(name))
-    while (isTaken() || unfitPath(name.split('/')) === meansSomething) name += '/values'
+    while (isTaken() || pathProblem(name.split('/')) === reservedName) name += '/values'
     const reason = await this.#write(name, 'yaml', Buffer.from(printValue('yaml', Object.fromEntries(values))))
     if (reason === undefined) this.counts.plain += values.size
     else for (const key of values.keys()) await this.skip({ path: `${folder}/${key}`, reason })
@@ -192,7 +198,7 @@ export class ConfigWriter {
 }
 
 const examplesMax = 10
-const meansSomething = 'a name that means something here'
+const reservedName = 'a name that means something here'
 
 const full = (most: string): string =>
   `a directory has at most ${most}: import a part of it, into a directory of its own`
@@ -204,17 +210,17 @@ function extensionOf(name: string): string {
   return formats.has(extension) ? extension : ''
 }
 
-/** Why a path can be no config, or undefined when it can. */
-function unfitPath(path: readonly string[], isOverlay = false): string | undefined {
+/** The reason why a path cannot be a config; undefined if it can. */
+function pathProblem(path: readonly string[], isOverlay = false): string | undefined {
   const bad = badPath(path.join('/'), path)
   if (bad !== undefined) return bad
   for (const [at, segment] of path.entries()) {
     if (segment === '.') return 'a name that is no file name'
-    if (at === 0 && segment === keeperFolder) return meansSomething
+    if (at === 0 && segment === keeperFolder) return reservedName
     const why = whyIgnored(segment, at === 0)
     if (why !== undefined) return why
     if (/[@\\:]/.test(segment) && !isOverlay) return 'a name with @, \\ or :'
     if (at < path.length - 1 && looksLikeConfig(segment)) return 'a folder that is named like a config file'
   }
-  return /\.(?:schema|overlays)(?:\.[^.]*)?$/i.test(path.at(-1) ?? '') ? meansSomething : undefined
+  return /\.(?:schema|overlays)(?:\.[^.]*)?$/i.test(path.at(-1) ?? '') ? reservedName : undefined
 }

@@ -3,21 +3,21 @@ import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { type HttpAnswer, HttpServers, jsonOf, type Login } from './http.js'
 import { type ImportEntry, type ImportSource, segmentsOf } from './item.js'
-import { type Place, parsePlace } from './place.js'
+import { parseSourceAddress, type SourceAddress } from './source-address.js'
 
 interface Exported {
   readonly key: string
   readonly value?: string | null
 }
 
-/** `consul kv export`'s file, or a running Consul. Rejects E_INVALID_ARGUMENT. */
+/** Opens a file from `consul kv export`, or a running Consul. Rejects E_INVALID_ARGUMENT. */
 export async function openConsul(from: string, { user, password = '', token }: Login = {}): Promise<ImportSource> {
   const file = await stat(from).catch(() => undefined)
   if (file?.isFile()) return { title: `consul ${from}`, items: () => exported(from, file.size), close: () => {} }
   if (/^[./]|^[^:/]*\.json$/.test(from))
     throw new KeeperError('E_INVALID_ARGUMENT', `cannot read ${from}: there is no such file`, { from })
   const scheme = from.startsWith('https://') ? 'https' : 'http'
-  const place = parsePlace(from, 8500)
+  const place = parseSourceAddress(from, 8500)
   const origins = place.hosts.map((host) => `${scheme}://${host}`)
   const servers = new HttpServers(
     origins,
@@ -32,10 +32,10 @@ async function* exported(file: string, size: number): AsyncIterable<ImportEntry>
   if (size > limits.importFileBytesMax)
     throw new KeeperError('E_TOO_LARGE', `${file} has more than ${limits.importFileBytesMax} bytes: export it in parts`)
   const bytes = await readFile(file)
-  // PowerShell redirects into UTF-16.
+  // PowerShell writes redirected output as UTF-16.
   const all = parseExport(file, new TextDecoder(bytes[0] === 0xff ? 'utf-16le' : 'utf-8').decode(bytes))
   for (const { key, value } of all.toSorted((a, b) => (a.key < b.key ? -1 : 1)))
-    yield* foundAt(key, Buffer.from(value ?? '', 'base64'), 0)
+    yield* entriesOfKey(key, Buffer.from(value ?? '', 'base64'), 0)
 }
 
 function parseExport(file: string, text: string): Exported[] {
@@ -49,19 +49,19 @@ function parseExport(file: string, text: string): Exported[] {
   throw new KeeperError('E_INVALID_ARGUMENT', `${file} is no export of \`consul kv export\``, { file })
 }
 
-async function* walk(servers: HttpServers, { path, isContent, text }: Place): AsyncIterable<ImportEntry> {
+async function* walk(servers: HttpServers, { path, isContent, text }: SourceAddress): AsyncIterable<ImportEntry> {
   const dropped = isContent ? path.length : path.length - 1
   const prefix = path.map((segment) => `${segment}/`).join('')
   const names = await read(servers, prefix, keysQuery)
   const own = isContent
     ? undefined
     : await read(servers, path.join('/'), 'raw').catch((error: KeeperError) => {
-        // A token for the folder need not cover the key of the folder's name.
+        // A token that may read the folder may still be denied the key with the folder's name.
         if (error.code !== 'E_PERMISSION' || !names) throw error
       })
   if (!names && !own)
     throw new KeeperError('E_NOT_FOUND', `Consul has no key below ${text}, or shows them only to another --token`)
-  if (own) yield* foundAt(path.join('/'), own.bytes, dropped)
+  if (own) yield* entriesOfKey(path.join('/'), own.bytes, dropped)
   if (names) yield* folder(servers, prefix, names, dropped)
 }
 
@@ -80,19 +80,19 @@ async function* folder(
     const isFolder = name.endsWith('/') && name !== prefix
     const answer = await read(servers, name, isFolder ? keysQuery : 'raw')
     if (!answer) yield { path: name, reason: 'it went away meanwhile' }
-    else yield* isFolder ? folder(servers, name, answer, dropped) : foundAt(name, answer.bytes, dropped)
+    else yield* isFolder ? folder(servers, name, answer, dropped) : entriesOfKey(name, answer.bytes, dropped)
   }
 }
 
 /** Undefined when there is no such key. */
 const read = (servers: HttpServers, key: string, query: string): Promise<HttpAnswer | undefined> =>
   servers
-    .ask(`/v1/kv/${encoded(key)}?${query}`)
+    .request(`/v1/kv/${encoded(key)}?${query}`)
     .catch((error: KeeperError) => (error.code === 'E_NOT_FOUND' ? undefined : Promise.reject(error)))
 
 const encoded = (key: string): string => key.split('/').map(encodeURIComponent).join('/')
 
-function* foundAt(key: string, bytes: Uint8Array, dropped: number): Iterable<ImportEntry> {
+function* entriesOfKey(key: string, bytes: Uint8Array, dropped: number): Iterable<ImportEntry> {
   // A key that ends with a slash is a folder.
   if (key.endsWith('/') && bytes.length === 0) return
   const segments = segmentsOf(key)

@@ -4,13 +4,13 @@ import { formats, parseConfig } from '../../features/config/compile/formats/pars
 import type { Json } from '../../features/config/compile/text/json.js'
 import { decodeSource } from '../../features/config/compile/text/text.js'
 
-/** What a value is: a config file, one plain value of its folder's file, or nothing that a config can hold. */
+/** How a value is imported: as a config file, as one plain value in its folder's file, or not at all. */
 export type Content =
   | { readonly kind: 'file'; readonly extension: string; readonly isFlat?: true }
   | { readonly kind: 'plain'; readonly value: Json }
   | { readonly kind: 'unfit'; readonly reason: string }
 
-/** `extension` is what the source or the name says the format is; '' if nothing does. */
+/** Classifies a value. `extension` is the format that the source or the name declares; '' if unknown. */
 export function contentOf(bytes: Uint8Array, extension: string): Content {
   if (bytes.length > limits.fileBytesMax)
     return { kind: 'unfit', reason: `${bytes.length} bytes; a file has at most ${limits.fileBytesMax}` }
@@ -30,7 +30,7 @@ export function contentOf(bytes: Uint8Array, extension: string): Content {
   return plain(Buffer.from(bytes).toString())
 }
 
-/** In this order: each is tried where the text looks like it. */
+/** The formats to try, in order. A format is parsed only if the text looks like it. */
 const guesses: readonly { readonly extension: string; looks(text: string): boolean }[] = [
   { extension: 'json', looks: (text) => /^\s*[[{]/.test(text) },
   { extension: 'toml', looks: (text) => /^[ \t]*\[[^\]\n]+\]\s*$/m.test(text) && /^[ \t]*[\w.-]+\s*=/m.test(text) },
@@ -38,7 +38,10 @@ const guesses: readonly { readonly extension: string; looks(text: string): boole
   { extension: 'yaml', looks: (text) => /^(?:---|[ \t]*-\s|[ \t]*[\w."'-]+[ \t]*:(?:\s|$))/m.test(text) },
 ]
 
-/** Every line is empty, a comment or `key=value`, or goes on from the line before. Lines of base64 have no values. */
+/**
+ * True if every line is empty, a comment, `key=value` or a continuation. Padded base64 does not count, because it has
+ * no value after `=`.
+ */
 function isProperties(text: string): boolean {
   const lines = text.split(/\r?\n/).filter((line) => !/^\s*(?:[#!].*)?$/.test(line))
   const fits = (line: string, at: number): boolean =>
@@ -55,7 +58,7 @@ function asFile(extension: string, text: string): Content {
   return { kind: 'unfit', reason: `no valid ${extension}: ${remarks[0]?.message ?? 'it cannot be read'}` }
 }
 
-/** A number or a truth value where the text is exactly how JSON writes it; so that `1.10` and `007` stay text. */
+/** Converts to a number or boolean only if JSON would write it the same way, so `1.10` and `007` stay strings. */
 function plain(text: string): Content {
   const trimmed = text.trim()
   if (trimmed === 'true' || trimmed === 'false') return { kind: 'plain', value: trimmed === 'true' }

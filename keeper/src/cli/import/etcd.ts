@@ -2,7 +2,7 @@ import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { HttpServers, jsonOf, type Login } from './http.js'
 import { type ImportEntry, type ImportSource, nameless, segmentsOf } from './item.js'
-import type { Place } from './place.js'
+import type { SourceAddress } from './source-address.js'
 
 interface RangeAnswer {
   readonly header?: { readonly revision?: string }
@@ -10,17 +10,17 @@ interface RangeAnswer {
   readonly more?: boolean
 }
 
-type Ask = (range: object) => Promise<RangeAnswer>
+type ReadRange = (range: object) => Promise<RangeAnswer>
 
 const pageMin = 16
 const pageMax = 2_000
 
 /**
- * All keys with a prefix, as they were at one revision, through etcd's JSON gateway (`/v3/kv/range`, on its client
- * port). Keys that a lease ends belong to processes that run, and are left out.
+ * Reads all keys with a prefix at one revision, through etcd's JSON gateway (`/v3/kv/range` on its client port). Keys
+ * with a lease belong to running processes, and are skipped.
  */
 export function openEtcd(
-  place: Place,
+  place: SourceAddress,
   scheme: 'http' | 'https',
   { user, password = '', token }: Login = {},
 ): ImportSource {
@@ -28,28 +28,29 @@ export function openEtcd(
   const servers = new HttpServers(origins, 'etcd wants the --user and --password of a user who may read these keys')
   if (token) servers.headers.authorization = token
   let revision: string | undefined
-  const range: Ask = async (body) => {
-    const answer = jsonOf(await servers.ask('/v3/kv/range', { ...body, revision: revision ?? '0' })) as RangeAnswer
+  const range: ReadRange = async (body) => {
+    const answer = jsonOf(await servers.request('/v3/kv/range', { ...body, revision: revision ?? '0' })) as RangeAnswer
     // The header has the newest revision, not the one that was asked for.
     revision ??= answer.header?.revision
     return answer
   }
-  // The login follows a refusal, because tokens expire and are known to one server only.
-  const ask: Ask = (body) =>
+  // Log in only after a refusal, because tokens expire and are valid at one server only.
+  const ask: ReadRange = (body) =>
     range(body).catch(async (error: KeeperError) => {
       if (error.code !== 'E_PERMISSION' || user === undefined) throw error
       delete servers.headers.authorization
-      const answer = await servers.ask('/v3/auth/authenticate', { name: user, password })
+      const answer = await servers.request('/v3/auth/authenticate', { name: user, password })
       servers.headers.authorization = (jsonOf(answer) as { token: string }).token
       return range(body)
     })
   return { title: `etcd ${place.text}`, items: () => keys(ask, place), close: () => {} }
 }
 
-async function* keys(ask: Ask, { path, isContent, text }: Place): AsyncIterable<ImportEntry> {
-  // etcd's keys are bytes: with and without a slash in front are two.
+async function* keys(ask: ReadRange, { path, isContent, text }: SourceAddress): AsyncIterable<ImportEntry> {
+  // etcd's keys are plain bytes, so `/push` and `push` are different keys. Read both.
   const names = [`/${path.join('/')}`, path.join('/')]
-  // Each name, and the keys below it: `0` follows `/`. A user's role may cover only one of these ranges.
+  // Two ranges for each name: the key itself, and the keys below it (`0` follows `/` in ASCII). A role may grant only
+  // one.
   const ranges =
     path.length === 0
       ? [['\0', '\0']]
@@ -75,8 +76,8 @@ async function* keys(ask: Ask, { path, isContent, text }: Place): AsyncIterable<
   for (const { from } of refused) yield { path: from, reason: 'no permission to see whether there are such keys' }
 }
 
-/** `dropped`: segments of the key that are not part of its name in the directory. */
-async function* between(ask: Ask, first: string, end: string, dropped: number): AsyncIterable<ImportEntry> {
+/** Reads a key range page by page. `dropped` is the number of leading segments to remove from each key. */
+async function* between(ask: ReadRange, first: string, end: string, dropped: number): AsyncIterable<ImportEntry> {
   let [from, limit] = [Buffer.from(first), pageMin]
   for (;;) {
     const answer = await ask({
@@ -90,14 +91,14 @@ async function* between(ask: Ask, first: string, end: string, dropped: number): 
       bytes += value.length
       const key = Buffer.from(encoded, 'base64')
       from = Buffer.concat([key, Buffer.of(0)])
-      yield* foundAt(key, Buffer.from(value, 'base64'), lease, dropped)
+      yield* entriesOfKey(key, Buffer.from(value, 'base64'), lease, dropped)
     }
     if (!answer.more || kvs.length === 0) return
     limit = Math.min(pageMax, Math.max(pageMin, Math.floor(limits.importPageBytes / (bytes / kvs.length + 1))))
   }
 }
 
-function* foundAt(key: Buffer, bytes: Buffer, lease: string, dropped: number): Iterable<ImportEntry> {
+function* entriesOfKey(key: Buffer, bytes: Buffer, lease: string, dropped: number): Iterable<ImportEntry> {
   const text = key.toString()
   const segments = segmentsOf(text)
   if (!Buffer.from(text).equals(key)) yield { path: text, reason: 'its name is not UTF-8' }

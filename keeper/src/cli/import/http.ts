@@ -2,7 +2,7 @@ import { download } from '../../base/download.js'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 
-/** What the user gave to log in with. */
+/** The credentials for the source. */
 export interface Login {
   readonly user?: string | undefined
   readonly password?: string | undefined
@@ -27,11 +27,11 @@ export class HttpServers {
   }
 
   /** `body` makes it a POST. Rejects E_CONNECTION, E_NOT_FOUND, E_PERMISSION, E_INVALID_ARGUMENT, E_TOO_LARGE. */
-  async ask(path: string, body?: object): Promise<HttpAnswer> {
+  async request(path: string, body?: object): Promise<HttpAnswer> {
     const failures: string[] = []
     for (const origin of this.#origins) {
       try {
-        const answer = await this.#askOne(origin + path, body)
+        const answer = await this.#requestOne(origin + path, body)
         this.#origins = [origin, ...this.#origins.filter((other) => other !== origin)]
         return answer
       } catch (error) {
@@ -43,8 +43,8 @@ export class HttpServers {
     throw new KeeperError('E_CONNECTION', `no server answers: ${failures.join('; ')}`)
   }
 
-  /** Rejects with a KeeperError when another server would answer the same. */
-  async #askOne(url: string, body: object | undefined): Promise<HttpAnswer> {
+  /** Rejects with a KeeperError if another server would fail in the same way, and with a plain Error otherwise. */
+  async #requestOne(url: string, body: object | undefined): Promise<HttpAnswer> {
     const bytesMax = limits.importAnswerBytesMax
     const { response, bytes } = await download(url, {
       timeoutMs: limits.importTimeoutMs,
@@ -55,16 +55,16 @@ export class HttpServers {
     const { ok, status, headers } = response
     if (!bytes) throw new KeeperError('E_TOO_LARGE', `${url} answers more than ${bytesMax} bytes: import a part`)
     if (ok) return { bytes, headers }
-    const said = `${status} ${bytes.toString('utf8', 0, 200).replace(/\s+/g, ' ')}`.trim()
-    const message = `${url} answers ${said}`
+    const statusText = `${status} ${bytes.toString('utf8', 0, 200).replace(/\s+/g, ' ')}`.trim()
+    const message = `${url} answers ${statusText}`
     // etcd refuses a login with 400, older Consuls with 500.
     if (
       status === 401 ||
       status === 403 ||
-      /user name is empty|authentication failed|ACL not found|permission denied/i.test(said)
+      /user name is empty|authentication failed|ACL not found|permission denied/i.test(statusText)
     )
       throw new KeeperError('E_PERMISSION', `${this.#howToLogIn}: ${message}`, { url })
-    if (status >= 500 || status === 408 || status === 429) throw new Error(said)
+    if (status >= 500 || status === 408 || status === 429) throw new Error(statusText)
     throw new KeeperError(status === 404 ? 'E_NOT_FOUND' : 'E_INVALID_ARGUMENT', message, { url })
   }
 }

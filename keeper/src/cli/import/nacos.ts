@@ -1,15 +1,15 @@
 import { parse as parseYaml } from 'yaml'
-import { openArchive, readOr } from './archive.js'
+import { openArchive, readOrSkip } from './archive.js'
 import type { ImportEntry, ImportSource } from './item.js'
 import type { ArchivedFile } from './zip.js'
 
 const metadataFile = '.metadata.yml'
-/** Before Nacos 2.0.4: `group.dataId.app=…` lines, of no use here. */
+/** Nacos before 2.0.4 writes this file of `group.dataId.app=…` lines. The import ignores it. */
 const oldMetadataFile = '.meta.yml'
 
 /**
- * Nacos' export (its console's "export", a ZIP of `GROUP/dataId`): a group is a folder, a dataId a config, whose format
- * is what `.metadata.yml` says or else its extension.
+ * Opens the ZIP of `GROUP/dataId` files that Nacos' console exports. A group becomes a folder and a dataId a config.
+ * The format comes from `.metadata.yml`, or else from the extension.
  */
 export async function openNacos(from: string): Promise<ImportSource> {
   const files = await openArchive(from)
@@ -23,14 +23,14 @@ async function* items(files: readonly ArchivedFile[]): AsyncIterable<ImportEntry
     const [group = '', ...rest] = file.path.split('/')
     const dataId = rest.join('/')
     const type = types.get(`${group}\0${dataId}`)
-    yield await readOr(file, (bytes) => item([group, ...rest], bytes, type))
+    yield await readOrSkip(file, (bytes) => item([group, ...rest], bytes, type))
   }
 }
 
 const item = (path: readonly string[], bytes: Buffer, type: string | undefined): ImportEntry => ({
   path,
   bytes,
-  // `text`, `html` and such are plain values, or what their content looks like.
+  // Types such as `text` and `html` are not config formats, so their content decides.
   ...(type === undefined ? {} : { extension: type }),
 })
 

@@ -16,7 +16,7 @@ import { openConsul } from './consul.js'
 import { openEtcd } from './etcd.js'
 import type { ImportSource } from './item.js'
 import { openNacos } from './nacos.js'
-import { parsePlace } from './place.js'
+import { parseSourceAddress } from './source-address.js'
 import { zipOf } from './testing/zip.js'
 
 let folder: string
@@ -92,7 +92,7 @@ test.each(
           .map(([key, value]) => ({ key: base64(key), value: base64(isFirst ? value : 'later') }))
         response.end(JSON.stringify({ header: { revision: String(newest++) }, kvs, more: all.length > 3 }))
       })
-      return openEtcd(parsePlace(`http://${await failing()},http://${host}/push`, 0), 'http')
+      return openEtcd(parseSourceAddress(`http://${await failing()},http://${host}/push`, 0), 'http')
     },
   }),
 )('%s gives back its values', async (_, open) => {

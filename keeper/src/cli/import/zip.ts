@@ -5,7 +5,7 @@ import { KeeperError } from '../../base/errors.js'
 /** A file of an archive, or of a folder. */
 export interface ArchivedFile {
   readonly path: string
-  /** Rejects E_INVALID_ARGUMENT where it is damaged or larger than it says. */
+  /** Rejects E_INVALID_ARGUMENT if the file is damaged or larger than its declared size. */
   read(): Promise<Buffer>
 }
 

@@ -5,7 +5,7 @@ import type { Stat } from '../../features/zookeeper/wire.js'
 import { Code } from '../../store/tree/types.js'
 import { NodeError, ZooKeeperReader } from '../zookeeper/reader.js'
 import { type ImportEntry, type ImportSource, nameless } from './item.js'
-import { type Place, startOf } from './place.js'
+import { type SourceAddress, startOf } from './source-address.js'
 
 interface Node {
   readonly path: readonly string[]
@@ -13,11 +13,11 @@ interface Node {
   readonly stat: Stat
 }
 
-/** ZooKeeper's own bookkeeping, at the top. */
-const own = 'zookeeper'
+/** The top-level node with ZooKeeper's own metadata. */
+const metadataNode = 'zookeeper'
 
-/** All znodes below a path. Ephemeral ones belong to processes that run, and are left out. */
-export function openZooKeeper(place: Place, credentials?: string): ImportSource {
+/** Reads all znodes below a path. Ephemeral nodes belong to running processes, and are skipped. */
+export function openZooKeeper(place: SourceAddress, credentials?: string): ImportSource {
   const client = new ZooKeeperReader(place.hosts, credentials)
   return {
     title: `zookeeper ${place.text}`,
@@ -44,7 +44,7 @@ class Walk {
     yield* this.#node(top)
   }
 
-  /** A node and all below it, its siblings' data read ahead. */
+  /** Yields a node and its descendants. Children are read in concurrent batches. */
   async *#node(node: Node): AsyncIterable<ImportEntry> {
     const { path, data, stat } = node
     const shown = [...this.#shown, ...path.slice(this.#root.length)]
@@ -73,7 +73,7 @@ class Walk {
   async #names(path: readonly string[]): Promise<Buffer[] | { path: string; reason: string }> {
     try {
       const names = await this.#client.getChildren(absolute(path))
-      return names.filter((name) => path.length > 0 || name.toString() !== own).sort(Buffer.compare)
+      return names.filter((name) => path.length > 0 || name.toString() !== metadataNode).sort(Buffer.compare)
     } catch (error) {
       return { path: absolute(path), reason: reasonOf(error) }
     }
@@ -95,7 +95,7 @@ class Walk {
 
 const absolute = (path: readonly string[]): string => `/${path.join('/')}`
 
-/** What one node is left out for; what ends the import is thrown. */
+/** The reason for skipping one node. Rethrows errors that must end the import. */
 function reasonOf(error: unknown): string {
   if (!(error instanceof NodeError)) throw error
   if (error.code === Code.noAuth) return 'no permission to read it: give --auth user:password'

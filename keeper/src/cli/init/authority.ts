@@ -1,4 +1,4 @@
-/** Certificate authorities and what they sign. It takes long to load, so import it inside a function. */
+/** Creates certificate authorities and signs certificates. This module is slow to load, so import it lazily. */
 
 import 'reflect-metadata'
 import { createPrivateKey, KeyObject, webcrypto, X509Certificate } from 'node:crypto'
@@ -45,7 +45,7 @@ export class Authority {
     return Authority.#selfSigned([{ CN: [name] }], await newKeys())
   }
 
-  /** Rejects for files that are no P-256 certificate and its key. */
+  /** Rejects unless the pair is a P-256 certificate and its key. */
   static async open({ cert, key }: Pair): Promise<Authority> {
     const privateKey = createPrivateKey(key)
     if (!new X509Certificate(cert).checkPrivateKey(privateKey)) throw new Error('the key is not that of the CA')
@@ -80,7 +80,7 @@ export class Authority {
     return this.#certificate.notAfter.getTime()
   }
 
-  /** The same name and key with a later end, so that all it has signed stays valid. */
+  /** The same CA with a later expiry. Its name and key stay, so its certificates remain valid. */
   async extended(): Promise<Authority> {
     const publicKey = await this.#certificate.publicKey.export(algorithm, ['verify'])
     return Authority.#selfSigned(this.#certificate.subjectName, { publicKey, privateKey: this.#key })

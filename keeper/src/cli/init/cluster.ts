@@ -1,4 +1,4 @@
-/** What `keeper init`, `init add` and `init renew` write. */
+/** Builds and writes the files of `keeper init`, `init add` and `init renew`. */
 
 import { randomBytes } from 'node:crypto'
 import { resolve } from 'node:path'
@@ -7,10 +7,10 @@ import { systemRandom } from '../../base/random.js'
 import { newSealingKey } from '../../base/sealing.js'
 import { Authority, type Pair, type Subject } from './authority.js'
 import { exists, type Files, readFile, writeFiles } from './folder.js'
-import { ADMIN, checkHosts, type Host, type HostOptions, keepersOf, withHosts, wrong } from './hosts.js'
+import { ADMIN, checkHosts, type Host, type HostOptions, keepersOf, usageError, withHosts } from './hosts.js'
 import { accessHead, accessLine, agentUnit, environment, installScript, keeperOptions, keeperUnit } from './texts.js'
 
-/** `admin/cluster.json`: what a later `add` or `renew` must know. */
+/** `admin/cluster.json`: the hosts of the cluster, for a later `add` or `renew`. */
 interface Inventory {
   readonly v: 1
   readonly id: string
@@ -25,7 +25,7 @@ interface Cluster extends Inventory {
 }
 
 export interface Written {
-  /** The hosts and clients that got files, each with its new duties only. */
+  /** The hosts and clients that got files. Each has `keeper` or `agent` only if that part was written now. */
   readonly hosts: readonly Host[]
   /** Lines for the access file that the user must add. */
   readonly missingLines: readonly string[]
@@ -36,13 +36,15 @@ const SECRET_KEY = `${ADMIN}/secret.key`
 const ACCESS_FILE = `${ADMIN}/access/_keeper/access.yaml`
 const admin: Host = { name: ADMIN }
 
-/** Writes the folders of a new cluster. Rejects E_INVALID_ARGUMENT, and then has changed no file. */
+/** Writes the folders of a new cluster. Rejects E_INVALID_ARGUMENT without changing any file. */
 export async function createCluster(folder: string, options: HostOptions, days: number): Promise<Written> {
   if (exists(folder, INVENTORY))
-    throw wrong(`${folder} has a cluster already: use \`keeper init add\`, \`keeper init renew\` or another folder`)
+    throw usageError(
+      `${folder} has a cluster already: use \`keeper init add\`, \`keeper init renew\` or another folder`,
+    )
   const hosts = withHosts([], options)
   if (keepersOf(hosts).length === 0)
-    throw wrong('--keepers: name the keepers’ addresses, such as 10.0.0.1,10.0.0.2,10.0.0.3')
+    throw usageError('--keepers: name the keepers’ addresses, such as 10.0.0.1,10.0.0.2,10.0.0.3')
   const id = randomBytes(4).toString('hex')
   const clients = await Authority.create(`Keeper clients CA ${id}`)
   const peers = await Authority.create(`Keeper peers CA ${id}`)
@@ -60,17 +62,20 @@ export async function createCluster(folder: string, options: HostOptions, days: 
   return { hosts, missingLines: [] }
 }
 
-/** Adds folders, or a duty to a folder, and appends the agents' lines to the access file. Rejects as `createCluster`. */
+/**
+ * Adds hosts, or a keeper or agent to an existing host, and appends the agents' lines to the access file. Rejects as
+ * `createCluster`.
+ */
 export async function addHosts(folder: string, options: HostOptions, days: number): Promise<Written> {
   const known = await openCluster(folder, days)
   const cluster: Cluster = { ...known, hosts: withHosts(known.hosts, options) }
-  const added = cluster.hosts.flatMap((host, at) => (host === known.hosts[at] ? [] : newDuties(host, known.hosts[at])))
-  if (added.length === 0) throw wrong('name what to add: --keepers, --agents or --clients')
+  const added = cluster.hosts.flatMap((host, at) => (host === known.hosts[at] ? [] : addedParts(host, known.hosts[at])))
+  if (added.length === 0) throw usageError('name what to add: --keepers, --agents or --clients')
   const files = {
     ...(await certificates(cluster, added)),
     ...settings(cluster, added, () => readFile(folder, SECRET_KEY)),
   }
-  // Both duties of a host have these files.
+  // A host's keeper and agent share these files.
   for (const { name } of known.hosts)
     for (const path of [`${name}/clients-ca.pem`, `${name}/install.sh`])
       if (path in files && exists(folder, path)) delete files[path]
@@ -80,14 +85,17 @@ export async function addHosts(folder: string, options: HostOptions, days: numbe
   return { hosts: added, missingLines: access ? [] : lines }
 }
 
-/** Replaces the keys and certificates of `names`, or of all. With `ca` it extends both CAs first. Rejects as `createCluster`. */
+/**
+ * Replaces the keys and certificates of `names`, or of all. With `ca` it extends both CAs first. Rejects as
+ * `createCluster`.
+ */
 export async function renewHosts(
   folder: string,
   names: readonly string[],
   days: number,
   ca: boolean,
 ): Promise<Written> {
-  if (ca && names.length > 0) throw wrong('--ca changes the files of every host: leave out the names')
+  if (ca && names.length > 0) throw usageError('--ca changes the files of every host: leave out the names')
   const known = await openCluster(folder, days)
   const cluster = ca
     ? { ...known, clients: await known.clients.extended(), peers: await known.peers.extended() }
@@ -95,7 +103,7 @@ export async function renewHosts(
   const all = [admin, ...cluster.hosts]
   const unknown = names.find((name) => !all.some((host) => host.name === name))
   if (unknown !== undefined)
-    throw wrong(`${folder} has no ${unknown}; it has ${all.map(({ name }) => name).join(', ')}`)
+    throw usageError(`${folder} has no ${unknown}; it has ${all.map(({ name }) => name).join(', ')}`)
   const hosts = all.filter(({ name }) => names.length === 0 || names.includes(name))
   const peersCa = ca && { [`${ADMIN}/peers-ca.pem`]: cluster.peers.pair.cert }
   writeFiles(folder, {}, { ...(await certificates(cluster, hosts)), ...peersCa })
@@ -104,13 +112,13 @@ export async function renewHosts(
 
 async function openCluster(folder: string, days: number): Promise<Cluster> {
   if (!exists(folder, INVENTORY))
-    throw wrong(`${folder} has no ${INVENTORY}: name the folder that \`keeper init\` wrote`)
+    throw usageError(`${folder} has no ${INVENTORY}: name the folder that \`keeper init\` wrote`)
   const opened = async <T>(path: string, open: (text: string) => T | Promise<T>): Promise<T> => {
     const text = readFile(folder, path)
     try {
       return await open(text)
     } catch (cause) {
-      throw wrong(`${folder}/${path} cannot be used: ${(cause as Error).message}`)
+      throw usageError(`${folder}/${path} cannot be used: ${(cause as Error).message}`)
     }
   }
   const authority = (name: string): Promise<Authority> => {
@@ -130,7 +138,7 @@ const inventoryFile = ({ v, id, hosts }: Inventory): Files => ({
   [INVENTORY]: `${JSON.stringify({ v, id, hosts }, undefined, 2)}\n`,
 })
 
-const newDuties = ({ keeper, agent, ...host }: Host, before: Host | undefined): Host => ({
+const addedParts = ({ keeper, agent, ...host }: Host, before: Host | undefined): Host => ({
   ...host,
   ...(keeper && !before?.keeper && { keeper }),
   ...(agent && !before?.agent && { agent }),
@@ -138,7 +146,7 @@ const newDuties = ({ keeper, agent, ...host }: Host, before: Host | undefined): 
 
 const agentLines = (hosts: readonly Host[]): string[] => hosts.filter(({ agent }) => agent).map(accessLine)
 
-/** The access file with more lines; undefined if the user has moved it, or given it a form that takes none at its end. */
+/** The access file with `lines` appended; undefined if the file is missing, or the result is not a YAML list. */
 function appended(folder: string, lines: readonly string[]): string | undefined {
   try {
     const text = readFile(folder, ACCESS_FILE).replace(/\n?$/, '\n') + lines.join('')
@@ -150,14 +158,16 @@ function appended(folder: string, lines: readonly string[]): string | undefined 
 
 const pairFiles = (path: string, { cert, key }: Pair): Files => ({ [`${path}.pem`]: cert, [`${path}.key`]: key })
 
-/** Of the files of a holder that is no host. */
+/** The base name of the certificate and key files of a client. */
 const clientFile = ({ name }: Host): string => (name === ADMIN ? ADMIN : 'client')
 
 /** New keys and certificates, with the certificates of the CAs that each holder trusts. */
 async function certificates({ clients, peers, days }: Cluster, hosts: readonly Host[]): Promise<Files> {
   const daysLeft = Math.floor((Math.min(clients.endsMs, peers.endsMs) - Date.now()) / 86_400_000)
   if (days > daysLeft)
-    throw wrong(`the CAs end in ${daysLeft} days: give fewer --days, or extend them with \`keeper init renew --ca\``)
+    throw usageError(
+      `the CAs end in ${daysLeft} days: give fewer --days, or extend them with \`keeper init renew --ca\``,
+    )
   const files: Files = {}
   for (const host of hosts) {
     const { name, address, keeper, agent } = host

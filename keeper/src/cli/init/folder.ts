@@ -4,9 +4,9 @@ import { randomBytes } from 'node:crypto'
 import { lstatSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { KeeperError } from '../../base/errors.js'
-import { wrong } from './hosts.js'
+import { usageError } from './hosts.js'
 
-/** Texts by their paths below the folder. */
+/** File contents by path, relative to the folder. */
 export type Files = Record<string, string>
 
 const modeOf = (path: string): number => (path.endsWith('.key') ? 0o600 : path.endsWith('.sh') ? 0o755 : 0o644)
@@ -19,12 +19,12 @@ export const readFile = (folder: string, path: string): string =>
   attempt(`read ${join(folder, path)}`, () => readFileSync(join(folder, path), 'utf8'))
 
 /**
- * Writes all files beside their places, then renames them, so that a full disk changes nothing. Only the owner can enter
- * the folders that it makes. Throws E_INVALID_ARGUMENT, also when a file of `created` exists.
+ * Writes all files under temporary names, then renames them, so that a full disk changes nothing. Only the owner can
+ * enter the new folders. Throws E_INVALID_ARGUMENT, also if a file of `created` exists.
  */
 export function writeFiles(folder: string, created: Files, replaced: Files = {}): void {
   const inTheWay = Object.keys(created).find((path) => exists(folder, path))
-  if (inTheWay !== undefined) throw wrong(`${join(folder, inTheWay)} exists, so nothing was written: move it away`)
+  if (inTheWay !== undefined) throw usageError(`${join(folder, inTheWay)} exists, so nothing was written: move it away`)
   const files = Object.entries({ ...created, ...replaced }).map(([path, text]) => [join(folder, path), text] as const)
   const ending = `.${randomBytes(4).toString('hex')}`
   const drafts: string[] = []

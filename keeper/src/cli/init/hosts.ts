@@ -12,16 +12,16 @@ export interface AgentSettings {
   readonly dirs: readonly string[]
   /** `zone=bj` */
   readonly labels: readonly string[]
-  /** The roles that it may run, as `on` of the access file; none for all roles. */
+  /** The roles that the agent may run, as in `on` of the access file; empty for all roles. */
   readonly on: readonly string[]
 }
 
-/** What gets a folder. Without `address` it is a client: a person, a service or CI. */
+/** A host or client that gets a folder. Without `address` it is a client: a person, a service or CI. */
 export interface Host {
-  /** Of its folder, its member, its agent and its certificates. */
+  /** The name of its folder, its member, its agent and its certificates. */
   readonly name: string
   readonly address?: string
-  /** `joins`: it was added to a cluster that runs. `aliases`: further names in its certificates. */
+  /** `joins`: the keeper was added to a running cluster. `aliases`: additional names in its certificates. */
   readonly keeper?: { readonly port: number; readonly joins: boolean; readonly aliases: readonly string[] }
   readonly agent?: AgentSettings
 }
@@ -39,11 +39,11 @@ export interface HostOptions {
 
 export const ADMIN = 'admin'
 const CLIENT_PORT = 7400
-/** How far each port of a keeper lies above its client port. */
+/** The offset of each port of a keeper from its client port. */
 const portOffsets = { client: 0, peer: 1, http: 80 } as const
 type Port = keyof typeof portOffsets
 
-export const wrong = (message: string): KeeperError => new KeeperError('E_INVALID_ARGUMENT', message)
+export const usageError = (message: string): KeeperError => new KeeperError('E_INVALID_ARGUMENT', message)
 
 /** `host:port` of a keeper. `at` replaces its address. */
 export const endpointOf = ({ address = '', keeper }: Host, port: Port, at: string = address): string =>
@@ -57,7 +57,10 @@ export const endpointsOf = (hosts: readonly Host[]): string =>
     .map((host) => endpointOf(host, 'client'))
     .join(',')
 
-/** `known` with what the options add. A known host can get its other duty. Throws E_INVALID_ARGUMENT, E_TOO_MANY. */
+/**
+ * Adds the hosts in the options to `known`. A keeper's host can gain an agent, and the reverse. Throws
+ * E_INVALID_ARGUMENT, E_TOO_MANY.
+ */
 export function withHosts(known: readonly Host[], options: HostOptions): Host[] {
   const hosts = [...known]
   const add = (duty: 'keeper' | 'agent', { name, address, port }: Entry, settings: Partial<Host>): void => {
@@ -66,19 +69,20 @@ export function withHosts(known: readonly Host[], options: HostOptions): Host[] 
     const before = hosts.find(same)
     const made = [address.replaceAll(':', '_'), ...(port === undefined ? [] : [port])].join('-')
     if (!before) return void hosts.push({ name: name ?? made, address, ...settings })
-    if (before[duty]) throw wrong(`--${duty}s: ${before.name} has its ${duty} already`)
-    if (before.address !== address) throw wrong(`--${duty}s: ${before.name} is not at ${address}: choose another name`)
+    if (before[duty]) throw usageError(`--${duty}s: ${before.name} has its ${duty} already`)
+    if (before.address !== address)
+      throw usageError(`--${duty}s: ${before.name} is not at ${address}: choose another name`)
     hosts[hosts.indexOf(before)] = { ...before, ...settings }
   }
   const aliases = listOf(options.alias)
   const odd = aliases.find((alias) => !isAddress(alias.replace(/^\*\.(?=[a-z])/i, '')))
-  if (odd !== undefined) throw wrong(`--alias: expected a DNS name or an IP address, got "${odd}"`)
-  if (options.alias && !options.keepers) throw wrong('--alias describes the hosts of --keepers: name some')
+  if (odd !== undefined) throw usageError(`--alias: expected a DNS name or an IP address, got "${odd}"`)
+  if (options.alias && !options.keepers) throw usageError('--alias describes the hosts of --keepers: name some')
   for (const entry of listOf(options.keepers).map((text) => entryOf('--keepers', text)))
     add('keeper', entry, { keeper: { port: entry.port ?? CLIENT_PORT, joins: known.length > 0, aliases } })
   const agent = agentSettings(options)
   for (const entry of listOf(options.agents).map((text) => entryOf('--agents', text))) {
-    if (entry.port !== undefined) throw wrong(`--agents: an agent has no port: leave out :${entry.port}`)
+    if (entry.port !== undefined) throw usageError(`--agents: an agent has no port: leave out :${entry.port}`)
     add('agent', entry, { agent })
   }
   hosts.push(...listOf(options.clients).map((name) => ({ name })))
@@ -92,13 +96,13 @@ export function checkHosts(hosts: readonly Host[]): void {
   // Some file systems ignore the case of a folder's name.
   const taken = new Set([ADMIN])
   const take = (what: string, trouble: string): void => {
-    if (taken.has(what.toLowerCase())) throw wrong(trouble)
+    if (taken.has(what.toLowerCase())) throw usageError(trouble)
     taken.add(what.toLowerCase())
   }
   for (const host of hosts) {
     const { name } = host
     if (!/^\w[\w.-]*$/.test(name) || name.length > limits.initNameCharsMax)
-      throw wrong(
+      throw usageError(
         `"${name}" is no name: expected up to ${limits.initNameCharsMax} letters, digits, ".", "_" or "-". NAME=ADDRESS gives a host one`,
       )
     take(name, `the name ${name} is taken: choose another`)
@@ -120,7 +124,7 @@ const listOf = (values: readonly string[] = []): string[] =>
 
 function isAddress(host: string): boolean {
   if (isIP(host) !== 0) return !isAnyAddress(host) && !host.includes('%')
-  // The last label of a DNS name is no number: 10.0.0.256 is a typo.
+  // The last label of a DNS name must not be a number: 10.0.0.256 is a typo.
   return host.length <= 253 && /^(?:[a-z\d][\w-]{0,62}\.)*(?!\d+$)[a-z\d][\w-]{0,62}$/i.test(host)
 }
 
@@ -131,21 +135,22 @@ function entryOf(option: string, text: string): Entry {
   const hasPort = isIP(bare) === 0 && /^(?:\[[\da-f:.]+\]|[\w.-]+):\d{1,5}$/i.test(place)
   const { host, port } = hasPort ? parseHostPort(place) : { host: bare, port: undefined }
   if (!isAddress(host))
-    throw wrong(`${option}: expected [NAME=]ADDRESS with the IP address or DNS name of a host, got "${text}"`)
+    throw usageError(`${option}: expected [NAME=]ADDRESS with the IP address or DNS name of a host, got "${text}"`)
   if (port !== undefined && (port < 1 || port + portOffsets.http > 65_535))
-    throw wrong(`${option}: expected a port from 1 to ${65_535 - portOffsets.http}, got "${text}"`)
+    throw usageError(`${option}: expected a port from 1 to ${65_535 - portOffsets.http}, got "${text}"`)
   return { name: at < 0 ? undefined : text.slice(0, at), address: host.toLowerCase(), port }
 }
 
 function agentSettings({ agents, team, label, allowUser, allowDir }: HostOptions): AgentSettings {
   if (!agents && (team || label || allowUser || allowDir))
-    throw wrong('--team, --label, --allow-user and --allow-dir describe the hosts of --agents: name some')
+    throw usageError('--team, --label, --allow-user and --allow-dir describe the hosts of --agents: name some')
   const checked = (option: string, values: readonly string[], form: RegExp, expected: string): readonly string[] => {
     const bad = values.find((value) => !form.test(value))
-    if (bad !== undefined) throw wrong(`${option}: expected ${expected}, got ${JSON.stringify(bad)}`)
+    if (bad !== undefined) throw usageError(`${option}: expected ${expected}, got ${JSON.stringify(bad)}`)
     return values
   }
-  if (allowUser?.includes('keeper')) throw wrong('--allow-user: the user keeper can read a keeper’s keys: name another')
+  if (allowUser?.includes('keeper'))
+    throw usageError('--allow-user: the user keeper can read a keeper’s keys: name another')
   const labels = Object.entries(label ? parseLabelOption('--label', label.join(',')) : {}).map((one) => one.join('='))
   const teams = checked('--team', listOf(team), /^\w[\w.-]*(?:\/[\w.-]*)?$/, 'a cluster such as push/, or a role')
   return {

@@ -4,11 +4,11 @@ import { isIP } from 'node:net'
 import { stringify } from 'yaml'
 import { ADMIN, type AgentSettings, endpointOf, endpointsOf, type Host, keepersOf } from './hosts.js'
 
-/** One word for `sh`. */
+/** Quotes one argument for `sh`. */
 export const shellWord = (text: string): string =>
   /^[\w./:=,-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`
 
-/** One argument of `ExecStart`, where systemd would expand `%` and `$`. */
+/** Quotes one argument of `ExecStart`, where systemd would expand `%` and `$`. */
 const unitWord = (text: string): string =>
   /^[\w./:=,-]+$/.test(text) ? text : JSON.stringify(text).replace(/[%$]/g, '$&$&')
 
@@ -16,7 +16,7 @@ const unitWord = (text: string): string =>
 export function keeperOptions(host: Host, hosts: readonly Host[]): string {
   const { name, address = '', keeper } = host
   const first = keepersOf(hosts).filter((one) => !one.keeper?.joins)
-  // A host's own DNS name often resolves to loopback there.
+  // Listen on all interfaces for a DNS name, because on the host itself it often resolves to loopback.
   const listens = isIP(address) || address === 'localhost' ? address : '0.0.0.0'
   const cluster = keeper?.joins
     ? { join: first.map((one) => endpointOf(one, 'peer'))[0] }
@@ -106,7 +106,7 @@ TasksMax=infinity`,
   )
 }
 
-/** It installs the duties whose units lie beside it, so one script fits each host, also after `keeper init add`. */
+/** The script installs whichever units are next to it, so it fits every host, also after `keeper init add`. */
 export const installScript = (clusterId: string): string => `#!/bin/sh
 # Installs this folder on its host and starts the units. Run it as root, and again after \`keeper init renew\`.
 #   sh install.sh [--replace] [PACKAGE]
@@ -163,7 +163,10 @@ systemctl daemon-reload
 systemctl enable --now $units
 `
 
-/** Points the command line and the SDK at the cluster. `sh` cannot tell where a sourced file lies, so `folder` is absolute. */
+/**
+ * A shell file that points the command line and the SDK at the cluster. `folder` is absolute, because a sourced file
+ * cannot find its own path.
+ */
 export function environment(folder: string, file: string, hosts: readonly Host[]): string {
   const variables = {
     KEEPER_ENDPOINTS: endpointsOf(hosts),

@@ -1,11 +1,11 @@
-/** The name of an agent, which must fit its certificate or token. */
+/** The name of an agent, which must match its certificate or token. */
 
 import { hostOf } from '../../features/access/policy.js'
 
-/** The value of `--name`. A SPIFFE ID stands for its last segment. */
+/** Parses `--name`. A SPIFFE ID is reduced to its last segment. */
 export const agentName = (text: string): string => hostOf(`cert:${text}`)
 
-/** A keeper's refusal of the agent `name`, with what to change. */
+/** Adds the remedy to the message with which a keeper refused the agent `name`. */
 export function withNameAdvice(refusal: string, name: string): string {
   const principal = /\b(?:cert|token):\S+/.exec(refusal)?.[0]
   if (principal === undefined) return refusal

@@ -6,7 +6,7 @@ import { parseLabels } from '../../model/selector.js'
 /** The grammar of `<target>`, which `parseSelector` reads. */
 export const targetHelp = 'a role (push/room), an instance (room-7 or push/room/room-7) or labels (role=room,zone=bj)'
 
-/** `127.0.0.1:7400,host:7400` → list; refuses what is no host:port. */
+/** Parses `127.0.0.1:7400,host:7400`. Throws E_INVALID_ARGUMENT. */
 export function parseEndpoints(text: string): string[] {
   const endpoints = text
     .split(',')
@@ -18,7 +18,7 @@ export function parseEndpoints(text: string): string[] {
   return endpoints
 }
 
-/** `n1=127.0.0.1:7401,n2=…` → members and where they listen for each other. */
+/** Parses `n1=127.0.0.1:7401,n2=…` into members and their peer addresses. */
 export function parseCluster(text: string): { name: string; peer: string }[] {
   const members = text.split(',').map((part) => {
     const at = part.indexOf('=')
@@ -59,7 +59,9 @@ export function parseAs(text: string | undefined): { asInstance?: string; asLabe
   return text.includes('=') ? { asLabels: parseLabels('--as', text) } : { asInstance: text }
 }
 
-/** Labels whose values may not be empty, which an unset shell variable would make them. Throws E_INVALID_ARGUMENT. */
+/**
+ * Parses labels, and refuses an empty value, which may come from an unset shell variable. Throws E_INVALID_ARGUMENT.
+ */
 export function parseLabelOption(option: string, text: string): Record<string, string> {
   const labels = parseLabels(option, text)
   if (!Object.values(labels).includes('')) return labels

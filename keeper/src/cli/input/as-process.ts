@@ -1,7 +1,7 @@
 import { asKeeperError, isErrorCode, KeeperError } from '../../base/errors.js'
 import { parseAs } from './arguments.js'
 
-/** How a process joins, as `--as` says; the SDK takes the rest from KEEPER_* variables. */
+/** The identity from `--as`. The SDK takes the missing fields from KEEPER_* variables. */
 export interface ProcessIdentity {
   readonly cluster?: string
   readonly role?: string
@@ -9,7 +9,7 @@ export interface ProcessIdentity {
   readonly labels?: Readonly<Record<string, string>>
 }
 
-/** Throws E_INVALID_ARGUMENT where `--as` names an instance alone. */
+/** Throws E_INVALID_ARGUMENT if `--as` is only an instance name. */
 export function processIdentity(as: string | undefined): ProcessIdentity {
   const { asInstance, asLabels = {} } = parseAs(as)
   if (asInstance !== undefined)
@@ -23,7 +23,7 @@ export function processIdentity(as: string | undefined): ProcessIdentity {
   }
 }
 
-/** What the SDK throws, as an error of the registry: its codes are the keepers' own. */
+/** Converts an error of the SDK to a KeeperError. Both use the same codes. */
 export function typedError(thrown: unknown): KeeperError {
   const { code, message, details } = thrown as { code?: unknown; message?: string; details?: Record<string, unknown> }
   if (thrown instanceof KeeperError || typeof code !== 'string' || !isErrorCode(code)) return asKeeperError(thrown)

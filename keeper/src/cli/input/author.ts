@@ -17,12 +17,12 @@ export async function commitOf(dir: string): Promise<string> {
   return changes === '' ? commit : `${commit}+`
 }
 
-const PATIENCE_MS = 2_000
+const GIT_TIMEOUT_MS = 2_000
 
-/** What git prints, trimmed; empty when it fails, is not there or takes too long. Runs no hook and no file monitor. */
+/** Git's trimmed output; empty if git fails, is missing or times out. Runs no hook and no file monitor. */
 function git(dir: string, ...args: string[]): Promise<string> {
   const quiet = ['-c', 'core.fsmonitor=false', '-c', 'core.hooksPath=/dev/null', '--no-optional-locks']
-  const options = { cwd: dir, timeout: PATIENCE_MS, maxBuffer: 1024 * 1024 }
+  const options = { cwd: dir, timeout: GIT_TIMEOUT_MS, maxBuffer: 1024 * 1024 }
   return new Promise((resolve) => {
     execFile('git', [...quiet, ...args], options, (error, stdout) => resolve(error ? '' : stdout.trim()))
   })

@@ -1,8 +1,8 @@
 import type { Command } from 'commander'
 import { visibleCommands } from '../help.js'
 
-/** What a shell needs to know about one command. */
-interface Node {
+/** The completions of one command. */
+interface Completions {
   /** `keeper secret put`, without `keeper`. */
   readonly path: string
   readonly words: readonly string[]
@@ -23,7 +23,7 @@ export function completionScript(program: Command, shell: Shell): string {
       : bash(nodes)
 }
 
-function nodesOf(command: Command, path: readonly string[]): Node[] {
+function nodesOf(command: Command, path: readonly string[]): Completions[] {
   const subcommands = visibleCommands(command).map((sub) => sub.name())
   const options = [...command.options, ...inherited(command)].filter((option) => !option.hidden)
   const long = options.flatMap((option) => (option.long ? [option.long] : []))
@@ -47,7 +47,7 @@ function inherited(command: Command): Command['options'] {
 /** True for a word without characters that have a meaning to the shell. */
 const isPlain = (word: string): boolean => /^[\w-]+$/.test(word)
 
-function bash(nodes: readonly Node[]): string {
+function bash(nodes: readonly Completions[]): string {
   const paths = nodes.filter(({ path }) => path !== '').map(({ path }) => path)
   const valued = [...new Set(nodes.flatMap(({ choices }) => [...choices.keys()]))].filter(isPlain)
   const cases = nodes.map(({ path, words }) => `    '${path}') words='${words.join(' ')}' ;;`)
@@ -77,7 +77,7 @@ complete -o filenames -F _keeper keeper
 `
 }
 
-function fish(nodes: readonly Node[]): string {
+function fish(nodes: readonly Completions[]): string {
   const lines = nodes.flatMap(({ path, words, choices }) => {
     const seen =
       path === ''

@@ -2,7 +2,7 @@ import { createInterface } from 'node:readline/promises'
 import { KeeperError } from '../../base/errors.js'
 import { safeLine } from '../../base/safe-text.js'
 
-/** Asks at a terminal. Without one, `--yes` must have said it. Throws E_INVALID_ARGUMENT. */
+/** Asks for confirmation at the terminal. Without a terminal and without `--yes`, throws E_INVALID_ARGUMENT. */
 export async function confirmed(question: string, yes: boolean | undefined): Promise<boolean> {
   if (yes) return true
   if (!process.stdin.isTTY)

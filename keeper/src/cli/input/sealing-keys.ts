@@ -5,7 +5,7 @@ import { platform } from '../../base/platform.js'
 import { systemRandom } from '../../base/random.js'
 import { newSealingKey, readSealingKeys, type SealingKeys } from '../../base/sealing.js'
 
-/** The keys of a file, or of KEEPER_SECRET_KEY; undefined where there are none. Throws E_SECRET_KEY. */
+/** The keys from a file or from KEEPER_SECRET_KEY; undefined if neither is given. Throws E_SECRET_KEY. */
 export async function loadSealingKeys(
   file: string | undefined,
   env: NodeJS.ProcessEnv,
@@ -34,7 +34,7 @@ async function readPrivate(file: string): Promise<string> {
   }
 }
 
-/** Adds a new key at the top of `file`, which is created when missing. Returns the ids, the new id first. */
+/** Adds a new key at the top of `file`, and creates the file if it is missing. Returns the id of the new key. */
 export async function addSealingKey(file: string): Promise<{ readonly id: string; readonly isFirst: boolean }> {
   const line = `${newSealingKey(systemRandom)}\n`
   const { sealsWith: id } = readSealingKeys(line, systemRandom)

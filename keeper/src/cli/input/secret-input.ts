@@ -7,11 +7,11 @@ import { limits } from '../../base/limits.js'
 import type { Output } from '../output/output.js'
 
 /**
- * The bytes of a secret: of a file, of standard input (`-`), or typed at a terminal, where it is not shown.
- * Arguments never hold it, because every user of the machine can read them.
+ * Reads a secret from a file, from standard input (`-`), or from the terminal without echo. A secret is never an
+ * argument, because every user of the machine can read arguments.
  */
 export async function readSecret(from: string | undefined, prompt: string): Promise<Buffer> {
-  if (from === undefined) return Buffer.from(await typed(prompt))
+  if (from === undefined) return Buffer.from(await promptHidden(prompt))
   return from === '-' ? readInput() : readFrom(from)
 }
 
@@ -19,7 +19,7 @@ export async function readSecret(from: string | undefined, prompt: string): Prom
 export const keepNewlineOption = (): Option =>
   new Option('--keep-newline', 'keep the newline at the end of a secret’s file, as PEM and OpenSSH keys need')
 
-/** Leaves out one newline at the end, which `echo` and editors add. Warns when a PEM file loses it. */
+/** Removes one trailing newline, which `echo` and editors add. Warns if the secret looks like PEM, which needs it. */
 export function withoutNewline(name: string, bytes: Buffer, output: Pick<Output, 'error'>): Buffer {
   if (bytes.at(-1) !== 10) return bytes
   if (bytes.includes('-----BEGIN '))
@@ -50,7 +50,7 @@ async function readInput(): Promise<Buffer> {
   return Buffer.concat(chunks)
 }
 
-async function typed(prompt: string): Promise<string> {
+async function promptHidden(prompt: string): Promise<string> {
   if (!process.stdin.isTTY)
     throw new KeeperError(
       'E_INVALID_ARGUMENT',

@@ -5,7 +5,10 @@ type Configs = ListConfigsResponse__Output['configs']
 
 const rowsMax = 40
 
-/** The configs in `keeper status`: all of a few. Of many, the first ones that are held or not applied everywhere, then counts. */
+/**
+ * The table of configs in `keeper status`. If there are many, it lists only those that are held or not applied
+ * everywhere, then the totals.
+ */
 export function configTable(configs: Configs, all: boolean): string[] {
   if (all || configs.length <= rowsMax) return tableOf(configs)
   const live = configs.filter(({ removed }) => !removed)

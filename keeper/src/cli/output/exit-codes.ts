@@ -2,12 +2,12 @@ import type { Command } from 'commander'
 
 const exitCodes = new WeakMap<Command, number>()
 
-/** Notes with which code a command that ran asks the process to exit. */
+/** Records the exit code of a command on its root program. */
 export function exitWith(command: Command, code: number): void {
   let root = command
   while (root.parent) root = root.parent
   exitCodes.set(root, code)
 }
 
-/** The code the command that ran asks the process to exit with. */
+/** The recorded exit code; 0 if there is none. */
 export const exitCodeOf = (root: Command): number => exitCodes.get(root) ?? 0

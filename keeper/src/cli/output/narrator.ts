@@ -6,7 +6,7 @@ import type { LedgerEntry } from '../../session/types.js'
 import { type Output, paint } from './output.js'
 import { diagnosticLine, pathChange } from './published.js'
 
-/** What the narrator listens to: a running keeper. */
+/** The part of a running keeper that the narrator needs. */
 export interface Narrated {
   readonly name: string
   readonly configDir?: string
@@ -17,7 +17,7 @@ export interface Narrated {
   onPublished(listener: (published: Published) => void): () => void
 }
 
-/** How long it waits for processes to apply a change before it says how many have. */
+/** How long to wait for processes to apply a change before printing the count. */
 const applyWaitMs = 5_000
 const namesShown = 3
 
@@ -29,7 +29,7 @@ export class Narrator {
   /** The last outcome was a refusal. */
   #refusing = false
   #isReady = false
-  /** What it said last of standing by; empty when it publishes. */
+  /** The last standby message that was printed; empty while this keeper publishes the directory. */
   #standby = ''
   /** The newest outcome from before the keeper was ready. */
   #early: SourceOutcome | undefined
@@ -38,7 +38,7 @@ export class Narrator {
     this.#keeper = keeper
     this.#output = output
     const onOutcome = (outcome: SourceOutcome) => {
-      if (this.#isReady) this.#tell(outcome)
+      if (this.#isReady) this.#printOutcome(outcome)
       else this.#early = outcome
     }
     this.#stops.push(keeper.onOutcome(onOutcome))
@@ -53,14 +53,14 @@ export class Narrator {
       `${paint(this.#output, 'bold', `keeper ${name} ready`)}${config}${note || ` · ${addresses.client}`}`,
     )
     this.#isReady = true
-    if (this.#early?.kind === 'refused') this.#tell(this.#early)
+    if (this.#early?.kind === 'refused') this.#printOutcome(this.#early)
   }
 
   stop(): void {
     for (const stop of this.#stops) stop()
   }
 
-  #tell(outcome: SourceOutcome): void {
+  #printOutcome(outcome: SourceOutcome): void {
     if (outcome.kind === 'refused') this.#refused(outcome)
     const standby = outcome.kind === 'standby' ? `stands by · ${outcome.reason}` : ''
     if (standby !== this.#standby && standby !== '') this.#output.line(standby)
@@ -73,7 +73,7 @@ export class Narrator {
     if (outcome.kind === 'unchanged' && this.#refusing) this.#output.line('ok again · nothing to change')
     this.#refusing = outcome.kind === 'refused'
     for (const warning of outcome.diagnostics.filter((one) => one.severity === 'warning')) {
-      this.#output.line(`${paint(this.#output, 'yellow', 'warning')} · ${this.#place(warning)}`)
+      this.#output.line(`${paint(this.#output, 'yellow', 'warning')} · ${this.#diagnosticLine(warning)}`)
     }
   }
 
@@ -81,7 +81,7 @@ export class Narrator {
     const head = paint(this.#output, 'red', 'refused')
     const errors = diagnostics.filter((one) => one.severity === 'error')
     for (const [at, one] of errors.entries())
-      this.#output.line(`${head} · ${this.#place(one)}${at === errors.length - 1 ? this.#stays(one) : ''}`)
+      this.#output.line(`${head} · ${this.#diagnosticLine(one)}${at === errors.length - 1 ? this.#stays(one) : ''}`)
     if (errors.length > 0) return
     const remedy = error.kind.exit === ExitCode.conflict ? [`        ${error.kind.fix}`] : []
     this.#output.line([`${head} · ${error.message} (${error.code})`, ...remedy])
@@ -113,7 +113,7 @@ export class Narrator {
     )
   }
 
-  /** The ledger's rows for a config once every connected process has answered, or the wait is over. */
+  /** The ledger rows of a config, once every connected process has responded or the wait has timed out. */
   #settled(name: string, revision: number): Promise<readonly LedgerEntry[]> {
     const concerned = () => this.#keeper.ledger(name).filter((row) => row.connected && row.wantedRevision >= revision)
     const pending = () => concerned().some((row) => !row.current && row.state !== 'rejected' && row.state !== 'failed')
@@ -131,7 +131,7 @@ export class Narrator {
     })
   }
 
-  #place(diagnostic: Diagnostic): string {
+  #diagnosticLine(diagnostic: Diagnostic): string {
     const { line = 0, column = 0, pointer = '' } = diagnostic
     return diagnosticLine({ ...diagnostic, line, column, pointer }, this.#keeper.configDir)
   }

@@ -3,7 +3,7 @@
 import { randomUUID } from 'node:crypto'
 import { safeJson, safeLine, safeLines } from '../../base/safe-text.js'
 
-/** Each string is printed as one line without controls, because any part of it may be another's text. */
+/** Each string is printed as one line with control characters escaped, because it may contain untrusted text. */
 export type Lines = string | readonly string[]
 
 export interface Output {
@@ -11,11 +11,11 @@ export interface Output {
   readonly terminal: boolean
   line(text: Lines): void
   error(text: Lines): void
-  /** A value that scripts read: exact in a pipe, and without controls on a terminal. */
+  /** Prints a value for scripts: unchanged in a pipe, with control characters escaped on a terminal. */
   data(text: string): void
   /** One JSON value per line. */
   value(value: unknown): void
-  /** Replaces the line it wrote last; nothing when piped. */
+  /** Replaces the previous progress line. Prints nothing when piped. */
   progress(text: string): void
 }
 
@@ -57,7 +57,7 @@ export function createOutput(json: boolean, stdout: Stream = process.stdout, std
   }
 }
 
-/** Stands for the escape character in painted text. It is random, so that foreign text cannot contain it. */
+/** A placeholder for the escape character in coloured text. It is random, so that untrusted text cannot contain it. */
 const OWN_ESCAPE = randomUUID()
 
 const shown = (text: string): string => safeLine(text).replaceAll(OWN_ESCAPE, '\x1b')
@@ -71,11 +71,11 @@ const shownLines = (text: Lines): string =>
 const codes = { red: 31, green: 32, yellow: 33, dim: 2, bold: 1 } as const
 export type Colour = keyof typeof codes
 
-/** Only an `Output` can print the result. */
+/** Colours text. The result contains placeholders, so it must be printed through an `Output`. */
 export const paint = (output: Output, colour: Colour, text: string): string =>
   output.terminal && !process.env.NO_COLOR ? `${OWN_ESCAPE}[${codes[colour]}m${text}${OWN_ESCAPE}[0m` : text
 
-/** Aligned columns, two spaces between, each row a line; an empty table is its empty text. */
+/** The lines of a table with aligned columns; only `empty` if there are no rows. */
 export function table(head: readonly string[], given: readonly (readonly string[])[], empty = 'none'): string[] {
   if (given.length === 0) return [empty]
   const rows = given.map((row) => row.map(safeLine))

@@ -29,7 +29,10 @@ const counters = new Set([
   'wantedRevision',
 ])
 
-/** A message of the wire as `--output json` shows it: counters as numbers, states in plain words, proven principals as fields. */
+/**
+ * Converts a wire message for `--output json`: counters become numbers, states lower-case words, and an authenticated
+ * author gains a `principal` field.
+ */
 export function plain(value: unknown, key = ''): unknown {
   if (Array.isArray(value)) return value.map((each) => plain(each, key))
   if (typeof value === 'object' && value !== null && !Buffer.isBuffer(value)) {
@@ -43,6 +46,6 @@ export function plain(value: unknown, key = ''): unknown {
   return key === 'state' ? stateWord(value) : value
 }
 
-/** `applied` of `ACK_STATE_APPLIED`; `unknown` when it is absent. */
+/** `ACK_STATE_APPLIED` → `applied`; an unspecified state → `unknown`. */
 export const stateWord = (state: string): string =>
   state.replace('ACK_STATE_', '').toLowerCase().replace('unspecified', 'unknown')

@@ -1,4 +1,4 @@
-/** Prints a plan: the changes, the processes they affect, and the reasons against an apply. */
+/** Prints a plan: the changes, the processes that they affect, and anything that would block the apply. */
 
 import type {
   PlannedConfig__Output,
@@ -47,7 +47,10 @@ const marks: Record<string, readonly [string, 'green' | 'yellow' | 'red' | 'dim'
   same: ['=', 'dim'],
 }
 
-/** One config: the change of its base, then of each distinct value that processes have. `withAudience` adds the processes. */
+/**
+ * One config: the change of its base, then of each distinct value that processes have. `withAudience` adds the
+ * processes.
+ */
 export function configLines(output: Output, config: PlannedConfig__Output, withAudience = true): string[] {
   const [mark, colour] = marks[config.kind] ?? ['~', 'yellow']
   const from = config.fromRevision === '0' ? '' : `  r${config.fromRevision}`

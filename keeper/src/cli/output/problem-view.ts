@@ -1,4 +1,4 @@
-/** The problems in `keeper status`. */
+/** Formats the problems in `keeper status`. */
 
 import { limits } from '../../base/limits.js'
 import { oneLine } from '../../base/one-line.js'

@@ -3,17 +3,17 @@ import { ExitCode, errorKinds, isErrorCode } from '../../base/errors.js'
 import { few } from '../../base/few.js'
 import { oneLine } from '../../base/one-line.js'
 import { shownValue, visible } from '../../base/safe-text.js'
+import { deliverySummary } from './delivery.js'
 import { type Output, paint } from './output.js'
 import { plain, stateWord } from './plain.js'
-import { wayOf } from './rollout-view.js'
-import { takenSummary } from './taken.js'
+import { stepsSummary } from './rollout-view.js'
 
 /** `config/push/room.yaml:4:11 /maxConnections: expected integer, got "lots"`. */
 export function diagnosticLine(
   diagnostic: Pick<Diagnostic__Output, 'file' | 'line' | 'column' | 'pointer' | 'message'>,
   folder = '',
 ): string {
-  // the diagnostic is about the request, not about a file
+  // A diagnostic without a file is about the request.
   if (diagnostic.file === '') return diagnostic.message
   const file = folder === '' ? diagnostic.file : `${folder.replace(/\/+$/, '')}/${diagnostic.file}`
   const place = diagnostic.line > 0 ? `${file}:${diagnostic.line}:${diagnostic.column}` : file
@@ -47,7 +47,7 @@ export function pathChange(change: { pointer: string; beforeJson: string; afterJ
   return `${pointer || '/'} ${shown(before) || '(none)'} → ${shown(after) || '(gone)'}`
 }
 
-/** The objects that a list has lost and gained, such as lines of the access file. None for other values. */
+/** The objects that were removed from and added to a list, such as lines of the access file. Empty for other values. */
 function changedItems(...texts: [before: string, after: string]): string[] {
   if (!texts.every((text) => text.startsWith('[{'))) return []
   try {
@@ -59,14 +59,14 @@ function changedItems(...texts: [before: string, after: string]): string[] {
     const items = [...only('-', before, new Set(after)), ...only('+', after, new Set(before))]
     return items.every((item) => item.length <= 200) ? items : []
   } catch {
-    // The text is no whole JSON.
+    // The JSON is truncated.
     return []
   }
 }
 
 export const cut = (text: string): string => (text.length > 60 ? `${text.slice(0, 57)}…` : text)
 
-/** What a publish did, or would do; returns the exit code. */
+/** Prints the result of a publish or a dry run. Returns the exit code. */
 export function printPublished(output: Output, result: PublishResult__Output, folder = ''): number {
   printDiagnostics(output, result.diagnostics, folder)
   if (!result.ok) return printRefused(output, result)
@@ -81,7 +81,7 @@ export function printPublished(output: Output, result: PublishResult__Output, fo
       ...(result.parked && { parked: result.parked }),
     })
   else if (result.deltas.length === 0 && result.held.length === 0) output.line('nothing to change')
-  else for (const line of [...deltaLines(output, result), ...wayLines(output, result)]) output.line(line)
+  else for (const line of [...deltaLines(output, result), ...rolloutPlanLines(output, result)]) output.line(line)
   if (!output.json) for (const line of heldLines(output, result)) output.error(line)
   if (!output.json && result.parked) for (const line of parkedLines(output, result.parked)) output.error(line)
   return result.parked || result.held.length > 0 ? ExitCode.conflict : ExitCode.done
@@ -120,14 +120,14 @@ function deltaLines(output: Output, result: PublishResult__Output): string[] {
   })
 }
 
-const wayLines = (output: Output, { rollouts, changed, revision }: PublishResult__Output): string[] =>
+const rolloutPlanLines = (output: Output, { rollouts, changed, revision }: PublishResult__Output): string[] =>
   rollouts.map((planned) =>
     changed
-      ? `${paint(output, 'bold', `r${revision}`)} ${planned.role}  on its way: ${wayOf(planned)}`
-      : `${planned.role} would get it by steps: ${wayOf(planned)}`,
+      ? `${paint(output, 'bold', `r${revision}`)} ${planned.role}  on its way: ${stepsSummary(planned)}`
+      : `${planned.role} would get it by steps: ${stepsSummary(planned)}`,
   )
 
-/** What to do, on a line of its own, where the diagnostics do not say it already. */
+/** The remedy line of an error. Empty for invalid configs, whose diagnostics already explain it. */
 const remedy = (code: string): string[] =>
   isErrorCode(code) && code !== 'E_INVALID_CONFIG' ? [`        ${errorKinds[code].fix}`] : []
 
@@ -144,9 +144,9 @@ function printRefused(output: Output, result: PublishResult__Output): number {
 
 /** `187/200 applied, 1 rejected` for a progress line. */
 export const ledgerSummary = (view: LedgerView__Output): string =>
-  `${takenSummary({ ...takenIn(view), applied: view.current, processes: view.processes })}${view.rejected > 0 ? `, ${view.rejected} rejected` : ''}${view.failed > 0 ? `, ${view.failed} failed` : ''}${fencedIn(view) > 0 ? `, ${fencedIn(view)} fenced` : ''}`
+  `${deliverySummary({ ...deliveryCounts(view), applied: view.current, processes: view.processes })}${view.rejected > 0 ? `, ${view.rejected} rejected` : ''}${view.failed > 0 ? `, ${view.failed} failed` : ''}${fencedIn(view) > 0 ? `, ${fencedIn(view)} fenced` : ''}`
 
-export const takenIn = ({ rows }: LedgerView__Output): { written: number; signalled: number } => ({
+export const deliveryCounts = ({ rows }: LedgerView__Output): { written: number; signalled: number } => ({
   written: rows.filter(({ taken }) => taken === 'written').length,
   signalled: rows.filter(({ taken }) => taken === 'signalled').length,
 })
@@ -154,6 +154,9 @@ export const takenIn = ({ rows }: LedgerView__Output): { written: number; signal
 export const fencedIn = ({ rows }: LedgerView__Output): number =>
   rows.filter(({ standing }) => standing === 'fenced').length
 
-/** The process has not confirmed a value that it has, as while a callback blocks. That value need not be the wanted one. */
+/**
+ * True if the process received a value but has not confirmed it, for example because a callback blocks. That value need
+ * not be the newest.
+ */
 export const isUnconfirmed = ({ standing, state }: Pick<LedgerRow__Output, 'standing' | 'state'>): boolean =>
   standing === 'not yet' && stateWord(state) === 'received'

@@ -1,4 +1,4 @@
-/** Prints rollouts: the steps that are planned, and how far they are. */
+/** Prints the planned steps and the progress of rollouts. */
 
 import type { PlannedRollout__Output, RolloutView__Output } from '@keeper/proto'
 import { few } from '../../base/few.js'
@@ -16,7 +16,7 @@ function duration(ms: number): string {
 }
 
 /** `room-0, then 2, 9 and 18 more · 30 restarts, 3 at a time · about 2 h` */
-export function wayOf({ steps, restarts, restartsAtOnce, estimateMs }: PlannedRollout__Output): string {
+export function stepsSummary({ steps, restarts, restartsAtOnce, estimateMs }: PlannedRollout__Output): string {
   const [first, ...rest] = steps
   const counts = rest
     .map(({ instances }) => instances.length)
@@ -33,14 +33,14 @@ const NAMES_SHOWN = 20
 
 /** The names of each step, for `keeper plan`. */
 export const plannedLines = (output: Output, planned: PlannedRollout__Output): string[] => [
-  `${paint(output, 'bold', `rollout of ${planned.role}`)}: ${wayOf(planned)}`,
+  `${paint(output, 'bold', `rollout of ${planned.role}`)}: ${stepsSummary(planned)}`,
   ...planned.steps.map(({ instances }, at) => {
     const more = instances.length > NAMES_SHOWN ? ` and ${instances.length - NAMES_SHOWN} more` : ''
     return `    step ${at + 1}: ${instances.slice(0, NAMES_SHOWN).join(', ')}${more}`
   }),
 ]
 
-export const isUnderWay = ({ state }: RolloutView__Output): boolean => state === 'running' || state === 'paused'
+export const isInProgress = ({ state }: RolloutView__Output): boolean => state === 'running' || state === 'paused'
 
 /** `push/room  r51 "room 1.8.2"  step 2 of 4  3/30  good for 4 of 10 min · exits 0` */
 export function rolloutLine(output: Output, view: RolloutView__Output): string {
@@ -71,7 +71,7 @@ const healthOf = ({ exits, errors, errorsOfOthers, silent, braked }: RolloutView
   ...(silent > 0 && !braked ? [`${silent} silent`] : []),
 ]
 
-/** With the change sets that wait for it, and the command that lets it go on. */
+/** A rollout's line, the commands to resume or undo it if it is paused, and the change sets queued behind it. */
 export const rolloutLines = (output: Output, view: RolloutView__Output): string[] => [
   rolloutLine(output, view),
   ...(view.state === 'paused'

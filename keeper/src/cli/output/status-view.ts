@@ -1,4 +1,4 @@
-/** The text of `keeper status`: what is wrong, what stands still, what is under way, then the keeper itself. */
+/** The text of `keeper status`: problems, anything stopped or held, rollouts in progress, then the keeper itself. */
 
 import type {
   AutomationView__Output,
@@ -15,9 +15,9 @@ import { problemLines, type WordedProblem } from './problem-view.js'
 import { cut } from './published.js'
 import { rolloutLines } from './rollout-view.js'
 
-/** What the features report about processes. It needs a leader. */
+/** The state of processes and automation. Reading it needs a leader. */
 export interface Activity {
-  /** Processes whose event loop is late. */
+  /** Processes whose event loop lags. */
   readonly slow: readonly string[]
   /** A line for each drained host. */
   readonly drained: readonly string[]
@@ -55,7 +55,7 @@ export function firstLines(
     activity.rollouts.filter((view) => view.state === state).flatMap((view) => rolloutLines(output, view))
   const lines = [
     ...problemLines(output, problems, all),
-    ...standstills(output, status, activity),
+    ...suspendedLines(output, status, activity),
     ...activity.drained.map((line) => paint(output, 'yellow', line)),
     ...rollouts('paused'),
     ...rollouts('running'),
@@ -63,8 +63,11 @@ export function firstLines(
   return lines.length > 0 ? [...lines, ''] : []
 }
 
-/** What people or guards stopped: name, since when and by whom, and the command that lets it go on. */
-function standstills(
+/**
+ * A line for everything that is paused, stopped, held or parked: its name, when and by whom, and the command that ends
+ * that.
+ */
+function suspendedLines(
   output: Output,
   { stopped, held, parked }: StatusResponse__Output,
   { automation }: Activity,
@@ -80,7 +83,7 @@ function standstills(
     `${what} ${ago(Number(one.wallMs), now)} by ${one.author.replace(/ <.*/, '')}${one.reason ? `: ${cut(oneLine(one.reason))}` : ''}`,
     command,
   ]
-  // `push/room/room-7` is started by its own name
+  // For `push/room/room-7`, advise the short name `room-7`.
   const targetOf = ({ name }: HeldName__Output) => name.split('/')[2] ?? name
   const { pausedBy = '', pausedMs = '0', reason = '', profilingOff } = automation ?? {}
   const pause = { author: pausedBy, wallMs: pausedMs, reason }

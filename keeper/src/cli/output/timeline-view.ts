@@ -7,22 +7,24 @@ import { plain } from './plain.js'
 
 export type EventLine = Omit<EventView__Output, 'revision' | 'wallMs'> & { revision: number; wallMs: number }
 
-/** A printed line cannot change, so the further lines of a crash loop wait so long and become one. */
+/**
+ * A printed line cannot be updated, so further exits of a crash loop are buffered this long and folded into one line.
+ */
 const LOOP_WAIT_MS = 30_000
 
 const yellow = new Set(['held', 'parked', 'takeover', 'rejected', 'expired', 'left'])
 
-/** Prints the last lines of the past, and then the lines that follow. */
+/** Prints the last events of the backlog, then new events as they arrive. */
 export class TimelineView {
   readonly #output: Output
   readonly #folds: boolean
   readonly #clock: Clock
-  /** Undefined once the past is printed. */
+  /** How many backlog events to print. Undefined once the backlog is printed. */
   #last: number | undefined
-  /** Printed lines of processes, which later exits may continue to a loop. */
+  /** The process events that were printed. Later exits may extend them to a crash loop. */
   #printed: EventLine[] = []
   #pending: EventLine[] = []
-  /** Path → time of the last exit, of the processes whose loop was printed. */
+  /** Process path → time of its last exit, for the crash loops that were printed. */
   readonly #looping = new Map<string, number>()
   #cancelTimer: (() => void) | undefined
 
@@ -37,13 +39,13 @@ export class TimelineView {
     for (const line of lines) this.#pending.push(line)
   }
 
-  /** The keeper has sent all that it has. */
+  /** Call this when the keeper has sent all events so far. */
   caughtUp(): void {
     if (this.#last !== undefined || !this.#pending.every((line) => this.#continuesLoop(line))) this.#flush()
     else if (this.#pending.length > 0) this.#cancelTimer ??= this.#clock.setTimer(LOOP_WAIT_MS, () => this.#flush())
   }
 
-  /** Prints the lines that wait, unless the past is incomplete. */
+  /** Prints the pending events, unless the backlog is incomplete. */
   end(): void {
     if (this.#last === undefined) this.#flush()
   }

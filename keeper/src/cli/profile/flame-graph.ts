@@ -8,7 +8,7 @@ interface Node {
   readonly children: Map<number, Node>
 }
 
-/** One HTML file that needs nothing else: click a function to look into it. */
+/** A self-contained HTML flame graph. Clicking a function zooms in. */
 export function flameGraph({ frames, stacks }: AddedProfile, title: string): string {
   const root: Node = { name: 'all', where: '', us: 0, children: new Map() }
   for (const [stack, us] of stacks) {
@@ -24,7 +24,7 @@ export function flameGraph({ frames, stacks }: AddedProfile, title: string): str
       node = child
     }
   }
-  // Names come from other people's programs: they are data, never markup.
+  // Function names are untrusted, so they must never be parsed as markup.
   const data = JSON.stringify(plain(root)).replaceAll('<', '\\u003c')
   return page.replace(/TITLE|DATA/g, (word) => (word === 'DATA' ? data : escaped(title)))
 }

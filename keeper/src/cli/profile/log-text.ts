@@ -5,14 +5,17 @@ const ESCAPE = '\x1b'
 const colours = new RegExp(`${ESCAPE}\\[[\\d;:]{0,64}m`, 'g')
 const unfinished = new RegExp(`(?:\\r|${ESCAPE}(?:\\[[\\d;:]{0,64})?)$`)
 
-/** A log without its colours, and with other controls by their code. Line ends, tabs and the joiners of emoji and scripts stay. */
+/** Strips colours from a log and escapes other control characters. Line ends, tabs and zero-width joiners are kept. */
 export const logText = (text: string): string =>
   text
     .replaceAll('\r\n', '\n')
     .replace(colours, '')
     .replace(/(?!\u200c|\u200d)[^\n\t -~]/gu, visible)
 
-/** `logText` for pages that may end inside a character, a colour or a line end. No page means the end. */
+/**
+ * `logText` for a stream of pages that may split a character, a colour code or a line end. Call it without a page to
+ * flush.
+ */
 export function logPages(): (page?: Buffer) => string {
   const decoder = new StringDecoder()
   let held = ''

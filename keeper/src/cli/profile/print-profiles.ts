@@ -108,18 +108,18 @@ function cellsOf(one: RankedFunction): string[] {
   return [name, placeOf(frameOf(one)) || '(native)', library ?? '']
 }
 
-function busyWords(one: AddedProfile): string {
+function busyText(one: AddedProfile): string {
   const [busy, cores] = [`${one.samples} samples, busy ${percent(wholeOf(one))}`, coresOf(one)]
   if (!one.wall) return `${busy} of a core (CPU time)`
   return `${busy} of wall time, CPU ${cores === undefined ? 'unknown' : `${percent(cores)} of a core`}`
 }
 
-function pauseWords({ pauseMs, pauseTotalMs, pauseUnknown }: AddedProfile): string {
+function pauseText({ pauseMs, pauseTotalMs, pauseUnknown }: AddedProfile): string {
   const total = pauseTotalMs === undefined ? '' : `, ${pauseTotalMs.toFixed(0)} ms in all`
   return pauseUnknown ? 'pause unknown' : `paused for ${pauseMs.toFixed(0)} ms at most${total}`
 }
 
-const fewWords = (samples: number): string =>
+const fewSamplesWarning = (samples: number): string =>
   samples < SAMPLES_ENOUGH ? ' · too few samples to trust small shares' : ''
 
 const inlining =
@@ -150,7 +150,7 @@ const timeJson = (all: AddedProfile): object => ({
 
 const time = (all: AddedProfile): Measure => ({
   format: percent,
-  summary: `${busyWords(all)} · ${pauseWords(all)}${fewWords(all.samples)}`,
+  summary: `${busyText(all)} · ${pauseText(all)}${fewSamplesWarning(all.samples)}`,
   empty: 'no function ran',
   notes: timeNotes(all),
   json: { ...timeJson(all), ...pauseJson(all) },
@@ -167,7 +167,7 @@ function memory(all: AddedProfile): Measure {
   const buffers = `The bytes of Buffers and ArrayBuffers lie outside the heap, and count for no function.${growth}`
   return {
     format: megabytes,
-    summary: `${megabytes(bytes)} allocated and still in use${outside} · ${pauseWords(all)}`,
+    summary: `${megabytes(bytes)} allocated and still in use${outside} · ${pauseText(all)}`,
     empty: 'the heap did not grow',
     notes: all.frames.some(isGo) ? [] : [buffers, inlining],
     json: { bytes, externalBytes, ...pauseJson(all) },
@@ -187,7 +187,10 @@ function waiting(all: AddedProfile): Measure {
   }
 }
 
-/** Every waiting goroutine stands in Go's runtime, so each stack counts for its innermost function outside of it. */
+/**
+ * Every waiting goroutine is inside Go's runtime, so each stack is attributed to its innermost frame outside the
+ * runtime.
+ */
 function outsideRuntime(all: AddedProfile): AddedProfile {
   const isOutside = (frame: number): boolean => !/^(?:runtime[./]|sync\.|internal\/)/.test(all.frames[frame]?.[0] ?? '')
   return {
@@ -204,9 +207,9 @@ function changeReport(now: AddedProfile, past: AddedProfile, revision: string): 
     .filter((one) => one.before + one.now > 0)
     .sort((a, b) => b.now - b.before - (a.now - a.before))
     .slice(0, FUNCTIONS_SHOWN)
-  const few = fewWords(Math.min(now.samples, past.samples))
+  const few = fewSamplesWarning(Math.min(now.samples, past.samples))
   return {
-    summary: `now: ${busyWords(now)} · before ${revision}: ${busyWords(past)} · ${pauseWords(now)}${few}`,
+    summary: `now: ${busyText(now)} · before ${revision}: ${busyText(past)} · ${pauseText(now)}${few}`,
     head: ['BEFORE', 'NOW'],
     rows: ranked.map((one) => [percent(one.before.cost), percent(one.cost), ...cellsOf(one)]),
     empty: 'no function ran',

@@ -1,15 +1,15 @@
-/** What `keeper profile --stack` and `keeper logs --exits` print. */
+/** The output of `keeper profile --stack` and `keeper logs --exits`. */
 
 import type { KeptExit__Output, Plain, ProcessStack__Output } from '@keeper/proto'
 import { asKeeperError, ExitCode, KeeperError } from '../../base/errors.js'
 import { shellWord, visible } from '../../base/safe-text.js'
 import type { Context } from '../client/context.js'
-import { markOld } from '../output/old.js'
 import { ago, type Output } from '../output/output.js'
+import { warnIfStale } from '../output/stale.js'
 import { logText } from './log-text.js'
 
-/** The keeper may wait for a quorum, the process and its agent in turn. */
-const TAKE_MS = 25_000
+/** The timeout for taking stacks. The keeper may wait for a quorum, then the process, then its agent. */
+const STACK_TIMEOUT_MS = 25_000
 
 /** From a keeper, or from the agent of this host. */
 type Stack = ProcessStack__Output | Plain.ProcessStack
@@ -49,7 +49,7 @@ function stackLines({ instance, kind, blockedMs, threads, omittedThreads, error 
 export async function printStacks({ client, namespace, output }: Context, target: string): Promise<number> {
   output.progress(`taking the stack of ${target}`)
   const { stacks, processes } = await client
-    .call('stacks', 'Take', { namespace, target }, TAKE_MS)
+    .call('stacks', 'Take', { namespace, target }, STACK_TIMEOUT_MS)
     .catch(needsNewKeeper('--stack'))
   if (processes === 0) {
     output.error(`nobody is ${target}: \`keeper ps\` lists processes`)
@@ -65,7 +65,7 @@ export async function printStacks({ client, namespace, output }: Context, target
   return isFailed ? ExitCode.failed : ExitCode.done
 }
 
-/** Prints the exits of a name that the keepers collect. */
+/** Fetches and prints the recent exits of a process. */
 export async function printExits(
   { client, namespace, output }: Context,
   target: string,
@@ -74,7 +74,7 @@ export async function printExits(
   const { instance, exits, missing, oldSinceMs } = await client
     .call('stacks', 'Exits', { namespace, target, orOld: true })
     .catch(needsNewKeeper('--exits'))
-  markOld(output, oldSinceMs)
+  warnIfStale(output, oldSinceMs)
   if (exits.length > 0 || missing.length === 0) printExitList(output, instance, exits.reverse(), lines)
   for (const part of missing) output.error(visible(part))
   return ExitCode.done

@@ -6,10 +6,10 @@ import { table } from '../output/output.js'
 
 type Entry = Pick<HistoryEntry__Output, 'revision' | 'action' | 'hash' | 'removed'>
 
-/** At most so many metrics have a column. */
+/** The maximum number of metric columns. */
 const METRICS_SHOWN = 3
 
-/** The part of `keeper history` that shows what each revision and version did to its processes. */
+/** The part of `keeper history` that shows the resource usage of processes under each revision and version. */
 export class RevisionUsage {
   readonly #answer: RevisionsResponse__Output
   readonly #byRevision: ReadonlyMap<string, Usage>
@@ -35,7 +35,7 @@ export class RevisionUsage {
       .slice(0, METRICS_SHOWN)
   }
 
-  /** Empty where the keeper is too old to know. Warns of members that did not answer. */
+  /** Empty if the keeper is too old to report usage. Warns about members that did not respond. */
   static async of({ client, namespace, output }: Context, name: string): Promise<RevisionUsage> {
     try {
       const answer = await client.call('telemetry', 'Revisions', { name, namespace })
@@ -65,30 +65,33 @@ export class RevisionUsage {
     return { ...(used && { usage: jsonOf(used) }), ...(isNewest && versions.length > 0 && { versions }) }
   }
 
-  /** The versions, and the command that goes back. `entries`: newest first. */
+  /** The table of versions, and a suggested rollback command. `entries` is newest first. */
   linesBelow(name: string, entries: readonly Entry[]): string[] {
     const rows = this.#answer.versions.map((one) => [one.version, String(one.processes), ...this.#cells(one)])
     const lines = rows.length === 0 ? [] : ['', ...table(['VERSION', 'PROCESSES', ...this.#titles()], rows)]
-    const back = this.#wayBack(entries)
+    const back = this.#rollbackCandidate(entries)
     return back ? [...lines, `  back to r${back}: keeper rollback ${name} --to r${back} --reason "…"`] : lines
   }
 
-  /** The newest revision that was better in a figure and worse in none; else the previous one, unless it was worse. */
-  #wayBack(entries: readonly Entry[]): string | undefined {
+  /**
+   * The revision to suggest for a rollback: the newest one that was better in some figure and worse in none. Otherwise
+   * the previous one, unless it was worse.
+   */
+  #rollbackCandidate(entries: readonly Entry[]): string | undefined {
     const [live, previous] = entries
     const now = this.#byRevision.get(live?.revision ?? '')
     // Without figures of the live revision, no other is known to be as good.
     if (!live || !now) return undefined
-    const sound = entries.flatMap(({ revision, removed }, at) => {
+    const candidates = entries.flatMap(({ revision, removed }, at) => {
       const used = this.#byRevision.get(revision)
-      return at > 0 && used && !removed && !takesBack(entries[at - 1]) && !isClearlyWorse(used, now) ? used : []
+      return at > 0 && used && !removed && !isRevert(entries[at - 1]) && !isClearlyWorse(used, now) ? used : []
     })
-    // After a rollback, the revision that it restored is no way back.
-    const restored = takesBack(live) ? entries.filter(({ hash }) => hash === live.hash) : []
-    const better = sound.find(
+    // After a rollback, do not suggest the revision that it restored.
+    const restored = isRevert(live) ? entries.filter(({ hash }) => hash === live.hash) : []
+    const better = candidates.find(
       (one) => isClearlyWorse(now, one) && !restored.some(({ revision }) => revision === one.revision),
     )
-    return (better ?? sound.find((one) => one.revision === previous?.revision && !hasGrown(one)))?.revision
+    return (better ?? candidates.find((one) => one.revision === previous?.revision && !hasGrown(one)))?.revision
   }
 
   #titles(): string[] {
@@ -134,12 +137,18 @@ const jsonOf = (used: Usage): object => ({
   metrics: metricsOf(used),
 })
 
-const takesBack = (entry: Entry | undefined): boolean => entry?.action === 'rollback' || entry?.action === 'undo'
+const isRevert = (entry: Entry | undefined): boolean => entry?.action === 'rollback' || entry?.action === 'undo'
 
-/** The mean of a leaking revision is below that of the next one, whose processes still hold the leaked memory. */
+/**
+ * True if memory grew under a revision. A leaking revision has a lower mean than the next one, whose processes still
+ * hold the leaked memory.
+ */
 const hasGrown = ({ rssGrowthBytes, rssBytes }: Usage): boolean => rssGrowthBytes > Number(rssBytes) / 4 + 20e6
 
-/** Half as much again, and more than noise. Other metrics do not count, because more of them may be better. */
+/**
+ * True if a figure grew by 50% plus a noise margin. Custom metrics other than errors and histograms are ignored,
+ * because higher may be better.
+ */
 function isClearlyWorse(now: Usage, before: Usage): boolean {
   const [metrics, earlier] = [metricsOf(now), metricsOf(before)]
   const grew = (value = 0, old = Infinity, noise = 0) => value > old * 1.5 + noise

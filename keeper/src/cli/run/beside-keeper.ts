@@ -10,22 +10,22 @@ import { passMasked } from './masked-output.js'
 
 export interface BesideOptions {
   readonly file: string
-  /** Where the process reaches its keeper, unless KEEPER_ENDPOINTS says. */
+  /** The keeper's address, unless KEEPER_ENDPOINTS overrides it. */
   readonly endpoint: string
-  /** Of the keeper. */
+  /** The keeper's name. */
   readonly name: string
   readonly logger: Logger
   readonly env: NodeJS.ProcessEnv
-  /** The secrets of the process. Absent for a keeper that has no key to open any. */
+  /** Returns the secrets to mask in the output. Absent if the keeper has no secret key. */
   readonly maskingOf?: (() => Masking) | undefined
 }
 
-/** Runs the users' module as a process of its own beside a keeper, and starts it again when it ends. */
+/** Runs the module of `keeper serve --run` as a child process, and restarts it with backoff when it exits. */
 export class BesideKeeper {
   readonly #options: BesideOptions
   #child: ChildProcess | undefined
   #timers: NodeJS.Timeout[] = []
-  #pauseMs: number = limits.runPauseFirstMs
+  #backoffMs: number = limits.runPauseFirstMs
   #isStopped = false
 
   constructor(options: BesideOptions) {
@@ -36,7 +36,7 @@ export class BesideKeeper {
     const { file, logger, maskingOf } = this.#options
     const output = maskingOf ? 'pipe' : 2
     const startedAt = performance.now()
-    // What it prints goes where the log goes: the keeper's own output is for programs.
+    // The module's output goes to stderr with the log, because programs parse the keeper's stdout.
     const child = spawn(
       process.execPath,
       [`--max-old-space-size=${limits.runHeapMegabytes}`, threadFile(import.meta.url, 'module'), resolve(file)],
@@ -49,18 +49,18 @@ export class BesideKeeper {
       // A child of the module may keep the pipe open.
       child.once('exit', () => setTimeout(() => stream.destroy(), limits.runPauseFirstMs).unref())
     }
-    // A busy module must not take the processor from the keeper.
-    if (child.pid !== undefined) lower(child.pid)
+    // A busy module must not starve the keeper of CPU.
+    if (child.pid !== undefined) lowerPriority(child.pid)
     this.#watch(child)
     child.once('error', (err) => logger.warn({ err, file }, `${file} cannot be started`))
     child.once('close', (code, signal) => {
       for (const timer of this.#timers) clearTimeout(timer)
       if (this.#isStopped) return
-      if (performance.now() - startedAt > limits.runCalmMs) this.#pauseMs = limits.runPauseFirstMs
+      if (performance.now() - startedAt > limits.runCalmMs) this.#backoffMs = limits.runPauseFirstMs
       const how = signal === null ? `exit code ${code}` : signal
-      logger.warn({ file, code, signal }, `${file} ended (${how}): it starts again in ${this.#pauseMs / 1_000} s`)
-      this.#timers = [setTimeout(() => this.start(), this.#pauseMs)]
-      this.#pauseMs = Math.min(this.#pauseMs * 2, limits.runPauseMsMax)
+      logger.warn({ file, code, signal }, `${file} ended (${how}): it starts again in ${this.#backoffMs / 1_000} s`)
+      this.#timers = [setTimeout(() => this.start(), this.#backoffMs)]
+      this.#backoffMs = Math.min(this.#backoffMs * 2, limits.runPauseMsMax)
     })
   }
 
@@ -76,25 +76,25 @@ export class BesideKeeper {
     clearTimeout(timer)
   }
 
-  /** Ends a process whose event loop is blocked: it would never answer again. */
+  /** Pings the child, and kills it if its event loop stays blocked. */
   #watch(child: ChildProcess): void {
     let unanswered = 0
     child.on('message', () => {
       unanswered = 0
     })
-    const look = setInterval(() => {
+    const pingTimer = setInterval(() => {
       if (++unanswered > limits.runSilentLooksMax) {
         const { file, logger } = this.#options
         logger.warn({ file }, `${file} is blocked: something in it never ends`)
         child.kill('SIGKILL')
       } else if (child.connected) child.send('alive?', () => {})
     }, limits.runLookMs)
-    this.#timers = [look]
+    this.#timers = [pingTimer]
   }
 
   #env(): NodeJS.ProcessEnv {
     const { name, endpoint, env } = this.#options
-    // Users' code has no use for the keys of all secrets.
+    // User code must not get the key that decrypts all secrets.
     const { KEEPER_SECRET_KEY, ...rest } = env
     return {
       ...rest,
@@ -106,7 +106,7 @@ export class BesideKeeper {
   }
 }
 
-function lower(pid: number): void {
+function lowerPriority(pid: number): void {
   try {
     setPriority(pid, constants.priority.PRIORITY_BELOW_NORMAL)
   } catch {

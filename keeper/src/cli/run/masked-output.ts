@@ -2,7 +2,10 @@ import type { Readable } from 'node:stream'
 import { KeeperError } from '../../base/errors.js'
 import type { Masking } from '../../session/wire/free-text.js'
 
-/** Passes on the output of a process without its secrets. The end of a chunk that may begin one waits for the next chunk. */
+/**
+ * Forwards a process's output with its secrets masked. A chunk's tail that may be the start of a secret is held until
+ * the next chunk.
+ */
 export function passMasked(output: Readable, maskingOf: () => Masking, write: (bytes: Buffer | string) => void): void {
   let held: Buffer = Buffer.alloc(0)
   output.on('data', (chunk: Buffer) => {

@@ -1,4 +1,7 @@
-/** The program beside a keeper: `node module.js FILE`. It loads the users' module and gives it a `Keeper`. */
+/**
+ * The child process of `keeper serve --run`: `node module.js FILE`. It loads the user's module and passes it a
+ * `Keeper`.
+ */
 
 import { pathToFileURL } from 'node:url'
 import { Keeper } from '@keeper/sdk'
@@ -7,14 +10,14 @@ const [file = ''] = process.argv.slice(2)
 
 process.on('message', (message) => process.send?.(message))
 let keeper: Keeper | undefined
-// The keeper is gone: nothing may be left of it.
+// Exit when the parent keeper has gone.
 process.once('disconnect', () => {
   void Promise.resolve(keeper?.leave('its keeper ended')).finally(() => process.exit(0))
 })
 
-// Not caught: Node prints an error of syntax with its place.
+// Errors are not caught, because Node prints a syntax error with its location.
 const loaded = (await import(pathToFileURL(file).href)) as { default?: unknown }
-// A CommonJS module that TypeScript made has its default export one level below.
+// A CommonJS module compiled from TypeScript nests its default export one level deeper.
 const inner = (loaded.default as { default?: unknown } | undefined)?.default
 const begin = typeof loaded.default === 'function' ? loaded.default : inner
 if (typeof begin !== 'function') {

@@ -99,7 +99,9 @@ async function closeAndWait(context: Context, { root, timeoutMs }: ExportOptions
 
 const missing = (root: string): KeeperError => new KeeperError('E_NOT_FOUND', `Keeper's tree has no node ${root}`)
 
-/** A node of the bridge is read-only. In ZooKeeper its readers get the rights that they have on its parent. */
+/**
+ * A bridge node is read-only in Keeper. In the export, its readers get the permissions that they have on its parent.
+ */
 const editableAcl = (node: Znode, parent: Znode): Acl =>
   node.acl.map((entry) => {
     const above = parent.acl.filter(
@@ -108,7 +110,7 @@ const editableAcl = (node: Znode, parent: Znode): Acl =>
     return { ...entry, permissions: above.reduce((all, { permissions }) => all | permissions, entry.permissions) }
   })
 
-/** What an export of `root` holds. Throws E_TREE_CLOSED for half an import, E_NOT_FOUND. */
+/** The nodes and sessions to export from `root`. Throws E_TREE_CLOSED if an import is unfinished, and E_NOT_FOUND. */
 export function contentOf(store: StoreReader, root: string): SnapshotContent & { readonly findings: Finding[] } {
   const { tree } = store
   const exported: string[] = []
@@ -133,7 +135,7 @@ export function contentOf(store: StoreReader, root: string): SnapshotContent & {
   const owners = all.flatMap(({ node }) => (node.lifetime === 'ephemeral' ? [node.owner] : []))
   return {
     nodes: all.filter(({ node }) => !isProcess(node)),
-    // Their clients cannot resume them, but may trust their locks for one more timeout.
+    // Clients cannot resume these sessions, but may rely on their locks for one more session timeout.
     sessions: new Map(owners.map((id) => [id, tree.session(id)?.timeoutMs ?? limits.zkTimeoutMsMax])),
     findings: findingsOf({
       'exported-before': exported,

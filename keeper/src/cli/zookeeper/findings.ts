@@ -6,9 +6,9 @@ import { visible } from '../../base/safe-text.js'
 import type { Output } from '../output/output.js'
 
 interface Meaning {
-  /** Follows the paths. */
+  /** Printed after the paths. */
   readonly text: string
-  /** The command refuses to run. */
+  /** If set, the command fails with this code. */
   readonly refusal?: ErrorCode
 }
 

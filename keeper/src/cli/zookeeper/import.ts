@@ -1,4 +1,4 @@
-/** `keeper import zookeeper --tree`: the steps of a rehearsal and of a move. */
+/** `keeper import zookeeper --tree`: copies a subtree into Keeper, as a rehearsal or as the final move. */
 
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { InspectTreeResponse__Output as Inspected, TreeMove__Output } from '@keeper/proto'
@@ -12,7 +12,7 @@ import { closureText } from '../../model/records/tree-move.js'
 import { isWithin } from '../../store/tree/tree.js'
 import { type Subtree, ZXIDS_PER_EPOCH } from '../../store/tree/types.js'
 import type { Context } from '../client/context.js'
-import { type Place, parsePlace } from '../import/place.js'
+import { parseSourceAddress, type SourceAddress } from '../import/source-address.js'
 import { parseDuration } from '../input/arguments.js'
 import { counted } from '../output/plan-view.js'
 import { type Finding, findingsOf, printAll, printWarnings, refusalOf } from './findings.js'
@@ -38,7 +38,7 @@ export interface TreeImportOptions {
 interface Setup {
   readonly context: Context
   readonly options: TreeImportOptions
-  readonly place: Place
+  readonly place: SourceAddress
   readonly subtree: Subtree
   readonly exclude: readonly string[]
   /** The subtrees that are left out because they have moved. */
@@ -48,7 +48,7 @@ interface Setup {
   readonly inspected: Inspected | undefined
   /** The state of this root before the command. */
   readonly before: TreeMove__Output | undefined
-  /** What is known before the source is read. */
+  /** The findings that do not depend on reading the source. */
   readonly findings: readonly Finding[]
   readonly source: Source
   readonly target: Target
@@ -60,12 +60,15 @@ interface Outcome {
   readonly zxid: string
 }
 
-/** Each election of the old ensemble begins an epoch, and its clients may see some more before they move. */
+/**
+ * Keeper's zxid starts this many epochs above the source's, because clients may see more elections there before they
+ * move.
+ */
 const EPOCHS_AHEAD = 100
 const POLL_MS = 500
 
 export async function importTree(context: Context, from: string, options: TreeImportOptions): Promise<number> {
-  const place = parsePlace(from, 2181)
+  const place = parseSourceAddress(from, 2181)
   const root = `/${place.path.join('/')}`
   if (options.abort) return abortMove(context, root, place.hosts.join(','))
   const reader = new ZooKeeperReader(place.hosts, options.auth)
@@ -85,7 +88,7 @@ async function setUp(
   const { context, options } = given
   const timeoutMs = options.wait === false ? 0 : parseDuration('--timeout', options.timeout ?? '60s')
   const excluded = options.exclude?.map((path) => excludedPath(path, root)) ?? []
-  // This opens the session. The reading reports an error code of the source.
+  // This opens the session. A ZooKeeper error is ignored here, because reading the tree reports it later.
   await reader.ask(Op.sync, '/').catch((thrown: unknown) => {
     if (!(thrown instanceof NodeError)) throw thrown
   })
@@ -144,7 +147,10 @@ async function checkedPlanOf(setup: Setup, copy: Copy): Promise<Plan> {
   return plan
 }
 
-/** Also looks for forgotten writers of earlier moves. That may follow a finished move, so it must not fail the command. */
+/**
+ * Also looks for clients that still write to subtrees that moved earlier. This may run after a finished move, so it
+ * must not fail the command.
+ */
 async function allFindings(
   { context, source, moved, findings }: Setup,
   plan: Plan,
@@ -181,11 +187,13 @@ async function dryRun(setup: Setup): Promise<number> {
 async function run(setup: Setup): Promise<number> {
   const { context, options, source, place } = setup
   const [{ output }, { root }] = [context, setup.subtree]
-  // All is read and checked first, so that a refused import closes nothing.
+  // Read and check everything first, so that a refused import closes nothing.
   const first = await source.read()
   await checkedPlanOf(setup, first)
   const changed = options.replace ? [] : await sleep(POLL_MS).then(() => source.changedSince(first))
-  const { copy, plan, ...written } = await (setup.inspected ? copyClosed(setup, first) : copyOpenly(setup, first))
+  const { copy, plan, ...written } = await (setup.inspected
+    ? copyClosed(setup, first)
+    : copyWithoutClosing(setup, first))
   const findings = await allFindings(setup, plan, changed)
   const [nodes, ephemerals, zxid] = [
     plan.writes.length,
@@ -205,6 +213,7 @@ async function run(setup: Setup): Promise<number> {
   return ExitCode.done
 }
 
+/** Closes the subtree to Keeper's clients, writes the copy, and reopens the subtree. */
 async function copyClosed(setup: Setup, first: Copy): Promise<Outcome> {
   const { context, options, target, before, subtree } = setup
   const closure = {
@@ -223,7 +232,8 @@ async function copyClosed(setup: Setup, first: Copy): Promise<Outcome> {
     const { zxid } = await target.open({ nodes: plan.writes.length, discarded, sourceZxid: setup.source.zxid })
     return { copy, plan, zxid }
   } catch (thrown) {
-    // A service that lives on Keeper gets its nodes back. Others stay closed, because their locks may be held in the source.
+    // After a failure, reopen a subtree that Keeper's clients use. Others stay closed, because their locks may be held
+    // in the source.
     const { code } = asKeeperError(thrown)
     const isUsedHere = before?.hasMoved || ['E_TREE_WRITTEN', 'E_TREE_EXISTS', 'E_TREE_MOVED'].includes(code)
     const reopens = isUsedHere && !before?.closedFor && !partial && !target.hasWritten
@@ -233,18 +243,22 @@ async function copyClosed(setup: Setup, first: Copy): Promise<Outcome> {
   }
 }
 
-async function copyOpenly(setup: Setup, first: Copy): Promise<Outcome> {
+/** For keepers before 0.10.0, which cannot close a subtree. */
+async function copyWithoutClosing(setup: Setup, first: Copy): Promise<Outcome> {
   const { replace = false, force = false } = setup.options
   const copy = replace ? await readUnused(setup, first) : first
   const plan = await checkedPlanOf(setup, copy)
-  const zxid = await setup.target.writeOpenly(plan, zxidAbove(setup.source), replace || force)
+  const zxid = await setup.target.writeWithoutClosing(plan, zxidAbove(setup.source), replace || force)
   if (replace) await expectUnchanged(setup, copy)
   return { copy, plan, zxid }
 }
 
 const zxidAbove = ({ zxid }: Source): number => (Math.floor(zxid / ZXIDS_PER_EPOCH) + EPOCHS_AHEAD) * ZXIDS_PER_EPOCH
 
-/** A copy without ephemeral nodes, after which the source stayed unchanged for a while. Rejects E_TREE_IN_USE. */
+/**
+ * Waits until the source has no ephemeral nodes and stays unchanged for a while, then returns a copy. Rejects
+ * E_TREE_IN_USE.
+ */
 async function readUnused(setup: Setup, first: Copy): Promise<Copy> {
   const { context, source, timeoutMs } = setup
   const deadline = performance.now() + timeoutMs

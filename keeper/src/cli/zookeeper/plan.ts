@@ -13,7 +13,7 @@ export interface PlanOptions {
   readonly subtree: Subtree
   /** Nodes of an earlier import may be replaced. */
   readonly replaces: boolean
-  /** So may nodes that clients wrote. */
+  /** Nodes that clients wrote may be replaced too. */
   readonly force: boolean
   /** The root, or a path above it, has moved. */
   readonly hasMoved: boolean
@@ -61,7 +61,7 @@ export function planImport(copy: Copy, listed: readonly Listed[], options: PlanO
   const writes = copy.nodes
     .filter(({ path }) => !isBridged(path))
     .map((node) => {
-      // Locks leave no node behind, but their numbers must not come again.
+      // Released locks leave no node behind, but their sequence numbers must not be reused.
       const used = force && !needed.has(node.path) ? 0 : (ours.get(node.path)?.creates ?? 0)
       const creates = Math.max(createsOf(node.stat), used)
       return { ...node, creates, isCopied: isCopyOf(ours.get(node.path), node, creates) }
@@ -93,20 +93,24 @@ export function planImport(copy: Copy, listed: readonly Listed[], options: PlanO
 
 const copyFields = ['czxid', 'mzxid', 'pzxid', 'ctime', 'aversion'] as const
 
-/** A node of several pieces may be a part that a dead run has left. */
+/**
+ * True if Keeper already has this exact node. A node of several pieces never counts, because a crashed run may have
+ * written only some.
+ */
 const isCopyOf = (own: Listed | undefined, { stat, data }: SourceNode, creates: number): boolean =>
   own?.origin === 'import' &&
   own.creates === creates &&
   (data?.length ?? 0) <= limits.zkImportPieceBytes &&
   copyFields.every((field) => Number(own[field]) === stat[field])
 
-/** Does Keeper's node hold a client's write that the source lacks? */
+/** True if Keeper's node holds a client's write that the source lacks. */
 function isWritten(node: Listed, source: SourceNode | undefined, isAhead: boolean): boolean {
   if (node.origin === 'import' || node.origin === 'ancestor') return false
   const isRoot = node.path === '/' && node.origin === 'client'
   if (isRoot && Number(node.mzxid) === 0 && node.aversion === 0) return false
   if (!source) return true
-  // The node may have gone to the source by an export, or come from it by an import of a release that marked no nodes.
+  // Both sides may hold the same node after an export, or after an import by a release that did not mark imported
+  // nodes.
   const { czxid, ctime, aversion, mzxid, pzxid } = source.stat
   const isSameNode = Number(node.czxid) === czxid && Number(node.ctime) === ctime && node.aversion === aversion
   if (!isSameNode || (isAhead && node.origin === 'edited')) return true

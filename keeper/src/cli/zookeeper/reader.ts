@@ -6,12 +6,12 @@ import { Frames, type JuteReader, JuteWriter, Op, type Stat } from '../../featur
 
 const sessionTimeoutMs = 30_000
 const Xid = { ping: -2, auth: -4 } as const
-/** The other reads have a flag for a watch behind their path. */
+/** The other read requests have a watch flag after their path. */
 const withoutWatch: readonly number[] = [Op.sync, Op.getAcl]
 
 const request = (xid: number, type: number): JuteWriter => new JuteWriter().begin().int(xid).int(type)
 
-/** An answer with an error code of ZooKeeper's own. */
+/** A response with a ZooKeeper error code. */
 export class NodeError extends Error {
   readonly code: number
 
@@ -28,17 +28,17 @@ interface Waiter {
 }
 
 /**
- * A session that reads. When its connection breaks another one is made, to the next server, and what was asked is asked
- * again: reads may be repeated. Requests are pipelined.
+ * A read-only ZooKeeper client with pipelined requests. If its connection breaks, it connects to the next server and
+ * resends the pending requests.
  */
 export class ZooKeeperReader {
-  /** The highest that an answer had. A server that is behind it refuses the next connection. */
+  /** The highest zxid in any response. A server that is behind it refuses the next connection. */
   zxid = 0
-  /** Of the last connection. */
+  /** The session id of the last connection. */
   session = 0n
   readonly #servers: readonly string[]
   readonly #credentials: string | undefined
-  readonly #waiting = new Map<number, Waiter>()
+  readonly #pending = new Map<number, Waiter>()
   readonly #ping: NodeJS.Timeout
   #socket: Socket | undefined
   #state: 'connecting' | 'greeted' | 'open' = 'connecting'
@@ -78,13 +78,13 @@ export class ZooKeeperReader {
     this.#socket?.end()
   }
 
-  /** Sends any request that only reads. Rejects as `getData`. */
+  /** Sends a read request. Rejects as `getData`. */
   ask(type: number, path: string): Promise<JuteReader> {
     return new Promise((resolve, reject) => {
       if (this.#failure) return reject(this.#failure)
       const to = request(++this.#xid, type).text(path)
       const frame = (withoutWatch.includes(type) ? to : to.boolean(false)).end().take()
-      this.#waiting.set(this.#xid, { frame, resolve, reject })
+      this.#pending.set(this.#xid, { frame, resolve, reject })
       const socket = this.#socket
       if (this.#state !== 'open' || !socket) return
       // The requests of one batch share a packet.
@@ -114,7 +114,7 @@ export class ZooKeeperReader {
     socket.on('data', (chunk: Buffer) => {
       frames.push(chunk)
       try {
-        while (frames.hasFrame(0, limits.importAnswerBytesMax)) this.#message(frames.take())
+        while (frames.hasFrame(0, limits.importAnswerBytesMax)) this.#onMessage(frames.take())
       } catch (error) {
         socket.destroy(error as Error)
       }
@@ -123,10 +123,10 @@ export class ZooKeeperReader {
     socket.on('error', (error) => {
       cause = error
     })
-    socket.once('close', () => this.#lost(server, cause))
+    socket.once('close', () => this.#onClose(server, cause))
   }
 
-  #lost(server: string, cause: Error | undefined): void {
+  #onClose(server: string, cause: Error | undefined): void {
     if (this.#closed) return
     this.#state = 'connecting'
     if (++this.#attempts >= Math.max(2 * this.#servers.length, limits.importReconnectsMax)) {
@@ -135,34 +135,34 @@ export class ZooKeeperReader {
       this.#failure = error
       this.#closed = true
       clearInterval(this.#ping)
-      for (const waiter of this.#waiting.values()) waiter.reject(error)
-      this.#waiting.clear()
+      for (const waiter of this.#pending.values()) waiter.reject(error)
+      this.#pending.clear()
     } else setTimeout(() => this.#connect(), 50 * this.#attempts)
   }
 
-  #message(from: JuteReader): void {
+  #onMessage(from: JuteReader): void {
     if (this.#state === 'greeted') {
-      this.#welcomed(from)
+      this.#onConnectResponse(from)
       return
     }
     const [xid, zxid, code] = [from.int(), from.long(), from.int()]
-    const waiter = this.#waiting.get(xid)
+    const waiter = this.#pending.get(xid)
     if (!waiter) return
-    this.#waiting.delete(xid)
+    this.#pending.delete(xid)
     this.#attempts = 0
     this.zxid = Math.max(this.zxid, zxid)
     if (code === 0) waiter.resolve(from)
     else waiter.reject(new NodeError(code))
   }
 
-  /** A granted timeout of 0 is a refusal. */
-  #welcomed(from: JuteReader): void {
+  /** Handles the connect response. A timeout of 0 means that the session was refused. */
+  #onConnectResponse(from: JuteReader): void {
     const [, timeoutMs] = [from.int(), from.int()]
     if (timeoutMs <= 0) throw new Error('the session was refused')
     this.session = from.id()
     this.#state = 'open'
     if (this.#credentials !== undefined)
       this.#write(request(Xid.auth, Op.auth).int(0).text('digest').text(this.#credentials))
-    for (const { frame } of this.#waiting.values()) this.#socket?.write(frame)
+    for (const { frame } of this.#pending.values()) this.#socket?.write(frame)
   }
 }

@@ -12,7 +12,7 @@ export interface SnapshotContent {
 
 const FORMAT = 2
 const DATABASE_ID = -1
-/** No node has this name, because the root's is empty. */
+/** The end marker. No node has this path in the file, because the root is written as ''. */
 const END = '/'
 const CONTAINER_OWNER = -(2n ** 63n)
 /** The low 40 bits hold the TTL. */

@@ -17,14 +17,14 @@ export interface SourceNode {
   readonly stat: Stat
 }
 
-/** One reading of the source. */
+/** The result of reading the source once. */
 export interface Copy {
   /** The root with its ancestors and descendants, parents first. */
   readonly nodes: SourceNode[]
   readonly ephemerals: { readonly path: string; readonly session: bigint }[]
   /** Nodes whose data or ACL the login may not read. */
   readonly hidden: string[]
-  /** Of the source's `/zookeeper/config`: the `server.N` lines that name a client port. */
+  /** The `server.N` lines of the source's `/zookeeper/config` that name a client port. */
   readonly servers: readonly string[]
   /** The top paths that have a quota at or below them. */
   readonly quotas: readonly string[]
@@ -33,14 +33,17 @@ export interface Copy {
   bytes: number
 }
 
-/** About the size of a node in a request. */
+/** The approximate size of a node in a request. */
 export const bytesOf = ({ path, data, acl }: SourceNode): number =>
   acl.reduce((sum, { id }) => sum + id.length, path.length + (data?.length ?? 0))
 
-/** The children that a node ever had. ZooKeeper's `cversion` counts their deletes too. */
+/** The number of children ever created. ZooKeeper's `cversion` also counts deletes. */
 export const createsOf = ({ cversion, children }: Stat): number => (cversion + children) >>> 1
 
-/** An ephemeral child that has ended is no change, and any other deleted child shows at its own path. */
+/**
+ * Ignores deleted children: an expired ephemeral node is not a change, and other deletes are detected at their own
+ * path.
+ */
 export const isUnchanged = (before: Stat, now: Stat | undefined): boolean =>
   now?.mzxid === before.mzxid && now.aversion === before.aversion && createsOf(now) === createsOf(before)
 
@@ -55,7 +58,7 @@ export class Source {
     this.#context = context
   }
 
-  /** The highest that the source has shown. */
+  /** The highest zxid that the source has reported. */
   get zxid(): number {
     return this.#reader.zxid
   }
@@ -77,7 +80,7 @@ export class Source {
     return copy
   }
 
-  /** The paths of the subtree whose data, ACL or children have changed since the reading. */
+  /** The paths whose data, ACL or children have changed since the copy was read. */
   async changedSince({ nodes }: Copy): Promise<string[]> {
     await this.#ask(Op.sync, '/')
     const own = nodes.filter(({ path }) => isWithin(path, this.#subtree.root))
@@ -101,7 +104,7 @@ export class Source {
     return written
   }
 
-  /** Those of the nodes that still exist. */
+  /** The given nodes that still exist. */
   existing<Node extends { readonly path: string }>(nodes: readonly Node[]): Promise<Node[]> {
     const progress = (): string => `${nodes.length} ephemeral nodes left in the source`
     return this.#each(nodes, progress, async (node) => ((await this.#stat(node.path)) ? [node] : []))
@@ -170,7 +173,7 @@ export class Source {
       )
   }
 
-  /** The body of the answer; undefined for NoNode, null for NoAuth. */
+  /** The response body; undefined for NoNode, null for NoAuth. */
   async #ask(type: number, path: string): Promise<JuteReader | null | undefined> {
     try {
       return await this.#reader.ask(type, path)

@@ -5,9 +5,9 @@ import { decodeSnapshot } from '../../node/snapshots/format.js'
 import { createStore } from '../../store/store.js'
 import type { StateReader, StoreReader } from '../../store/types.js'
 import type { Context } from '../client/context.js'
-import { untilAnswered } from '../client/repeating.js'
+import { withRetries } from '../client/retry.js'
 
-/** A snapshot of the store holds the tree at one moment, and does not pause the keeper. */
+/** Downloads a snapshot, which holds the tree at one moment and does not pause the keeper. */
 export function downloadStore({ client, output, signal }: Context): Promise<StoreReader> {
   async function* pieces(reached: () => void): AsyncGenerator<Uint8Array> {
     const call = await client.watch('snapshots', 'Save', {})
@@ -22,7 +22,7 @@ export function downloadStore({ client, output, signal }: Context): Promise<Stor
       call.cancel()
     }
   }
-  return untilAnswered((reached) => loadStore(pieces(reached)), { client, signal })
+  return withRetries((reached) => loadStore(pieces(reached)), { client, signal })
 }
 
 /** A store reads only blobs and history from its disk, and the tree needs neither. */

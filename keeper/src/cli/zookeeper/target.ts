@@ -1,4 +1,4 @@
-/** One run of an import or export at a subtree of the keepers' tree. */
+/** The keeper side of one import or export: closes, writes and reopens a subtree. */
 
 import { randomUUID } from 'node:crypto'
 import type { ImportedNode, ListedNode__Output, OpenSubtreeResponse__Output, TreeMove__Output } from '@keeper/proto'
@@ -23,7 +23,7 @@ export class Target {
     this.#subtree = subtree
   }
 
-  /** Has a write been sent? */
+  /** True once a write has been sent. */
   get hasWritten(): boolean {
     return this.#step > 0
   }
@@ -50,7 +50,7 @@ export class Target {
     return this.#client.call('zookeeper', 'CloseSubtree', request)
   }
 
-  /** Raises the tree's zxid to `zxid`, too. */
+  /** Applies the deletes and writes, and raises the tree's zxid to `zxid`. */
   async write({ deletes, ...plan }: Pick<Plan, 'writes' | 'deletes'>, zxid: number): Promise<void> {
     // The root is always written, because a request must carry the zxid.
     const writes = plan.writes.filter(({ path, isCopied }) => !isCopied || path === this.#subtree.root)
@@ -73,12 +73,12 @@ export class Target {
   }
 
   /** For keepers before 0.10.0, which cannot close a subtree. Gives the tree's zxid. */
-  async writeOpenly({ writes }: Plan, zxid: number, replace: boolean): Promise<string> {
+  async writeWithoutClosing({ writes }: Plan, zxid: number, replace: boolean): Promise<string> {
     const { root } = this.#subtree
     while (!(await this.#client.call('zookeeper', 'PrepareImport', { root, replace })).ready)
       this.#context.output.progress(`deleting ${root} in Keeper`)
     for (const nodes of requestsOf(writes)) await this.#client.call('zookeeper', 'Import', { root, nodes })
-    // Last of all, because running clients of the old ensemble are let in from here on.
+    // The zxid goes last, because it lets in the running clients of the old ensemble.
     return (await this.#client.call('zookeeper', 'Import', { root, zxid })).zxid
   }
 }

@@ -1,6 +1,6 @@
 import { deflateRawSync } from 'node:zlib'
 
-/** A ZIP archive of `files`, deflated; `size` lies about how large each is. */
+/** A deflated ZIP archive of `files`. `size` overrides the declared size of each file. */
 export function zipOf(files: Record<string, string>, size?: number): Buffer {
   const parts: Buffer[] = []
   const central: Buffer[] = []

@@ -1,20 +1,20 @@
 import { parseHostPort } from '../../base/address.js'
 import { KeeperError } from '../../base/errors.js'
 
-/** Where to read, and below what. */
-export interface Place {
+/** The servers and the path to import from. */
+export interface SourceAddress {
   /** As it was given. */
   readonly text: string
   /** `host:port`, one at least. */
   readonly hosts: readonly string[]
-  /** Of a path `push/room`: its segments. */
+  /** The segments of the path: `['push', 'room']`. */
   readonly path: readonly string[]
-  /** The path ended with a slash: what lies in it, without its own name. */
+  /** The path ends with a slash, so its contents are imported without its own name. */
   readonly isContent: boolean
 }
 
 /** `HOST[:PORT][,HOST…][/path]`. Throws E_INVALID_ARGUMENT. */
-export function parsePlace(text: string, defaultPort: number): Place {
+export function parseSourceAddress(text: string, defaultPort: number): SourceAddress {
   const bare = text.replace(/(^|,)[a-z]+:\/\//g, '$1')
   const at = bare.indexOf('/')
   const [hosts, path] = at < 0 ? [bare, ''] : [bare.slice(0, at), bare.slice(at + 1)]
@@ -28,8 +28,11 @@ export function parsePlace(text: string, defaultPort: number): Place {
   return { text: bare, hosts: all, path: segments, isContent: path === '' || path.endsWith('/') }
 }
 
-/** What to read below, and what it is called in the directory: as rsync, `/push` is the folder, `/push/` what is in it. */
-export const startOf = ({ path, isContent }: Place): { root: readonly string[]; shown: readonly string[] } => ({
+/**
+ * The path to read (`root`), and its name in the directory (`shown`). As in rsync, `/push` keeps the folder's name and
+ * `/push/` drops it.
+ */
+export const startOf = ({ path, isContent }: SourceAddress): { root: readonly string[]; shown: readonly string[] } => ({
   root: path,
   shown: isContent ? [] : path.slice(-1),
 })

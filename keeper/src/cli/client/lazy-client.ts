@@ -4,7 +4,7 @@ import type { ClientOptions, KeeperClient } from './client.js'
 export type Client = Pick<KeeperClient, 'call' | 'watch' | 'stream' | 'hasAnother'>
 
 /** Loads the client and gRPC at the first call, so that commands without a call start faster. */
-export class LateClient implements Client {
+export class LazyClient implements Client {
   readonly #endpoints: readonly string[]
   readonly #options: ClientOptions
   #client: Promise<KeeperClient> | undefined

@@ -3,10 +3,10 @@ import { limits } from '../../base/limits.js'
 import type { Supervisor } from './supervisor.js'
 
 /**
- * Resolves when the keepers first want the command to run: in a role with slots, when there is one for it.
- * Others find the process while the command runs. Rejects with the signal's reason, or E_FENCED.
+ * Starts and stops the command as the keepers order. Resolves at the first start order, which in a role with slots
+ * comes with a slot. The process is discoverable while the command runs. Rejects with the signal's reason, or E_FENCED.
  */
-export function takePart(keeper: Keeper, signal: AbortSignal | undefined, supervisor: Supervisor): Promise<void> {
+export function runLifecycle(keeper: Keeper, signal: AbortSignal | undefined, supervisor: Supervisor): Promise<void> {
   return new Promise((resolve, reject) => {
     signal?.throwIfAborted()
     signal?.addEventListener('abort', () => reject(signal.reason), { once: true })
@@ -27,7 +27,7 @@ export function takePart(keeper: Keeper, signal: AbortSignal | undefined, superv
         await supervisor.awaitUp(task.signal, (fault) => keeper.program.probed(fault))
       },
       async stop({ signal: overdue, progress }) {
-        // Progress keeps the slot until the command has ended. --kill-after bounds that time.
+        // Reporting progress keeps the slot until the command has exited. --kill-after bounds that time.
         let ticks = 1
         const timer = setInterval(() => progress(1 - 1 / ticks++), limits.childProgressMs)
         await supervisor.stop(run?.reason?.details?.resized === true, overdue).finally(() => clearInterval(timer))

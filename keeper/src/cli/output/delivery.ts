@@ -1,7 +1,10 @@
-/** The words for programs that read files, of which less is known than that they applied a change. */
+/**
+ * Counts for programs that read config files. Keeper may know only that their file was written, or that they were
+ * signalled.
+ */
 
 interface Counts {
-  /** With the written and the signalled. */
+  /** Includes `written` and `signalled`. */
   readonly applied: number
   readonly processes: number
   readonly written: number
@@ -9,13 +12,13 @@ interface Counts {
 }
 
 /** `3/3 applied`, `3/3 written`, `1/3 applied, 2 signalled`. */
-export function takenSummary({ applied, processes, written, signalled }: Counts): string {
+export function deliverySummary({ applied, processes, written, signalled }: Counts): string {
   const counts = Object.entries({ applied: applied - written - signalled, signalled, written })
   const [[word, count] = ['applied', 0], ...rest] = counts.filter(([, each]) => each > 0)
   return [`${count}/${processes} ${word}`, ...rest.map((pair) => pair.reverse().join(' '))].join(', ')
 }
 
-export const takenAdvice = ({ written, signalled }: Pick<Counts, 'written' | 'signalled'>): string[] => [
+export const deliveryAdvice = ({ written, signalled }: Pick<Counts, 'written' | 'signalled'>): string[] => [
   ...(written > 0
     ? [
         'written: the program may not read the file before its next start. Set deploy.onChange, or --on-change of keeper exec',

@@ -1,7 +1,10 @@
 import { ago, type Output, paint } from './output.js'
 
-/** Marks an answer of a keeper that has no quorum. `sinceMs` as of the answer: 0 when it is current. */
-export function markOld(output: Output, sinceMs: string): void {
+/**
+ * Warns that a response may be stale, because its keeper has had no leader since `sinceMs`. '0' means that it is
+ * current.
+ */
+export function warnIfStale(output: Output, sinceMs: string): void {
   if (sinceMs === '0') return
   const since = `${new Date(Number(sinceMs)).toISOString()} (${ago(Number(sinceMs), Date.now())})`
   output.error(paint(output, 'yellow', `old · no leader since ${since}: what this keeper has, there may be newer`))
