@@ -109,7 +109,7 @@ describe('one host', { timeout }, () => {
   test('a restart drains first, and logs -f shows it', async () => {
     const logs = new RunningCommand(['logs', 'web-0', '-f'], site.env)
     onTestFinished(() => logs.kill())
-    await keeper('restart', 'web-0')
+    await keeper('restart', 'web-0', '--wait')
     await expect
       .poll(() => logs.stdout, { timeout: 30_000 })
       .toMatch(/drains\nstops\n.*SIGTERM.*\n.*started pid.*\nstarts/)
@@ -283,7 +283,7 @@ describe('several hosts', { timeout }, () => {
     const [{ name }] = await site.until('host=h2')
     await site.killAgent('h2', 'SIGTERM')
     await expect.poll(() => keeper('host', 'list'), { timeout: 30_000 }).toMatch(/h2 +no agent/)
-    await keeper('host', 'forget', 'h2')
+    await keeper('host', 'remove', 'h2')
     await site.until(name, ({ host }) => host !== 'h2')
   })
 })

@@ -52,6 +52,7 @@ test('a source with a live session or a writer does not move, and the path stays
   expect(await copy('/busy', '--replace', '--timeout', '1ms')).toMatchObject(
     refused(4, `0x${old.session.toString(16)}): /busy/lock`),
   )
+  expect(await copy('/busy', '--replace', '--no-wait')).toMatchObject(refused(4, 'E_TREE_IN_USE'))
   for (const request of [create('/busy'), exists('/busy/lock'), children('/busy')]) await expectClosed(request)
   expect(await copy('/busy')).toMatchObject(refused(4, 'E_TREE_CLOSED'))
   await old.must(remove('/busy/lock'))
@@ -140,7 +141,8 @@ test('the way back waits for the holders of locks, can be aborted, and also read
   await zk.codes(create('/back'), create('/back/lock', '', Flag.ephemeral))
   const back = (...flags) => run('export', 'zookeeper', '/back', ...flags)
   const out = join(folder, 'back')
-  expect(await back('--out', out, '--close', '--timeout', '1ms')).toMatchObject(refused(4, '/back/lock'))
+  expect(await back('--out', out, '--close', '--wait', '--timeout', '1ms')).toMatchObject(refused(4, '/back/lock'))
+  expect(await back('-o', out, '--close', '--no-wait')).toMatchObject(refused(4, '/back/lock'))
   await expectClosed(set('/back', 'late'))
   expect((await run('status')).stdout).toContain('keeper export zookeeper /back --abort')
   expect((await back('--abort')).code).toBe(0)
