@@ -1,4 +1,4 @@
-/** The platform and the features of a keeper, without ports. `main.ts` and the simulator both begin here. */
+/** Builds the platform and the features of a keeper, without ports. `main.ts` and the simulator both call it. */
 
 import { join } from 'node:path'
 import type { FileCertificates } from './base/certificate-files.js'
@@ -53,11 +53,11 @@ export interface Host extends Pick<Platform, 'member' | 'clock' | 'random' | 'lo
   readonly clients: () => readonly string[]
   /** Takes file descriptors from the gRPC port's share. */
   readonly borrow: (descriptors: number) => void
-  /** Names the members that a quorum lacks. */
+  /** Reports the unresponsive members when the quorum is lost. */
   readonly onSilent: (names: readonly string[]) => void
   /** Compiles what clients apply. Default: a worker thread. */
   readonly compiler?: TreeCompiler
-  /** Gets the time of the requests of sessions. */
+  /** Records the latency of session requests. */
   readonly timings?: Timings
   /** Telemetry keeps its sums in memory only. */
   readonly isVolatile?: boolean
@@ -105,7 +105,7 @@ export function assemble(host: Host, options: KeeperOptions, parts: Parts): Asse
       return lines ? await zooKeeper.shutOutBy(lines) : []
     },
     unbridged: bridge.unbridged,
-    refusedHere: () => agreement.notCommon(),
+    refusedHere: () => agreement.labelMismatch(),
     onRefused: (row, namespace) => timeline.refused(refusalOf(row, namespace)),
   })
   const secrets = secretsFeature(platform, {
@@ -244,7 +244,7 @@ const refusalOf = (row: LedgerEntry, namespace: string): ProcessRefusal => ({
   state: row.state === 'failed' ? 'failed' : 'rejected',
 })
 
-/** What of it must be the same at all members. */
+/** The options that must be equal on all members. */
 const settingsOf = (options: KeeperOptions): MemberSettings => ({
   sealingKeys: options.sealingKeys?.ids ?? [],
   labels: options.labels ?? {},

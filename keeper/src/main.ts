@@ -1,6 +1,6 @@
 /**
- * Composes the platform and the features into a running keeper. The command line, `npm start` and programs that embed a keeper begin here;
- * nothing else imports it.
+ * Composes the platform and the features into a running keeper. The command line, `npm start` and programs that embed a
+ * keeper begin here; nothing else imports it.
  */
 
 import { rm } from 'node:fs/promises'
@@ -14,7 +14,7 @@ import { KeeperError } from './base/errors.js'
 import { type Logger, silentLogger } from './base/logger.js'
 import { Parts } from './base/opened-parts.js'
 import { systemRandom } from './base/random.js'
-import { takePlace } from './features/members/place.js'
+import { setUpMember } from './features/members/setup.js'
 import { WaitingFor } from './features/members/waiting.js'
 import { checkPortTls } from './features/zookeeper/listener.js'
 import { certificateReadings, controllerReading, readings, timingReadings } from './http/keeper-metrics.js'
@@ -36,7 +36,10 @@ export {
 
 export type { KeeperOptions, RunningKeeper }
 
-/** Starts a keeper; resolves when it serves. Rejects E_DATA_…, E_CORRUPT, E_LOST_TAIL, E_ADDRESS_IN_USE, E_INSECURE_LISTEN. */
+/**
+ * Starts a keeper; resolves when it serves. Rejects E_DATA_…, E_CORRUPT, E_LOST_TAIL, E_ADDRESS_IN_USE,
+ * E_INSECURE_LISTEN.
+ */
 export async function startKeeper(options: KeeperOptions): Promise<RunningKeeper> {
   const logger = options.logger ?? silentLogger
   const parts = new Parts(logger)
@@ -59,9 +62,9 @@ async function compose(options: KeeperOptions, logger: Logger, parts: Parts): Pr
   const clock = systemClock
   const random = systemRandom
   const startedUnixMs = clock.wall()
-  // Before the data folder is touched: an address that cannot be served needs none.
+  // Check the addresses before the data folder is created.
   const { tls, peerTls } = certificates(options, clock, logger, parts)
-  const shown = [tls, peerTls].filter((one) => one !== undefined)
+  const allCertificates = [tls, peerTls].filter((one) => one !== undefined)
   const { listenClient, listenPeer, listenHttp: listenWeb, insecure = false } = options
   for (const address of [listenClient, listenWeb]) requireSecure(address, { tls: tls !== undefined, insecure })
   if (options.zookeeper) checkPortTls(options.zookeeper, tls, insecure)
@@ -75,7 +78,7 @@ async function compose(options: KeeperOptions, logger: Logger, parts: Parts): Pr
   }
   const http = await listenHttp(listenWeb, web, tls)
   parts.onClose(() => http.close())
-  const place = await takePlace({
+  const place = await setUpMember({
     ...options,
     tls: peerTls,
     clock,
@@ -98,7 +101,7 @@ async function compose(options: KeeperOptions, logger: Logger, parts: Parts): Pr
     logger: logger.child({ module: 'node' }),
   })
   parts.onClose(() => member.stop())
-  // A member that is one too many is told so, also when it is not the first to speak.
+  // Connect to all voters, so that a removed or duplicate member learns of it even if it has nothing to send.
   place.transport.connect(place.voters)
 
   const clients: string[] = []
@@ -141,11 +144,11 @@ async function compose(options: KeeperOptions, logger: Logger, parts: Parts): Pr
   })
   parts.onClose(() => api.close())
   parts.onClose(member.onLeadership(() => api.refreshHealth()))
-  clients.push(...reachedAt(options, api.port, logger))
+  clients.push(...advertisedAddresses(options, api.port, logger))
   const registry = createRegistry([
     ...readings(member, hub),
     ...timingReadings(timings),
-    ...certificateReadings(shown),
+    ...certificateReadings(allCertificates),
     controllerReading(platform.controllers.failures),
     ...features.flatMap(({ metrics = [] }) => metrics),
   ])
@@ -153,11 +156,11 @@ async function compose(options: KeeperOptions, logger: Logger, parts: Parts): Pr
   web.metrics = async () => ({ contentType: registry.contentType, text: await registry.metrics() })
   web.access = platform.access
   web.routes = features.flatMap(({ routes = [] }) => routes)
-  // Before the features that its routes ask.
+  // Registered again so that it closes before the features that its routes call.
   parts.onClose(() => http.close())
   start()
   const zookeeper = await zooKeeper.listen()
-  // First of all: the other members go on while this one leaves.
+  // Runs first on close, so that the other members take over while this one shuts down.
   parts.onClose(() => member.handOver())
   return {
     name: options.name,
@@ -193,8 +196,12 @@ function certificates({ tls, peerTls }: KeeperOptions, clock: Clock, logger: Log
   return { tls: clients, peerTls: peerTls && open({ ...peerTls, mutual: true }, clients) }
 }
 
-/** Client addresses that are told to processes: none, where the keeper listens on all of its own and was told no better. */
-function reachedAt({ advertiseClient, listenClient: { host } }: KeeperOptions, port: number, logger: Logger): string[] {
+/** The client addresses advertised to processes. None for a wildcard address without --advertise-client. */
+function advertisedAddresses(
+  { advertiseClient, listenClient: { host } }: KeeperOptions,
+  port: number,
+  logger: Logger,
+): string[] {
   if (advertiseClient !== undefined) return [advertiseClient]
   if (!isAnyAddress(host)) return [hostPortOf(host, port)]
   logger.warn({}, `processes are not told of this keeper: ${host} is no address to go to; --advertise-client names one`)

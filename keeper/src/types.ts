@@ -19,21 +19,27 @@ export interface KeeperOptions {
   readonly configDir?: string
   /** Scans that directory with this pause between two scans, for mounts that send no events. */
   readonly configPollMs?: number | undefined
-  /** Labels that every process here has, e.g. `env`; the same on all members. cluster, role and instance are each process' own. */
+  /**
+   * Labels that every process here has, e.g. `env`; the same on all members. cluster, role and instance are each
+   * process' own.
+   */
   readonly labels?: Readonly<Record<string, string>>
-  /** Names what the directory publishes; members that watch copies of one directory give the same. Default: its path. */
+  /** The directory's source name, equal on all members that watch copies of it. Default: its path. */
   readonly configSource?: string
   /** Publish although another source owns the prefixes, or the directory is older than what was published last. */
   readonly configTakeover?: boolean
-  /** Share (0..1) of the live processes above which a change of the directory waits for approval. Default: 25 %, from 10 processes on. */
+  /**
+   * Share (0..1) of the live processes above which a change of the directory waits for approval. Default: 25 %, from 10
+   * processes on.
+   */
   readonly maxAffected?: number
   /** Members of a new cluster and where they listen for each other, this one among them. Default: this one alone. */
   readonly initialCluster?: readonly { readonly name: string; readonly peer: string }[]
   /** Peer address of any member of a cluster to which this one was added. */
   readonly join?: string
-  /** How often a leader is heard of; 50 by default. */
+  /** The interval of the leader's heartbeats. Default: 50. */
   readonly heartbeatIntervalMs?: number
-  /** Silence of a leader before another is elected, at least; 600 by default, at most twice as long. */
+  /** The minimum election timeout; the actual one is up to twice as long. Default: 600. */
   readonly electionTimeoutMs?: number
   /** Port 0 takes a free one. */
   readonly listenPeer: HostPort
@@ -50,7 +56,7 @@ export interface KeeperOptions {
   readonly peerTls?: Omit<CertificateFiles, 'mutual'> & { readonly ca: string }
   /** Further names by which browsers reach the HTTP port. */
   readonly httpHosts?: readonly string[] | undefined
-  /** Lets nobody in until there is an access file. */
+  /** Refuses all clients until there is an access file. */
   readonly closed?: boolean | undefined
   /** File with the revocation lists of the clients' certificates. */
   readonly clientCrlFile?: string | undefined
@@ -59,7 +65,7 @@ export interface KeeperOptions {
   /** Seal the secrets that configs name, and open them for the processes that may have them. */
   readonly sealingKeys?: SealingKeys
   readonly logger?: Logger
-  /** Called when this member cannot serve for want of others, with their names; with none once it goes on. */
+  /** Called with the names of the members that this one waits for, and with none once it can serve. */
   readonly onWaiting?: (names: readonly string[]) => void
   /** Ends the start while it waits for other members; `startKeeper` rejects E_STOPPED then. */
   readonly signal?: AbortSignal
@@ -79,21 +85,21 @@ export interface RunningKeeper {
   readonly member: Member
   ledger(name?: string): readonly LedgerEntry[]
   onLedgerChange(listener: () => void): () => void
-  /** What became of each tree of the watched directory. */
+  /** Reports the outcome of each tree of the watched directory. */
   onOutcome(listener: (outcome: SourceOutcome) => void): () => void
   /** Each change set published through this member: by the directory, the command line, a rollback. */
   onPublished(listener: (published: Published) => void): () => void
   /** A token with which one process, `cluster/role/instance`, may join. It replaces the one before. */
   credentialFor(process: string): string
-  /** The secrets of such a process. */
+  /** The mask that redacts the secrets of such a process. */
   maskOf(process: string): Masking
   /** Resolves once there is a leader and requests are served. */
   ready(): Promise<void>
-  /** Resolves once the watched directory was taken for the first time, published or refused; at once without one. */
+  /** Resolves once the watched directory was first published or refused; at once without one. */
   published(): Promise<void>
-  /** Resolves when the keeper can go on no longer (its disk failed); see `failure`. */
+  /** Resolves on a fatal error, such as a disk failure; see `failure`. */
   readonly failed: Promise<void>
   failure(): KeeperError | undefined
-  /** Sends the processes to come back later, finishes what is under way, flushes, closes. Calling it again waits for the same. */
+  /** Tells the processes to reconnect later, finishes requests in flight, flushes and closes. Idempotent. */
   close(): Promise<void>
 }

@@ -17,13 +17,13 @@ export interface Platform {
   readonly member: Member
   readonly memberName: string
   readonly version: string
-  /** When this keeper began, milliseconds since the Unix epoch. */
+  /** When this keeper started, in milliseconds since the Unix epoch. */
   readonly startedUnixMs: number
   readonly clock: Clock
-  /** Fit for secrets. */
+  /** Cryptographically secure. */
   readonly random: Random
   readonly logger: Logger
-  /** Tells who a client is. The gRPC and HTTP ports have asked for the permission before a handler runs. */
+  /** Identifies clients. The gRPC and HTTP ports check the permission before a handler runs. */
   readonly access: Gate
   /** Events of the system keyspace, by key. */
   readonly systemKeys: SystemKeys
@@ -39,15 +39,15 @@ export interface Platform {
 export interface Feature {
   /** Served on the gRPC port. */
   readonly services?: readonly Service[]
-  /** Its part of the session streams: frames that it handles, sessions that it is told of. */
+  /** Handles its frames of the session streams, and is notified when sessions open and end. */
   readonly sessions?: SessionFeature
   /** Served on the HTTP port. */
   readonly routes?: readonly Route[]
-  /** Told by `/metrics`. */
+  /** Exported at `/metrics`. */
   readonly metrics?: readonly (Reading | LabelledReading)[]
-  /** Its work in the background. They run after `start`, and end before `stop`. */
+  /** Its background work. Controllers start after `start`, and stop before `stop`. */
   readonly controllers?: readonly Controller[]
-  /** Begins what is no controller; the ports are open by then. */
+  /** Starts other background work. The ports are open by then. */
   start?(): void
   /** Ends its work in the background. Requests are still served. */
   stop?(): Promise<void> | void

@@ -1,4 +1,4 @@
-/** The parts of an access file that have no effect, or not the one that they seem to have. Pure. */
+/** Lints the access file: finds parts that have no effect, or another effect than they seem to have. Pure. */
 
 import { type AccessLine, fits, kindOf, type NameKind, type Permission, permissions } from './records/access.js'
 
@@ -10,7 +10,7 @@ export interface Doubt {
   readonly message: string
 }
 
-type Part = readonly [at: string, message: string]
+type LineWarning = readonly [at: string, message: string]
 
 /** The permissions that mean something on each kind of name. */
 const permissionsOn: Readonly<Record<NameKind | 'plain', readonly Permission[]>> = {
@@ -25,26 +25,31 @@ const permissionsOn: Readonly<Record<NameKind | 'plain', readonly Permission[]>>
 /** `lines` need not fit the schema. */
 export function doubtsOf(lines: readonly unknown[]): Doubt[] {
   const wide = lines.filter(isLine).filter(({ may, on }) => !on && may.includes('agent'))
-  const partsOf = (one: AccessLine): Part[] => [invisible, ofWho, ofAs, ofOn].flatMap((check) => check(one))
+  const warningsOf = (one: AccessLine): LineWarning[] =>
+    [checkInvisible, checkWho, checkAs, checkOn].flatMap((check) => check(one))
   return lines.flatMap((one, line) =>
-    (isLine(one) ? [...partsOf(one), ...ofHost(one, wide)] : []).map(([at, message]) => ({ line, at, message })),
+    (isLine(one) ? [...warningsOf(one), ...checkHostScope(one, wide)] : []).map(([at, message]) => ({
+      line,
+      at,
+      message,
+    })),
   )
 }
 
-/** Has it the shape of a line? */
+/** Does the value have the shape of an access line? */
 export function isLine(value: unknown): value is AccessLine {
   const { who, may, on = [], as = '' } = (value ?? {}) as Partial<AccessLine>
   return Array.isArray(may) && Array.isArray(on) && [who, as, ...on].every((one) => typeof one === 'string')
 }
 
-const unseen = /(?! )[\p{C}\p{Z}\p{Default_Ignorable_Code_Point}]|^ | $/u
+const invisibleChar = /(?! )[\p{C}\p{Z}\p{Default_Ignorable_Code_Point}]|^ | $/u
 
-function invisible({ who, as = '', on = [] }: AccessLine): Part[] {
-  const texts: Part[] = [['/who', who], ['/as', as], ...on.map((name, at): Part => [`/on/${at}`, name])]
-  return texts.flatMap(([at, text]): Part[] => {
-    const code = unseen.exec(text)?.[0].codePointAt(0)?.toString(16).toUpperCase().padStart(4, '0')
+function checkInvisible({ who, as = '', on = [] }: AccessLine): LineWarning[] {
+  const texts: LineWarning[] = [['/who', who], ['/as', as], ...on.map((name, at): LineWarning => [`/on/${at}`, name])]
+  return texts.flatMap(([at, text]): LineWarning[] => {
+    const code = invisibleChar.exec(text)?.[0].codePointAt(0)?.toString(16).toUpperCase().padStart(4, '0')
     if (code === undefined) return []
-    const shown = text.replace(new RegExp(unseen, 'gu'), '·')
+    const shown = text.replace(new RegExp(invisibleChar, 'gu'), '·')
     return [
       [
         at,
@@ -54,8 +59,8 @@ function invisible({ who, as = '', on = [] }: AccessLine): Part[] {
   })
 }
 
-function ofWho({ who }: AccessLine): Part[] {
-  if (unseen.test(who)) return []
+function checkWho({ who }: AccessLine): LineWarning[] {
+  if (invisibleChar.test(who)) return []
   if (who.startsWith('token:') && !/^token:[\p{L}\p{N}_.@*-]+$/u.test(who))
     return [
       [
@@ -68,7 +73,7 @@ function ofWho({ who }: AccessLine): Part[] {
   return []
 }
 
-function ofAs({ may, on, as }: AccessLine): Part[] {
+function checkAs({ may, on, as }: AccessLine): LineWarning[] {
   if (as === undefined) return []
   if (may.length === 0) return [['/as', '`as` has no effect: an empty `may` shuts the principal out of everything']]
   if (may.includes('all') && !on)
@@ -81,18 +86,18 @@ function ofAs({ may, on, as }: AccessLine): Part[] {
   return may.includes('join') ? [] : [['/as', '`as` has no effect without `join`: `on` limits the other permissions']]
 }
 
-function ofOn({ may, on }: AccessLine): Part[] {
+function checkOn({ may, on }: AccessLine): LineWarning[] {
   if (!on) return []
   if (may.length === 0) return [['/on', '`on` has no effect: an empty `may` shuts the principal out of everything']]
   if (may.every((one) => one === 'join'))
     return [['/on', '`on` has no effect on `join`, which is for the role in `as`']]
   const meant = (name: string): readonly Permission[] => permissionsOn[kindOf(name) ?? 'plain']
-  const names = on.flatMap((name, at): Part[] => {
+  const names = on.flatMap((name, at): LineWarning[] => {
     const isUsed = may.includes('all') || meant(name).some((one) => may.includes(one))
     const fault = faultOf(name) ?? (isUsed ? undefined : `it takes ${meant(name).join(', ')}`)
     return fault === undefined ? [] : [[`/on/${at}`, `${name} has no effect in this line: ${fault}`]]
   })
-  const unused = may.flatMap((one, at): Part[] =>
+  const unused = may.flatMap((one, at): LineWarning[] =>
     one === 'all' || one === 'join' || !permissions.includes(one) || on.some((name) => meant(name).includes(one))
       ? []
       : [
@@ -106,12 +111,12 @@ function ofOn({ may, on }: AccessLine): Part[] {
 }
 
 /** `wide`: the lines that let a host run every role. */
-function ofHost({ who, may, on }: AccessLine, wide: readonly AccessLine[]): Part[] {
+function checkHostScope({ who, may, on }: AccessLine, wide: readonly AccessLine[]): LineWarning[] {
   const wider = on && may.includes('agent') ? wide.find((one) => fits(one.who, who)) : undefined
   return wider ? [['/on', `\`on\` does not limit this host: the line of ${wider.who} lets it run every role`]] : []
 }
 
-/** Why nothing has this name. */
+/** Why this name can never match anything; undefined if it can. */
 function faultOf(name: string): string | undefined {
   const kind = kindOf(name)
   if (kind === 'zk')

@@ -1,4 +1,4 @@
-/** Who gets what: labels against audiences and overlays. Pure. */
+/** Matches the labels of processes against audiences and overlays. Pure. */
 
 import type { ConfigRecord, ConfigVariant, Selector } from './records/config.js'
 
@@ -22,7 +22,7 @@ export const audienceLabels = ({ labels, nobody }: Selector): Record<string, str
 export const inAudience = (audience: Selector, labels: Readonly<Record<string, string>>): boolean =>
   !audience.nobody && matches(audience.labels, labels)
 
-/** The variant a process with these labels gets; the base when its record knows no better. */
+/** The variant for a process with these labels; undefined if the record has none for the matching overlays. */
 export function variantFor<V extends Pick<ConfigVariant, 'overlays'>>(
   record: { readonly overlays: ConfigRecord['overlays']; readonly variants: readonly V[] },
   labels: Readonly<Record<string, string>>,
@@ -41,7 +41,7 @@ export function allowed({ labels }: Pick<Selector, 'labels'>, label: string): re
   return typeof values === 'string' ? [values] : values
 }
 
-/** The same audience among processes that all have the labels `fixed`, which it need not ask for. */
+/** Simplifies an audience, given that every process has the labels `fixed`. A contradiction gives `nobody`. */
 export function within(audience: Selector, fixed: Labels): Selector {
   const labels = Object.entries(audience.labels)
   const contradicts = labels.some(([label]) => {

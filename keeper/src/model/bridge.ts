@@ -34,9 +34,9 @@ interface InstanceLine {
   readonly address?: string
 }
 
-/** Keeps a child for each process that may be picked. */
+/** Keeps a child node for each process of the role that discovery may pick. */
 export interface RoleLine extends InstanceLine, Pick<ConfigLine, 'to' | 'readers'> {
-  /** Of Curator's instances. */
+  /** The payload of each instance, in the format `curator`. */
   readonly payload?: unknown
 }
 
@@ -74,7 +74,7 @@ export const readLines = (store: StoreReader): readonly BridgeLine[] =>
 export const secretFault = ({ name, secrets }: Pick<ConfigRecord, 'name' | 'secrets'>): string | undefined =>
   secrets?.length ? `${name} has a secret, and the bridge writes none: move it to another config` : undefined
 
-/** What the bridge cannot do at the path of a line. The reason says what to do. */
+/** A failure of the bridge at the path of a line. `reason` includes the remedy. */
 export interface BridgeFault {
   readonly path: string
   readonly reason: string

@@ -1,7 +1,7 @@
 /**
- * The list of blobs about to be deleted. Deleting is unconditional in the log, so it is prepared in two steps: once a
- * hash stands here no change set may name it (the publisher compares the list), so references to it can only go; those
- * that have none then are deleted, and the list with them.
+ * The list of blobs about to be deleted. A blob deletion in the log is unconditional, so it takes two steps. First the
+ * hash goes on this list. The publisher compares the list, so no change set can add a reference from then on. Then the
+ * listed blobs that are still unreferenced are deleted, and the list with them.
  */
 
 import { decodeText, encodeText } from '../base/codec.js'

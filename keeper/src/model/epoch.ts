@@ -5,7 +5,7 @@ import type { StoreReader } from '../store/types.js'
 import type { Writes } from './writes.js'
 import { putOf, unchanged } from './writes.js'
 
-/** From this cluster version on, members keep to the floor, and a change of `slots` restarts every holder. */
+/** From this cluster version on, members respect the epoch floor, and a change of `slots` restarts every holder. */
 export const holdersSince = 7
 
 /** Holds the greatest epoch of the slots and locks that were deleted. */
@@ -17,11 +17,11 @@ function readFloor(store: StoreReader, writes: Writes): number {
   return kv ? (JSON.parse(decodeText(kv.value)) as { epoch: number }).epoch : 0
 }
 
-/** An epoch above all `earlier` ones and above the floor. `writes` holds only while the floor stays. */
+/** An epoch above all `earlier` ones and above the floor. Adds a compare that the floor is unchanged. */
 export const nextEpoch = (store: StoreReader, writes: Writes, nowMs: number, earlier: readonly number[]): number =>
   earlier.reduce((next, epoch) => Math.max(next, epoch + 1), Math.max(nowMs, readFloor(store, writes) + 1))
 
-/** To be written with the deletion of these slots or locks. */
+/** Raises the floor to the epochs of these slots or locks. Call it in the transaction that deletes them. */
 export function raiseFloor(
   store: StoreReader,
   writes: Writes,

@@ -1,4 +1,4 @@
-/** The one health of each process, from the evidence in the store. Every view and controller asks here. */
+/** Computes the health of a process from the store. Every view and controller uses this one definition. */
 
 import { limits } from '../base/limits.js'
 import type { StoreReader } from '../store/types.js'
@@ -7,7 +7,7 @@ import { currentRun, instanceOf, isUnmanaged, probeFaultOf, readProcess, roleOf 
 import { everything, hasRecord, readPaths, readRecord } from './read.js'
 import type { HostRecord, PlacementRecord, RunRecord } from './records/deploy.js'
 import { DEPLOYED_LABEL, isFromBeforeRestore, isSilent, NOT_ADMITTED } from './records/deploy.js'
-import type { FinalStateRecord, InstanceRecord } from './records/process.js'
+import type { Cause, FinalStateRecord, InstanceRecord } from './records/process.js'
 import { DEFAULT_NAMESPACE, decodeRecord, recordPath, recordRange } from './records.js'
 import type { RoleSpec } from './role.js'
 import { isProxied, programOf, readRole } from './role.js'
@@ -15,12 +15,9 @@ import { isProxied, programOf, readRole } from './role.js'
 export const healthStates = ['healthy', 'starting', 'unhealthy', 'unknown', 'stopped'] as const
 export type HealthState = (typeof healthStates)[number]
 
-/** Why a process is unhealthy. `hung`: it lives, but its session ran out. `probe`: its `up` no longer answers. */
-export type Cause = 'unplaced' | 'cannot-start' | 'late' | 'crashing' | 'start-failed' | 'hung' | 'probe'
-
 export interface Health {
   readonly state: HealthState
-  /** For people. Of a healthy process it is empty, or `NOT_CHECKED`. */
+  /** For people. For a healthy process it is empty, or `NOT_CHECKED`. */
   readonly reason: string
   /** Unix time; 0 where no record has it. */
   readonly sinceMs: number
@@ -30,7 +27,7 @@ export interface Health {
 /** The program has neither the SDK nor `up`. */
 export const NOT_CHECKED = 'not checked'
 
-/** The time of a judgement. A deadline counts only time in which a leader listened. */
+/** The time of a health evaluation. Deadlines count only the time in which the cluster had a leader. */
 export interface Moment {
   readonly nowMs: number
   /** Unix time since which the cluster has had a leader without an outage; infinite during one. */
@@ -39,12 +36,12 @@ export interface Moment {
   readonly storeEpoch?: number
 }
 
-/** What the store says beside the records of the name. */
+/** The inputs of health besides the instance's own records. */
 export interface Surroundings extends Moment {
   readonly role: Pick<RoleSpec, 'startMs' | 'slots'>
-  /** The host that the name is placed on. */
+  /** The host that the instance is placed on. */
   readonly host: HostRecord | undefined
-  /** How the last session of the name ended. */
+  /** How the instance's last session ended. */
   readonly ended: Pick<FinalStateRecord, 'endedWallMs'> | undefined
 }
 
@@ -55,19 +52,19 @@ const unhealthy = (cause: Cause, reason: string, sinceMs: number): Health => ({
 })
 
 /** Time alone never ends `healthy`: `HealthCounts` relies on that. */
-export function healthOf(process: Process, around: Surroundings): Health {
+export function healthOf(process: Process, context: Surroundings): Health {
   const { stopped, placement, live } = process
   if (stopped && !stopped.byAgent)
     return health('stopped', `stopped by ${stopped.author}${stopped.reason && `: ${stopped.reason}`}`, stopped.wallMs)
-  if (around.ledSinceMs > around.nowMs) return health('unknown', 'the keepers have no quorum', 0)
-  // A process that an agent started on the name's earlier host is about to be stopped.
+  if (context.ledSinceMs > context.nowMs) return health('unknown', 'the keepers have no quorum', 0)
+  // A process that an agent started on the instance's earlier host is about to be stopped.
   const isByHand = isUnmanaged(process) && live?.identity.labels[DEPLOYED_LABEL] === undefined
-  if (live && (!placement || isByHand)) return ofSession(process, live, around)
-  return placement ? ofPlaced(process, placement, around) : health('starting', 'it is not placed yet', 0)
+  if (live && (!placement || isByHand)) return sessionHealth(process, live, context)
+  return placement ? placedHealth(process, placement, context) : health('starting', 'it is not placed yet', 0)
 }
 
-/** What a process says of itself, or its agent for it. */
-function ofSession(
+/** The health by what the process reports in its session, or its agent reports for it. */
+function sessionHealth(
   { life, run }: Pick<Process, 'life' | 'run'>,
   live: Pick<InstanceRecord, 'startedWallMs'>,
   { role, nowMs }: Pick<Surroundings, 'role' | 'nowMs'>,
@@ -86,8 +83,8 @@ function ofSession(
   return health('healthy', '', sinceMs)
 }
 
-function ofPlaced(process: Process, placement: PlacementRecord, around: Surroundings): Health {
-  const { host, nowMs, role } = around
+function placedHealth(process: Process, placement: PlacementRecord, context: Surroundings): Health {
+  const { host, nowMs, role } = context
   const { live } = process
   if (placement.job?.isDue === false) return health('stopped', 'it waits for its time', placement.job.afterWallMs)
   if (!host) {
@@ -96,9 +93,9 @@ function ofPlaced(process: Process, placement: PlacementRecord, around: Surround
       ? unhealthy('unplaced', why ?? 'no host takes it', placement.wallMs)
       : health('starting', why ?? 'it waits for a host', placement.wallMs)
   }
-  const isUnclaimed = around.storeEpoch !== undefined && isFromBeforeRestore(placement, around.storeEpoch)
+  const isUnclaimed = context.storeEpoch !== undefined && isFromBeforeRestore(placement, context.storeEpoch)
   if (host.state !== 'up' || isUnclaimed) {
-    if (live) return ofSession(process, live, around)
+    if (live) return sessionHealth(process, live, context)
     if (host.state === 'up') return health('unknown', 'its agent has not reported it since the restore', 0)
     const why = isSilent(host) ? `host ${placement.host} is silent` : `the agent of ${placement.host} is not there`
     return health('unknown', why, host.sinceWallMs)
@@ -108,35 +105,39 @@ function ofPlaced(process: Process, placement: PlacementRecord, around: Surround
   if (run.state === 'stopped' || run.state === 'done') return health('stopped', run.reason, run.sinceWallMs)
   if (run.state === 'failed') return unhealthy('cannot-start', run.reason, run.sinceWallMs)
   return (
-    ofExits(placement, run, around) ??
-    (run.state === 'running' ? ofRunning(process, placement, run, around) : ofLaunching(process, run, around))
+    crashHealth(placement, run, context) ??
+    (run.state === 'running' ? runningHealth(process, placement, run, context) : launchingHealth(process, run, context))
   )
 }
 
-/** The agent's words when it ends a program whose `up` has not answered in time. */
+/** Matches the reason that an agent gives when it kills a program whose health check did not pass in time. */
 const wasLate = (reason: string | undefined): reason is string => reason?.startsWith('not up within ') === true
 
-/** A process that fails again and again is unhealthy between its exits, too. */
-function ofExits({ wasCrashing }: PlacementRecord, run: RunRecord, { nowMs, role }: Surroundings): Health | undefined {
+/** Detects crash loops and late starts. Such a process is unhealthy between its exits, too. */
+function crashHealth(
+  { wasCrashing }: PlacementRecord,
+  run: RunRecord,
+  { nowMs, role }: Surroundings,
+): Health | undefined {
   const { state, restarts, reason, sinceWallMs, failingSinceWallMs = sinceWallMs } = run
   if (state === 'stopping' && wasLate(reason)) return unhealthy('late', reason, failingSinceWallMs)
   const last = restarts > 0 ? run.exits.at(-1) : undefined
   if (!last) {
-    const isOnTrial = wasCrashing && state === 'running' && nowMs - sinceWallMs <= limits.curedMs
-    return isOnTrial ? health('starting', 'it has crashed before, and has not stayed up yet', sinceWallMs) : undefined
+    const isUnproven = wasCrashing && state === 'running' && nowMs - sinceWallMs <= limits.curedMs
+    return isUnproven ? health('starting', 'it has crashed before, and has not stayed up yet', sinceWallMs) : undefined
   }
   if (wasLate(last.reason))
     return state === 'running' ? undefined : unhealthy('late', last.reason, failingSinceWallMs - role.startMs)
   const isLoop = (restarts > 1 || wasCrashing) && last.wallMs - (run.exits.at(-2)?.wallMs ?? 0) <= limits.crashLoopMs
-  // It is cured when it has clearly outlived its last run.
-  const isCured = state === 'running' && nowMs - sinceWallMs > Math.max(limits.curedMs, 1.5 * (last.ageMs ?? 0))
-  return isLoop && !isCured ? unhealthy('crashing', last.reason, failingSinceWallMs) : undefined
+  // It has recovered once it has clearly outlived its previous run.
+  const hasRecovered = state === 'running' && nowMs - sinceWallMs > Math.max(limits.curedMs, 1.5 * (last.ageMs ?? 0))
+  return isLoop && !hasRecovered ? unhealthy('crashing', last.reason, failingSinceWallMs) : undefined
 }
 
-function ofLaunching(process: Process, run: RunRecord, around: Surroundings): Health {
-  const { role, nowMs } = around
+function launchingHealth(process: Process, run: RunRecord, context: Surroundings): Health {
+  const { role, nowMs } = context
   const { live, life } = process
-  const own = live && run.state === 'launching' ? ofSession(process, live, around) : undefined
+  const own = live && run.state === 'launching' ? sessionHealth(process, live, context) : undefined
   // A standby whose first start failed is not started again while others hold the slots.
   if (own?.cause || (own && life?.reason !== undefined)) return own
   const starting = health('starting', run.reason || 'it is starting', run.sinceWallMs)
@@ -144,21 +145,21 @@ function ofLaunching(process: Process, run: RunRecord, around: Surroundings): He
   const hasOwnLimit = (live && run.pid > 0) || run.reason.startsWith('waits for port ')
   const limitMs = Math.max(role.startMs, limits.launchMsMin)
   if (run.state !== 'launching' || hasOwnLimit || nowMs - run.sinceWallMs <= limitMs) return starting
-  if (mayBeReturning(around)) return health('unknown', 'it has not joined since an outage', run.sinceWallMs)
+  if (mayBeReturning(context)) return health('unknown', 'it has not joined since an outage', run.sinceWallMs)
   return unhealthy('late', `not up within ${role.startMs / 1_000} s: ${starting.reason}`, run.sinceWallMs)
 }
 
-function ofRunning(
+function runningHealth(
   process: Process,
   { program, stray }: PlacementRecord,
   run: RunRecord,
-  around: Surroundings,
+  context: Surroundings,
 ): Health {
   const { live, life } = process
   const unchecked = health('healthy', NOT_CHECKED, run.sinceWallMs)
   if (live) {
-    const own = ofSession(process, live, around)
-    // A holder that gives its slot back.
+    const own = sessionHealth(process, live, context)
+    // A holder that gives its slot back is not stopped, but about to start again.
     if (own.state === 'stopped') return { ...own, state: 'starting' }
     if (own.state !== 'healthy') return own
     if (isProxied(program) && !program.up && life?.state === 'active') return unchecked
@@ -169,11 +170,11 @@ function ofRunning(
   if (run.probeFault) return unhealthy('probe', run.probeFault, run.probeFaultWallMs ?? run.sinceWallMs)
   if (isProxied(program)) return health('unknown', run.reason || 'its agent has no session for it', run.sinceWallMs)
   if (!run.hasJoined) return unchecked
-  const endedMs = around.ended?.endedWallMs ?? 0
+  const endedMs = context.ended?.endedWallMs ?? 0
   // The final state is written a moment after the session has ended.
   if (endedMs < run.sinceWallMs) return health('unknown', 'its session has ended', 0)
   // If the whole host is gone, the session of its agent ends within one heartbeat of this one.
-  if (around.nowMs - endedMs <= limits.hungAfterMs || mayBeReturning(around))
+  if (context.nowMs - endedMs <= limits.hungAfterMs || mayBeReturning(context))
     return health('unknown', 'its session has ended', endedMs)
   return unhealthy('hung', `pid ${run.pid} lives, but its session ran out`, endedMs)
 }
@@ -202,18 +203,18 @@ export function readHealth(store: StoreReader, process: Process, moment: Moment,
 }
 
 /**
- * The paths of a role that may be other than healthy. Every other process with a session is healthy. Of a large role without
- * agents this reads only the reports.
+ * The paths of a role's processes that may not be healthy. Every other process with a session is healthy. For a large
+ * role without agents, this reads only the `life` records.
  */
 export function readDoubtful(store: StoreReader, name: string, moment: Moment): Set<string> {
   const pathsOf = (kind: 'placement' | 'instance' | 'stopped'): string[] =>
     readPaths(store, DEFAULT_NAMESPACE, kind, name)
   const isAll = moment.ledSinceMs > moment.nowMs || hasRecord(store, 'stopped', name)
   const paths = new Set([...pathsOf('placement'), ...pathsOf(isAll ? 'instance' : 'stopped')])
-  const around = { ...moment, role: readRole(store, name) }
+  const context = { ...moment, role: readRole(store, name) }
   for (const { key, value } of store.range('system', { ...everything, ...recordRange(DEFAULT_NAMESPACE, 'life', name) })
     .kvs)
-    if (ofSession({ life: decodeRecord('life', value) }, { startedWallMs: 0 }, around).state !== 'healthy')
+    if (sessionHealth({ life: decodeRecord('life', value) }, { startedWallMs: 0 }, context).state !== 'healthy')
       paths.add(recordPath(key).path)
   return paths
 }

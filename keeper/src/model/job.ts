@@ -1,4 +1,4 @@
-/** What the store says of a job's run in progress. The scheduler, `keeper runs` and the list of problems all ask here. */
+/** Reads the state of a job's current run, for the scheduler, `keeper runs` and the list of problems. */
 
 import { limits } from '../base/limits.js'
 import { currentRun, type Process } from './process.js'
@@ -7,7 +7,7 @@ import type { Attempts, JobFault, JobRunRecord, RunInProgress } from './records/
 
 type Job = Pick<Process, 'path' | 'run'> & { readonly placement: PlacementRecord }
 
-/** An older leader and a restore record no firing. The generation follows the wall clock, and so tells when the run began. */
+/** The current run. An older leader and a restore record no firing time; the generation, a wall time, replaces it. */
 export const runOf = ({ job, generation, wallMs }: PlacementRecord): RunInProgress =>
   job?.run ?? { firingWallMs: Math.min(generation, wallMs) }
 
@@ -44,7 +44,7 @@ export function attemptsHere(name: Job): Attempts {
 export function endOf(name: Job, result: JobRunRecord['result'], reason: string, nowMs: number): JobRunRecord {
   const { firingWallMs, cause, earlier } = runOf(name.placement)
   const { attempts, startedWallMs, endedWallMs } = attemptsOf(name)
-  const isCut = (currentRun(name)?.pid ?? 0) > 0
+  const isStillRunning = (currentRun(name)?.pid ?? 0) > 0
   return {
     v: 1,
     firingWallMs,
@@ -52,7 +52,7 @@ export function endOf(name: Job, result: JobRunRecord['result'], reason: string,
     host: name.placement.host || (earlier?.host ?? ''),
     attempts,
     startedWallMs,
-    endedWallMs: (!isCut && endedWallMs) || nowMs,
+    endedWallMs: (!isStillRunning && endedWallMs) || nowMs,
     result,
     reason: reason.slice(0, limits.jobReasonChars),
   }

@@ -1,4 +1,4 @@
-/** The policy of each kind of record. The table is exhaustive, so a new kind must answer both questions. */
+/** For each kind of record: whether a full store accepts it, and when it is deleted. The table is exhaustive. */
 
 import { limits } from '../base/limits.js'
 import type { StoreReader } from '../store/types.js'
@@ -21,20 +21,20 @@ interface Deleted<Value> {
 
 /** A rule by which the leader deletes records that are no longer in use. */
 export interface Sweep<Value> {
-  /** Reads what the rule needs, once for a sweep. The result tells whether a record is out of use. Default: all are. */
+  /** Called once for each sweep. Returns a test of whether a record is unused. Default: all are. */
   readonly unused?: (store: StoreReader, nowMs: number) => (record: Value, path: string) => boolean
-  /** So many unused records stay; those written first go. */
+  /** The most unused records to keep. The oldest are deleted first. */
   readonly keptMax?: number
-  /** A record goes when one leader has seen it unused for so long. */
+  /** A record is deleted once one leader has seen it unused for this long. */
   readonly keptMs?: number
   /** Adds what must be written with the deletion. */
   readonly also?: (store: StoreReader, writes: Writes, deleted: readonly Deleted<Value>[]) => void
 }
 
 export interface KindPolicy<Value> {
-  /** May it be written on a low disk and at the quota? All that failover, stop, release, revoke and pause need may. */
+  /** May it be written on a low disk or over the quota? Records for failover, stop, release, revoke and pause may. */
   readonly whenFull: 'allow' | 'refuse'
-  /** The rules that end it; or, as text, what else ends it or bounds its number. */
+  /** The sweep rules, or a note on what else deletes the records or bounds their number. */
   readonly retention: string | readonly Sweep<Value>[]
 }
 
@@ -43,7 +43,7 @@ const LEASE = 'It ends with its lease.'
 /** A replaced holder may work for a whole lease after its session has ended. */
 const LONGEST_HOLD_MS = 2 * limits.sessionTtlMsMax
 
-/** A final state tells a rollout whether a process left or is lost, and tells since when a deployed one hangs. */
+/** A final state is in use while a rollout awaits its instance, the instance is placed, or `isShown` holds. */
 function finalStates(
   isShown: (record: FinalStateRecord, nowMs: number) => boolean,
 ): Required<Sweep<FinalStateRecord>>['unused'] {
@@ -73,8 +73,8 @@ function deleteBelow(writes: Writes, kind: RecordKind, deleted: readonly Deleted
   for (const { path } of deleted) writes.deleteRange(recordRange(DEFAULT_NAMESPACE, kind, path))
 }
 
-/** The names and roles that have a session or a placement. */
-function namesInUse(store: StoreReader): Set<string> {
+/** The instances and roles that have a session or a placement. */
+function pathsInUse(store: StoreReader): Set<string> {
   const paths = (['instance', 'placement'] as const).flatMap((kind) => readPaths(store, DEFAULT_NAMESPACE, kind))
   return new Set([...paths, ...paths.map(roleOf)])
 }
@@ -147,7 +147,7 @@ export const kinds: { readonly [Kind in RecordKind]: KindPolicy<RecordTypes[Kind
   },
   placement: { whenFull: 'allow', retention: 'The scheduler deletes it when its role no longer has the name.' },
   run: { whenFull: 'allow', retention: 'It goes with its placement.' },
-  // Each new record of a name also deletes those beyond `jobRunsKept`.
+  // Each new run record of an instance also deletes its records beyond `jobRunsKept`.
   jobrun: {
     whenFull: 'allow',
     retention: [
@@ -185,7 +185,7 @@ export const kinds: { readonly [Kind in RecordKind]: KindPolicy<RecordTypes[Kind
     retention: [
       {
         unused(store) {
-          const used = namesInUse(store)
+          const used = pathsInUse(store)
           return (_stop, path) => !used.has(path)
         },
         keptMax: limits.unusedStopsKeptMax,

@@ -1,6 +1,6 @@
-/** What of a member's start must be the same at all of them. */
+/** The startup settings that must be equal on all members. */
 export interface MemberSettings {
-  /** Ids of its sealing keys, by which nobody learns a key; the one that seals first. */
+  /** The ids of its sealing keys, which reveal no key material. The first one seals. */
   readonly sealingKeys: readonly string[]
   readonly labels: Readonly<Record<string, string>>
   readonly heartbeatIntervalMs: number

@@ -5,7 +5,10 @@ const ROLES = '_keeper/roles/'
 /** Names below `_keeper/` that stand for processes. All others are the cluster's own files. */
 const ownProcesses = /^_keeper\/(?:agent|strategies)(?:\/|$)/
 
-/** The permission and name that the lines are searched for. A role file counts as its role, and the cluster's own files need `all`. */
+/**
+ * Maps a request to the permission and name that an access line must grant. A role file counts as its role, and the
+ * cluster's own files need `all`.
+ */
 export function needed(permission: Permission, name: string): readonly [Permission, string] {
   if (!name.startsWith('_keeper/') || ownProcesses.test(name) || isOwnFile(name)) return [permission, name]
   if (name.startsWith(ROLES)) return [permission === 'publish' ? 'deploy' : permission, name.slice(ROLES.length)]

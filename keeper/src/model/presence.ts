@@ -1,4 +1,4 @@
-/** The instances of a role as discovery tells them: its processes, and those that registered through ZooKeeper's protocol. */
+/** The instances of a role for service discovery: its processes, and registrations through ZooKeeper's protocol. */
 
 import type { StoreReader } from '../store/types.js'
 import { type Moment, readHealth } from './health.js'
@@ -12,9 +12,9 @@ export interface Presence {
   readonly labels: Readonly<Record<string, string>>
   readonly addresses: Readonly<Record<string, string>>
   readonly state: LifeStateName
-  /** It seems bad: its connection is lost, or it is unhealthy. Clients leave it out, unless most of the role seems so. */
+  /** It is disconnected or unhealthy. Clients skip it, unless most instances of the role are so. */
   readonly away: boolean
-  /** 1 + steps of 5 %; 0: it does not say. */
+  /** 1 plus the load in steps of 5 %; 0 if it reports none. */
   readonly load: number
   readonly slot: number
   /** 0: no slot. */
@@ -37,7 +37,7 @@ export interface Registry {
   get(role: string, address: string): Registration | undefined
   /** Grows with each change. */
   readonly version: number
-  /** Called inside apply; without an address if all may have changed. Returns how to stop it. */
+  /** The listener runs during apply, without an address if all may have changed. Returns the unsubscribe function. */
   onChange(listener: (role: string, address?: string) => void): () => void
 }
 
@@ -63,14 +63,14 @@ export function presenceOf(store: StoreReader, process: LiveProcess, moment: () 
   const { live, life, run } = process
   const { instance: name, labels, addresses } = live.identity
   const { number: slot = 0, epoch = 0 } = heldSlotOf(process) ?? {}
-  // Nobody else serves the keys of a slot's holder, so it stays listed. What is known counts also without a quorum.
+  // A slot's holder stays listed, because no other process serves its keys. Known faults count without a quorum, too.
   const isInDoubt = epoch === 0 && (probeFaultOf(process) !== undefined || (run?.restarts ?? 0) > 0)
   const isUnhealthy = isInDoubt && readHealth(store, process, { ...moment(), ledSinceMs: 0 }).state === 'unhealthy'
   const away = life?.away === true || isUnhealthy
   return { name, labels, addresses, state: lifeStateOf(process), away, load: 0, slot, epoch }
 }
 
-/** A process that has not started, or has lost its connection, knows less of its address than a registration does. */
+/** A process wins over a registration of the same address, unless it has not started or is disconnected. */
 const outranksRegistration = (process: LiveProcess): boolean =>
   !process.life?.away &&
   (process.stopped !== undefined || ['active', 'draining', 'stopping'].includes(lifeStateOf(process)))
@@ -88,7 +88,7 @@ export interface RosterSources {
   readonly moment: () => Moment
 }
 
-/** The list of one role. Of a process and a registration with the same address, it shows one. */
+/** The discovery list of one role. If a process and a registration have the same address, it shows only one. */
 export class Roster {
   readonly #sources: RosterSources
   readonly #role: string
@@ -130,12 +130,12 @@ export class Roster {
     return [...(this.#byAddress.get(address) ?? [])]
   }
 
-  /** The names whose place in the list depends on an address. */
+  /** The instances whose visibility depends on an address. */
   namesAt(address: string): string[] {
     return [REGISTERED_PREFIX + address, ...this.processesAt(address).map(({ presence }) => presence.name)]
   }
 
-  /** Undefined for a name that is not in the list. */
+  /** Undefined for an instance that is not listed. */
   shown(name: string): Presence | undefined {
     const process = this.#processes.get(name)
     if (process)
@@ -144,7 +144,7 @@ export class Roster {
     return this.#registrationAt(name.slice(REGISTERED_PREFIX.length))?.presence
   }
 
-  /** Those that are in the list. */
+  /** The registrations that are listed. */
   registrations(): Registration[] {
     return this.#sources.registry.addresses(this.#role).flatMap((address) => this.#registrationAt(address) ?? [])
   }

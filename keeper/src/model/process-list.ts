@@ -1,4 +1,4 @@
-/** Joins what sessions, control, deploy and telemetry say of each name. */
+/** Joins the data of sessions, control, deploy and telemetry into one entry for each instance. */
 
 interface Named {
   readonly role?: string
@@ -10,7 +10,7 @@ interface Joined {
   readonly fenced?: boolean
 }
 
-/** As `ProcessEntry` of the wire, whichever side has made its parts. */
+/** The shape of the wire's `ProcessEntry`. Generic, because both keeper and client build it. */
 export interface ProcessParts<Session, Life, Placement, Usage> {
   readonly role: string
   readonly name: string
@@ -22,7 +22,7 @@ export interface ProcessParts<Session, Life, Placement, Usage> {
   readonly health: null
 }
 
-/** One entry for each name. Samples alone make none, because they may be of a process that has just ended. */
+/** A usage sample alone creates no entry, because it may belong to a process that has just ended. */
 export function joinProcesses<
   Session extends Joined,
   Life extends Named,

@@ -1,4 +1,4 @@
-/** A process as the store has it: the records of one name, joined. */
+/** Reads a process from the store by joining the records of its instance. */
 
 import type { Program } from '@keeper/agent'
 import { limits } from '../base/limits.js'
@@ -28,13 +28,13 @@ export const pathOf = ({ cluster, role, instance }: Pick<ProcessIdentity, 'clust
 export interface Process {
   /** `cluster/role/instance` */
   readonly path: string
-  /** The session that has the name. */
+  /** The record of the instance's current session. */
   readonly live?: InstanceRecord | undefined
   /** What that session reported last. A report of an earlier session is left out. */
   readonly life?: LifeRecord | undefined
-  /** Of the name or of its role. An operator's stop comes before an agent's. */
+  /** The stop of the instance or of its role. An operator's stop takes precedence over an agent's. */
   readonly stopped?: StoppedRecord | undefined
-  /** Where an agent shall run the name, and what it reported last. */
+  /** Where an agent should run the instance, and what the agent last reported. */
   readonly placement?: PlacementRecord | undefined
   readonly run?: RunRecord | undefined
 }
@@ -68,7 +68,7 @@ export function readStop(store: StoreReader, path: string): StoppedRecord | unde
 export const readLive = (store: StoreReader, ...role: [string] | []): LiveProcess[] =>
   readPaths(store, DEFAULT_NAMESPACE, 'instance', ...role).map((path) => readProcess(store, path) as LiveProcess)
 
-/** The session record of the process that has a name. Each new stream rewrites it. */
+/** The session record of an instance. Each new stream rewrites it. */
 export function readSession(store: StoreReader, path: string): Stored<SessionRecord> | undefined {
   const live = readRecord(store, DEFAULT_NAMESPACE, 'instance', path)?.record
   return live && readRecord(store, DEFAULT_NAMESPACE, 'session', live.session)
@@ -82,7 +82,7 @@ export const currentRun = ({ placement, run }: Process): RunRecord | undefined =
 export const probeFaultOf = ({ life, run }: Pick<Process, 'life' | 'run'>): string | undefined =>
   life?.probeFault ?? run?.probeFault
 
-/** The agent tries changed keys of `deploy` on the running process. Released agents do not, and report no `revision`. */
+/** Has the agent applied changed `deploy` keys to the running process? Older agents omit `revision` and never do. */
 export function keysTrialOf(
   process: Process,
   wanted?: Program,
@@ -94,7 +94,7 @@ export function keysTrialOf(
   return { isPending, fault: isPending ? undefined : run?.keysFault }
 }
 
-/** A process that no agent started has the name. */
+/** True if a process that no agent started has joined as this deployed instance. */
 export function isUnmanaged(process: Process): boolean {
   const run = currentRun(process)
   return process.live !== undefined && run?.state === 'placed' && run.reason !== ''
@@ -102,24 +102,24 @@ export function isUnmanaged(process: Process): boolean {
 
 export const lifeStateOf = ({ life }: Process): LifeStateName => life?.state ?? 'joined'
 
-/** The slot that a process says it works in. */
+/** The slot that the process reports holding. */
 export function heldSlotOf({ life }: Process): { readonly number: number; readonly epoch: number } | undefined {
   if (!life?.epoch || life.state === 'standby' || life.state === 'joined') return undefined
   return { number: life.slot ?? 0, epoch: life.epoch }
 }
 
-/** Does an agent hold the session for a program? The next agent replaces it, or the program if that has the SDK. No process ends then. */
+/** Does an agent hold this session on behalf of a program? Replacing such a session ends no process. */
 export const isAgentsSession = ({ sdk, labels }: ProcessIdentity): boolean =>
   sdk?.includes(' +program') === true && labels[DEPLOYED_LABEL] !== undefined
 
-/** Is this the final state of a process that lost its name while it was connected, and so may still run? */
+/** Is this the final state of a process that was replaced while it was connected, and so may still run? */
 export const isFenced = ({ why, wasConnected, endedWallMs, identity }: FinalStateRecord, nowMs: number): boolean =>
   why === 'replaced' &&
   wasConnected === true &&
   !isAgentsSession(identity) &&
   nowMs - endedWallMs <= limits.fencedShownMs
 
-/** The labels of the session of a name, and those of the one that ended last. */
+/** The labels of an instance's current session, and those of its last ended one. */
 export const readJoinedLabels = (store: StoreReader, path: string): Record<string, string>[] =>
   (['instance', 'lastword'] as const)
     .flatMap((kind) => readRecord(store, DEFAULT_NAMESPACE, kind, path)?.record.identity ?? [])

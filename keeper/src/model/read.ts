@@ -21,7 +21,7 @@ export interface Stored<R> {
   readonly modRevision: number
 }
 
-/** Of a range request: all that is in the range, as it is now. */
+/** Defaults of a range request: no limit, at the current revision. */
 export const everything = { limit: 0, revision: 0, keysOnly: false, countOnly: false } as const
 
 /** One system record with its revision; undefined if there is none. */
@@ -83,7 +83,7 @@ export const readConfigs = (store: StoreReader, namespace: string): Stored<Confi
 export const readInstances = (store: StoreReader, namespace: string): InstanceRecord[] =>
   readRecords(store, namespace, 'instance').map(({ record }) => record)
 
-/** The members that have said that they do not understand a cluster version. */
+/** The members whose records show that they do not support cluster version `since`. */
 export const readOlderMembers = (store: StoreReader, since: number): string[] =>
   readRecords(store, DEFAULT_NAMESPACE, 'member').flatMap(({ record: { name, version, format, wanted } }) =>
     wanted !== 'removed' && version !== '' && format < since ? [name] : [],

@@ -1,6 +1,6 @@
 /**
- * The system keyspace's records: keys, kinds, and their JSON. Everything a keeper remembers beyond the users' own
- * keys is one of these; their shapes stand here and in `records/`.
+ * The records of the system keyspace: their keys, kinds and JSON. All of a keeper's state except the users' own keys is
+ * such a record. The types are here and in `records/`.
  * Keys begin with `/<namespace>/`; values are JSON with a format version `v`.
  */
 
@@ -37,13 +37,13 @@ import type { AbilityRecord, PinRecord, TrialRecord } from './records/placing.js
 import type { ProblemRecord } from './records/problem.js'
 import type { FinalStateRecord, InstanceRecord, SessionRecord } from './records/process.js'
 import type { RequestRecord } from './records/request.js'
+import type { RolloutRecord } from './records/rollout.js'
 import type { RetiredRecord, SecretRecord } from './records/secret.js'
 import type { TreeMoveRecord } from './records/tree-move.js'
-import type { RolloutRecord } from './rollout/record.js'
 
 export const DEFAULT_NAMESPACE = 'default'
 
-/** What a timeline tells of: change sets, names and sources, secrets, processes, keepers, problems; a gap in it. */
+/** The kinds of timeline entries. `gap` marks missing entries. */
 export const timelineKinds = [
   ...(['published', 'refused', 'parked', 'rejected', 'superseded', 'expired', 'rollout'] as const),
   ...(['held', 'released', 'takeover', 'source', 'secret', 'token'] as const),
@@ -62,7 +62,7 @@ export interface TimelineEntry {
   readonly author?: string
   readonly reason?: string
   readonly source?: string
-  /** Configs, instances or members that it is about: the first of them. */
+  /** The first of the configs, instances or members that it is about. */
   readonly names?: readonly string[]
   /** The role or config that a client must be allowed to read to see the entry. Absent: all of `names`. */
   readonly about?: string
@@ -78,28 +78,28 @@ export interface EventRecord {
 }
 
 /**
- * `/<ns>/member/<id>`, in the default namespace: one keeper of the cluster. `member add` writes it, and the
- * member keeps it current. It stays when the member is removed, so that the member can be told.
+ * `/<ns>/member/<id>`, in the default namespace: one keeper of the cluster. `member add` writes it, and the member
+ * keeps it current. It stays after a removal, so that the removed member can be notified.
  */
 export interface MemberRecord {
   readonly v: 1
   readonly id: number
   readonly name: string
-  /** Random name of its data folder; empty until somebody joined under the name. */
+  /** The random id of its data folder; empty until a keeper has joined under the name. */
   readonly folder: string
   /** Where the other members reach it, `host:port`. */
   readonly peer: string
-  /** Where clients reach it; empty until it has said so. */
+  /** Where clients reach it; empty until it has announced itself. */
   readonly clients: readonly string[]
-  /** Of its binary; empty until it has said so. */
+  /** The version of its binary; empty until it has announced itself. */
   readonly version: string
   /** The newest cluster version that it understands. */
   readonly format: number
-  /** Bits of what it knows beside that. */
+  /** Bit flags of further features that it supports. */
   readonly features: number
-  /** How it was started; absent until it has said so, and where its program says no such thing. */
+  /** Its startup settings; absent until it has announced itself, and for older versions. */
   readonly settings?: MemberSettings
-  /** What it is to be, committed before the effect; absent for the founders. */
+  /** Its desired state, committed before the Raft configuration changes. Absent for the founders. */
   readonly wanted?: 'learner' | 'voter' | 'removed'
 }
 
@@ -170,7 +170,7 @@ export function recordPath(key: Uint8Array): { namespace: string; kind: string; 
 export const encodeRecord = <K extends RecordKind>(_kind: K, record: RecordTypes[K]): Uint8Array =>
   encodeText(JSON.stringify(record))
 
-/** Throws E_CORRUPT for what is no record, E_DATA_VERSION for a newer one. */
+/** Throws E_CORRUPT for invalid JSON, E_DATA_VERSION for a newer format. */
 export function decodeRecord<K extends RecordKind>(kind: K, bytes: Uint8Array): RecordTypes[K] {
   let record: RecordTypes[K]
   try {

@@ -1,4 +1,4 @@
-/** What a role file says, with the defaults. This is its only decoder. */
+/** The only decoder of role files. It fills in the defaults. */
 
 import type { Program } from '@keeper/agent'
 import { decodeText } from '../base/codec.js'
@@ -24,7 +24,7 @@ export type RolloutStep = number | string
 export interface Schedule {
   readonly cron: string
   readonly timeZone: string
-  /** Of each attempt. */
+  /** The timeout of each attempt. */
   readonly timeoutMs?: number | undefined
   /** Undefined: until the next firing. */
   readonly retries?: number | undefined
@@ -37,9 +37,9 @@ export interface DeploySpec {
   readonly hosts: Readonly<Record<string, string | number | boolean>>
   readonly apart: readonly string[]
   readonly hostLostMs: number
-  /** An agent restarts a process that has been unhealthy so long; undefined: never. */
+  /** An agent restarts a process that has been unhealthy for this long; undefined means never. */
   readonly restartAfterMs: number | undefined
-  /** As written. `program.env` has its effect. */
+  /** As written in the file. It takes effect through `program.env`. */
   readonly stacks?: boolean
   /** Set for a job. */
   readonly schedule: Schedule | undefined
@@ -53,11 +53,11 @@ export interface RoleSpec {
   readonly stated: { readonly startMs: number; readonly drainMs: number; readonly stopMs: number }
   readonly startMs: number
   readonly stopMs: number
-  /** How many processes may be missing; at least 1. */
+  /** The restart budget: how many processes may be missing; at least 1. */
   readonly away: number
   /** Share of the processes that are profiled at a time; undefined: one process. */
   readonly profileShare: number | undefined
-  /** Without it only a new program goes by steps. */
+  /** Does the file have `rollout`? Without it, only a new program is rolled out in steps. */
   readonly hasRollout: boolean
   readonly steps: readonly RolloutStep[]
   readonly watchMs: number
@@ -72,7 +72,7 @@ export const roleDefaults = {
   watchMs: 600_000,
 } as const
 
-/** As the schema lets it through. A file from before role files had a schema may hold anything. */
+/** The JSON of a role file. A file from before role files had a schema may hold anything. */
 interface RoleFile {
   readonly slots?: unknown
   readonly whenCutOff?: unknown
@@ -121,7 +121,7 @@ function specOf(file: RoleFile): RoleSpec {
 function deployOf({ deploy }: RoleFile): DeploySpec | undefined {
   if (!deploy || !Array.isArray(deploy.command)) return undefined
   const { count = 1, place, restartAfter, at, timeZone = 'UTC', timeout, retries, data, stacks, ...program } = deploy
-  // As a variable it needs no new agent.
+  // `stacks` is passed as an environment variable, so that older agents support it.
   const env = stacks === true && { env: { ...program.env, KEEPER_STACKS: 'on' } }
   const version = program.version !== undefined && { version: String(program.version) }
   return {
@@ -138,7 +138,7 @@ function deployOf({ deploy }: RoleFile): DeploySpec | undefined {
 
 const withoutFile = specOf({})
 
-/** By the hash of the file's value. Each report of a process asks for its role. */
+/** Cache by the hash of the file's value, because every report of a process reads its role. */
 const decoded = new Map<string, RoleSpec>()
 
 /** What one revision of a role file says; the defaults for a file that is absent or removed. */

@@ -4,9 +4,10 @@ import { KeeperError } from '../base/errors.js'
 import { limits } from '../base/limits.js'
 import type { StoreReader } from '../store/types.js'
 import { matches } from './audience.js'
+import { readPlaced } from './placements.js'
 import { roleOf } from './process.js'
 import { readRecords } from './read.js'
-import { AGENT_ROLE, readPlaced } from './records/deploy.js'
+import { AGENT_ROLE } from './records/deploy.js'
 import type { InstanceRecord } from './records/process.js'
 import { labelsOf } from './records/process.js'
 import { DEFAULT_NAMESPACE } from './records.js'
@@ -16,15 +17,15 @@ type Labels = Readonly<Record<string, string>>
 /** The processes that have all these labels. Cluster, role and instance are labels, too. */
 export interface ProcessSelector {
   readonly labels: Labels
-  /** Set for a role or a full name: it also stands for processes that come later. */
+  /** Set for a role or a full instance path, which also covers processes that join later. */
   readonly path?: string
-  /** An agent has the labels of its host, but `zone=bj` means the processes there. */
+  /** Whether agents can match. An agent has the labels of its host, but `zone=bj` means the processes there. */
   readonly withAgents: boolean
 }
 
 /**
- * `zone=bj, rack=7` → labels. A value runs from the first `=` to the next comma. Throws E_INVALID_ARGUMENT, whose message
- * begins with `what`.
+ * `zone=bj, rack=7` → labels. A value runs from the first `=` to the next comma. Throws E_INVALID_ARGUMENT, whose
+ * message begins with `what`.
  */
 export function parseLabels(what: string, text: string): Record<string, string> {
   const pairs = text.split(',').map((pair): [string, string] => {
@@ -42,7 +43,7 @@ export function parseSelector(target: string | Labels): ProcessSelector {
   if (typeof target !== 'string') return byLabels(target)
   if (target.includes('=')) return byLabels(parseLabels('target', target))
   const parts = target.split('/')
-  if (parts.length > 3 || parts.includes('')) throw wrong(target)
+  if (parts.length > 3 || parts.includes('')) throw invalidTarget(target)
   if (parts.length === 1) return { labels: { instance: target }, withAgents: true }
   return { labels: labelsOfPath(target), path: target, withAgents: true }
 }
@@ -56,7 +57,7 @@ export function labelsOfPath(path: string): Labels {
 /** `role=push/room` names the cluster, too, as a role does everywhere else. */
 function byLabels(given: Labels): ProcessSelector {
   const values = Object.values(given)
-  if (values.length === 0 || values.some((value) => typeof value !== 'string')) throw wrong(given)
+  if (values.length === 0 || values.some((value) => typeof value !== 'string')) throw invalidTarget(given)
   const [role, instance] = [given.role, given.instance].map((name) => (name?.includes('/') ? labelsOfPath(name) : {}))
   const labels = { ...given, ...role, ...instance }
   return { labels, withAgents: labels.role === 'agent' || labels.cluster === '_keeper' }
@@ -74,20 +75,20 @@ export function selectLive(store: StoreReader, target: string | Labels): { path:
   )
 }
 
-/** The deployed names that a target names, running or not. Throws as `parseSelector`. */
+/** The deployed instances that a target selects, running or not. Throws as `parseSelector`. */
 export function selectPlaced(store: StoreReader, target: string | Labels): string[] {
   const selector = parseSelector(target)
   return readPlaced(store).flatMap(({ path, labels }) => (selects(selector, labels) ? [path] : []))
 }
 
-/** The names of both. */
+/** The paths of the live and the deployed instances that a target selects. */
 export const selectPaths = (store: StoreReader, target: string | Labels): string[] => [
   ...new Set([...selectLive(store, target).map(({ path }) => path), ...selectPlaced(store, target)]),
 ]
 
 const invalid = (message: string): KeeperError => new KeeperError('E_INVALID_ARGUMENT', message)
 
-const wrong = (target: string | Labels): KeeperError =>
+const invalidTarget = (target: string | Labels): KeeperError =>
   invalid(
     `target ${JSON.stringify(target)}: expected a role (push/room), an instance (room-7) or labels (role=room,zone=bj)`,
   )

@@ -1,4 +1,4 @@
-/** Has a process settled after a change? This adds the time of the change to its health. `--wait` asks here. */
+/** Decides for `--wait` whether a process has settled after a change, from its health and the time of the change. */
 
 import type { Program } from '@keeper/agent'
 import { limits } from '../base/limits.js'
@@ -6,7 +6,7 @@ import type { Health, Moment } from './health.js'
 import { currentRun, keysTrialOf, type Process } from './process.js'
 
 export interface Settling {
-  /** `broken`: unhealthy with the change. `skipped`: nobody waits for it. `coming`: it may still settle. */
+  /** `broken`: unhealthy with the change. `skipped`: not waited for. `coming`: it may still settle. */
   readonly is: 'settled' | 'coming' | 'broken' | 'skipped'
   /** For people: its health, or `not yet`, `rejected`, `scheduled`, or `outdated` while it runs the old program. */
   readonly state: string
@@ -20,7 +20,7 @@ export interface SinceChange extends Moment {
   readonly appliedMs: number
   /** The process has not been restarted for the change yet. */
   readonly isOutdated: boolean
-  /** Of the role file, if the change includes that. */
+  /** The program of the role file, if the change includes that file. */
   readonly program?: Program | undefined
   /** Its host has no agent that reports. */
   readonly isHostAway: boolean
@@ -45,14 +45,14 @@ export function settlingOf(process: Process, health: Health, change: SinceChange
   // A program with the SDK is healthy from its join on, and may exit at its first config.
   const isNew = change.nowMs - (currentRun(process)?.sinceWallMs ?? 0) < limits.waitSteadyMs
   if (isNew) return { is: 'coming', state: 'starting', reason: 'it has just come up' }
-  const mayDieOfIt = placement !== undefined && change.nowMs - change.appliedMs < limits.waitSteadyMs
-  return mayDieOfIt ? { is: 'coming', state: 'not yet', reason: 'it has just applied the change' } : as('settled')
+  const mayStillCrash = placement !== undefined && change.nowMs - change.appliedMs < limits.waitSteadyMs
+  return mayStillCrash ? { is: 'coming', state: 'not yet', reason: 'it has just applied the change' } : as('settled')
 }
 
 function whyUndecided(process: Process, { cause }: Health, { appliedMs }: SinceChange): string {
   if (cause === 'hung') return 'it hangs, and takes the change only by a restart'
-  const isOnTrial = cause === 'crashing' && appliedMs > 0 && currentRun(process)?.state === 'running'
-  return isOnTrial ? 'it has the change, and has not stayed up long enough yet' : 'the change may still cure it'
+  const isUnproven = cause === 'crashing' && appliedMs > 0 && currentRun(process)?.state === 'running'
+  return isUnproven ? 'it has the change, and has not stayed up long enough yet' : 'the change may still cure it'
 }
 
 /** With an agent that reports, `unknown` lasts only until the process is back or counts as hung. */
@@ -61,7 +61,7 @@ function staysUnknown({ sinceMs }: Health, { nowMs, ledSinceMs, isHostAway }: Si
   return sinceMs > 0 && nowMs - Math.max(sinceMs, ledSinceMs) > limits.sessionTtlMs + limits.hungAfterMs
 }
 
-/** The change may be the cure, so only evidence from after it counts. All times are by a keeper's clock. */
+/** The change may be the fix, so only evidence from after it counts. All times are by a keeper's clock. */
 function failsWithChange(process: Process, { cause }: Health, change: SinceChange): boolean {
   const { nowMs, reachedMs, isOutdated } = change
   const { placement, live } = process

@@ -33,8 +33,8 @@ export const qualifierOf = (name: string): string | undefined =>
   isOwnFile(name) ? QUALIFIER.exec(name)?.[1]?.replace(/%(?:25|2F|40|23)/g, decodeURIComponent) : undefined
 
 /**
- * The first segment of a name. A role file belongs to the cluster that it speaks of. Each other file below `_keeper/`
- * is its own prefix. A qualified name has its source in the prefix: `_shared@billing`.
+ * The prefix that decides ownership: the first segment of a name. A role file has the prefix of its cluster. Each other
+ * file below `_keeper/` is its own prefix. A qualified name has its source in the prefix: `_shared@billing`.
  */
 export function prefixOf(name: string): string {
   const [first = name, second, third] = name.split('/', 3)
@@ -47,7 +47,7 @@ export const prefixesOf = (record: Pick<SourceRecord, 'published'>): readonly st
   ...new Set(Object.keys(record.published).map(prefixOf)),
 ]
 
-/** The part of one namespace that tells the source of a name. */
+/** The reads that are needed to find the source of a name. */
 export interface SourcesView {
   /** The source that publishes below a prefix. */
   ownerOf(prefix: string): string | undefined
@@ -63,7 +63,7 @@ const interventions: ReadonlySet<string> = new Set(['undo', 'rollback', 'edit'])
 function lastPublisherOf(view: SourcesView, name: string): string | undefined {
   for (const revision of view.historyRevisions(name).toReversed()) {
     const entry = view.historyAt(name, revision)
-    // The history has the commit behind the source.
+    // The history appends ` @ commit` to the source.
     if (entry && !interventions.has(entry.action)) return entry.source.replace(/ @ [^ ]+$/, '')
   }
   return undefined

@@ -28,13 +28,13 @@ export const unchanged = (key: Uint8Array, read: { readonly modRevision: number 
   operand: read?.modRevision ?? 0,
 })
 
-/** The operations and conditions of one atomic step, gathered. */
+/** Collects the operations and compares of one transaction. */
 export class Writes {
   readonly puts: Put[] = []
   readonly deletes: Delete[] = []
   readonly compares: Compare[] = []
-  readonly #told: TimelineEntry[] = []
-  #toldAt = -1
+  readonly #timelineEntries: TimelineEntry[] = []
+  #timelinePutIndex = -1
 
   put<K extends RecordKind>(key: Uint8Array, kind: K, record: RecordTypes[K], revisionSuffix = false): void {
     this.puts.push({ ...putOf(key, encodeRecord(kind, record)), revisionSuffix })
@@ -45,13 +45,13 @@ export class Writes {
     this.puts.push(putOf(key, encodeRecord(kind, record), lease))
   }
 
-  /** What the timeline shall say of the step; all that is told of one step is one record, of one namespace. */
+  /** Adds timeline entries. All entries of a transaction form one record, in one namespace. */
   tell(namespace: string, wallMs: number, ...entries: readonly TimelineEntry[]): void {
-    this.#told.push(...entries.map(shortEntry))
-    if (this.#told.length === 0) return
-    const at = this.#toldAt < 0 ? this.puts.length : this.#toldAt
-    this.#toldAt = at
-    const value = encodeRecord('event', { v: 1, wallMs, entries: this.#told })
+    this.#timelineEntries.push(...entries.map(shortEntry))
+    if (this.#timelineEntries.length === 0) return
+    const at = this.#timelinePutIndex < 0 ? this.puts.length : this.#timelinePutIndex
+    this.#timelinePutIndex = at
+    const value = encodeRecord('event', { v: 1, wallMs, entries: this.#timelineEntries })
     this.puts[at] = { ...putOf(recordKey(namespace, 'event', ''), value), revisionSuffix: true }
   }
 
@@ -59,7 +59,7 @@ export class Writes {
     this.deletes.push({ kind: 'delete', key, prevKv: false })
   }
 
-  /** Keeps the answer of a request. The step happens only if the request was not carried out before. */
+  /** Stores the result of a request. The transaction fails if the request was executed before. */
   answer(
     namespace: string,
     wallMs: number,
@@ -75,18 +75,18 @@ export class Writes {
     this.deletes.push({ kind: 'delete', key, rangeEnd, prevKv: false })
   }
 
-  /** The step happens only if the key is still as it was read (`undefined`: not there). */
+  /** The transaction fails unless the key is still as it was read (`undefined`: absent). */
   expect(key: Uint8Array, read: Stored<unknown> | undefined): void {
     this.compares.push(unchanged(key, read))
   }
 
-  /** The step happens only if nothing in the range was written after `revision`. */
+  /** The transaction fails if anything in the range was written after `revision`. */
   expectUnwritten(range: { key: Uint8Array; rangeEnd: Uint8Array }, revision: number): void {
     this.compares.push({ target: 'modRevision', ...range, comparison: 'less', operand: revision + 1 })
   }
 }
 
-/** Cut to what a timeline needs. */
+/** Truncates an entry to the timeline's limits. */
 export const shortEntry = (entry: TimelineEntry): TimelineEntry => ({
   ...entry,
   text: cut(oneLine(entry.text)),

@@ -7,7 +7,7 @@ import type { Publisher } from './publish/publisher.js'
 import type { ConfigPush } from './push/config-push.js'
 import type { SourceState } from './types.js'
 
-/** What the services and routes of configs work with. */
+/** The dependencies of the config services and HTTP routes. */
 export interface ConfigContext extends Platform {
   readonly hub: Pick<SessionHub, 'clusterInstances' | 'nameOf'>
   readonly push: Pick<ConfigPush, 'cluster' | 'readers' | 'maskOf'>

@@ -1,4 +1,4 @@
-/** What the command line and the console do with the files of a live config before they send an edit. */
+/** Helpers with which the command line and the console edit the files of a live config. */
 
 import { KeeperError } from '../../base/errors.js'
 import { roleFileName } from '../../model/role.js'
@@ -11,7 +11,7 @@ import type { SourceFile } from './compile/types.js'
 
 const invalid = (message: string): KeeperError => new KeeperError('E_INVALID_ARGUMENT', message)
 
-/** The file with the config's own name, which the others are laid over. */
+/** Finds the config's base file, as opposed to its overlays and schema. */
 export function baseOf<File extends SourceFile>(name: string, files: readonly File[]): File | undefined {
   const stem = plainName(name)
   const isBase = ({ path }: File) =>

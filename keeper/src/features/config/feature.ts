@@ -45,6 +45,7 @@ export interface ConfigFeatureOptions extends WatchedOptions, Pick<SweeperOption
   readonly compiler?: TreeCompiler | undefined
   readonly onRefused: NonNullable<ConfigPushOptions['onRefused']>
   readonly checkChange?: CheckChange | undefined
+  /** Warnings about a change set that need an asynchronous check. */
   readonly surveyChange?: SurveyChange | undefined
   readonly unbridged?: ConfigContext['unbridged']
   readonly sealingKeys?: SealingKeys | undefined
@@ -56,21 +57,21 @@ export interface ConfigFeatureOptions extends WatchedOptions, Pick<SweeperOption
 
 export interface ConfigFeature extends Feature {
   status(namespace: string): ConfigStatus
-  /** What this member knows of the processes: which config each runs. */
+  /** Which value of each config the processes run, as far as this member knows. */
   readonly ledger: ConfigPush['ledger']
   readonly onLedgerChange: ConfigPush['onLedgerChange']
   readonly forRollouts: RolloutConfigs
-  /** A text of a role file with its secrets. Throws E_SECRET_UNKNOWN, E_SECRET_KEY, E_CORRUPT. */
+  /** Fills the secrets into a string of a role file. Throws E_SECRET_UNKNOWN, E_SECRET_KEY, E_CORRUPT. */
   fillSecrets(text: string): string
   readonly masks: ProcessSecrets
-  /** Of `cluster/role/instance`, with the labels of its session if it has one. */
+  /** The secret mask for the process at `cluster/role/instance`, by the labels of its session if it has one. */
   maskOfProcess(path: string): Masking
   readonly forProblems: Pick<ProblemSources, 'unapplied' | 'sessionsOf' | 'readerRows' | 'canUndo'>
   /** The directory that this member watches, if it has one. */
   watched(): readonly SourceState[]
-  /** Each change set published through this member. Returns how to stop it. */
+  /** Listens for change sets published through this member. Returns the unsubscribe function. */
   onPublished(listener: (published: Published) => void): () => void
-  /** Each tree of the watched directory, and what became of it. Returns how to stop it. */
+  /** Listens for the outcome of each tree of the watched directory. Returns the unsubscribe function. */
   onOutcome(listener: (outcome: SourceOutcome) => void): () => void
   /** Resolves once the watched directory was published, refused or left to another member; at once without one. */
   readonly firstOutcome: Promise<void>
@@ -82,7 +83,7 @@ export function configFeature(platform: Platform, options: ConfigFeatureOptions)
   const outcomes = new Listeners<[outcome: SourceOutcome]>()
   const labels = hereLabels(options.labels ?? {})
   const compiler = new CompileWorker({ labels })
-  // The watched directory has its own, because an `apply` of other files would replace what is compiled.
+  // The watched directory has its own compiler, because an `apply` of other files would replace the cached results.
   const watchedCompiler = new CompileWorker({ labels, cacheFile: join(options.dataDir, 'compiled.cache') })
   const { hub, sealingKeys, onRefused, refusedHere, checkChange, surveyChange } = options
   const push = new ConfigPush({ ...platform, hub, onRefused, ...(sealingKeys && { sealingKeys }) })
@@ -174,17 +175,17 @@ interface WatchedOptions {
   readonly maxAffected?: number
 }
 
-interface SourceParts extends Platform {
+interface SourceDeps extends Platform {
   readonly publisher: Publisher
   readonly compiler: CompileWorker
   readonly outcomes: Listeners<[outcome: SourceOutcome]>
 }
 
 /** The source for the directory that this keeper watches; undefined without one. */
-function watchedSource(parts: SourceParts, options: WatchedOptions): DirectorySource | undefined {
+function watchedSource(deps: SourceDeps, options: WatchedOptions): DirectorySource | undefined {
   const directory = options.configDir
   if (directory === undefined) return undefined
-  const { publisher, compiler, clock, logger, outcomes, member } = parts
+  const { publisher, compiler, clock, logger, outcomes, member } = deps
   const namespace = DEFAULT_NAMESPACE
   const source = options.configSource ?? `dir:${resolve(directory)}`
   return new DirectorySource({
@@ -202,7 +203,7 @@ function watchedSource(parts: SourceParts, options: WatchedOptions): DirectorySo
     watch: (dir, given) => watchTree(dir, { ...given, pollMs: options.configPollMs }),
     commitOf: gitCommitOf,
     records: (listener) => watchRecords(member, namespace, ['hold', 'pending', 'source', 'member'], listener),
-    lease: (onChange) => new PublisherLease({ ...parts, source, directory: resolve(directory), onChange }),
+    lease: (onChange) => new PublisherLease({ ...deps, source, directory: resolve(directory), onChange }),
     onOutcome: (outcome) => outcomes.call(outcome),
   })
 }

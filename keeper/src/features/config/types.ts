@@ -1,4 +1,4 @@
-/** What the publisher takes and gives. Other features may import this file. */
+/** The publisher's request and result types. Other features may import this file. */
 
 import type { StatusResponse } from '@keeper/proto'
 import type { KeeperError } from '../../base/errors.js'
@@ -15,7 +15,7 @@ import type {
   Verdict,
 } from '../../model/records/config.js'
 import type { ClientRequest } from '../../model/records/request.js'
-import type { RoleRollout } from '../../model/rollout/record.js'
+import type { RoleRollout } from '../../model/records/rollout.js'
 import type { Draft, StagingView } from '../../model/rollout/staging.js'
 import type { Rights } from '../../session/rights.js'
 import type { LedgerEntry } from '../../session/types.js'
@@ -49,13 +49,13 @@ export interface PublishView extends StagingView {
   pending(): readonly Stored<PendingRecord>[]
   /** All of them, removed ones too. */
   configs(): readonly Stored<ConfigRecord>[]
-  /** Newest first, at most so many. */
+  /** The newest change sets, newest first. */
   changeSets(limit: number): readonly Stored<ChangeSetRecord>[]
-  /** The oldest change set records' revisions, as many as there are too many (a few at a time). */
+  /** The revisions of the oldest change set records beyond the retention limit, a few at a time. */
   surplusChangeSets(): readonly number[]
   /** Blobs about to be deleted: no change set may name them. */
   doomed(): Doomed
-  /** As of the store. */
+  /** See `StoreReader.blobPieces`. */
   blobPieces(hash: string): readonly BlobPiece[]
   hasBlob(hash: string): boolean
   /** 0 for none. */
@@ -81,7 +81,7 @@ export interface ConfigDelta {
   readonly kind: 'added' | 'changed' | 'removed'
   /** Revision of the record before; 0 when there was none. */
   readonly fromRevision: number
-  /** Of the base value, at most `limits.deltaPathsMax`. */
+  /** The changes of the base value, at most `limits.deltaPathsMax`. */
   readonly paths: readonly PathDelta[]
   /** Live processes whose value changes. */
   readonly reaches: number
@@ -101,20 +101,20 @@ export interface PublishOptions {
   readonly changeSet: string
   /** Milliseconds since the Unix epoch. */
   readonly wallMs: number
-  /** Of the files; empty where there is none. */
+  /** The commit of the files; empty outside a repository. */
   readonly gitCommit: string
   readonly spreadMs?: number
-  /** Id of the change set that this one takes back. */
+  /** The id of the change set that this one undoes. */
   readonly undoes?: string
-  /** Where the folder lies, `host:/path`; absent: a stale one is not recognized. */
+  /** The folder's location, `host:/path`. Without it, a stale folder is not detected. */
   readonly place?: string
-  /** Above it the change set is parked; absent: nothing parks it. */
+  /** Above this limit the change set is parked. Absent means no limit. */
   readonly affected?: AffectedLimit
-  /** Who owned what when the request came: a takeover is from them. */
+  /** The owners when the request arrived. A takeover takes only from them. */
   readonly seen?: Owners
-  /** Of a parked change set. */
+  /** The approval, if the change set was parked. */
   readonly approved?: Verdict
-  /** It was approved while it waited for a rollout: it reaches everybody at once, beside that rollout. */
+  /** It was approved while it waited for a rollout, so it reaches all processes at once while that rollout runs. */
   readonly beside?: boolean
 }
 
@@ -123,7 +123,7 @@ export interface PlannedName {
   readonly name: string
   /** Revision of the record before; 0 when there was none. */
   readonly fromRevision: number
-  /** Of the record after; empty when it is removed. */
+  /** The digest of the new record; empty for a removal. */
   readonly digest: string
 }
 
@@ -132,50 +132,53 @@ export interface HeldName extends Omit<HoldRecord, 'v'> {
   readonly name: string
 }
 
-/** One atomic step, ready for the log; nothing in it but `problems` when there are any. */
+/** The transaction of a change set. It must not be proposed if it has `problems`. */
 export interface ChangeSetPlan {
   readonly puts: readonly Extract<Operation, { kind: 'put' }>[]
   readonly deletes: readonly Extract<Operation, { kind: 'delete' }>[]
   readonly compares: readonly Compare[]
   readonly deltas: readonly ConfigDelta[]
-  /** The configs as they shall be, each beside what it was. */
+  /** The new config records, each with the record that it replaces. */
   readonly drafts: readonly Draft[]
-  /** Names that are left as they are: everything else goes on. */
+  /** Held configs, which are skipped while the rest is published. */
   readonly held: readonly HeldName[]
-  /** Of a change set that begins by itself later: the held configs, which may come with it then. */
+  /** For a parked change set that resumes automatically: the held configs, which may be published with it then. */
   readonly heldDrafts?: readonly Draft[]
   /** Why the change set must be parked; none: it may be proposed. */
   readonly guards: readonly Guard[]
-  /** Of a rollback, an undo or an edit. */
+  /** Set for a rollback, an undo or an edit. */
   readonly intervention?: ParkedIntervention
   /** The roles that get it step by step. */
   readonly rollouts?: readonly RoleRollout[]
   /** The plan would differ if the view had its `readers`. */
   readonly wantsReaders?: boolean
-  /** Blobs to write before the step. */
+  /** The hashes of blobs to write before the transaction. */
   readonly blobsNeeded: readonly string[]
-  /** Those of them that the plan has made itself. */
+  /** The needed blobs that the plan created itself. */
   readonly blobs?: ReadonlyMap<string, Uint8Array>
-  /** Why it is refused: E_INVALID_CONFIG, E_NOT_OWNER, E_TAKEN_OVER, E_STALE_SOURCE, E_TOO_LARGE; empty when it may be proposed. */
+  /**
+   * Why it is refused: E_INVALID_CONFIG, E_NOT_OWNER, E_TAKEN_OVER, E_STALE_SOURCE, E_TOO_LARGE; empty when it may be
+   * proposed.
+   */
   readonly problems: readonly KeeperError[]
 }
 
-/** What every request for a change says. */
+/** The fields of every change request. */
 export interface ChangeRequest {
   readonly namespace?: string
   readonly author: string
   readonly reason: string
   /** Plan and compare only; nothing is written. */
   readonly dryRun?: boolean
-  /** Processes take the change set up within this time, evenly, each at a moment of its own. */
+  /** Staggers the delivery to processes evenly over this time. */
   readonly spreadMs?: number
   /** Above it the change set is parked. */
   readonly affected?: AffectedLimit
-  /** Who asks, for the log. */
+  /** The client's principal, for the Raft log. */
   readonly principal?: string
-  /** Of the client; absent when the keeper itself asks. */
+  /** The client's rights; absent for the keeper's own requests. */
   readonly rights?: Rights
-  /** Repeated, it gets the first answer and changes nothing. */
+  /** The request id. A retry gets the first result and changes nothing. */
   readonly request?: ClientRequest
 }
 
@@ -190,9 +193,9 @@ export interface PublishRequest extends ChangeRequest {
   /** E_TYPE_CHANGED when a value without a schema would get another type. */
   readonly refuseTypeChanges?: boolean
   readonly gitCommit?: string
-  /** Where the folder lies, `host:/path`. */
+  /** The folder's location, `host:/path`. */
   readonly place?: string
-  /** Who owned what when the request came; read when it is published, if absent. */
+  /** The owners when the request arrived. If absent, they are read at publish time. */
   readonly seen?: Owners
   /** Compiles the same files again, after a conflict. */
   readonly recompile?: () => Promise<CompileOutput>
@@ -210,7 +213,7 @@ export interface RollbackRequest extends ChangeRequest {
 }
 
 export interface UndoRequest extends ChangeRequest {
-  /** Its id, the beginning of it, or `r12`; empty: the newest that was not taken back. */
+  /** An id, an id prefix, or a revision such as `r12`. Empty means the newest that was not undone. */
   readonly changeSet: string
 }
 
@@ -218,7 +221,7 @@ export interface EditRequest extends ChangeRequest {
   readonly name: string
   /** New texts of some of the config's files, or of further overlays of it. */
   readonly files: readonly SourceFile[]
-  /** Of the config whose text was edited. */
+  /** The revision of the config that the editor read. */
   readonly baseRevision: number
   readonly compile: (tree: SourceTree) => Promise<CompileOutput>
   /** Gets the result of each attempt, with the diagnostics that the client may read. */
@@ -237,7 +240,7 @@ export interface ReleaseRequest {
 /** The decision on a parked change set. */
 export interface VerdictRequest {
   readonly namespace?: string
-  /** Or how it begins. */
+  /** An id or an id prefix. */
   readonly id: string
   readonly author: string
   readonly reason: string
@@ -249,24 +252,24 @@ export interface VerdictRequest {
 export interface PublishResult {
   /** False when there was nothing to do (or the run was dry). */
   readonly changed: boolean
-  /** Of the change set; without a change the store's present one. */
+  /** The revision of the change set, or the store's current one if nothing changed. */
   readonly revision: number
   /** Empty when nothing changed. */
   readonly changeSet: string
   readonly deltas: readonly ConfigDelta[]
   /** Warnings and notes of the compile. */
   readonly diagnostics: readonly Diagnostic[]
-  /** Names whose change was refused, for they are held; everything else went on. */
+  /** Held configs, which were skipped while the rest was published. */
   readonly held?: readonly HeldName[]
-  /** Nothing moved: it waits for approval. Of a dry run without an id. */
+  /** Set if the change set was parked instead of published. In a dry run, `id` is empty. */
   readonly parked?: { readonly id: string; readonly guards: readonly Guard[] }
   /** The roles that get it step by step. */
   readonly rollouts?: readonly RoleRollout[]
 }
 
-/** What the leader needs of configs to carry rollouts out. */
+/** The config operations that the rollout controller needs. */
 export interface RolloutConfigs {
-  /** Takes a rollout back. Rejects E_NOT_FOUND if it has ended. */
+  /** Reverts a rollout. Rejects E_NOT_FOUND if it has ended. */
   revert(id: string, reason: string, guardedBy: readonly Compare[]): Promise<unknown>
   /** Plans a parked change set again whose wait is over: it is published, parked anew, or rejected with the reason. */
   resume(id: string, guardedBy: readonly Compare[]): Promise<unknown>
@@ -280,7 +283,7 @@ export interface Published {
   readonly by: Pick<PublishOptions, 'source' | 'author' | 'reason' | 'action'>
 }
 
-/** What became of one tree of a watched directory. */
+/** The outcome of one tree of a watched directory. */
 export type SourceOutcome =
   | { readonly kind: 'published'; readonly result: PublishResult; readonly diagnostics: readonly Diagnostic[] }
   | {
@@ -291,7 +294,7 @@ export type SourceOutcome =
     }
   /** Another member publishes for the source. */
   | { readonly kind: 'standby'; readonly reason: string; readonly diagnostics: readonly Diagnostic[] }
-  /** Nothing moved; the last good stays. */
+  /** Nothing was published; the last good configs stay. */
   | { readonly kind: 'refused'; readonly error: KeeperError; readonly diagnostics: readonly Diagnostic[] }
 
 export interface SourceState {
@@ -300,11 +303,11 @@ export interface SourceState {
   readonly namespace: string
   /** Empty when the newest tree is published. */
   readonly lastError: string
-  /** Of the registry; empty like `lastError`. */
+  /** The code of `lastError`; empty if there is none. */
   readonly lastErrorCode: string
-  /** Who publishes instead of this member; empty when it does. */
+  /** Says which member publishes instead of this one; empty if this one does. */
   readonly waitsFor: string
-  /** Names of the newest tree that are left as they are, for they are held. */
+  /** Configs of the newest tree that were skipped because they are held. */
   readonly held: readonly string[]
   readonly diagnostics: readonly Diagnostic[]
   readonly lastPublishedRevision: number

@@ -1,6 +1,6 @@
 /**
- * The whole answer of a transaction that a client sent again. The store remembers a large result without its
- * key-values; they are read from the history.
+ * Rebuilds the full result of a retried transaction. The store keeps a large result without its key-values, so they
+ * are read from the history.
  */
 
 import { KeeperError } from '../../base/errors.js'
@@ -20,7 +20,7 @@ type Reader = Pick<StoreReader, 'rangeAt'>
 
 const everything = { limit: 0, keysOnly: false, countOnly: false } as const
 
-/** Rejects E_REQUEST_FORGOTTEN when the history does not give the answer any more. */
+/** Rejects E_REQUEST_FORGOTTEN if the result cannot be rebuilt from the history. */
 export async function wholeResults(
   store: Reader,
   txn: Txn,
@@ -41,23 +41,23 @@ export async function wholeResults(
   return whole
 }
 
-interface Place {
+interface OperationInTxn {
   readonly operation: Operation
   readonly at: number
   readonly operations: readonly Operation[]
   readonly revision: number
 }
 
-async function wholeResult(store: Reader, place: Place, result: OperationResult): Promise<OperationResult> {
-  const { operation, revision } = place
+async function wholeResult(store: Reader, position: OperationInTxn, result: OperationResult): Promise<OperationResult> {
+  const { operation, revision } = position
   if (operation.kind === 'put' && result.kind === 'put') {
     if (!operation.prevKv || result.prevKv) return result
-    const [prevKv] = await before(store, revision, operation)
+    const [prevKv] = await keysBefore(store, revision, operation)
     return prevKv ? { kind: 'put', prevKv } : result
   }
   if (operation.kind === 'delete' && result.kind === 'delete') {
     if (!operation.prevKv || result.prevKvs.length === result.deleted) return result
-    const prevKvs = await before(store, revision, operation)
+    const prevKvs = await keysBefore(store, revision, operation)
     if (prevKvs.length !== result.deleted) throw forgotten(revision, 'it deleted some of these keys twice')
     return { ...result, prevKvs }
   }
@@ -65,14 +65,14 @@ async function wholeResult(store: Reader, place: Place, result: OperationResult)
     const { kvs, more, count } = result.result
     const isCut = more && kvs.length === 0 && count > 0 && !operation.range.countOnly
     if (!isCut) return result
-    const found = await store.rangeAt('user', { ...operation.range, revision: revisionRead(place, operation.range) })
+    const found = await store.rangeAt('user', { ...operation.range, revision: revisionRead(position, operation.range) })
     return { kind: 'range', result: { ...found, revision: result.result.revision } }
   }
   return result
 }
 
 /** The keys as they were before the transaction. */
-async function before(
+async function keysBefore(
   store: Reader,
   revision: number,
   { key, rangeEnd }: { readonly key: Uint8Array; readonly rangeEnd?: Uint8Array },
@@ -83,7 +83,7 @@ async function before(
 }
 
 /** The revision at which the range is as this operation saw it. */
-function revisionRead({ at, operations, revision }: Place, range: RangeRequest): number {
+function revisionRead({ at, operations, revision }: OperationInTxn, range: RangeRequest): number {
   if (range.revision > 0) return range.revision
   const touches = (operation: Operation): boolean =>
     (operation.kind === 'put' && contains(keyRange(range), operation.key)) ||

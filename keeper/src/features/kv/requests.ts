@@ -1,4 +1,4 @@
-/** One request for the users' keys, from wherever it came: a unary call, or a session's pipeline. */
+/** Executes requests for user keys, from unary calls and from session pipelines. */
 
 import type {
   LeaseGrantRequest__Output,
@@ -24,8 +24,8 @@ import type { Command, CommandBody, CommandResult, RequestId, Txn } from '../../
 import { wholeResults } from './repeated.js'
 import { rangeFromWire, rangeToWire, txnFromWire, txnToWire } from './wire.js'
 
-/** Who asks, and as which request. */
-export interface Asker {
+/** The client's identity and request id. */
+export interface Requester {
   readonly principal: string
   readonly requestId?: RequestId
   readonly traceparent?: string
@@ -54,22 +54,22 @@ export class KvRequests {
   }
 
   /** Transactions that only read go through the log too: they are rare, and their place among the writes is exact. */
-  async txn(request: TxnRequest__Output, asker: Asker): Promise<{ txn: TxnResponse; revision: number }> {
+  async txn(request: TxnRequest__Output, requester: Requester): Promise<{ txn: TxnResponse; revision: number }> {
     const txn = txnFromWire(request)
     const body: CommandBody = { kind: 'txn', keyspace: 'user', txn }
-    let done = await this.#propose(body, asker)
+    let done = await this.#propose(body, requester)
     while (hasMore(done)) {
-      // the store counts the steps of a request by its id
-      const before = asker.requestId ? 0 : deletedIn(done)
-      done = withDeleted(await this.#propose(body, asker), before)
+      // With a request id, the store sums the deletes of all steps itself.
+      const before = requester.requestId ? 0 : deletedIn(done)
+      done = withDeleted(await this.#propose(body, requester), before)
     }
     return this.#answer(txn, done)
   }
 
-  /** Undefined when a large delete has to go on, which happens in a cluster of version 5 only. */
-  async txnStep(request: TxnRequest__Output, asker: Asker): Promise<Reply | undefined> {
+  /** Undefined if a large delete needs further steps, which happens only at cluster version 5. */
+  async txnStep(request: TxnRequest__Output, requester: Requester): Promise<Reply | undefined> {
     const txn = txnFromWire(request)
-    const done = await this.#propose({ kind: 'txn', keyspace: 'user', txn }, asker)
+    const done = await this.#propose({ kind: 'txn', keyspace: 'user', txn }, requester)
     return hasMore(done) ? undefined : this.#answer(txn, done)
   }
 
@@ -80,24 +80,24 @@ export class KvRequests {
 
   async leaseGrant(
     request: LeaseGrantRequest__Output,
-    asker: Asker,
+    requester: Requester,
   ): Promise<LeaseGrantResponse & { revision: number }> {
     const id = id64('id', request.id)
     const done = await this.#propose(
       { kind: 'leaseGrant', keyspace: 'user', id, ttlSeconds: request.ttlSeconds },
-      asker,
+      requester,
     )
     const [granted] = done.results
     if (granted?.kind !== 'leaseGrant') throw new KeeperError('E_INTERNAL', 'a grant without a lease')
     return { id: granted.id.toString(), ttlSeconds: granted.ttlSeconds, revision: done.revision }
   }
 
-  async leaseRevoke(id: string, asker: Asker): Promise<number> {
-    const done = await this.#propose({ kind: 'leaseRevoke', keyspace: 'user', id: id64('id', id) }, asker)
+  async leaseRevoke(id: string, requester: Requester): Promise<number> {
+    const done = await this.#propose({ kind: 'leaseRevoke', keyspace: 'user', id: id64('id', id) }, requester)
     return done.revision
   }
 
-  /** `ttlSeconds` 0: the lease is no more. */
+  /** A `ttlSeconds` of 0 means that the lease has expired. */
   async leaseKeepAlive(id: string): Promise<LeaseKeepAliveResponse> {
     const lease = id64('id', id)
     const unknown = await this.#member.renewLeases('user', [lease])
@@ -105,11 +105,11 @@ export class KvRequests {
     return { id, ttlSeconds }
   }
 
-  async compact(revision: number, asker: Asker): Promise<void> {
-    await this.#propose({ kind: 'compact', keyspace: 'user', revision }, asker)
+  async compact(revision: number, requester: Requester): Promise<void> {
+    await this.#propose({ kind: 'compact', keyspace: 'user', revision }, requester)
   }
 
-  async #propose(body: CommandBody, { principal, requestId, traceparent, signal }: Asker): Promise<Done> {
+  async #propose(body: CommandBody, { principal, requestId, traceparent, signal }: Requester): Promise<Done> {
     const command = requestId ? { requestId, principal, body } : { principal, body }
     const result = await this.#member.propose(
       command,
@@ -126,9 +126,9 @@ const optionsOf = (signal: AbortSignal | undefined, traceparent: string | undefi
 })
 
 /**
- * What executes the requests of sessions: each has its own outcome and its own identity (session, sequence), so that a
- * repeated one gets the first one's result. Proposed together, in one turn, so that they share an entry; reads of one
- * batch wait together.
+ * Creates the executor of session request batches. Each request has its own result and id (session, sequence), so a
+ * retry gets the first result. The writes of a batch are proposed in one tick, so that they share a log entry. Its
+ * reads share one linearizable-read barrier.
  */
 export function createRequestExecutor(
   member: Member,
@@ -148,14 +148,16 @@ export function createRequestExecutor(
       const sequence = uint('sequence', request.sequence)
       const requestId = { session: session.id, sequence, lowWater }
       const { traceparent } = request
-      const asker = { principal: session.principal, requestId, traceparent }
-      const reply = request.txn ? await requests.txnStep(request.txn, asker) : await execute(requests, request, asker)
+      const requester = { principal: session.principal, requestId, traceparent }
+      const reply = request.txn
+        ? await requests.txnStep(request.txn, requester)
+        : await execute(requests, request, requester)
       return reply ? [{ ...reply, sequence: request.sequence }] : []
     } catch (thrown) {
       return [refuse(request.sequence, thrown)]
     }
   }
-  const read = ({ sequence, range }: Newest): Reply => {
+  const read = ({ sequence, range }: LatestRead): Reply => {
     try {
       const found = requests.rangeNow(range)
       return { sequence, revision: found.revision ?? 0, range: found }
@@ -163,7 +165,7 @@ export function createRequestExecutor(
       return refuse(sequence, thrown)
     }
   }
-  const readTogether = async (reads: readonly Newest[]): Promise<readonly Reply[]> => {
+  const readTogether = async (reads: readonly LatestRead[]): Promise<readonly Reply[]> => {
     try {
       if (!reads.every(({ range }) => range.serializable)) await member.linearizableRead()
     } catch (thrown) {
@@ -176,7 +178,7 @@ export function createRequestExecutor(
     if (!outcome.ok) return refuse(sequence, new KeeperError(outcome.code, outcome.message))
     return { sequence, revision: outcome.revision, txn: txnToWire(outcome.succeeded, outcome.results) }
   }
-  const replyAgain = async (sequence: string, { body }: Command, outcome: Done): Promise<Reply> => {
+  const replyToRetry = async (sequence: string, { body }: Command, outcome: Done): Promise<Reply> => {
     try {
       const results = body.kind === 'txn' ? await wholeResults(member.store, body.txn, outcome) : outcome.results
       return replyTo(sequence, { ...outcome, results })
@@ -184,7 +186,7 @@ export function createRequestExecutor(
       return refuse(sequence, thrown)
     }
   }
-  /** One proposal of them all: promises and a buffer for each would cost a twentieth of the write. */
+  /** Proposes all writes in one call. A promise and a buffer for each would add 5 % to the cost of a write. */
   const writeTogether = async (session: SessionView, writes: readonly Write[], lowWater: number) => {
     const replies: Reply[] = []
     const commands: Command[] = []
@@ -205,7 +207,7 @@ export function createRequestExecutor(
         const [sequence, command] = [sequences[i] as string, commands[i] as Command]
         const done = outcome instanceof KeeperError || !outcome.ok ? undefined : outcome
         if (done && hasMore(done)) continue
-        replies.push(done?.repeated ? await replyAgain(sequence, command, done) : replyTo(sequence, outcome))
+        replies.push(done?.repeated ? await replyToRetry(sequence, command, done) : replyTo(sequence, outcome))
       }
     } catch (thrown) {
       for (const sequence of sequences) replies.push(refuse(sequence, thrown))
@@ -216,12 +218,12 @@ export function createRequestExecutor(
     const lowWater = lowWaterOf(batch)
     const { requests: all } = batch
     if (all.every(writes)) return writeTogether(session, all, lowWater)
-    const reads = all.filter(readsNewest)
+    const reads = all.filter(isLatestRead)
     if (reads.length === all.length) return readTogether(reads)
-    const others = all.filter((request) => !readsNewest(request))
+    const others = all.filter((request) => !isLatestRead(request))
     const answers = await Promise.all([
       readTogether(reads),
-      ...(others.every(({ range }) => range) ? others.slice(0, PAST_READS) : others).map((request) =>
+      ...(others.every(({ range }) => range) ? others.slice(0, HISTORICAL_READS_MAX) : others).map((request) =>
         answer(session, request, lowWater),
       ),
     ])
@@ -229,11 +231,11 @@ export function createRequestExecutor(
   }
 }
 
-/** Reads of the past that are in memory at a time: each may be a page of megabytes. */
-const PAST_READS = 16
+/** The most historical reads that run at once, because each may return megabytes. */
+const HISTORICAL_READS_MAX = 16
 
-/** Replies to the first reads, at least one, until there is enough to send: the others are asked for again. */
-function untilFull(reads: readonly Newest[], read: (request: Newest) => Reply): readonly Reply[] {
+/** Replies to the first reads, at least one, up to a size limit. The unanswered ones are submitted again. */
+function untilFull(reads: readonly LatestRead[], read: (request: LatestRead) => Reply): readonly Reply[] {
   const replies: Reply[] = []
   let bytes = 0
   for (const request of reads) {
@@ -249,28 +251,28 @@ type Write = Request__Output & { readonly txn: TxnRequest__Output }
 
 const writes = (request: Request__Output): request is Write => request.txn !== undefined && request.txn !== null
 
-type Newest = Request__Output & { readonly range: RangeRequest__Output }
+type LatestRead = Request__Output & { readonly range: RangeRequest__Output }
 
-const readsNewest = (request: Request__Output): request is Newest =>
+const isLatestRead = (request: Request__Output): request is LatestRead =>
   request.range !== undefined && request.range !== null && request.range.revision === '0'
 
-/** A low-water mark that cannot be read forgets nothing. */
+/** An invalid low-water mark counts as 0, so that no stored result is dropped. */
 function lowWaterOf(batch: RequestBatch__Output): number {
   const mark = Number(batch.lowWater)
   return Number.isSafeInteger(mark) && mark >= 0 ? mark : 0
 }
 
-async function execute(requests: KvRequests, request: Request__Output, asker: Asker): Promise<Reply> {
+async function execute(requests: KvRequests, request: Request__Output, requester: Requester): Promise<Reply> {
   if (request.range) {
     const range = await requests.range(request.range)
     return { range, revision: range.revision ?? 0 }
   }
   if (request.leaseGrant) {
-    const { revision, ...leaseGrant } = await requests.leaseGrant(request.leaseGrant, asker)
+    const { revision, ...leaseGrant } = await requests.leaseGrant(request.leaseGrant, requester)
     return { leaseGrant, revision }
   }
   if (request.leaseRevoke) {
-    return { revision: await requests.leaseRevoke(request.leaseRevoke.id, asker), leaseRevoke: {} }
+    return { revision: await requests.leaseRevoke(request.leaseRevoke.id, requester), leaseRevoke: {} }
   }
   if (request.leaseKeepAlive) return { leaseKeepAlive: await requests.leaseKeepAlive(request.leaseKeepAlive.id) }
   throw new KeeperError('E_UNSUPPORTED', 'a request without a body that this keeper knows')

@@ -4,7 +4,7 @@ import { type Caller, type Calls, id64, uint } from '../../session/grpc/calls.js
 import { ANONYMOUS } from '../../session/rights.js'
 import type { RequestId } from '../../store/types.js'
 import type { Platform } from '../feature.js'
-import { type Asker, KvRequests } from './requests.js'
+import { KvRequests, type Requester } from './requests.js'
 import { watchKeys } from './watch.js'
 
 /** keeper.v1.Kv: the users' own keys, one request at a time. */
@@ -16,21 +16,21 @@ export function kvService(context: Platform, calls: Calls): KvHandlers {
     }),
     Txn: calls.unary((request, caller) => {
       const { compares = [], success = [], failure = [] } = request.txn ?? {}
-      return requests.txn({ compares, success, failure }, { ...askerOf(caller), ...requestIdOf(request, caller) })
+      return requests.txn({ compares, success, failure }, { ...requesterOf(caller), ...requestIdOf(request, caller) })
     }),
     Watch: calls.serverStream((request, sink, caller) => {
       return watchKeys(context, request, sink, caller)
     }),
     Compact: calls.unary(async (request, caller) => {
-      await requests.compact(uint('revision', request.revision), askerOf(caller))
+      await requests.compact(uint('revision', request.revision), requesterOf(caller))
       return {}
     }),
     LeaseGrant: calls.unary(async (request, caller) => {
-      const { id = '0', ttlSeconds = 0 } = await requests.leaseGrant(request, askerOf(caller))
+      const { id = '0', ttlSeconds = 0 } = await requests.leaseGrant(request, requesterOf(caller))
       return { id, ttlSeconds }
     }),
     LeaseRevoke: calls.unary(async (request, caller) => {
-      await requests.leaseRevoke(request.id, askerOf(caller))
+      await requests.leaseRevoke(request.id, requesterOf(caller))
       return {}
     }),
     LeaseKeepAlive: calls.unary((request) => {
@@ -40,8 +40,8 @@ export function kvService(context: Platform, calls: Calls): KvHandlers {
 }
 
 /**
- * A unary caller proves no session: its ids are kept apart from those of sessions, or it could take the place of a
- * session's next request by guessing its number.
+ * Hashes a unary caller's ids apart from those of sessions. The caller proves no session, so it could otherwise guess
+ * the number of a session's next request and take its place.
  */
 function requestIdOf(request: KvTxnRequest__Output, { principal }: Caller): { requestId?: RequestId } {
   const given = id64('session_id', request.sessionId)
@@ -51,8 +51,8 @@ function requestIdOf(request: KvTxnRequest__Output, { principal }: Caller): { re
   return { requestId: { session: sessionOf(`unary ${given}${owner}`), sequence, lowWater: 0 } }
 }
 
-/** A request with an id of its own is the only one of its session. */
-const askerOf = ({ principal, request }: Caller): Asker => ({
+/** A request with a client request id gets a pseudo-session of its own. */
+const requesterOf = ({ principal, request }: Caller): Requester => ({
   principal,
   ...(request && {
     requestId: { session: sessionOf(`request ${request.method} ${request.id}`), sequence: 1, lowWater: 0 },

@@ -9,10 +9,10 @@ import type { Platform } from '../feature.js'
 import { keyValueToWire } from './wire.js'
 
 /**
- * Events of a key range from a revision on, in order, without a gap or a repeat. While it keeps up a watch is *synced*:
- * it is handed events as they are applied. One that is slow, or begins in the past, is *catching up*: it reads history
- * at its own pace, with nothing queued for it. Rejects E_COMPACTED when what it needs is gone, E_STORE_EPOCH when its
- * revision is one of the cluster from which this one was restored, E_FUTURE_REVISION when it goes on from none there is.
+ * Streams the events of a key range from a revision on, in order, without gaps or duplicates. A *synced* watch gets
+ * events as they are applied. A watch that is slow, or starts in the past, is *catching up*: it reads the history at
+ * its own pace, and nothing is queued for it. Rejects E_COMPACTED if the history is gone, E_STORE_EPOCH if the revision
+ * is from before a restore, and E_FUTURE_REVISION if it does not exist yet.
  */
 export async function watchKeys(
   context: Platform,
@@ -29,7 +29,7 @@ export async function watchKeys(
   const { storeEpoch } = member.status().identity
   sink.send({ revision: store.revision('user'), events: [], created: true, storeEpoch })
   const changes = new Changes(signal)
-  const stop = userEvents.listen((events) => watch.hear(events, changes))
+  const stop = userEvents.listen((events) => watch.onEvents(events, changes))
   signal.addEventListener('abort', stop, { once: true })
   for (;;) {
     await watch.catchUp(store)
@@ -49,7 +49,7 @@ function firstRevision({ member }: Platform, request: KvWatchRequest__Output): n
 }
 
 class Watch {
-  /** The first revision that was not looked at. */
+  /** The first revision that is not delivered yet. */
   next = 1
   readonly #span: KeySpan
   readonly #prevKv: boolean
@@ -63,7 +63,7 @@ class Watch {
   }
 
   /** Events as they are applied: sent at once, or left to the history when the client is slow. */
-  hear(events: readonly Event[], changes: Changes): void {
+  onEvents(events: readonly Event[], changes: Changes): void {
     if (!this.#synced) return
     const [first] = events
     if (!first || !this.#deliver(events.filter((event) => event.kv.modRevision >= this.next))) {
@@ -79,8 +79,8 @@ class Watch {
       // Only the next batch shows whether a revision is complete.
       let held: readonly Event[] = []
       for await (const events of store.eventsSince('user', this.next, this.#span)) {
-        const goesOn = events[0]?.kv.modRevision === held[0]?.kv.modRevision
-        if (!this.#deliver(held, goesOn)) await this.#sink.writable()
+        const hasMore = events[0]?.kv.modRevision === held[0]?.kv.modRevision
+        if (!this.#deliver(held, hasMore)) await this.#sink.writable()
         held = events
       }
       if (!this.#deliver(held)) await this.#sink.writable()
@@ -89,17 +89,17 @@ class Watch {
     this.#synced = true
   }
 
-  /** Sends messages of bounded size. `goesOn`: the last revision has further events. False when the client is slow. */
-  #deliver(events: readonly Event[], goesOn = false): boolean {
+  /** Sends messages of bounded size. `hasMore`: the last revision has further events. False if the client is slow. */
+  #deliver(events: readonly Event[], hasMore = false): boolean {
     const last = events.at(-1)?.kv.modRevision
     if (last === undefined) return true
-    const revision = goesOn ? last - 1 : last
+    const revision = hasMore ? last - 1 : last
     this.next = revision + 1
     const wanted = events.filter((event) => inSpan(this.#span, event.kv.key))
     let open = true
     const parts = messagesOf(wanted, this.#prevKv)
     for (const [at, events] of parts.entries()) {
-      // up to there a client has everything, and may go on behind it after a break
+      // The client has everything up to this revision, and can resume after it.
       const complete = parts[at + 1] ? Number(parts[at + 1]?.[0]?.kv?.modRevision) - 1 : revision
       open = this.#sink.send({ revision: complete, events, created: false })
     }
@@ -107,7 +107,7 @@ class Watch {
   }
 }
 
-/** Many large events are cut over several messages: none is larger than a client takes. */
+/** Splits events into messages below the client's size limit. */
 function messagesOf(events: readonly Event[], prevKv: boolean): KvEvent[][] {
   const messages: KvEvent[][] = []
   let bytes = Number.POSITIVE_INFINITY

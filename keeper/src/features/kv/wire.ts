@@ -1,4 +1,4 @@
-/** The users' keys: wire messages into the store's words and back. Throws E_INVALID_ARGUMENT for what has no meaning. */
+/** Converts between KV wire messages and the store's types. Throws E_INVALID_ARGUMENT for invalid input. */
 
 import type {
   Compare__Output,
@@ -51,15 +51,15 @@ export const txnFromWire = (wire: TxnRequest__Output): Txn => ({
 function compareFromWire(wire: Compare__Output): Compare {
   const { key } = wire
   const comparison = comparisons[wire.comparison]
-  if (comparison === undefined) throw unknownWord('comparison', wire.comparison)
+  if (comparison === undefined) throw unknownEnum('comparison', wire.comparison)
   if (wire.target === 'VALUE') return { target: 'value', key, comparison, operand: wire.value }
   if (wire.target === 'LEASE') return { target: 'lease', key, comparison, operand: id64('lease', wire.lease) }
   const target = numberTargets[wire.target]
-  if (target === undefined) throw unknownWord('compare target', wire.target)
+  if (target === undefined) throw unknownEnum('compare target', wire.target)
   return { target, key, comparison, operand: uint('number', wire.number) }
 }
 
-const unknownWord = (what: string, word: unknown): KeeperError =>
+const unknownEnum = (what: string, word: unknown): KeeperError =>
   new KeeperError('E_INVALID_ARGUMENT', `no such ${what}: ${String(word)}`)
 
 function operationFromWire(wire: Operation__Output): Operation {
@@ -75,7 +75,7 @@ function operationFromWire(wire: Operation__Output): Operation {
   throw new KeeperError('E_INVALID_ARGUMENT', 'an operation is neither put, delete nor range')
 }
 
-/** The value is copied: what the store gives is a view of memory that it goes on to use. */
+/** Copies the value, because the store returns a view of memory that it reuses. */
 export const keyValueToWire = (kv: KeyValue): WireKeyValue => ({
   key: Buffer.isBuffer(kv.key) ? kv.key : Buffer.from(kv.key),
   value: Buffer.from(kv.value),

@@ -100,9 +100,9 @@ test('nothing is sealed with a key that a member lacks', () => {
 })
 
 test('nothing is published with labels that most members do not have', () => {
-  expect(fixture({}, [record(2, {}), record(3, { labels: {} })]).agreement.notCommon()).toBeUndefined()
+  expect(fixture({}, [record(2, {}), record(3, { labels: {} })]).agreement.labelMismatch()).toBeUndefined()
   const odd = fixture({ labels: {} }, [record(2, {}), record(3, {})])
-  expect(odd.agreement.notCommon()).toMatchObject({
+  expect(odd.agreement.labelMismatch()).toMatchObject({
     code: 'E_SETTINGS_DIFFER',
     message: expect.stringContaining('started with labels none'),
   })
@@ -113,7 +113,7 @@ test('who publishes nothing for its labels names those of the others, and how to
     fixture(
       { labels: own },
       others.map((labels, at) => record(at + 2, { labels })),
-    ).agreement.notCommon()?.message
+    ).agreement.labelMismatch()?.message
   expect(why({}, { env: 'prod', idc: 'a' })).toBe(
     'this keeper was started with labels none and publishes nothing while as many have others: n2 with env=prod,idc=a; start this one with --label env=prod --label idc=a, as n2, or n2 with no --label',
   )
@@ -140,12 +140,12 @@ test('a member is not ready while secrets need a key that it lacks and another o
 
 test('what differs is said in the log once, not again with each look', () => {
   const { agreement, warnings, log } = fixture({}, [record(2, { labels: {} })])
-  agreement.tell()
-  agreement.tell()
+  agreement.logChanges()
+  agreement.logChanges()
   expect(warnings).toEqual(['the keepers were not started alike: labels (--label): env=prod at n1; none at n2'])
   put(log, recordKey('default', 'member', '2'), encodeRecord('member', record(2, {})))
-  agreement.tell()
+  agreement.logChanges()
   put(log, recordKey('default', 'member', '2'), encodeRecord('member', record(2, { labels: {} })))
-  agreement.tell()
+  agreement.logChanges()
   expect(warnings).toHaveLength(2)
 })

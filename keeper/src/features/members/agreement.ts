@@ -25,12 +25,12 @@ export interface AgreementOptions {
 }
 
 /**
- * Whether the keepers of this cluster were started alike. Each says in its record how it was started; what must be the
- * same and is not stands in `keeper status`, and what would do harm for it is refused.
+ * Checks that all keepers were started with compatible settings. Each stores its settings in its member record.
+ * `keeper status` shows the differences, and operations that a difference would make harmful are refused.
  */
 export class Agreement {
   readonly #options: AgreementOptions
-  #told: readonly string[] = []
+  #logged: readonly string[] = []
 
   constructor(options: AgreementOptions) {
     this.#options = options
@@ -44,7 +44,7 @@ export class Agreement {
     return disagreements(this.#members())
   }
 
-  /** Throws E_SECRET_KEY when a member could not open what this one seals: its processes would go without. */
+  /** Throws E_SECRET_KEY if a member lacks our sealing key, because its processes could not get the secret. */
   requireOpenable(): void {
     const [key] = this.settings.sealingKeys
     const without = key === undefined ? [] : lacking(this.#members(), key)
@@ -56,8 +56,8 @@ export class Agreement {
     throw new KeeperError('E_SECRET_KEY', text, { key, members: without })
   }
 
-  /** Why nothing is compiled and published here: it would be for other labels than the other members have. */
-  notCommon(): KeeperError | undefined {
+  /** The error that stops this member from publishing if its labels are not those of most members. */
+  labelMismatch(): KeeperError | undefined {
     const { labels } = this.settings
     const members = this.#members()
     if (isCommon(labels, members)) return undefined
@@ -71,7 +71,7 @@ export class Agreement {
     return new KeeperError('E_SETTINGS_DIFFER', `${why}; ${remedy}`)
   }
 
-  /** Why processes should rather go to another member: it has a key that this one lacks, and secrets need it. */
+  /** The error that makes this member not ready: stored secrets need a key that only other members have. */
   notReady(): KeeperError | undefined {
     const others = new Map(
       this.#members().flatMap(({ name, settings }) => settings.sealingKeys.map((key) => [key, name])),
@@ -79,30 +79,30 @@ export class Agreement {
     for (const key of this.settings.sealingKeys) others.delete(key)
     if (others.size === 0) return undefined
     const { store } = this.#options.member
-    const closed = readNamespaces(store).flatMap((namespace) =>
+    const undecryptable = readNamespaces(store).flatMap((namespace) =>
       readRecords(store, namespace, 'secret').filter(({ record }) => others.has(record.sealed.key)),
     )
-    const [first] = closed
+    const [first] = undecryptable
     if (!first) return undefined
     const { key } = first.record.sealed
-    const text = `${closed.length} secrets do not open here: key ${key} is at ${others.get(key)}`
+    const text = `${undecryptable.length} secrets do not open here: key ${key} is at ${others.get(key)}`
     return new KeeperError('E_SECRET_KEY', text, { key })
   }
 
-  /** Says in the log what is new, and when all is well again. */
-  tell(): void {
+  /** Logs each new disagreement, and logs once when all are resolved. */
+  logChanges(): void {
     const { logger } = this.#options
     const found = this.disagreements()
     for (const { code, text } of found) {
       const { kind } = new KeeperError(code, text)
-      if (!this.#told.includes(text))
+      if (!this.#logged.includes(text))
         logger.warn({ code, fix: kind.fix }, `the keepers were not started alike: ${text}`)
     }
-    if (found.length === 0 && this.#told.length > 0) logger.info({}, 'the keepers are started alike now')
-    this.#told = found.map(({ text }) => text)
+    if (found.length === 0 && this.#logged.length > 0) logger.info({}, 'the keepers are started alike now')
+    this.#logged = found.map(({ text }) => text)
   }
 
-  /** Its own word counts from the start, before it stands in its record. */
+  /** The settings of all members. This member's come from its options, because its record may be outdated. */
   #members(): Announced[] {
     const { member, name, settings } = this.#options
     const others = announced(readMembers(member.store)).filter((one) => one.name !== name)

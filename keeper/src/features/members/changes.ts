@@ -2,7 +2,8 @@ import type { Clock } from '../../base/clock.js'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import type { Random } from '../../base/random.js'
-import { answerOf, type ClientRequest } from '../../model/records/request.js'
+import { answerOf } from '../../model/answers.js'
+import type { ClientRequest } from '../../model/records/request.js'
 import { DEFAULT_NAMESPACE, type MemberRecord } from '../../model/records.js'
 import type { Member, MemberEntry } from '../../node/types.js'
 import { bySystem, transact } from '../../runtime/transact.js'
@@ -17,15 +18,15 @@ export interface MemberChangesOptions {
 }
 
 /**
- * What the leader does about the membership; one after the other. What is wanted goes into the member's record before
- * anything happens, so that the next leader goes on where this one ends.
+ * Runs membership changes on the leader, one at a time. The desired state is written to the member's record first, so
+ * that the next leader can finish an interrupted change.
  */
 export class MemberChanges {
   readonly #member: Member
   readonly #random: Random
   readonly #clock: Clock
   readonly #founders: readonly FoundingMember[]
-  #turn: Promise<unknown> = Promise.resolve()
+  #queue: Promise<unknown> = Promise.resolve()
 
   constructor({ member, random, clock, founders }: MemberChangesOptions) {
     this.#member = member
@@ -40,15 +41,15 @@ export class MemberChanges {
 
   /** Gives the new member's id. Rejects E_MEMBER_EXISTS, E_QUORUM_AT_RISK, and what Member.changeMembership does. */
   add(addition: MemberAddition, request?: ClientRequest): Promise<number> {
-    return this.#inTurn(async (term) => {
-      const known = await this.#finished(request)
+    return this.#serialized(async (term) => {
+      const known = await this.#finishRetried(request)
       if (known !== undefined) return known
       const members = this.list()
       expectFree(members, addition)
       if (!addition.learner) expectSafeToAdd(members)
       const { name, peer, learner } = addition
       const id = this.#newId()
-      await this.#want({ id, name, peer }, learner ? 'learner' : 'voter', term, request)
+      await this.#recordDesired({ id, name, peer }, learner ? 'learner' : 'voter', term, request)
       await this.#change('addLearnerNode', id)
       return id
     })
@@ -56,22 +57,24 @@ export class MemberChanges {
 
   /** Makes a learner a voter. Rejects E_NOT_FOUND, E_MEMBER_LAGS, E_QUORUM_AT_RISK. */
   promote(name: string): Promise<number> {
-    return this.#inTurn(async (term) => {
+    return this.#serialized(async (term) => {
       const members = this.list()
       const found = memberNamed(members, name)
       if (found.voter) return found.id
       if (!found.joined) throw new KeeperError('E_MEMBER_LAGS', `${name} has not joined yet: start it with --join`)
       expectSafeToPromote(members, found, name)
-      await this.#want(found, 'voter', term)
+      await this.#recordDesired(found, 'voter', term)
       await this.#change('addNode', found.id)
       return found.id
     })
   }
 
-  /** Rejects E_NOT_FOUND, E_QUORUM_AT_RISK unless forced; E_NOT_LEADER when it was this member: it handed over first. */
+  /**
+   * Rejects E_NOT_FOUND, E_QUORUM_AT_RISK unless forced; E_NOT_LEADER when it was this member: it handed over first.
+   */
   remove(name: string, force: boolean, request?: ClientRequest): Promise<number> {
-    return this.#inTurn(async (term) => {
-      const known = await this.#finished(request)
+    return this.#serialized(async (term) => {
+      const known = await this.#finishRetried(request)
       if (known !== undefined) return known
       const members = this.list()
       const found = memberNamed(members, name)
@@ -83,43 +86,43 @@ export class MemberChanges {
         await this.#member.transferLeadership()
         throw new KeeperError('E_NOT_LEADER', `${name} handed over first`)
       }
-      await this.#want(found, 'removed', term, request)
+      await this.#recordDesired(found, 'removed', term, request)
       if (takesPart(this.#member, found.id)) await this.#change('removeNode', found.id)
       return found.id
     })
   }
 
-  /** Resolves with who leads then. */
+  /** Resolves with the id of the new leader. */
   transfer(name: string): Promise<number> {
-    return this.#inTurn(async () => {
+    return this.#serialized(async () => {
       if (name === '') return await this.#member.transferLeadership()
       return await this.#member.transferLeadership(memberNamed(this.list(), name).id)
     })
   }
 
-  /** Goes on with what a leader before this one began, and makes voters of learners that have caught up and are to be. */
+  /** Finishes interrupted changes, and promotes caught-up learners that should be voters. */
   async reconcile(): Promise<void> {
     if (unfinished(this.list()).length === 0) return
-    await this.#inTurn(async () => {
+    await this.#serialized(async () => {
       for (const { id, type } of unfinished(this.list())) await this.#change(type, id)
     })
   }
 
-  /** One at a time, each with the term in which it is decided. */
-  #inTurn<T>(work: (term: number) => Promise<T>): Promise<T> {
-    const done = this.#turn.then(async () => {
+  /** Queues `work` behind earlier changes, and passes it the current term. */
+  #serialized<T>(work: (term: number) => Promise<T>): Promise<T> {
+    const done = this.#queue.then(async () => {
       const { role, term } = this.#member.status()
       if (role !== 'leader') throw new KeeperError('E_NOT_LEADER', 'this member does not lead')
-      // what is decided upon must be all that was acknowledged
+      // Decide on a state that includes every acknowledged write.
       await this.#member.linearizableRead()
       return await work(term)
     })
-    this.#turn = done.catch(() => {})
+    this.#queue = done.catch(() => {})
     return done
   }
 
-  /** The member that a repeated request was about, once that request is done; undefined for a new one. */
-  async #finished(request: ClientRequest | undefined): Promise<number | undefined> {
+  /** For a retried request, finishes its change and returns the member's id. Undefined for a new request. */
+  async #finishRetried(request: ClientRequest | undefined): Promise<number | undefined> {
     const id = answerOf<number>(this.#member.store, DEFAULT_NAMESPACE, request)?.answer
     if (id === undefined) return undefined
     for (const step of unfinished(this.list())) if (step.id === id) await this.#change(step.type, id)
@@ -130,7 +133,7 @@ export class MemberChanges {
     return this.#member.changeMembership({ transition: 'auto', changes: [{ type, id }] })
   }
 
-  async #want(
+  async #recordDesired(
     { id, name, peer }: Pick<MemberView, 'id' | 'name' | 'peer'>,
     wanted: NonNullable<MemberRecord['wanted']>,
     term: number,
@@ -144,7 +147,7 @@ export class MemberChanges {
     })
   }
 
-  /** Never one that was used: the log of a cluster may still speak of it. */
+  /** Picks an id that was never used, because the log may still mention a removed member. */
   #newId(): number {
     for (;;) {
       const id = Number.parseInt(Buffer.from(this.#random.bytes(6)).toString('hex'), 16)
@@ -155,7 +158,7 @@ export class MemberChanges {
 
 type ChangeType = 'addNode' | 'addLearnerNode' | 'removeNode'
 
-/** What the records want, and the configuration has not. */
+/** The configuration changes that are needed to match the records. */
 function unfinished(members: readonly MemberView[]): { id: number; type: ChangeType }[] {
   return members.flatMap((one) => {
     const type = nextStep(members, one)
@@ -165,10 +168,10 @@ function unfinished(members: readonly MemberView[]): { id: number; type: ChangeT
 
 function nextStep(members: readonly MemberView[], one: MemberView): ChangeType | undefined {
   if (one.wanted === '') return undefined
-  // one that leads does so until the others know it
+  // A leader that is being removed keeps leading until the others know of the removal.
   if (one.wanted === 'removed') return one.takesPart ? 'removeNode' : undefined
   if (!one.takesPart) return 'addLearnerNode'
-  return one.wanted === 'voter' && !one.voter && isFit(members, one) ? 'addNode' : undefined
+  return one.wanted === 'voter' && !one.voter && isSafeToPromote(members, one) ? 'addNode' : undefined
 }
 
 const takesPart = (member: Member, id: number): boolean => member.memberList().some((entry) => entry.id === id)
@@ -182,13 +185,13 @@ export function memberNamed(members: readonly MemberView[], name: string): Membe
 }
 
 function expectFree(members: readonly MemberView[], { name, peer }: MemberAddition): void {
-  const twin = members.find((one) => one.name === name)
-  if (twin) throw new KeeperError('E_MEMBER_EXISTS', `there is a member ${name} already, at ${twin.peer}`)
-  const neighbour = members.find((one) => one.peer === peer)
-  if (neighbour) throw new KeeperError('E_MEMBER_EXISTS', `${peer} is the peer address of ${neighbour.name}`)
+  const sameName = members.find((one) => one.name === name)
+  if (sameName) throw new KeeperError('E_MEMBER_EXISTS', `there is a member ${name} already, at ${sameName.peer}`)
+  const sameAddress = members.find((one) => one.peer === peer)
+  if (sameAddress) throw new KeeperError('E_MEMBER_EXISTS', `${peer} is the peer address of ${sameAddress.name}`)
 }
 
-function isFit(members: readonly MemberView[], learner: MemberView): boolean {
+function isSafeToPromote(members: readonly MemberView[], learner: MemberView): boolean {
   try {
     expectSafeToPromote(members, learner, learner.name)
     return true
@@ -197,7 +200,7 @@ function isFit(members: readonly MemberView[], learner: MemberView): boolean {
   }
 }
 
-/** What may happen to the membership without danger, as etcd's strict reconfiguration check has it. Pure. */
+// The safety checks below follow etcd's strict reconfiguration check.
 
 const quorumOf = (voters: number): number => Math.floor(voters / 2) + 1
 
@@ -208,18 +211,18 @@ const votersOf = (members: readonly MemberEntry[]) => {
 
 const atRisk = (message: string) => new KeeperError('E_QUORUM_AT_RISK', message)
 
-/** One voter more needs a larger quorum, which those that answer now must make without the new member. Throws E_QUORUM_AT_RISK. */
+/** The active voters must reach the larger quorum without the new member. Throws E_QUORUM_AT_RISK. */
 export function expectSafeToAdd(members: readonly MemberEntry[]): void {
   const { count, active } = votersOf(members)
   const needed = quorumOf(count + 1)
-  // from one to two there is no other way
+  // Growing from one voter to two cannot meet this rule.
   if (count === 1 || active >= needed) return
   throw atRisk(
     `${active} of ${count} voters answer; with one more, ${needed} have to. Remove the member that is gone first, or add a learner`,
   )
 }
 
-/** Is there reason to believe that the learner can vote at once? */
+/** Can the learner be expected to vote at once? */
 const hasCaughtUp = ({ active, state, lag }: MemberEntry): boolean =>
   active && state === 'replicate' && lag !== undefined && lag <= limits.promoteLagEntriesMax
 
@@ -237,7 +240,7 @@ function lagOf({ active, state, match = 0, lag = 0 }: MemberEntry, name: string)
   return `${name} is at entry ${match} of ${match + lag}: ${lag} behind, ${limits.promoteLagEntriesMax} are allowed`
 }
 
-/** Those that stay must make a quorum of themselves. Throws E_QUORUM_AT_RISK. */
+/** The remaining active voters must form a quorum. Throws E_QUORUM_AT_RISK. */
 export function expectSafeToRemove(members: readonly MemberEntry[], leaving: MemberEntry, name: string): void {
   if (!leaving.voter) return
   const { count, active } = votersOf(members)

@@ -15,13 +15,13 @@ export interface ClusterContext extends Platform {
   readonly hub: Pick<SessionHub, 'nameOf' | 'stats'>
   /** Whether the members were started alike. */
   readonly agreement: Pick<Agreement, 'disagreements'>
-  /** Of the certificates of this keeper. */
+  /** Warnings about this keeper, such as a certificate that expires soon. */
   readonly warnings: () => readonly string[]
   /** The part of the status that the config feature knows. */
   readonly configStatus: (namespace: string) => ConfigStatus
 }
 
-/** keeper.v1.Cluster: what this member is. */
+/** keeper.v1.Cluster: the status of this member. */
 export function clusterService(context: ClusterContext, calls: Calls): Pick<ClusterHandlers, 'Status'> {
   return {
     Status: calls.unary(async (request, { rights }) => {
@@ -83,6 +83,6 @@ function status(
   }
 }
 
-/** A stream whose hello waits is no process yet. */
+/** A stream whose hello is still queued does not count as a process. */
 const connectedHere = ({ streams, hellosWaiting, sessions }: HubStats): number =>
   Math.min(streams - hellosWaiting, sessions)

@@ -1,10 +1,10 @@
-/** What members say of how they were started, compared: some of it must be the same at all of them. */
+/** Compares the startup settings of the members, some of which must be equal on all. */
 
 import type { ErrorCode } from '../../base/errors.js'
 import type { MemberSettings } from '../../model/member-settings.js'
 import type { MemberRecord } from '../../model/records.js'
 
-/** A member that has said how it was started; one of an older program says nothing. */
+/** A member whose record has its settings. Older versions do not store them. */
 export interface Announced {
   readonly name: string
   readonly settings: MemberSettings
@@ -13,24 +13,24 @@ export interface Announced {
 /** Something that must be the same at all members, and is not. */
 export interface Disagreement {
   readonly code: ErrorCode
-  /** Who has what, in one line; nothing in it tells of a key. */
+  /** One line that says which member has which value. It reveals no key material. */
   readonly text: string
 }
 
-/** Those that are to stay in the cluster and have said how they were started, in order of name. */
+/** The members that are not removed and have stored their settings, sorted by name. */
 export const announced = (members: readonly MemberRecord[]): Announced[] =>
   members
     .filter(({ wanted }) => wanted !== 'removed')
     .flatMap(({ name, settings }) => (settings ? [{ name, settings }] : []))
     .sort((a, b) => (a.name < b.name ? -1 : 1))
 
-/** All that they disagree about, the gravest first. */
+/** All disagreements, the most serious first. */
 export const disagreements = (members: readonly Announced[]): Disagreement[] => [
   ...sealing(members),
   ...compared.flatMap((setting) => differing(members, setting)),
 ]
 
-/** Names of those that cannot open what is sealed with the key. */
+/** The names of the members that lack the sealing key. */
 export const lacking = (members: readonly Announced[], key: string): string[] =>
   members.filter(({ settings }) => !settings.sealingKeys.includes(key)).map(({ name }) => name)
 
@@ -41,59 +41,59 @@ export const labelText = (labels: MemberSettings['labels']): string =>
     .sort()
     .join(',') || 'none'
 
-/** What `keeper serve` is to be started with for these labels. */
+/** The `keeper serve` flags that set these labels. */
 export const labelFlags = (labels: MemberSettings['labels']): string =>
   Object.keys(labels).length === 0 ? 'no --label' : `--label ${labelText(labels).replaceAll(',', ' --label ')}`
 
-/** Those of the labels that most of them were started with; of as many, of the first by name. */
+/** The members with the most common labels. In a tie, the group of the first name wins. */
 export function commonest(members: readonly Announced[]): readonly Announced[] {
   const groups = [...grouped(members, ({ settings }) => labelText(settings.labels)).values()]
   const [most = []] = groups.sort((a, b) => b.length - a.length)
   return members.filter(({ name }) => most.includes(name))
 }
 
-/** Is `labels` what more members were started with than anything else? Those who disagree half and half are both not. */
+/** Do more members have `labels` than any other labels? False in a tie. */
 export function isCommon(labels: MemberSettings['labels'], members: readonly Announced[]): boolean {
   const groups = grouped(members, ({ settings }) => labelText(settings.labels))
   const mine = groups.get(labelText(labels))?.length ?? 0
   return [...groups].every(([text, names]) => text === labelText(labels) || names.length < mine)
 }
 
-/** A key in front of others seals; during its replacement all members open it before the first one puts it in front. */
+/** A member seals with its first key. In a rotation, all members must have the new key before any puts it first. */
 function sealing(members: readonly Announced[]): Disagreement[] {
   const sealers = grouped(members, ({ settings }) => settings.sealingKeys[0] ?? '')
   return [...sealers].flatMap(([key, names]) => {
     const without = lacking(members, key)
     if (key === '' || without.length === 0) return []
-    const text = `sealing keys differ: ${some(names)} would seal secrets with key ${key}, which ${some(without)} cannot open`
+    const text = `sealing keys differ: ${listed(names)} would seal secrets with key ${key}, which ${listed(without)} cannot open`
     return [{ code: 'E_SECRET_KEY', text } as const]
   })
 }
 
-interface Compared {
+interface ComparedSetting {
   readonly what: string
-  readonly say: (settings: MemberSettings) => string
+  readonly format: (settings: MemberSettings) => string
 }
 
-const compared: readonly Compared[] = [
-  { what: 'labels (--label)', say: ({ labels }) => labelText(labels) },
-  { what: 'TLS for clients (--cert-file, --client-cert-auth)', say: ({ clientTls }) => clientTls },
-  { what: '--heartbeat-interval', say: ({ heartbeatIntervalMs }) => `${heartbeatIntervalMs} ms` },
-  { what: '--election-timeout', say: ({ electionTimeoutMs }) => `${electionTimeoutMs} ms` },
+const compared: readonly ComparedSetting[] = [
+  { what: 'labels (--label)', format: ({ labels }) => labelText(labels) },
+  { what: 'TLS for clients (--cert-file, --client-cert-auth)', format: ({ clientTls }) => clientTls },
+  { what: '--heartbeat-interval', format: ({ heartbeatIntervalMs }) => `${heartbeatIntervalMs} ms` },
+  { what: '--election-timeout', format: ({ electionTimeoutMs }) => `${electionTimeoutMs} ms` },
 ]
 
-function differing(members: readonly Announced[], { what, say }: Compared): Disagreement[] {
-  const groups = grouped(members, ({ settings }) => say(settings))
+function differing(members: readonly Announced[], { what, format }: ComparedSetting): Disagreement[] {
+  const groups = grouped(members, ({ settings }) => format(settings))
   if (groups.size < 2) return []
-  const text = [...groups].map(([value, names]) => `${value} at ${some(names)}`).join('; ')
+  const text = [...groups].map(([value, names]) => `${value} at ${listed(names)}`).join('; ')
   return [{ code: 'E_SETTINGS_DIFFER', text: `${what}: ${text}` }]
 }
 
-/** Value → the names of those that have it. */
+/** Value → the names of the members that have it. */
 function grouped(members: readonly Announced[], of: (one: Announced) => string): Map<string, string[]> {
   const groups = new Map<string, string[]>()
   for (const one of members) groups.set(of(one), [...(groups.get(of(one)) ?? []), one.name])
   return groups
 }
 
-const some = (names: readonly string[]): string => names.join(', ')
+const listed = (names: readonly string[]): string => names.join(', ')

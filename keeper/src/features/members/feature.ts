@@ -5,21 +5,21 @@ import type { Feature, Platform } from '../feature.js'
 import type { Agreement } from './agreement.js'
 import { type ClusterContext, clusterService } from './cluster-service.js'
 import { Members } from './members.js'
-import type { Place } from './place.js'
 import { readMembers } from './records.js'
 import { membersService } from './service.js'
+import type { MemberSetup } from './setup.js'
 import { snapshotService } from './snapshots/service.js'
 
 export interface MembersFeatureOptions extends Pick<ClusterContext, 'hub' | 'configStatus' | 'warnings'> {
   readonly agreement: Agreement
-  readonly place: Pick<Place, 'answerJoins' | 'book' | 'peerAddress'> & {
-    readonly disk: Pick<Place['disk'], 'recovered'>
+  readonly place: Pick<MemberSetup, 'answerJoins' | 'book' | 'peerAddress'> & {
+    readonly disk: Pick<MemberSetup['disk'], 'recovered'>
   }
-  /** Where processes reach this member. Asked once the ports are open. */
+  /** The addresses at which processes reach this member. Called once the ports are open. */
   readonly clients: () => readonly string[]
 }
 
-/** Who the keepers are, how one joins or leaves, and the state of the cluster as a file. */
+/** Membership of the keeper cluster, its status, and snapshots. */
 export function membersFeature(platform: Platform, options: MembersFeatureOptions): Feature {
   const { memberName, version } = platform
   const { agreement, place, clients } = options
@@ -37,7 +37,7 @@ export function membersFeature(platform: Platform, options: MembersFeatureOption
       features: 0,
       settings: agreement.settings,
     }),
-    compare: () => agreement.tell(),
+    compare: () => agreement.logChanges(),
     founders: home.founders.length > 0 ? home.founders : [alone],
   })
   return {
@@ -52,7 +52,7 @@ export function membersFeature(platform: Platform, options: MembersFeatureOption
   }
 }
 
-/** Members come and go: their records say where they listen. A removed member stays known, so that it can be told. */
+/** Keeps the peer addresses in step with the member records. A removed member stays, so that it can be notified. */
 const addressBook = ({ member }: Platform, { book }: MembersFeatureOptions['place']): Controller => ({
   name: 'addresses',
   runsOn: 'every-member',

@@ -29,22 +29,22 @@ export interface MembersOptions {
   readonly clock: Clock
   readonly random: Random
   readonly logger: Logger
-  /** As it is now; looked at again and again. */
+  /** This member's current description. Called in every round. */
   readonly own: () => OwnDescription
   /** The configuration with which the log begins. */
   readonly founders: readonly FoundingMember[]
-  /** Looks at how the members were started, after each round. */
+  /** Compares the members' settings. Called in each round. */
   readonly compare?: () => void
-  /** Between two looks at what is to be done; default limits.membersIntervalMs. */
+  /** The time between two rounds; default limits.membersIntervalMs. */
   readonly intervalMs?: number
 }
 
 /** Rounds in a row that may be skipped because nothing changed. */
-const RESTS_MAX = 10
+const SKIPPED_ROUNDS_MAX = 10
 
 /**
- * Who the keepers of this cluster are: changes go to the leader, wherever they are asked for. Beside that each member
- * keeps its own record current, and the leader finishes what was begun and raises the cluster's version.
+ * The membership API. Any member accepts a change and forwards it to the leader. In the background each member keeps
+ * its own record current, and the leader finishes interrupted changes and raises the cluster version.
  */
 export class Members {
   readonly controller: Controller
@@ -52,9 +52,9 @@ export class Members {
   readonly #changes: MemberChanges
   readonly #stop = new AbortController()
   readonly #call: MemberCall<MembersRequest, MembersAnswer>
-  /** The situation in which the last round found nothing left to do, and how many rounds were skipped since. */
+  /** The fingerprint of the last round that left nothing to do, and how many rounds were skipped since. */
   #settled = ''
-  #rests = 0
+  #skippedRounds = 0
   #pause: Promise<void> | undefined
 
   constructor(options: MembersOptions) {
@@ -69,9 +69,9 @@ export class Members {
     this.#stop.abort(new KeeperError('E_STOPPED', 'this keeper stops'))
   }
 
-  /** As the leader sees them. Rejects E_UNAVAILABLE when there is none for so long. */
-  async list(patienceMs: number = limits.membersPatienceMs): Promise<readonly MemberView[]> {
-    return (await this.#ask({ op: 'list' }, patienceMs)).members
+  /** Lists the members as the leader sees them. Rejects E_UNAVAILABLE if there is no leader within the timeout. */
+  async list(timeoutMs: number = limits.membersPatienceMs): Promise<readonly MemberView[]> {
+    return (await this.#callLeader({ op: 'list' }, timeoutMs)).members
   }
 
   /** As this member sees them, leader or not. */
@@ -81,65 +81,65 @@ export class Members {
 
   /** Adds a member, as a learner first. Rejects E_MEMBER_EXISTS, E_QUORUM_AT_RISK, E_BAD_NAME. */
   add(addition: MemberAddition, request?: ClientRequest): Promise<MembersAnswer> {
-    return this.#ask({ op: 'add', ...addition, ...(request && { request }) })
+    return this.#callLeader({ op: 'add', ...addition, ...(request && { request }) })
   }
 
   /** Makes a learner a voter now. Rejects E_NOT_FOUND, E_MEMBER_LAGS, E_QUORUM_AT_RISK. */
   promote(name: string): Promise<MembersAnswer> {
-    return this.#ask({ op: 'promote', name })
+    return this.#callLeader({ op: 'promote', name })
   }
 
   /** Takes a member out; one that leads hands over first. Rejects E_NOT_FOUND, E_QUORUM_AT_RISK. */
   remove(name: string, force: boolean, request?: ClientRequest): Promise<MembersAnswer> {
-    return this.#ask({ op: 'remove', name, force, ...(request && { request }) })
+    return this.#callLeader({ op: 'remove', name, force, ...(request && { request }) })
   }
 
   /** Hands leadership to a member, or to the most up to date one for an empty name. */
   transfer(name: string): Promise<MembersAnswer> {
-    return this.#ask({ op: 'transfer', name })
+    return this.#callLeader({ op: 'transfer', name })
   }
 
-  /** What somebody who comes with --join has to know. Rejects E_MEMBER_UNKNOWN, E_MEMBER_DUPLICATE, E_UNSUPPORTED. */
+  /** Answers a keeper that starts with --join. Rejects E_MEMBER_UNKNOWN, E_MEMBER_DUPLICATE, E_UNSUPPORTED. */
   async join(request: JoinRequest): Promise<JoinAnswer> {
     return await answerJoin(request, { ...this.#options, members: await this.list() })
   }
 
-  /** Finds the leader, and asks again when it turns out that another one leads. */
-  async #ask(request: MembersRequest, patienceMs: number = limits.membersPatienceMs): Promise<MembersAnswer> {
+  /** Sends the request to the leader, and retries if the leader changes. */
+  async #callLeader(request: MembersRequest, timeoutMs: number = limits.membersPatienceMs): Promise<MembersAnswer> {
     const { member, clock } = this.#options
-    const until = clock.monotonic() + patienceMs
+    const until = clock.monotonic() + timeoutMs
     for (;;) {
       try {
         const { leader, identity } = member.status()
         if (leader !== 0) {
-          const asked = this.#call.at(leader, request, patienceMs)
-          if (leader !== identity.memberId && isRepeatable(request)) await this.#whileLeading(leader, asked)
-          return await asked
+          const response = this.#call.at(leader, request, timeoutMs)
+          if (leader !== identity.memberId && isRepeatable(request)) await this.#whileLeading(leader, response)
+          return await response
         }
         if (clock.monotonic() > until) throw new KeeperError('E_UNAVAILABLE', 'there is no leader')
       } catch (thrown) {
-        // only this one says that nothing happened
+        // Only E_NOT_LEADER guarantees that nothing happened, so only it is retried.
         if (asKeeperError(thrown).code !== 'E_NOT_LEADER' || clock.monotonic() > until) throw thrown
       }
       await this.#retryPause()
     }
   }
 
-  /** Resolves when `asked` is settled. Rejects E_NOT_LEADER when another member leads, because this one may be dead. */
-  async #whileLeading(leader: number, asked: Promise<unknown>): Promise<void> {
-    const settled = asked.then(
+  /** Resolves when `response` settles. Rejects E_NOT_LEADER if the leader changes, because the old one may be dead. */
+  async #whileLeading(leader: number, response: Promise<unknown>): Promise<void> {
+    const settled = response.then(
       () => true,
       () => true,
     )
-    for (let isOver = false; ; ) {
+    for (let hasLeaderChanged = false; ; ) {
       if (await Promise.race([settled, this.#retryPause()])) return
-      // An answer that was on its way has had the time of one pause.
-      if (isOver) throw new KeeperError('E_NOT_LEADER', 'another member leads')
-      isOver = this.#options.member.status().leader !== leader
+      // A response in flight has had one pause to arrive.
+      if (hasLeaderChanged) throw new KeeperError('E_NOT_LEADER', 'another member leads')
+      hasLeaderChanged = this.#options.member.status().leader !== leader
     }
   }
 
-  /** One for all who wait: they may be many while there is no leader. Rejects E_STOPPED when the keeper stops. */
+  /** One timer shared by all callers, which may be many while there is no leader. Rejects E_STOPPED on shutdown. */
   #retryPause(): Promise<void> {
     this.#pause ??= delay(this.#options.clock, limits.membersRetryMs, this.#stop.signal).finally(() => {
       this.#pause = undefined
@@ -170,10 +170,10 @@ export class Members {
     }
   }
 
-  // -- what is done without being asked
+  // Background work.
 
-  /** What a round depends on, but for learners, which catch up without a word. */
-  #situation(): string {
+  /** A fingerprint of a round's inputs. It omits the progress of learners, so no round is skipped while one exists. */
+  #fingerprint(): string {
     const { member, own } = this.#options
     const { leader, term, condition } = member.status()
     const members = member.memberList().map(({ id, voter }) => [id, voter])
@@ -181,16 +181,16 @@ export class Members {
   }
 
   async #round(): Promise<void> {
-    const situation = this.#situation()
-    const isSettled = situation === this.#settled && this.#rests < RESTS_MAX
-    this.#rests = isSettled ? this.#rests + 1 : 0
+    const fingerprint = this.#fingerprint()
+    const isSettled = fingerprint === this.#settled && this.#skippedRounds < SKIPPED_ROUNDS_MAX
+    this.#skippedRounds = isSettled ? this.#skippedRounds + 1 : 0
     if (isSettled) return
     this.#settled = ''
-    await this.#lookAfter()
-    if (this.#options.member.memberList().every(({ voter }) => voter)) this.#settled = situation
+    await this.#reconcile()
+    if (this.#options.member.memberList().every(({ voter }) => voter)) this.#settled = fingerprint
   }
 
-  async #lookAfter(): Promise<void> {
+  async #reconcile(): Promise<void> {
     const { leader, role, condition } = this.#options.member.status()
     if (leader === 0 || condition !== 'clean') return
     await this.#announce()
@@ -206,12 +206,12 @@ export class Members {
     const { identity } = member.status()
     const id = identity.memberId
     if (!member.memberList().some((entry) => entry.id === id)) return
-    const said = own()
+    const description = own()
     await transact(this.#options, { ...bySystem, skipsBarrier: true }, (tx) => {
       const stored = tx.get('member', String(id))
       const before = stored ?? founders.map(foundingRecord).find((one) => one.id === id)
-      const peer = said.peer || (before?.peer ?? '')
-      const record = { ...foundingRecord({ ...said, id }), ...before, ...said, peer }
+      const peer = description.peer || (before?.peer ?? '')
+      const record = { ...foundingRecord({ ...description, id }), ...before, ...description, peer }
       if (record.wanted !== 'removed' && JSON.stringify(stored) !== JSON.stringify(record))
         tx.set('member', String(id), record)
     })
@@ -227,24 +227,24 @@ export class Members {
   }
 }
 
-/** Does the request, asked again, do nothing more? */
+/** Is the request idempotent? */
 const isRepeatable = (request: MembersRequest): boolean =>
   request.op === 'add' || request.op === 'remove'
     ? request.request !== undefined
     : request.op !== 'transfer' || request.name !== ''
 
 /**
- * Tells who comes with --join which member it is, and remembers its data folder: a name belongs to the first folder
- * that asks for it. Rejects E_MEMBER_UNKNOWN, E_MEMBER_DUPLICATE, E_UNSUPPORTED, E_CONFLICT.
+ * Assigns a joining keeper its member id, and records its data folder: a name belongs to the first folder that
+ * claims it. Rejects E_MEMBER_UNKNOWN, E_MEMBER_DUPLICATE, E_UNSUPPORTED, E_CONFLICT.
  */
 async function answerJoin(
   request: JoinRequest,
-  world: Actor & {
+  context: Actor & {
     readonly founders: readonly FoundingMember[]
     readonly members: readonly MemberView[]
   },
 ): Promise<JoinAnswer> {
-  const { member, founders, members } = world
+  const { member, founders, members } = context
   const { name, format } = request
   await member.linearizableRead()
   const found = members.find((one) => one.name === name && one.wanted !== 'removed')
@@ -257,7 +257,7 @@ async function answerJoin(
   if (format < version)
     throw new KeeperError('E_UNSUPPORTED', `the cluster has version ${version}; ${name} understands ${format} only`)
   const { clusterId, storeEpoch } = member.status().identity
-  const lostDisk = await transact(world, bySystem, (tx) => claim(tx, found, request))
+  const lostDisk = await transact(context, bySystem, (tx) => claim(tx, found, request))
   return {
     clusterId,
     storeEpoch,
@@ -269,7 +269,7 @@ async function answerJoin(
   }
 }
 
-/** False when the folder is the member's; true when the member had another one that is gone. */
+/** Claims the member for a data folder. Returns true if the member had another folder, which is lost. */
 function claim(tx: Tx, found: MemberView, { name, folder }: JoinRequest): boolean {
   const record = tx.get('member', String(found.id))
   if (record?.folder === '') tx.set('member', String(found.id), { ...record, folder })

@@ -1,4 +1,4 @@
-/** The members' records, read and written. */
+/** Reads the member records, and joins them with the Raft configuration. */
 
 import { readRecord, readRecords, type Stored } from '../../model/read.js'
 import { DEFAULT_NAMESPACE, type MemberRecord } from '../../model/records.js'
@@ -25,13 +25,13 @@ export const foundingRecord = ({ id, name, peer, folder }: FoundingMember): Memb
   features: 0,
 })
 
-/** Everyone that takes part or is about to, in order of name. */
+/** The members in the Raft configuration and those being added, sorted by name. */
 export function viewMembers(member: Member, founders: readonly FoundingMember[]): MemberView[] {
   const records = new Map(founders.map((founder) => [founder.id, foundingRecord(founder)]))
   for (const record of readMembers(member.store)) records.set(record.id, record)
   const entries = new Map(member.memberList().map((entry) => [entry.id, entry]))
   const absent = { voter: false, leads: false, active: false }
-  const ids = [...entries.keys(), ...[...records.values()].filter(isComing).map(({ id }) => id)]
+  const ids = [...entries.keys(), ...[...records.values()].filter(isAdded).map(({ id }) => id)]
   return [...new Set(ids)]
     .map((id): MemberView => {
       const record = records.get(id) ?? foundingRecord({ id, name: String(id), peer: '', folder: '' })
@@ -42,5 +42,5 @@ export function viewMembers(member: Member, founders: readonly FoundingMember[])
     .sort((a, b) => (a.name < b.name ? -1 : 1))
 }
 
-/** Added, whether it takes part already or not. */
-const isComing = ({ wanted }: MemberRecord): boolean => wanted === 'learner' || wanted === 'voter'
+/** Was the member added? It may not be in the Raft configuration yet. */
+const isAdded = ({ wanted }: MemberRecord): boolean => wanted === 'learner' || wanted === 'voter'

@@ -10,23 +10,23 @@ export interface FoundingMember {
   readonly folder: string
 }
 
-/** What a member says of itself in its record. */
+/** The fields of its record that a member writes itself. */
 export type OwnDescription = Pick<
   MemberRecord,
   'name' | 'folder' | 'peer' | 'clients' | 'version' | 'format' | 'features' | 'settings'
 >
 
-/** One member, all that is known of it. */
+/** A member's record joined with its Raft status. */
 export interface MemberView extends MemberEntry {
   readonly name: string
   readonly peer: string
   readonly clients: readonly string[]
   readonly version: string
-  /** It is in the configuration. */
+  /** It is in the Raft configuration. */
   readonly takesPart: boolean
-  /** Somebody has started under its name. */
+  /** A keeper has started under its name. */
   readonly joined: boolean
-  /** What it is to be; empty when nobody asked for a change. */
+  /** Its desired state; empty if no change was ever requested. */
   readonly wanted: NonNullable<MemberRecord['wanted']> | ''
 }
 
@@ -37,7 +37,7 @@ export interface MemberAddition {
   readonly learner: boolean
 }
 
-/** What is asked of the leader. */
+/** A request to the leader. */
 export type MembersRequest =
   | { readonly op: 'list' }
   | ({ readonly op: 'add'; readonly request?: ClientRequest } & MemberAddition)
@@ -45,13 +45,13 @@ export type MembersRequest =
   | { readonly op: 'remove'; readonly name: string; readonly force: boolean; readonly request?: ClientRequest }
   | { readonly op: 'transfer'; readonly name: string }
 
-/** All members after it, and who was meant. */
+/** The id of the affected member, and all members after the request. */
 export interface MembersAnswer {
   readonly id: number
   readonly members: readonly MemberView[]
 }
 
-/** Who asks to join, and with what. */
+/** The request of a keeper that starts with --join. */
 export interface JoinRequest {
   readonly name: string
   /** Random name of its data folder. */
@@ -66,7 +66,7 @@ export interface JoinAnswer {
   readonly storeEpoch: number
   readonly id: number
   readonly learner: boolean
-  /** The cluster knows another folder under its name: what the member once acknowledged is gone, it must recover. */
+  /** Another data folder had this name before. The member has lost what it acknowledged, and must recover. */
   readonly lostDisk: boolean
   /** The configuration with which the log begins. */
   readonly founders: readonly FoundingMember[]

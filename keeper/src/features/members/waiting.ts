@@ -1,14 +1,14 @@
 import type { Logger } from '../../base/logger.js'
 
-/** The members without which this one cannot serve: told once for each change. */
+/** Tracks the members that this one needs before it can serve. Logs and reports each change once. */
 export class WaitingFor {
   readonly #logger: Logger
-  readonly #tell: (names: readonly string[]) => void
+  readonly #onChange: (names: readonly string[]) => void
   #names: readonly string[] = []
 
-  constructor(logger: Logger, tell: (names: readonly string[]) => void = () => {}) {
+  constructor(logger: Logger, onChange: (names: readonly string[]) => void = () => {}) {
     this.#logger = logger
-    this.#tell = tell
+    this.#onChange = onChange
   }
 
   /** Why this member is not ready, in one line. */
@@ -20,6 +20,6 @@ export class WaitingFor {
     if (names.join() === this.#names.join()) return
     this.#names = names
     this.#logger.info({ members: names }, names.length === 0 ? 'waits for no member any more' : this.reason)
-    this.#tell(names)
+    this.#onChange(names)
   }
 }

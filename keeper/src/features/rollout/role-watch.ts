@@ -2,7 +2,8 @@
 
 import { few } from '../../base/few.js'
 import { limits } from '../../base/limits.js'
-import type { RoleRollout, Rollout } from '../../model/rollout/record.js'
+import type { RoleRollout } from '../../model/records/rollout.js'
+import type { Rollout } from '../../model/rollout/record.js'
 import { type Observed, type Standing, Standings, stillRuns } from './standings.js'
 
 /** The fields of `RolloutView` that only the leader knows. */

@@ -1,9 +1,11 @@
 /** Where each process of a role stands with a rollout, and whether the change hurts it. It does no I/O and reads no clock. */
 
 import { limits } from '../../base/limits.js'
-import { type Cause, type Health, type Moment, NOT_CHECKED } from '../../model/health.js'
+import { type Health, type Moment, NOT_CHECKED } from '../../model/health.js'
+import type { Cause } from '../../model/records/process.js'
+import type { RoleRollout } from '../../model/records/rollout.js'
 import { roleFileName } from '../../model/role.js'
-import type { RoleRollout, Rollout } from '../../model/rollout/record.js'
+import type { Rollout } from '../../model/rollout/record.js'
 import type { Report } from './reports.js'
 import type { DeployedProcess, Fetching } from './types.js'
 

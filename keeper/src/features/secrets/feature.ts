@@ -3,7 +3,7 @@ import type { Feature, Platform } from '../feature.js'
 import { Secrets, type SecretsOptions } from './secrets.js'
 import { secretsService } from './service.js'
 
-/** Sealed values that configs name. */
+/** Stores encrypted secrets, which configs reference by name. */
 export function secretsFeature(
   platform: Platform,
   options: Pick<SecretsOptions, 'keys' | 'requireOpenable'> = {},

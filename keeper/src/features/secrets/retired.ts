@@ -1,4 +1,7 @@
-/** Keeps the former values of secrets, sealed, because processes and their logs still have them. They serve for masking only. */
+/**
+ * Keeps the former values of secrets, sealed, because processes and their logs still have them. They serve for masking
+ * only.
+ */
 
 import type { SealingKeys } from '../../base/sealing.js'
 import { readPaths } from '../../model/read.js'

@@ -19,21 +19,21 @@ import { resealRetired, retire } from './retired.js'
 export interface SecretsOptions {
   readonly member: Member
   readonly clock: Clock
-  /** Must be fit for secrets. */
+  /** Must be cryptographically secure. */
   readonly random: Random
   /** Absent: secrets can be listed and removed only. */
   readonly keys?: SealingKeys
-  /** Throws E_SECRET_KEY when a member could not open what is sealed here. */
+  /** Throws E_SECRET_KEY if another member could not decrypt what this one seals. */
   readonly requireOpenable?: () => void
 }
 
-/** Who does it, and why. */
-export interface By {
+/** The author and context of a change. */
+export interface ChangeOrigin {
   readonly namespace: string
   readonly principal: string
   readonly author: string
   readonly reason: string
-  /** Repeated, it gets the first answer and changes nothing. */
+  /** The request id. A retry gets the first result and changes nothing. */
   readonly request?: ClientRequest
 }
 
@@ -47,8 +47,8 @@ export interface SecretView {
 }
 
 /**
- * Secrets in the store, sealed before they are proposed: neither the log nor a snapshot ever has their bytes. What is
- * put reaches every process whose config names it, by the push room of the member it is attached to.
+ * Stores secrets. Each is sealed before it is proposed, so neither the log nor a snapshot has its plaintext. The config
+ * push delivers a new value to every process whose config names the secret.
  */
 export class Secrets {
   readonly #options: SecretsOptions
@@ -63,13 +63,13 @@ export class Secrets {
   }
 
   /**
-   * A new secret, or another value of one; `mustExist`: of one only. Rejects E_SECRET_KEY, E_BAD_NAME, E_TOO_LARGE,
+   * Creates or updates a secret; with `mustExist` it only updates. Rejects E_SECRET_KEY, E_BAD_NAME, E_TOO_LARGE,
    * E_INVALID_ARGUMENT (empty, not UTF-8), E_SECRET_UNKNOWN, E_TOO_MANY, E_CONFLICT.
    */
   async put(
     name: string,
     value: Uint8Array,
-    by: By,
+    by: ChangeOrigin,
     mustExist = false,
   ): Promise<{ revision: number; version: number; usedBy: readonly string[] }> {
     checkName(name)
@@ -99,7 +99,7 @@ export class Secrets {
     return { revision, version: answer.version, usedBy }
   }
 
-  /** Everything but their bytes. */
+  /** Lists the secrets without their plaintext. */
   async list(namespace: string): Promise<SecretView[]> {
     const { member, keys } = this.#options
     await member.linearizableRead()
@@ -114,14 +114,14 @@ export class Secrets {
   }
 
   /** Rejects E_SECRET_UNKNOWN, and E_SECRET_IN_USE while a live config names it. */
-  async remove(name: string, by: Asking, mayRead: (config: string) => boolean = () => true): Promise<number> {
+  async remove(name: string, by: Requester, mayRead: (config: string) => boolean = () => true): Promise<number> {
     const { revision } = await commit(this.#options, by, (tx) => {
       if (!tx.get('secret', name)) throw new KeeperError('E_SECRET_UNKNOWN', `there is no secret ${name}`)
       const users = secretUses(tx.store, by.namespace).get(name)
       const usedBy = users?.filter(mayRead) ?? []
       if (users)
         throw new KeeperError('E_SECRET_IN_USE', `${usedBy.join(', ') || 'a hidden config'} names ${name}`, { usedBy })
-      // No config is written meanwhile, and so none that names it.
+      // Fail if a config is written meanwhile, because it might name the secret.
       tx.expectUnwritten(recordRange(by.namespace, 'config'), tx.store.revision('system'))
       retire(tx, name)
       tx.set('secret', name, undefined)
@@ -130,8 +130,8 @@ export class Secrets {
     return revision
   }
 
-  /** Seals with the newest key what another one sealed. Rejects E_SECRET_KEY when an older key is missing. */
-  async reseal(by: Asking): Promise<{ resealed: number; already: number }> {
+  /** Re-encrypts all secrets with the newest key. Rejects E_SECRET_KEY if an older key is missing. */
+  async reseal(by: Requester): Promise<{ resealed: number; already: number }> {
     await resealRetired(this.#options, by.namespace, this.#keys())
     return transact(this.#options, by, (tx) => {
       const keys = this.#keys()
@@ -145,7 +145,7 @@ export class Secrets {
     })
   }
 
-  /** Throws E_SECRET_KEY where there is none, or one that not all members have. */
+  /** Throws E_SECRET_KEY if this keeper has no key, or if another member lacks it. */
   #keys(): SealingKeys {
     const { keys } = this.#options
     if (!keys) throw new KeeperError('E_SECRET_KEY', 'this keeper has no key to seal secrets with')
@@ -159,7 +159,7 @@ export class Secrets {
   }
 }
 
-type Asking = Pick<By, 'namespace' | 'principal' | 'request'>
+type Requester = Pick<ChangeOrigin, 'namespace' | 'principal' | 'request'>
 
 function opens(keys: SealingKeys, { sealed }: SecretRecord, context: string): boolean {
   try {

@@ -3,10 +3,10 @@ import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import type { Caller, Calls } from '../../session/grpc/calls.js'
 import type { Secrets, SecretView } from './secrets.js'
 
-/** keeper.v1.Secrets: their bytes go in, and never come out here. */
+/** keeper.v1.Secrets: accepts secret values, and never returns them. */
 export function secretsService(secrets: Secrets, calls: Calls): SecretsHandlers {
   const namespaceOf = (request: { namespace: string }) => request.namespace || DEFAULT_NAMESPACE
-  const askingOf = (of: { namespace: string }, { principal, request }: Caller) => ({
+  const requesterOf = (of: { namespace: string }, { principal, request }: Caller) => ({
     namespace: namespaceOf(of),
     principal,
     ...(request && { request }),
@@ -14,7 +14,7 @@ export function secretsService(secrets: Secrets, calls: Calls): SecretsHandlers 
   return {
     Put: calls.unary(async (request, caller) => {
       const { name, value, author, reason, mustExist } = request
-      const by = { ...askingOf(request, caller), author, reason }
+      const by = { ...requesterOf(request, caller), author, reason }
       const { revision, version, usedBy } = await secrets.put(name, value, by, mustExist)
       return { revision, version, usedBy: [...usedBy] }
     }),
@@ -24,10 +24,10 @@ export function secretsService(secrets: Secrets, calls: Calls): SecretsHandlers 
     }),
     Remove: calls.unary(async (request, caller) => {
       const mayRead = (config: string): boolean => caller.rights.may('read', config)
-      return { revision: await secrets.remove(request.name, askingOf(request, caller), mayRead) }
+      return { revision: await secrets.remove(request.name, requesterOf(request, caller), mayRead) }
     }),
     Reseal: calls.unary(async (request, caller) => {
-      return await secrets.reseal(askingOf(request, caller))
+      return await secrets.reseal(requesterOf(request, caller))
     }),
   }
 }

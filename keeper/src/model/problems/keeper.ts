@@ -1,11 +1,11 @@
-/** The problems that a keeper knows of itself. They need no leader. */
+/** The problems that a keeper detects in its own status. They need no leader. */
 
 import { errorKinds, isErrorCode } from '../../base/errors.js'
 import { groupBy } from '../../base/lists.js'
 import type { Problem } from '../records/problem.js'
 import { problemOf } from './list.js'
 
-/** Fields of `StatusResponse`, so that the answer of a keeper without a list fits, too. */
+/** A subset of `StatusResponse`, so that it also works with the status of a keeper that has no problem list. */
 export interface KeeperState {
   readonly memberName: string
   readonly noLeaderSinceMs: number | string

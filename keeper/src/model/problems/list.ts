@@ -1,10 +1,10 @@
 /** Reads the list of problems. */
 
 import type { StoreReader } from '../../store/types.js'
-import type { Cause } from '../health.js'
 import { readRecords } from '../read.js'
 import type { Problem, ProblemKind, ProblemRecord } from '../records/problem.js'
 import { problemKinds } from '../records/problem.js'
+import type { Cause } from '../records/process.js'
 import { DEFAULT_NAMESPACE } from '../records.js'
 
 /** An older leader keeps no list, and an older member reports nothing for it. */

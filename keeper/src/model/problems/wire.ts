@@ -1,7 +1,7 @@
 import type { ProblemView__Output } from '@keeper/proto'
 import type { Problem, ProblemKind, ProblemProfile } from '../records/problem.js'
 
-/** A problem as the wire has it, without its English sentences and the facts that its kind lacks. */
+/** Converts a wire problem. Drops its English text, and the facts that are not set. */
 export function problemOfView(view: ProblemView__Output): Problem {
   const { subject, role, reason, processes, count, config, keeper, wanted, lagMs, stallMs, errors, undo } = view
   const facts = { keeper, wanted, rollout: Number(view.rollout), lagMs, stallMs, errors, undo }

@@ -1,11 +1,11 @@
 /**
- * For each kind of problem: what is wrong, and what to do. The page, `keeper status` and the timeline all speak from here.
- * No sentence calls a change the cause, or an undo right. The page imports this file.
+ * The wording of each kind of problem: what is wrong, and what to do. The console, `keeper status` and the timeline all
+ * use it. No sentence claims that a change is the cause, or that an undo is right. The browser imports this file.
  */
 
 import type { Problem, ProblemKind } from '../records/problem.js'
 
-/** A part of a sentence. The page makes links of configs and processes. */
+/** An argument of a phrase. The console links configs and processes. */
 export type Part =
   | string
   | number
@@ -13,14 +13,14 @@ export type Part =
   | { readonly config: string }
   | { readonly processes: readonly string[]; readonly count: number }
 
-/** A phrase with `{0}`, `{1}` for its parts. Of "one|many", the first part chooses. */
+/** A phrase with placeholders `{0}`, `{1}`. In "singular|plural", the first argument selects the form. */
 export type Sentence = readonly [phrase: string, ...parts: Part[]]
 
 export interface Wording {
   readonly title: Sentence
   readonly detail: readonly Sentence[]
   readonly advice: readonly Sentence[]
-  /** The words of the command to begin with. */
+  /** The first command to run, as its arguments. */
   readonly command?: readonly string[]
 }
 
@@ -37,7 +37,7 @@ const verbatim = (text: string): Sentence => ['{0}', text]
 const withReason = (problem: Problem): Sentence => ['{0}: {1}', named(problem), `“${problem.reason}”`]
 
 /** {0} is the number of processes, {1} the first of them, {2} their role. */
-const ofRole = (phrase: string, problem: Problem): Sentence => [
+const roleSentence = (phrase: string, problem: Problem): Sentence => [
   phrase,
   problem.count,
   instance(first(problem)),
@@ -45,7 +45,7 @@ const ofRole = (phrase: string, problem: Problem): Sentence => [
 ]
 
 /** {0} of {1} processes; {2} is the config with its revision. */
-const ofConfig = (phrase: string, { count, config, subject }: Problem): Sentence => [
+const configSentence = (phrase: string, { count, config, subject }: Problem): Sentence => [
   phrase,
   count,
   config?.of ?? 0,
@@ -127,25 +127,25 @@ const wordings: Readonly<Record<ProblemKind, (problem: Problem) => Wording>> = {
   }),
   crashing: (problem) => ({
     title: problem.reason?.startsWith('killed for its memory')
-      ? ofRole('{1} was killed for its memory|{0} processes of {2} were killed for their memory', problem)
-      : ofRole('{1} keeps exiting|{0} processes of {2} keep exiting', problem),
+      ? roleSentence('{1} was killed for its memory|{0} processes of {2} were killed for their memory', problem)
+      : roleSentence('{1} keeps exiting|{0} processes of {2} keep exiting', problem),
     detail: [withReason(problem)],
     advice: [['The agent keeps starting it. Read its last output:']],
     command: ['keeper', 'logs', first(problem)],
   }),
   'start-failed': (problem) => ({
-    title: ofRole('{1} cannot begin its work|{0} processes of {2} cannot begin their work', problem),
+    title: roleSentence('{1} cannot begin its work|{0} processes of {2} cannot begin their work', problem),
     detail: [withReason(problem)],
     advice: [['Its start callback failed and is tried again. Repair what the reason names.'], restartAfter],
   }),
   blocked: (problem) => ({
-    title: ofRole('{1} does not answer|{0} processes of {2} do not answer', problem),
+    title: roleSentence('{1} does not answer|{0} processes of {2} do not answer', problem),
     detail: [problem.reason ? withReason(problem) : ['{0}: connected, but no heartbeat comes.', named(problem)]],
     advice: [restartAfter, ['It may be paused, swapping or in an endless loop. This shows where it hangs:']],
     command: ['keeper', 'profile', first(problem), '--stack'],
   }),
   unhealthy: (problem) => ({
-    title: ofRole('{1} is unhealthy|{0} processes of {2} are unhealthy', problem),
+    title: roleSentence('{1} is unhealthy|{0} processes of {2} are unhealthy', problem),
     detail: [withReason(problem)],
     advice: [restartAfter, ['Check what it depends on, and read its last output:']],
     command: ['keeper', 'logs', first(problem)],
@@ -157,13 +157,13 @@ const wordings: Readonly<Record<ProblemKind, (problem: Problem) => Wording>> = {
     command: ['keeper', 'ps', subject],
   }),
   errors: (problem) => ({
-    title: ofRole('{1} reports many errors|{0} processes of {2} report many errors', problem),
+    title: roleSentence('{1} reports many errors|{0} processes of {2} report many errors', problem),
     detail: [['The error rate of {0} is up to {1}.', named(problem), `${Math.round((problem.errors ?? 0) * 100)} %`]],
     advice: [['Check what it depends on, and read its last output:']],
     command: ['keeper', 'logs', first(problem)],
   }),
   slow: (problem) => ({
-    title: ofRole('{1} is slow|{0} processes of {2} are slow', problem),
+    title: roleSentence('{1} is slow|{0} processes of {2} are slow', problem),
     detail: [
       [
         'The event loop of {0} lags by up to {1}.',
@@ -175,7 +175,7 @@ const wordings: Readonly<Record<ProblemKind, (problem: Problem) => Wording>> = {
     command: ['keeper', 'profile', first(problem)],
   }),
   failed: (problem) => ({
-    title: ofConfig('{0} of {1} processes failed on {2}', problem),
+    title: configSentence('{0} of {1} processes failed on {2}', problem),
     detail: [withReason(problem)],
     advice: [
       [
@@ -186,7 +186,7 @@ const wordings: Readonly<Record<ProblemKind, (problem: Problem) => Wording>> = {
     command: ['keeper', 'logs', first(problem)],
   }),
   rejected: (problem) => ({
-    title: ofConfig('{0} of {1} processes refuses {2}|{0} of {1} processes refuse {2}', problem),
+    title: configSentence('{0} of {1} processes refuses {2}|{0} of {1} processes refuse {2}', problem),
     detail: [['{0}: {1}.', named(problem), `“${problem.reason}”`], runsOn(problem)],
     advice: [
       [
@@ -196,7 +196,7 @@ const wordings: Readonly<Record<ProblemKind, (problem: Problem) => Wording>> = {
     ],
   }),
   'job-failed': (problem) => ({
-    title: ofRole('The job {1} has failed|{0} jobs of {2} have failed', problem),
+    title: roleSentence('The job {1} has failed|{0} jobs of {2} have failed', problem),
     detail: [withReason(problem)],
     advice: [
       afterGoodRun,
@@ -205,7 +205,7 @@ const wordings: Readonly<Record<ProblemKind, (problem: Problem) => Wording>> = {
     command: ['keeper', 'runs', problem.subject],
   }),
   'job-overdue': (problem) => ({
-    title: ofRole('The job {1} is overdue|{0} jobs of {2} are overdue', problem),
+    title: roleSentence('The job {1} is overdue|{0} jobs of {2} are overdue', problem),
     detail: [withReason(problem)],
     advice: [afterGoodRun, ['With {0} in the role file, an agent ends a run that hangs.', { name: 'deploy.timeout' }]],
     command: ['keeper', 'runs', problem.subject],
@@ -240,7 +240,7 @@ const wordings: Readonly<Record<ProblemKind, (problem: Problem) => Wording>> = {
     command: ['keeper', 'host', 'list'],
   }),
   'not-running': (problem) => ({
-    title: ofRole('{1} does not run|{0} processes of {2} do not run', problem),
+    title: roleSentence('{1} does not run|{0} processes of {2} do not run', problem),
     detail: [
       ['{0}: {1}.', named(problem), `“${problem.reason}”`],
       ['{0} is below its count of {1}.', problem.subject, problem.wanted ?? 0],
@@ -249,24 +249,24 @@ const wordings: Readonly<Record<ProblemKind, (problem: Problem) => Wording>> = {
     command: ['keeper', 'host', 'list'],
   }),
   lost: (problem) => ({
-    title: ofRole('{1} is gone|{0} processes of {2} are gone', problem),
+    title: roleSentence('{1} is gone|{0} processes of {2} are gone', problem),
     detail: [['{0} fell silent and did not come back.', named(problem)]],
     advice: [['Find out on its host why it ended, and start it. These are left:']],
     command: ['keeper', 'ps', problem.subject],
   }),
   away: (problem) => ({
-    title: ofRole('{1} lost its connection|{0} processes of {2} lost their connection', problem),
+    title: roleSentence('{1} lost its connection|{0} processes of {2} lost their connection', problem),
     detail: [['{0} may still run, but no change arrives there.', named(problem)]],
     advice: [['A running process reconnects by itself. If this lasts, check its host and the network.']],
   }),
   unknown: (problem) => ({
-    title: ofRole('Nobody can tell how {1} is|Nobody can tell how {0} processes of {2} are', problem),
+    title: roleSentence('Nobody can tell how {1} is|Nobody can tell how {0} processes of {2} are', problem),
     detail: [withReason(problem)],
     advice: [['See whether its host and its agent run:']],
     command: ['keeper', 'host', 'list'],
   }),
   behind: (problem) => ({
-    title: ofConfig('{0} of {1} processes did not apply {2}', problem),
+    title: configSentence('{0} of {1} processes did not apply {2}', problem),
     detail: [['{0} neither confirmed nor refused it.', named(problem)]],
     advice: [['Look for a callback that does not return, or a program that sends no ack:']],
     command: ['keeper', 'ledger', problem.subject],
@@ -328,7 +328,7 @@ const wordings: Readonly<Record<ProblemKind, (problem: Problem) => Wording>> = {
   }),
 }
 
-/** A page that stays open during an upgrade may get a kind that it does not know. */
+/** A console that stays open during an upgrade may get a kind that it does not know. */
 export const wordingOf = (problem: Problem): Wording => (wordings[problem.kind] ?? wordings.unread)(problem)
 
 function textOf(part: Part): string {

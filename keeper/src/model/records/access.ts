@@ -1,4 +1,4 @@
-/** The access file, and the records by which clients prove who they are. All lie in the default namespace. */
+/** The types of the access file, and the records that authenticate clients. All are in the default namespace. */
 
 import { createHash } from 'node:crypto'
 
@@ -42,21 +42,27 @@ export interface TokenRecord {
   readonly init?: true
 }
 
-/** `/default/credential/<hash>`: the token of one process. Its principal is `role:<cluster>/<role>`. It ends with the record. */
+/**
+ * `/default/credential/<hash>`: the token of one process. Its principal is `role:<cluster>/<role>`. It ends with the
+ * record.
+ */
 export interface CredentialRecord {
   readonly v: 1
   /** `cluster/role/instance`: it may join as this process, and as no other. */
   readonly process: string
 }
 
-/** The store has only this of a token: SHA-256, hex. A token is random, so a slow hash would add nothing. */
+/** The store keeps only this hash of a token. A token is random, so a slow hash would add nothing. */
 export const tokenHash = (token: string): string => createHash('sha256').update(token).digest('hex')
 
-/** The proven principal in an author as `Rights.sign` wrote it: `token:ci` of `alice (token:ci)`. Empty when it has none. */
+/**
+ * The proven principal in an author as `Rights.sign` wrote it: `token:ci` of `alice (token:ci)`. Empty when it has
+ * none.
+ */
 export const principalOf = (author: string): string =>
   /(?:^| \()((?:token|cert|role):[^()]+)\)?$/.exec(author)?.[1] ?? ''
 
-/** Did this principal write the author? All authors without one count as the same client. */
+/** Is `author` signed by this principal? All authors without a principal count as the same client. */
 export const isBy = (author: string, principal: string): boolean => principalOf(author) === principalOf(principal)
 
 /** Does the principal fit `who`, where `*` stands for any text? */

@@ -1,6 +1,9 @@
-/** Records of what is configured: live configs and their history, who publishes them, what is held and what waits. */
+/** Records of configs: live values, history, sources, holds and parked change sets. */
 
-/** Who gets a config: every given label must match; cluster, role and instance are labels too. `nobody` matches no process. */
+/**
+ * Who gets a config: every given label must match; cluster, role and instance are labels too. `nobody` matches no
+ * process.
+ */
 export interface Selector {
   /** Label → its value, or the values of which it may have any. */
   readonly labels: Readonly<Record<string, string | readonly string[]>>
@@ -13,7 +16,7 @@ export interface ConfigOverlay {
   /** JSON pointer of the patch in its file; absent when it is the whole file. */
   readonly at?: string
   readonly when: Readonly<Record<string, string>>
-  /** Set when it is laid over another config, which this one refers to: it only says when the referred value differs. */
+  /** The referenced config that the overlay belongs to. Here it only marks when the referenced value differs. */
   readonly of?: string
 }
 
@@ -49,18 +52,20 @@ export interface ConfigRecord {
   readonly overlays: readonly ConfigOverlay[]
   readonly variants: readonly ConfigVariant[]
   readonly files: readonly ConfigFile[]
-  /** Plain names of the configs of its source whose values it takes by `${ref:…}`, sorted; absent when it takes none. */
+  /**
+   * Plain names of the configs of its source whose values it takes by `${ref:…}`, sorted; absent when it takes none.
+   */
   readonly refs?: readonly string[]
   /** Absent when it names none. */
   readonly secrets?: readonly SecretUse[]
   readonly schemaHash?: string
   /** Set on the record of a config that was removed; its variants are empty. */
   readonly removed?: true
-  /** Processes take it up within so many milliseconds, each at a moment of its own. */
+  /** Staggers the delivery to processes over this time. */
   readonly spreadMs?: number
-  /** Set if a rollout brings it: the revision that processes have before their turn; 0 for a new config. */
+  /** Set for a rollout: the revision that processes keep until their step; 0 for a new config. */
   readonly stagedFrom?: number
-  /** That rollout, if it is not the one of `changeSet`: operating keys of a role file have changed during it. */
+  /** The rollout, if it is not that of `changeSet`, because operating keys of a role file changed while it ran. */
   readonly stagedBy?: { readonly id: string; readonly revision: number }
   readonly changeSet: string
 }
@@ -75,11 +80,11 @@ export interface HistoryRecord {
   readonly wallMs: number
   /** `apply`, `watch`, `rollback`, … */
   readonly action: string
-  /** Who let it through, when a guard had parked it. */
+  /** The approval, if a guard had parked it. */
   readonly approved?: Verdict
 }
 
-/** What somebody decided about a parked change set. */
+/** The decision on a parked change set. */
 export interface Verdict {
   readonly author: string
   readonly reason: string
@@ -97,12 +102,12 @@ export interface ChangeSetRecord {
   readonly source: string
   readonly wallMs: number
   readonly action: string
-  /** Id of the change set that this one took back. */
+  /** The id of the change set that this one undid. */
   readonly undoes?: string
   readonly approved?: Verdict
 }
 
-/** A folder as a source published it: where it lay (`host:/path`), what it was made of, and its commit where there is one. */
+/** One publish of a source's folder: its location (`host:/path`), its digest, and its commit if it has one. */
 export interface PublishedTree {
   readonly place: string
   /** SHA-256 over all names and their digests. */
@@ -118,11 +123,11 @@ export interface SourceRecord {
   readonly published: Readonly<Record<string, string>>
   /** Prefix (the first segment of names) → since when nobody else may publish below it. */
   readonly since?: Readonly<Record<string, { readonly wallMs: number; readonly author: string }>>
-  /** What it was made of, newest first: a folder that equals an older one is stale. At most limits.sourceTreesMax. */
+  /** Its recent publishes, newest first, at most limits.sourceTreesMax. A folder that equals an older one is stale. */
   readonly trees?: readonly PublishedTree[]
 }
 
-/** `/<ns>/seat/<source>`: the member whose watched directory speaks for the source; bound to that member's lease. */
+/** `/<ns>/seat/<source>`: the member that publishes the source's watched directory. Bound to that member's lease. */
 export interface PublisherLeaseRecord {
   readonly v: 1
   readonly member: number
@@ -149,11 +154,11 @@ export interface Guard {
   readonly message: string
 }
 
-/** What a rollback, an undo or an edit does beside the values that it makes live. */
+/** The effects of a rollback, an undo or an edit, besides the new values. */
 export interface ParkedIntervention {
   /** Names that it holds. */
   readonly holds: readonly string[]
-  /** Id of the change set that it takes back. */
+  /** The id of the change set that it undoes. */
   readonly undoes?: string
   /** Revision at which an edit was compiled: no config of its source may have been published since. */
   readonly compiledAt?: number
@@ -164,7 +169,7 @@ export interface PendingRecord {
   readonly v: 1
   readonly id: string
   readonly source: string
-  /** Blob of the compiled configs, as JSON; of an intervention: of the configs' records. */
+  /** The hash of a JSON blob: the compiled configs, or for an intervention the config records. */
   readonly content: string
   /** What it changes, each with the revision that was live. */
   readonly changes: readonly { readonly name: string; readonly kind: string; readonly fromRevision: number }[]
@@ -178,10 +183,10 @@ export interface PendingRecord {
   readonly release: readonly string[]
   readonly wallMs: number
   readonly spreadMs?: number
-  /** What its configs name; absent where they name none, and in records that older versions wrote. */
+  /** The secrets that its configs name; absent if there are none, and in records of older versions. */
   readonly secrets?: readonly string[]
-  /** Set where no source asks, but a rollback, an undo or an edit. */
+  /** Set for a rollback, an undo or an edit. */
   readonly intervention?: ParkedIntervention
-  /** Kept for a while, so that a watched folder does not ask again and again. */
+  /** A rejected record is kept for a while, so that a watched folder does not park it again. */
   readonly rejected?: Verdict
 }

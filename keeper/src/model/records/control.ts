@@ -1,18 +1,18 @@
-/** Records of control: what processes do for their roles, who holds a slot, and which commands run. */
+/** Records of control: the lifecycle of processes, slots, locks, commands and event handlers. */
 
 import type { Problem } from './problem.js'
 
 export type LifeStateName = 'joined' | 'standby' | 'starting' | 'active' | 'draining' | 'stopping'
 
-/** `/<ns>/life/<cluster>/<role>/<instance>`: what a process does for its role. It is bound to its session's lease. */
+/** `/<ns>/life/<cluster>/<role>/<instance>`: the lifecycle state of a process. Bound to its session's lease. */
 export interface LifeRecord {
   readonly v: 1
   readonly session: string
   readonly state: LifeStateName
-  /** Its connection closed while its keeper lives. */
+  /** It is disconnected while its keeper is alive. */
   readonly away?: true
   readonly needsSlot?: true
-  /** Of the slot that it holds; in `standby`, of the one that it gave back last. */
+  /** The epoch of the slot that it holds; in `standby`, of the one that it last gave back. */
   readonly epoch?: number
   readonly slot?: number
   /** Why its start failed. */
@@ -23,7 +23,7 @@ export interface LifeRecord {
   readonly failedWallMs?: number
   /** Why its `up` has failed three times in a row. */
   readonly probeFault?: string
-  /** When it began or ceased to be away, to fail its start or to fail its probe. */
+  /** When `away`, a failed start or a probe fault last began or ended. */
   readonly sinceWallMs?: number
 }
 
@@ -55,7 +55,7 @@ export interface StoppedRecord {
   readonly byAgent?: true
 }
 
-/** `/<ns>/profiling/off`: nobody takes profiles until it is gone. `off/<name>`: of the processes below the name. */
+/** `/<ns>/profiling/off` turns all profiling off. `off/<name>` does so for the processes below the name. */
 export interface ProfilingRecord {
   readonly v: 1
   readonly author: string
@@ -76,13 +76,13 @@ export interface LockRecord {
   readonly sinceWallMs: number
 }
 
-/** `/<ns>/command/<id>`: a command and whom it is for. */
+/** `/<ns>/command/<id>`: a command and its targets. */
 export interface CommandRecord {
   readonly v: 1
   readonly id: string
   /** Grows when the same id is sent again after it ended. */
   readonly attempt: number
-  /** Of the call that began the attempt: repeated after a lost connection, it begins none. */
+  /** The id of the call that began the attempt, so that a retry of that call begins no new one. */
   readonly call: string
   readonly name: string
   /** As it was written. */
@@ -91,7 +91,7 @@ export interface CommandRecord {
   readonly args: string
   /** How many run it at a time; 0: all. */
   readonly atOnce: number
-  /** For each process, without progress. */
+  /** How long each process may go without progress. */
   readonly timeoutMs: number
   readonly author: string
   readonly wallMs: number
@@ -116,18 +116,20 @@ export interface AnswerEntry {
   readonly result?: string
 }
 
-/** `/<ns>/answer/<id>/<revision>`: answers that came together; the newest of a process counts. */
+/** `/<ns>/answer/<id>/<revision>`: a batch of responses to a command. The newest of each process counts. */
 export interface AnswerRecord {
   readonly v: 1
   readonly attempt: number
   readonly answers: readonly AnswerEntry[]
 }
 
-/** `/<ns>/serves/<cluster>/<role>/<instance>`: what the users' code in a process serves. Bound to its session's lease. */
+/**
+ * `/<ns>/serves/<cluster>/<role>/<instance>`: what the users' code in a process serves. Bound to its session's lease.
+ */
 export interface ServesRecord {
   readonly v: 1
   readonly session: string
-  /** Those that the process has proved. Keepers before 0.7.0 give none. */
+  /** The principals that the process has authenticated as. Absent from keepers before 0.7.0. */
   readonly principals?: readonly string[]
   readonly strategies: readonly string[]
   readonly events: readonly { readonly kind: string; readonly role?: string }[]
@@ -140,7 +142,7 @@ export interface HandlingRecord {
   readonly v: 1
   /** `kind` or `kind role` → the revision after which events are for the role. */
   readonly events: Readonly<Record<string, number>>
-  /** Of one of its processes. They decide which events wait for the role while none is there. */
+  /** The principals of one of its processes. They decide which events are queued while the role has no process. */
   readonly principals?: readonly string[]
   /** `timeZone cron` → the time of its last firing, or of its beginning. */
   readonly schedules: Readonly<Record<string, number>>
@@ -161,19 +163,19 @@ export interface HandlerEvent {
   }
   readonly labels: Readonly<Record<string, string>>
   readonly slot?: { readonly number: number; readonly epoch: number }
-  /** Of a firing. */
+  /** Set for the firing of a schedule. */
   readonly schedule?: string
   readonly atWallMs?: number
 }
 
-/** `/<ns>/task/<cluster>/<role>/<subject>`: an event that a role has not finished, and the newest one behind it. */
+/** `/<ns>/task/<cluster>/<role>/<subject>`: an event that a role has not finished, and the newest one queued next. */
 export interface TaskRecord {
   readonly v: 1
   readonly event: HandlerEvent
   readonly next?: HandlerEvent
   /** Grows each time that it is given to a process. */
   readonly attempt: number
-  /** Of the process that has it; absent: it waits. */
+  /** The session of the process that handles it; absent while it is queued. */
   readonly session?: string
   /** When the process got it. */
   readonly sinceWallMs?: number
@@ -188,8 +190,8 @@ export const taskTitle = ({ event }: TaskRecord): string =>
   event.schedule ?? [event.kind, event.instance ?? event.configs?.[0] ?? event.problem?.kind ?? ''].join(' ').trim()
 
 /**
- * `/<ns>/paused/control`: an operator stopped all automation. `…/brake`: too many hosts are silent. `…/restore`: processes
- * keep the programs that a restore found running.
+ * `/<ns>/paused/control`: an operator stopped all automation. `…/brake`: too many hosts are silent. `…/restore`:
+ * processes keep the programs that a restore found running.
  */
 export interface PausedRecord {
   readonly v: 1

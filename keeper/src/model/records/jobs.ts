@@ -1,21 +1,24 @@
-/** Records of jobs: the run in progress, which a placement holds, and the runs that have ended. Times are Unix milliseconds. */
+/**
+ * Records of jobs: the run in progress, which a placement holds, and the runs that have ended. Times are Unix
+ * milliseconds.
+ */
 
 import type { JobResult } from '@keeper/agent'
 
-/** An older leader would never delete the records of runs, and an older member has no words for their problems. */
+/** The cluster version for run records. An older leader would never delete them, nor describe their problems. */
 export const jobRunsSince = 9
 
-/** `/default/jobrun/<cluster>/<role>/<instance>/<firing>`: a run that has ended, or firings in a row that got none. */
+/** `/default/jobrun/<cluster>/<role>/<instance>/<firing>`: an ended run, or consecutive firings that were skipped. */
 export interface JobRunRecord {
   readonly v: 1
   /** The time that `deploy.at` gave, or that of `keeper restart`. */
   readonly firingWallMs: number
   /** Who asked for it, if not the schedule. */
   readonly cause?: string | undefined
-  /** Of the last attempt. */
+  /** The host of the last attempt. */
   readonly host: string
   readonly attempts: number
-  /** By the host's clock, where its agent reported them. Of skipped firings, the end is the last of them. */
+  /** By the host's clock, if its agent reported them. For skipped firings, the end is the last firing. */
   readonly startedWallMs?: number | undefined
   readonly endedWallMs?: number | undefined
   readonly result: JobResult | 'stopped' | 'skipped'
@@ -24,13 +27,13 @@ export interface JobRunRecord {
   readonly skipped?: number
 }
 
-/** What the attempts of a run have come to. */
+/** The totals of a run's attempts. */
 export interface Attempts {
   readonly attempts: number
   readonly failures: number
   readonly startedWallMs?: number | undefined
   readonly endedWallMs?: number | undefined
-  /** Why the newest attempt that has ended did so. */
+  /** Why the last ended attempt ended. */
   readonly reason: string
   readonly hasTimedOut?: boolean | undefined
 }
@@ -38,22 +41,24 @@ export interface Attempts {
 export interface RunInProgress extends Pick<JobRunRecord, 'firingWallMs' | 'cause'> {
   /** The next firing, after which no retry begins. */
   readonly untilWallMs?: number | undefined
-  /** Its agent starts no further attempt: the next firing has come, or the run goes on on another host. */
+  /** Its agent starts no further attempt, because the next firing has come or the run moves to another host. */
   readonly closing?: 'firing' | 'move' | undefined
-  /** On the hosts that it has left. */
+  /** The attempts on earlier hosts. */
   readonly earlier?: (Attempts & { readonly host: string }) | undefined
 }
 
 /** The `job` of a placement. A leader before 0.6.0 writes only the first two fields. */
 export interface JobState {
-  /** It holds from a firing to the end of its run. */
+  /** True from a firing to the end of its run. */
   readonly isDue: boolean
   /** Every firing up to this time has had its run, or was skipped. */
   readonly afterWallMs: number
   /** The `deploy.at` and time zone that `afterWallMs` is about. */
   readonly at?: string | undefined
   readonly run?: RunInProgress | undefined
-  /** The newest run that has ended, and the firings skipped since. Each change of these two is also written as a record. */
+  /**
+   * The newest run that has ended, and the firings skipped since. Each change of these two is also written as a record.
+   */
   readonly last?: JobRunRecord | undefined
   readonly skipped?: JobRunRecord | undefined
   /** It stays until a run succeeds. */

@@ -2,17 +2,17 @@
 
 import type { Ability, Program, TrialResult } from '@keeper/agent'
 
-/** An older leader would move a name away from its data. None of these records is written before this cluster version. */
+/** The cluster version for these records. An older leader would move an instance away from its data. */
 export const placingSince = 9
 
 /** `/default/ability/<host>`: what its agent can run. An agent from before 0.6.0 has none. */
 export interface AbilityRecord extends Ability {
   readonly v: 1
-  /** The epoch of the store in which the agent said so. */
+  /** The store epoch in which the agent reported this. */
   readonly storeEpoch: number
 }
 
-/** `/default/trial/<host>/<cluster>/<role>/<revision>`: the agent tries a program out, for as long as a name waits for that. */
+/** `/default/trial/<host>/<cluster>/<role>/<revision>`: asks an agent to test a program while an instance waits. */
 export interface TrialRecord {
   readonly v: 1
   /** When it was asked for. A result of an earlier trial with this path has another time in its id. */
@@ -29,10 +29,10 @@ export const roleOfTrial = (path: string): string => path.split('/').slice(1, 3)
 
 export const trialId = (path: string, { wallMs }: TrialRecord): string => `${path}@${wallMs}`
 
-/** `/default/pin/<cluster>/<role>/<instance>`: the host that has the data folder of a name. It outlives placement, role and host. */
+/** `/default/pin/<cluster>/<role>/<instance>`: the host of a data folder. It outlives placement, role and host. */
 export interface PinRecord {
   readonly v: 1
   readonly host: string
-  /** The agent has reported the folder. From then on it refuses to start the name without it. */
+  /** The agent has reported the folder. From then on it refuses to start the instance without it. */
   readonly isMade?: true
 }

@@ -1,4 +1,4 @@
-/** Records of problems. The page imports this file, so it imports nothing. Times are Unix milliseconds. */
+/** Records of problems. The browser imports this file, so it imports nothing. Times are Unix milliseconds. */
 
 /** The worst first. */
 export const problemKinds = [
@@ -59,20 +59,20 @@ export interface Suspect extends Change {
   readonly reachedMs: number
 }
 
-/** What only some kinds have. */
+/** Fields that only some kinds of problem have. */
 export interface ProblemFacts {
-  /** Of a config: the wanted revision, the one that the first process runs, and the role's processes that read it. */
+  /** For a config: the wanted revision, the one that the first process runs, and how many of the role read it. */
   readonly config?: { readonly wanted: number; readonly runs: number; readonly of: number }
-  /** Of a keeper: its address, and how many more voters may fail. */
+  /** For a keeper: its address, and how many more voters may fail. */
   readonly keeper?: { readonly peer: string; readonly spare: number }
   /** The slots or processes that the role shall have. */
   readonly wanted?: number
   /** The revision of a rollout. */
   readonly rollout?: number
-  /** Of the worst process. */
+  /** The event loop lag and the longest stall of the worst process. */
   readonly lagMs?: number
   readonly stallMs?: number
-  /** Of the worst process, 0 to 1. */
+  /** The error rate of the worst process, 0 to 1. */
   readonly errors?: number
 }
 
@@ -80,7 +80,7 @@ export interface ProblemFacts {
 export interface ProblemProfile {
   readonly state: 'pending' | 'taken' | 'none'
   readonly kind: 'cpu' | 'heap'
-  /** Of the kept profile; empty unless it is taken. */
+  /** The id of the stored profile; empty unless it is taken. */
   readonly id: string
   /** `cluster/role/instance` */
   readonly instance: string
@@ -100,11 +100,11 @@ export interface Problem extends ProblemFacts {
   readonly role: string
   /** 0: not recorded. */
   readonly sinceMs: number
-  /** The words of the process or keeper that reports it. */
+  /** The message of the process or keeper that reports it. */
   readonly reason: string
   /** The first processes concerned, as paths. */
   readonly processes: readonly string[]
-  /** Of all processes, slots or events concerned. */
+  /** The number of all processes, slots or events concerned. */
   readonly count: number
   /** Newest first. */
   readonly suspects: readonly Suspect[]
@@ -116,9 +116,9 @@ export interface Problem extends ProblemFacts {
 /** `/<ns>/problem/<kind>/<role or subject>`: it stays for a short time after its end, because it may come back. */
 export interface ProblemRecord extends Problem {
   readonly v: 1
-  /** Revisions come again after a restore. */
+  /** Needed because revision numbers repeat after a restore. */
   readonly storeEpoch: number
-  /** The keeper that reports it of itself. */
+  /** The keeper that reports it about itself. */
   readonly member?: string | undefined
   readonly endedMs?: number | undefined
 }

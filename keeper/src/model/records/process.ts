@@ -8,7 +8,7 @@ export interface SessionRecord {
   readonly secretHash: string
   /** Grows with each attached stream; an older one is fenced. */
   readonly attachment: number
-  /** The process' own number of the attempt that made it; absent where it counts none. */
+  /** The process's number for the connection attempt that attached; absent if it does not count attempts. */
   readonly attempt?: number
   /** Member with the newest stream. */
   readonly member: number
@@ -22,7 +22,7 @@ export interface InstanceRecord {
   readonly session: string
   readonly identity: ProcessIdentity
   readonly startedWallMs: number
-  /** Of an agent: what its newest stream has proven. */
+  /** For an agent: the principals that its newest stream authenticated as. */
   readonly principals?: readonly string[]
 }
 
@@ -34,16 +34,16 @@ export interface FinalStateRecord {
   readonly why: 'left' | 'expired' | 'replaced'
   /** It was replaced while it had a stream, so it probably runs on. */
   readonly wasConnected?: true
-  /** Of one that left, in its own words. */
+  /** The reason that the process gave when it left. */
   readonly reason?: string
   readonly applied: Readonly<
     Record<string, { readonly revision: number; readonly hash: string; readonly state: string }>
   >
-  /** The configs that the process before it had. Set by those who know only that this one has ended. */
+  /** The configs of the previous process. Set when the writer does not know which configs this one had. */
   readonly configsBefore?: readonly string[]
 }
 
-/** The names of the configs that the processes of a name read, as far as its final state tells. */
+/** The names of the configs that an instance reads, by its final state. */
 export function configsRead(final: FinalStateRecord | undefined): readonly string[] {
   const own = Object.keys(final?.applied ?? {})
   return own.length > 0 ? own : (final?.configsBefore ?? [])
@@ -64,7 +64,7 @@ export interface ProcessIdentity {
   readonly host: string
   readonly pid: number
   readonly sdk: string
-  /** Of the program; absent when it says none. */
+  /** The version of the program, if it reports one. */
   readonly version?: string
 }
 
@@ -77,3 +77,6 @@ export const labelsOf = (
   role: identity.role,
   instance: identity.instance,
 })
+
+/** Why a process is unhealthy. `hung`: it runs, but its session expired. `probe`: its health check fails. */
+export type Cause = 'unplaced' | 'cannot-start' | 'late' | 'crashing' | 'start-failed' | 'hung' | 'probe'

@@ -1,9 +1,9 @@
-/** Records of secrets: sealed, and how texts name them. */
+/** Records of secrets, and the syntax by which configs name them. */
 
 import { limits } from '../../base/limits.js'
 import type { Sealed } from '../../base/sealing.js'
 
-/** `/<ns>/secret/<name>`: a secret, sealed; its bytes stand nowhere else. */
+/** `/<ns>/secret/<name>`: a sealed secret. Its plaintext is never stored. */
 export interface SecretRecord {
   readonly v: 1
   readonly sealed: Sealed
@@ -42,18 +42,18 @@ export function withRetired(
   return values
 }
 
-/** What is sealed of a secret: beside it a salt, so that no hash of a value with the secret can be guessed at. */
+/** The plaintext that is sealed. The salt keeps the hash of a config value from confirming a guess of the secret. */
 export interface SecretPlain {
   /** Base64, 16 bytes. */
   readonly salt: string
   readonly text: string
 }
 
-/** Where the text of a value stands for a secret; its users count matches from the start. */
+/** Matches `${secret:NAME}`. It is global, so use it only with `replace` or `matchAll`. */
 export const secretPlaceholder = /\$\{secret:([^{}]*)\}/g
 
-/** What a secret may be called. */
+/** Is this a valid name for a secret? */
 export const isSecretName = (name: string): boolean => /^[a-z0-9](?:[a-z0-9._/-]{0,126}[a-z0-9])?$/i.test(name)
 
-/** To what the bytes of a secret are bound. */
+/** The associated data for encrypting a secret. */
 export const secretContext = (namespace: string, name: string): string => `secret ${namespace}/${name}`

@@ -24,14 +24,14 @@ export interface Closure {
 
 /** A move that has completed. An import of a path above it leaves its subtree out. */
 export interface Moved {
-  /** A later zxid on a node of the source shows a forgotten writer. */
+  /** A later zxid on a node of the source shows that a client still writes there. */
   readonly sourceZxid: number
   readonly excluded: readonly string[]
 }
 
 /**
- * `/<ns>/tree-move/<import or export>/<hash of root>`: a subtree of ZooKeeper's tree that is closed, or has moved to Keeper.
- * An export has a record of its own, so that it outlasts a later import that fails.
+ * `/<ns>/tree-move/<import or export>/<hash of root>`: a subtree of ZooKeeper's tree that is closed, or has moved to
+ * Keeper. An export has a record of its own, so that it outlasts a later import that fails.
  */
 export interface TreeMoveRecord {
   readonly v: 1

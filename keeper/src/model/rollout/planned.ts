@@ -1,5 +1,5 @@
 import type { PlannedRollout } from '@keeper/proto'
-import type { RoleRollout } from './record.js'
+import type { RoleRollout } from '../records/rollout.js'
 
 /** The steps of a rollout, as `keeper plan` and `keeper apply` show them. */
 export function wireRollout({ role, turns, watchMs, restarts }: RoleRollout): PlannedRollout {

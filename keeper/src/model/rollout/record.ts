@@ -1,82 +1,25 @@
-/** Records of rollouts, and which revision of a config each process is meant to have. */
+/** Reads rollouts, and decides which revision of a config each process should have. */
 
 import { decodeText } from '../../base/codec.js'
 import { revisionSuffix } from '../../store/keys/key-range.js'
 import type { KeyValue, StoreReader } from '../../store/types.js'
-import type { Cause } from '../health.js'
 import { everything, readRecord, type Stored } from '../read.js'
-import type { ConfigRecord, Verdict } from '../records/config.js'
+import type { ConfigRecord } from '../records/config.js'
 import { DEPLOYED_LABEL } from '../records/deploy.js'
+import type { RoleRollout, RolloutRecord } from '../records/rollout.js'
 import { DEFAULT_NAMESPACE, decodeRecord, recordKey, recordRange } from '../records.js'
 import { roleFileName } from '../role.js'
 
 type Labels = Readonly<Record<string, string>>
 
-/** Older members would send a change to everybody at once. */
+/** The cluster version that rollouts need, because an older member would send a change to all processes at once. */
 export const rolloutsSince = 5
 
-/** The way of a change set through one role. */
-export interface RoleRollout {
-  /** `cluster/role` */
-  readonly role: string
-  /** The configs of the change set that are meant for the role, and its role file if that changes. */
-  readonly names: readonly string[]
-  /** The instances of each step. The last step is also for all that are not named. Emptied when the rollout ends. */
-  readonly turns: readonly (readonly string[])[]
-  /** How many instances `turns` named; once it is done, with those that came and without those that left. */
-  readonly processes: number
-  /** How many were silent when a step ended last. */
-  readonly silent?: number
-  /** How many steps have begun. */
-  readonly step: number
-  /** When the newest step began. */
-  readonly stepWallMs?: number
-  /** The instances that were unhealthy before their turn, and why. If they stay so, the change is not to blame. */
-  readonly unhealthy?: Readonly<Record<string, Cause | undefined>>
-  /** The processes of the old program joined by themselves. One of the new program that does not, hangs before it joins. */
-  readonly mustJoin?: true
-  readonly watchMs: number
-  /** A process that takes longer to apply its configs is late. */
-  readonly startMs: number
-  /** Set if the program changes. */
-  readonly restarts?: {
-    readonly count: number
-    readonly atOnce: number
-    readonly drainMs: number
-    /** Earlier revisions of the role file with the same program. A process that still runs one does not restart. */
-    readonly sameAs: readonly number[]
-    /** Labels of processes that are older than a restore. They look like revisions that are still to come. */
-    readonly restored?: readonly number[]
-  }
-  readonly paused?: Verdict
-  /** So many silent processes do not count for the brake, because an operator said so. */
-  readonly passedOver?: number
-}
-
-/** `/<ns>/rollout/<change set>`: written with its change set. The newest few stay after their end. */
-export interface RolloutRecord {
-  readonly v: 1
-  /** Of the change set. */
-  readonly id: string
-  readonly source: string
-  readonly author: string
-  readonly reason: string
-  readonly wallMs: number
-  /** The configs that go back with it: all of the change set but the access file. */
-  readonly names: readonly string[]
-  readonly roles: readonly RoleRollout[]
-  readonly ended?: RolloutEnd
-}
-
-export interface RolloutEnd extends Verdict {
-  readonly as: 'done' | 'reverted'
-}
-
-/** A rollout as stored, with an index of its turns. */
+/** A stored rollout, with an index of the instances that it has reached. */
 export class Rollout implements Stored<RolloutRecord> {
   readonly record: RolloutRecord
   readonly modRevision: number
-  /** Of its change set. */
+  /** The revision of its change set. */
   readonly revision: number
   readonly #roles: ReadonlyMap<string, { readonly part: RoleRollout; readonly reached: ReadonlySet<string> }>
 
@@ -93,7 +36,7 @@ export class Rollout implements Stored<RolloutRecord> {
     return this.#roles.get(role)?.part
   }
 
-  /** Has the turn of this name come? A role without steps has the change at once. */
+  /** Has the rollout reached this instance? A role without steps gets the change at once. */
   hasTurn(role: string, instance: string): boolean {
     const found = this.#roles.get(role)
     return !found || isAtLastStep(found.part) || found.reached.has(instance)
@@ -121,7 +64,7 @@ export class Rollout implements Stored<RolloutRecord> {
 
 export const isAtLastStep = ({ step, turns }: RoleRollout): boolean => step >= turns.length
 
-/** The rollouts that were decoded last, by key, because a record names thousands of processes and each of them asks. */
+/** Cache of decoded rollouts by key, because a record names thousands of processes and each of them reads it. */
 const decoded = new WeakMap<StoreReader, Map<string, Rollout>>()
 const DECODED_MAX = 256
 
@@ -149,7 +92,7 @@ export const readRollouts = (store: StoreReader, namespace: string): Rollout[] =
     .kvs.map((kv) => rolloutOf(store, kv))
     .sort((a, b) => b.revision - a.revision)
 
-/** The rollout that is under way in a role, and the role's part of it. */
+/** The running rollout of a role, and the role's part of it. */
 export function readRunningRollout(
   store: StoreReader,
   role: string,
@@ -159,13 +102,13 @@ export function readRunningRollout(
   return rollout && part && { rollout, part }
 }
 
-/** The rollout that brings a config, and the config before it; `before` is undefined for a new config. */
+/** The rollout of a config, and the previous config; `before` is undefined for a new config. */
 export interface Staged {
   readonly rollout: Rollout
   readonly before: Stored<ConfigRecord> | undefined
 }
 
-/** The id of the rollout that brings a config with `stagedFrom`. */
+/** The id of the rollout of a config that has `stagedFrom`. */
 export const rolloutIdOf = ({ stagedBy, changeSet }: ConfigRecord): string => stagedBy?.id ?? changeSet
 
 /** Undefined for a config that reached everybody at once. */
@@ -191,7 +134,7 @@ export function meantConfig(
 /** The revisions of a role file that are in use. They change with records of the kinds `config` and `rollout`. */
 export interface RoleFiles {
   readonly newest: Stored<ConfigRecord> | undefined
-  /** The revision that comes back if the rollout fails; undefined without a rollout under way. */
+  /** The revision that is restored if the rollout fails; undefined without a running rollout. */
   readonly before: Stored<ConfigRecord> | undefined
   /** The revision whose program an instance is meant to run. */
   meantFor(instance: string): Stored<ConfigRecord> | undefined

@@ -1,27 +1,29 @@
-/** Which roles get a change set step by step, and what it must wait for. Without side effects. */
+/** Plans which roles get a change set step by step, and what it must wait for. Without side effects. */
 
 import type { Program } from '@keeper/agent'
 import { KeeperError } from '../../base/errors.js'
 import { few } from '../../base/few.js'
 import { hashFor, within } from '../audience.js'
+import type { Placed } from '../placements.js'
 import type { Stored } from '../read.js'
 import type { ConfigRecord, Guard, HistoryRecord, Verdict } from '../records/config.js'
-import { DEPLOYED_LABEL, type Placed } from '../records/deploy.js'
+import { DEPLOYED_LABEL } from '../records/deploy.js'
+import type { RoleRollout } from '../records/rollout.js'
 import { DEFAULT_NAMESPACE } from '../records.js'
 import type { RoleSpec } from '../role.js'
 import { decodeRole, isProxied, programOf, roleFileName } from '../role.js'
 import { labelsOfPath } from '../selector.js'
-import type { RoleRollout, Rollout } from './record.js'
+import type { Rollout } from './record.js'
 import { rolloutsSince } from './record.js'
 import { turnsOf } from './turns.js'
 
 type Labels = Readonly<Record<string, string>>
 
-/** A config as it shall be, and as the plan read it. */
+/** A new config record, and the record that it replaces. */
 export interface Draft {
   readonly record: ConfigRecord
   readonly before: Stored<ConfigRecord> | undefined
-  /** Set by `markOperating`: it holds at once, and stays in the rollout that brings the file. */
+  /** Set by `markOperating`: the draft takes effect at once, and the file stays part of its running rollout. */
   readonly operating?: Pick<ConfigRecord, 'stagedFrom' | 'stagedBy'>
 }
 
@@ -57,9 +59,9 @@ interface RoleChange {
 export interface Staging {
   /** The roles that get the change step by step. */
   readonly roles: readonly RoleRollout[]
-  /** It goes beside another rollout and is done from the start. Its record only keeps its configs from old programs. */
+  /** It bypasses a running rollout and is done at once. Its record only keeps its configs from old programs. */
   readonly isAtOnce: boolean
-  /** A role has `rollout`, so programs that read by HTTP may have turns, too. */
+  /** A role has `rollout`, so programs that read by HTTP may be assigned to steps, too. */
   readonly wantsReaders: boolean
   readonly guards: readonly Guard[]
   readonly problems: readonly KeeperError[]
@@ -82,18 +84,18 @@ export function planStaging(
   const drafts = change.drafts.filter(({ operating }) => !operating)
   const changes = roleChanges(view, { ...change, drafts })
   const running = view.rollouts().filter(({ record }) => !record.ended)
-  const ahead = running.filter((rollout) => isAhead(rollout, drafts))
+  const blocking = running.filter((rollout) => isBlocking(rollout, drafts))
   const planned = changes.flatMap((one) => rolloutOf(view, one, change.processes) ?? [])
-  const isAtOnce = beside === true && ahead.length > 0
+  const isAtOnce = beside === true && blocking.length > 0
   const roles = isAtOnce ? planned.flatMap((part) => (part.restarts ? { ...part, turns: [[]], step: 1 } : [])) : planned
   const guards = [
-    ...ahead.map(behindGuard),
+    ...blocking.map(rolloutGuard),
     ...holdGuards(changes, change.heldDrafts),
     ...(drafts.length < change.drafts.length ? deployGuards(view, change) : changes.flatMap(shrinkGuards)),
   ]
   const problems = [
-    ...(approved ? onTheirWay(running, change.drafts) : []),
-    ...(approved && !beside ? ahead.map(beganMeanwhile) : []),
+    ...(approved ? rolloutConflicts(running, change.drafts) : []),
+    ...(approved && !beside ? blocking.map(beganMeanwhile) : []),
     ...(roles.length > 0 && view.clusterVersion < rolloutsSince ? [tooOld()] : []),
   ]
   return { roles, isAtOnce, guards, problems, wantsReaders: changes.some(({ after }) => after.hasRollout) }
@@ -128,7 +130,7 @@ function revisionsOfProgram(view: StagingView, { role, after }: RoleChange): num
   return [...new Set([...known, ...kept])]
 }
 
-/** Tells whether a draft is the file of the role, or a config that the role's processes may get. */
+/** Returns a test of whether a draft is the role's file, or a config that its processes may get. */
 function concerns(role: string): (draft: Draft) => boolean {
   const [labels, file] = [labelsOfPath(role), roleFileName(role)]
   const isFor = (record: ConfigRecord | undefined) => record !== undefined && !within(record.audience, labels).nobody
@@ -145,7 +147,7 @@ function restartsOf({ before, after }: RoleChange): number {
     : Math.min(countOf(before), countOf(after))
 }
 
-/** Processes that started before the first publish of their role wait for its configs, and have none to keep. */
+/** The first publish of a role needs no rollout: its waiting processes have no earlier configs to keep. */
 const isFirstOfRole = ({ role, drafts }: RoleChange): boolean =>
   drafts.every(({ before }) => !before) && drafts.some(({ record }) => record.name === roleFileName(role))
 
@@ -159,7 +161,7 @@ function rolloutOf(view: StagingView, change: RoleChange, live: readonly Labels[
   const restarting = new Set(Array.from({ length: count }, (_, at) => `${own.role}-${at}`))
   const unhealthy = view.unhealthy(role)
   const joins = live.some((labels) => labels.cluster === own.cluster && labels.role === own.role)
-  // These may have no session, and get the change all the same. If the role's program joins, any name may be between two sessions.
+  // Placed instances without a session count too. If the program joins, any of them may be between two sessions.
   const absent = after.deploy?.schedule ? [] : [...hosts.keys()].filter((name) => joins || unhealthy.has(name))
   const deployed = [...restarting, ...absent]
   const readable = new Set(drafts.flatMap(({ record }) => (record.removed ? [] : record.name)))
@@ -208,19 +210,19 @@ function sharedNames(rollout: Rollout, drafts: readonly Draft[]): string[] {
   return drafts.map(({ record }) => record.name).filter((name) => names.has(name))
 }
 
-const isAhead = (rollout: Rollout, drafts: readonly Draft[]): boolean =>
+const isBlocking = (rollout: Rollout, drafts: readonly Draft[]): boolean =>
   sharedNames(rollout, drafts).length > 0 || rollout.record.roles.some(({ role }) => drafts.some(concerns(role)))
 
 const titleOf = ({ revision, record }: Rollout): string =>
   `the rollout r${revision} of ${few(record.roles.map(({ role }) => role))}`
 
-const behindGuard = (rollout: Rollout): Guard => ({
+const rolloutGuard = (rollout: Rollout): Guard => ({
   kind: 'rollout',
   behind: rollout.record.id,
   message: `waits for the end of ${titleOf(rollout)}`,
 })
 
-/** No program starts without its config. */
+/** Parks a new program while a config that it needs is held. */
 function holdGuards(changes: readonly RoleChange[], heldDrafts: readonly Draft[]): Guard[] {
   return changes
     .filter((change) => restartsOf(change) > 0)
@@ -248,8 +250,8 @@ function shrinkGuards({ role, before, after }: RoleChange): Guard[] {
 export const deployGuards = (view: StagingView, change: Pick<Change, 'drafts' | 'blobs'>): Guard[] =>
   roleChanges(view, change).flatMap(shrinkGuards)
 
-/** E_ROLLING_OUT for each of the rollouts that brings a name of the drafts. */
-export function onTheirWay(rollouts: readonly Rollout[], drafts: readonly Draft[]): KeeperError[] {
+/** E_ROLLING_OUT for each of the rollouts that covers a config of the drafts. */
+export function rolloutConflicts(rollouts: readonly Rollout[], drafts: readonly Draft[]): KeeperError[] {
   return rollouts.flatMap((rollout) => {
     const names = sharedNames(
       rollout,

@@ -1,4 +1,4 @@
-/** Who gets a change in which step of a rollout. Pure. */
+/** Assigns instances to the steps of a rollout. Pure. */
 
 import { matches } from '../audience.js'
 import type { RolloutStep } from '../role.js'
@@ -11,9 +11,9 @@ type Labels = Readonly<Record<string, string>>
 const byName = new Intl.Collator('en', { numeric: true })
 
 /**
- * The instances of each step, and last those that no step names. Numbers and shares count in total. A step that adds
- * nobody is left out. The `unhealthy` come first, because the change may cure them. `holders` of slots come last, so that each
- * slot moves once.
+ * The instances of each step, with a last step for the rest. Numbers and shares are cumulative. An empty step is left
+ * out. The `unhealthy` come first, because the change may fix them. The `holders` of slots come last, so that each slot
+ * moves once.
  */
 export function turnsOf(
   steps: readonly RolloutStep[],

@@ -1,12 +1,13 @@
-/** The writes that begin a rollout, move it on and end it. */
+/** The writes that begin, advance and end a rollout. */
 
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { ACCESS_CONFIG } from '../records/access.js'
 import type { Verdict } from '../records/config.js'
+import type { RoleRollout, RolloutEnd, RolloutRecord } from '../records/rollout.js'
 import { DEFAULT_NAMESPACE, recordKey, recordRange } from '../records.js'
 import type { Writes } from '../writes.js'
-import type { RoleRollout, Rollout, RolloutEnd, RolloutRecord } from './record.js'
+import type { Rollout } from './record.js'
 import type { Draft, Staging, StagingView } from './staging.js'
 
 /** Writes the rollout before its first step, which the leader begins. Deletes the oldest ended ones. */
@@ -24,7 +25,7 @@ export function writeBeginning(
   }: Pick<RolloutRecord, 'source' | 'author' | 'reason' | 'wallMs'> & { readonly changeSet: string },
 ): void {
   const { namespace } = view
-  // The access file counts at once and does not go back, or a process that refuses a config could open the cluster.
+  // The access file applies at once and is never reverted, or a process that refuses a config could open the cluster.
   const names = drafts.flatMap(({ record: { name }, operating }) => (operating || name === ACCESS_CONFIG ? [] : name))
   writes.expectUnwritten(recordRange(namespace, 'rollout'), view.revision)
   writes.put(recordKey(namespace, 'rollout', id), 'rollout', {
@@ -43,7 +44,7 @@ export function writeBeginning(
     writes.delete(recordKey(namespace, 'rollout', record.id))
 }
 
-/** Replaces some roles of a rollout, if it is still as it was read, and tells the timeline `what` each of them does. */
+/** Replaces some roles of a rollout if it is unchanged, and adds a timeline entry with the text `what` for each. */
 export function writeRollout(
   writes: Writes,
   rollout: Rollout,

@@ -7,11 +7,11 @@ import { type TimelineKind, timelineKinds } from '../records.js'
 import { parseSelector, selects } from '../selector.js'
 import type { Line } from './folding.js'
 
-/** As the user wrote it. */
+/** The filter options as the user typed them. */
 export interface TimelineQuery {
   readonly since?: string | undefined
   readonly until?: string | undefined
-  /** With commas between several. */
+  /** One kind, or several separated by commas. */
   readonly kind?: string | undefined
   readonly search?: string | undefined
 }
@@ -48,7 +48,7 @@ export function timelineFilter(
 
 const invalid = (message: string): KeeperError => new KeeperError('E_INVALID_ARGUMENT', message)
 
-/** Tells whether a text has all words of `search`, in any letter case. */
+/** Returns a test of whether a text has all words of `search`, ignoring case. */
 export function searchFor(search = ''): (text: string) => boolean {
   const words = [...new Set(search.toLowerCase().split(/\s+/))]
   return (text) => {

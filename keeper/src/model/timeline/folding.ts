@@ -1,4 +1,7 @@
-/** Folds each crash loop of the timeline into one line. It reads the lines' texts, because stored lines have no other mark. */
+/**
+ * Folds each crash loop of the timeline into one line. It reads the lines' texts, because stored lines have no other
+ * mark.
+ */
 
 import { limits } from '../../base/limits.js'
 import { instanceOf, roleOf } from '../process.js'
@@ -18,7 +21,7 @@ export interface CrashLoop {
   /** `cluster/role/instance` */
   readonly process: string
   readonly exits: number
-  /** Of the first exit. The line itself has the revision, time and reason of the last one. */
+  /** The time of the first exit. The line itself has the revision, time and reason of the last one. */
   readonly firstWallMs: number
   readonly firstRevision: number
 }
@@ -32,7 +35,7 @@ const badKinds = ['problem', 'refused', 'process-rejected', 'process-failed', 'g
 const verbOf = ({ kind, text }: Line): string | undefined =>
   kind === 'left' ? /^\S+ of \S+ (exited|ended on|fell silent|gave way|left)/.exec(text)?.[1] : undefined
 
-/** Does the line report a fault? An exit that nobody asked for is one. */
+/** Does the line report a fault? An unrequested exit is one. */
 export function isBad(line: Line): boolean {
   const [verb, reason = ''] = [verbOf(line), line.reason]
   if (verb === 'ended on') return !/^exit code 0\b/.test(reason)
@@ -41,7 +44,7 @@ export function isBad(line: Line): boolean {
   return verb === 'exited' || verb === 'fell silent' || badKinds.includes(line.kind)
 }
 
-/** A process that is restarted before its session expires gives way to its successor. */
+/** A replacement counts as an exit, because a process may be restarted before its session expires. */
 const isExit = (line: Line): boolean => line.kind === 'left' && (isBad(line) || verbOf(line) === 'gave way')
 
 /** The paths of the processes whose start, work or end a line reports. */
@@ -51,7 +54,7 @@ export function processesOf({ kind, text, names = [] }: Line): string[] {
 }
 
 /** Exits of one process, each within `crashLoopMs` of the one before. */
-interface Run {
+interface ExitStreak {
   readonly process: string
   readonly first: Line
   last: Line
@@ -67,9 +70,9 @@ const isByAgent = (line: Line): boolean => verbOf(line) === 'ended on'
 const isSameExit = (first: Line, second: Line): boolean =>
   isByAgent(first) !== isByAgent(second) && (first.reason === second.reason || verbOf(first) === 'fell silent')
 
-function withExit(before: Run | undefined, process: string, line: Line, at: number): Run {
-  const goesOn = before && line.wallMs - before.last.wallMs <= limits.crashLoopMs
-  const run = goesOn ? before : { process, first: line, last: line, lastAt: at, exits: 0, reason: '' }
+function withExit(before: ExitStreak | undefined, process: string, line: Line, at: number): ExitStreak {
+  const continues = before && line.wallMs - before.last.wallMs <= limits.crashLoopMs
+  const run = continues ? before : { process, first: line, last: line, lastAt: at, exits: 0, reason: '' }
   const verb = verbOf(line)
   const isRepeated = run.unpaired !== undefined && isSameExit(run.unpaired, line)
   if (!isRepeated) run.exits++
@@ -78,8 +81,8 @@ function withExit(before: Run | undefined, process: string, line: Line, at: numb
 }
 
 /** For each line, the latest run of each of its processes. */
-function runsOf(lines: readonly Line[]): (Run | undefined)[][] {
-  const latest = new Map<string, Run>()
+function streaksOf(lines: readonly Line[]): (ExitStreak | undefined)[][] {
+  const latest = new Map<string, ExitStreak>()
   return lines.map((line, at) =>
     processesOf(line).map((process) => {
       if (isExit(line)) latest.set(process, withExit(latest.get(process), process, line, at))
@@ -91,11 +94,11 @@ function runsOf(lines: readonly Line[]): (Run | undefined)[][] {
 }
 
 /**
- * Takes and gives lines oldest first. A loop stands at its last exit, in place of its process' lines from the first exit on.
- * All other lines stay, also those that name a further process.
+ * Replaces the lines of each crash loop by one line at its last exit. Input and output are oldest first. All other
+ * lines stay, also those that name a further process.
  */
 export function foldLoops<One extends Line>(lines: readonly One[]): Folded<One>[] {
-  const runs = runsOf(lines)
+  const runs = streaksOf(lines)
   return lines.flatMap((line, at) => {
     const own = runs[at] ?? []
     const loops = own.flatMap((run) => (run && run.exits >= EXITS_MIN && at <= run.lastAt ? [run] : []))
@@ -105,13 +108,13 @@ export function foldLoops<One extends Line>(lines: readonly One[]): Folded<One>[
   })
 }
 
-/** A line keeps only its first names. */
+/** May the line's list of names be truncated? */
 export const hasMoreNames = ({ names = [] }: Pick<Line, 'names'>): boolean => names.length >= limits.eventNamesMax
 
-/** A line as it is, with its mark. */
+/** A line that is not folded, with its `bad` flag. */
 export const unfolded = <One extends Line>(line: One): Folded<One> => ({ ...line, bad: isBad(line) })
 
-function loopLine<One extends Line>(last: One, { process, exits, first, reason }: Run): Folded<One> {
+function loopLine<One extends Line>(last: One, { process, exits, first, reason }: ExitStreak): Folded<One> {
   const loop = { process, exits, firstWallMs: first.wallMs, firstRevision: first.revision }
   const verb = verbOf(last) === 'fell silent' ? 'hung or exited' : 'exited'
   const text = `${instanceOf(process)} of ${roleOf(process)} ${verb} ${exits} times`

@@ -1,5 +1,5 @@
+import type { RolloutRecord } from '../../../../keeper/src/model/records/rollout.js'
 import { decodeRecord } from '../../../../keeper/src/model/records.js'
-import type { RolloutRecord } from '../../../../keeper/src/model/rollout/record.js'
 import type { DeployedRoom } from '../deployed-room.js'
 import type { Fleet } from '../fleet.js'
 

@@ -1,5 +1,5 @@
+import type { RolloutRecord } from '../../../../keeper/src/model/records/rollout.js'
 import { decodeRecord } from '../../../../keeper/src/model/records.js'
-import type { RolloutRecord } from '../../../../keeper/src/model/rollout/record.js'
 import { clockDriftMax } from '../../machine-clock.js'
 import type { Fleet } from '../fleet.js'
 import type { RoomConfigs } from '../room.js'

@@ -1,13 +1,13 @@
-/** What the compiler takes and gives. */
+/** The compiler's input and output types. */
 
 import type { ErrorCode } from '../../../base/errors.js'
 import type { ConfigFile, ConfigOverlay, SecretUse, Selector } from '../../../model/records/config.js'
 
-/** A directory as read: nothing of the file system beyond it matters to the compiler. */
+/** The contents of a directory. The compiler needs nothing else from the file system. */
 export interface SourceTree {
   /** Path from the tree's root, with `/`; sorted. */
   readonly files: readonly SourceFile[]
-  /** What could not be read: symlinks out or in a circle, no permission, too large, not a regular file. */
+  /** Read errors: a symlink that loops or leaves the tree, no permission, a file too large or not regular. */
   readonly problems: readonly Diagnostic[]
 }
 
@@ -29,7 +29,7 @@ export interface Diagnostic {
   readonly pointer?: string
   /** What is wrong and what was expected, one line: `expected integer, got "lots"`. */
   readonly message: string
-  /** Of the rule `ref/missing`: where the reference leads. */
+  /** The target of the reference, for the rule `ref/missing`. */
   readonly missingRef?: { readonly name: string; readonly pointer: string }
 }
 
@@ -51,19 +51,24 @@ export interface CompiledConfig {
    * the referenced values.
    */
   readonly overlays: readonly CompiledOverlay[]
-  /** Every combination that can be satisfied together, the base (the least of them) first. */
+  /** One for each combination of overlays that a process can match, the base first. */
   readonly variants: readonly CompiledVariant[]
   /** Every file the config was made of, base first, with the SHA-256 of its bytes. */
   readonly files: readonly ConfigFile[]
   /** Names of the configs that it references by `${ref:…}`, sorted; absent when there are none. */
   readonly refs?: readonly string[]
-  /** Secrets that it references by `${secret:…}`. The values contain that text, never the secret. Absent when there are none. */
+  /**
+   * Secrets that it references by `${secret:…}`. The values contain that text, never the secret. Absent when there are
+   * none.
+   */
   readonly secrets?: readonly SecretUse[]
   /** SHA-256 of the schema file's bytes, if there is one. */
   readonly schemaHash?: string
 }
 
-/** Compiles one tree after the other. Errors in the files are in the output; it rejects only E_STOPPED and E_INTERNAL. */
+/**
+ * Compiles one tree after the other. Errors in the files are in the output; it rejects only E_STOPPED and E_INTERNAL.
+ */
 export interface TreeCompiler {
   compile(tree: SourceTree): Promise<CompileOutput>
 }

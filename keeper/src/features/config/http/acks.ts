@@ -13,12 +13,13 @@ const states: readonly string[] = ['received', 'applied', 'rejected', 'failed']
 
 interface HttpAck {
   readonly reader: Reader
-  readonly word: Omit<ReaderReport, 'hash'>
+  readonly report: Omit<ReaderReport, 'hash'>
 }
 
 /**
- * `{"name", "revision", "as": "cluster=…,role=…,instance=…", "state": "applied", "reason"}`, or an array of them. All are
- * looked at before the first counts. Throws E_INVALID_ARGUMENT, E_NOT_FOUND, E_NOT_IN_AUDIENCE, E_FUTURE_REVISION, E_TOO_MANY.
+ * Handles `POST /v1/acks`. The body is `{"name", "revision", "as", "state", "reason"}` or an array of such acks. All
+ * are validated before any is recorded.
+ * Throws E_INVALID_ARGUMENT, E_NOT_FOUND, E_NOT_IN_AUDIENCE, E_FUTURE_REVISION, E_TOO_MANY.
  */
 export function takeAcks(context: ConfigContext, rights: Rights, body: unknown): void {
   const acks = (Array.isArray(body) ? body : [body]).map(readAck)
@@ -26,10 +27,10 @@ export function takeAcks(context: ConfigContext, rights: Rights, body: unknown):
     rights.ask('http ack', ack.reader)
     check(context, ack)
   }
-  for (const { reader, word } of acks) {
+  for (const { reader, report } of acks) {
     // HTTP sends no secrets, but the process may have them by a session or a rendered file.
-    maskFreeText(word, () => context.push.maskOf(reader.namespace, reader.labels))
-    context.push.readers.reports(reader, { ...word, reason: word.reason.slice(0, limits.reasonBytesMax) })
+    maskFreeText(report, () => context.push.maskOf(reader.namespace, reader.labels))
+    context.push.readers.onReport(reader, { ...report, reason: report.reason.slice(0, limits.reasonBytesMax) })
   }
 }
 
@@ -45,12 +46,12 @@ function readAck(given: unknown): HttpAck {
   if (typeof reason !== 'string') throw invalid('reason: expected a string')
   if (typeof as !== 'string') throw invalid('as: expected "cluster=…,role=…,instance=…"')
   const reader = { namespace: readNamespace(namespace), name, labels: namedLabels(as) }
-  const word = {
+  const report = {
     revision: revision as number,
     state: state as ReaderReport['state'],
     reason,
   }
-  return { reader, word }
+  return { reader, report }
 }
 
 function namedLabels(as: string): Readonly<Record<string, string>> {
@@ -63,12 +64,12 @@ function namedLabels(as: string): Readonly<Record<string, string>> {
 export const isNamed = (labels: Readonly<Record<string, string>>): boolean =>
   ['cluster', 'role', 'instance'].every((label) => labels[label])
 
-function check({ member }: ConfigContext, { reader, word }: HttpAck): void {
+function check({ member }: ConfigContext, { reader, report }: HttpAck): void {
   const { namespace, name, labels } = reader
   const live = meantConfig(member.store, namespace, name)(labels)
   if (!live || live.record.removed) throw new KeeperError('E_NOT_FOUND', `no config ${name}`, { name })
   if (!inAudience(live.record.audience, labels))
     throw new KeeperError('E_NOT_IN_AUDIENCE', `${name} is not meant for a process with these labels`)
-  if (word.revision > live.modRevision)
-    throw new KeeperError('E_FUTURE_REVISION', `${name} has no r${word.revision} yet; r${live.modRevision} is live`)
+  if (report.revision > live.modRevision)
+    throw new KeeperError('E_FUTURE_REVISION', `${name} has no r${report.revision} yet; r${live.modRevision} is live`)
 }

@@ -21,10 +21,10 @@ import type { ConfigContext } from '../context.js'
 import type { Reader } from '../ledger/http-readers.js'
 import { type Effective, effective, valueBytes, viewerOf, watchEffective } from '../service/effective.js'
 import { isNamed, takeAcks } from './acks.js'
-import { type Question, readQuestion } from './question.js'
+import { type ConfigQuery, readConfigQuery } from './question.js'
 
 /** The hash of a config's value, or why there is none. The value itself is read when it is sent. */
-type Look = Found | Refusal
+type Lookup = Found | Refusal
 interface Found {
   readonly revision: number
   readonly hash: string
@@ -40,9 +40,9 @@ const configs = '/v1/configs/'
 const newest = { revision: 0, stepsBack: 0 } as const
 const acks = '/v1/acks'
 
-/** Those of base/limits.ts when absent. */
+/** Overrides of the defaults in base/limits.ts. */
 export interface HttpBounds {
-  /** Long polls that wait at one time. */
+  /** The maximum of concurrent long polls. */
   readonly waitersMax?: number
   /** A client that reads nothing of its response for this time is cut off. */
   readonly stallMs?: number
@@ -52,7 +52,7 @@ export interface HttpBounds {
 export class ConfigsHttp implements Route {
   readonly paths = ['/v1/configs/NAME', '/v1/acks']
   readonly #context: ConfigContext
-  readonly #polls: LongPolls<Look>
+  readonly #polls: LongPolls<Lookup>
   readonly #bodies: Bodies
   readonly #stallMs: number
 
@@ -68,7 +68,10 @@ export class ConfigsHttp implements Route {
     return this.#polls.waiting
   }
 
-  /** Handles requests of its own paths, and returns false for others. Answers with `refusal` if there is one. Never throws. */
+  /**
+   * Handles requests of its own paths, and returns false for others. Answers with `refusal` if there is one. Never
+   * throws.
+   */
   handle(
     request: IncomingMessage,
     response: ServerResponse,
@@ -111,7 +114,7 @@ export class ConfigsHttp implements Route {
     rights: Rights,
   ): Promise<Answer> {
     if (request.method !== 'GET' && request.method !== 'HEAD') return methodNotAllowed('GET, HEAD')
-    const question = readQuestion(path, new URLSearchParams(search))
+    const question = readConfigQuery(path, new URLSearchParams(search))
     const { member, push } = this.#context
     response.once(
       'close',
@@ -123,15 +126,15 @@ export class ConfigsHttp implements Route {
     })
     const tags = knownTags(request)
     const reader = readerOf(question)
-    const look = this.#looker(question, rights)
+    const look = this.#lookupFor(question, rights)
     const first = look()
-    if (reader && !('error' in first)) push.readers.asks(reader, question.after ?? revisionOfTag(tags[0]))
-    const isNews = newsFor(question, tags, this.#context)
-    const seen = isNews(first)
+    if (reader && !('error' in first)) push.readers.onRequest(reader, question.after ?? revisionOfTag(tags[0]))
+    const isChanged = changeTestFor(question, tags, this.#context)
+    const seen = isChanged(first)
       ? first
       : await this.#polls.next(
-          { ...this.#wanted(question, look), principal: rights.principal },
-          isNews,
+          { ...this.#pollTarget(question, look), principal: rights.principal },
+          isChanged,
           question.waitMs,
           response,
         )
@@ -146,14 +149,14 @@ export class ConfigsHttp implements Route {
     sendAnswer(request, response, answer, this.#stallMs)
   }
 
-  #answer(name: string, look: Look): Answer {
+  #answer(name: string, look: Lookup): Answer {
     if ('error' in look) return look.answer
     const { etag, revision, namesSecrets } = look
     const headers = { etag, 'keeper-revision': String(revision), ...(namesSecrets && { 'keeper-secrets': 'unopened' }) }
     return valueAnswer(this.#bodies.of(name, look), headers)
   }
 
-  #looker({ namespace, name, instance, labels }: Question, rights: Rights): () => Look {
+  #lookupFor({ namespace, name, instance, labels }: ConfigQuery, rights: Rights): () => Lookup {
     const { member } = this.#context
     // The viewer is read once, so it stays the same if its instance record changes meanwhile.
     const viewer = viewerOf(member.store, rights, namespace, instance, labels)
@@ -174,33 +177,37 @@ export class ConfigsHttp implements Route {
     }
   }
 
-  #wanted({ namespace, name, as }: Question, look: () => Look) {
+  #pollTarget({ namespace, name, as }: ConfigQuery, look: () => Lookup) {
     const key = [namespace, name, as].join('\0')
     return { key, look, listen: (changed: () => void) => watchEffective(this.#context, namespace, name, changed) }
   }
 }
 
-/** Tells whether a look differs from what the client has. An error always does. */
-function newsFor({ after }: Question, tags: readonly string[], { member }: ConfigContext): (look: Look) => boolean {
+/** Returns a test of whether a lookup differs from the client's value. An error always does. */
+function changeTestFor(
+  { after }: ConfigQuery,
+  tags: readonly string[],
+  { member }: ConfigContext,
+): (look: Lookup) => boolean {
   const { storeEpoch } = member.status().identity
   // A revision above the newest, or a tag of another epoch, is from before a restore.
-  const isForeign =
+  const isFromBeforeRestore =
     (after !== undefined && after > member.store.revision('system')) ||
     (tags.length > 0 && tags.every((tag) => revisionOfTag(tag) > 0 && !tag.startsWith(`"${storeEpoch}.`)))
   return (look) => {
-    if ('error' in look || isForeign) return true
+    if ('error' in look || isFromBeforeRestore) return true
     if (tags.includes(look.etag) || tags.includes('*')) return false
-    // A restored cluster gives out the revisions of the lost history again, to other configs.
+    // A restored cluster reuses the revisions of the lost history for other configs.
     return after === undefined || look.revision > after || (storeEpoch > 1 && look.revision < after)
   }
 }
 
-const readerOf = ({ namespace, name, labels }: Question): Reader | undefined =>
+const readerOf = ({ namespace, name, labels }: ConfigQuery): Reader | undefined =>
   isNamed(labels) ? { namespace, name, labels } : undefined
 
 const revisionOfTag = (tag = ''): number => Number(/^"\d+\.(\d{1,15})\./.exec(tag)?.[1] ?? 0)
 
-const notModified = (look: Look): Answer =>
+const notModified = (look: Lookup): Answer =>
   'error' in look ? look.answer : emptyAnswer(304, { etag: look.etag, 'keeper-revision': String(look.revision) })
 
 const entriesMax = 256
@@ -220,13 +227,13 @@ export class Bodies {
     const known = this.#bodies.get(value.hash)?.deref()
     if (known) return known
     const body = Buffer.concat([valueBytes(this.#store, name, value), newline])
-    this.#forget()
+    this.#dropCollected()
     this.#bodies.set(value.hash, new WeakRef(body))
     return body
   }
 
-  /** Drops the entries of bodies that are garbage. */
-  #forget(): void {
+  /** Drops the entries whose bodies were garbage-collected. */
+  #dropCollected(): void {
     if (this.#bodies.size < entriesMax) return
     for (const [hash, body] of this.#bodies) if (!body.deref()) this.#bodies.delete(hash)
   }

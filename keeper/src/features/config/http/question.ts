@@ -5,7 +5,7 @@ import { parseLabels } from '../../../model/selector.js'
 import { checkNamespace } from '../../../session/wire/names.js'
 
 /** The parameters of `GET /v1/configs/NAME?as=…&after=…&wait=…&namespace=…`. */
-export interface Question {
+export interface ConfigQuery {
   readonly namespace: string
   readonly name: string
   /** `as` as sent; '' for the base value. */
@@ -20,7 +20,7 @@ export interface Question {
 const parameters = ['as', 'after', 'wait', 'namespace']
 
 /** Throws E_INVALID_ARGUMENT. */
-export function readQuestion(path: string, query: URLSearchParams): Question {
+export function readConfigQuery(path: string, query: URLSearchParams): ConfigQuery {
   checkParameters(query, parameters)
   const as = query.get('as') ?? ''
   return {

@@ -4,11 +4,10 @@ import type { AckBatch__Output, HeldConfig__Output } from '@keeper/proto'
 import { toSafe } from '@keeper/proto'
 import { State, type StateNumber, stateOfAck, takenOf } from '../../../session/types.js'
 import { cutReason } from '../../../session/wire/names.js'
-import type { Outbox } from '../push/outbox.js'
-import type { Subscription } from '../push/subscription.js'
+import type { Outbox, Subscription } from '../push/outbox.js'
 
-/** The answer to a whole push. */
-interface PushAnswer {
+/** An ack for a whole push. */
+interface PushAck {
   readonly revision: number
   readonly state: StateNumber
   readonly reason: string
@@ -25,17 +24,17 @@ function callIfRefused(subscription: Subscription | undefined, onRefused: OnRefu
 }
 
 /**
- * Writes one ack. Two pushes may have the same revision, one after hello and one after a later subscription. Processes
- * answer in order, so the ack is for the oldest unanswered push. False when no such push waits for an answer: it was never
- * sent, is answered, or was overtaken.
+ * Records one ack. Two pushes may have the same revision, one after hello and one after a later subscription. Processes
+ * ack in order, so the ack is for the oldest unacknowledged push. Returns false if there is none: the push was never
+ * sent, is acknowledged already, or was superseded.
  */
-function applyAck(outbox: Outbox, ack: PushAnswer, onRefused: OnRefused = () => {}): boolean {
+function applyAck(outbox: Outbox, ack: PushAck, onRefused: OnRefused = () => {}): boolean {
   if (ack.state === State.unknown) return false
   const push = oldestWaiting(outbox, ack.revision, ack.state)
   if (push === 0) return false
   for (const subscription of outbox.subscriptions)
     if (subscription.push === push) {
-      settle(subscription, ack)
+      recordAck(subscription, ack)
       if (isRefusal(ack.state)) onRefused(subscription)
     }
   return true
@@ -50,7 +49,7 @@ function oldestWaiting(outbox: Outbox, revision: number, state: StateNumber): nu
   return oldest
 }
 
-function settle(subscription: Subscription, ack: PushAnswer): void {
+function recordAck(subscription: Subscription, ack: PushAck): void {
   subscription.state = ack.state
   subscription.reason = ack.reason || subscription.reason
   subscription.atUnixMs = ack.atUnixMs
@@ -71,15 +70,17 @@ export function applyAckBatch(
 ): number {
   let ignored = 0
   for (const ack of batch.acks) {
-    const answer: PushAnswer = {
+    const answer: PushAck = {
       revision: toSafe(ack.revision),
       state: stateOfAck(ack.state),
       reason: cutReason(ack.reason, reasonBytesMax),
       atUnixMs: toSafe(ack.atUnixMs) || nowUnixMs,
     }
-    const isOurs = toSafe(ack.storeEpoch) === storeEpoch
-    const isAnswer = isOurs && applyAck(outbox, answer, onRefused)
-    const named = isOurs ? ack.configs.filter((held) => correct(outbox, held, isAnswer, answer, reasonBytesMax)) : []
+    const isCurrentEpoch = toSafe(ack.storeEpoch) === storeEpoch
+    const isAnswer = isCurrentEpoch && applyAck(outbox, answer, onRefused)
+    const named = isCurrentEpoch
+      ? ack.configs.filter((held) => applyConfigReport(outbox, held, isAnswer, answer, reasonBytesMax))
+      : []
     // For a push that was refused as a whole, applyAck has called it already.
     if (!isRefusal(answer.state)) for (const { name } of named) callIfRefused(outbox.find(name), onRefused)
     if (!isAnswer && named.length === 0) ignored++
@@ -88,15 +89,15 @@ export function applyAckBatch(
 }
 
 /**
- * A process that names a config in an ack reports the value that it really runs with. That counts in the answer to the push
- * that brought the config. Later it counts only for the value that was sent last: the process may take up a value late,
- * with its set, or a callback may fail on it after the answer.
+ * Records the value that a process reports it really runs for one config of an ack. The report counts in the ack of the
+ * push that carried the config. A later report counts only for the value sent last: the process may apply a value late,
+ * together with its set, or a callback may fail after the ack.
  */
-function correct(
+function applyConfigReport(
   outbox: Outbox,
   held: HeldConfig__Output,
   isAnswer: boolean,
-  { revision, atUnixMs }: PushAnswer,
+  { revision, atUnixMs }: PushAck,
   reasonBytesMax: number,
 ): boolean {
   const subscription = outbox.find(held.name)

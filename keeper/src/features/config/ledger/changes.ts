@@ -1,36 +1,36 @@
-/** Tells other members when rows changed here. It answers a question at the next change, or when its time is over. */
+/** Serves the long polls by which other members learn that ledger rows changed on this member. */
 
 import type { CancelTimer, Clock } from '../../../base/clock.js'
 import type { LedgerChange } from '../../../session/types.js'
 
-/** The version that the asker knows, and the configs that it follows; all if absent. */
+/** The version that the caller knows, and the configs that it watches (all, if absent). */
 export interface ChangePoll {
   readonly version: number
   readonly names?: readonly string[]
 }
 
-interface Held {
+interface PendingPoll {
   readonly names: readonly string[] | undefined
   answer(): void
 }
 
-interface Changing {
+interface ChangeSource {
   listen(listener: (change: LedgerChange) => void): () => void
 }
 
-/** Listening goes on for so many poll times after a question, so that no change between two questions is missed. */
+/** Keep listening for this many poll periods after a poll, so that no change between two polls is missed. */
 const STICKY_POLLS = 3
 
 export class ChangePolls {
-  readonly #ledger: Changing
+  readonly #ledger: ChangeSource
   readonly #clock: Clock
   readonly #pollMs: number
-  readonly #held = new Set<Held>()
+  readonly #pending = new Set<PendingPoll>()
   #version: number
   #stop: (() => void) | undefined
   #cancelIdle: CancelTimer = () => {}
 
-  constructor(ledger: Changing, clock: Clock, pollMs: number) {
+  constructor(ledger: ChangeSource, clock: Clock, pollMs: number) {
     this.#ledger = ledger
     this.#clock = clock
     this.#pollMs = pollMs
@@ -38,19 +38,19 @@ export class ChangePolls {
     this.#version = Math.max(1, Math.floor(clock.wall()))
   }
 
-  /** Resolves with another version as soon as there is one, or with the same when the time is over. */
+  /** Resolves with the new version after a change, or with the same version on timeout. */
   answer({ version, names }: ChangePoll): Promise<number> {
     this.#listen()
     if (version !== this.#version) return Promise.resolve(this.#version)
     return new Promise((resolve) => {
       const answer = () => {
         cancel()
-        this.#held.delete(held)
+        this.#pending.delete(poll)
         resolve(this.#version)
       }
-      const held: Held = { names, answer }
+      const poll: PendingPoll = { names, answer }
       const cancel = this.#clock.setTimer(this.#pollMs, answer)
-      this.#held.add(held)
+      this.#pending.add(poll)
     })
   }
 
@@ -58,10 +58,10 @@ export class ChangePolls {
     this.#cancelIdle()
     this.#stop?.()
     this.#stop = undefined
-    for (const held of [...this.#held]) held.answer()
+    for (const poll of [...this.#pending]) poll.answer()
   }
 
-  /** Listens only while another member asks, because it costs a little with each ack. */
+  /** Listens only while another member polls, because listening adds a cost to each ack. */
   #listen(): void {
     this.#cancelIdle()
     this.#cancelIdle = this.#clock.setTimer(this.#pollMs * STICKY_POLLS, () => this.close())
@@ -72,9 +72,9 @@ export class ChangePolls {
 
   #changed({ all, names }: LedgerChange): void {
     this.#version++
-    for (const held of [...this.#held]) {
-      const isConcerned = all || !held.names || held.names.some((name) => names.has(name))
-      if (isConcerned) held.answer()
+    for (const poll of [...this.#pending]) {
+      const isConcerned = all || !poll.names || poll.names.some((name) => names.has(name))
+      if (isConcerned) poll.answer()
     }
   }
 }

@@ -1,4 +1,4 @@
-/** The ledger of the whole cluster. What a member that does not answer would know is `unknown`, never success. */
+/** The ledger of the whole cluster. The rows of a member that does not respond have the state `unknown`. */
 
 import { type Clock, delay } from '../../../base/clock.js'
 import { DEFAULT_NAMESPACE } from '../../../model/records.js'
@@ -46,7 +46,7 @@ export class ClusterLedger {
     const here = { member: member.status().identity.memberId, connected: true }
     this.#readers = new ClusterRows(options, {
       topic: 'push.readers',
-      rows: () => options.readers.heard(DEFAULT_NAMESPACE).map((reader) => ({ ...here, ...reader })),
+      rows: () => options.readers.active(DEFAULT_NAMESPACE).map((reader) => ({ ...here, ...reader })),
       keyOf: ({ name, labels }) => `${name}\0${processKey(labels)}`,
     })
     this.#changes = new ChangePolls(ledger, clock, limits.ledgerPollMs)
@@ -63,20 +63,20 @@ export class ClusterLedger {
     return (await this.#readers.gather({})).rows
   }
 
-  /** Calls `note` when rows of `names` (all when absent) may have changed anywhere, until `signal` aborts. */
-  watch(names: readonly string[] | undefined, signal: AbortSignal, note: () => void): void {
+  /** Calls `onChange` when rows of `names` (all when absent) may have changed anywhere, until `signal` aborts. */
+  watch(names: readonly string[] | undefined, signal: AbortSignal, onChange: () => void): void {
     const { member, ledger } = this.#options
     const followed = new Set<number>()
     const followAll = () => {
       for (const { id } of otherMembers(member)) {
         if (followed.has(id)) continue
         followed.add(id)
-        void this.#follow(id, names, signal, note).finally(() => followed.delete(id))
+        void this.#follow(id, names, signal, onChange).finally(() => followed.delete(id))
       }
     }
     const stop = ledger.listen((change) => {
       followAll()
-      if (change.all || !names || names.some((name) => change.names.has(name))) note()
+      if (change.all || !names || names.some((name) => change.names.has(name))) onChange()
     })
     signal.addEventListener('abort', stop, { once: true })
     followAll()
@@ -89,15 +89,15 @@ export class ClusterLedger {
     this.#changes.close()
   }
 
-  /** One question after the other: each is answered when something changed, or after a while. */
-  async #follow(id: number, names: readonly string[] | undefined, signal: AbortSignal, note: () => void) {
+  /** Long-polls one member for changes, in a loop. */
+  async #follow(id: number, names: readonly string[] | undefined, signal: AbortSignal, onChange: () => void) {
     const { member, clock, limits } = this.#options
     const timeoutMs = limits.ledgerPollMs + limits.ledgerAskMs
     let version = 0
     while (!signal.aborted && otherMembers(member).some((other) => other.id === id)) {
       const before = version
       version = await this.#changed.at(id, { version, ...(names && { names }) }, timeoutMs).catch(() => -1)
-      if (version !== before && !signal.aborted) note()
+      if (version !== before && !signal.aborted) onChange()
       await delay(clock, limits.ledgerPollPauseMs, signal).catch(() => {})
     }
   }

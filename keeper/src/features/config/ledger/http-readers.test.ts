@@ -51,35 +51,35 @@ const applied = (revision: number) => ({ revision, state: 'applied' as const, re
 
 test('a process is listed from its first question on, and current once it says that it applied what is wanted of it', () => {
   const { readers, rows, changed } = desk()
-  readers.asks(reader('room-1', 'bj'), 0)
+  readers.onRequest(reader('room-1', 'bj'), 0)
   expect(rows()).toMatchObject([
     { instance: 'room-1', state: 'unknown', wantedRevision: 7, current: false, connected: true },
   ])
   readers.sent(reader('room-1', 'bj'), { revision: 7, hash: 'bj' })
   expect(rows()).toMatchObject([{ state: 'sent', revision: 7 }])
-  readers.reports(reader('room-1', 'bj'), applied(7))
+  readers.onReport(reader('room-1', 'bj'), applied(7))
   expect(rows()).toMatchObject([{ state: 'applied', hash: 'bj', current: true }])
   expect(changed).toEqual(['push/room', 'push/room', 'push/room'])
 })
 
 test('what is wanted is what its labels get', () => {
   const { readers, rows } = desk()
-  readers.reports(reader('room-1'), applied(5))
+  readers.onReport(reader('room-1'), applied(5))
   expect(rows()).toMatchObject([{ wantedRevision: 5, current: true }])
 })
 
 test('a refusal stays with its reason while the same value is asked for again, and a late word on an older one changes nothing', () => {
   const { readers, rows } = desk()
   readers.sent(reader('room-1', 'bj'), { revision: 7, hash: 'bj' })
-  readers.reports(reader('room-1', 'bj'), { revision: 7, state: 'rejected', reason: 'too many' })
+  readers.onReport(reader('room-1', 'bj'), { revision: 7, state: 'rejected', reason: 'too many' })
   readers.sent(reader('room-1', 'bj'), { revision: 7, hash: 'bj' })
-  readers.reports(reader('room-1', 'bj'), applied(5))
+  readers.onReport(reader('room-1', 'bj'), applied(5))
   expect(rows()).toMatchObject([{ state: 'rejected', reason: 'too many', revision: 7, current: false }])
 })
 
 test('a process that asks no more is away, and after a while forgotten', () => {
   const { readers, rows, pass } = desk()
-  readers.asks(reader('room-1'), 5)
+  readers.onRequest(reader('room-1'), 5)
   pass(limits.httpReaderSilentMs + 1)
   expect(rows()).toMatchObject([{ connected: false }])
   pass(limits.httpReaderForgottenMs)
@@ -88,25 +88,25 @@ test('a process that asks no more is away, and after a while forgotten', () => {
 
 test('a process with a session is not listed twice', () => {
   const { readers, rows } = desk()
-  readers.asks(reader('room-1'), 0)
+  readers.onRequest(reader('room-1'), 0)
   expect(rows(['push\0room\0room-1'])).toEqual([])
 })
 
 test('past the limit questions are answered and not listed, words refused, until silent ones make room', () => {
   const { readers, rows, pass } = desk(1)
-  readers.asks(reader('room-1'), 0)
-  readers.asks(reader('room-2'), 0)
-  expect(() => readers.reports(reader('room-2'), applied(5))).toThrow(expect.objectContaining({ code: 'E_TOO_MANY' }))
+  readers.onRequest(reader('room-1'), 0)
+  readers.onRequest(reader('room-2'), 0)
+  expect(() => readers.onReport(reader('room-2'), applied(5))).toThrow(expect.objectContaining({ code: 'E_TOO_MANY' }))
   expect(rows()).toHaveLength(1)
   pass(limits.httpReaderSilentMs + 1)
-  readers.reports(reader('room-2'), applied(5))
+  readers.onReport(reader('room-2'), applied(5))
   expect(rows()).toMatchObject([{ instance: 'room-2' }])
 })
 
 test('the readers of one cluster leave room for those of another', () => {
   const { readers, rows } = desk(2)
-  for (let n = 0; n < 10; n++) readers.asks(reader(`room-${n}`), 0)
+  for (let n = 0; n < 10; n++) readers.onRequest(reader(`room-${n}`), 0)
   const other = reader('api-1')
-  readers.reports({ ...other, labels: { ...other.labels, cluster: 'billing' } }, applied(5))
+  readers.onReport({ ...other, labels: { ...other.labels, cluster: 'billing' } }, applied(5))
   expect([readers.size, rows().length > 0]).toEqual([3, true])
 })

@@ -1,6 +1,6 @@
 /**
- * Processes without a session, which read configs by HTTP and name themselves. The member that answers them keeps their state
- * in memory, and rebuilds it as they ask again. Their reports stand in the ledger beside those of sessions.
+ * Tracks processes without a session that read configs by HTTP and name themselves. The member that serves them keeps
+ * their state in memory, and rebuilds it from their requests. They appear in the ledger beside sessions.
  */
 
 import type { Clock, MonotonicMs } from '../../../base/clock.js'
@@ -19,7 +19,7 @@ export interface Reader {
   readonly labels: Readonly<Record<string, string>>
 }
 
-/** The value that a process has, and what became of it. `hash` is '' where only the revision is known. */
+/** The value that a process has, and its state. `hash` is '' if only the revision is known. */
 export interface ReaderReport {
   readonly revision: number
   readonly hash: string
@@ -30,8 +30,8 @@ export interface ReaderReport {
 interface Row extends ReaderReport {
   readonly labels: Readonly<Record<string, string>>
   readonly atUnixMs: number
-  heardAt: MonotonicMs
-  /** Gives its place in the limit back. */
+  lastSeenAt: MonotonicMs
+  /** Releases the row's share of the reader limit. */
   readonly free: () => void
 }
 
@@ -52,7 +52,7 @@ export class Readers {
   readonly #options: ReadersOptions
   /** By config, then by process. */
   readonly #rows = new Map<string, Map<string, Row>>()
-  /** By cluster, which a reader has to prove. */
+  /** Counts the rows by cluster, because a reader must be authorized for its cluster. */
   readonly #shares = new Shares()
 
   constructor(options: ReadersOptions) {
@@ -63,28 +63,28 @@ export class Readers {
     return this.#shares.total
   }
 
-  /** A process asks for the config; `holding` is the revision that it has, 0 for none. Past the limit it is not listed. */
-  asks(reader: Reader, holding: number): void {
+  /** Records a read. `holding` is the revision that the process has, 0 for none. Above the limit it is not listed. */
+  onRequest(reader: Reader, holding: number): void {
     const row = this.#find(reader)
-    if (row) row.heardAt = this.#options.clock.monotonic()
+    if (row) row.lastSeenAt = this.#options.clock.monotonic()
     else if (this.#hasCapacity(reader))
       this.#set(reader, { revision: holding, hash: '', state: holding > 0 ? 'received' : 'unknown', reason: '' })
   }
 
-  /** A process was sent a value. Its earlier report on the same revision stays. */
+  /** Records that a value was sent. An earlier report on the same revision stays. */
   sent(reader: Reader, { revision, hash }: { readonly revision: number; readonly hash: string }): void {
     const row = this.#find(reader)
     if (!row && !this.#hasCapacity(reader)) return
-    if (row && row.revision === revision && row.hash === hash) row.heardAt = this.#options.clock.monotonic()
+    if (row && row.revision === revision && row.hash === hash) row.lastSeenAt = this.#options.clock.monotonic()
     else this.#set(reader, { revision, hash, state: 'sent', reason: '' })
   }
 
-  /** A process reports on a revision. Throws E_TOO_MANY past the limit. */
-  reports(reader: Reader, report: Omit<ReaderReport, 'hash'>): void {
+  /** Records an ack. Throws E_TOO_MANY above the limit. */
+  onReport(reader: Reader, report: Omit<ReaderReport, 'hash'>): void {
     const row = this.#find(reader)
     if (!row && !this.#hasCapacity(reader))
       throw new KeeperError('E_TOO_MANY', `a member lists at most ${this.#options.limits.httpReadersMax} readers`)
-    // A report on an older revision than the process was sent since is late.
+    // Ignore a stale report: the process already has a newer revision.
     if (row && row.revision > report.revision && row.state !== 'sent') return
     const wanted = this.#target(reader)
     const hash = wanted.revision === report.revision ? wanted.hash : row?.revision === report.revision ? row.hash : ''
@@ -98,7 +98,7 @@ export class Readers {
     const { clock, limits } = this.#options
     const entries: LedgerEntry[] = []
     for (const [key, row] of rows) {
-      const silentMs = clock.monotonic() - row.heardAt
+      const silentMs = clock.monotonic() - row.lastSeenAt
       if (silentMs > limits.httpReaderForgottenMs) this.#forget(namespace, name, key)
       else if (!known.has(key)) entries.push(...this.#entry({ namespace, name, labels: row.labels }, row, silentMs))
     }
@@ -111,8 +111,8 @@ export class Readers {
     return [...this.#rows.keys()].filter((key) => key.startsWith(prefix)).map((key) => key.slice(prefix.length))
   }
 
-  /** The processes that were heard lately, once for each config that they read. */
-  heard(namespace: string): Reader[] {
+  /** The recently active processes, once for each config that they read. */
+  active(namespace: string): Reader[] {
     const { clock, limits } = this.#options
     const since = clock.monotonic() - limits.httpReaderSilentMs
     const prefix = configKey(namespace, '')
@@ -120,7 +120,7 @@ export class Readers {
       .filter(([config]) => config.startsWith(prefix))
       .flatMap(([config, rows]) =>
         [...rows.values()]
-          .filter(({ heardAt }) => heardAt >= since)
+          .filter(({ lastSeenAt }) => lastSeenAt >= since)
           .map(({ labels }) => ({ namespace, name: config.slice(prefix.length), labels })),
       )
   }
@@ -172,7 +172,7 @@ export class Readers {
     this.#rows.set(key, rows)
     const process = processKey(reader.labels)
     const free = rows.get(process)?.free ?? this.#shares.add(reader.labels.cluster ?? '')
-    rows.set(process, { ...report, labels: reader.labels, atUnixMs: clock.wall(), heardAt: clock.monotonic(), free })
+    rows.set(process, { ...report, labels: reader.labels, atUnixMs: clock.wall(), lastSeenAt: clock.monotonic(), free })
     changed(reader.name)
   }
 
@@ -182,7 +182,7 @@ export class Readers {
     if (this.#shares.hasRoom(cluster, limits.httpReadersMax)) return true
     for (const [config, rows] of this.#rows)
       for (const [key, row] of rows)
-        if (clock.monotonic() - row.heardAt > limits.httpReaderSilentMs) this.#delete(config, key)
+        if (clock.monotonic() - row.lastSeenAt > limits.httpReaderSilentMs) this.#delete(config, key)
     return this.#shares.hasRoom(cluster, limits.httpReadersMax)
   }
 

@@ -12,7 +12,7 @@ import type { Session } from '../../../session/stream/session.js'
 import type { LedgerChange, LedgerEntry, LedgerQuery } from '../../../session/types.js'
 import type { StoreReader } from '../../../store/types.js'
 import { groupKey, type InterestIndex } from '../push/interest.js'
-import type { Subscription } from '../push/subscription.js'
+import type { Subscription } from '../push/outbox.js'
 import { targetOf } from '../push/target.js'
 import { processKey, type Readers } from './http-readers.js'
 
@@ -30,9 +30,9 @@ export interface LedgerOptions {
 export class Ledger {
   readonly #options: LedgerOptions
   readonly #listeners = new Set<(change: LedgerChange) => void>()
-  #gone = new Set<string>()
-  #all = false
-  #armed = false
+  #namesWithRemovedRows = new Set<string>()
+  #hasAllChanged = false
+  #isScheduled = false
 
   constructor(options: LedgerOptions) {
     this.#options = options
@@ -43,7 +43,7 @@ export class Ledger {
     return names.flatMap((each) => this.#entries(namespace, each))
   }
 
-  /** The connected rows of the default namespace. `own` are this member's sessions; those of others cost nothing. */
+  /** The connected rows of the default namespace. `own` are this member's sessions; remote ones are not scanned. */
   connected(own: Iterable<Session>): LedgerEntry[] {
     const { store, readers } = this.#options
     const namespace = DEFAULT_NAMESPACE
@@ -56,7 +56,7 @@ export class Ledger {
       const session = { namespace, record: stored.record, since: stored.modRevision }
       return [...this.#remote(namespace, row.name, [session])].length > 0
     }
-    const names = new Set([...this.#wanted(namespace), ...readers().names(namespace)])
+    const names = new Set([...this.#subscribedNames(namespace), ...readers().names(namespace)])
     return [...names].sort().flatMap((name) => {
       const rows = this.#rows(namespace, name).map((row) => row.entry())
       const read = readers().size === 0 ? [] : readers().entries(namespace, name, new Set(rows.map(processKeyOf)))
@@ -69,18 +69,18 @@ export class Ledger {
     return () => this.#listeners.delete(listener)
   }
 
-  /** Rows of an interest were marked dirty, or a row of config `gone` is gone. Costs nothing without listeners. */
+  /** Schedules the listeners. `gone` names a config that lost a row. Does nothing without listeners. */
   changed(gone?: string): void {
     if (this.#listeners.size === 0) return
-    if (gone !== undefined) this.#gone.add(gone)
-    if (this.#armed) return
-    this.#armed = true
-    this.#options.clock.setTimer(this.#options.coalesceMs, () => this.#tell())
+    if (gone !== undefined) this.#namesWithRemovedRows.add(gone)
+    if (this.#isScheduled) return
+    this.#isScheduled = true
+    this.#options.clock.setTimer(this.#options.coalesceMs, () => this.#notify())
   }
 
-  /** Processes came or went at any member: the rows of all configs may have changed. */
+  /** Processes joined or left at some member, so the rows of all configs may have changed. */
   changedAll(): void {
-    this.#all = this.#listeners.size > 0
+    this.#hasAllChanged = this.#listeners.size > 0
     this.changed()
   }
 
@@ -120,15 +120,15 @@ export class Ledger {
     }
   }
 
-  #tell(): void {
-    const names = this.#gone
+  #notify(): void {
+    const names = this.#namesWithRemovedRows
     for (const interest of this.#options.index.all()) {
       if (interest.ledgerDirty) names.add(interest.name)
       interest.ledgerDirty = false
     }
-    const change: LedgerChange = { names, all: this.#all }
-    this.#gone = new Set()
-    this.#all = this.#armed = false
+    const change: LedgerChange = { names, all: this.#hasAllChanged }
+    this.#namesWithRemovedRows = new Set()
+    this.#hasAllChanged = this.#isScheduled = false
     for (const listener of this.#listeners) listener(change)
   }
 
@@ -142,11 +142,11 @@ export class Ledger {
     const { store } = this.#options
     const range = { ...everything, ...recordRange(namespace, 'config'), keysOnly: true }
     const stored = store.range('system', range).kvs.map((kv) => recordPath(kv.key).path)
-    return [...new Set([...stored, ...this.#wanted(namespace)])].sort()
+    return [...new Set([...stored, ...this.#subscribedNames(namespace)])].sort()
   }
 
   /** The configs that sessions of this member subscribe to. */
-  #wanted(namespace: string): string[] {
+  #subscribedNames(namespace: string): string[] {
     return [...this.#options.index.all()].filter((each) => each.namespace === namespace).map((each) => each.name)
   }
 }

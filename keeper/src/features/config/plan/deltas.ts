@@ -35,14 +35,16 @@ export function deltaOf(
   }
 }
 
-/** How two values differ, by their hashes. A missing value differs in nothing. */
+/** Compares two values, given by their hashes. If either is missing, there are no differences. */
 export interface Comparison {
   /** The first `limits.deltaPathsMax` paths, and the number of all. */
   readonly paths: (from: string, to: string) => { readonly paths: readonly PathDelta[]; readonly total: number }
   readonly types: (from: string, to: string) => readonly TypeChange[]
 }
 
-/** Parses each value once and keeps it, so use one comparison per config: values of 10,000 configs do not fit in memory. */
+/**
+ * Parses each value once and keeps it, so use one comparison per config: values of 10,000 configs do not fit in memory.
+ */
 export function comparisonOf({ fresh, stored }: ValueSource): Comparison {
   const parsed = new Map<string, Json | undefined>()
   const read = (hash: string): Json | undefined => {

@@ -2,7 +2,7 @@ import { groupBy } from '../../../base/lists.js'
 import { plainName, SETTINGS_CONFIG } from '../../../model/sources.js'
 import type { CompiledConfig } from '../compile/types.js'
 
-/** The names, and all that `next` leads to from them. */
+/** The transitive closure of `names` under `next`. */
 export function reach(names: Iterable<string>, next: (name: string) => readonly string[]): Set<string> {
   const found = new Set(names)
   for (const name of found) for (const one of next(name)) found.add(one)

@@ -22,7 +22,7 @@ type Scope = ReadonlyMap<string, ConfigRecord>
 
 interface Edit extends Pick<EditRequest, 'name' | 'files' | 'compile'> {
   readonly rights?: Rights | undefined
-  /** `files` are all files of the config, so a live file that they lack goes. */
+  /** `files` are all files of the config, so a live file that is not among them is deleted. */
   readonly isWhole?: boolean
 }
 
@@ -45,12 +45,12 @@ export async function compileEdit(view: PublishView, request: Edit): Promise<Com
     const all = new Map([...live, ...replacing].map((file) => [file.path, file]))
     return { files: [...all.values()].sort(byPath), problems: [] }
   }
-  // Compiled without their targets, the files tell their references and show no value.
+  // Compiled without their targets, the files report their references as missing and reveal no value.
   const alone = await compile(treeOf(edited, files))
   const refs = alone.diagnostics.flatMap(({ missingRef }) => missingRef?.name ?? [])
   const refusal = (found: readonly Diagnostic[]): CompileOutput => ({
     ...alone,
-    diagnostics: shown(found, edited, mayRead),
+    diagnostics: visibleDiagnostics(found, edited, mayRead),
   })
   if (alone.code !== undefined) return refusal(alone.diagnostics)
   if (alone.diagnostics.filter(isError).length >= limits.diagnosticsMax - 1) {
@@ -68,7 +68,7 @@ export async function compileEdit(view: PublishView, request: Edit): Promise<Com
   const output = needed.size === edited.size ? alone : await compile(treeOf(needed, files))
   const configs = output.configs.filter(({ name }) => changing.has(name))
   const stored = renamed({ ...output, configs }, new Map([...scope].map(([name, record]) => [name, record.name])))
-  return { ...stored, diagnostics: shown(output.diagnostics, edited, mayRead) }
+  return { ...stored, diagnostics: visibleDiagnostics(output.diagnostics, edited, mayRead) }
 }
 
 /** The live configs in the source of a config. */
@@ -98,7 +98,7 @@ function editedBy(path: string, scope: Scope, { name, rights }: Edit): string {
   throw new KeeperError('E_INVALID_ARGUMENT', `${path} is no file of a live config in the source of ${name}`, { path })
 }
 
-/** The references that only `after` has. A reference that was there shows nothing that the config does not show. */
+/** The references that only `after` has. An existing reference reveals nothing new to the client. */
 function newRefs(before: CompileOutput, after: CompileOutput): { name: string; diagnostic: Diagnostic }[] {
   const known = new Set(before.diagnostics.map(({ missingRef }) => JSON.stringify(missingRef)))
   return after.diagnostics.flatMap((diagnostic) => {
@@ -107,8 +107,8 @@ function newRefs(before: CompileOutput, after: CompileOutput): { name: string; d
   })
 }
 
-/** An error in a file that the client may not read could quote it, so only the fact remains. */
-function shown(
+/** Hides diagnostics of files that the client may not read, because they could quote them. Adds one generic error. */
+function visibleDiagnostics(
   all: readonly Diagnostic[],
   edited: ReadonlySet<string>,
   mayRead: (name: string) => boolean,

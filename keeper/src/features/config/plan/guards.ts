@@ -11,19 +11,19 @@ import type { AffectedLimit } from '../types.js'
 
 type Labels = Readonly<Record<string, string>>
 
-/** The limit for changes by hand: none. */
-export const everybody: AffectedLimit = { share: 1, atLeast: 1 }
+/** No limit on the affected processes, for manual changes. */
+export const noAffectedLimit: AffectedLimit = { share: 1, atLeast: 1 }
 
 const emptyHashes = new Set(['{}', '[]', '""', 'null'].map((text) => createHash('sha256').update(text).digest('hex')))
 
-/** The reasons to park a change set; empty when it may be published. `limit` is not for the roles of `staged`. */
+/** The reasons to park a change set; empty if it may be published. `limit` exempts the roles in `staged`. */
 export function guardsOf(
   drafts: readonly Draft[],
   processes: readonly Labels[],
   limit: AffectedLimit,
   staged: ReadonlySet<string> = new Set(),
 ): Guard[] {
-  return [...removals(drafts, processes), ...emptied(drafts), ...reach(drafts, processes, limit, staged)]
+  return [...removals(drafts, processes), ...emptied(drafts), ...tooManyAffected(drafts, processes, limit, staged)]
 }
 
 /** Names that live processes lose: removed configs, and configs whose audience no longer has these processes. */
@@ -37,8 +37,10 @@ function removals(drafts: readonly Draft[], processes: readonly Labels[]): Guard
     }))
     .filter(({ holders }) => holders > 0)
   if (held.length === 0) return []
-  const words = held.map(({ name, holders }) => `${name} (${holders === 1 ? '1 process' : `${holders} processes`})`)
-  return [{ kind: 'removes', message: `removes what live processes hold: ${few(words)}` }]
+  const descriptions = held.map(
+    ({ name, holders }) => `${name} (${holders === 1 ? '1 process' : `${holders} processes`})`,
+  )
+  return [{ kind: 'removes', message: `removes what live processes hold: ${few(descriptions)}` }]
 }
 
 const afterRemoval: ReadonlyMap<string, string> = new Map([
@@ -66,7 +68,7 @@ const nameOf = ({ record }: Draft): string => record.name
 const isEmpty = (record: ConfigRecord | undefined): boolean =>
   record === undefined ? true : !record.removed && record.variants.some(({ hash }) => emptyHashes.has(hash))
 
-function reach(
+function tooManyAffected(
   drafts: readonly Draft[],
   processes: readonly Labels[],
   { share, atLeast }: AffectedLimit,

@@ -8,7 +8,7 @@ import { recordKey, recordRange, type TimelineEntry } from '../../../model/recor
 import { markOperating } from '../../../model/rollout/operating.js'
 import type { Rollout } from '../../../model/rollout/record.js'
 import type { Draft } from '../../../model/rollout/staging.js'
-import { deployGuards, onTheirWay } from '../../../model/rollout/staging.js'
+import { deployGuards, rolloutConflicts } from '../../../model/rollout/staging.js'
 import { writeEnd, writeLastStep } from '../../../model/rollout/writes.js'
 import { prefixOf } from '../../../model/sources.js'
 import { Writes } from '../../../model/writes.js'
@@ -17,14 +17,14 @@ import { ownersOf, sourceFinder } from '../records/owners.js'
 import { writeDrafts, writeHold } from '../records/writes.js'
 import type { ChangeSetPlan, PublishOptions, PublishView } from '../types.js'
 import { deltaOf } from './deltas.js'
-import { everybody, guardsOf } from './guards.js'
+import { guardsOf, noAffectedLimit } from './guards.js'
 import { removedRecord } from './plan.js'
 import { carryRevisions } from './variants.js'
 
 /**
  * The plan that writes `drafts` and sets the holds; empty without drafts. `blobs` has the values that the store
- * lacks. No guard stops the undo of a rollout under way. Every other change of its names is refused, but for
- * the operating keys of a role file.
+ * lacks. No guard stops the undo of a running rollout. Any other change of that rollout's configs is refused, except
+ * of the operating keys of a role file.
  */
 export function planIntervention(
   view: PublishView,
@@ -38,7 +38,7 @@ export function planIntervention(
   const drafts = undone ? wanted : markOperating(view, { drafts: wanted, blobs })
   const writes = new Writes()
   if (drafts.length > 0) writeIntervention(writes, view, drafts, intervention, options)
-  if (undone) writeWayBack(writes, view, undone, drafts, options)
+  if (undone) writeRolloutRevert(writes, view, undone, drafts, options)
   const { puts, deletes, compares } = writes
   const processes = drafts.length > 0 ? view.processes() : []
   const values = { fresh: blobs, stored: view }
@@ -49,11 +49,14 @@ export function planIntervention(
     drafts,
     intervention,
     held: [],
-    problems: undone ? [] : onTheirWay(running, drafts),
+    problems: undone ? [] : rolloutConflicts(running, drafts),
     guards:
       options.approved || undone
         ? []
-        : [...guardsOf(drafts, processes, options.affected ?? everybody), ...deployGuards(view, { drafts, blobs })],
+        : [
+            ...guardsOf(drafts, processes, options.affected ?? noAffectedLimit),
+            ...deployGuards(view, { drafts, blobs }),
+          ],
     deltas: drafts.map(({ record, before }) => deltaOf(before, record, processes, values)),
     blobsNeeded: [...new Set(drafts.flatMap(({ record }) => blobsOf(record)))].filter((hash) => !view.hasBlob(hash)),
   }
@@ -94,7 +97,7 @@ export const titleOf = ({ id, source, action, intervention }: PendingRecord): st
 export const parkedContent = (drafts: readonly Draft[]): ConfigRecord[] =>
   drafts.map(({ record }) => ({ ...record, changeSet: '' }))
 
-/** The parked drafts, based on what is live. */
+/** Rebuilds the parked drafts on top of the live configs. */
 export const draftsOf = (view: PublishView, content: readonly ConfigRecord[], changeSet: string): Draft[] =>
   content.map((parked) => {
     const before = view.config(parked.name)
@@ -111,10 +114,10 @@ export function publishedSince(view: PublishView, { compiledAt, holds: [edited =
 }
 
 /**
- * Ends a rollout that `drafts` take back. Its source counts as not having published it. Otherwise a corrected program
- * would come without the config that went back with the bad one.
+ * Ends a rollout that `drafts` revert, and removes it from its source's record of published configs. Otherwise a later
+ * publish of a fixed program would omit the config that was reverted with the bad one.
  */
-function writeWayBack(
+function writeRolloutRevert(
   writes: Writes,
   view: PublishView,
   rollout: Rollout,

@@ -1,4 +1,4 @@
-/** A rollout that goes back leaves the role file the operating keys that were changed meanwhile, such as a higher `count`. */
+/** When a rollout is reverted, the role file keeps the operating keys changed meanwhile, such as a higher `count`. */
 
 import { isDeepStrictEqual } from 'node:util'
 import { decodeText, encodeText } from '../../../base/codec.js'
@@ -12,25 +12,25 @@ import type { PublishView } from '../types.js'
 
 type Edit = readonly [path: readonly string[], value: Json | undefined]
 
-/** The revisions of a role file: before its rollout, as the rollout brought it, and as it is live. */
+/** Three revisions of a role file: before the rollout, as the rollout published it, and live. */
 export interface Revisions {
   readonly old: ConfigRecord
-  readonly brought: ConfigRecord
+  readonly rolledOut: ConfigRecord
   readonly live: ConfigRecord
 }
 
 /**
- * `old` with the keys in which `live` differs from `brought`. Its text has them too, because `keeper edit` compiles the texts
- * again. Adds the new value and text to `blobs`.
+ * `old` with the keys in which `live` differs from `rolledOut`. Its text has them too, because `keeper edit` compiles
+ * the texts again. Adds the new value and text to `blobs`.
  */
 export function withOperatingKeys(
   view: Pick<PublishView, 'blob'>,
-  { old, brought, live }: Revisions,
+  { old, rolledOut, live }: Revisions,
   blobs: Map<string, Uint8Array>,
 ): ConfigRecord {
   const bytesOf = (hash = ''): Uint8Array => view.blob(hash) ?? encodeText('{}')
   const valueIn = ({ variants }: ConfigRecord): Json => JSON.parse(decodeText(bytesOf(variants[0]?.hash)))
-  const [before, from, to] = [valueIn(old), valueIn(brought), valueIn(live)]
+  const [before, from, to] = [valueIn(old), valueIn(rolledOut), valueIn(live)]
   const edits = [
     ...differences([], from, to).filter(([[key]]) => key !== 'deploy'),
     ...(below(before, 'deploy') ? differences(['deploy'], below(from, 'deploy'), below(to, 'deploy')) : []),

@@ -15,7 +15,7 @@ import type { CompiledConfig, CompileOutput, Diagnostic } from '../compile/types
 import { losesAll, ownersOf, sourceFinder } from '../records/owners.js'
 import type { PublishRequest, PublishView } from '../types.js'
 
-type Naming = Pick<
+type NamingRequest = Pick<
   PublishRequest,
   'source' | 'output' | 'action' | 'rights' | 'dryRun' | 'planned' | 'takeover' | 'release'
 >
@@ -24,7 +24,10 @@ type Naming = Pick<
  * The compiled configs and the released names of a request, by their names in the store. Throws E_NOT_OWNER or
  * E_UNAVAILABLE while a member does not know qualified names, and E_INVALID_ARGUMENT for a name that gets too long.
  */
-export function asStored(view: PublishView, request: Naming): { output: CompileOutput; release: readonly string[] } {
+export function asStored(
+  view: PublishView,
+  request: NamingRequest,
+): { output: CompileOutput; release: readonly string[] } {
   const { output, release = [], source } = request
   const own = output.configs.filter(({ name }) => isOwnFile(name))
   if (own.length === 0 && !release.some(isOwnFile)) return { output, release }
@@ -41,15 +44,19 @@ export function asStored(view: PublishView, request: Naming): { output: CompileO
 }
 
 /**
- * Tells whether a new own file gets its plain name. The name must be free, and the client must be allowed to publish it,
- * because lines such as `on: [_shared/]` open the plain names to others.
+ * Returns a test of whether a new own file gets its plain name. The name must be free, and the client must be allowed
+ * to publish it, because access lines such as `on: [_shared/]` open the plain names to others.
  */
-function plainNames(view: PublishView, request: Naming, ownPrefixes: readonly string[]): (name: string) => boolean {
+function plainNames(
+  view: PublishView,
+  request: NamingRequest,
+  ownPrefixes: readonly string[],
+): (name: string) => boolean {
   const { source, output, rights, dryRun, planned = [], takeover } = request
   const sourceOf = sourceFinder(view)
   const { prefixes } = ownersOf(view)
   const wanted = new Set(output.configs.flatMap(({ name }) => (isOwnFile(name) ? [] : prefixOf(name))))
-  const givesWay = (other: string | undefined): boolean => {
+  const releasesName = (other: string | undefined): boolean => {
     const record = other === undefined || other === source ? undefined : view.source(other)?.record
     const names = Object.keys(record?.published ?? {})
     if (!record || names.length === 0) return true
@@ -61,14 +68,14 @@ function plainNames(view: PublishView, request: Naming, ownPrefixes: readonly st
     const qualified = qualifiedName(name, source)
     if (ownPrefixes.includes(prefixOf(qualified)) || view.config(qualified)) return false
     if (planned.some((one) => one.name === qualified)) return false
-    return givesWay(prefixes.get(prefixOf(name))) && givesWay(sourceOf(name)) && isPermitted(name)
+    return releasesName(prefixes.get(prefixOf(name))) && releasesName(sourceOf(name)) && isPermitted(name)
   }
 }
 
-function newQualifiedName(view: PublishView, plain: string, { source, action }: Naming): string {
+function newQualifiedName(view: PublishView, plain: string, { source, action }: NamingRequest): string {
   if (view.clusterVersion < qualifiedNamesSince)
     throw new KeeperError(
-      // A watched directory tries again by itself, and a new cluster has no version at first.
+      // A watched directory retries by itself, and a new cluster has no version at first.
       action === 'watch' || view.clusterVersion === 0 ? 'E_UNAVAILABLE' : 'E_NOT_OWNER',
       `${plain}: each source has its own settings and _shared/ from cluster version ${qualifiedNamesSince} on, and the cluster has ${view.clusterVersion}: upgrade every member first`,
     )
@@ -78,7 +85,10 @@ function newQualifiedName(view: PublishView, plain: string, { source, action }: 
   throw new KeeperError('E_INVALID_ARGUMENT', message)
 }
 
-/** `names`: plain name → name in the store. References keep the plain names, which hold when a config changes its source. */
+/**
+ * `names`: plain name → name in the store. References keep the plain names, which hold when a config changes its
+ * source.
+ */
 export function renamed(output: CompileOutput, names: ReadonlyMap<string, string>): CompileOutput {
   const configs = output.configs.map((config) => {
     const name = names.get(config.name) ?? config.name

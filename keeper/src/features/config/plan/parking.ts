@@ -32,8 +32,8 @@ export interface Parking {
 const BLOBS_COMPARED_MAX = 1_000
 
 /**
- * Parks a plan with the configs it was made of. Throws E_DECLINED when a watched folder asks again for a rejected
- * change set, E_TOO_MANY.
+ * Parks a plan with its compiled configs. Throws E_DECLINED if a watched folder resubmits a rejected change set, and
+ * E_TOO_MANY.
  */
 export function planParking(
   view: PublishView,
@@ -44,8 +44,8 @@ export function planParking(
   const bytes = encodeText(JSON.stringify(configs))
   const content = { hash: createHash('sha256').update(bytes).digest('hex'), bytes }
   const writes = new Writes()
-  const known = view.pending().find(({ record }) => isOfSame(record, plan, options))
-  if (known && isSame(view, known.record, content.hash, plan, options)) {
+  const known = view.pending().find(({ record }) => isReplacedBy(record, plan, options))
+  if (known && hasSameEffect(view, known.record, content.hash, plan, options)) {
     if (!known.record.rejected) return { id: known.record.id, writes, content }
     if (options.action === 'watch') throw declined(known.record)
   }
@@ -56,14 +56,14 @@ export function planParking(
   writes.expectUnwritten(recordRange(view.namespace, 'pending'), view.revision)
   writes.put(recordKey(view.namespace, 'pending', record.id), 'pending', record)
   const { author, reason, source, changeSet, wallMs } = options
-  const text = `${titleOf(record)} by ${author} ${words(plan.guards)}`
+  const text = `${titleOf(record)} by ${author} ${describeGuards(plan.guards)}`
   const names = plan.deltas.map(({ name }) => name)
   writes.tell(view.namespace, wallMs, { kind: 'parked', text, author, reason, source, names, changeSet })
   return { id: record.id, writes, content }
 }
 
 /** True if the plan replaces the parked change set: one of the same source, or an intervention in the same names. */
-const isOfSame = (record: PendingRecord, plan: ChangeSetPlan, { source }: PublishOptions): boolean =>
+const isReplacedBy = (record: PendingRecord, plan: ChangeSetPlan, { source }: PublishOptions): boolean =>
   record.source === source &&
   (record.intervention !== undefined) === (plan.intervention !== undefined) &&
   (!record.intervention || namesOf(record.changes) === namesOf(plan.deltas))
@@ -72,7 +72,7 @@ const namesOf = (changes: readonly { readonly name: string }[]): string =>
   JSON.stringify(changes.map(({ name }) => name).sort())
 
 /** True if approving the parked change set would do the same as this plan. */
-const isSame = (
+const hasSameEffect = (
   view: PublishView,
   record: PendingRecord,
   content: string,
@@ -82,16 +82,16 @@ const isSame = (
   record.content === content &&
   (record.spreadMs ?? 0) === spreadMs &&
   movedSince(view, record, plan).length === 0 &&
-  (record.rejected !== undefined || awaited(record.guards) === awaited(plan.guards))
+  (record.rejected !== undefined || blockersOf(record.guards) === blockersOf(plan.guards))
 
-const awaited = (guards: readonly Guard[]): string => guards.flatMap(({ behind }) => behind ?? []).join()
+const blockersOf = (guards: readonly Guard[]): string => guards.flatMap(({ behind }) => behind ?? []).join()
 
-/** A guard that ends by itself says what it waits for. */
-const words = (guards: readonly Guard[]): string =>
+/** Describes the guards. Approval is mentioned unless every guard only waits for a rollout or a hold. */
+const describeGuards = (guards: readonly Guard[]): string =>
   `${guards.every(({ behind }) => behind) ? '' : 'waits for approval: '}${guards.map(({ message }) => message).join('; ')}`
 
 export const parkedError = (id: string, guards: readonly Guard[]): KeeperError =>
-  new KeeperError('E_PARKED', `${id} ${words(guards)}`, {
+  new KeeperError('E_PARKED', `${id} ${describeGuards(guards)}`, {
     id,
     guards: guards.map((one) => one.kind),
   })
@@ -192,7 +192,7 @@ export function planApproval(
   return { ...plan, compares: [...plan.compares, stillParked(view, record)] }
 }
 
-/** The options of a parked change set whose wait is over. Its `--release` does not end a hold that is newer than it. */
+/** The options for resuming a parked change set. Its `--release` does not release a hold that was set later. */
 export function resumedOptions(
   view: PublishView,
   { record, modRevision }: Stored<PendingRecord>,
@@ -262,7 +262,7 @@ export function moved({ changes }: PendingRecord, plan: ChangeSetPlan): string[]
   return [...new Set(differ.map(([, name]) => name))]
 }
 
-/** Only one decision counts: the record must be unchanged. */
+/** A compare that the record is unchanged, so that only one of two concurrent decisions succeeds. */
 function stillParked(view: PublishView, { id }: PendingRecord): Compare {
   const operand = view.pending().find(({ record }) => record.id === id)?.modRevision ?? 0
   return { target: 'modRevision', key: recordKey(view.namespace, 'pending', id), comparison: 'equal', operand }

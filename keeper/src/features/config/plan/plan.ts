@@ -20,11 +20,11 @@ import {
   treeDigest,
   withoutPrefixes,
 } from '../records/owners.js'
-import { WHOLESALE_CONFIGS, writeDrafts } from '../records/writes.js'
+import { BULK_CONFIGS, writeDrafts } from '../records/writes.js'
 import type { ChangeSetPlan, HeldName, PublishOptions, PublishView } from '../types.js'
 import { deltaOf } from './deltas.js'
 import { withDependents } from './dependents.js'
-import { clusterFileGuards, everybody, guardsOf } from './guards.js'
+import { clusterFileGuards, guardsOf, noAffectedLimit } from './guards.js'
 import { carryRevisions } from './variants.js'
 
 /**
@@ -68,7 +68,7 @@ function expectTargets(
   drafts: readonly Draft[],
   published: Proposal['published'],
 ): void {
-  if (drafts.length > WHOLESALE_CONFIGS) return
+  if (drafts.length > BULK_CONFIGS) return
   const own = new Set(drafts.map(({ record }) => record.name))
   const refs = new Set(drafts.flatMap(({ record }) => record.refs ?? []))
   const targets =
@@ -107,16 +107,13 @@ interface Proposal {
   /** Configs that are left alone because their names are held. */
   readonly held: readonly HeldName[]
   readonly heldDrafts: readonly Draft[]
-  /**
-   * Names that the source publishes for the first time or differently, with their digests, also if live is the
-   * same.
-   */
+  /** Digests of the names that are new or changed since the source's last publish, even if they equal the live ones. */
   readonly claimed: Readonly<Record<string, string>>
   /** Name → digest, for the source's record. */
   readonly published: Readonly<Record<string, string>>
   /** Digest of the folder. */
   readonly tree: string
-  /** Other sources below the same prefixes. */
+  /** Other sources that own prefixes of the claimed names. */
   readonly rivals: readonly Rival[]
 }
 
@@ -170,8 +167,8 @@ const publishedAs = (
 function heldName(view: PublishView, name: string, { release }: PublishOptions): HeldName[] {
   const hold = release.includes(name) ? undefined : view.hold(name)
   if (!hold) return []
-  const { v: _format, ...words } = hold.record
-  return [{ name, ...words }]
+  const { v: _format, ...holdFields } = hold.record
+  return [{ name, ...holdFields }]
 }
 
 /** Empty when live is the same. */
@@ -290,7 +287,7 @@ function checked(
   { drafts, held, heldDrafts, processes, blobs }: Proposal & Change,
   staging: Staging,
   writes: Writes,
-  { approved, affected = everybody }: PublishOptions,
+  { approved, affected = noAffectedLimit }: PublishOptions,
 ): ChangeSetPlan {
   // No source record may change meanwhile, or two sources could claim one name.
   writes.expectUnwritten(recordRange(view.namespace, 'source'), view.revision)

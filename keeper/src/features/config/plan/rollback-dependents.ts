@@ -10,9 +10,9 @@ import { filesOf, planEdit } from './edit.js'
 import { compileEdit, scopeOf } from './edit-scope.js'
 
 /**
- * Adds the dependents to the rollback of a source's own file, because no process gets that file itself. Where they do not
- * compile with the old file, or the client may not change them, the file goes back alone, like any other config. A warning
- * then names the dependents.
+ * Adds the dependents to the rollback of a source's own file, because no process gets that file itself. If they do not
+ * compile with the old file, or the client may not change them, only the file is rolled back. A warning then names the
+ * dependents.
  */
 export async function withRolledBackDependents(
   view: PublishView,

@@ -13,7 +13,7 @@ export interface Resizing {
   readonly to: number | undefined
 }
 
-/** How a config changes the number of slots of a role that has some. Every holder then starts anew. */
+/** How a role file changes the slot count of a role that has slots. Such a change restarts every holder. */
 export function resizingBy(view: View, record: ConfigRecord, blob: PublishView['blob']): Resizing | undefined {
   const role = view.namespace === DEFAULT_NAMESPACE ? roleOfFile(record.name) : undefined
   if (role === undefined) return undefined

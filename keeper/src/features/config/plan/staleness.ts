@@ -21,9 +21,9 @@ export function staleness(
   const names = [...new Set([...before.keys(), ...now.keys()])].sort()
   const moved = names.filter((name) => !isSame(before.get(name), now.get(name)))
   if (moved.length === 0) return undefined
-  const words = moved.slice(0, 5).map((name) => wordsFor(view, name, before.get(name), now.get(name)))
+  const reasons = moved.slice(0, 5).map((name) => describeChange(view, name, before.get(name), now.get(name)))
   const more = moved.length > 5 ? ` and ${moved.length - 5} more` : ''
-  return new KeeperError('E_MOVED', `not as planned any more: ${words.join('; ')}${more}`, {
+  return new KeeperError('E_MOVED', `not as planned any more: ${reasons.join('; ')}${more}`, {
     names: moved.slice(0, 100),
   })
 }
@@ -31,13 +31,13 @@ export function staleness(
 const isSame = (a: PlannedName | undefined, b: PlannedName | undefined): boolean =>
   a !== undefined && b !== undefined && a.fromRevision === b.fromRevision && a.digest === b.digest
 
-function wordsFor(view: PublishView, name: string, was?: PlannedName, is?: PlannedName): string {
+function describeChange(view: PublishView, name: string, was?: PlannedName, is?: PlannedName): string {
   const live = view.config(name)?.modRevision ?? 0
   if (was && live !== was.fromRevision)
-    return `${name} was ${revisionWord(was.fromRevision)} and is ${revisionWord(live)} now`
+    return `${name} was ${revisionText(was.fromRevision)} and is ${revisionText(live)} now`
   if (!was) return `${name} would change now, and would not then`
   if (!is) return `${name} would not change any more`
   return `${name} would become something else`
 }
 
-const revisionWord = (revision: number): string => (revision === 0 ? 'not there' : `r${revision}`)
+const revisionText = (revision: number): string => (revision === 0 ? 'not there' : `r${revision}`)

@@ -3,14 +3,14 @@ import { limits } from '../../../base/limits.js'
 import { everything } from '../../../model/read.js'
 import { recordRange } from '../../../model/records.js'
 import { markOperating } from '../../../model/rollout/operating.js'
-import { onTheirWay } from '../../../model/rollout/staging.js'
+import { rolloutConflicts } from '../../../model/rollout/staging.js'
 import type { StoreReader } from '../../../store/types.js'
 import { viewOf } from '../records/view.js'
 import { undoDrafts } from './undo.js'
 
 /**
- * Tells whether an undo of the change set with a revision would go back to something. The first publish has nothing before
- * it. An answer holds until the next change set.
+ * Returns a test of whether the change set at a revision can be undone. The first publish cannot. Results are cached
+ * until the next change set.
  */
 export function undoCheck(store: StoreReader): (namespace: string, revision: number) => boolean {
   const answers = new Map<string, boolean>()
@@ -30,7 +30,7 @@ function hasDrafts(store: StoreReader, namespace: string, revision: number): boo
   try {
     const { id, drafts, blobs } = undoDrafts(view, `r${revision}`, '')
     const others = view.rollouts().filter(({ record }) => !record.ended && record.id !== id)
-    return drafts.length > 0 && onTheirWay(others, markOperating(view, { drafts, blobs })).length === 0
+    return drafts.length > 0 && rolloutConflicts(others, markOperating(view, { drafts, blobs })).length === 0
   } catch (thrown) {
     if (thrown instanceof KeeperError) return false
     throw thrown

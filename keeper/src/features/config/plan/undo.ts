@@ -13,9 +13,9 @@ import { removedRecord } from './plan.js'
 import { requireBlobs, restored } from './rollback.js'
 
 /**
- * Plans the way back from a change set, in one transaction: changed and removed configs get their earlier content,
- * added ones are removed, and all names are held. Throws E_NOT_FOUND for an unknown change set or a history that is
- * too short, E_MOVED if a name changed since.
+ * Plans the undo of a change set as one transaction: changed and removed configs get their earlier content, added
+ * ones are removed, and all names are held. Throws E_NOT_FOUND for an unknown change set or a history that is too
+ * short, E_MOVED if a name changed since.
  */
 export function planUndo(view: PublishView, changeSet: string, options: PublishOptions): ChangeSetPlan {
   const { id, drafts, blobs } = undoDrafts(view, changeSet, options.changeSet)
@@ -23,7 +23,10 @@ export function planUndo(view: PublishView, changeSet: string, options: PublishO
   return { ...planIntervention(view, drafts, { holds, undoes: id }, options, blobs), blobs }
 }
 
-/** The id of a change set, and the configs and new blobs that its undo with the id `undoId` would write. Throws as `planUndo`. */
+/**
+ * The id of a change set, and the configs and new blobs that its undo with the id `undoId` would write. Throws as
+ * `planUndo`.
+ */
 export function undoDrafts(
   view: PublishView,
   changeSet: string,
@@ -39,8 +42,9 @@ export function undoDrafts(
 }
 
 /**
- * Finds a change set by its id, a unique beginning of it, or `r12`; by the name of a config or role the newest that
- * touched it and was not undone; for '' the newest of all that was not undone. Throws E_NOT_FOUND, E_INVALID_ARGUMENT.
+ * Finds a change set by its id, a unique id prefix, or a revision such as `r12`. A config or role name selects the
+ * newest change set that touched it and was not undone. '' selects the newest of all that was not undone.
+ * Throws E_NOT_FOUND, E_INVALID_ARGUMENT.
  */
 export function findChangeSet(
   view: Pick<PublishView, 'changeSets' | 'rollouts'>,
@@ -48,10 +52,10 @@ export function findChangeSet(
 ): Stored<ChangeSetRecord> {
   const newest = view.changeSets(limits.undoChangeSetsMax)
   const running = view.rollouts().filter(({ record }) => !record.ended)
-  // A rollout can always go back, however many change sets came after it.
+  // A running rollout can always be undone, however many change sets came after it.
   const older = running.filter(({ revision }) => revision < (newest.at(-1)?.modRevision ?? 0))
   const known = [...newest, ...older.map(changeSetOf)]
-  if (which === '') return newestStanding(known, '', () => true)
+  if (which === '') return newestNotUndone(known, '', () => true)
   const ofRole = running.find((rollout) => rollout.part(which))?.record.id
   const isMeant = (record: ChangeSetRecord) => record.id === ofRole || touches(record, which)
   const revision = /^r(\d{1,15})$/.exec(which)?.[1]
@@ -61,7 +65,7 @@ export function findChangeSet(
   const [only] = found
   if (only?.record.id === which) return only
   if (known.some(({ record }) => isMeant(record))) {
-    if (!only) return newestStanding(known, which, isMeant)
+    if (!only) return newestNotUndone(known, which, isMeant)
     const message = `${which} is a config, and the id of a change set begins with it: give r${only.modRevision}, or more of the id`
     throw new KeeperError('E_INVALID_ARGUMENT', message)
   }
@@ -86,17 +90,17 @@ const changeSetOf = ({ record, revision }: Rollout): Stored<ChangeSetRecord> => 
 const touches = ({ names, removed }: ChangeSetRecord, name: string): boolean =>
   [name, roleFileName(name)].some((one) => names.includes(one) || removed.includes(one))
 
-/** The newest change set that was not undone, of those that `name` means. */
-function newestStanding(
+/** The newest matching change set that was not undone. */
+function newestNotUndone(
   known: readonly Stored<ChangeSetRecord>[],
   name: string,
   isMeant: (record: ChangeSetRecord) => boolean,
 ): Stored<ChangeSetRecord> {
-  const takenBack = new Set<string>()
+  const undone = new Set<string>()
   for (const changeSet of known) {
     const { id, undoes } = changeSet.record
-    if (takenBack.has(id)) continue
-    if (undoes !== undefined) takenBack.add(undoes)
+    if (undone.has(id)) continue
+    if (undoes !== undefined) undone.add(undoes)
     else if (isMeant(changeSet.record)) return changeSet
   }
   const isUndo = ({ record }: Stored<ChangeSetRecord>) => record.undoes !== undefined && isMeant(record)
@@ -106,10 +110,10 @@ function newestStanding(
 }
 
 function requireUnmoved(view: PublishView, target: Stored<ChangeSetRecord>, names: readonly string[]): void {
-  const moved = names.filter((name) => !isAsLeft(view, target.modRevision, name))
+  const moved = names.filter((name) => !isUnchangedSince(view, target.modRevision, name))
   if (moved.length === 0) return
-  const words = moved.slice(0, 5).map((name) => `${name} (r${view.config(name)?.modRevision ?? 0})`)
-  const message = `changed since r${target.modRevision}: ${words.join(', ')}; take those changes back first, or roll single names back with \`keeper rollback NAME --to N\``
+  const described = moved.slice(0, 5).map((name) => `${name} (r${view.config(name)?.modRevision ?? 0})`)
+  const message = `changed since r${target.modRevision}: ${described.join(', ')}; take those changes back first, or roll single names back with \`keeper rollback NAME --to N\``
   throw new KeeperError('E_MOVED', message, { names: moved.slice(0, 100) })
 }
 
@@ -117,7 +121,7 @@ function requireUnmoved(view: PublishView, target: Stored<ChangeSetRecord>, name
  * True if live has the content that the change set wrote. A later change that was undone does not matter, and
  * neither do operating keys that changed during its rollout.
  */
-function isAsLeft(view: PublishView, revision: number, name: string): boolean {
+function isUnchangedSince(view: PublishView, revision: number, name: string): boolean {
   const live = view.config(name)
   const left = view.historyAt(name, revision)?.config
   if (!live || !left) return false
@@ -137,9 +141,9 @@ function draftOf(
   if (!live) return []
   const old = recordBefore(view, target, name)
   if (old && contentOf(old) !== contentOf(live.record)) requireBlobs(view, old, `before r${target.modRevision}`)
-  const brought = live.record.stagedBy && view.historyAt(name, target.modRevision)?.config
+  const rolledOut = live.record.stagedBy && view.historyAt(name, target.modRevision)?.config
   const wanted =
-    old && !old.removed && brought ? withOperatingKeys(view, { old, brought, live: live.record }, blobs) : old
+    old && !old.removed && rolledOut ? withOperatingKeys(view, { old, rolledOut, live: live.record }, blobs) : old
   const record = wanted ? restored(wanted, live, changeSet) : removedRecord(live.record, changeSet)
   if (contentOf(record) === contentOf(live.record)) return []
   return [{ record, before: live }]

@@ -1,9 +1,11 @@
-/** The answers of requests that publish, as the store keeps them for a request that is repeated. */
+/** Stores the results of publish requests, so that a retried request gets the same result. */
 
 import { inTurns } from '../../../base/in-turns.js'
+import { answerOf } from '../../../model/answers.js'
 import { readRecord } from '../../../model/read.js'
-import { answerOf, type ClientRequest } from '../../../model/records/request.js'
-import { type RoleRollout, readRollout } from '../../../model/rollout/record.js'
+import type { ClientRequest } from '../../../model/records/request.js'
+import type { RoleRollout } from '../../../model/records/rollout.js'
+import { readRollout } from '../../../model/rollout/record.js'
 import { revisionSuffix } from '../../../store/keys/key-range.js'
 import type { StoreReader } from '../../../store/types.js'
 import { pendingDeltas } from '../plan/parking.js'
@@ -11,9 +13,9 @@ import { deltaAt } from '../plan/past.js'
 import { viewOf } from '../records/view.js'
 import type { ConfigDelta, PublishResult } from '../types.js'
 
-/** Without what the change set, the parked one or the history says: with 50,000 configs it would be megabytes. */
-interface Kept extends Pick<PublishResult, 'changed' | 'changeSet' | 'held' | 'parked'> {
-  /** Only when nothing changed: else it is the revision of the record. */
+/** A stored result. It omits what other records hold, because with 50,000 configs that would be megabytes. */
+interface StoredResult extends Pick<PublishResult, 'changed' | 'changeSet' | 'held' | 'parked'> {
+  /** Set only for a parked change set. Otherwise the revision is that of this record. */
   readonly revision?: number
   /** For each delta, how many processes it reached. */
   readonly reaches: readonly number[]
@@ -21,7 +23,14 @@ interface Kept extends Pick<PublishResult, 'changed' | 'changeSet' | 'held' | 'p
   readonly removals: readonly number[]
 }
 
-export const keptAnswer = ({ changed, revision, changeSet, deltas, held, parked }: PublishResult): Kept => ({
+export const storedResultOf = ({
+  changed,
+  revision,
+  changeSet,
+  deltas,
+  held,
+  parked,
+}: PublishResult): StoredResult => ({
   changed,
   changeSet,
   reaches: deltas.map((delta) => delta.reaches),
@@ -30,13 +39,13 @@ export const keptAnswer = ({ changed, revision, changeSet, deltas, held, parked 
   ...(parked && { parked, revision }),
 })
 
-/** The whole answer of a request that was carried out before; undefined for a new one. Rejects its refusal. */
+/** Rebuilds the result of a request that was executed before; undefined for a new one. Rejects if it was refused. */
 export async function publishAnswerOf(
   store: StoreReader,
   namespace: string,
   request: ClientRequest | undefined,
 ): Promise<PublishResult | undefined> {
-  const found = answerOf<Kept>(store, namespace, request)
+  const found = answerOf<StoredResult>(store, namespace, request)
   if (!found) return undefined
   const { reaches, removals, ...answer } = found.answer
   const deltas = answer.parked
@@ -54,7 +63,7 @@ export async function publishAnswerOf(
 export const stepsOf = (rollouts: readonly RoleRollout[] = []): Pick<PublishResult, 'rollouts'> =>
   rollouts.length > 0 ? { rollouts } : {}
 
-/** Empty when somebody decided about the change set since. */
+/** Empty if the change set is no longer parked. */
 function parkedDeltas(store: StoreReader, namespace: string, id: string): readonly ConfigDelta[] {
   const view = viewOf(store, namespace)
   const found = view.pending().find(({ record }) => record.id === id)

@@ -1,8 +1,9 @@
 import type { Clock } from '../../../base/clock.js'
 import { KeeperError } from '../../../base/errors.js'
 import type { Random } from '../../../base/random.js'
+import { answerOf } from '../../../model/answers.js'
 import type { ConfigRecord, PendingRecord } from '../../../model/records/config.js'
-import { answerOf, type ClientRequest } from '../../../model/records/request.js'
+import type { ClientRequest } from '../../../model/records/request.js'
 import { DEFAULT_NAMESPACE } from '../../../model/records.js'
 import { findRollout } from '../../../model/rollout/writes.js'
 import { Writes } from '../../../model/writes.js'
@@ -50,13 +51,13 @@ import type {
 } from '../types.js'
 import { publishAnswerOf } from './answers.js'
 import { checkPublish, checkRelease, checkRollback, checkUndo, checkVerdict } from './request-checks.js'
-import { ChangeSetWriter, type Step } from './transaction.js'
+import { ChangeSetWriter, type WriteRequest } from './transaction.js'
 
 export interface PublisherOptions {
   readonly member: Member
   readonly clock: Clock
   readonly random: Random
-  /** Asked for each plan, before anything is written or shown. */
+  /** Called for each plan, before anything is written or shown. */
   readonly checkChange?: CheckChange | undefined
   readonly surveyChange?: SurveyChange | undefined
   /** Called for each change set that changed something, after it is applied on this member. */
@@ -68,9 +69,9 @@ export interface PublisherOptions {
 }
 
 /** Fields that all requests have. */
-type Asked = Pick<PublishRequest, 'author' | 'reason' | 'gitCommit' | 'spreadMs' | 'affected'>
+type CommonFields = Pick<PublishRequest, 'author' | 'reason' | 'gitCommit' | 'spreadMs' | 'affected'>
 
-interface Asking {
+interface Caller {
   readonly namespace?: string
   readonly principal?: string
   readonly rights?: Rights
@@ -124,16 +125,16 @@ export class Publisher {
       return reviewed(view, planned, { ...request, output })
     }
     const result = await this.#writer.write({
-      ...this.#step(request, options),
+      ...this.#writeRequest(request, options),
       plan,
       blobs: () => compiled.blobs,
       park: (view, parked) => planParking(view, stored.output.configs, parked, { ...options, release: stored.release }),
-      again: async () => {
+      beforeRetry: async () => {
         if (recompile) compiled = await recompile()
       },
       ...(guardedBy !== undefined && { guardedBy }),
     })
-    return warned(result, warnings)
+    return withWarnings(result, warnings)
   }
 
   /** The owners of all prefixes. A takeover needs them from before its compile. */
@@ -157,7 +158,7 @@ export class Publisher {
       warnings = found.diagnostics
       return found.plan
     }
-    return warned(await this.#writer.write({ ...this.#intervening(request, options), plan }), warnings)
+    return withWarnings(await this.#writer.write({ ...this.#interventionRequest(request, options), plan }), warnings)
   }
 
   /**
@@ -168,7 +169,7 @@ export class Publisher {
     checkUndo(request)
     const options = this.#options(request, { source: 'undo', action: 'undo' })
     const plan = (view: PublishView) => planUndo(view, request.changeSet, options)
-    return this.#writer.write({ ...this.#intervening(request, options), plan })
+    return this.#writer.write({ ...this.#interventionRequest(request, options), plan })
   }
 
   /**
@@ -189,7 +190,7 @@ export class Publisher {
       warnings = [...output.diagnostics, ...lostAudiences(view, recordsOf(planned))]
       return { ...planned, blobs: output.blobs }
     }
-    return warned(await this.#writer.write({ ...this.#intervening(request, options), plan }), warnings)
+    return withWarnings(await this.#writer.write({ ...this.#interventionRequest(request, options), plan }), warnings)
   }
 
   /** Releases a name. False when it was not held. */
@@ -208,8 +209,8 @@ export class Publisher {
 
   /**
    * Publishes a parked change set exactly as parked. Rejects E_NOT_FOUND, E_DECLINED when it was rejected,
-   * E_PENDING_STALE when live changed or it is too old, E_ROLLING_OUT, and as `publish`. A rollout under way goes
-   * to all its processes.
+   * E_PENDING_STALE when live changed or it is too old, E_ROLLING_OUT, and as `publish`. Approving a running rollout
+   * sends it to all its processes.
    */
   async approve(request: VerdictRequest): Promise<PublishResult> {
     checkVerdict(request)
@@ -223,17 +224,17 @@ export class Publisher {
     const options = { ...this.#options({ author, reason }, { source, action }), changeSet: record.id }
     const by = { author: request.author, reason: request.reason, wallMs: this.#clock.wall() }
     const plan = (view: PublishView) => planApproval(view, record.id, by)
-    return this.#writer.write({ ...this.#step(request, options), permission: 'approve', plan })
+    return this.#writer.write({ ...this.#writeRequest(request, options), permission: 'approve', plan })
   }
 
-  /** Takes a rollout back because it hurts. Rejects E_NOT_FOUND if it has ended. */
+  /** Reverts a failing rollout. Rejects E_NOT_FOUND if it has ended. */
   revert(id: string, reason: string, guardedBy: readonly Compare[]): Promise<PublishResult> {
     const options = this.#options({ author: 'keeper', reason }, { source: 'undo', action: 'undo' })
     const plan = (view: PublishView) => {
       if (findRollout(view, id)?.record.ended) throw new KeeperError('E_NOT_FOUND', `the rollout ${id} has ended`)
       return planUndo(view, id, options)
     }
-    return this.#writer.write({ ...this.#step({}, options), plan, guardedBy })
+    return this.#writer.write({ ...this.#writeRequest({}, options), plan, guardedBy })
   }
 
   /**
@@ -246,7 +247,7 @@ export class Publisher {
     const options = resumedOptions(now, parked, this.#clock.wall())
     try {
       await this.#writer.write({
-        ...this.#step({}, options),
+        ...this.#writeRequest({}, options),
         waitedFor: options.author,
         plan: (view) => planResumption(view, options),
         park: (view, plan) => planParking(view, parkedConfigs(view, parked.record), plan, options),
@@ -297,7 +298,7 @@ export class Publisher {
     const options = this.#options(request, { source: 'approve', action: 'approve' })
     const { author, reason, wallMs } = options
     const plan = (view: PublishView) => planLastStep(view, request.id, { author, reason, wallMs })
-    return this.#writer.write({ ...this.#step(request, options), permission: 'approve', plan })
+    return this.#writer.write({ ...this.#writeRequest(request, options), permission: 'approve', plan })
   }
 
   #requireAllowed(): void {
@@ -317,7 +318,7 @@ export class Publisher {
     }
   }
 
-  #options(request: Asked, rest: Pick<PublishOptions, 'source' | 'action'>): PublishOptions {
+  #options(request: CommonFields, rest: Pick<PublishOptions, 'source' | 'action'>): PublishOptions {
     const { author, reason, gitCommit = '', spreadMs = 0, affected } = request
     const changeSet = Buffer.from(this.#random.bytes(8)).toString('hex')
     const wallMs = this.#clock.wall()
@@ -325,7 +326,10 @@ export class Publisher {
     return { ...rest, ...how, author, reason, changeSet, wallMs, takeover: false, release: [] }
   }
 
-  #step({ namespace, principal, rights, request, dryRun = false }: Asking, by: PublishOptions): Omit<Step, 'plan'> {
+  #writeRequest(
+    { namespace, principal, rights, request, dryRun = false }: Caller,
+    by: PublishOptions,
+  ): Omit<WriteRequest, 'plan'> {
     const { changeSet } = by
     return {
       namespace: namespace || DEFAULT_NAMESPACE,
@@ -340,9 +344,9 @@ export class Publisher {
     }
   }
 
-  #intervening(request: Asking, by: PublishOptions): Omit<Step, 'plan'> {
+  #interventionRequest(request: Caller, by: PublishOptions): Omit<WriteRequest, 'plan'> {
     const park = (view: PublishView, plan: ChangeSetPlan) => planParking(view, parkedContent(plan.drafts), plan, by)
-    return { ...this.#step(request, by), park }
+    return { ...this.#writeRequest(request, by), park }
   }
 
   #view(namespace: string | undefined): PublishView {
@@ -352,7 +356,7 @@ export class Publisher {
 
 const recordsOf = ({ drafts }: ChangeSetPlan): ConfigRecord[] => drafts.map(({ record }) => record)
 
-const warned = (result: PublishResult, warnings: readonly Diagnostic[]): PublishResult => ({
+const withWarnings = (result: PublishResult, warnings: readonly Diagnostic[]): PublishResult => ({
   ...result,
   diagnostics: [...warnings, ...result.diagnostics],
 })

@@ -8,31 +8,31 @@ const CONTROL = /\p{Cc}/u
 
 /** Throws E_INVALID_ARGUMENT for text that must not be in a record. */
 export function checkPublish(request: PublishRequest): void {
-  checkWord('source', request.source)
+  checkName('source', request.source)
   checkText(request)
 }
 
 export function checkRollback(request: Pick<RollbackRequest, 'name' | 'author' | 'reason'>): void {
-  checkWord('name', request.name)
+  checkName('name', request.name)
   checkText(request)
 }
 
 export function checkUndo(request: Pick<UndoRequest, 'changeSet' | 'author' | 'reason'>): void {
-  if (request.changeSet !== '') checkWord('change set', request.changeSet)
+  if (request.changeSet !== '') checkName('change set', request.changeSet)
   checkText(request)
 }
 
 export function checkRelease({ name, author = '' }: ReleaseRequest): void {
-  checkWord('name', name)
+  checkName('name', name)
   checkText({ author, reason: '' })
 }
 
 export function checkVerdict(request: VerdictRequest): void {
-  checkWord('id', request.id)
+  checkName('id', request.id)
   checkText(request)
 }
 
-function checkWord(what: string, text: string): void {
+function checkName(what: string, text: string): void {
   if (text === '') throw new KeeperError('E_INVALID_ARGUMENT', `${what} is empty`)
   if (Buffer.byteLength(text) > limits.nameBytesMax) throw tooLong(what, limits.nameBytesMax)
   if (CONTROL.test(text)) throw new KeeperError('E_INVALID_ARGUMENT', `${what} has control characters`)
@@ -40,7 +40,7 @@ function checkWord(what: string, text: string): void {
 
 /** A reason may have several lines, like a commit message. */
 function checkText({ author, reason }: { author: string; reason: string }): void {
-  if (author !== '') checkWord('author', author)
+  if (author !== '') checkName('author', author)
   if (Buffer.byteLength(reason) > limits.reasonBytesMax) throw tooLong('reason', limits.reasonBytesMax)
 }
 

@@ -17,7 +17,7 @@ import { slotWarnings } from '../plan/slot-notes.js'
 import { ProcessLabels } from '../records/process-labels.js'
 import { viewOf } from '../records/view.js'
 import type { ChangeSetPlan, Published, PublishOptions, PublishResult, PublishView } from '../types.js'
-import { keptAnswer, publishAnswerOf, stepsOf } from './answers.js'
+import { publishAnswerOf, stepsOf, storedResultOf } from './answers.js'
 import { hidingSecrets } from './unknown-secrets.js'
 
 export interface ChangeSetWriterOptions {
@@ -31,12 +31,12 @@ export interface ChangeSetWriterOptions {
 }
 
 /** One change set to write. */
-export interface Step extends Pick<Change, 'rights' | 'permission' | 'waitedFor'> {
+export interface WriteRequest extends Pick<Change, 'rights' | 'permission' | 'waitedFor'> {
   readonly namespace: string
   readonly principal: string
   readonly changeSet: string
   readonly by: Published['by'] & Pick<PublishOptions, 'wallMs'>
-  /** Answered from its record when it was carried out before. */
+  /** Identifies the client's request, so that a retry gets the stored result. */
   readonly request?: ClientRequest
   readonly dryRun: boolean
   /** Called for each attempt, with the store as it is then. */
@@ -44,7 +44,7 @@ export interface Step extends Pick<Change, 'rights' | 'permission' | 'waitedFor'
   /** Values and files of the plan, by hash. */
   readonly blobs: () => ReadonlyMap<string, Uint8Array>
   /** Called before another attempt, because the compile may have read old values. */
-  readonly again?: () => Promise<void>
+  readonly beforeRetry?: () => Promise<void>
   /** Plans the parking of a change set that a guard stops. */
   readonly park?: (view: PublishView, plan: ChangeSetPlan) => Parking
   /** Further conditions of each attempt. */
@@ -67,7 +67,7 @@ export class ChangeSetWriter {
   }
 
   /** Runs after all earlier change sets, so that those of one member never conflict. */
-  write(step: Step): Promise<PublishResult> {
+  write(step: WriteRequest): Promise<PublishResult> {
     const run = this.#last.then(() => this.#run(step))
     this.#last = run.then(
       ({ result, isRepeated }) => {
@@ -79,8 +79,8 @@ export class ChangeSetWriter {
   }
 
   /** Throws E_PERMISSION unless the client may do what `writes` do. They change no config. */
-  check(asker: Pick<Step, 'rights' | 'permission' | 'namespace'>, { puts, deletes }: Writes): void {
-    this.#options.checkChange({ ...asker, operations: [...puts, ...deletes], records: [], blob: () => undefined })
+  check(caller: Pick<WriteRequest, 'rights' | 'permission' | 'namespace'>, { puts, deletes }: Writes): void {
+    this.#options.checkChange({ ...caller, operations: [...puts, ...deletes], records: [], blob: () => undefined })
   }
 
   /** Proposes `writes` at once. False when a condition fails. */
@@ -89,11 +89,11 @@ export class ChangeSetWriter {
     return (await proposeBody(this.#options.member, principal, { kind: 'txn', keyspace: 'system', txn })).succeeded
   }
 
-  async #run(step: Step): Promise<{ readonly result: PublishResult; readonly isRepeated?: boolean }> {
+  async #run(step: WriteRequest): Promise<{ readonly result: PublishResult; readonly isRepeated?: boolean }> {
     const { member } = this.#options
     let uncertain = false
     for (let attempt = 0; attempt < limits.publishAttemptsMax; attempt++) {
-      if (attempt > 0) await this.#again(step, attempt)
+      if (attempt > 0) await this.#backOff(step, attempt)
       await member.linearizableRead()
       const answered = await publishAnswerOf(member.store, step.namespace, step.request)
       if (answered) return { result: answered, isRepeated: !uncertain }
@@ -106,14 +106,14 @@ export class ChangeSetWriter {
     throw new KeeperError('E_CONFLICT', `others changed the same configs ${limits.publishAttemptsMax} times meanwhile`)
   }
 
-  async #again(step: Step, attempt: number): Promise<void> {
+  async #backOff(step: WriteRequest, attempt: number): Promise<void> {
     const { clock, random } = this.#options
     await delay(clock, limits.publishBackoffMs * 2 ** attempt * (0.5 + random.unit()))
-    await step.again?.()
+    await step.beforeRetry?.()
   }
 
   /** Plans and proposes once. Gives the result or the reason to plan again. */
-  async #attempt(step: Step): Promise<PublishResult | 'conflict' | 'uncertain'> {
+  async #attempt(step: WriteRequest): Promise<PublishResult | 'conflict' | 'uncertain'> {
     try {
       return (await this.#planAndWrite(step)) ?? 'conflict'
     } catch (error) {
@@ -123,7 +123,7 @@ export class ChangeSetWriter {
     }
   }
 
-  async #planAndWrite(step: Step): Promise<PublishResult | undefined> {
+  async #planAndWrite(step: WriteRequest): Promise<PublishResult | undefined> {
     const { member, clock } = this.#options
     const view = viewOf(member.store, step.namespace, this.#labelsOf(step.namespace), clock.wall())
     const first = await hidingSecrets(step, () => step.plan(view))
@@ -150,24 +150,28 @@ export class ChangeSetWriter {
     })
     if (problem) throw problem
     const surveyed = await this.#options.surveyChange?.({ records, blob })
-    const result = await this.#carryOut(step, view, plan)
+    const result = await this.#execute(step, view, plan)
     return result && { ...result, diagnostics: [...accessWarnings(warnings), ...accessWarnings(surveyed), ...resized] }
   }
 
-  #carryOut(step: Step, view: PublishView, plan: ChangeSetPlan): PublishResult | Promise<PublishResult | undefined> {
+  #execute(
+    step: WriteRequest,
+    view: PublishView,
+    plan: ChangeSetPlan,
+  ): PublishResult | Promise<PublishResult | undefined> {
     if (plan.guards.length > 0) return this.#park(step, view, plan)
     if (!step.dryRun && plan.puts.length + plan.deletes.length > 0) return this.#writePlan(step, plan)
     return unchanged(view, plan)
   }
 
   /** Undefined when the store is no longer as the plan read it. */
-  async #park(step: Step, view: PublishView, plan: ChangeSetPlan): Promise<PublishResult | undefined> {
+  async #park(step: WriteRequest, view: PublishView, plan: ChangeSetPlan): Promise<PublishResult | undefined> {
     const { guards } = plan
     if (step.dryRun || !step.park) return { ...unchanged(view, plan), parked: { id: '', guards } }
     const { id, writes, content } = step.park(view, plan)
     const result = { ...unchanged(view, plan), parked: { id, guards } }
     if (writes.puts.length > 0) {
-      keepAnswer(writes, step, result)
+      storeResult(writes, step, result)
       await this.#putBlobs(step, [...blobsOf(step, plan), content])
       writes.compares.push(...(step.guardedBy ?? []))
       if (!(await this.propose(step.principal, writes))) return undefined
@@ -176,12 +180,12 @@ export class ChangeSetWriter {
   }
 
   /** Undefined when the store is no longer as the plan read it. */
-  async #writePlan(step: Step, plan: ChangeSetPlan): Promise<PublishResult | undefined> {
+  async #writePlan(step: WriteRequest, plan: ChangeSetPlan): Promise<PublishResult | undefined> {
     const { member } = this.#options
     const { puts, deletes, deltas, held } = plan
     const blobs = blobsOf(step, plan)
     const written = this.#putBlobs(step, blobs)
-    // A few small blobs are proposed in the same turn as the transaction, in front of it, so they share one log
+    // A few small blobs are proposed in the same tick as the transaction, just before it, so they share one log
     // entry. More or larger blobs are written first, because the transaction compares that they exist.
     if (!sharesEntry(plan, blobs)) await written
     for (const { hash, bytes } of blobs) member.store.lendBlob(hash, bytes)
@@ -195,7 +199,7 @@ export class ChangeSetWriter {
       ...stepsOf(plan.rollouts),
     }
     const answer = new Writes()
-    keepAnswer(answer, step, { ...result, revision: 0 })
+    storeResult(answer, step, { ...result, revision: 0 })
     const txn = {
       compares: [...plan.compares, ...answer.compares, ...(step.guardedBy ?? [])],
       success: [...puts, ...deletes, ...answer.puts],
@@ -206,13 +210,13 @@ export class ChangeSetWriter {
     return succeeded ? { ...result, revision } : undefined
   }
 
-  #putBlobs({ principal }: Step, blobs: readonly Blob[]): Promise<void> {
+  #putBlobs({ principal }: WriteRequest, blobs: readonly Blob[]): Promise<void> {
     const { member, clock } = this.#options
     return putBlobs(member, principal, blobs, () => delay(clock, 0))
   }
 
   /** Looks for the change set of an attempt with an unknown outcome. */
-  #earlierAttempt({ namespace, changeSet }: Step): PublishResult | undefined {
+  #earlierAttempt({ namespace, changeSet }: WriteRequest): PublishResult | undefined {
     const { store } = this.#options.member
     const found = changeSets(store, namespace, 100).find(({ record }) => record.id === changeSet)
     if (!found) return undefined
@@ -244,8 +248,8 @@ const unchanged = ({ revision }: PublishView, { deltas, held, rollouts }: Change
   ...stepsOf(rollouts),
 })
 
-function keepAnswer(writes: Writes, { namespace, request, by }: Step, result: PublishResult): void {
-  if (request) writes.answer(namespace, by.wallMs, request, { answer: keptAnswer(result) })
+function storeResult(writes: Writes, { namespace, request, by }: WriteRequest, result: PublishResult): void {
+  if (request) writes.answer(namespace, by.wallMs, request, { answer: storedResultOf(result) })
 }
 
 /** Errors after which some proposals of a change set may have been applied and others not. */
@@ -258,7 +262,7 @@ const sharesEntry = (plan: ChangeSetPlan, blobs: readonly Blob[]): boolean =>
   blobs.reduce((sum, { bytes }) => sum + bytes.length, 0) <= SHARED_ENTRY_BYTES &&
   plan.compares.some((compare) => compare.target === 'blob')
 
-const blobsOf = (step: Step, plan: ChangeSetPlan): Blob[] =>
+const blobsOf = (step: WriteRequest, plan: ChangeSetPlan): Blob[] =>
   plan.blobsNeeded.map((hash) => {
     const bytes = step.blobs().get(hash) ?? plan.blobs?.get(hash)
     if (!bytes) throw new KeeperError('E_INTERNAL', `the compile names ${hash} and does not give it`)

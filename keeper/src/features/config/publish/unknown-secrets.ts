@@ -2,7 +2,7 @@ import { KeeperError } from '../../../base/errors.js'
 import type { Permission } from '../../../model/records/access.js'
 import type { Rights } from '../../../session/rights.js'
 
-/** Runs a plan. A missing secret of another team is refused as if it existed, so that the error does not tell. */
+/** Runs a plan. Another team's missing secret gives E_PERMISSION, so the error does not reveal whether it exists. */
 export async function hidingSecrets<Plan>(
   { rights, permission }: { readonly rights?: Rights | undefined; readonly permission: Permission },
   plan: () => Plan | Promise<Plan>,

@@ -5,8 +5,9 @@ import type { EncodedFrame } from '../../../session/types.js'
 export type Frames = Pick<readonly EncodedFrame[], 'length' | 'at'>
 
 /**
- * A serialized Push as PushChunk frames. Each frame is made when a session needs it, and shared by all sessions that need it
- * in the same turn of the event loop. Its bytes are views of the values, so that sending a value costs no copy of it.
+ * A serialized Push as PushChunk frames. Each frame is made when a session needs it, and shared by all sessions that
+ * need it in the same turn of the event loop. Its bytes are views of the values, so that sending a value costs no copy
+ * of it.
  */
 export class ChunkFrames implements Frames {
   readonly length: number
@@ -36,7 +37,7 @@ export class ChunkFrames implements Frames {
   }
 }
 
-/** Small neighbours in one buffer: each chunk walks through the parts, and there may be thousands of small values. */
+/** Concatenates adjacent small parts, because each chunk iterates over all parts and there may be thousands. */
 function withSmallJoined(parts: Parts, smallBytesMax: number): Parts {
   const joined: Parts[number][] = []
   let small: Uint8Array[] = []

@@ -1,4 +1,4 @@
-/** Configs on the session streams: each process gets the newest values that are meant for it, and says what it runs. */
+/** Pushes configs over session streams, and records the acks of the processes in the ledger. */
 
 import { type ClientFrame__Output, toSafe } from '@keeper/proto'
 import type { Reading } from '../../../http/metrics.js'
@@ -18,10 +18,10 @@ import { applyAckBatch } from '../ledger/acks.js'
 import { ClusterLedger } from '../ledger/cluster-ledger.js'
 import type { Readers } from '../ledger/http-readers.js'
 import type { Masks } from './masks.js'
+import type { Subscription } from './outbox.js'
 import { Outbox } from './outbox.js'
 import { type ConfigPushOptions, makeParts, type PushParts } from './parts.js'
 import { subscribe, unsubscribe } from './subscribing.js'
-import type { Subscription } from './subscription.js'
 import { ValueChanges } from './value-changes.js'
 
 /** Counters since the start. */
@@ -31,7 +31,7 @@ export interface PushStats {
   readonly pushesJoined: number
   /** Bytes of pushes kept for the next process that needs them. */
   readonly cachedBytes: number
-  /** Acks that said nothing new: of a push never sent or overtaken, of another epoch, of a stream that is over. */
+  /** Acks for a push that was never sent or was superseded, for another store epoch, or on a closed stream. */
   readonly acksIgnored: number
 }
 
@@ -124,7 +124,7 @@ export class ConfigPush implements SessionFeature {
       for (const one of subscriptions)
         if (!one.current && one.listed) yield { namespace: session.namespace, row: one.entry() }
     const namespace = DEFAULT_NAMESPACE
-    for (const name of new Set(this.readers.heard(namespace).map((reader) => reader.name)))
+    for (const name of new Set(this.readers.active(namespace).map((reader) => reader.name)))
       if (this.readers.entries(namespace, name, new Set()).some(({ current }) => !current))
         for (const row of this.ledger({ name })) if (row.reader && !row.current) yield { namespace, row }
   }
@@ -135,7 +135,7 @@ export class ConfigPush implements SessionFeature {
     return groups.flatMap(({ members }) => members.filter((row) => row.listed).map((row) => row.outbox.session))
   }
 
-  /** Tells, coalesced, when rows of `ledger` may have changed. Returns the way to stop it. */
+  /** Calls `listener`, coalesced, when rows of `ledger` may have changed. Returns the unsubscribe function. */
   onLedgerChange(listener: (change: LedgerChange) => void): () => void {
     return this.#parts.ledger.listen(listener)
   }
@@ -144,9 +144,9 @@ export class ConfigPush implements SessionFeature {
     const takes = (feature: bigint) => (hello.features & feature) !== 0n
     const outbox = new Outbox(session, { takesDeltas: takes(TAKES_DELTAS), takesBrief: takes(TAKES_BRIEF) })
     this.#outboxes.set(session, outbox)
-    this.#changes.noteProgram(outbox)
+    this.#changes.updateKeepsConfigs(outbox)
     const { clusterId } = this.#parts.member.status().identity
-    // Revisions of another cluster's history say nothing here, not even where the bytes are the same.
+    // Revisions from another cluster's history are meaningless here, even if the bytes are equal.
     const isKnown = hello.clusterId === '' || hello.clusterId === clusterId || outbox.keepsConfigs
     const held = new Map(isKnown ? hello.held : [])
     // An SDK before 0.5.0 names the values from before a restore only in its first hello after it.
@@ -210,7 +210,7 @@ export class ConfigPush implements SessionFeature {
     const outbox = this.#outboxes.get(session)
     if (!outbox) return
     const { index, ledger, limits } = this.#parts
-    // The id goes back as it came, but must be a number.
+    // The id is echoed unchanged. This throws if it is not a safe integer.
     toSafe(frame.id)
     for (const name of frame.cancel) {
       const subscription = outbox.find(name)

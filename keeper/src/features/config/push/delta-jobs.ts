@@ -1,6 +1,6 @@
 /**
- * Makes differences between large values, once for each pair, in slices. A value of megabytes that changed all over thus
- * delays no session, no heartbeat and no entry of the log.
+ * Computes deltas between large values, once for each pair, in time slices. So a value of megabytes that changed
+ * throughout does not delay sessions, heartbeats or the log.
  */
 
 import type { Clock } from '../../../base/clock.js'
@@ -10,11 +10,11 @@ import type { Target } from './target.js'
 
 export interface DeltaJobsOptions {
   readonly clock: Clock
-  /** The longest time that a job keeps the event loop. */
+  /** The longest time that a job blocks the event loop. */
   readonly sliceMs: number
   /** Values of fewer bytes are always sent whole. */
   readonly valueBytesMin: number
-  /** So many earlier values may serve as the base of a new one. */
+  /** The most base values from which deltas to one target are computed. */
   readonly basesMax: number
   /** Pieces of the canonical JSON of a hash; none if the store has no such blob. */
   pieces(hash: string): readonly BlobPiece[]
@@ -22,7 +22,7 @@ export interface DeltaJobsOptions {
   blob(hash: string): Uint8Array | undefined
   /** Length of the canonical JSON of a hash; 0 if the store has no such blob. */
   blobBytes(hash: string): number
-  /** Differences are ready that `from` did not have. */
+  /** Called when deltas that `from` had to defer are ready. */
   onReady(): void
 }
 
@@ -34,8 +34,8 @@ interface Job {
 
 export class DeltaJobs {
   readonly #options: DeltaJobsOptions
-  /** By target and hash of the base: the target as a difference, or as it is where a difference would save little. */
-  #made = new Map<Target, Map<string, Target>>()
+  /** Target → base hash → the target as a delta, or unchanged if a delta would save little. */
+  #results = new Map<Target, Map<string, Target>>()
   /** Targets that are always sent whole. Their size is read from the store once, not for each process. */
   readonly #small = new WeakSet<Target>()
   /** The first job is being worked on. */
@@ -47,10 +47,10 @@ export class DeltaJobs {
     this.#options = options
   }
 
-  /** The target as it is sent to a process that runs with the value of `baseHash`; undefined while that is being made. */
+  /** The target as sent to a process that runs the value `baseHash`. Undefined while the delta is being computed. */
   from(baseHash: string, target: Target): Target | undefined {
     if (this.#small.has(target)) return target
-    const bases = this.#made.get(target) ?? new Map<string, Target>()
+    const bases = this.#results.get(target) ?? new Map<string, Target>()
     const made = bases.get(baseHash)
     if (made) return made
     const jobs = this.#jobs.filter((job) => job.target === target)
@@ -63,18 +63,18 @@ export class DeltaJobs {
     return target
   }
 
-  /** Forgets all differences, and gives up the jobs of these configs; of all configs without `names`. */
+  /** Drops all deltas, and cancels the jobs of these configs, or of all without `names`. */
   clear(names?: ReadonlySet<string>): void {
-    this.#made = new Map()
+    this.#results = new Map()
     this.#jobs = names ? this.#jobs.filter(({ target }) => !names.has(target.name)) : []
     this.#spentMs = 0
   }
 
-  /** Most differences are ready at once, because a few changed lines take less than a slice. */
+  /** Starts a job. Most finish at once, because a few changed lines take less than a slice. */
   #begin(job: Job): Target | undefined {
     this.#jobs.push(job)
     if (this.#jobs.length > 1 || this.#spentMs >= this.#options.sliceMs || !this.#workOn(job)) this.#arm()
-    return this.#made.get(job.target)?.get(job.baseHash)
+    return this.#results.get(job.target)?.get(job.baseHash)
   }
 
   #arm(): void {
@@ -106,8 +106,8 @@ export class DeltaJobs {
 
   #finish(job: Job, made: Target): true {
     this.#jobs = this.#jobs.filter((other) => other !== job)
-    const bases = this.#made.get(job.target) ?? new Map<string, Target>()
-    this.#made.set(job.target, bases.set(job.baseHash, made))
+    const bases = this.#results.get(job.target) ?? new Map<string, Target>()
+    this.#results.set(job.target, bases.set(job.baseHash, made))
     return true
   }
 
@@ -122,7 +122,9 @@ export class DeltaJobs {
   }
 }
 
-/** The result of the job, if it is done. A value that cannot be read is sent as it is, and sending it reports the error. */
+/**
+ * The result of the job, if it is done. A value that cannot be read is sent as it is, and sending it reports the error.
+ */
 function stepOf({ steps, target }: Job): Target | undefined {
   try {
     const { done, value } = steps.next()

@@ -4,9 +4,9 @@
  *     n even: copy n/2 bytes of the base from the offset in the next varint
  *     n odd:  insert the (n-1)/2 bytes that follow
  *
- * Pieces that both values have are copied unread. Between them, the common prefix and suffix are found first. In the rest,
- * text that was replaced by as many bytes continues where the last copy would have. Otherwise blocks of the base are looked
- * up by a rolling hash, as rsync does. Every match is extended to both sides.
+ * Pieces that both values have are copied unread. Between them, the common prefix and suffix are found first. In the
+ * rest, text that was replaced by as many bytes continues where the last copy would have. Otherwise blocks of the base
+ * are looked up by a rolling hash, as rsync does. Every match is extended to both sides.
  */
 
 import { ByteWriter } from '../../../base/codec.js'
@@ -16,16 +16,16 @@ import type { BlobPiece } from '../../../store/types.js'
 const BLOCK_BYTES = 64
 /** A shorter copy costs more bytes than it saves. */
 const COPY_BYTES_MIN = 16
-/** A match must span several lines, because lines of one length look alike one below the other. */
-const GOES_ON_BYTES_MIN = 2 * BLOCK_BYTES
-const LOOKS_PER_STEP = 16 * 1024
-/** A block that is found costs as much as reading so many bytes. */
-const LOOKS_PER_MATCH = 50
+/** A match at the previous shift must span several lines, because adjacent lines of equal length look alike. */
+const CONTINUATION_BYTES_MIN = 2 * BLOCK_BYTES
+const PROBES_PER_STEP = 16 * 1024
+/** A match counts as this many probes of the step's budget. */
+const PROBES_PER_MATCH = 50
 const BLOCKS_PER_STEP = 4 * 1024
 const COMPARE_BYTES = 64 * 1024
 const FACTOR = 0x01000193
 
-/** A value in pieces; those that two values share have one hash. */
+/** A value split into pieces. Equal pieces of two values have the same hash. */
 export interface PiecedValue {
   readonly pieces: readonly BlobPiece[]
   /** Undefined when the store lacks the piece. */
@@ -33,8 +33,8 @@ export interface PiecedValue {
 }
 
 /**
- * The instructions that make `next` of `base`; undefined when they are longer than `bytesMax`, or a piece is missing. Pieces
- * that both values have are not read. Yields about every millisecond, so that the caller can do other work.
+ * Returns the instructions that turn `base` into `next`; undefined if they exceed `bytesMax` or a piece is missing.
+ * Shared pieces are not read. Yields about every millisecond, so that the caller can do other work.
  */
 export function* deltaSteps(
   base: PiecedValue,
@@ -47,7 +47,7 @@ export function* deltaSteps(
     yield
     const before = bytesOf(base, old.pieces)
     yield
-    if (!before || !after || !(yield* between(writer, before, old.from, after))) return undefined
+    if (!before || !after || !(yield* writeRun(writer, before, old.from, after))) return undefined
     writer.copy(copied.from, copied.bytes)
   }
   return writer.finish()
@@ -60,32 +60,35 @@ interface Run {
   readonly copied: { readonly from: number; bytes: number }
 }
 
-/** The new value from its begin to its end. */
+/** Splits the new value into runs, in order. */
 function runsOf(base: readonly BlobPiece[], next: readonly BlobPiece[]): readonly Run[] {
   const starts = startsOf(base)
   const places = new Map(base.map(({ hash }, place): [string, number] => [hash, place]))
   const runs: Run[] = []
   let wanted: BlobPiece[] = []
   /** Index in the base after the last copy. */
-  let behind = 0
+  let nextBaseIndex = 0
   const begin = (place: number): Run => {
-    const old = { from: starts[behind] as number, pieces: wanted.length > 0 ? base.slice(behind, place) : [] }
+    const old = {
+      from: starts[nextBaseIndex] as number,
+      pieces: wanted.length > 0 ? base.slice(nextBaseIndex, place) : [],
+    }
     const run = { wanted, old, copied: { from: starts[place] as number, bytes: 0 } }
     wanted = []
     runs.push(run)
     return run
   }
   for (const piece of next) {
-    // Of equal pieces the one that continues the last copy.
-    const place = base[behind]?.hash === piece.hash ? behind : places.get(piece.hash)
+    // Among equal pieces, prefer the one that continues the last copy.
+    const place = base[nextBaseIndex]?.hash === piece.hash ? nextBaseIndex : places.get(piece.hash)
     if (place === undefined) {
       wanted.push(piece)
       continue
     }
-    const last = wanted.length === 0 && place === behind ? runs.at(-1) : undefined
+    const last = wanted.length === 0 && place === nextBaseIndex ? runs.at(-1) : undefined
     const run = last ?? begin(place)
     run.copied.bytes += piece.bytes
-    behind = place + 1
+    nextBaseIndex = place + 1
   }
   if (wanted.length > 0) begin(base.length)
   return runs
@@ -111,13 +114,13 @@ interface Span {
 }
 
 /** Writes the instructions for one run; `base` begins at `baseAt` of the whole value. False when they are too long. */
-function* between(writer: DeltaWriter, base: Buffer, baseAt: number, next: Buffer): Generator<undefined, boolean> {
+function* writeRun(writer: DeltaWriter, base: Buffer, baseAt: number, next: Buffer): Generator<undefined, boolean> {
   const shortest = Math.min(base.length, next.length)
   const head = commonPrefix(base, next, shortest)
   const tail = commonSuffix(base, next, shortest - head)
   const part = { writer, base, baseAt, next }
   writer.copy(baseAt, head)
-  const fits = yield* middle(part, { from: head, to: base.length - tail }, { from: head, to: next.length - tail })
+  const fits = yield* writeMiddle(part, { from: head, to: base.length - tail }, { from: head, to: next.length - tail })
   if (fits) writer.copy(baseAt + base.length - tail, tail)
   return fits
 }
@@ -130,31 +133,31 @@ interface Part {
 }
 
 /** Writes the part between common prefix and suffix. False when it is too long. */
-function* middle(part: Part, old: Span, wanted: Span): Generator<undefined, boolean> {
+function* writeMiddle(part: Part, old: Span, wanted: Span): Generator<undefined, boolean> {
   const { writer, base, baseAt, next } = part
   const insert = (from: number, to: number) => writer.insert(next.subarray(from, to))
   if (old.to - old.from < BLOCK_BYTES || wanted.to - wanted.from < BLOCK_BYTES) return insert(wanted.from, wanted.to)
-  const blocks = new Blocks(base, old)
+  const blocks = new BlockTable(base, old)
   yield* blocks.fill(old)
-  const roll = new Rolling(next, wanted.from)
+  const roll = new RollingHash(next, wanted.from)
   let written = wanted.from
-  /** Where the base goes on, less where `next` does. */
+  /** The offset in `base` minus the offset in `next`, at the last match. */
   let shift = old.from - wanted.from
-  for (let looks = 0; roll.at + BLOCK_BYTES <= wanted.to; looks++) {
-    if (looks >= LOOKS_PER_STEP) {
-      looks = 0
+  for (let probes = 0; roll.at + BLOCK_BYTES <= wanted.to; probes++) {
+    if (probes >= PROBES_PER_STEP) {
+      probes = 0
       yield
     }
-    const found = goesOn(base, next, roll.at, roll.at + shift, old)
+    const found = continuesMatch(base, next, roll.at, roll.at + shift, old)
       ? roll.at + shift
       : blocks.find(next, roll.at, roll.hash)
-    const match = found < 0 ? undefined : grown(base, next, found, roll.at, old, { from: written, to: wanted.to })
+    const match = found < 0 ? undefined : extendMatch(base, next, found, roll.at, old, { from: written, to: wanted.to })
     if (!match || match.count < COPY_BYTES_MIN) {
       if (roll.at - written > writer.bytesMax) return false
       roll.step(wanted.to)
       continue
     }
-    looks += LOOKS_PER_MATCH
+    probes += PROBES_PER_MATCH
     if (!insert(written, match.at)) return false
     writer.copy(baseAt + match.from, match.count)
     written = match.at + match.count
@@ -165,15 +168,15 @@ function* middle(part: Part, old: Span, wanted: Span): Generator<undefined, bool
 }
 
 /** Do the bytes of the base at `from` equal those of `next` at `at`? */
-const goesOn = (base: Buffer, next: Buffer, at: number, from: number, old: Span): boolean =>
+const continuesMatch = (base: Buffer, next: Buffer, at: number, from: number, old: Span): boolean =>
   from >= old.from &&
-  from + GOES_ON_BYTES_MIN <= old.to &&
-  at + GOES_ON_BYTES_MIN <= next.length &&
+  from + CONTINUATION_BYTES_MIN <= old.to &&
+  at + CONTINUATION_BYTES_MIN <= next.length &&
   base[from] === next[at] &&
-  base.compare(next, at, at + GOES_ON_BYTES_MIN, from, from + GOES_ON_BYTES_MIN) === 0
+  base.compare(next, at, at + CONTINUATION_BYTES_MIN, from, from + CONTINUATION_BYTES_MIN) === 0
 
 /** A match, extended to both sides. */
-function grown(
+function extendMatch(
   base: Buffer,
   next: Buffer,
   found: number,
@@ -201,7 +204,7 @@ class DeltaWriter {
 
   copy(from: number, count: number): void {
     if (count === 0) return
-    if (this.#from + this.#count !== from) this.#put()
+    if (this.#from + this.#count !== from) this.#flushCopy()
     if (this.#count === 0) this.#from = from
     this.#count += count
   }
@@ -210,24 +213,24 @@ class DeltaWriter {
   insert(bytes: Buffer): boolean {
     if (this.#to.length + bytes.length > this.bytesMax) return false
     if (bytes.length === 0) return true
-    this.#put()
+    this.#flushCopy()
     this.#to.uint(bytes.length * 2 + 1).raw(bytes)
     return true
   }
 
   finish(): Buffer | undefined {
-    this.#put()
+    this.#flushCopy()
     return this.#to.length > this.bytesMax ? undefined : this.#to.finish()
   }
 
-  #put(): void {
+  #flushCopy(): void {
     if (this.#count > 0) this.#to.uint(this.#count * 2).uint(this.#from)
     this.#count = 0
   }
 }
 
 /** Hash of a window of `BLOCK_BYTES` that moves over bytes. */
-class Rolling {
+class RollingHash {
   readonly #bytes: Buffer
   at: number
   hash: number
@@ -243,7 +246,7 @@ class Rolling {
     const into = this.at + BLOCK_BYTES
     this.at++
     if (into >= end) return
-    this.hash = (Math.imul(this.hash - Math.imul(out, HIGHEST), FACTOR) + (this.#bytes[into] as number)) | 0
+    this.hash = (Math.imul(this.hash - Math.imul(out, FIRST_BYTE_WEIGHT), FACTOR) + (this.#bytes[into] as number)) | 0
   }
 
   jump(at: number, end: number): void {
@@ -253,7 +256,7 @@ class Rolling {
 }
 
 /** FACTOR to the power of BLOCK_BYTES - 1: the weight of a window's first byte. */
-const HIGHEST = Array.from({ length: BLOCK_BYTES - 1 }).reduce<number>((power) => Math.imul(power, FACTOR), 1)
+const FIRST_BYTE_WEIGHT = Array.from({ length: BLOCK_BYTES - 1 }).reduce<number>((power) => Math.imul(power, FACTOR), 1)
 
 function hashAt(bytes: Buffer, at: number): number {
   let hash = 0
@@ -261,8 +264,8 @@ function hashAt(bytes: Buffer, at: number): number {
   return hash
 }
 
-/** Offsets of blocks in the base, by hash. Of blocks with one place in the table the first counts. */
-class Blocks {
+/** Hash table of block offsets in the base. On a collision, the first block wins. */
+class BlockTable {
   readonly #base: Buffer
   readonly #table: Int32Array
   readonly #mask: number
@@ -277,7 +280,7 @@ class Blocks {
   *fill({ from, to }: Span): Generator<undefined, void> {
     let filled = 1
     for (let at = from; at + BLOCK_BYTES <= to; at += BLOCK_BYTES) {
-      const place = this.#place(hashAt(this.#base, at))
+      const place = this.#slotOf(hashAt(this.#base, at))
       if (this.#table[place] === 0) this.#table[place] = at + 1
       if (filled++ % BLOCKS_PER_STEP === 0) yield
     }
@@ -285,12 +288,12 @@ class Blocks {
 
   /** Offset in the base of the block at `at` of `next`; -1 if there is none. */
   find(next: Buffer, at: number, hash: number): number {
-    const found = (this.#table[this.#place(hash)] as number) - 1
+    const found = (this.#table[this.#slotOf(hash)] as number) - 1
     if (found < 0) return -1
     return this.#base.compare(next, at, at + BLOCK_BYTES, found, found + BLOCK_BYTES) === 0 ? found : -1
   }
 
-  #place(hash: number): number {
+  #slotOf(hash: number): number {
     return (hash ^ (hash >>> 15)) & this.#mask
   }
 }

@@ -36,7 +36,7 @@ export interface InterestSource {
   readonly secrets: SecretValues
 }
 
-/** Begins the key of a group whose turn in a rollout has not come. */
+/** Key prefix of a group that the running rollout has not reached yet. */
 const BEFORE = 'before:'
 
 /** All processes that want one config. */
@@ -53,7 +53,7 @@ export class Interest<S extends Subscriber> {
   window: DeliveryWindow | undefined
   readonly #source: InterestSource
   #record: ConfigRecord | undefined
-  /** Set if a rollout brings the record. */
+  /** Set if the record is being rolled out. */
   #staged: Staged | undefined
   #modRevision = 0
   #wallMs = 0
@@ -70,12 +70,12 @@ export class Interest<S extends Subscriber> {
     this.#read()
   }
 
-  /** Revision of the last change; 0 for a config that never was. */
+  /** Revision of the last change; 0 for a config that never existed. */
   get modRevision(): number {
     return this.#modRevision
   }
 
-  /** The id of the rollout that brings the newest revision. */
+  /** The id of the rollout of the newest revision. */
   get rollout(): string | undefined {
     return this.#staged?.rollout.record.id
   }
@@ -127,8 +127,8 @@ export class Interest<S extends Subscriber> {
   }
 
   /**
-   * Takes the record as the store has it now. If the entry that changed it is known, `wallMs` is the leader's clock at that
-   * entry, and `appliedAt` the time at which it was applied here: staggered delivery begins then.
+   * Reads the record from the store again. If the log entry that changed it is known, `wallMs` is the leader's clock at
+   * that entry, and `appliedAt` is when it was applied here. Staggered delivery begins at `appliedAt`.
    */
   refresh(wallMs = 0, appliedAt?: MonotonicMs): void {
     const before = this.#record
@@ -150,15 +150,15 @@ export class Interest<S extends Subscriber> {
     this.#staged = stagedOf(this.#source.store, this.namespace, this.#record)
     this.#wallMs = wallMs
     this.#targets = new Map()
-    this.#fill()
+    this.#fillSecrets()
   }
 
-  /** The revisions that processes are meant to have. */
+  /** The live record, and during a rollout also the previous one. */
   #records(): ConfigRecord[] {
     return [this.#record, this.#staged?.before?.record].filter((record) => record !== undefined)
   }
 
-  #fill(): void {
+  #fillSecrets(): void {
     const hashes = new Set(
       this.#records().flatMap(({ secrets, variants }) => (secrets ? variants.map(({ hash }) => hash) : [])),
     )
@@ -170,14 +170,14 @@ export class Interest<S extends Subscriber> {
     )
   }
 
-  /** Where the store lacks the value, which is a defect, processes keep the last one, and the log gets an error. */
+  /** Computes a group's target. If the store lacks the value, logs an error and keeps the previous target. */
   #target(key: string, before?: Target): Target {
     const meant = key.startsWith(BEFORE)
       ? this.#staged?.before
       : { record: this.#record, modRevision: this.#modRevision }
     const committedMs = (revision: number) => this.#committedMs(revision)
     const bare = targetOf(this.name, key.replace(BEFORE, ''), meant?.record, meant?.modRevision ?? 0, committedMs)
-    const next = this.#opened(bare)
+    const next = this.#withSecrets(bare)
     if (next.refusal) {
       const { code, message } = next.refusal
       this.#source.logger.error({ config: this.name, code }, `no value to send: ${message}`)
@@ -194,7 +194,7 @@ export class Interest<S extends Subscriber> {
     return shared
   }
 
-  #opened(bare: Target): Target {
+  #withSecrets(bare: Target): Target {
     const { size } = this.#filled
     if (size === 0) return bare
     const secretsRevision = Math.max(...[...this.#filled.values()].map(({ revision }) => revision))
@@ -240,7 +240,7 @@ export class InterestIndex<S extends Subscriber> {
     return this.#interests.values()
   }
 
-  /** The interest in a config, made if there is none. `settle` forgets it again if no process joins. */
+  /** Finds or creates the interest in a config. Call `dropIfUnused` if no process is added to it. */
   open(namespace: string, name: string): Interest<S> {
     const known = this.find(namespace, name)
     if (known) return known
@@ -249,8 +249,7 @@ export class InterestIndex<S extends Subscriber> {
     return made
   }
 
-  /** Forgets an interest without processes. */
-  settle(interest: Interest<S>): void {
+  dropIfUnused(interest: Interest<S>): void {
     if (interest.count === 0) this.#interests.delete(interest.key)
   }
 }

@@ -1,6 +1,6 @@
 /**
- * The mask of each process: the values of secrets that it could get, and no others. With a value that it never had, the mask
- * would tell it whether a guess is right.
+ * Builds each process's mask, which redacts secrets from the text that the process reports. It covers only the secret
+ * values that the process could receive. Otherwise the process could use the redaction to test a guess of a secret.
  */
 
 import { Mask } from '@keeper/agent/mask'
@@ -18,12 +18,12 @@ import type { SecretValues } from './secret-values.js'
 
 type Labels = Readonly<Record<string, string>>
 
-/** A value of a secret, and the time in which it was the present one. */
-interface Value extends RetiredValue {
+/** A value of a secret, and the period in which it was current. */
+interface SecretValue extends RetiredValue {
   readonly secret: string
 }
 
-interface Sources {
+interface MaskDeps {
   readonly member: Member
   readonly clock: Pick<Clock, 'wall'>
   readonly secrets: SecretValues
@@ -32,13 +32,13 @@ interface Sources {
 const FOR_EVER = Number.POSITIVE_INFINITY
 
 export class Masks {
-  readonly #sources: Sources
+  readonly #deps: MaskDeps
   readonly #byNamespace = new Map<string, NamespaceMasks>()
 
-  constructor(sources: Sources) {
-    this.#sources = sources
-    // It watches from the start, because it keeps the former values that cannot be stored yet.
-    this.#byNamespace.set(DEFAULT_NAMESPACE, new NamespaceMasks(sources, DEFAULT_NAMESPACE))
+  constructor(deps: MaskDeps) {
+    this.#deps = deps
+    // Watch from the start, to remember former values that the cluster version cannot store yet.
+    this.#byNamespace.set(DEFAULT_NAMESPACE, new NamespaceMasks(deps, DEFAULT_NAMESPACE))
   }
 
   /** For a process that has, or had, these labels. Undefined for one without secrets. */
@@ -46,7 +46,7 @@ export class Masks {
     return this.#in(namespace)?.of(labels)
   }
 
-  /** The values that the configs of such a process have at present. Those that do not open are left out. */
+  /** The current secret values in the configs of such a process. Values that cannot be decrypted are left out. */
   present(namespace: string, labels: Labels): readonly string[] {
     return this.#in(namespace)?.present(labels) ?? []
   }
@@ -59,9 +59,9 @@ export class Masks {
   #in(namespace: string): NamespaceMasks | undefined {
     const known = this.#byNamespace.get(namespace)
     if (known?.isUsed) return known
-    const { store } = this.#sources.member
+    const { store } = this.#deps.member
     if (!(['secret', 'retired'] as const).some((kind) => countRecords(store, namespace, kind) > 0)) return undefined
-    const masks = known ?? new NamespaceMasks(this.#sources, namespace)
+    const masks = known ?? new NamespaceMasks(this.#deps, namespace)
     masks.isUsed = true
     this.#byNamespace.set(namespace, masks)
     return masks
@@ -72,22 +72,22 @@ class NamespaceMasks {
   /** The namespace has had a secret. */
   isUsed = false
   readonly close: () => void
-  readonly #sources: Sources
+  readonly #deps: MaskDeps
   readonly #namespace: string
   readonly #uses: SecretUses
   readonly #byLabels = new Map<string, Masking>()
   readonly #present = new Map<string, readonly string[]>()
   /** The processes of a role share one mask. */
   readonly #byValues = new Map<string, Masking>()
-  /** Former values that are not stored, because a member is older. */
+  /** Former values kept in memory, because the cluster version is too old to store them. */
   readonly #unstored = new Map<string, readonly RetiredValue[]>()
 
-  constructor(sources: Sources, namespace: string) {
-    this.#sources = sources
+  constructor(deps: MaskDeps, namespace: string) {
+    this.#deps = deps
     this.#namespace = namespace
-    this.#uses = new SecretUses(sources.member.store, namespace)
+    this.#uses = new SecretUses(deps.member.store, namespace)
     const kinds = ['config', 'secret', 'retired', 'rollout'] as const
-    this.close = watchRecords(sources.member, namespace, kinds, (change) => this.#changed(change))
+    this.close = watchRecords(deps.member, namespace, kinds, (change) => this.#changed(change))
   }
 
   of(labels: readonly Labels[]): Masking {
@@ -108,13 +108,13 @@ class NamespaceMasks {
       const uses = this.#uses.of(labels).filter(({ untilMs, isLogin }) => untilMs === FOR_EVER && !isLogin)
       return [...new Set(uses.map(({ secret }) => secret))]
         .flatMap((secret) => this.#valuesOf(secret).filter(({ untilWallMs }) => untilWallMs === FOR_EVER))
-        .map((value) => this.#open(value))
+        .map((value) => this.#decrypt(value))
         .filter((text) => typeof text === 'string')
     })
   }
 
   #changed({ kind, path, prevKv }: RecordChange): void {
-    const { member, clock } = this.#sources
+    const { member, clock } = this.#deps
     this.#byLabels.clear()
     this.#present.clear()
     if (kind === '' || kind === 'config') this.#uses.changed(kind === '' ? undefined : path)
@@ -127,8 +127,8 @@ class NamespaceMasks {
       )
   }
 
-  #valuesOf(secret: string): Value[] {
-    const { store } = this.#sources.member
+  #valuesOf(secret: string): SecretValue[] {
+    const { store } = this.#deps.member
     const present = readRecord(store, this.#namespace, 'secret', secret)?.record
     return [
       ...(this.#unstored.get(secret) ?? []),
@@ -137,20 +137,23 @@ class NamespaceMasks {
     ].map((value) => ({ ...value, secret }))
   }
 
-  /** Another keeper may have sent a present value that does not open here. The key of a former value may be gone for good. */
-  #maskOf(values: readonly Value[]): Masking {
+  /**
+   * Returns the error if a current value cannot be decrypted here, because another keeper may have sent it. A former
+   * value that cannot be decrypted is skipped, because its key may be gone for good.
+   */
+  #maskOf(values: readonly SecretValue[]): Masking {
     const texts: string[] = []
     for (const value of values) {
-      const text = this.#open(value)
+      const text = this.#decrypt(value)
       if (typeof text === 'string') texts.push(text)
       else if (value.untilWallMs === FOR_EVER) return text
     }
     return texts.length > 0 ? new Mask(texts) : undefined
   }
 
-  #open({ secret, sealed }: Value): string | KeeperError {
+  #decrypt({ secret, sealed }: SecretValue): string | KeeperError {
     try {
-      return this.#sources.secrets.unseal(this.#namespace, secret, sealed).text
+      return this.#deps.secrets.unseal(this.#namespace, secret, sealed).text
     } catch (thrown) {
       return asKeeperError(thrown)
     }

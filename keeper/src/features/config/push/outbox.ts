@@ -1,38 +1,38 @@
 /**
- * What one session is subscribed to, and how far its stream got. A push is always made from the state of now, so that a
- * stream that could not keep up costs one flag, not a queue.
+ * The subscriptions of one session, and the progress of its pushes. A push is always built from the current state, so
+ * a slow stream needs no queue.
  */
 
 import type { MonotonicMs } from '../../../base/clock.js'
 import { limits } from '../../../base/limits.js'
 import type { Session } from '../../../session/stream/session.js'
-import { State } from '../../../session/types.js'
+import { type LedgerEntry, State, type StateNumber, stateNames, type Taken } from '../../../session/types.js'
 import type { Frames } from './chunk-frames.js'
+import type { Group, Interest, Subscriber } from './interest.js'
 import type { PushCache, PushNode } from './push-cache.js'
 import { shareOf } from './staggering.js'
-import type { Subscription } from './subscription.js'
 import { dueTarget, lacks } from './target.js'
 
-/** What a process understands of differences between values. */
+/** Which delta encodings a process supports. */
 export interface DeltaSupport {
-  /** It can make a value of the one it runs with. */
+  /** It can apply a delta to the value that it runs. */
   readonly takesDeltas: boolean
-  /** A check is enough for it to know that the value is the right one. */
+  /** It accepts the brief form, which has a short checksum instead of the hashes. */
   readonly takesBrief: boolean
 }
 
 export class Outbox {
   readonly session: Session
-  /** By name: equal sets of changes are walked in equal order. */
+  /** Sorted by name, so that equal sets of changes reach the same node of the push cache. */
   readonly subscriptions: Subscription[] = []
   /** The delivery time that it waits for; 0: none. */
   dueAt = 0 as MonotonicMs
   dueUnixMs = 0
-  /** Since when it waits for a difference that is being made; 0: it does not. */
+  /** When it began to wait for a delta; 0 if it does not wait. */
   waitsSince = 0 as MonotonicMs
   /** Some chunks of a large push went out, and the next are for another turn of the event loop. */
   paused = false
-  /** After a restore: the values that it has stay as they are. */
+  /** Set after a restore: the process keeps the values that it has. */
   keepsConfigs = false
   readonly #support: DeltaSupport
   /** The rest of a chunked push; no other push may start before it is through. */
@@ -45,7 +45,7 @@ export class Outbox {
   }
 
   find(name: string): Subscription | undefined {
-    const found = this.subscriptions[this.#place(name)]
+    const found = this.subscriptions[this.#indexOf(name)]
     return found?.interest.name === name ? found : undefined
   }
 
@@ -55,7 +55,7 @@ export class Outbox {
   }
 
   insert(subscription: Subscription): void {
-    this.subscriptions.splice(this.#place(subscription.interest.name), 0, subscription)
+    this.subscriptions.splice(this.#indexOf(subscription.interest.name), 0, subscription)
   }
 
   remove(subscription: Subscription): void {
@@ -63,8 +63,8 @@ export class Outbox {
   }
 
   /**
-   * Sends one push of everything the process lacks now, if its stream takes any. Where all of that is staggered, and the
-   * process' delivery time has not come, `dueAt` says when to call again.
+   * Sends one push with everything that the process lacks, if its stream is writable. If all of it is staggered and the
+   * process's delivery time has not come, sets `dueAt` to the time of the next call.
    */
   pump(cache: PushCache, nowUnixMs: number, now: MonotonicMs): void {
     if (!this.session.takesFrames) return
@@ -86,7 +86,7 @@ export class Outbox {
     }
   }
 
-  /** When something that it lacks may be sent: everything else goes along. Infinity when it lacks nothing. */
+  /** The earliest delivery time of any missing value; the others are sent with it. Infinity if none is missing. */
   #deliveryTime(): number {
     const { attachedAt } = this.session
     let first = Number.POSITIVE_INFINITY
@@ -106,17 +106,17 @@ export class Outbox {
     return shareOf(`${cluster}/${role}/${instance}`)
   }
 
-  /** All that the process lacks; undefined as long as some of it is being made. */
+  /** The set of changes that the process lacks. Undefined while a delta for it is being computed. */
   #missing(cache: PushCache, now: MonotonicMs): PushNode | undefined {
     const { takesDeltas, takesBrief } = this.#support
-    const isPatient = this.waitsSince === 0 || now - this.waitsSince < limits.deltaPatienceMs
+    const mayWaitForDelta = this.waitsSince === 0 || now - this.waitsSince < limits.deltaPatienceMs
     let node: PushNode | undefined = cache.root
     for (const subscription of this.subscriptions) {
       if (!this.isDue(subscription)) continue
       const { hash, revision, group, state, runHash } = subscription
       const target = dueTarget(group.target, revision)
-      // Only from the value that the process itself reported: one under way may still be refused.
-      const hasBase = takesDeltas && isPatient && state === State.applied && runHash === hash
+      // Only an applied value can be the base of a delta, because one in flight may still be refused.
+      const hasBase = takesDeltas && mayWaitForDelta && state === State.applied && runHash === hash
 
       const sent = hasBase ? cache.from(runHash, target, takesBrief) : target
 
@@ -155,7 +155,7 @@ export class Outbox {
   }
 
   /** Index of the first subscription whose name is not less. */
-  #place(name: string): number {
+  #indexOf(name: string): number {
     let low = 0
     let high = this.subscriptions.length
     while (low < high) {
@@ -164,5 +164,71 @@ export class Outbox {
       else high = middle
     }
     return low
+  }
+}
+
+/** One process's subscription to one config. It is both a ledger row and an entry of the interest index. */
+export class Subscription implements Subscriber {
+  readonly outbox: Outbox
+  readonly interest: Interest<Subscription>
+  // Interest.add sets it before any use.
+  declare group: Group<this>
+  at = 0
+  /** Hash and revision of the value last sent, or held at hello; '' for none. */
+  hash = ''
+  revision = 0
+  /** Hash and revision of the value that the process reported to run with. */
+  runHash = ''
+  runRevision = 0
+  /** Which push of the session brought it, and that push's revision; 0 if none did. */
+  push = 0
+  pushRevision = 0
+  state: StateNumber = State.unknown
+  reason = ''
+  atUnixMs = 0
+  taken: Taken | undefined
+
+  constructor(outbox: Outbox, interest: Interest<Subscription>) {
+    this.outbox = outbox
+    this.interest = interest
+  }
+
+  get labels(): Readonly<Record<string, string>> {
+    return this.outbox.session.labels
+  }
+
+  /** Has the process applied the live value? Equal bytes count, whatever their revision. */
+  get current(): boolean {
+    return this.state === State.applied && this.runHash === this.group.target.hash
+  }
+
+  /** Does it have a row in the ledger? A process that waits for a missing config has none. */
+  get listed(): boolean {
+    return this.group.target.kind === 'value' || this.push > 0 || this.runHash !== ''
+  }
+
+  /** The subscription as a ledger row. */
+  entry(): LedgerEntry {
+    const { identity, connected, member } = this.outbox.session
+    const { target } = this.group
+    return {
+      name: this.interest.name,
+      cluster: identity.cluster,
+      role: identity.role,
+      instance: identity.instance,
+      // The revision under which the process got these bytes may be newer than the target's.
+      wantedRevision: this.hash === target.hash ? Math.max(target.revision, this.revision) : target.revision,
+      wantedHash: target.hash,
+      revision: this.runRevision,
+      hash: this.runHash,
+      state: stateNames[this.state] ?? 'unknown',
+      reason: this.reason,
+      atUnixMs: this.atUnixMs,
+      current: this.current,
+      ...(this.taken && this.current && { taken: this.taken }),
+      connected,
+      member,
+      ...(lacks(this.hash, target) && { lacking: true, dueUnixMs: this.outbox.dueUnixMs }),
+    }
   }
 }

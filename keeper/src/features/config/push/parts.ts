@@ -1,4 +1,4 @@
-/** The parts of the push of configs, made once and handed to each other. */
+/** Creates and wires the components of the config push. */
 
 import type { Clock } from '../../../base/clock.js'
 import { limits as defaultLimits } from '../../../base/limits.js'
@@ -12,9 +12,9 @@ import { Readers } from '../ledger/http-readers.js'
 import { Ledger } from '../ledger/ledger.js'
 import { InterestIndex } from './interest.js'
 import { Masks } from './masks.js'
+import type { Subscription } from './outbox.js'
 import { PushCache } from './push-cache.js'
 import { SecretValues } from './secret-values.js'
-import type { Subscription } from './subscription.js'
 
 export interface ConfigPushOptions {
   readonly hub: Pick<SessionHub, 'remoteSessions' | 'stats'>
@@ -22,9 +22,9 @@ export interface ConfigPushOptions {
   readonly clock: Clock
   readonly logger: Logger
   readonly limits?: Partial<SessionLimits>
-  /** Told of each config that a process reports as refused or failed. */
+  /** Called for each config that a process reports as refused or failed. */
   readonly onRefused?: (row: LedgerEntry, namespace: string) => void
-  /** Open the secrets that values name; without them such values are not sent. */
+  /** Decrypt the secrets in values. Without them, values with secrets are not sent. */
   readonly sealingKeys?: SealingKeys
 }
 

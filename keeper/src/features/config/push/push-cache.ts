@@ -20,17 +20,17 @@ import { ChunkFrames, type Frames } from './chunk-frames.js'
 import { DeltaJobs, type DeltaJobsOptions } from './delta-jobs.js'
 import type { Delta, Target } from './target.js'
 
-/** So much of a hash is sent as a check. A wrong value passes with a probability of 1 in 2^64. */
+/** The length of the hash prefix that is sent as a checksum. A wrong value passes with a probability of 1 in 2^64. */
 const CHECK_BYTES = 8
 
 export interface PushCacheOptions {
   readonly storeEpoch: number
   /** A longer push is sent as chunks of this size. */
   readonly chunkBytes: number
-  /** Bytes that may be kept for the next hello. */
+  /** The size limit of the cache. */
   readonly bytesMax: number
   readonly deltas: Omit<DeltaJobsOptions, 'pieces' | 'blob' | 'onReady'>
-  /** As of DeltaJobsOptions. */
+  /** See `DeltaJobsOptions.pieces`. */
   pieces(hash: string): readonly BlobPiece[]
   /** Canonical JSON of a hash; undefined if the store has no such blob. */
   blob(hash: string): Uint8Array | undefined
@@ -79,7 +79,7 @@ export class PushCache {
   /** ConfigChanges serialized and pushes joined since the start. */
   readonly made = { changes: 0, pushes: 0 }
 
-  /** Called when differences are ready that `from` did not have. */
+  /** Called when deltas that `from` had to defer are ready. */
   onDeltas: () => void = () => {}
 
   constructor(options: PushCacheOptions) {
@@ -115,16 +115,16 @@ export class PushCache {
   from(baseHash: string, target: Target, brief = false): Target | undefined {
     if (target.kind !== 'value' || target.opened || baseHash === '') return target
     const sent = this.#deltas.from(baseHash, target)
-    return brief && sent?.delta ? this.#briefly(sent, sent.delta) : sent
+    return brief && sent?.delta ? this.#briefFormOf(sent, sent.delta) : sent
   }
 
-  #briefly(target: Target, delta: Delta): Target {
+  #briefFormOf(target: Target, delta: Delta): Target {
     const known = this.#briefs.get(target) ?? { ...target, delta: { ...delta, brief: true } }
     this.#briefs.set(target, known)
     return known
   }
 
-  /** Forgets everything if it is more than may be kept. */
+  /** Clears the cache if it exceeds `bytesMax`. */
   trim(): void {
     if (this.#bytes > this.#options.bytesMax) this.clear(new Set())
   }
@@ -165,7 +165,7 @@ export class PushCache {
     return change
   }
 
-  /** Only the fields that the process cannot know, so that a changed line costs hardly more than its own bytes. */
+  /** Encodes only the fields that the process cannot derive, so that a small delta has little overhead. */
   #encodeBrief({ name, revision, hash }: Target, delta: Uint8Array, pushRevision: number): Uint8Array {
     this.made.changes++
     const check = Buffer.from(hash.slice(0, 2 * CHECK_BYTES), 'hex')
@@ -193,13 +193,13 @@ export class PushCache {
   }
 }
 
-/** A value that lies in a store in pieces, which are read as they are sent. */
+/** A value stored in pieces, which are read only as they are sent. */
 export class StoredValue implements LoadedPart {
   readonly length: number
   readonly #pieces: readonly BlobPiece[]
   readonly #blob: (hash: string) => Uint8Array | undefined
   /** Each piece is in memory once, as long as any stream sends it. */
-  readonly #known: (Lent | undefined)[] = []
+  readonly #known: (WeakPiece | undefined)[] = []
 
   constructor(pieces: readonly BlobPiece[], blob: (hash: string) => Uint8Array | undefined) {
     this.length = pieces.reduce((sum, { bytes }) => sum + bytes, 0)
@@ -211,7 +211,10 @@ export class StoredValue implements LoadedPart {
     return this.#pieces.length
   }
 
-  /** Views of pieces. Throws as the store does, and E_UNAVAILABLE for a missing piece, because there is a newer value then. */
+  /**
+   * Views of pieces. Throws as the store does, and E_UNAVAILABLE for a missing piece, because there is a newer value
+   * then.
+   */
   read(from: number, to: number): Uint8Array[] {
     const found: Uint8Array[] = []
     let start = 0
@@ -236,8 +239,8 @@ export class StoredValue implements LoadedPart {
   }
 }
 
-/** The memory behind views of a piece, which lives as long as any of them. */
-interface Lent {
+/** A weak reference to a piece's memory, which lives as long as any view of it. */
+interface WeakPiece {
   readonly buffer: WeakRef<ArrayBufferLike>
   readonly offset: number
   readonly length: number

@@ -1,4 +1,4 @@
-/** Which configs name or once named secrets, for which processes, and when. Read from the history, so every member knows it. */
+/** Tracks which processes could receive which secrets, and when. It reads the history, so all members agree. */
 
 import { limits } from '../../../base/limits.js'
 import { hashFor } from '../../../model/audience.js'
@@ -11,7 +11,7 @@ import type { StoreReader } from '../../../store/types.js'
 
 type Labels = Readonly<Record<string, string>>
 
-/** A time in which a process could get the value of a secret. Wall times; `untilMs` is infinite while it can. */
+/** A period in which a process could receive a secret, in wall time. `untilMs` is infinite while it still can. */
 export interface Use {
   readonly secret: string
   readonly fromMs: number
@@ -26,7 +26,7 @@ interface Period {
   readonly fromMs: number
   /** The revision that ended it. */
   next?: { readonly record: ConfigRecord; readonly wallMs: number }
-  /** By the hash of a variant. */
+  /** Cache of the secrets that each variant names, by the variant's hash. */
   readonly named: Map<string, readonly string[]>
 }
 
@@ -35,7 +35,7 @@ const namesOf = ({ secrets = [], removed }: ConfigRecord): string[] => (removed 
 const shapeOf = (record: ConfigRecord): string =>
   JSON.stringify([record.audience, namesOf(record), record.overlays.length > 0 && [record.overlays, record.variants]])
 
-const holds = (bytes: Uint8Array | undefined, text: string): boolean =>
+const contains = (bytes: Uint8Array | undefined, text: string): boolean =>
   bytes !== undefined && Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length).includes(text)
 
 export class SecretUses {
@@ -51,13 +51,13 @@ export class SecretUses {
     this.#namespace = namespace
   }
 
-  /** Without a name: any config. */
+  /** Marks a config as stale, or all configs without a name. */
   changed(config?: string): void {
     if (config === undefined) this.#stale = undefined
     else this.#stale?.add(config)
   }
 
-  /** Of a process with these labels. */
+  /** The uses of a process with these labels. */
   of(labels: Labels): Use[] {
     if (!this.#stale) this.#periods.clear()
     for (const name of this.#stale ?? readPaths(this.#store, this.#namespace, 'config')) this.#read(name)
@@ -72,12 +72,13 @@ export class SecretUses {
     )
   }
 
-  /** A secret in the overlay of other processes is none of this one. */
+  /** The secrets in the variant for these labels. Those in other variants do not count. */
   #named({ record, named }: Period, labels: Labels): readonly string[] {
     const hash = hashFor(record, labels)
     if (hash === '') return []
     if (record.overlays.length === 0) return namesOf(record)
-    const names = named.get(hash) ?? namesOf(record).filter((one) => holds(this.#store.blob(hash), `{secret:${one}}`))
+    const names =
+      named.get(hash) ?? namesOf(record).filter((one) => contains(this.#store.blob(hash), `{secret:${one}}`))
     named.set(hash, names)
     return names
   }
@@ -93,7 +94,7 @@ export class SecretUses {
     const live = readRecord(this.#store, this.#namespace, 'config', name)?.record
     // Most revisions name no secret, and need no decoding.
     const revisions = kvs
-      .filter(({ value }, at) => holds(value, '"secrets"') || holds(kvs[at - 1]?.value, '"secrets"'))
+      .filter(({ value }, at) => contains(value, '"secrets"') || contains(kvs[at - 1]?.value, '"secrets"'))
       .map(({ value }) => decodeRecord('history', value))
       .flatMap(({ config, wallMs }) => (config.name === name ? [{ record: config, wallMs }] : []))
     // The history of a config that has not changed for long is deleted.

@@ -1,4 +1,4 @@
-/** Puts secrets into values, for the processes and agents that may have them. Secrets are opened nowhere else. */
+/** Fills secrets into values, for the processes and agents that may have them. Secrets are decrypted nowhere else. */
 
 import { createHash } from 'node:crypto'
 import { decodeText, encodeText } from '../../../base/codec.js'
@@ -12,14 +12,14 @@ import type { StoreReader } from '../../../store/types.js'
 export interface Filled {
   /** The newest revision of its secrets. */
   readonly revision: number
-  /** JSON that ends with blanks made of the secrets' salts: nobody can guess a secret by the hash of the value. */
+  /** The JSON, followed by white space that encodes the secrets' salts, so that its hash cannot confirm a guess. */
   readonly bytes: Uint8Array
   /** SHA-256 of `bytes`, hex. */
   readonly hash: string
   readonly error?: KeeperError
 }
 
-interface Opened extends SecretPlain {
+interface Decrypted extends SecretPlain {
   readonly revision: number
 }
 
@@ -45,7 +45,7 @@ export class SecretValues {
     if (names.length === 0) return undefined
     const nothing = { revision: 0, bytes: new Uint8Array(), hash: '' }
     try {
-      const secrets = new Map(names.map((name) => [name, this.#open(namespace, name)]))
+      const secrets = new Map(names.map((name) => [name, this.#decrypt(namespace, name)]))
       return {
         ...filled(value, secrets),
         revision: Math.max(...[...secrets.values()].map(({ revision }) => revision)),
@@ -57,7 +57,7 @@ export class SecretValues {
 
   /** Throws E_SECRET_UNKNOWN, E_SECRET_KEY, E_CORRUPT. */
   fillText(namespace: string, text: string): string {
-    return text.replace(secretPlaceholder, (_all, name: string) => this.#open(namespace, name).text)
+    return text.replace(secretPlaceholder, (_all, name: string) => this.#decrypt(namespace, name).text)
   }
 
   /** Throws E_SECRET_KEY, E_CORRUPT. No message quotes the secret. */
@@ -67,7 +67,7 @@ export class SecretValues {
   }
 
   /** Throws E_SECRET_UNKNOWN, and as `unseal`. */
-  #open(namespace: string, name: string): Opened {
+  #decrypt(namespace: string, name: string): Decrypted {
     const kv = this.#store.get('system', recordKey(namespace, 'secret', name))
     if (!kv) throw new KeeperError('E_SECRET_UNKNOWN', `there is no secret ${name}`)
     return { ...this.unseal(namespace, name, decodeRecord('secret', kv.value).sealed), revision: kv.modRevision }
@@ -80,28 +80,28 @@ function namesIn(value: Json, found = new Set<string>()): ReadonlySet<string> {
   return found
 }
 
-/** Bytes that end in blanks. Placeholders within the text of a secret are not replaced. */
-function filled(value: Json, secrets: ReadonlyMap<string, Opened>): Pick<Filled, 'bytes' | 'hash'> {
-  // Every reader of JSON takes the escape for `$`. By it an agent knows that a secret asks nothing of its process.
+/** Fills in the secrets and appends the salt. Placeholders within the text of a secret are not replaced. */
+function filled(value: Json, secrets: ReadonlyMap<string, Decrypted>): Pick<Filled, 'bytes' | 'hash'> {
+  // Escape the `$`, so that an agent does not take text inside a secret for a process placeholder.
   const jsonOf = (name: string): string =>
     JSON.stringify(secrets.get(name)?.text ?? '')
       .slice(1, -1)
       .replace(/\$(?=\{ref:process)/g, '\\u0024')
-  // A mark that no value has keeps the place of each secret while the rest is written.
-  const place = `<${createHash('sha256').update(JSON.stringify(value)).digest('hex')}>`
+  // A unique marker delimits each secret's name while the value is serialized.
+  const marker = `<${createHash('sha256').update(JSON.stringify(value)).digest('hex')}>`
   const text = JSON.stringify(value, (_key, part: Json) =>
-    typeof part === 'string' ? part.replace(secretPlaceholder, `${place}$1${place}`) : part,
+    typeof part === 'string' ? part.replace(secretPlaceholder, `${marker}$1${marker}`) : part,
   )
-    .split(place)
+    .split(marker)
     .map((piece, at) => (at % 2 === 0 ? piece : jsonOf(piece)))
     .join('')
   const salts = [...secrets.values()].map(({ salt }) => salt).join()
-  const bytes = encodeText(text + blanksOf(createHash('sha256').update(salts).digest()))
+  const bytes = encodeText(text + asWhitespace(createHash('sha256').update(salts).digest()))
   return { bytes, hash: createHash('sha256').update(bytes).digest('hex') }
 }
 
-const blanks = ' \t\n\r'
+const whitespace = ' \t\n\r'
 
-/** Bytes as blanks, which mean nothing in JSON: two bits each. */
-const blanksOf = (bytes: Uint8Array): string =>
-  [...bytes].map((byte) => [6, 4, 2, 0].map((shift) => blanks[(byte >> shift) & 3]).join('')).join('')
+/** Encodes bytes as white space, which JSON ignores: two bits for each character. */
+const asWhitespace = (bytes: Uint8Array): string =>
+  [...bytes].map((byte) => [6, 4, 2, 0].map((shift) => whitespace[(byte >> shift) & 3]).join('')).join('')

@@ -1,11 +1,10 @@
 /**
- * Staggered delivery of a change set: each process gets it at its own time within a window, so that thousands of them do
- * not open new connections in the same millisecond. The window begins when a member applies the change set. A later
+ * Staggered delivery of a change set: each process gets it at its own time within a window, so that thousands of them
+ * do not open new connections in the same millisecond. The window begins when a member applies the change set. A later
  * change, or a process that attaches later, does not wait for it.
  */
 
 import type { CancelTimer, Clock, MonotonicMs } from '../../../base/clock.js'
-import type { Outbox } from './outbox.js'
 
 /** The window of one change set. */
 export interface DeliveryWindow {
@@ -13,7 +12,9 @@ export interface DeliveryWindow {
   readonly ms: number
 }
 
-/** The delivery time of a process as a share of the window, in [0, 1); the same at every member (FNV-1a, well mixed). */
+/**
+ * The delivery time of a process as a share of the window, in [0, 1); the same at every member (FNV-1a, well mixed).
+ */
 export function shareOf(name: string): number {
   let hash = 0x811c9dc5
   for (let at = 0; at < name.length; at++) hash = Math.imul(hash ^ name.charCodeAt(at), 0x01000193)
@@ -25,28 +26,28 @@ export function shareOf(name: string): number {
 /** Shorter timers are not worth their cost. */
 const TICK_MS = 10
 
-interface Delivery {
-  readonly outbox: Outbox
+interface Delivery<Recipient> {
+  readonly recipient: Recipient
   readonly dueAt: MonotonicMs
 }
 
-/** Processes that wait for their delivery time, behind one timer. */
-export class StaggeredDeliveries {
+/** A queue of recipients that wait for their delivery time, served by one timer. */
+export class StaggeredDeliveries<Recipient> {
   readonly #clock: Clock
-  readonly #deliver: (outbox: Outbox) => void
+  readonly #deliver: (recipient: Recipient) => void
   /** Once sorted, the next one is the last. */
-  #waiting: Delivery[] = []
+  #waiting: Delivery<Recipient>[] = []
   #sorted = true
   #armedFor = Number.POSITIVE_INFINITY
   #cancel: CancelTimer = () => {}
 
-  constructor(clock: Clock, deliver: (outbox: Outbox) => void) {
+  constructor(clock: Clock, deliver: (recipient: Recipient) => void) {
     this.#clock = clock
     this.#deliver = deliver
   }
 
-  add(outbox: Outbox, dueAt: MonotonicMs): void {
-    this.#waiting.push({ outbox, dueAt })
+  add(recipient: Recipient, dueAt: MonotonicMs): void {
+    this.#waiting.push({ recipient, dueAt })
     this.#sorted = false
     if (dueAt < this.#armedFor) this.#arm(dueAt)
   }
@@ -67,13 +68,13 @@ export class StaggeredDeliveries {
     if (!this.#sorted) this.#waiting.sort((a, b) => b.dueAt - a.dueAt)
     this.#sorted = true
     const now = this.#clock.monotonic()
-    const due: Outbox[] = []
+    const due: Recipient[] = []
     for (let next = this.#waiting.at(-1); next && next.dueAt <= now; next = this.#waiting.at(-1)) {
-      due.push(next.outbox)
+      due.push(next.recipient)
       this.#waiting.pop()
     }
     const next = this.#waiting.at(-1)
     if (next) this.#arm(next.dueAt)
-    for (const outbox of due) this.#deliver(outbox)
+    for (const recipient of due) this.#deliver(recipient)
   }
 }

@@ -1,4 +1,4 @@
-/** Subscribes processes to configs, name by name: one wrong name costs the others nothing. */
+/** Subscribes processes to configs. Each name is checked separately, so one bad name does not fail the others. */
 
 import { asKeeperError, KeeperError } from '../../../base/errors.js'
 import type { Held } from '../../../session/hub/hello.js'
@@ -8,7 +8,7 @@ import { checkConfigName } from '../../../session/wire/names.js'
 import type { SessionLimits } from '../../../session/wire/options.js'
 import type { InterestIndex } from './interest.js'
 import type { Outbox } from './outbox.js'
-import { Subscription } from './subscription.js'
+import { Subscription } from './outbox.js'
 
 export interface SubscribingOptions {
   readonly index: InterestIndex<Subscription>
@@ -29,7 +29,7 @@ export function subscribe(
   for (const name of names) {
     try {
       const subscription = outbox.find(name) ?? add(options, outbox, name, held.get(name))
-      sort(outcome, subscription)
+      classify(outcome, subscription)
     } catch (thrown) {
       outcome.refused.push({
         name: name.slice(0, options.limits.nameBytesMax),
@@ -40,7 +40,7 @@ export function subscribe(
   return outcome
 }
 
-function sort(outcome: Subscribed, subscription: Subscription): void {
+function classify(outcome: Subscribed, subscription: Subscription): void {
   const { interest, group, hash, outbox } = subscription
   const { refusal } = group.target
   // The process stays subscribed, and gets the value as soon as there is one.
@@ -60,18 +60,18 @@ function add(options: SubscribingOptions, outbox: Outbox, name: string, held: He
   const interest = index.open(session.namespace, name)
   const group = interest.groupFor(session.labels)
   if (group.target.kind === 'excluded') {
-    index.settle(interest.discard(group))
+    index.dropIfUnused(interest.discard(group))
     throw new KeeperError('E_NOT_IN_AUDIENCE', `${name} is not meant for this process`)
   }
   const subscription = new Subscription(outbox, interest)
   interest.add(subscription, group)
   outbox.insert(subscription)
-  if (held) takeHeld(subscription, held, storeEpoch)
+  if (held) recordHeld(subscription, held, storeEpoch)
   return subscription
 }
 
-/** A value with the hash of the target counts as the newest, whatever its epoch and revision. */
-function takeHeld(subscription: Subscription, held: Held, storeEpoch: number): void {
+/** Records the value that the process already has. An equal hash counts as current, whatever its epoch and revision. */
+function recordHeld(subscription: Subscription, held: Held, storeEpoch: number): void {
   const { target } = subscription.group
   // Processes that hold the same value share one string.
   const hash = held.hash === target.hash ? target.hash : held.hash
@@ -91,5 +91,5 @@ export function unsubscribe(index: InterestIndex<Subscription>, subscription: Su
   outbox.remove(subscription)
   interest.remove(subscription)
   interest.ledgerDirty = true
-  index.settle(interest)
+  index.dropIfUnused(interest)
 }

@@ -7,8 +7,8 @@ import type { Filled } from './secret-values.js'
 export interface Target {
   readonly name: string
   /**
-   * `removed`: it was there and is not any more. `excluded`: there, but not meant for this group.
-   * `absent`: never was; nothing is pushed.
+   * `removed`: the config was deleted. `excluded`: it exists, but this group is outside its audience.
+   * `absent`: it never existed; nothing is pushed.
    */
   readonly kind: 'value' | 'removed' | 'excluded' | 'absent'
   /** Revision of the last change. */
@@ -18,19 +18,19 @@ export interface Target {
   /** The leader's clock at that revision; 0 if not known. */
   readonly committedUnixMs: number
   /**
-   * The same value under the record's own revision, where that is newer. A process whose overlays change may come from a
-   * newer variant to an older one, and gets this target, so that its revision never steps back.
+   * The same value under the record's own revision, where that is newer. A process whose overlays change may come from
+   * a newer variant to an older one, and gets this target, so that its revision never steps back.
    */
   readonly late?: Target
-  /** JSON with secrets in it, sent in place of the blob of `hash`. */
+  /** The JSON with its secrets filled in, sent instead of the blob of `hash`. */
   readonly opened?: Uint8Array
-  /** Sent in place of the value: how to make it of another one. */
+  /** A delta from another value, sent instead of the value. */
   readonly delta?: Delta
-  /** Why the value is missing: a secret cannot be opened. */
+  /** Why the value is missing: a secret cannot be decrypted. */
   readonly refusal?: KeeperError
 }
 
-/** Instructions that make a value of another one; `brief`: sent with a check in place of the hashes. */
+/** Instructions that build a value from a base value. `brief` sends a short checksum instead of the hashes. */
 export interface Delta {
   readonly baseHash: string
   readonly bytes: Uint8Array

@@ -1,26 +1,25 @@
-/** What the log does to values: records of configs and secrets become pushes. */
+/** Turns applied log entries that change configs or secrets into pushes. */
 
 import type { CancelTimer } from '../../../base/clock.js'
+import { keepsConfigs } from '../../../model/placements.js'
 import { pathOf } from '../../../model/process.js'
-import { keepsConfigs } from '../../../model/records/deploy.js'
 import { recordPath } from '../../../model/records.js'
 import type { AppliedEntry, Event } from '../../../store/types.js'
 import type { Interest } from './interest.js'
-import type { Outbox } from './outbox.js'
+import type { Outbox, Subscription } from './outbox.js'
 import type { PushParts } from './parts.js'
 import { StaggeredDeliveries } from './staggering.js'
-import type { Subscription } from './subscription.js'
 import { lacks } from './target.js'
 
-/** What an entry changed of each: its record, or only a secret that its values name. */
+/** For each interest, whether the log entry changed its config record or only a secret that it names. */
 type Changed = Map<Interest<Subscription>, 'record' | 'secret'>
 
 export class ValueChanges {
   readonly #parts: PushParts
   readonly #outboxes: () => Iterable<Outbox>
   readonly #stops: readonly (() => void)[]
-  readonly #staggered: StaggeredDeliveries
-  /** Processes whose push is being made. */
+  readonly #staggered: StaggeredDeliveries<Outbox>
+  /** Processes that wait for a delta. */
   readonly #waiting = new Set<Outbox>()
   /** Processes whose push goes on in the next turn of the event loop. */
   #paused = new Set<Outbox>()
@@ -32,13 +31,13 @@ export class ValueChanges {
   constructor(parts: PushParts, outboxes: () => Iterable<Outbox>) {
     this.#parts = parts
     this.#outboxes = outboxes
-    this.#staggered = new StaggeredDeliveries(parts.clock, (outbox) => {
+    this.#staggered = new StaggeredDeliveries<Outbox>(parts.clock, (outbox) => {
       this.pump(outbox)
       parts.ledger.changed()
     })
     parts.cache.onDeltas = () => this.#safely(() => this.#pumpWaiting())
     this.#stops = [
-      parts.member.onApplied((applied) => this.#safely(() => this.#take(applied))),
+      parts.member.onApplied((applied) => this.#safely(() => this.#onApplied(applied))),
       parts.member.onReplaced(() => this.#safely(() => this.#readAll())),
     ]
   }
@@ -49,8 +48,8 @@ export class ValueChanges {
     this.#cancelPause()
   }
 
-  /** Notes whether a restore found the process with another program than the snapshot has. */
-  noteProgram(outbox: Outbox): void {
+  /** After a restore, a process keeps its configs while it runs another program than the snapshot has. */
+  updateKeepsConfigs(outbox: Outbox): void {
     const { member, storeEpoch } = this.#parts
     const { identity, labels } = outbox.session
     const path = pathOf(identity)
@@ -72,7 +71,7 @@ export class ValueChanges {
       const waitedFor = outbox.dueAt
       outbox.pump(cache, clock.wall(), clock.monotonic())
       if (session.connected && outbox.waitsSince > 0) this.#waiting.add(outbox)
-      if (outbox.paused && session.takesFrames) this.#goOn(outbox)
+      if (outbox.paused && session.takesFrames) this.#scheduleResume(outbox)
       if (outbox.dueAt > 0 && outbox.dueAt !== waitedFor) this.#staggered.add(outbox, outbox.dueAt)
     } catch (err) {
       logger.error({ err, instance: session.identity.instance }, 'a push failed')
@@ -80,8 +79,8 @@ export class ValueChanges {
     }
   }
 
-  /** All paused pushes go on together: they share the chunks, which are kept for one turn of the event loop. */
-  #goOn(outbox: Outbox): void {
+  /** Resumes all paused pushes together, because they share chunks that are cached for one turn of the event loop. */
+  #scheduleResume(outbox: Outbox): void {
     if (this.#paused.size === 0)
       this.#cancelPause = this.#parts.clock.setTimer(0, () => {
         const paused = this.#paused
@@ -98,23 +97,23 @@ export class ValueChanges {
     this.#parts.ledger.changed()
   }
 
-  /** Takes all values from the store again, when a snapshot replaced it: there were no events. */
+  /** Reads all values again after a snapshot replaced the store, which emits no events. */
   #readAll(): void {
     const { index, cache, ledger } = this.#parts
     cache.clear()
     for (const interest of index.all()) interest.refresh()
-    for (const outbox of [...this.#kept.values()]) this.noteProgram(outbox)
+    for (const outbox of [...this.#kept.values()]) this.updateKeepsConfigs(outbox)
     for (const outbox of this.#outboxes()) this.pump(outbox)
     ledger.changedAll()
   }
 
-  #take(applied: AppliedEntry): void {
+  #onApplied(applied: AppliedEntry): void {
     const changed: Changed = new Map()
-    for (const event of applied.events) if (event.keyspace === 'system') this.#note(event, changed)
+    for (const event of applied.events) if (event.keyspace === 'system') this.#collectChange(event, changed)
     if (changed.size > 0) this.#fanOut(changed, applied.wallMs)
   }
 
-  #note(event: Event, changed: Changed): void {
+  #collectChange(event: Event, changed: Changed): void {
     const { index, ledger } = this.#parts
     const { namespace, kind, path } = recordPath(event.kv.key)
     if (kind === 'config') {
@@ -129,7 +128,7 @@ export class ValueChanges {
       }
     } else if (kind === 'placement') {
       const outbox = this.#kept.get(path)
-      if (outbox) this.noteProgram(outbox)
+      if (outbox) this.updateKeepsConfigs(outbox)
       if (outbox) this.pump(outbox)
     } else if (kind === 'session') ledger.changedAll()
   }
@@ -138,7 +137,7 @@ export class ValueChanges {
   #fanOut(changed: Changed, wallMs: number): void {
     this.#parts.cache.clear(new Set(Array.from(changed.keys(), ({ name }) => name)))
     const now = this.#parts.clock.monotonic()
-    // The difference that a process waits for may have been given up for a newer value.
+    // The delta that a process waits for may have been cancelled by a newer value.
     const touched = new Set<Outbox>(this.#waiting)
     this.#waiting.clear()
     for (const [interest, what] of changed) {
@@ -151,7 +150,7 @@ export class ValueChanges {
     this.#parts.ledger.changed()
   }
 
-  /** The member applies on, whatever one record or one listener of the ledger does. */
+  /** Logs errors instead of throwing, so that a bad record or listener cannot stop the member from applying entries. */
   #safely(act: () => void): void {
     try {
       act()

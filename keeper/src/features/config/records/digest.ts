@@ -15,12 +15,12 @@ const known = new WeakMap<Content, string>()
  * each object, because unchanged configs stay the same objects.
  */
 export function digestOf(config: Content): string {
-  const digest = known.get(config) ?? madeOf(config)
+  const digest = known.get(config) ?? computeDigest(config)
   known.set(config, digest)
   return digest
 }
 
-function madeOf(config: Content): string {
+function computeDigest(config: Content): string {
   const content = [
     config.name,
     sorted(config.audience.labels),

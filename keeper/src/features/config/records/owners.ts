@@ -15,7 +15,7 @@ import { isOwnFile, prefixesOf, prefixOf, qualifierOf, type SourcesView, sourceO
 import type { Owners, PublishOptions, PublishView } from '../types.js'
 import { digestOf } from './digest.js'
 
-/** A source that owns a prefix which another source asks for. */
+/** A source that owns a prefix which another source wants to publish. */
 export interface Rival {
   readonly source: string
   readonly stored: Stored<SourceRecord>
@@ -38,7 +38,7 @@ export function ownersOf(view: Pick<PublishView, 'sources'>): Owners {
   }
 }
 
-/** Tells the source of a name. It reads the records of all sources once. */
+/** Returns a function that finds the source of a name. It reads the records of all sources once. */
 export function sourceFinder(view: PublishView): (name: string) => string | undefined {
   const all = view.sources()
   const { prefixes } = ownersOf({ sources: () => all })
@@ -51,7 +51,7 @@ export function sourceFinder(view: PublishView): (name: string) => string | unde
   return (name) => sourceOf(sources, name)
 }
 
-/** Does a source lose all its configs with these prefixes? Its own files then have no use, and go with the configs. */
+/** Would a source lose all its configs by losing these prefixes? Its own files are then removed too. */
 export function losesAll({ published }: SourceRecord, prefixes: ReadonlySet<string>): boolean {
   const configs = Object.keys(published).filter((name) => !isOwnFile(name))
   const isLost = (name: string): boolean => prefixes.has(prefixOf(name))
@@ -93,8 +93,8 @@ export function ownerProblems(
 
 function takenOver(rival: Rival, prefixes: readonly string[]): KeeperError {
   const details = { ...detailsOf(rival), prefixes }
-  const words = prefixes.map((prefix) => `${prefix}/`).join(', ')
-  return new KeeperError('E_TAKEN_OVER', `source ${rival.source} took ${words} over meanwhile`, details)
+  const listed = prefixes.map((prefix) => `${prefix}/`).join(', ')
+  return new KeeperError('E_TAKEN_OVER', `source ${rival.source} took ${listed} over meanwhile`, details)
 }
 
 /** E_TAKEN_OVER if another folder published for the same source after the request came. */
@@ -128,7 +128,7 @@ export function sourceRecord(
 ): SourceRecord {
   const since = prefixesOf({ published }).map((prefix) => [prefix, before?.since?.[prefix] ?? { wallMs, author }])
   const newest: PublishedTree = { place: place ?? '', tree, gitCommit, author, wallMs }
-  // A source without configs is for those who published it, so a name that was given up forgets its publishers.
+  // Earlier publishers keep rights to a source without configs, so forget them when another principal reuses its name.
   const isReused =
     Object.keys(before?.published ?? {}).length === 0 &&
     principalOf(before?.trees?.[0]?.author ?? '') !== principalOf(author)

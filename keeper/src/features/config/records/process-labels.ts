@@ -8,7 +8,7 @@ import type { StoreReader } from '../../../store/types.js'
 
 type Labels = Readonly<Record<string, string>>
 
-interface Read {
+interface CachedLabels {
   readonly modRevision: number
   readonly labels: Labels
 }
@@ -18,12 +18,12 @@ interface Read {
  * that it reaches.
  */
 export class ProcessLabels {
-  #known = new Map<string, Read>()
+  #known = new Map<string, CachedLabels>()
   #isWatched = false
   /** The last result, while a watch has seen no change. */
   #all: readonly Labels[] | undefined
 
-  /** For the member's lifetime, `read` looks at the store only after a process of this namespace changed. */
+  /** Caches the result of `read` until a process of this namespace changes. The watch lasts as long as the member. */
   watch(member: Pick<Member, 'onApplied' | 'onReplaced'>, namespace: string): this {
     this.#isWatched = true
     watchRecords(member, namespace, ['instance'], () => {
@@ -36,7 +36,7 @@ export class ProcessLabels {
     if (this.#all) return this.#all
     const range = { ...everything, ...recordRange(namespace, 'instance'), keysOnly: true }
     const before = this.#known
-    const now = new Map<string, Read>()
+    const now = new Map<string, CachedLabels>()
     for (const { key, modRevision } of store.range('system', range).kvs) {
       const name = decodeText(key)
       const known = before.get(name)
@@ -50,7 +50,7 @@ export class ProcessLabels {
   }
 }
 
-function labelsAt(store: StoreReader, key: Uint8Array): Read | undefined {
+function labelsAt(store: StoreReader, key: Uint8Array): CachedLabels | undefined {
   const kv = store.get('system', key)
   return kv && { modRevision: kv.modRevision, labels: labelsOf(decodeRecord('instance', kv.value).identity) }
 }

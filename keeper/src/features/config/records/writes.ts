@@ -13,9 +13,9 @@ import type { PublishOptions, PublishView } from '../types.js'
 import { blobsOf } from './digest.js'
 
 /** Change sets with more configs compare whole key ranges, because each condition counts as an operation. */
-export const WHOLESALE_CONFIGS = 1_000
+export const BULK_CONFIGS = 1_000
 
-/** Config, history and change set records for `drafts`, with the history trimmed. `staged`: a rollout brings them. */
+/** Writes the config, history and change set records of `drafts`, and trims the history. `staged` means a rollout. */
 export function writeDrafts(
   writes: Writes,
   view: PublishView,
@@ -23,9 +23,9 @@ export function writeDrafts(
   options: PublishOptions,
   staged = false,
 ): void {
-  const wholesale = drafts.length > WHOLESALE_CONFIGS
-  for (const draft of drafts) writeDraft(writes, view, withDelivery(draft, options, staged), options, wholesale)
-  if (wholesale) writes.expectUnwritten(recordRange(view.namespace, 'config'), view.revision)
+  const isBulk = drafts.length > BULK_CONFIGS
+  for (const draft of drafts) writeDraft(writes, view, withDelivery(draft, options, staged), options, isBulk)
+  if (isBulk) writes.expectUnwritten(recordRange(view.namespace, 'config'), view.revision)
   compareBlobs(writes, view, drafts)
   compareSecrets(writes, view, drafts)
   const { author, reason, wallMs, action, changeSet, undoes } = options
@@ -60,12 +60,7 @@ export function writeDrafts(
  * well. Throws E_CONFLICT while a blob is being deleted; the next attempt writes it again.
  */
 const compareBlobs = (writes: Writes, view: PublishView, drafts: readonly Draft[]): void =>
-  compareHashes(
-    writes,
-    view,
-    new Set(drafts.flatMap(({ record }) => blobsOf(record))),
-    drafts.length <= WHOLESALE_CONFIGS,
-  )
+  compareHashes(writes, view, new Set(drafts.flatMap(({ record }) => blobsOf(record))), drafts.length <= BULK_CONFIGS)
 
 /** As `compareBlobs`, for any hashes. `each` adds one condition for each blob. */
 export function compareHashes(writes: Writes, view: PublishView, hashes: ReadonlySet<string>, each: boolean): void {
@@ -101,18 +96,12 @@ function compareSecrets(writes: Writes, view: PublishView, drafts: readonly Draf
     })
 }
 
-function writeDraft(
-  writes: Writes,
-  view: PublishView,
-  draft: Draft,
-  options: PublishOptions,
-  wholesale: boolean,
-): void {
+function writeDraft(writes: Writes, view: PublishView, draft: Draft, options: PublishOptions, isBulk: boolean): void {
   const { author, reason, wallMs, action } = options
   const { record, before } = draft
   const source = sourceText(options)
   const key = recordKey(view.namespace, 'config', record.name)
-  if (!wholesale) writes.expect(key, before)
+  if (!isBulk) writes.expect(key, before)
   writes.put(key, 'config', record)
   const history = { v: 1, config: record, author, reason, source, wallMs, action, ...approvedBy(options) } as const
   writes.put(recordKey(view.namespace, 'history', record.name, ''), 'history', history, true)
@@ -120,7 +109,7 @@ function writeDraft(
     if (!revisionsNeededBy(record).includes(revision)) writes.delete(historyKey(view.namespace, record.name, revision))
 }
 
-/** The delivery is that of this change set, not that of an old revision. */
+/** Replaces the delivery fields, which a restored old revision may carry, with those of this change set. */
 function withDelivery({ record, before, operating }: Draft, { spreadMs = 0 }: PublishOptions, staged: boolean): Draft {
   const { spreadMs: _spread, stagedFrom: _staged, stagedBy: _by, ...content } = record
   const staging = operating ?? (staged && { stagedFrom: before?.modRevision ?? 0 })
@@ -141,8 +130,8 @@ const sourceText = ({ source, gitCommit }: PublishOptions): string =>
   gitCommit === '' ? source : `${source} @ ${gitCommit}`
 
 /**
- * The oldest revisions of a name that are too many, a few at a time. Never the live one. The sweeper deletes what is too
- * old, because one reading of the clock does not tell an age.
+ * The oldest revisions beyond the retention limit, a few at a time, and never the live one. Expiry by age is left to
+ * the sweeper, because a single reading of the wall clock may be wrong.
  */
 function surplus(view: PublishView, name: string, live: ConfigRecord | undefined): number[] {
   const revisions = view.historyRevisions(name)
@@ -166,7 +155,7 @@ export function writeHold(writes: Writes, view: PublishView, name: string, optio
 }
 
 /** Number of the newest revisions from which the size of one more is estimated. */
-const LOOKED_AT = 8
+const SAMPLED_REVISIONS = 8
 
 /** The part of the view that this needs. */
 export type RetainedView = Pick<PublishView, 'historyRevisions' | 'historyAt' | 'blobBytes' | 'blobPieces'>
@@ -191,7 +180,7 @@ export function revisionsThatFit(newest: number, other: number): number {
 
 /** The mean bytes that a revision adds; undefined for a config with one revision. */
 function bytesOfOneMore(view: RetainedView, name: string): number | undefined {
-  const revisions = view.historyRevisions(name).slice(-LOOKED_AT).reverse()
+  const revisions = view.historyRevisions(name).slice(-SAMPLED_REVISIONS).reverse()
   if (revisions.length < 2) return undefined
   const known = new Set<string>()
   let bytes = 0

@@ -2,10 +2,7 @@ import { inAudience } from '../../../model/audience.js'
 import type { Selector } from '../../../model/records/config.js'
 import type { LiveProcess } from './types.js'
 
-/**
- * Live processes by cluster and role, so that each of thousands of configs looks only at processes that it may
- * concern.
- */
+/** Indexes live processes by cluster and role, so that a review need not scan all processes for each config. */
 export class ProcessIndex {
   readonly all: readonly LiveProcess[]
   readonly #groups = new Map<string, LiveProcess[]>()

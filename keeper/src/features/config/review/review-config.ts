@@ -91,7 +91,7 @@ function stepsOf(
 /** Changed values that no live process has, each pair once. */
 function unreached(live: ConfigRecord | undefined, next: ConfigRecord | undefined, reached: readonly Step[]): Step[] {
   const seen = new Set(reached.map(({ from, to }) => `${from.hash}>${to.hash}`))
-  return missing(live, next).filter((step) => {
+  return stepsOfAllVariants(live, next).filter((step) => {
     const key = `${step.from.hash}>${step.to.hash}`
     if (!isChange(step) || seen.has(key)) return false
     seen.add(key)
@@ -100,11 +100,11 @@ function unreached(live: ConfigRecord | undefined, next: ConfigRecord | undefine
 }
 
 /** The steps of all combinations of overlays. */
-function missing(live: ConfigRecord | undefined, next: ConfigRecord | undefined): Step[] {
+function stepsOfAllVariants(live: ConfigRecord | undefined, next: ConfigRecord | undefined): Step[] {
   const shape = next ?? live
   if (!shape) return []
   return shape.variants.map((variant) => {
-    const labels = witness(shape, variant)
+    const labels = labelsForVariant(shape, variant)
     return { from: valueFor(live, labels), to: valueFor(next, labels), processes: [] }
   })
 }
@@ -114,7 +114,7 @@ const firstOf = ({ labels }: Selector): Record<string, string> =>
   Object.fromEntries(Object.entries(labels).map(([label, values]) => [label, [values].flat()[0] ?? '']))
 
 /** The smallest set of labels that gets this variant. */
-const witness = ({ audience, overlays }: ConfigRecord, variant: ConfigVariant): Labels =>
+const labelsForVariant = ({ audience, overlays }: ConfigRecord, variant: ConfigVariant): Labels =>
   Object.assign(firstOf(audience), ...variant.overlays.map((at) => overlays[at]?.when ?? {}))
 
 const baseOf = (record: ConfigRecord | undefined): Value =>
@@ -178,8 +178,8 @@ export function changedTypes(
       return typesChanged(draft, types).map((one) => ({ name: draft.record.name, ...one }))
     })
   if (changes.length === 0) return undefined
-  const words = changes.slice(0, 5).map((one) => `${one.name}#${one.pointer} ${one.before} → ${one.after}`)
+  const described = changes.slice(0, 5).map((one) => `${one.name}#${one.pointer} ${one.before} → ${one.after}`)
   const more = changes.length > 5 ? ` and ${changes.length - 5} more` : ''
   const details = { changes: changes.slice(0, limits.planTypeChangesMax) }
-  return new KeeperError('E_TYPE_CHANGED', `the type of a value changes: ${words.join('; ')}${more}`, details)
+  return new KeeperError('E_TYPE_CHANGED', `the type of a value changes: ${described.join('; ')}${more}`, details)
 }

@@ -17,7 +17,7 @@ export interface ReviewOptions {
 }
 
 /** Refusals that do not stop a review, because a takeover resolves them. */
-const passable = new Set(['E_NOT_OWNER', 'E_STALE_SOURCE'])
+const resolvedByTakeover = new Set(['E_NOT_OWNER', 'E_STALE_SOURCE'])
 
 /**
  * Shows what a publish of compiled files would change, for which processes, and what would refuse or park it.
@@ -51,7 +51,7 @@ function planAnyway(view: PublishView, output: CompileOutput, options: PublishOp
   const source = view.source(options.source)
   const plan = planChangeSet(view, output, source, options)
   const refusals = plan.problems
-  if (refusals.length === 0 || !refusals.every(({ code }) => passable.has(code))) return { plan, refusals }
+  if (refusals.length === 0 || !refusals.every(({ code }) => resolvedByTakeover.has(code))) return { plan, refusals }
   return { plan: planChangeSet(view, output, source, { ...options, takeover: true }), refusals }
 }
 

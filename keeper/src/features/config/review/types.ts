@@ -2,7 +2,7 @@
 
 import type { KeeperError } from '../../../base/errors.js'
 import type { ConfigRecord, Guard, Selector } from '../../../model/records/config.js'
-import type { RoleRollout } from '../../../model/rollout/record.js'
+import type { RoleRollout } from '../../../model/records/rollout.js'
 import type { Operation } from '../../../store/types.js'
 import type { TypeChange } from '../compile/diff/type-changes.js'
 import type { HeldName, PathDelta, PlannedName } from '../types.js'
@@ -41,7 +41,10 @@ export interface ReviewedConfig extends PlannedName {
   /** Live processes in its audience, before or after the change. */
   readonly processes: number
   readonly affected: number
-  /** The base first, then those that reach processes, then the rest; at most `limits.planOutcomesMax` of `outcomesTotal`. */
+  /**
+   * The base first, then those that reach processes, then the rest; at most `limits.planOutcomesMax` of
+   * `outcomesTotal`.
+   */
   readonly outcomes: readonly Outcome[]
   readonly outcomesTotal: number
   /** Without a schema only. */

@@ -155,15 +155,15 @@ async function follow(
   changeSet: string,
   { waitShare, waitTimeoutMs }: ApplyHeader__Output,
   sink: Sink<ApplyResponse>,
-  gone: AbortSignal,
+  clientGone: AbortSignal,
 ): Promise<void> {
   const ended = new AbortController()
   const timeoutMs = Math.min(waitTimeoutMs || limits.applyWaitDefaultMs, limits.applyWaitMaxMs)
   const cancel = context.clock.setTimer(timeoutMs, () => ended.abort())
-  gone.addEventListener('abort', () => ended.abort(), { once: true })
+  clientGone.addEventListener('abort', () => ended.abort(), { once: true })
   const changes = ledgerChanges(context, names, ended.signal)
   const unlisten = context.systemKeys.listen(recordKey(namespace, 'rollout', changeSet), () => changes.note())
-  // The ledger knows nothing of programs, so only the end of their rollout counts.
+  // The ledger does not cover programs, so a restart is done only when its rollout ends.
   let isRestarting = false
   try {
     for (;;) {
@@ -171,7 +171,7 @@ async function follow(
       const rollout = readRollout(context.member.store, namespace, changeSet)
       if (rollout?.record.ended?.as === 'reverted')
         throw new KeeperError('E_MOVED', `the rollout went back: ${rollout.record.ended.reason}`)
-      // Before its turn a process has what it is meant to have, but not the change.
+      // A process that the rollout has not reached is current in the ledger, but does not have the change yet.
       const rows = entries.rows.map((row) =>
         rollout?.hasTurn(`${row.cluster}/${row.role}`, row.instance) === false ? { ...row, current: false } : row,
       )

@@ -12,7 +12,7 @@ function twoKeepers() {
   const [processes] = changeMetrics({ member, push: hub.configs })
   const reads = (instance, role = 'room') => {
     const reader = { namespace: 'default', name: `push/${role}`, labels: { cluster: 'push', role, instance } }
-    hub.configs.readers.reports(reader, { revision, state: 'received', reason: '' })
+    hub.configs.readers.onReport(reader, { revision, state: 'received', reason: '' })
   }
   return { hub, other: makeHub(log.members[1], clock), clock, member, reads, scrape: () => [...processes.readAll()] }
 }

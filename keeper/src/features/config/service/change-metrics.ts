@@ -9,7 +9,7 @@ export interface ChangeMetricsOptions extends Pick<ConfigContext, 'member' | 'pu
   readonly push: Pick<ConfigPush, 'connectedRows'>
 }
 
-/** What `/metrics` says of configs and their processes. */
+/** The metrics of configs and their processes. */
 export function changeMetrics({ member, push, publisher }: ChangeMetricsOptions): (Reading | LabelledReading)[] {
   const { store } = member
   return [
@@ -42,7 +42,7 @@ export function changeMetrics({ member, push, publisher }: ChangeMetricsOptions)
 
 type Row = Pick<LedgerEntry, 'name' | 'revision' | 'wantedRevision' | 'state'>
 
-/** How many processes stand where, with each config. */
+/** Counts the processes by config, revision and state. */
 export function countRows(rows: readonly Row[]) {
   const counts = new Map<string, { labels: { config: string; revision: string; state: string }; value: number }>()
   for (const { name: config, state, ...row } of rows) {

@@ -14,15 +14,15 @@ import { changeSetView } from './control-service.js'
 import { explain } from './explain.js'
 import { followChange } from './follow.js'
 import { diff, edit, sendFiles } from './live-files.js'
-import { requireChangeSet, seenBy } from './permitted.js'
+import { requireChangeSet, visibleTo } from './permitted.js'
 import { plan } from './plan.js'
-import { type Asker, affectedLimit, askedBy, spreadOf } from './publish-request.js'
+import { affectedLimit, type Requester, requesterOf, spreadOf } from './publish-request.js'
 
 /** keeper.v1.Changes: plan, follow, undo, diff, explain and edit. */
 export function changesService(context: ConfigContext, calls: Calls): ChangesHandlers {
-  const oneOfFew = atMost(limits.appliesInFlightMax)
+  const limited = atMost(limits.appliesInFlightMax)
   return {
-    Plan: calls.bidi((requests, sink, caller) => oneOfFew(caller, () => plan(context, requests, sink, caller))),
+    Plan: calls.bidi((requests, sink, caller) => limited(caller, () => plan(context, requests, sink, caller))),
     Follow: calls.serverStream((request, sink, caller) => {
       return followChange(context, request, sink, caller)
     }),
@@ -32,7 +32,7 @@ export function changesService(context: ConfigContext, calls: Calls): ChangesHan
       await context.member.linearizableRead({ signal: caller.signal })
       const namespace = request.namespace || DEFAULT_NAMESPACE
       const view = viewOf(context.member.store, namespace)
-      const [newest] = seenBy(caller.rights, view).changeSets(1)
+      const [newest] = visibleTo(caller.rights, view).changeSets(1)
       const set = changeSetView(context, namespace, findChangeSet(view, id), false)
       return { set, afterUndo: newest?.record.undoes !== undefined }
     }),
@@ -43,10 +43,10 @@ export function changesService(context: ConfigContext, calls: Calls): ChangesHan
       )
     }),
     GuardedUndo: calls.unary(({ maxAffected, dryRun, ...request }, caller) =>
-      undo(context, given('undo', request.undo), caller, { affected: affectedLimit(maxAffected), dryRun }),
+      undo(context, required('undo', request.undo), caller, { affected: affectedLimit(maxAffected), dryRun }),
     ),
     GuardedRollback: calls.unary(async ({ rollback, maxAffected, dryRun }, caller) => {
-      const request = given('rollback', rollback)
+      const request = required('rollback', rollback)
       const affected = affectedLimit(maxAffected)
       return wireResult(
         await context.publisher.rollback({ ...rollbackFromWire(context, request, caller), affected, dryRun }),
@@ -63,13 +63,13 @@ export function changesService(context: ConfigContext, calls: Calls): ChangesHan
       await context.quorum.read({ orOld: request.orOld, signal: caller.signal })
       return explain(context, request, caller.rights)
     }),
-    Edit: calls.bidi((requests, sink, caller) => oneOfFew(caller, () => edit(context, requests, sink, caller))),
-    GuardedEdit: calls.bidi((requests, sink, caller) => oneOfFew(caller, () => edit(context, requests, sink, caller))),
+    Edit: calls.bidi((requests, sink, caller) => limited(caller, () => edit(context, requests, sink, caller))),
+    GuardedEdit: calls.bidi((requests, sink, caller) => limited(caller, () => edit(context, requests, sink, caller))),
   }
 }
 
 /** Throws E_INVALID_ARGUMENT for an empty request. */
-function given<Request extends UndoRequest__Output | RollbackRequest__Output>(
+function required<Request extends UndoRequest__Output | RollbackRequest__Output>(
   field: string,
   request: Request | null,
 ): Request {
@@ -84,14 +84,14 @@ async function undo(
   how: Pick<UndoRequest, 'affected' | 'dryRun'>,
 ): Promise<PublishResult> {
   const changeSet = await requireChangeSet(context, caller, [how.dryRun ? 'read' : 'undo'], { namespace, id })
-  const who = { author: author || caller.principal, reason, ...askedBy(caller) }
+  const who = { author: author || caller.principal, reason, ...requesterOf(caller) }
   return wireResult(
     await context.publisher.undo({ namespace, changeSet, spreadMs: spreadOf(spreadMs), ...who, ...how }),
   )
 }
 
 /** Limits how many run at once. Rejects E_TOO_MANY above `max`. */
-function atMost(max: number): (caller: Asker, run: () => Promise<void>) => Promise<void> {
+function atMost(max: number): (caller: Requester, run: () => Promise<void>) => Promise<void> {
   const running = new Shares()
   const tooMany = (): KeeperError => new KeeperError('E_TOO_MANY', `${max} directories are being looked at already`)
   return ({ principal }, run) => running.run(principal, max, tooMany, run)

@@ -30,7 +30,7 @@ import type { ConfigDelta, RollbackRequest } from '../types.js'
 import { apply, wirePath, wireResult } from './apply.js'
 import { effectiveView, viewerOf, watchEffective } from './effective.js'
 import { ledgerChanges, ledgerEntries, ledgerView } from './ledger-view.js'
-import { type Asker, askedBy, spreadOf } from './publish-request.js'
+import { type Requester, requesterOf, spreadOf } from './publish-request.js'
 
 /** keeper.v1.Configs: values, history, apply, rollback, holds and the ledger. */
 export function configsService(context: ConfigContext, calls: Calls): ConfigsHandlers {
@@ -60,7 +60,7 @@ export function configsService(context: ConfigContext, calls: Calls): ConfigsHan
       return wireResult(await context.publisher.rollback(rollbackFromWire(context, request, caller)))
     }),
     Release: calls.unary(async ({ name, namespace, author }, caller) => {
-      return { released: await context.publisher.release({ name, namespace, author, ...askedBy(caller) }) }
+      return { released: await context.publisher.release({ name, namespace, author, ...requesterOf(caller) }) }
     }),
     Ledger: calls.unary(async (request, caller) => {
       const oldSinceMs = await context.quorum.read({ orOld: request.orOld, signal: caller.signal })
@@ -75,10 +75,10 @@ export function configsService(context: ConfigContext, calls: Calls): ConfigsHan
 }
 
 /** Throws E_INVALID_ARGUMENT. */
-export function rollbackFromWire({ compiler }: ConfigContext, request: RollbackRequest__Output, caller: Asker) {
+export function rollbackFromWire({ compiler }: ConfigContext, request: RollbackRequest__Output, caller: Requester) {
   const { name, namespace, author, reason, stepsBack } = request
   const toRevision = uint('to_revision', request.toRevision)
-  const who = { author: author || caller.principal, reason, ...askedBy(caller) }
+  const who = { author: author || caller.principal, reason, ...requesterOf(caller) }
   const compile: RollbackRequest['compile'] = (tree) => compiler.compile(tree)
   return { namespace, name, toRevision, stepsBack, spreadMs: spreadOf(request.spreadMs), compile, ...who }
 }
@@ -96,7 +96,7 @@ async function list(
   context: ConfigContext,
   namespace: string,
   prefix: string,
-  { rights }: Asker,
+  { rights }: Requester,
 ): Promise<ConfigSummary[]> {
   const { store } = context.member
   const { rows } = await context.push.cluster.query({ namespace })
@@ -182,7 +182,7 @@ async function watchLedger(
     const view = await ledger(context, request)
     sink.send(view)
     await sink.writable()
-    // The end of a crowd changes no row.
+    // Poll while many processes are joining, because the end of that burst changes no row.
     await changes.waitAtMost(context.clock, view.joining ? limits.crowdOverMs : undefined)
   }
 }

@@ -17,8 +17,8 @@ import { deltasOf, isStale } from '../plan/past.js'
 import { viewOf } from '../records/view.js'
 import type { PublishView } from '../types.js'
 import { wireDelta, wireResult } from './apply.js'
-import { requireChangeSet, seenBy } from './permitted.js'
-import { type Asker, askedBy } from './publish-request.js'
+import { requireChangeSet, visibleTo } from './permitted.js'
+import { type Requester, requesterOf } from './publish-request.js'
 
 /** keeper.v1.Control: parked change sets and the decisions on them, past change sets. */
 export function controlService(context: ConfigContext, calls: Calls): Omit<ControlHandlers, 'Events'> {
@@ -41,7 +41,7 @@ export function controlService(context: ConfigContext, calls: Calls): Omit<Contr
     ChangeSets: calls.unary(async (request, caller) => {
       const oldSinceMs = await context.quorum.read({ orOld: request.orOld, signal: caller.signal })
       const namespace = request.namespace || DEFAULT_NAMESPACE
-      const sets = seenBy(caller.rights, viewOf(member.store, namespace)).changeSets(
+      const sets = visibleTo(caller.rights, viewOf(member.store, namespace)).changeSets(
         Math.min(request.limit || 20, limits.rangeLimitDefault),
       )
       const viewOfSet = (set: Stored<ChangeSetRecord>) => changeSetView(context, namespace, set, request.diff)
@@ -50,12 +50,12 @@ export function controlService(context: ConfigContext, calls: Calls): Omit<Contr
   }
 }
 
-const verdictOf = ({ namespace, id, author, reason }: VerdictRequest__Output, caller: Asker) => ({
+const verdictOf = ({ namespace, id, author, reason }: VerdictRequest__Output, caller: Requester) => ({
   namespace,
   id,
   author: author || caller.principal,
   reason,
-  ...askedBy(caller),
+  ...requesterOf(caller),
 })
 
 function pending({ member }: ConfigContext, { namespace, id }: PendingRequest__Output): PendingSet[] {

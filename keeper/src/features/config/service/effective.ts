@@ -20,7 +20,7 @@ export type Labels = Readonly<Record<string, string>>
 /** The labels of the process; undefined for the base value. */
 export type Viewer = Labels | undefined
 
-export interface Which {
+export interface ConfigVersion {
   readonly namespace: string
   readonly name: string
   /** 0: the newest. */
@@ -65,7 +65,7 @@ export interface Effective {
 }
 
 /** Throws E_NOT_FOUND (no such config or revision), E_NOT_IN_AUDIENCE. */
-export function effective(store: StoreReader, which: Which, viewer: Viewer): Effective {
+export function effective(store: StoreReader, which: ConfigVersion, viewer: Viewer): Effective {
   const isNewest = which.revision === 0 && which.stepsBack === 0
   const { record, revision } = isNewest ? recordFor(store, which, viewer) : recordAt(store, which)
   if (record.removed) return { revision, hash: '', removed: true, overlays: [], namesSecrets: false }
@@ -90,7 +90,12 @@ export function valueBytes(store: StoreReader, name: string, { hash, revision }:
 }
 
 /** As `effective`, with the value. Throws as `effective` and `valueBytes`. */
-export function effectiveView(store: StoreReader, which: Which, viewer: Viewer, storeEpoch: number): ConfigView {
+export function effectiveView(
+  store: StoreReader,
+  which: ConfigVersion,
+  viewer: Viewer,
+  storeEpoch: number,
+): ConfigView {
   const { name } = which
   const { overlays, namesSecrets: _, ...found } = effective(store, which, viewer)
   if (found.removed) return { name, revision: found.revision, removed: true, storeEpoch }
@@ -98,10 +103,10 @@ export function effectiveView(store: StoreReader, which: Which, viewer: Viewer, 
   return { name, ...found, valueJson, overlays: [...overlays], storeEpoch }
 }
 
-/** The revision that the viewer is meant to have: during a rollout not always the newest. Throws E_NOT_FOUND. */
+/** The revision that the viewer should have, which during a rollout may not be the newest. Throws E_NOT_FOUND. */
 function recordFor(
   store: StoreReader,
-  { namespace, name }: Which,
+  { namespace, name }: ConfigVersion,
   viewer: Viewer,
 ): { record: ConfigRecord; revision: number } {
   const meant = meantConfig(store, namespace, name)(viewer)
@@ -111,7 +116,7 @@ function recordFor(
   throw new KeeperError('E_NOT_FOUND', `no config ${name}${yet}`, { name })
 }
 
-/** Calls `changed` when a config is published and at each step of its rollout. Returns the way to stop it. */
+/** Calls `changed` when a config is published and at each step of its rollout. Returns the unsubscribe function. */
 export function watchEffective(
   { member, systemKeys }: Pick<Platform, 'member' | 'systemKeys'>,
   namespace: string,
@@ -135,7 +140,7 @@ export function watchEffective(
   }
 }
 
-export function recordAt(store: StoreReader, which: Which): { record: ConfigRecord; revision: number } {
+export function recordAt(store: StoreReader, which: ConfigVersion): { record: ConfigRecord; revision: number } {
   const { namespace, name, stepsBack } = which
   const live = readRecord(store, namespace, 'config', name)
   if (!live) throw new KeeperError('E_NOT_FOUND', `no config ${name}`, { name })

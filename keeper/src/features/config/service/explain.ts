@@ -44,24 +44,24 @@ export function explain({ member }: ConfigContext, request: ExplainRequest__Outp
   const asked = { name, ...(labels && { labels }) }
   return {
     values: pointers.map((leaf) => wireExplanation(explainValue({ ...asked, pointer: leaf }, source))),
-    ...sinceOf(store, namespace, name, (variant?.revision ?? 0) || live.modRevision),
+    ...lastChangeOf(store, namespace, name, (variant?.revision ?? 0) || live.modRevision),
   }
 }
 
 /** The change set that last changed the value. */
-function sinceOf(store: StoreReader, namespace: string, name: string, revision: number): ExplainResponse {
+function lastChangeOf(store: StoreReader, namespace: string, name: string, revision: number): ExplainResponse {
   const history = historyAt(store, namespace, name, revision)
   if (!history) return { revision }
   const { author, reason, source, action, wallMs } = history
   return { revision, author, reason, source, action, wallMs }
 }
 
-/** The configs as they were before the rollout of revision `behind`; with 0 the newest. */
-const sourceOf = (store: StoreReader, namespace: string, behind: number): ExplainSource => ({
+/** Reads the configs as they were before the rollout at `rolloutRevision`, or the newest ones if that is 0. */
+const sourceOf = (store: StoreReader, namespace: string, rolloutRevision: number): ExplainSource => ({
   config: (name) => {
     const newest = readRecord(store, namespace, 'config', name)
     const staged = stagedOf(store, namespace, newest?.record)
-    const record = (staged && staged.rollout.revision === behind ? staged.before : newest)?.record
+    const record = (staged && staged.rollout.revision === rolloutRevision ? staged.before : newest)?.record
     return record?.removed ? undefined : record
   },
   sourceOf: sourceFinder(viewOf(store, namespace)),

@@ -22,7 +22,7 @@ import { type Standing, standingOf, worse } from './standing.js'
 type Labels = Readonly<Record<string, string>>
 
 /** The processes to count, and how many must apply. */
-interface Wanted {
+interface Goal {
   readonly namespace: string
   readonly names: readonly string[]
   readonly revision: number
@@ -37,9 +37,9 @@ export async function followChange(
   sink: Sink<FollowView>,
   { signal }: Pick<Caller, 'signal'>,
 ): Promise<void> {
-  const wanted = wantedOf(request)
+  const wanted = goalOf(request)
   const timeoutMs = Math.min(request.timeoutMs || limits.applyWaitDefaultMs, limits.applyWaitMaxMs)
-  await reached(context, wanted.revision, signal)
+  await awaitRevision(context, wanted.revision, signal)
   const ended = new AbortController()
   const cancel = context.clock.setTimer(timeoutMs, () => ended.abort())
   signal.addEventListener('abort', () => ended.abort(), { once: true })
@@ -48,19 +48,19 @@ export async function followChange(
   // Only the default namespace has roles.
   const isJudged = request.settled && wanted.namespace === DEFAULT_NAMESPACE
   const settling = isJudged ? new SettlingProcesses(context, wanted) : undefined
-  const lookAt = (ledger: Ledger, isFinal: boolean): Look =>
-    look(context, wanted, ledger, settling?.read(ledger.readers, isFinal))
+  const progressAt = (ledger: LedgerSummary, isFinal: boolean): Progress =>
+    progressOf(context, wanted, ledger, settling?.read(ledger.readers, isFinal))
   try {
     for (;;) {
       const ledger = await readLedger(context, wanted, labels)
-      const isOver = ({ enough, hopeless }: Look): boolean => ended.signal.aborted || enough || hopeless
-      const first = lookAt(ledger, false)
-      const view = isOver(first) && settling?.isStale ? lookAt(ledger, true) : first
+      const isOver = ({ enough, hopeless }: Progress): boolean => ended.signal.aborted || enough || hopeless
+      const first = progressAt(ledger, false)
+      const view = isOver(first) && settling?.isStale ? progressAt(ledger, true) : first
       const over = isOver(view)
       sink.send({ ...wireView(context, view, over), ...(request.settled && { settling: wireSettling(view, over) }) })
       if (over) return
       await sink.writable()
-      // Health changes with time, too, and a crowd ends by time.
+      // Poll as well, because health and the end of a burst of joins depend on time, not only on events.
       const healthMs = settling?.pauseMs ?? (view.joining > 0 ? limits.crowdOverMs : undefined)
       const pauseMs = view.unbridged.length > 0 ? limits.bridgeWaitMs : healthMs
       // After the timeout one last view shows the missing processes.
@@ -73,7 +73,7 @@ export async function followChange(
   }
 }
 
-function wantedOf(request: FollowRequest__Output): Wanted {
+function goalOf(request: FollowRequest__Output): Goal {
   const { share, count, names, selector } = request
   if (!(share >= 0 && share <= 1)) throw new KeeperError('E_INVALID_ARGUMENT', `share is between 0 and 1, not ${share}`)
   if (names.length === 0) throw new KeeperError('E_INVALID_ARGUMENT', 'name the configs to follow')
@@ -88,7 +88,7 @@ function wantedOf(request: FollowRequest__Output): Wanted {
 }
 
 /** Waits until this member applied the change set, so its store has the wanted values. */
-async function reached({ member }: ConfigContext, revision: number, signal: AbortSignal): Promise<void> {
+async function awaitRevision({ member }: ConfigContext, revision: number, signal: AbortSignal): Promise<void> {
   await member.linearizableRead({ signal })
   if (member.store.revision('system') < revision)
     throw new KeeperError('E_FUTURE_REVISION', `there is no r${revision} yet`)
@@ -99,9 +99,9 @@ interface Row {
   readonly standing: Standing
 }
 
-/** What the ledger says. */
-interface Ledger {
-  /** By process. */
+/** The ledger rows of the followed configs, summarized by process. */
+interface LedgerSummary {
+  /** The worst state of each process over its configs. */
   readonly worst: ReadonlyMap<string, Standing>
   readonly weakest: ReadonlyMap<string, Taken>
   readonly readers: Readers
@@ -110,22 +110,22 @@ interface Ledger {
   readonly joining: number
 }
 
-interface Look extends Pick<Ledger, 'missing' | 'unreachable' | 'joining'> {
+interface Progress extends Pick<LedgerSummary, 'missing' | 'unreachable' | 'joining'> {
   /** One for each process that is not skipped. */
   readonly processes: readonly (Standing | 'unhealthy')[]
-  /** The processes whose health keeps them from being applied, or that are skipped. */
+  /** The processes that are skipped, or that do not count as applied because of their health. */
   readonly unsettled: readonly (readonly [path: string, Judged])[]
   readonly unknownRoles: readonly string[]
   readonly unchecked: number
-  /** One for each applied process that is not known to run the change. */
+  /** For each applied process that only got a rendered file: whether the file was written, or a signal sent too. */
   readonly taken: readonly Taken[]
   readonly unbridged: readonly Unbridged[]
   readonly enough: boolean
-  /** So many processes refused it that the goal is out of reach. */
+  /** Too many processes refused the change for the goal to be reached. */
   readonly hopeless: boolean
 }
 
-async function readLedger(context: ConfigContext, wanted: Wanted, known: ProcessLabels): Promise<Ledger> {
+async function readLedger(context: ConfigContext, wanted: Goal, known: ProcessLabels): Promise<LedgerSummary> {
   const { rows, unreachable, joining = 0 } = await ledgerEntries(context, wanted.namespace, wanted.names)
   const silent = new Set(unreachable)
   const labels = byProcess(known.read(context.member.store, wanted.namespace))
@@ -148,14 +148,14 @@ async function readLedger(context: ConfigContext, wanted: Wanted, known: Process
   return { worst, weakest, readers, missing, unreachable, joining }
 }
 
-/** `judged`: the health of the processes, if the request asks for it. */
-function look(
+/** Combines the ledger with `judged`, the health of the processes if the request asks for it. */
+function progressOf(
   context: ConfigContext,
-  wanted: Wanted,
-  ledger: Ledger,
+  wanted: Goal,
+  ledger: LedgerSummary,
   judged: ReadonlyMap<string, Judged> = new Map(),
-): Look {
-  const all = new Map<string, Look['processes'][number]>(ledger.worst)
+): Progress {
+  const all = new Map<string, Progress['processes'][number]>(ledger.worst)
   const unsettled: [string, Judged][] = []
   for (const [path, one] of judged) {
     const standing = all.get(path) ?? 'applied'
@@ -172,26 +172,26 @@ function look(
   const processes = [...all.values()]
   const missing = ledger.missing.filter(({ entry }) => (all.get(processKey(entry)) ?? 'unhealthy') !== 'unhealthy')
   const unknownRoles = rolesUnknown(unsettled, all)
-  const taken = [...ledger.weakest].flatMap(([path, word]) => (all.get(path) === 'applied' ? [word] : []))
+  const taken = [...ledger.weakest].flatMap(([path, how]) => (all.get(path) === 'applied' ? [how] : []))
   const unchecked = [...judged.values()].filter(({ is, reason }) => is === 'settled' && reason === NOT_CHECKED).length
   const { unreachable, joining } = ledger
   const isForAll = Object.keys(wanted.selector).length === 0
   const unbridged = (isForAll && context.unbridged?.(wanted.namespace, wanted.names)) || []
   const seen = { unchecked, processes, taken, missing, unreachable, joining, unsettled, unknownRoles, unbridged }
-  // After a rollout went back every process has what is live, but not the change.
+  // After a reverted rollout, every process has the live value, but not the change.
   const rollout = readRollouts(context.member.store, wanted.namespace).find(
     ({ revision }) => revision === wanted.revision,
   )
   if (rollout?.record.ended?.as === 'reverted') return { ...seen, enough: false, hopeless: true }
   const { enough, hopeless } = verdict(wanted, processes, joining)
-  // The other roles are waited for first.
+  // The wait will fail, but only after the other roles have finished.
   return unknownRoles.length > 0 || unbridged.some(({ failed }) => failed)
     ? { ...seen, enough: false, hopeless: enough || hopeless }
     : { ...seen, enough: enough && unbridged.length === 0, hopeless }
 }
 
-/** The roles with an unknown process, and none that counts. */
-function rolesUnknown(unsettled: Look['unsettled'], counted: ReadonlyMap<string, unknown>): string[] {
+/** The roles that have a process in the state `unknown` and no counted process. */
+function rolesUnknown(unsettled: Progress['unsettled'], counted: ReadonlyMap<string, unknown>): string[] {
   const roles = new Set(unsettled.flatMap(([path, { state }]) => (state === 'unknown' ? [roleOf(path)] : [])))
   if (roles.size > 0) for (const path of counted.keys()) roles.delete(roleOf(path))
   return [...roles]
@@ -199,12 +199,12 @@ function rolesUnknown(unsettled: Look['unsettled'], counted: ReadonlyMap<string,
 
 const isRefusal = (standing: string): boolean => standing === 'rejected' || standing === 'failed'
 
-/** No share is known while a crowd joins: its processes may run on old values, and have no rows yet. */
+/** A share is never enough during a burst of joins: those processes have no rows yet, and may run old values. */
 function verdict(
-  { share, count }: Wanted,
-  processes: Look['processes'],
+  { share, count }: Goal,
+  processes: Progress['processes'],
   joining: number,
-): Pick<Look, 'enough' | 'hopeless'> {
+): Pick<Progress, 'enough' | 'hopeless'> {
   const applied = processes.filter((standing) => standing === 'applied').length
   const refused = processes.filter((standing) => isRefusal(standing) || standing === 'unhealthy').length
   // Rounds 7.000000000000001, which is 0.07 × 100 in floating point, to 7.
@@ -215,10 +215,10 @@ function verdict(
   }
 }
 
-/** What a process must have. A later rollout counts only for the processes whose turn has come. */
+/** The record that a process must have. A later rollout counts only for the processes that it has reached. */
 function awaitedRecord(
   { member }: ConfigContext,
-  { namespace, revision }: Wanted,
+  { namespace, revision }: Goal,
   name: string,
 ): (labels: Labels) => Stored<ConfigRecord> | undefined {
   const newest = readRecord(member.store, namespace, 'config', name)
@@ -258,7 +258,7 @@ const ownLabels = ({ cluster, role, instance }: LedgerEntry): Labels => ({ clust
 
 function wireView(
   context: ConfigContext,
-  { processes, taken, missing, unreachable, joining, enough, unbridged }: Look,
+  { processes, taken, missing, unreachable, joining, enough, unbridged }: Progress,
   ended: boolean,
 ): FollowView {
   const count = (standing: Standing) => processes.filter((one) => one === standing).length
@@ -266,8 +266,8 @@ function wireView(
   return {
     processes: processes.length,
     applied: count('applied'),
-    written: taken.filter((word) => word === 'written').length,
-    signalled: taken.filter((word) => word === 'signalled').length,
+    written: taken.filter((how) => how === 'written').length,
+    signalled: taken.filter((how) => how === 'signalled').length,
     rejected: count('rejected'),
     failed: count('failed'),
     away: count('away'),
@@ -284,10 +284,10 @@ function wireView(
   }
 }
 
-function wireSettling({ unsettled, unknownRoles, unchecked }: Look, ended: boolean): Settling {
-  const those = (is: Judged['is']): Look['unsettled'] => unsettled.filter(([, one]) => one.is === is)
-  const [broken, coming, skipped] = [those('broken'), those('coming'), those('skipped')]
-  const wire = (some: Look['unsettled'], max: number): UnsettledProcess[] =>
+function wireSettling({ unsettled, unknownRoles, unchecked }: Progress, ended: boolean): Settling {
+  const inState = (is: Judged['is']): Progress['unsettled'] => unsettled.filter(([, one]) => one.is === is)
+  const [broken, coming, skipped] = [inState('broken'), inState('coming'), inState('skipped')]
+  const wire = (some: Progress['unsettled'], max: number): UnsettledProcess[] =>
     some
       .slice(0, max)
       .map(([path, { state, reason }]) => ({ role: roleOf(path), instance: instanceOf(path), state, reason }))

@@ -28,7 +28,7 @@ import type { EditRequest, PublishView } from '../types.js'
 import { refusals, wireDiagnostics, wireResult } from './apply.js'
 import { recordAt } from './effective.js'
 import { wireConfig } from './plan.js'
-import { type Asker, affectedLimit, askedBy, spreadOf } from './publish-request.js'
+import { affectedLimit, type Requester, requesterOf, spreadOf } from './publish-request.js'
 import { TreeGatherer } from './tree-gatherer.js'
 
 /** Rejects E_NOT_FOUND for a name that is not live, and for a source without a config that the client may read. */
@@ -130,7 +130,7 @@ export async function edit(
   }
 }
 
-const editOf = (header: EditHeader__Output, caller: Asker) => ({
+const editOf = (header: EditHeader__Output, caller: Requester) => ({
   namespace: header.namespace,
   name: header.name,
   baseRevision: uint('base_revision', header.baseRevision),
@@ -139,7 +139,7 @@ const editOf = (header: EditHeader__Output, caller: Asker) => ({
   dryRun: header.dryRun,
   spreadMs: spreadOf(header.spreadMs),
   affected: affectedLimit(header.maxAffected),
-  ...askedBy(caller),
+  ...requesterOf(caller),
 })
 
 async function gatherEdit(

@@ -1,9 +1,9 @@
-/** Permissions for requests that name a change set, whose configs only the store knows. */
+/** Permission checks for requests that name a change set. They must look up its configs in the store. */
 
 import { KeeperError } from '../../../base/errors.js'
+import { answerOf } from '../../../model/answers.js'
 import type { Permission } from '../../../model/records/access.js'
 import type { ChangeSetRecord } from '../../../model/records/config.js'
-import { answerOf } from '../../../model/records/request.js'
 import { DEFAULT_NAMESPACE } from '../../../model/records.js'
 import type { Caller } from '../../../session/grpc/calls.js'
 import type { Rights } from '../../../session/rights.js'
@@ -13,8 +13,8 @@ import { viewOf } from '../records/view.js'
 import type { PublishView } from '../types.js'
 
 /**
- * Rejects E_PERMISSION unless the caller has one of the permissions on every config of a parked or published change set.
- * A change set that does not exist gets the same refusal. Gives `id`; for '' that of the newest one that the caller may see.
+ * Rejects E_PERMISSION unless the caller has one of the permissions on every config of a parked or published change
+ * set. An unknown change set gets the same error. Returns `id`, or for '' the id of the newest one that is visible.
  */
 export async function requireChangeSet(
   { member }: ConfigContext,
@@ -26,10 +26,10 @@ export async function requireChangeSet(
   await member.linearizableRead({ signal })
   if (answerOf(member.store, namespace || DEFAULT_NAMESPACE, request)) return id
   const view = viewOf(member.store, namespace || DEFAULT_NAMESPACE)
-  const published = publishedAs(seenBy(rights, view), id)
+  const published = publishedAs(visibleTo(rights, view), id)
   const parked = view.pending().filter(({ record }) => id !== '' && record.id.startsWith(id))
   const waiting = parked.flatMap(({ record }) => record.changes.map(({ name }) => name))
-  // `id` may also be the name of a config: it stands for itself when nothing is found.
+  // `id` may also be a config name, so check `id` itself when no change set is found.
   const names = published || waiting.length > 0 ? [...waiting, ...(published ? namesOf(published) : [])] : [id]
   if (permissions.some((permission) => names.every((name) => rights.may(permission, name))))
     return id || (published?.id ?? '')
@@ -38,10 +38,10 @@ export async function requireChangeSet(
   throw rights.refused(new KeeperError('E_PERMISSION', message))
 }
 
-type Past = Pick<PublishView, 'changeSets' | 'rollouts'>
+type ChangeHistory = Pick<PublishView, 'changeSets' | 'rollouts'>
 
-/** Without the change sets of which the client may know no config. */
-export function seenBy(rights: Rights, view: Past): Past {
+/** Hides the change sets and rollouts in which the client may not read or undo any config. */
+export function visibleTo(rights: Rights, view: ChangeHistory): ChangeHistory {
   if (rights.may('read', '')) return view
   const isSeen = (name: string): boolean => rights.may('read', name) || rights.may('undo', name)
   return {
@@ -58,7 +58,7 @@ export function seenBy(rights: Rights, view: Past): Past {
 
 const namesOf = ({ names, removed }: ChangeSetRecord): string[] => [...names, ...removed]
 
-function publishedAs(past: Past, id: string): ChangeSetRecord | undefined {
+function publishedAs(past: ChangeHistory, id: string): ChangeSetRecord | undefined {
   try {
     return findChangeSet(past, id).record
   } catch {

@@ -98,14 +98,14 @@ function sourceOfFolder(view: PublishView, { configs }: CompileOutput): string |
   return first && sourceFinder(view)(first.name)
 }
 
-/** A process of another team counts, but keeps its name to itself. */
+/** Hides the instance name of a process for which the client has no permission. The process is still counted. */
 function namedFor(rights: Rights, process: LiveProcess): LiveProcess {
   const path = `${process.labels.cluster}/${process.labels.role}/${process.instance}`
   const isKnown = (['read', 'publish', 'deploy'] as const).some((permission) => rights.may(permission, path))
   return isKnown ? process : { ...process, instance: '(hidden)' }
 }
 
-/** The live processes of a namespace, asked of all members. */
+/** The live processes of a namespace, gathered from all members. */
 export async function liveProcesses(
   { hub }: ConfigContext,
   namespace: string,

@@ -9,18 +9,18 @@ import type { AffectedLimit, PlannedName, PublishRequest } from '../types.js'
 
 const DEFAULT_SOURCE = 'cli'
 
-/** Who asks, and by which request. */
-export type Asker = Pick<Caller, 'principal' | 'request' | 'rights'>
+/** The client's identity, rights and request id. */
+export type Requester = Pick<Caller, 'principal' | 'request' | 'rights'>
 
-/** Without the signal of the call. */
-export const askedBy = ({ principal, request, rights }: Asker): Asker => ({
+/** Copies these fields from a caller, without the call's abort signal. */
+export const requesterOf = ({ principal, request, rights }: Requester): Requester => ({
   principal,
   rights,
   ...(request && { request }),
 })
 
 /** The publish request for an apply's header. Throws E_INVALID_ARGUMENT. */
-export function publishRequest(header: ApplyHeader__Output, output: CompileOutput, caller: Asker): PublishRequest {
+export function publishRequest(header: ApplyHeader__Output, output: CompileOutput, caller: Requester): PublishRequest {
   return {
     namespace: header.namespace || DEFAULT_NAMESPACE,
     source: header.source || DEFAULT_SOURCE,
@@ -32,7 +32,7 @@ export function publishRequest(header: ApplyHeader__Output, output: CompileOutpu
     release: header.release,
     dryRun: header.dryRun,
     gitCommit: header.gitCommit,
-    ...askedBy(caller),
+    ...requesterOf(caller),
     spreadMs: spreadOf(header.spreadMs),
     refuseTypeChanges: header.refuseTypeChanges,
     affected: affectedLimit(header.maxAffected),
@@ -41,8 +41,8 @@ export function publishRequest(header: ApplyHeader__Output, output: CompileOutpu
   }
 }
 
-/** Throws E_PERMISSION unless the client may send these configs as this source. The plan has the changes to check. */
-export function requireDirectory({ rights }: Asker, header: ApplyHeader__Output, { configs }: CompileOutput): void {
+/** Throws E_PERMISSION unless the client may send these configs as this source. The plan checks the changes. */
+export function requireDirectory({ rights }: Requester, header: ApplyHeader__Output, { configs }: CompileOutput): void {
   const { takeover, dryRun } = header
   const names = configs.map(({ name }) => name)
   // The names of own files depend on the source.

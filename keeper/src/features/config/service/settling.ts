@@ -3,9 +3,9 @@
 import { limits } from '../../../base/limits.js'
 import { inAudience, matches } from '../../../model/audience.js'
 import { type Moment, readDoubtful, readHealth, runsWantedProgram } from '../../../model/health.js'
+import { readPlaced } from '../../../model/placements.js'
 import { currentRun, readProcess, roleOf } from '../../../model/process.js'
 import { readPaths, readRecord } from '../../../model/read.js'
-import { readPlaced } from '../../../model/records/deploy.js'
 import { configsRead, labelsOf } from '../../../model/records/process.js'
 import { DEFAULT_NAMESPACE } from '../../../model/records.js'
 import { deployedPaths, type RoleSpec, readRole, readRoleNames, roleFileName, roleOfFile } from '../../../model/role.js'
@@ -30,10 +30,10 @@ export interface Judged extends Settling {
   readonly isDeployed: boolean
 }
 
-/** By path, the processes with a session and a row in the ledger: when each took the change; infinite if it has not. */
+/** By process path: when each process with a session and a ledger row applied the change; infinite if it has not. */
 export type Readers = ReadonlyMap<string, number>
 
-/** Remembers whom a change concerns, because a process that exits loses its rows in the ledger. */
+/** Tracks the health of affected processes. It remembers them, because a process that exits loses its ledger rows. */
 export class SettlingProcesses {
   readonly #platform: Platform
   readonly #followed: Followed
@@ -45,7 +45,7 @@ export class SettlingProcesses {
     this.#followed = followed
   }
 
-  /** Time between two readings of the store. One of 10,000 processes takes about 40 ms. */
+  /** The pause between two reads of the store. A read of 10,000 processes takes about 40 ms. */
   get pauseMs(): number {
     return Math.max(limits.waitHealthMs, this.#counted.size / 10)
   }
@@ -55,7 +55,7 @@ export class SettlingProcesses {
     return this.#last?.revision !== this.#platform.member.store.revision('system')
   }
 
-  /** By path. The ledger changes with each ack, so a recent reading serves unless `isFinal` and the store has changed. */
+  /** Returns the health by path. Reuses a recent result, unless `isFinal` and the store has changed. */
   read(readers: Readers, isFinal: boolean): ReadonlyMap<string, Judged> {
     const { member, clock } = this.#platform
     const at = clock.monotonic()
@@ -71,7 +71,7 @@ export class SettlingProcesses {
     const judged = new Map<string, Judged>()
     for (const path of readers.keys()) this.#counted.add(path)
     const roles = new Set(Array.from(this.#counted, roleOf))
-    for (const { path, isWanted } of namesConcerned(store, this.#followed, roles)) {
+    for (const { path, isWanted } of instancesConcerned(store, this.#followed, roles)) {
       // A healthy process that does not read the config is not concerned.
       if (isWanted || (!this.#counted.has(path) && judge(path, 0)?.is !== 'settled')) this.#counted.add(path)
     }
@@ -86,8 +86,8 @@ export class SettlingProcesses {
   }
 }
 
-/** The names of the roles whose file has changed (`isWanted`), and the deployed names of roles that read a changed config. */
-function namesConcerned(
+/** The instances of roles whose file changed (`isWanted`), and deployed ones of roles that read a changed config. */
+function instancesConcerned(
   store: StoreReader,
   { names, selector }: Followed,
   readingRoles: ReadonlySet<string>,
@@ -114,22 +114,22 @@ function namesConcerned(
   })
 }
 
-/** Did the last process of this name that has ended read one of the configs? */
+/** Did the last ended process of this instance read one of the configs? */
 function hasRead(store: StoreReader, path: string, names: readonly string[]): boolean {
   return configsRead(readRecord(store, DEFAULT_NAMESPACE, 'lastword', path)?.record).some((name) =>
     names.includes(name),
   )
 }
 
-/** The judge gives nothing for a process that has left, or that its role no longer wants. */
+/** Returns a function that assesses a process. It gives undefined for one that left or is no longer wanted. */
 function judgeOf(
   store: StoreReader,
   { names, revision }: Followed,
   moment: Moment,
 ): (path: string, tookMs: number) => Judged | undefined {
-  const changedMs = reachOf(store, revision)
+  const changedMs = availableAtMs(store, revision)
   const roles = new Map<string, RoleSpec>()
-  // A program that a later change set brings is not waited for.
+  // Do not wait for a program that a later change set deploys.
   const deployedNow = new Set(
     names.flatMap((name) => {
       const newest = readRecord(store, DEFAULT_NAMESPACE, 'config', name)?.modRevision ?? 0
@@ -142,8 +142,8 @@ function judgeOf(
     roles.set(name, role)
     const process = readProcess(store, path)
     const { placement, live } = process
-    const isDeployed = placement !== undefined || (!live && isDeployedName(path, role))
-    if (!live && !isDeployed) return ofEnded(store, path)
+    const isDeployed = placement !== undefined || (!live && isDeployedInstance(path, role))
+    if (!live && !isDeployed) return judgeEnded(store, path)
     const settling = settlingOf(process, readHealth(store, process, moment, role), {
       ...moment,
       // A process that an agent has started got the change at its start.
@@ -162,17 +162,17 @@ function judgeOf(
 const reachedAt = (live: { startedWallMs: number } | undefined, changedMs: number, tookMs: number): number =>
   live && live.startedWallMs >= changedMs ? changedMs : Math.max(changedMs, tookMs)
 
-const isDeployedName = (path: string, { deploy }: RoleSpec): boolean =>
+const isDeployedInstance = (path: string, { deploy }: RoleSpec): boolean =>
   Number(/-(\d+)$/.exec(path)?.[1]) < (deploy?.count ?? 0)
 
-/** Of a process that no agent runs, whose session ended during the wait. */
-function ofEnded(store: StoreReader, path: string): Judged | undefined {
+/** Assesses a process that no agent runs and whose session ended during the wait. */
+function judgeEnded(store: StoreReader, path: string): Judged | undefined {
   if (readRecord(store, DEFAULT_NAMESPACE, 'lastword', path)?.record.why === 'left') return undefined
   return { is: 'skipped', state: 'unknown', reason: 'its session ran out', isDeployed: false }
 }
 
-/** When a change set could reach every process. A rollout judges its own steps, so this is its end. */
-function reachOf(store: StoreReader, revision: number): number {
+/** When a change set became available to every process. For a rollout, which checks its own steps, that is its end. */
+function availableAtMs(store: StoreReader, revision: number): number {
   const rollout = readRollouts(store, DEFAULT_NAMESPACE).find((one) => one.revision === revision)
   if (rollout) return rollout.record.ended?.wallMs ?? Number.POSITIVE_INFINITY
   return readRecord(store, DEFAULT_NAMESPACE, 'changeset', revisionSuffix(revision))?.record.wallMs ?? 0

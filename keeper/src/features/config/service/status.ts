@@ -80,7 +80,6 @@ const watchStatus = (state: SourceState | undefined) => ({
 })
 
 /** Live configs that differ from what their source last published, and live configs without a source. */
-
 interface DriftView {
   /** Source → names. */
   readonly bySource: ReadonlyMap<string, readonly string[]>

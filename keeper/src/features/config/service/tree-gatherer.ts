@@ -8,7 +8,7 @@ export interface FilePiece {
   readonly path: string
   readonly bytes: Uint8Array
   readonly last: boolean
-  /** Of the whole file, with its first piece; 0 if the client does not declare it. */
+  /** The length of the whole file, sent with its first piece; 0 if the client does not declare it. */
   readonly length: number
 }
 
@@ -17,7 +17,7 @@ export interface TreeBounds {
   readonly treeFilesMax: number
 }
 
-/** Puts a directory together that a client sends in pieces of its files. */
+/** Assembles a directory from the file pieces that a client streams. */
 export class TreeGatherer {
   readonly #bounds: TreeBounds
   readonly #files = new Map<string, SourceFile>()
@@ -64,7 +64,7 @@ export class TreeGatherer {
   }
 }
 
-/** A file of which pieces are missing. Pieces of a declared length go straight into the array that the compiler reads. */
+/** A partly received file. If its length is declared, pieces go straight into the array that the compiler reads. */
 class OpenFile {
   readonly path: string
   readonly #whole: Uint8Array | undefined

@@ -1,7 +1,7 @@
 import { type Clock, type MonotonicMs, systemClock, type WallMs } from '../../../base/clock.js'
 import { limits } from '../../../base/limits.js'
 
-/** A clock whose readings lie so far apart that the second confirms the first. `aheadMs` may change between them. */
+/** A clock that advances `limits.clockAgreesMs` with each monotonic reading. `aheadMs` shifts its wall time. */
 export function longClock(shift = { aheadMs: 0 }): Clock {
   let readings = 0
   return {

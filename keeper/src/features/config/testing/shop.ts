@@ -1,4 +1,4 @@
-/** A publisher over the real store, fed with files as texts. */
+/** A test fixture: a publisher on the real store that takes files as strings. */
 
 import { systemClock } from '../../../base/clock.js'
 import { seededRandom } from '../../../base/testing/seeded-random.js'
@@ -19,7 +19,7 @@ export interface Shop {
   readonly member: LogMember
   readonly publisher: Publisher
   publish(files: Files, request?: Partial<PublishRequest>): Promise<PublishResult>
-  /** A live process, as the push room would have written it. */
+  /** Writes the record of a live process. */
   enter(cluster: string, role: string, instance: string, labels?: Record<string, string>): void
   /** Writes a history record as if it were of that revision. */
   remember(name: string, revision: number, record: HistoryRecord): void

@@ -13,12 +13,13 @@ import { parkedConfigs } from '../plan/parking.js'
 import { blobsOf } from '../records/digest.js'
 
 const PAGE_RECORDS = 500
-/** Each round continues over several lists, because a large value consists of hundreds of blobs. */
+/** The most hashes in one deletion list. A round may need several, because a large value has hundreds of blobs. */
 const LISTED_MAX = 1_000
 
 /**
- * Deletes blobs that no config and no history record names. A blob is deleted after two rounds in a row found it unnamed,
- * so a blob that was just written has time to be named.
+ * Deletes blobs that no config, history record or parked change set references. A blob is deleted only after two
+ * rounds in a row found it unreferenced, so that a new blob has time to get its reference. The hashes first go on a
+ * deletion list in the store, which keeps publishes from referencing them.
  */
 export const blobCollector = (options: ControllersOptions): Controller => ({
   name: 'blobs',
@@ -41,13 +42,13 @@ export const blobCollector = (options: ControllersOptions): Controller => ({
   },
 })
 
-/** The rounds of one term. */
+/** Runs the collection rounds of one Raft term. */
 export class BlobCollector {
   readonly #member: Member
   readonly #clock: Clock
   readonly #scope: Scope
-  #unnamed: ReadonlySet<string> = new Set()
-  /** The revision of the list that the previous round found. */
+  #unreferenced: ReadonlySet<string> = new Set()
+  /** The revision of the deletion list that the previous round found. */
   #seenList = 0
 
   constructor({ member, clock }: Actor, scope: Scope) {
@@ -62,10 +63,10 @@ export class BlobCollector {
     this.#seenList = modRevision
     // Deletes of another leader's list may still be in progress, so that list waits one round.
     if (modRevision > 0) return modRevision === before ? this.#finish() : 0
-    const named = await this.#named()
-    const unnamed = new Set([...this.#member.store.blobHashes()].filter((hash) => !named.has(hash)))
-    const doomed = [...unnamed].filter((hash) => this.#unnamed.has(hash))
-    this.#unnamed = unnamed
+    const referenced = await this.#referenced()
+    const unreferenced = new Set([...this.#member.store.blobHashes()].filter((hash) => !referenced.has(hash)))
+    const doomed = [...unreferenced].filter((hash) => this.#unreferenced.has(hash))
+    this.#unreferenced = unreferenced
     let deleted = 0
     for (let at = 0; at < doomed.length && !this.#scope.signal.aborted; at += LISTED_MAX) {
       if (!(await this.#replaceList(0, doomed.slice(at, at + LISTED_MAX)))) break
@@ -89,11 +90,11 @@ export class BlobCollector {
     return batches
   }
 
-  /** Deletes the blobs on the list that are still unnamed, then the list. */
+  /** Deletes the blobs on the list that are still unreferenced, then the list. */
   async #finish(): Promise<number> {
     const list = readDoomed(this.#member.store)
-    const named = await this.#named()
-    const hashes = [...list.hashes].filter((hash) => !named.has(hash))
+    const referenced = await this.#referenced()
+    const hashes = [...list.hashes].filter((hash) => !referenced.has(hash))
     if (this.#member.status().term !== this.#scope.term) return 0
     for (const some of this.#batches(hashes))
       await proposeBody(this.#member, 'system', { kind: 'blobDelete', hashes: some })
@@ -112,19 +113,16 @@ export class BlobCollector {
     })
   }
 
-  /**
-   * All hashes that config and history records of any namespace name. Reads page by page and lets other work run
-   * between.
-   */
-  async #named(): Promise<Set<string>> {
-    const named = new Set<string>()
+  /** Returns all blob hashes that records of any namespace reference. Yields to other work between pages. */
+  async #referenced(): Promise<Set<string>> {
+    const referenced = new Set<string>()
     let key: Uint8Array = Buffer.from('/')
     for (;;) {
       const range = { ...everything, key, rangeEnd: Buffer.from('0'), limit: PAGE_RECORDS }
       const { kvs, more } = this.#member.store.range('system', range)
-      for (const kv of kvs) for (const hash of hashesOf(kv, this.#member.store)) named.add(hash)
+      for (const kv of kvs) for (const hash of hashesOf(kv, this.#member.store)) referenced.add(hash)
       const last = kvs.at(-1)
-      if (!more || !last) return named
+      if (!more || !last) return referenced
       key = Buffer.concat([last.key, Buffer.from([0])])
       await delay(this.#clock, 0)
     }

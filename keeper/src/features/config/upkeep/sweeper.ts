@@ -17,19 +17,19 @@ export interface SweeperOptions extends Actor {
 }
 
 /**
- * Deletes the records whose age the wall clock tells, in every namespace: parked change sets that nobody decided on, records
- * of the timeline, and less often the history of configs.
+ * Deletes records that expire by wall time, in every namespace: undecided parked change sets, timeline records, and,
+ * less often, the history of configs.
  */
 export class Sweeper implements Controller {
   readonly name = 'sweeper'
   readonly runsOn = 'leader'
   readonly #options: SweeperOptions
   /** Its readings outlive a term, because they are about this member's clock. */
-  readonly #time: AgreedTime
+  readonly #time: ConservativeClock
 
   constructor(options: SweeperOptions) {
     this.#options = options
-    this.#time = new AgreedTime(options.clock, limits.clockAgreesMs)
+    this.#time = new ConservativeClock(options.clock, limits.clockAgreesMs)
   }
 
   open(scope: Scope): Reconciler {
@@ -49,30 +49,30 @@ export class Sweeper implements Controller {
   /** Gives the number of deleted records. */
   async round({ transact }: Scope): Promise<number> {
     const agreedMs = this.#time.read()
-    let gone = 0
+    let deleted = 0
     for (const namespace of readNamespaces(this.#options.member.store))
-      gone += await transact((tx) => {
+      deleted += await transact((tx) => {
         expirePending(tx, agreedMs - limits.pendingAgeMs)
         for (const key of this.#options.surplusEvents(tx.store, namespace, agreedMs)) tx.delete(key)
         return tx.deletes.length
       }, namespace)
-    return gone
+    return deleted
   }
 
   /** Sweeps the history of all configs, page by page. */
   async historyRound({ transact, signal }: Scope): Promise<number> {
     const { member, clock } = this.#options
     const agreedMs = this.#time.read()
-    let gone = 0
+    let deleted = 0
     for (const namespace of readNamespaces(member.store))
       for (const keys of oldHistory(member.store, namespace, agreedMs)) {
         await transact((tx) => {
           for (const key of keys) tx.delete(key)
         })
-        gone += keys.length
+        deleted += keys.length
         await delay(clock, 0, signal)
       }
-    return gone
+    return deleted
   }
 }
 
@@ -85,7 +85,7 @@ function expirePending(tx: Tx, oldMs: number): void {
   }
 }
 
-/** The time of the timeline's last record before `kv`, which may have been written while the clock was behind. */
+/** The time of the last timeline record before `kv`. It guards against a clock that was slow when `kv` was written. */
 function wallBefore(store: Pick<StoreReader, 'range'>, namespace: string, { createRevision }: KeyValue): number {
   const { key } = recordRange(namespace, 'event')
   const rangeEnd = recordKey(namespace, 'event', revisionSuffix(createRevision))
@@ -100,9 +100,9 @@ const pageRecords = 500
 const keptMin = 2
 
 /**
- * Keys of history records that are older than `limits.historyAgeMs`, also of removed configs, page by page. A page
- * may be empty. A record is as young as the revisions before it and the next one, because the clock may have been behind
- * when it was written.
+ * Yields the keys of history records older than `limits.historyAgeMs`, also of removed configs, page by page. A page
+ * may be empty. A record's time is the latest among itself, the earlier revisions and the next one, because the clock
+ * may have been slow when it was written.
  */
 function* oldHistory(store: StoreReader, namespace: string, agreedMs: number): Generator<readonly Uint8Array[]> {
   const range = recordRange(namespace, 'history')
@@ -117,11 +117,12 @@ function* oldHistory(store: StoreReader, namespace: string, agreedMs: number): G
     for (const kv of kvs) {
       if (newest[0] && nameOf(newest[0]) !== nameOf(kv)) [newest, newestWallMs] = [[], 0]
       newest.push(kv)
-      const behind = newest.length > keptMin ? newest.shift() : undefined
-      if (!behind) continue
-      for (const { value } of [behind, newest[0] ?? behind])
+      const candidate = newest.length > keptMin ? newest.shift() : undefined
+      if (!candidate) continue
+      for (const { value } of [candidate, newest[0] ?? candidate])
         newestWallMs = Math.max(newestWallMs, decodeRecord('history', value).wallMs)
-      if (newestWallMs < agreedMs - limits.historyAgeMs && !isNeeded(store, namespace, behind)) old.push(behind.key)
+      if (newestWallMs < agreedMs - limits.historyAgeMs && !isNeeded(store, namespace, candidate))
+        old.push(candidate.key)
     }
     yield old
     const last = kvs.at(-1)
@@ -141,13 +142,13 @@ function nameOf({ key }: KeyValue): string {
 }
 
 /**
- * The wall clock, for deciding what is old enough to be deleted. A clock that is ahead for a while changes nothing: the
- * earliest time counts that any reading of the last `spanMs` gives.
+ * A conservative wall clock for expiry. It returns the earliest time that any reading of the last `spanMs` implies, so
+ * a clock that briefly jumps ahead deletes nothing.
  */
-class AgreedTime {
+class ConservativeClock {
   readonly #clock: Clock
   readonly #spanMs: number
-  /** What the wall clock showed when the monotonic clock stood at 0, by each reading, oldest first. */
+  /** For each reading, the wall time minus the monotonic time, oldest first. */
   #readings: { readonly at: MonotonicMs; readonly startMs: number }[] = []
 
   constructor(clock: Clock, spanMs: number) {
@@ -155,7 +156,7 @@ class AgreedTime {
     this.#spanMs = spanMs
   }
 
-  /** Reads the clock. Gives 0 until there are readings of `spanMs`: nothing is old then. Call it a few times in that span. */
+  /** Returns 0 until the readings cover `spanMs`, so nothing expires before. Call it a few times in each span. */
   read(): WallMs {
     const at = this.#clock.monotonic()
     this.#readings.push({ at, startMs: this.#clock.wall() - at })

@@ -18,13 +18,13 @@ export type WatchTree = (directory: string, options: WatchOptions) => Pick<TreeW
 
 export interface DirectorySourceOptions {
   readonly directory: string
-  /** Default: `dir:` and the directory's absolute path, as of `keeper apply`. */
+  /** Default: `dir:` and the directory's absolute path, as in `keeper apply`. */
   readonly source?: string
   readonly namespace?: string
   readonly author?: string
   /** The first tree takes over names of other sources. */
   readonly takeover?: boolean
-  /** Where the directory lies, `host:/path`. */
+  /** The directory's location, `host:/path`. */
   readonly place?: string
   /** A change set above this limit is parked. Default: limits.watchAffectedShare of the live processes. */
   readonly affected?: AffectedLimit
@@ -41,22 +41,23 @@ export interface DirectorySourceOptions {
   readonly lease?: (
     onChange: () => void,
   ) => Pick<PublisherLease, 'start' | 'close' | 'holder' | 'condition' | 'pass' | 'contend'>
-  /** Called for every tree in order, except trees that a newer one replaced before their turn. */
+  /** Called for every tree in order, except trees that a newer one replaced while they were queued. */
   readonly onOutcome?: (outcome: SourceOutcome) => void
 }
 
 /** Refusals that the publisher itself writes into the timeline. */
-const recorded = new Set(['E_PARKED', 'E_DECLINED'])
+const recordedByPublisher = new Set(['E_PARKED', 'E_DECLINED'])
 
 /** Refusals that may end without an edit of the files. */
-const waiting = new Set(['E_NOT_OWNER', 'E_STALE_SOURCE', 'E_PARKED', 'E_DECLINED', 'E_SETTINGS_DIFFER'])
+const transientRefusals = new Set(['E_NOT_OWNER', 'E_STALE_SOURCE', 'E_PARKED', 'E_DECLINED', 'E_SETTINGS_DIFFER'])
 
 /** Refusals that another member might not get. This member releases the lease after them. */
-const ofThisMember = new Set(['E_STALE_SOURCE', 'E_SETTINGS_DIFFER'])
+const memberSpecificRefusals = new Set(['E_STALE_SOURCE', 'E_SETTINGS_DIFFER'])
 
 /**
- * Compiles and publishes the trees of a watched directory, one after the other. Of the trees that arrive meanwhile only the newest is kept.
- * A refused tree changes nothing and is reported in `state`. It is tried again when a hold ends or the cause of the refusal changes.
+ * Compiles and publishes the trees of a watched directory, one after the other. Of the trees that arrive meanwhile only
+ * the newest is kept. A refused tree changes nothing and is reported in `state`. It is tried again when a hold ends or
+ * the cause of the refusal changes.
  */
 export class DirectorySource {
   readonly #options: DirectorySourceOptions
@@ -73,7 +74,7 @@ export class DirectorySource {
   #running: Promise<void> | undefined
   /** Only until the first publish, or two sources would take names from each other for ever. */
   #takeover: boolean
-  /** The revision at which this member took the lease for which it read the directory. */
+  /** The revision of the lease under which the directory was last read. */
   #readFor: number | undefined
 
   constructor(options: DirectorySourceOptions) {
@@ -81,7 +82,7 @@ export class DirectorySource {
     this.#source = options.source ?? `dir:${resolve(options.directory)}`
     this.#takeover = options.takeover ?? false
     this.#report = new SourceReport({ ...options, source: this.#source })
-    this.#lease = options.lease?.(() => this.#again())
+    this.#lease = options.lease?.(() => this.#schedulePublish())
   }
 
   start(): void {
@@ -92,14 +93,14 @@ export class DirectorySource {
       onTree: (tree) => {
         this.#tree = tree
         this.#lease?.contend()
-        this.#again()
+        this.#schedulePublish()
       },
       onProblem: (error) => this.#report.note({ kind: 'refused', error, diagnostics: [] }),
-      onBack: () => this.#report.back(),
+      onBack: () => this.#report.onDirectoryBack(),
     })
   }
 
-  /** Stops watching; a publish under way is finished first. */
+  /** Stops watching, and waits for a publish in flight. */
   async close(): Promise<void> {
     this.#stop.abort(new KeeperError('E_STOPPED', 'the directory is no longer watched'))
     this.#stopRecords()
@@ -119,7 +120,7 @@ export class DirectorySource {
     return this.#lease?.holder() !== undefined && this.#lease.condition() === undefined
   }
 
-  #again(): void {
+  #schedulePublish(): void {
     if (this.#stop.signal.aborted || !this.#tree) return
     this.#due = true
     this.#running ??= this.#drain().finally(() => {
@@ -133,15 +134,15 @@ export class DirectorySource {
       const outcome = await this.#publish(this.#tree)
       if (!outcome) continue
       this.#report.note(outcome)
-      if (outcome.kind === 'refused') await this.#refused(outcome.error)
+      if (outcome.kind === 'refused') await this.#onRefused(outcome.error)
     }
   }
 
-  async #refused(error: KeeperError): Promise<void> {
+  async #onRefused(error: KeeperError): Promise<void> {
     const { publisher, namespace } = this.#options
-    if (ofThisMember.has(error.code)) await this.#lease?.pass()
-    if (!recorded.has(error.code) && this.#report.isNews(error))
-      await publisher.noteRefusal({ ...this.#words(), ...(namespace !== undefined && { namespace }) }, error)
+    if (memberSpecificRefusals.has(error.code)) await this.#lease?.pass()
+    if (!recordedByPublisher.has(error.code) && this.#report.isNewRefusal(error))
+      await publisher.noteRefusal({ ...this.#attribution(), ...(namespace !== undefined && { namespace }) }, error)
   }
 
   /** Undefined when a newer tree or the end of watching makes this one obsolete. */
@@ -150,21 +151,21 @@ export class DirectorySource {
     for (let attempt = 0; ; attempt++) {
       const condition = this.#lease?.condition()
       if (this.#lease && !condition) return this.#standby(this.#lease)
-      if (condition && condition.operand !== this.#readFor) return this.#readAnew(condition)
+      if (condition && condition.operand !== this.#readFor) return this.#reread(condition)
       try {
         output ??= await this.#options.compiler.compile(tree)
         return await this.#propose(output, tree, condition)
       } catch (thrown) {
         const error = asKeeperError(thrown)
         if (!error.kind.retry) return { kind: 'refused', error, diagnostics: output?.diagnostics ?? [] }
-        this.#report.waits(error)
-        if (!(await this.#pause(attempt))) return undefined
+        this.#report.onRetry(error)
+        if (!(await this.#backOff(attempt))) return undefined
       }
     }
   }
 
-  /** The member that published before may have read newer files. Leaves the publish to the next round. */
-  async #readAnew({ operand }: LeaseCondition): Promise<undefined> {
+  /** Rereads the directory after taking the lease, because the previous holder may have published newer files. */
+  async #reread({ operand }: LeaseCondition): Promise<undefined> {
     await this.#watcher?.flush()
     this.#readFor = operand
     this.#due = !this.#stop.signal.aborted
@@ -180,7 +181,7 @@ export class DirectorySource {
   }
 
   /** Waits before the next attempt. False when this tree is obsolete. */
-  async #pause(attempt: number): Promise<boolean> {
+  async #backOff(attempt: number): Promise<boolean> {
     const backoffMs = Math.min(limits.sourceRetryMaxMs, limits.publishBackoffMs * 2 ** Math.min(attempt, 16))
     await delay(this.#options.clock, backoffMs, this.#stop.signal).catch(() => {})
     return !this.#stop.signal.aborted && !this.#due
@@ -198,10 +199,10 @@ export class DirectorySource {
   }
 
   async #request(output: CompileOutput, tree: SourceTree): Promise<PublishRequest> {
-    const { namespace, place, directory, commitOf, compiler, affected = watched } = this.#options
+    const { namespace, place, directory, commitOf, compiler, affected = defaultAffectedLimit } = this.#options
     return {
       ...(namespace !== undefined && { namespace }),
-      ...this.#words(),
+      ...this.#attribution(),
       output,
       action: 'watch',
       takeover: this.#takeover,
@@ -212,7 +213,7 @@ export class DirectorySource {
     }
   }
 
-  #words() {
+  #attribution() {
     const { author = 'watcher', directory } = this.#options
     return { source: this.#source, author, reason: `changed in ${directory}` }
   }
@@ -221,13 +222,14 @@ export class DirectorySource {
   #recordChanged({ kind, path, kv }: RecordChange): void {
     const { held, lastErrorCode } = this.#report.state()
     const all = kind === ''
-    if ((all || (kind === 'hold' && !kv && held.includes(path))) && held.length > 0) this.#again()
+    if ((all || (kind === 'hold' && !kv && held.includes(path))) && held.length > 0) this.#schedulePublish()
     // Another source took its prefixes over, or somebody published for this source by hand.
-    if ((all || kind === 'source') && path === this.#source && !this.#running) this.#again()
-    // Records that this source writes itself arrive before its outcome is known. No error is set then, so nothing happens.
+    if ((all || kind === 'source') && path === this.#source && !this.#running) this.#schedulePublish()
+    // Records that this source writes itself arrive before its outcome is known. No error is set then, so nothing
+    // happens.
     const others = kind === 'source' || kind === 'member' || (kind === 'pending' && kv !== undefined)
-    if ((all || others) && waiting.has(lastErrorCode)) this.#again()
+    if ((all || others) && transientRefusals.has(lastErrorCode)) this.#schedulePublish()
   }
 }
 
-const watched: AffectedLimit = { share: limits.watchAffectedShare, atLeast: limits.watchAffectedMin }
+const defaultAffectedLimit: AffectedLimit = { share: limits.watchAffectedShare, atLeast: limits.watchAffectedMin }

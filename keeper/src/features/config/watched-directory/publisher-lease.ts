@@ -22,9 +22,9 @@ export interface PublisherLeaseOptions extends Actor {
 export type LeaseCondition = Extract<Compare, { readonly operand: number }>
 
 /**
- * Several members may watch a directory for the same source. One of them holds the publisher lease and publishes; the others stand by. The
- * lease is a record bound to a lease of the store, so it ends when the member dies. Each publish compares the record, so two members
- * never write for one source.
+ * Several members may watch a directory for the same source. One of them holds the publisher lease and publishes; the
+ * others stand by. The lease is a record bound to a lease of the store, so it ends when the member dies. Each publish
+ * compares the record, so two members never write for one source.
  */
 export class PublisherLease {
   readonly #options: PublisherLeaseOptions
@@ -32,7 +32,7 @@ export class PublisherLease {
   #stop = async (): Promise<void> => {}
   #wake = (): void => {}
   #isClosed = false
-  /** This member does not ask for the lease before that time, monotonic. */
+  /** This member does not try to take the lease before this monotonic time. */
   #passUntil = 0
   #reported = ''
 
@@ -57,7 +57,7 @@ export class PublisherLease {
   async close(): Promise<void> {
     this.#isClosed = true
     await this.#stop()
-    await this.#leave().catch(() => {})
+    await this.#release().catch(() => {})
   }
 
   /** The holder, as this member's store has it. */
@@ -66,20 +66,20 @@ export class PublisherLease {
     return kv && decodeRecord('seat', kv.value)
   }
 
-  /** The condition under which this member may publish, another one for each hold; undefined while it does not hold the lease. */
+  /** The compare that fences this member's publishes; it differs for each acquisition. Undefined without the lease. */
   condition(): LeaseCondition | undefined {
     const kv = this.#read()
     if (!kv || !this.#isMine(kv) || this.#isClosed) return undefined
     return { target: 'createRevision', key: this.#key, comparison: 'equal', operand: kv.createRevision }
   }
 
-  /** Releases the lease for a member that may have a newer folder, and asks for it again after a while. */
+  /** Releases the lease to a member that may have a newer folder, and tries to take it again after a pause. */
   async pass(): Promise<void> {
     this.#passUntil = this.#options.clock.monotonic() + limits.publisherLeasePassMs
-    await this.#leave().catch(() => {})
+    await this.#release().catch(() => {})
   }
 
-  /** Asks for the lease at once, because the folder changed. */
+  /** Tries to take the lease at once, because the folder changed. */
   contend(): void {
     this.#passUntil = 0
     this.#wake()
@@ -104,7 +104,7 @@ export class PublisherLease {
     return limits.publisherLeaseCheckMs
   }
 
-  async #leave(): Promise<void> {
+  async #release(): Promise<void> {
     const kv = this.#read()
     if (!kv || !this.#isMine(kv)) return
     await proposeBody(this.#options.member, 'system', { kind: 'leaseRevoke', keyspace: 'system', id: kv.lease })

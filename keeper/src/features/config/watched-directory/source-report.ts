@@ -36,18 +36,18 @@ export class SourceReport {
   }
 
   /** The directory exists again. */
-  back(): void {
+  onDirectoryBack(): void {
     this.#error = undefined
   }
 
-  /** A publish failed and is tried again without an edit. */
-  waits(error: KeeperError): void {
+  /** A publish failed and will be retried. */
+  onRetry(error: KeeperError): void {
     this.#error = error
     this.#warnOnce({ source: this.#options.source, code: error.code }, `publishing waits: ${error.message}`)
   }
 
   /** False when the refusal before this one had the same cause. */
-  isNews({ code, message }: KeeperError): boolean {
+  isNewRefusal({ code, message }: KeeperError): boolean {
     const refusal = `${code} ${message}`
     if (refusal === this.#lastRefusal) return false
     this.#lastRefusal = refusal

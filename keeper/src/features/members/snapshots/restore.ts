@@ -1,4 +1,4 @@
-/** Makes data folders of a new cluster from a snapshot, or from what is left of a member: nothing runs meanwhile. */
+/** Builds the data folder of a new cluster, offline, from a snapshot or from a surviving member's folder. */
 
 import { createHash, randomBytes } from 'node:crypto'
 import { createReadStream } from 'node:fs'
@@ -14,7 +14,7 @@ import { LevelDisk } from '../../../storage/files/level-disk.js'
 import { claimFolder, openMemberDisk } from '../../../storage/member-disk.js'
 import type { Identity } from '../../../storage/types.js'
 import { decodeBatch } from '../../../store/commands/command-codec.js'
-import { idOfName } from '../place.js'
+import { idOfName } from '../setup.js'
 
 export interface Founder {
   readonly name: string
@@ -23,14 +23,14 @@ export interface Founder {
 
 export interface RestoreOptions {
   readonly file: string
-  /** Made; must not be there, or be empty. */
+  /** The folder to create. It must be missing or empty. */
   readonly dataDir: string
   readonly name: string
   /** All members of the new cluster; the same on each. Default: this one alone. */
   readonly founders?: readonly Founder[]
-  /** Of the new cluster; the same on each. Default: the one after the snapshot's, right for a file that is restored once. */
+  /** The new store epoch, equal on all members. Default: the snapshot's plus one, right for a file's first restore. */
   readonly epoch?: number
-  readonly onProgress?: (records: number, of: number) => void
+  readonly onProgress?: (records: number, total: number) => void
 }
 
 export interface Restored {
@@ -39,7 +39,7 @@ export interface Restored {
   readonly header: SnapshotHeader
 }
 
-/** What a snapshot file is; every sum in it was checked. Rejects E_BAD_SNAPSHOT, E_DATA_VERSION, E_NOT_FOUND. */
+/** Verifies all checksums and returns the header. Rejects E_BAD_SNAPSHOT, E_DATA_VERSION, E_NOT_FOUND. */
 export async function examineSnapshot(
   file: string,
   onProgress?: RestoreOptions['onProgress'],
@@ -53,8 +53,8 @@ export async function examineSnapshot(
 }
 
 /**
- * A member's folder in a new cluster, with the state of the file: restored with the same founders on several machines, they
- * are of the same cluster. Rejects E_DATA_EXISTS, E_INVALID_ARGUMENT, and as examineSnapshot does.
+ * Creates a member's data folder from a snapshot. Folders restored from the same file with the same founders form one
+ * cluster. Rejects E_DATA_EXISTS, E_INVALID_ARGUMENT, and as `examineSnapshot` does.
  */
 export async function restoreSnapshot({
   file,
@@ -66,12 +66,12 @@ export async function restoreSnapshot({
 }: RestoreOptions): Promise<Restored> {
   if (founders.length > 0 && !founders.some((founder) => founder.name === name))
     throw new KeeperError('E_INVALID_ARGUMENT', `--initial-cluster does not name ${name}, this member`)
-  await expectNothing(dataDir)
+  await expectEmpty(dataDir)
   const { hash } = await examineSnapshot(file)
   const { header, records } = await decodeSnapshot(createReadStream(file))
   const storeEpoch = epochAfter(header, epoch)
-  const words = [hash, String(storeEpoch), ...founders.map((founder) => `${founder.name}=${founder.peer}`).sort()]
-  const clusterId = newName(words)
+  const idParts = [hash, String(storeEpoch), ...founders.map((founder) => `${founder.name}=${founder.peer}`).sort()]
+  const clusterId = clusterIdOf(idParts)
   const old = {
     index: header.index,
     term: header.term,
@@ -82,6 +82,7 @@ export async function restoreSnapshot({
   return { clusterId, storeEpoch, header }
 }
 
+/** The state of a surviving member's data folder. */
 export interface Remains {
   readonly identity: Identity
   readonly condition: string
@@ -89,27 +90,28 @@ export interface Remains {
   readonly lastTerm: number
   /** The highest entry that it knows to be committed. */
   readonly commit: number
-  /** Of the newest entry with commands in its log; 0 if there is none. */
+  /** The time of the newest log entry with commands; 0 if there is none. */
   readonly lastWallMs: number
   /** When the folder was written to last, by its machine's clock. */
   readonly writtenWallMs: number
   readonly voters: readonly number[]
 }
 
-/** What a survivor's folder holds. Rejects E_NOT_FOUND, E_DATA_LOCKED, E_CORRUPT, E_DATA_VERSION. */
+/** Inspects a survivor's data folder. Rejects E_NOT_FOUND, E_DATA_LOCKED, E_CORRUPT, E_DATA_VERSION. */
 export async function examineRemains(dataDir: string): Promise<Remains> {
   return await withRemains(dataDir, async (remains) => remains)
 }
 
 /**
- * A cluster of one from a survivor's folder, when the others are lost for ever: all that its log holds counts from now
- * on. The old folder stays as it is. Of several clusters that are made so each has an epoch of its own. Rejects E_DATA_EXISTS, and as examineRemains does.
+ * Creates a cluster of one from a survivor's folder, when the other members are lost for good. Every entry of its log
+ * counts as committed. The old folder is not changed. Each recovery gets a unique store epoch.
+ * Rejects E_DATA_EXISTS, and as `examineRemains` does.
  */
 export async function recoverQuorum(from: string, dataDir: string): Promise<Identity> {
-  await expectNothing(dataDir)
+  await expectEmpty(dataDir)
   return await withRemains(from, async ({ identity, lastIndex, lastTerm }, old) => {
     const storeEpoch = mintEpoch(identity, systemClock.wall(), systemRandom.unit())
-    const clusterId = newName([
+    const clusterId = clusterIdOf([
       identity.clusterId,
       String(storeEpoch),
       `${lastIndex}/${lastTerm}`,
@@ -157,7 +159,7 @@ function newestWallMs(entries: OldState['entries']): number {
   return newest ? decodeBatch(newest.data).wallMs : 0
 }
 
-/** Beside its place first, so that a folder that is there is whole. */
+/** Builds the data folder under a temporary name and renames it, so that it is never seen incomplete. */
 async function build(dataDir: string, identity: Identity, members: readonly Founder[], old: OldState): Promise<void> {
   const folder = randomBytes(16).toString('hex')
   const founders = members.map((founder) => ({
@@ -166,22 +168,22 @@ async function build(dataDir: string, identity: Identity, members: readonly Foun
     folder: founder.name === identity.memberName ? folder : '',
   }))
   const voters = founders.length > 0 ? founders.map(({ id }) => id) : [identity.memberId]
-  const making = `${dataDir}.making`
-  await rm(making, { recursive: true, force: true })
+  const tempDir = `${dataDir}.making`
+  await rm(tempDir, { recursive: true, force: true })
   try {
-    const disk = await openMemberDisk(new LevelDisk(making), { identity, home: { folder, founders } })
+    const disk = await openMemberDisk(new LevelDisk(tempDir), { identity, home: { folder, founders } })
     await rebuild(disk, old, voters).finally(() => disk.close())
     await rm(dataDir, { recursive: true, force: true })
-    await rename(making, dataDir)
+    await rename(tempDir, dataDir)
     await syncFolder(dirname(dataDir))
   } catch (thrown) {
-    await rm(making, { recursive: true, force: true })
+    await rm(tempDir, { recursive: true, force: true })
     throw thrown
   }
 }
 
 /** Throws E_DATA_EXISTS for a folder with anything in it. */
-async function expectNothing(dataDir: string): Promise<void> {
+async function expectEmpty(dataDir: string): Promise<void> {
   const found = await readdir(dataDir).catch((error: NodeJS.ErrnoException) => {
     if (error.code === 'ENOENT') return []
     if (error.code === 'ENOTDIR') return ['a file']
@@ -208,15 +210,15 @@ async function* hashed(file: string, hash: ReturnType<typeof createHash>): Async
 
 async function* counted<T>(
   records: AsyncIterable<T>,
-  of: number,
-  tell?: RestoreOptions['onProgress'],
+  total: number,
+  onProgress?: RestoreOptions['onProgress'],
 ): AsyncGenerator<T> {
   let count = 0
   for await (const record of records) {
-    if (++count % progressEvery === 0) tell?.(count, of)
+    if (++count % progressEvery === 0) onProgress?.(count, total)
     yield record
   }
 }
 
-const newName = (words: readonly string[]): string =>
-  createHash('sha256').update(words.join('\n')).digest('hex').slice(0, 16)
+const clusterIdOf = (idParts: readonly string[]): string =>
+  createHash('sha256').update(idParts.join('\n')).digest('hex').slice(0, 16)

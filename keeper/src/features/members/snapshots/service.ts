@@ -5,7 +5,7 @@ import type { Platform } from '../../feature.js'
 
 export type SavingContext = Pick<Platform, 'member' | 'memberName' | 'clock' | 'version'>
 
-/** The file's pieces; what was acknowledged before the first is asked for is in it, whichever member is asked. */
+/** Streams a snapshot file. On any member, it has every write that was acknowledged before the stream began. */
 export async function* savedState(
   { member, memberName, clock, version }: SavingContext,
   signal?: AbortSignal,
@@ -35,7 +35,7 @@ export function snapshotService(context: Platform, calls: Calls): SnapshotsHandl
   return {
     Save: calls.serverStream(async (_request, sink, { signal }) => {
       for await (const piece of savedState(context, signal)) {
-        // ready for more, or the client is slow: nothing is gathered here
+        // Backpressure: nothing is buffered here for a slow client.
         if (!sink.send(piece)) await sink.writable()
       }
     }),

@@ -69,12 +69,12 @@ function defaultPointer(schema: Json, schemaPointer: string): string {
 }
 
 /**
- * `file:line:column` of the value that the reference in `text` leads to, at `pointer` below it, for a process with these
- * labels. Undefined when the text has several references, or when there is no such value.
+ * `file:line:column` of the value that the reference in `text` leads to, at `pointer` below it, for a process with
+ * these labels. Undefined when the text has several references, or when there is no such value.
  */
 export type Origin = (text: string, pointer: string, labels: Readonly<Record<string, string>>) => string | undefined
 
-/** A look-up reads files again, and nobody reads more messages than this for one config. */
+/** Limit for each config, because every look-up parses files again. */
 const lookUpsMax = 50
 
 export function originsIn(results: ConfigResults): Origin {

@@ -9,14 +9,14 @@ import { defaultSettings, readSettings, type Settings } from '../source/settings
 import { TreeGroups } from '../source/tree-groups.js'
 import { canonicalJson, hashOf, sha256 } from '../text/canonical.js'
 import type { CompileOutput, Diagnostic, SourceFile, SourceTree } from '../types.js'
-import type { ConfigContext } from './config.js'
+import type { ConfigContext } from './context.js'
 import { type ConfigResult, outputOf, type TreeResult, treeResult } from './result.js'
 import { ConfigUnit, type SavedUnit } from './unit.js'
 
 export interface CompileOptions {
   /**
-   * Labels that every process has where the configs are published: `serve --label env=prod`. Undefined when they are not
-   * known, as in a check: then the configs are compiled for every environment in the settings.
+   * Labels that every process has where the configs are published: `serve --label env=prod`. Undefined when they are
+   * not known, as in a check: then the configs are compiled for every environment in the settings.
    */
   readonly labels?: Readonly<Record<string, string>>
   /** Called with a file's path before work on it begins. */
@@ -43,7 +43,7 @@ export class IncrementalCompiler {
   readonly #units = new Map<string, ConfigUnit>()
   #saved: SavedUnits | undefined
 
-  /** `saved`: from `save` of a compiler of the same code. The first tree takes the results that still hold. */
+  /** `saved` comes from `save()` of the same compiler version. The first compile reuses its results that are valid. */
   constructor(options: CompileOptions = {}, saved?: SavedUnits) {
     this.#options = options
     this.#saved = saved
@@ -66,7 +66,7 @@ export class IncrementalCompiler {
     const { groups, names, findings } = this.#groups.update(files, context.settings.flatProperties)
     this.#compileAll(groups, context)
     this.#saved = undefined
-    this.#schemas.turn()
+    this.#schemas.evictUnused()
     const results = names.map((name) => this.#units.get(name)?.result as ConfigResult)
     return treeResult(config ? [config, ...results] : results, [
       ...problems,
@@ -115,11 +115,11 @@ interface ReadSettings {
   readonly bytes: Uint8Array | undefined
   readonly context: ConfigContext
   readonly diagnostics: readonly Diagnostic[]
-  /** Absent without a sound file. */
+  /** Undefined if the settings file is missing or has errors. */
   readonly config: ConfigResult | undefined
 }
 
-/** The settings are a config for nobody, so that they have a history, and undo takes them back with their change set. */
+/** Stores the settings as a config without an audience, so that they have a history and undo restores them. */
 function settingsConfig({ value }: Settings, file: SourceFile): ConfigResult | undefined {
   if (value === undefined) return undefined
   const bytes = canonicalJson(value)

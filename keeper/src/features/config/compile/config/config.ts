@@ -10,31 +10,21 @@ import { mergePatch } from '../overlays/overlays.js'
 import { isCertain, secretsOf } from '../refs/placeholders.js'
 import type { BoundRefs, Resolved } from '../refs/resolve.js'
 import type { SchemaFault } from '../schema/messages.js'
-import type { ConfigSchema, SchemaCompiler } from '../schema/schema.js'
+import type { ConfigSchema } from '../schema/schema.js'
 import { isForeignToBridge } from '../source/bridge-file.js'
 import { deployFaults } from '../source/deploy-schema.js'
 import { filesOf, ignoredNote } from '../source/group.js'
 import { bridgePath } from '../source/naming.js'
 import { isForeignToRoles } from '../source/role-files.js'
-import type { Settings } from '../source/settings.js'
 import { canonicalText, hashOf, sha256 } from '../text/canonical.js'
 import { type Finding, inFile } from '../text/finding.js'
 import { at, copy, type Json } from '../text/json.js'
 import type { CompiledConfig } from '../types.js'
 import { type Blame, blame, type Origin, originsIn } from './blame.js'
+import type { ConfigContext } from './context.js'
 import type { ConfigReader, ReadFile } from './read-config.js'
 import { bindRefs, type Referenced } from './references.js'
 import type { ConfigResult, ConfigWithBlobs } from './result.js'
-
-/** What the configs of a tree have in common. */
-export interface ConfigContext {
-  readonly settings: Settings
-  /** Labels that every process of this keeper has. */
-  readonly labels: Readonly<Record<string, string>>
-  readonly schemas: SchemaCompiler
-  /** Called with a file's path before work on it begins. */
-  onProgress(path: string): void
-}
 
 /**
  * Compiles one config: lays the overlays over the base, resolves the references, checks the values and hashes them. The
@@ -71,7 +61,7 @@ interface VariantValue {
   readonly value: Json
 }
 
-/** Makes the values of a config, and adds what is wrong with them to `findings`. */
+/** Computes the values of a config, and adds their errors to `findings`. */
 class Variants {
   readonly audience: Selector
   /** The config's own, then those of other configs that change a referenced value. */
@@ -150,7 +140,7 @@ class Variants {
     return value
   }
 
-  /** A fault in a referenced value is reported at the reference; none is where the reference was not resolved. */
+  /** Moves a fault in a referenced value to the reference. Drops it if the reference was not resolved. */
   #throughRef(fault: SchemaFault, { spots, unknown }: Resolved, set: readonly number[]): SchemaFault[] {
     const spot = [...spots.keys()].find((one) => fault.pointer === one || fault.pointer.startsWith(`${one}/`))
     if (spot === undefined) return [fault]

@@ -46,7 +46,7 @@ export function runConfigTests(files: readonly SourceFile[], tree: SourceTree, o
   }
 }
 
-/** Why a process does not get a value, as `expectError` names it. */
+/** The value that a process gets, or the errors that `expectError` can name. */
 type Outcome =
   | { readonly value: Json }
   | { readonly errors: readonly { readonly rule: string; readonly pointer: string }[] }

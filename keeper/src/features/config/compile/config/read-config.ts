@@ -23,7 +23,7 @@ import { inOrder } from '../text/canonical.js'
 import { type Finding, inFile, type Remark } from '../text/finding.js'
 import { isArray, isObject, type Json, at as valueAt } from '../text/json.js'
 import { decodeSource } from '../text/text.js'
-import type { ConfigContext } from './config.js'
+import type { ConfigContext } from './context.js'
 
 /** A file that parsed, with its value. */
 export interface ReadFile extends GroupFile {
@@ -117,7 +117,7 @@ export class ConfigReader {
     const all = byPrecedence(whens, this.#context.settings.overlayOrder)
       .map((at) => overlays[at] as ReadOverlay)
       .filter((one) => this.#fits(one))
-    if (all.some(({ at }) => at !== '')) this.#reportTwins(all)
+    if (all.some(({ at }) => at !== '')) this.#reportDuplicates(all)
     return all.flatMap((overlay): ReadOverlay[] => {
       const when = within(overlay.when, this.#context.labels)
       return when ? [{ ...overlay, value: this.#typed(overlay, overlay.at), when }] : []
@@ -158,22 +158,24 @@ export class ConfigReader {
     const { file, at, when, value } = overlay
     const { environments } = this.#context.settings
     const env = Object.hasOwn(when, 'env') ? when.env : undefined
-    const say = (rule: string, message: string, pointer?: string) => {
+    const report = (rule: string, message: string, pointer?: string) => {
       this.findings.push(...inFile(file.path, [{ rule, message, ...(pointer !== undefined && { pointer }) }]))
       return false
     }
     if (env !== undefined && environments.length > 0 && !environments.includes(env))
-      return say(
+      return report(
         'overlay/environment',
         `env=${env} is none of the environments in the settings: ${environments.join(', ')}`,
         at === '' ? undefined : at,
       )
     if (!this.base || isArray(this.base.value) === isArray(value)) return true
-    return say('overlay/type', 'the overlay and its base must both be objects, or both arrays', at)
+    return report('overlay/type', 'the overlay and its base must both be objects, or both arrays', at)
   }
 
-  /** Reports overlays with the same condition. Two files cannot have the same, because their names would be the same. */
-  #reportTwins(overlays: readonly ReadOverlay[]): void {
+  /**
+   * Reports overlays with the same condition. Two files cannot have the same, because their names would be the same.
+   */
+  #reportDuplicates(overlays: readonly ReadOverlay[]): void {
     const first = new Map<string, ReadOverlay>()
     for (const overlay of overlays) {
       const key = whenKey(overlay.when)
@@ -206,7 +208,9 @@ export class ConfigReader {
   }
 }
 
-/** The part of a condition that processes with the labels `fixed` still have to match; undefined when they cannot match. */
+/**
+ * The part of a condition that processes with the labels `fixed` still have to match; undefined when they cannot match.
+ */
 function within(when: When, fixed: When): When | undefined {
   const entries = Object.entries(when)
   const known = entries.filter(([label]) => Object.hasOwn(fixed, label))
@@ -258,23 +262,23 @@ function parseBytes({ file, format }: GroupFile, check: (value: Json) => Remark[
 }
 
 /** Larger files are parsed each time, because few configs have them. */
-const keptBytesMax = 256 * 1024
+const cachedBytesMax = 256 * 1024
 
 /**
- * What files without errors contain, as JSON, for as long as their bytes are in use. JSON is read a hundred times faster
- * than YAML, and takes less memory than a value.
+ * Caches the values of valid files as JSON, while their bytes are in use. JSON parses a hundred times faster than YAML,
+ * and takes less memory than a value.
  */
 const parsedFiles = new WeakMap<
   Uint8Array,
   { readonly kind: string; readonly json: Uint8Array; readonly remarks: readonly Remark[] }
 >()
 
-/** `kind`: equal where `parse` gives the same. */
+/** `kind` is part of the cache key: calls with the same bytes and kind must parse to the same result. */
 function parseOnce(bytes: Uint8Array, kind: string, parse: () => Parsed): Parsed {
   const known = parsedFiles.get(bytes)
   if (known?.kind === kind) return { value: JSON.parse(decodeText(known.json)), remarks: known.remarks }
   const parsed = parse()
-  if (parsed.value === undefined || bytes.length > keptBytesMax) return parsed
+  if (parsed.value === undefined || bytes.length > cachedBytesMax) return parsed
   const json = encodeText(JSON.stringify(parsed.value))
   // YAML aliases can make a value much larger than its file.
   if (json.length <= bytes.length * 2) parsedFiles.set(bytes, { kind, json, remarks: parsed.remarks })

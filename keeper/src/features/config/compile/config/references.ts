@@ -4,14 +4,14 @@ import type { Ref } from '../refs/placeholders.js'
 import { BoundRefs } from '../refs/resolve.js'
 import { type RefTarget, refTarget } from '../refs/target.js'
 import { type Finding, inFile, type Remark } from '../text/finding.js'
-import type { ConfigContext } from './config.js'
+import type { ConfigContext } from './context.js'
 import type { ConfigReader } from './read-config.js'
 import type { ConfigResults } from './result.js'
 
 /** Where a reference leads: `broken` when that config has errors, undefined when there is no such config. */
 export type Target = RefTarget | 'broken' | undefined
 
-/** What a config gets from others. */
+/** The inputs that a config takes from the configs that it references. */
 export interface Referenced {
   /** The target of each reference, in the order of the reader's `refs`. */
   readonly targets: readonly Target[]
@@ -33,7 +33,9 @@ export interface Bound {
   readonly isBlocked: boolean
 }
 
-/** Binds the references of a config to their targets. A reference that is not allowed becomes a finding at its place. */
+/**
+ * Binds the references of a config to their targets. A reference that is not allowed becomes a finding at its place.
+ */
 export function bindRefs(
   { group, overlays, refs: written }: ConfigReader,
   context: ConfigContext,
@@ -48,7 +50,7 @@ export function bindRefs(
       ? inCircle(circle)
       : target === undefined
         ? missing(ref)
-        : uncovered(group.name, ref.name, context)
+        : audienceError(group.name, ref.name, context)
     if (problem) findings.push(...inFile(file, [{ ...problem, pointer }]))
     else if (target === 'broken') isBlocked = true
     else if (target) refs.bind(ref, target)
@@ -56,7 +58,7 @@ export function bindRefs(
   return { refs, isBlocked }
 }
 
-/** It is the same for a config of another source, and for one that the client may not read. */
+/** Also the error for a config of another source, and for one that the client may not read. */
 const missing = (ref: Ref): Remark => ({
   rule: 'ref/missing',
   message: `there is no config ${ref.name} in this directory, and a reference reaches no other source`,
@@ -74,7 +76,7 @@ const inCircle = (circle: readonly string[]) => ({
 const isShared = (name: string): boolean => name.startsWith('_shared/')
 
 /** The error when a process may get the referencing config, but not the target. Every process here has `labels`. */
-function uncovered(reader: string, target: string, { settings, labels }: ConfigContext) {
+function audienceError(reader: string, target: string, { settings, labels }: ConfigContext) {
   if (target === ACCESS_CONFIG) return { rule: 'ref/audience', message: 'no config may take from the access file' }
   if (isShared(target)) return undefined
   const seenBy = isShared(reader) ? { labels: {}, nobody: true } : settings.audienceOf(reader)

@@ -2,7 +2,8 @@ import { rankOf } from '../overlays/overlays.js'
 import type { SchemaResult } from '../schema/schema.js'
 import { type ConfigGroup, filesOf } from '../source/group.js'
 import { hashOf } from '../text/canonical.js'
-import { type ConfigContext, compileConfig } from './config.js'
+import { compileConfig } from './config.js'
+import type { ConfigContext } from './context.js'
 import { ConfigReader, type WrittenRef } from './read-config.js'
 import { targetOf } from './references.js'
 import type { ConfigResult, ConfigResults } from './result.js'
@@ -38,7 +39,7 @@ export class ConfigUnit {
   /** Kept only until the first compile, because parsed values take more memory than their files. */
   #reader: ConfigReader | undefined
   #result: ConfigResult | undefined
-  /** Names the targets that the result was compiled with. */
+  /** Cache key of the reference targets that the result was compiled with. */
   #targets = ''
 
   private constructor(group: ConfigGroup, context: ConfigContext, read: ConfigReader | SavedUnit) {
@@ -60,7 +61,7 @@ export class ConfigUnit {
   static restore(group: ConfigGroup, context: ConfigContext, saved: SavedUnit | undefined): ConfigUnit | undefined {
     if (!saved || saved.files !== filesKey(group)) return undefined
     const unit = new ConfigUnit(group, context, saved)
-    if (unit.#settingsIn(context) !== saved.settings) return undefined
+    if (unit.#settingsKey(context) !== saved.settings) return undefined
     const files = filesOf(group).map(({ file }) => [hashOf(file.bytes), file.bytes] as const)
     unit.#result = { ...saved.result, blobs: new Map([...saved.result.blobs, ...files]) }
     unit.#targets = saved.targets
@@ -74,7 +75,7 @@ export class ConfigUnit {
     for (const { hash } of this.#result.config.files) blobs.delete(hash)
     return {
       files: filesKey(this.group),
-      settings: this.#settingsIn(this.#context),
+      settings: this.#settingsKey(this.#context),
       targets: this.#targets,
       refs: this.#refs,
       labels: this.#labels,
@@ -87,15 +88,15 @@ export class ConfigUnit {
     return this.#result
   }
 
-  /** In a circle of references no config comes after its targets, so none may see a result of the tree before. */
+  /** Called for configs in a reference cycle, which would otherwise read each other's stale results. */
   forgetResult(): void {
     this.#result = undefined
   }
 
-  /** Goes on under other settings, if they say the same of this config. False when it must be read again. */
+  /** Adopts the new context if its settings for this config are unchanged. False if the config must be read again. */
   accepts(context: ConfigContext): boolean {
     if (context === this.#context) return true
-    if (this.#settingsIn(context) !== this.#settingsIn(this.#context)) return false
+    if (this.#settingsKey(context) !== this.#settingsKey(this.#context)) return false
     this.#context = context
     return true
   }
@@ -114,8 +115,8 @@ export class ConfigUnit {
     this.#reader = undefined
   }
 
-  /** All that the settings and the keeper's labels say of this config. Equal texts make equal results. */
-  #settingsIn({ settings, labels }: ConfigContext): string {
+  /** Cache key of the settings and keeper labels that affect this config. */
+  #settingsKey({ settings, labels }: ConfigContext): string {
     const hasEnv = this.#labels.has('env') || this.#refs.length > 0
     return JSON.stringify([
       labels,

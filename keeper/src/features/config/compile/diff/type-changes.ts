@@ -1,17 +1,17 @@
 import { child, isArray, isObject, type Json } from '../text/json.js'
 
-/** JSON's word for a value's type. */
-export type TypeWord = 'object' | 'array' | 'string' | 'number' | 'boolean' | 'null'
+/** The name of a JSON type. */
+export type TypeName = 'object' | 'array' | 'string' | 'number' | 'boolean' | 'null'
 
 export interface TypeChange {
   readonly pointer: string
-  readonly before: TypeWord
-  readonly after: TypeWord
+  readonly before: TypeName
+  readonly after: TypeName
 }
 
 /**
- * Paths whose value is of another type than before. Of arrays the items count when all of one array have one type and
- * all of the other another. What is new, or gone, has not changed its type.
+ * Lists the paths whose value changed its type. Added and removed paths do not count. Two arrays whose items each have
+ * one type, but not the same, give one change at `/-`.
  */
 export function typeChanges(before: Json, after: Json): TypeChange[] {
   const changes: TypeChange[] = []
@@ -21,7 +21,7 @@ export function typeChanges(before: Json, after: Json): TypeChange[] {
 
 function compare(before: Json, after: Json, pointer: string, changes: TypeChange[]): void {
   if (before === after) return
-  const [was, is] = [typeWord(before), typeWord(after)]
+  const [was, is] = [typeName(before), typeName(after)]
   if (was !== is) changes.push({ pointer, before: was, after: is })
   else if (isObject(before) && isObject(after)) {
     for (const key of Object.keys(before)) {
@@ -41,15 +41,15 @@ function compareItems(before: readonly Json[], after: readonly Json[], pointer: 
 }
 
 /** The one type of all items; undefined when there are several, or none. */
-function itemType(items: readonly Json[]): TypeWord | undefined {
+function itemType(items: readonly Json[]): TypeName | undefined {
   const [first] = items
   if (first === undefined) return undefined
-  const word = typeWord(first)
-  return items.every((item) => typeWord(item) === word) ? word : undefined
+  const word = typeName(first)
+  return items.every((item) => typeName(item) === word) ? word : undefined
 }
 
-function typeWord(value: Json): TypeWord {
+function typeName(value: Json): TypeName {
   if (value === null) return 'null'
   if (isArray(value)) return 'array'
-  return typeof value as TypeWord
+  return typeof value as TypeName
 }

@@ -10,13 +10,13 @@ const strayReturn = 'a carriage return inside the line ends it: delete that char
 const outerMarker = /(?:<{7,64}|>{7,64}|\|{7})(?!\S)/y
 const anyMarker = /^(?:(?:<{7,64}|>{7,64})(?!\S)|\|{7} |={7}$)/m
 
-/** For formats in which git's markers are right syntax: the error, if the line at `offset` is a marker. */
+/** Returns an error if the line at `offset` is a git conflict marker. For formats in which a marker would parse. */
 export function conflictAt(text: string, offset: number): Remark | undefined {
   outerMarker.lastIndex = offset
   return outerMarker.test(text) ? { rule: 'text/merge-conflict', offset, message: conflictMessage } : undefined
 }
 
-/** Formats, what the line of an error looks like, and the cause. The first that fits is told. */
+/** Each row has the formats, a pattern for the failing line, and the likely cause. The first match is reported. */
 const causes: readonly (readonly [formats: RegExp, line: RegExp, cause: string])[] = [
   [/./, /^[^"']*[\u00a0\u2007\u202f\u3000]|":\u00a0/, 'the line has a no-break or wide space: write a plain space'],
   [/./, /[\u200b-\u200f\u2060\ufeff]/, 'the line has an invisible character: type it anew'],

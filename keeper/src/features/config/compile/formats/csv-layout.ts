@@ -5,7 +5,7 @@ import { type Cell, CsvScanner, isEmpty } from './csv-scanner.js'
 
 export interface CsvLayout {
   readonly separator: string
-  /** The offset of the table: behind a `sep=` line. */
+  /** Offset of the table, after any `sep=` line. */
   readonly start: number
   readonly remarks: readonly Remark[]
 }
@@ -16,7 +16,7 @@ interface Sample {
   readonly rows: readonly (readonly Cell[])[]
   /** Cells of the first row. */
   readonly width: number
-  /** All rows have that width, and the quotes are right. */
+  /** All rows have that width, and all quotes are valid. */
   readonly isTable: boolean
 }
 
@@ -54,7 +54,7 @@ function sampleOf(text: string, separator: string, start: number): Sample {
   const scanner = new CsvScanner(text, separator, start)
   const rows: Cell[][] = []
   for (let row = scanner.row(); row && rows.length < sampleRows; row = scanner.row()) rows.push(row)
-  // A row of another separator alone is an empty row of that table.
+  // Drop rows that have only separators: they are empty rows under another separator.
   const filled = rows.filter((row) => row.length > 1 || !/^[,;\t|]+$/.test(row[0]?.text ?? ''))
   const width = filled[0]?.length ?? 0
   const isTable = scanner.remarks.length === 0 && filled.every((row) => row.length === width)
@@ -76,7 +76,7 @@ function titleRemarks(text: string, best: Sample, samples: readonly Sample[]): R
   const names = header.map((cell) => cell.text).join(', ')
   const message = `a title above the header (${names})? The first row must name every column: delete the rows above it`
   if (!best.isTable || best.width > 1) return [{ rule: 'csv/title', offset: first.offset, message }]
-  // The file is also a right list of one column whose cells have semicolons.
+  // The file is also a valid one-column list whose cells contain semicolons.
   return [warning('csv/title', first.offset, `${message}. For one column, write a first line sep=,`)]
 }
 

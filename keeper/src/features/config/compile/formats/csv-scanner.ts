@@ -21,7 +21,7 @@ export class CsvScanner {
     this.#at = start
   }
 
-  /** The next row that has a value; undefined at the end. `""` alone is a value: so a list of one column has an empty text. */
+  /** Returns the next non-empty row, or undefined at the end. A row of `""` alone counts, as one empty string. */
   row(): Cell[] | undefined {
     while (this.#at < this.#text.length) {
       const isQuoted = this.#text[this.#at] === '"'
@@ -36,7 +36,8 @@ export class CsvScanner {
     const offset = this.#at
     if (this.#text[offset] === '"') return { text: this.#quoted(), offset }
     const text = this.#restOfCell()
-    if (text.includes('"')) this.#say(offset + text.indexOf('"'), 'a quote inside a cell: put the whole cell in quotes')
+    if (text.includes('"'))
+      this.#error(offset + text.indexOf('"'), 'a quote inside a cell: put the whole cell in quotes')
     return { text, offset }
   }
 
@@ -46,7 +47,7 @@ export class CsvScanner {
     for (let from = start + 1; ; ) {
       const end = this.#text.indexOf('"', from)
       if (end < 0) {
-        this.#say(start, 'unfinished cell: the closing quote is missing')
+        this.#error(start, 'unfinished cell: the closing quote is missing')
         this.#at = this.#text.length
         return ''
       }
@@ -56,9 +57,12 @@ export class CsvScanner {
       parts.push('"')
       from = end + 2
     }
-    const behind = this.#at
+    const afterQuote = this.#at
     if (this.#restOfCell().trim() !== '')
-      this.#say(behind, `expected ${JSON.stringify(this.#separator)} or the end of the line after the closing quote`)
+      this.#error(
+        afterQuote,
+        `expected ${JSON.stringify(this.#separator)} or the end of the line after the closing quote`,
+      )
     return parts.join('')
   }
 
@@ -71,7 +75,7 @@ export class CsvScanner {
     return this.#text.slice(start, this.#at)
   }
 
-  #say(offset: number, message: string): void {
+  #error(offset: number, message: string): void {
     if (this.remarks.length <= limits.diagnosticsMax) this.remarks.push({ rule: 'csv/syntax', offset, message })
   }
 }

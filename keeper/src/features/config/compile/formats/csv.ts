@@ -55,7 +55,9 @@ function headerProblems(header: readonly Cell[]): Remark[] {
   })
 }
 
-/** `names` has '' for a column without a name, and ends with the last named one. `width` counts all cells of the header. */
+/**
+ * `names` has '' for a column without a name, and ends with the last named one. `width` counts all cells of the header.
+ */
 function rowProblem(names: readonly string[], width: number, row: readonly Cell[]): Remark | undefined {
   const offset = offsetOf(row)
   const stray = row.find((cell, at) => !names[at] && !isEmpty(cell))

@@ -31,7 +31,7 @@ function readLine(text: string, start: number, tree: TextTree): number {
   const key = found?.groups?.key
   if (!found || key === undefined) {
     const offset = start + (matchAt(indent, text, start)?.length ?? 0)
-    tree.say('env/syntax', offset, 'expected KEY=value, with letters, digits, _, - and . in the key')
+    tree.error('env/syntax', offset, 'expected KEY=value, with letters, digits, _, - and . in the key')
     return nextLine(text, start)
   }
   const keyAt = found.indices?.groups?.key?.[0] ?? start
@@ -55,7 +55,7 @@ function readQuoted(text: string, key: string, keyAt: number, open: number, tree
   const isDouble = text[open] === '"'
   const close = closingQuote(text, open, isDouble)
   if (close < 0) {
-    tree.say('env/syntax', open, `unfinished value: the closing ${text[open]} is missing`)
+    tree.error('env/syntax', open, `unfinished value: the closing ${text[open]} is missing`)
     return text.length
   }
   const written = text.slice(open + 1, close)
@@ -69,7 +69,7 @@ function readQuoted(text: string, key: string, keyAt: number, open: number, tree
       'in double quotes \\n, \\r, \\t and \\\\ are escapes: put a Windows path in single quotes',
     )
   if (matchAt(restOfLine, text, close + 1) === undefined)
-    tree.say('env/syntax', close + 1, 'expected the end of the line after the closing quote')
+    tree.error('env/syntax', close + 1, 'expected the end of the line after the closing quote')
   else tree.put([key], value, keyAt, open)
   return nextLine(text, close)
 }

@@ -4,7 +4,7 @@ import type { Parsed } from './json.js'
 import { closingQuote } from './quotes.js'
 import { TextTree } from './text-tree.js'
 
-/** A `;` or `#` behind white space begins a comment, unless it stands in quotes. */
+/** A `;` or `#` after white space begins a comment, unless it is quoted. */
 const comment = /[ \t][;#].*$/s
 const onlyComment = /^[ \t]*(?:[;#].*)?$/
 const keyOrSection = /^(?:[\w.-]+(?:\[\])?[ \t]*(?:=(?!=)|: )|\[[\w. -]+\]$)/
@@ -17,9 +17,9 @@ interface Line {
 }
 
 /**
- * An INI file: `key = value` (or `:`), under `[section]` or `[section.part]`, comments with `;` or `#`, values in quotes
- * where they begin or end with space. Lines that are indented more than their key continue its value, as in Python's
- * configparser. `key[] = x` lines make a list. Values are text. Where that reading fails and every line is a
+ * An INI file: `key = value` (or `:`), under `[section]` or `[section.part]`, comments with `;` or `#`, values in
+ * quotes where they begin or end with space. Lines that are indented more than their key continue its value, as in
+ * Python's configparser. `key[] = x` lines make a list. Values are text. Where that reading fails and every line is a
  * key or a section, indentation means nothing, as in Git.
  */
 export function parseIni(text: string, onPlace?: OnPlace): Parsed {
@@ -85,7 +85,7 @@ function header(content: string, offset: number, tree: TextTree): readonly strin
   const name = /^\[([^\]]*)\][ \t]*(?:[;#].*)?$/.exec(content)?.[1]?.trim()
   const path = name?.split('.').map((part) => part.trim())
   if (!path || path.includes('')) {
-    tree.say('ini/syntax', offset, 'expected [section] or [section.part]')
+    tree.error('ini/syntax', offset, 'expected [section] or [section.part]')
     return undefined
   }
   tree.group(path, offset)
@@ -96,7 +96,7 @@ function member({ content, offset }: Line, more: readonly Line[], section: reado
   const separator = content.search(/[=:]/)
   const name = content.slice(0, Math.max(0, separator)).trim()
   if (separator < 0 || name === '') {
-    tree.say('ini/syntax', offset, 'expected key = value, or [section]')
+    tree.error('ini/syntax', offset, 'expected key = value, or [section]')
     return
   }
   const rest = content.slice(separator + 1)
@@ -115,7 +115,7 @@ function continued(start: string, more: readonly Line[], tree: TextTree): string
   if (keyOrSection.test(next.content) && !/^$|[,\\]$/.test(first) && !keyOrSection.test(first)) {
     const message =
       'this line is indented more than the key above it: indent a key like the others, or begin a value of several lines below its key'
-    tree.say('ini/indent', next.offset, message)
+    tree.error('ini/indent', next.offset, message)
   }
   return [first, ...more.map(({ content }) => uncommented(content))].join('\n').trimEnd()
 }
@@ -124,7 +124,7 @@ function continued(start: string, more: readonly Line[], tree: TextTree): string
 const uncommented = (text: string): string =>
   /^(?:;|#+(?:\s|$))/.test(text) ? '' : text.replace(comment, '').trimEnd()
 
-/** Text in quotes without them; a quote that is not closed, or more behind it, is text like any other. */
+/** Strips the quotes. If the quote is not closed, or text follows it, the quotes are part of the value. */
 function unquoted(text: string): string {
   const isDouble = text.startsWith('"')
   const close = isDouble || text.startsWith("'") ? closingQuote(text, 0, isDouble) : -1

@@ -8,7 +8,9 @@ export interface Parsed {
   readonly remarks: readonly Remark[]
 }
 
-/** Gives the value for a number, boolean or date that is written as `literal`. It also takes over the check of numbers. */
+/**
+ * Gives the value for a number, boolean or date that is written as `literal`. It also takes over the check of numbers.
+ */
 export type OnLiteral = (literal: string, value: number | boolean | string) => Json
 
 /** Thrown inside a parser that cannot go on. */
@@ -30,7 +32,7 @@ class SyntaxFault {
 export const parseJson = (text: string, onPlace?: OnPlace, onLiteral?: OnLiteral): Parsed =>
   parsed(new JsonParser(text, onPlace, onLiteral, false))
 
-/** JSON with comments, of a line or between slash and star, wherever space may stand, and a comma behind the last item. */
+/** JSON with line comments, block comments and trailing commas. */
 export const parseJsonc = (text: string, onPlace?: OnPlace, onLiteral?: OnLiteral): Parsed =>
   parsed(new JsonParser(text, onPlace, onLiteral, true))
 
@@ -139,7 +141,7 @@ class JsonParser {
     return items
   }
 
-  /** The text of an item gets no place, because a long list would need as many pointers. */
+  /** Skips building the pointer of a string item unless `onPlace` needs it, because that is slow for long lists. */
   #itemPointer(list: string, index: number): string {
     return this.#onPlace || this.#text[this.#at] !== '"' ? child(list, index) : ''
   }

@@ -47,7 +47,7 @@ const parsers: Readonly<Record<Format, (text: string, onPlace?: OnPlace, onLiter
 
 const textFormats: ReadonlySet<Format> = new Set(['properties', 'properties-flat', 'env', 'ini', 'csv'])
 
-/** Has the format no types, so that only a schema can make a number of a text? */
+/** True for formats whose values are all strings. Only a schema gives them types. */
 export const isTextFormat = (format: Format): boolean => textFormats.has(format)
 
 /** The value of a config file, which is an object or an array, with its first warnings; or its errors alone. */

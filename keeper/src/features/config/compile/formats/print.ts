@@ -23,12 +23,15 @@ const extensions: ReadonlyMap<string, PrintFormat> = new Map([
 export const printFormatOf = (file: string): PrintFormat =>
   extensions.get(/\.([^./]+)$/.exec(file)?.[1]?.toLowerCase() ?? '') ?? 'text'
 
-/** The result ends with a line feed, unless it is a string as text. Throws E_INVALID_ARGUMENT for a value that the format cannot hold. */
+/**
+ * The result ends with a line feed, unless it is a string as text. Throws E_INVALID_ARGUMENT for a value that the
+ * format cannot hold.
+ */
 export function printValue(format: PrintFormat, value: Json): string {
   return printers[format](value)
 }
 
-/** For a node of the bridge. JSON is compact there. A large value has its syntax in YAML, too, whose printer would stall a keeper. */
+/** Prints a value for a bridge node. Large YAML is printed in flow style, because the YAML printer would block. */
 export const printPart: PrintPart = (format, bytes, pointer) => {
   const value = valueAt(JSON.parse(decodeText(bytes)), pointer)
   if (value === undefined) return undefined

@@ -10,14 +10,14 @@ const isPair = (node: Required<Node>): node is Required<Pair> => node.type === '
 /** Java's .properties; every dot of a key begins a level. Values are text, for a schema to type. */
 export function parseProperties(text: string, onPlace?: OnPlace): Parsed {
   const parsed = read(text, (key) => key.split('.'), onPlace)
-  const wayOut = '; to keep the dots in the keys, list the config under flatProperties in _keeper/settings.yaml'
+  const hint = '; to keep the dots in the keys, list the config under flatProperties in _keeper/settings.yaml'
   const remarks = parsed.remarks.map((one) =>
-    one.rule === 'text/conflict' || one.rule === 'text/key' ? { ...one, message: one.message + wayOut } : one,
+    one.rule === 'text/conflict' || one.rule === 'text/key' ? { ...one, message: one.message + hint } : one,
   )
   return { ...parsed, remarks }
 }
 
-/** The same, with keys as they stand. */
+/** Like `parseProperties`, but does not split keys at dots. */
 export const parseFlatProperties = (text: string, onPlace?: OnPlace): Parsed => read(text, (key) => [key], onPlace)
 
 function read(source: string, pathOf: (key: string) => readonly string[], onPlace: OnPlace | undefined): Parsed {
@@ -29,20 +29,20 @@ function read(source: string, pathOf: (key: string) => readonly string[], onPlac
     checkPair(text, node, tree)
     const [key = 0, , value = 0] = node.range
     const path = pathOf(node.key)
-    if (path.includes('')) tree.say('text/key', key, `no key: ${JSON.stringify(node.key)} has an empty part`)
+    if (path.includes('')) tree.error('text/key', key, `no key: ${JSON.stringify(node.key)} has an empty part`)
     else tree.put(path, node.value, key, value)
   }
   return tree.parsed
 }
 
-/** Nearly every line is a right property, so mistakes must be looked for. */
+/** Reports likely mistakes. The parser cannot, because nearly any line is a valid property. */
 function checkPair(text: string, { range }: Required<Pair>, tree: TextTree): void {
   const [start = 0, keyEnd = 0, valueAt = 0, end = 0] = range
   const conflict = conflictAt(text, start)
   if (conflict) tree.remarks.push(conflict)
   for (const { 0: found, index } of text.slice(start, end).matchAll(/\\\\|\\u(?![\da-fA-F]{4})/g))
     if (found === '\\u')
-      tree.say(
+      tree.error(
         'properties/escape',
         start + index,
         'Malformed \\uxxxx encoding: \\u needs four hexadecimal digits; write a backslash as \\\\',

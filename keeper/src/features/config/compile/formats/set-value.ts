@@ -13,8 +13,8 @@ export function withValue(value: Json | undefined, [key, ...rest]: readonly stri
 }
 
 /**
- * The text with `value` under the keys of `path`; undefined removes the last key. Gives undefined if no edit of the text has
- * exactly this effect, as when a YAML anchor shares the value.
+ * The text with `value` under the keys of `path`; undefined removes the last key. Gives undefined if no edit of the
+ * text has exactly this effect, as when a YAML anchor shares the value.
  */
 export function setInText(
   format: Format,

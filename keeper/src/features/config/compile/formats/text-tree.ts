@@ -29,18 +29,18 @@ export class TextTree {
     this.remarks.push(warning(rule, offset, message))
   }
 
-  say(rule: string, offset: number, message: string, pointer?: string): void {
+  error(rule: string, offset: number, message: string, pointer?: string): void {
     this.remarks.push({ rule, offset, message, ...(pointer !== undefined && { pointer }) })
   }
 
-  /** `text` at `path`; offsets of its key and of its value. */
+  /** Sets `text` at `path`. `key` and `value` are offsets in the file. */
   put(path: readonly string[], text: string, key: number, value: number): void {
     const { object, name, pointer } = this.#parentOf(path, key)
     if (!object) return
     if (Object.hasOwn(object, name)) {
       const group = typeof object[name] === 'object'
       const message = group ? `${path.join('.')} is a group already` : `duplicate key ${JSON.stringify(path.join('.'))}`
-      this.say(group ? 'text/conflict' : 'text/duplicate-key', key, message, pointer)
+      this.error(group ? 'text/conflict' : 'text/duplicate-key', key, message, pointer)
       return
     }
     if (++this.#values > limits.valuesPerFileMax) {
@@ -53,13 +53,13 @@ export class TextTree {
     this.#onPlace?.(pointer, key, value)
   }
 
-  /** One more item of the list at `path`. */
+  /** Appends an item to the list at `path`. */
   push(path: readonly string[], text: string, key: number, value: number): void {
     const { object, name, pointer } = this.#parentOf(path, key)
     if (!object) return
     const known = Object.hasOwn(object, name) ? object[name] : undefined
     if (known !== undefined && !Array.isArray(known)) {
-      this.say('text/conflict', key, `${path.join('.')} has a value already and is no list`, pointer)
+      this.error('text/conflict', key, `${path.join('.')} has a value already and is no list`, pointer)
       return
     }
     const list = (known as Json[] | undefined) ?? []
@@ -69,7 +69,7 @@ export class TextTree {
     list.push(text)
   }
 
-  /** The group at `path`, made if it is not there. */
+  /** Creates the group at `path` if it is missing. */
   group(path: readonly string[], offset: number): void {
     this.#parentOf([...path, ''], offset)
   }
@@ -78,7 +78,7 @@ export class TextTree {
     let object = this.#root
     let pointer = ''
     if (path.length > limits.nestingDepthMax) {
-      this.say('limit/nesting', offset, `nested deeper than ${limits.nestingDepthMax} levels`)
+      this.error('limit/nesting', offset, `nested deeper than ${limits.nestingDepthMax} levels`)
       return { name: '', pointer }
     }
     for (const [depth, name] of path.entries()) {
@@ -86,7 +86,7 @@ export class TextTree {
       pointer = child(pointer, name)
       const refused = keyProblem(name)
       if (refused) {
-        this.say('value/unsafe-key', offset, refused, pointer)
+        this.error('value/unsafe-key', offset, refused, pointer)
         return { name, pointer }
       }
       if (depth === path.length - 1) return { object, name, pointer: child(above, name) }
@@ -96,7 +96,7 @@ export class TextTree {
         this.#onPlace?.(pointer, offset, offset)
       } else if (typeof next !== 'object' || Array.isArray(next)) {
         const message = `${path.slice(0, depth + 1).join('.')} has a value already and cannot be a group, too`
-        this.say('text/conflict', offset, message, pointer)
+        this.error('text/conflict', offset, message, pointer)
         return { name, pointer }
       }
       object = object[name] as Mutable

@@ -2,8 +2,8 @@ import type { OnPlace } from '../text/finding.js'
 import { child } from '../text/json.js'
 
 /**
- * Finds the places of all keys and values in a TOML text. The text must be valid, because nothing is checked here. A table
- * with several headers has the place of the first.
+ * Finds the places of all keys and values in a TOML text. The text must be valid, because nothing is checked here. A
+ * table with several headers has the place of the first.
  */
 export function tomlPlaces(text: string, onPlace: OnPlace): void {
   new TomlScanner(text, onPlace).document()
@@ -116,7 +116,7 @@ class TomlScanner {
     while (!this.#closed('}')) this.#member(pointer)
   }
 
-  /** Skips what separates items; past the end when it is there. */
+  /** Skips the separator between items. If `end` follows, consumes it and returns true. */
   #closed(end: string): boolean {
     this.#blank()
     if (this.#text[this.#at] === ',') {

@@ -64,7 +64,7 @@ function impossibleDates(text: string): Remark[] {
   return [...found.values()]
 }
 
-/** The library's message without its drawing of the place. */
+/** Takes the library's message without its source excerpt. */
 const syntaxRemark = ({ message, line, column }: TomlError): Remark => ({
   rule: 'toml/syntax',
   line,

@@ -28,8 +28,8 @@ const mergedTwice =
 const split = 'split the file into several configs'
 
 /**
- * Turns YAML nodes into JSON values. The library could do it, but it does not count aliases as if they were written out,
- * and gives errors without a place.
+ * Turns YAML nodes into JSON values. The library could do it, but it does not count aliases as if they were written
+ * out, and gives errors without a place.
  */
 export class YamlBuilder {
   readonly remarks: Remark[] = []
@@ -37,9 +37,9 @@ export class YamlBuilder {
   readonly #text: string
   readonly #onPlace: OnPlace | undefined
   readonly #onLiteral: OnLiteral | undefined
-  /** With the characters that each stands for. */
+  /** The value of each anchor, with its length in characters when expanded. */
   readonly #anchors = new Map<string, Built & { readonly chars: number }>()
-  /** What all aliases so far stand for. */
+  /** Total expanded size of the aliases so far. */
   readonly #aliased = { values: 0, chars: 0 }
   #stopped = false
 
@@ -77,7 +77,7 @@ export class YamlBuilder {
   #alias(node: Alias, pointer: string): Built {
     const built = this.#anchors.get(node.source)
     if (!built)
-      return this.#say(
+      return this.#error(
         node,
         'yaml/alias',
         pointer,
@@ -149,16 +149,16 @@ export class YamlBuilder {
     const key = String((pair.key as Scalar | null)?.value ?? '')
     const here = child(pointer, key)
     const refused = keyProblem(key)
-    if (refused) this.#say(pair.key, 'value/unsafe-key', here, refused)
+    if (refused) this.#error(pair.key, 'value/unsafe-key', here, refused)
     else if (Object.hasOwn(own, key))
-      this.#say(pair.key, 'yaml/duplicate-key', here, `duplicate key ${JSON.stringify(key)}`)
+      this.#error(pair.key, 'yaml/duplicate-key', here, `duplicate key ${JSON.stringify(key)}`)
     const built = this.#node(pair.value, here, offsetOf(pair.key))
     if (!refused) own[key] = built.value
     this.#checkSpaces(pair, here)
     return built
   }
 
-  /** Wrong or missing spaces that leave right YAML of another shape. */
+  /** Warns of wrong or missing spaces that give valid YAML of another shape. */
   #checkSpaces({ key, value }: Pair, pointer: string): void {
     if (/^[\u00a0\u200b\u3000]/.test(plainText(key)))
       this.#warn(key, 'yaml/indent', pointer, 'the line is indented with a no-break or wide space: write plain spaces')
@@ -175,7 +175,7 @@ export class YamlBuilder {
     merged.push({ node: pair.key, sources })
     for (const source of isArray(built.value) ? built.value : [built.value]) {
       if (isObject(source)) sources.push(source)
-      else this.#say(pair.value, 'yaml/merge', pointer, 'a merge key takes a map or a list of maps')
+      else this.#error(pair.value, 'yaml/merge', pointer, 'a merge key takes a map or a list of maps')
     }
     return built
   }
@@ -184,17 +184,17 @@ export class YamlBuilder {
     const { value, source = '' } = node
     if (typeof value === 'number') {
       const problem = numberProblem(source, value)
-      if (problem && !this.#onLiteral) this.#say(node, 'value/number', pointer, problem)
+      if (problem && !this.#onLiteral) this.#error(node, 'value/number', pointer, problem)
       else if (!node.tag) this.#warn(node, 'yaml/number-like', pointer, numberDoubt(source, value, pointer))
     }
     if (typeof value === 'number' || typeof value === 'boolean')
       return scalar(this.#onLiteral?.(source, value) ?? value)
     this.#warn(node, textDoubtRule, pointer, textDoubt(plainText(node)))
     if (typeof value === 'string' || value === null) return scalar(value)
-    return this.#say(node, 'yaml/type', pointer, 'a value that JSON does not have')
+    return this.#error(node, 'yaml/type', pointer, 'a value that JSON does not have')
   }
 
-  #say(node: unknown, rule: string, pointer: string, message: string): Built {
+  #error(node: unknown, rule: string, pointer: string, message: string): Built {
     this.remarks.push({ rule, offset: offsetOf(node), pointer, message })
     return nothing
   }

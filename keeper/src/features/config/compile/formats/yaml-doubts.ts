@@ -1,4 +1,4 @@
-/** Values without quotes that YAML 1.2 reads otherwise than YAML 1.1 (Spring, PyYAML), or than their author. */
+/** Warns of unquoted values that YAML 1.2 reads differently from YAML 1.1 (Spring, PyYAML) or the author's intent. */
 
 /** The rule of warnings about a text. They are dropped where a schema says which type is meant. */
 export const textDoubtRule = 'yaml/text-like'
@@ -12,7 +12,7 @@ export function numberDoubt(source: string, value: number, pointer: string): str
   return isCode || isVersion ? `${source} is the number ${value} here: quote it if text is meant` : undefined
 }
 
-/** The same for a text. */
+/** Like `numberDoubt`, for a string. */
 export function textDoubt(text: string): string | undefined {
   if (text.length > 40) return undefined
   if (/^(?:yes|no|on|off)$/i.test(text))

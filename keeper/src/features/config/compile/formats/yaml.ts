@@ -14,7 +14,7 @@ export function parseYaml(text: string, onPlace?: OnPlace, onLiteral?: OnLiteral
   if (hasTooManyScalars(text)) return tooLarge
   const documents = compose(withLineFeeds(text))
   if ('remark' in documents) return { remarks: [documents.remark] }
-  // A `---` with nothing behind it is no document of its own.
+  // A `---` with nothing after it does not count as a document.
   const [document, second] = documents.documents.filter(
     (one) => problems(one) || (one.contents && !isEmpty(one.contents)),
   )
@@ -41,7 +41,7 @@ const tooLarge: Parsed = {
   ],
 }
 
-/** Counts before parsing, because the syntax tree of more would fill the compiler's memory, and slowly. */
+/** Counts before parsing, because a larger syntax tree would exhaust the compiler's memory. */
 function hasTooManyScalars(text: string): boolean {
   if (text.length < 2 * limits.yamlScalarsMax) return false
   const { CST, Lexer } = yaml()
@@ -84,7 +84,7 @@ function compose(text: string): { documents: Documents } | { remark: Remark } {
 
 function problems(document: Document.Parsed | undefined): Parsed | undefined {
   const found: YAMLError[] = [...(document?.errors ?? []), ...(document?.warnings ?? [])]
-  // The library reports what follows from a tab before the tab itself.
+  // Report only the tabs, because the library lists their follow-up errors first.
   const tabs = found.filter(({ code }) => code === 'TAB_AS_INDENT')
   const remarks: Remark[] = (tabs.length > 0 ? tabs : found).map((error) => ({
     rule: `yaml/${error.code.toLowerCase().replaceAll('_', '-')}`,

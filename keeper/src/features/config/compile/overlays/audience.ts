@@ -3,8 +3,8 @@ import { allowed, nobody } from '../../../../model/audience.js'
 import type { Selector } from '../../../../model/records/config.js'
 
 /**
- * The audience of a config that the settings do not mention. The first segment of its name is the cluster, the second the
- * role. `common` stands for every role. No process gets the configs of `_shared`.
+ * The audience of a config that the settings do not mention. The first segment of its name is the cluster, the second
+ * the role. `common` stands for every role. No process gets the configs of `_shared`.
  */
 export function audienceOf(name: string): Selector {
   const [cluster = '', role = ''] = name.split('/')
@@ -32,7 +32,10 @@ export function audienceText({ labels, nobody: isNobody }: Selector): string {
   return parts.join(' ') || 'everyone'
 }
 
-/** Checks the labels of `--label`, which every process of a keeper has. Throws E_INVALID_ARGUMENT for labels that each process sets itself. */
+/**
+ * Checks the labels of `--label`, which every process of a keeper has. Throws E_INVALID_ARGUMENT for labels that each
+ * process sets itself.
+ */
 export function hereLabels(labels: Readonly<Record<string, string>>): Readonly<Record<string, string>> {
   const own = ['cluster', 'role', 'instance'].filter((label) => Object.hasOwn(labels, label))
   if (own.length === 0) return labels

@@ -5,31 +5,32 @@ import type { Selector } from '../../../../model/records/config.js'
 export type When = Readonly<Record<string, string>>
 
 /** The overlays that still match after some labels are decided: ascending indices. */
-type Alive = readonly number[]
+type Candidates = readonly number[]
 
 /** While labels are undecided there may be more sets than combinations in the end, by this factor. */
-const underWayFactor = 8
+const intermediateSetsFactor = 8
 
 /**
  * Every set of overlays that a process in the audience `readers` can match exactly, as ascending indices, the smallest
  * first. Undefined when there are more than limits.overlayCombinationsMax.
  *
  * The function decides one label after the other. Each set splits into one set for every value that its overlays name,
- * and one for all other values, if a reader can have another. Equal sets are merged, so the work grows with the number of
- * different sets, not with the number of label assignments.
+ * and one for all other values, if a reader can have another. Equal sets are merged, so the work grows with the number
+ * of different sets, not with the number of label assignments.
  */
 export function combinations(
   overlays: readonly When[],
   readers: Pick<Selector, 'labels'>,
 ): readonly (readonly number[])[] | undefined {
-  let sets = new Map<string, Alive>([['', overlays.map((_, at) => at)]])
+  let sets = new Map<string, Candidates>([['', overlays.map((_, at) => at)]])
   // Sorted by name, so that the order of overlays does not decide whether the limit is reached.
   for (const label of [...new Set(overlays.flatMap((when) => Object.keys(when)))].sort()) {
-    const next = new Map<string, Alive>()
+    const next = new Map<string, Candidates>()
     const wanted = overlays.map((when) => (Object.hasOwn(when, label) ? when[label] : undefined))
     const has = allowed(readers, label)
-    for (const alive of sets.values()) for (const rest of split(alive, wanted, has)) next.set(rest.join(), rest)
-    if (next.size > limits.overlayCombinationsMax * underWayFactor) return undefined
+    for (const candidates of sets.values())
+      for (const rest of split(candidates, wanted, has)) next.set(rest.join(), rest)
+    if (next.size > limits.overlayCombinationsMax * intermediateSetsFactor) return undefined
     sets = next
   }
   if (sets.size > limits.overlayCombinationsMax) return undefined
@@ -38,19 +39,19 @@ export function combinations(
 
 /** `wanted`: the value that each overlay asks for. `has`: the values that readers may have; undefined for any. */
 function split(
-  alive: Alive,
+  candidates: Candidates,
   wanted: readonly (string | undefined)[],
   has: readonly string[] | undefined,
-): readonly Alive[] {
+): readonly Candidates[] {
   const named = new Map<string, number[]>()
   const others: number[] = []
-  for (const at of alive) {
+  for (const at of candidates) {
     const value = wanted[at]
     if (value === undefined) others.push(at)
     else if (!named.has(value)) named.set(value, [])
   }
-  if (named.size === 0) return [alive]
-  for (const at of alive) {
+  if (named.size === 0) return [candidates]
+  for (const at of candidates) {
     const value = wanted[at]
     if (value !== undefined) named.get(value)?.push(at)
     else for (const set of named.values()) set.push(at)

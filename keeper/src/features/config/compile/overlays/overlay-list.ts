@@ -14,20 +14,20 @@ export interface ListedOverlay {
 
 /** The errors in a list of overlays. `listedOverlays` reads only lists without errors. */
 export function checkOverlayList(list: Json): Remark[] {
-  if (!isArray(list)) return [wrong('', `expected a list of {when, set}, got ${shown(list)}`)]
+  if (!isArray(list)) return [listError('', `expected a list of {when, set}, got ${shown(list)}`)]
   return list.flatMap((entry, at) => checkEntry(entry, child('', at)))
 }
 
-/** The overlays of a list without errors. A list of values, or of conditions, stands for as many overlays. */
+/** Expands a valid list. An entry with several values or conditions gives one overlay for each. */
 export const listedOverlays = (list: Json): ListedOverlay[] =>
   (list as readonly { when: Json; set: Json }[]).flatMap(({ when, set }, at) =>
     alternatives(when).map((one) => ({ when: one, at: child(child('', at), 'set'), value: set })),
   )
 
-const alternatives = (when: Json): When[] => (isArray(when) ? when : [when]).flatMap((one) => spread(one as JsonObject))
+const alternatives = (when: Json): When[] => (isArray(when) ? when : [when]).flatMap((one) => expand(one as JsonObject))
 
 /** `{zone: [bj, sh], track: canary}` → `{zone: bj, track: canary}` and `{zone: sh, track: canary}`. */
-const spread = (when: JsonObject): When[] =>
+const expand = (when: JsonObject): When[] =>
   Object.entries(when).reduce<Record<string, string>[]>(
     (all, [label, values]) =>
       all.flatMap((one) => [values].flat().map((value) => ({ ...one, [label]: value as string }))),
@@ -35,11 +35,11 @@ const spread = (when: JsonObject): When[] =>
   )
 
 function checkEntry(entry: Json, pointer: string): Remark[] {
-  if (!isObject(entry)) return [wrong(pointer, `expected {when, set}, got ${shown(entry)}`)]
+  if (!isObject(entry)) return [listError(pointer, `expected {when, set}, got ${shown(entry)}`)]
   const unknown = Object.keys(entry)
     .filter((key) => key !== 'when' && key !== 'set')
     .map((key) => ({
-      ...wrong(child(pointer, key), `unknown key ${JSON.stringify(key)}: expected when and set`),
+      ...listError(child(pointer, key), `unknown key ${JSON.stringify(key)}: expected when and set`),
       spot: 'key' as const,
     }))
   return [...unknown, ...checkWhens(entry.when, pointer), ...checkSet(entry.set, pointer)]
@@ -47,16 +47,16 @@ function checkEntry(entry: Json, pointer: string): Remark[] {
 
 function checkSet(set: Json | undefined, pointer: string): Remark[] {
   const here = child(pointer, 'set')
-  if (set === undefined) return [wrong(pointer, 'set is missing: what is laid over the base')]
-  if (!isObject(set) && !isArray(set)) return [wrong(here, `expected an object or an array, got ${shown(set)}`)]
+  if (set === undefined) return [listError(pointer, 'set is missing: what is laid over the base')]
+  if (!isObject(set) && !isArray(set)) return [listError(here, `expected an object or an array, got ${shown(set)}`)]
   return checkOverlay(set, here)
 }
 
 function checkWhens(when: Json | undefined, pointer: string): Remark[] {
   const here = child(pointer, 'when')
-  if (when === undefined) return [wrong(pointer, 'when is missing: the labels that a process must have')]
+  if (when === undefined) return [listError(pointer, 'when is missing: the labels that a process must have')]
   if (!isArray(when)) return [...checkWhen(when, here), ...tooMany(when, pointer)]
-  if (when.length === 0) return [wrong(here, 'expected labels, got an empty list')]
+  if (when.length === 0) return [listError(here, 'expected labels, got an empty list')]
   return [...when.flatMap((one, at) => checkWhen(one, child(here, at))), ...tooMany(when, pointer)]
 }
 
@@ -73,25 +73,25 @@ function tooMany(when: Json, pointer: string): Remark[] {
 }
 
 function checkWhen(when: Json, pointer: string): Remark[] {
-  if (!isObject(when)) return [wrong(pointer, `expected labels, e.g. {zone: bj}, got ${shown(when)}`)]
+  if (!isObject(when)) return [listError(pointer, `expected labels, e.g. {zone: bj}, got ${shown(when)}`)]
   const labels = Object.entries(when)
   if (labels.length === 0)
-    return [wrong(pointer, 'expected at least one label: what is for everyone stands in the base')]
-  if (labels.length > limits.labelsMax) return [wrong(pointer, `more than ${limits.labelsMax} labels`)]
+    return [listError(pointer, 'expected at least one label: what is for everyone stands in the base')]
+  if (labels.length > limits.labelsMax) return [listError(pointer, `more than ${limits.labelsMax} labels`)]
   return labels.flatMap(([label, value]) => checkLabel(label, value, child(pointer, label)))
 }
 
 /** The errors in a label and its value or values. The settings check their audiences with it, too. */
 export function checkLabel(label: string, value: Json, pointer: string): Remark[] {
   if (!/^[\w.-]+$/.test(label))
-    return [{ ...wrong(pointer, `a label is of letters, digits, _, - and ., not ${shown(label)}`), spot: 'key' }]
-  if (isArray(value) && value.length === 0) return [wrong(pointer, 'expected a value, got an empty list')]
+    return [{ ...listError(pointer, `a label is of letters, digits, _, - and ., not ${shown(label)}`), spot: 'key' }]
+  if (isArray(value) && value.length === 0) return [listError(pointer, 'expected a value, got an empty list')]
   return [value].flat().flatMap((one, at) => {
     const here = isArray(value) ? child(pointer, at) : pointer
-    if (typeof one !== 'string') return [wrong(here, `expected text, got ${shown(one)}: quote it`)]
+    if (typeof one !== 'string') return [listError(here, `expected text, got ${shown(one)}: quote it`)]
     const fits = one !== '' && Buffer.byteLength(label) + Buffer.byteLength(one) <= limits.labelBytesMax
-    return fits ? [] : [wrong(here, `expected a value of 1 to ${limits.labelBytesMax} bytes`)]
+    return fits ? [] : [listError(here, `expected a value of 1 to ${limits.labelBytesMax} bytes`)]
   })
 }
 
-const wrong = (pointer: string, message: string): Remark => ({ rule: 'overlay/list', pointer, message })
+const listError = (pointer: string, message: string): Remark => ({ rule: 'overlay/list', pointer, message })

@@ -5,9 +5,9 @@ import type { When } from './combinations.js'
 export const defaultOverlayOrder: readonly string[] = ['env', 'idc', 'zone', 'track', 'instance']
 
 /**
- * The indices of `whens` by precedence, the weakest first. The strongest labels are compared first, then the next. If all
- * are equal, the condition with more labels is stronger. `order` ranks its labels from weak to strong; other labels are
- * stronger than these, and ranked by name. Values decide last, so that the order is stable.
+ * The indices of `whens` by precedence, the weakest first. The strongest labels are compared first, then the next. If
+ * all are equal, the condition with more labels is stronger. `order` ranks its labels from weak to strong; other labels
+ * are stronger than these, and ranked by name. Values decide last, so that the order is stable.
  */
 export function byPrecedence(whens: readonly When[], order: readonly string[]): number[] {
   if (whens.length < 2) return whens.map((_, at) => at)
@@ -45,8 +45,8 @@ export const compareText = (a: string, b: string): number => (a < b ? -1 : a > b
 export const isDelete = (value: Json): boolean => isObject(value) && Object.hasOwn(value, '$delete')
 
 /**
- * JSON Merge Patch (RFC 7396), with `{$delete: true}` in the place of null. Shares what it does not change with its
- * arguments. `$delete` of what is not there does nothing.
+ * JSON Merge Patch (RFC 7396), with `{$delete: true}` instead of null. The result shares unchanged parts with the
+ * arguments. Deleting a missing key does nothing.
  */
 export function mergePatch(target: Json, patch: Json): Json {
   if (!isObject(patch)) return patch

@@ -45,7 +45,7 @@ export interface Layer {
   readonly when?: Readonly<Record<string, string>>
   /** `merged`: it sets some members of an object, others come from below. */
   readonly effect: 'set' | 'merged' | 'deleted'
-  /** As it stands in the file, before references and units; absent when it is deleted. */
+  /** As written in the file, before references and units are resolved. Absent when it is deleted. */
   readonly value?: Json
 }
 
@@ -109,7 +109,7 @@ function explain(
   return { name, pointer, ...(value !== undefined && { value }), layers: found.map(({ layer }) => layer), refs }
 }
 
-/** A layer. `rest` is the part of the pointer that leads on inside the referenced value. */
+/** `rest` is the remainder of the pointer, which continues inside a referenced value. */
 interface FoundLayer {
   readonly layer: Layer
   readonly rest: string
@@ -135,9 +135,9 @@ function overlayLayer(
   const found = reach(patch, pointer)
   const touch = touches(patch, found.pointer)
   if (touch === 'untouched') return []
-  const stands = inFile + found.pointer
-  const layer: Layer = { kind: 'overlay', file: path, pointer: stands, when, ...effect(touch, found.value) }
-  return [{ layer: { ...layer, ...place(file, stands) }, rest: pointer.slice(found.pointer.length) }]
+  const location = inFile + found.pointer
+  const layer: Layer = { kind: 'overlay', file: path, pointer: location, when, ...effect(touch, found.value) }
+  return [{ layer: { ...layer, ...place(file, location) }, rest: pointer.slice(found.pointer.length) }]
 }
 
 function baseLayer(config: Explainable, pointer: string, source: ExplainSource): FoundLayer[] {
@@ -196,8 +196,8 @@ function place({ text, format }: SourceText, pointer: string): { line: number; c
   const upwards = [pointer, ...path.map((_, index) => path.slice(0, path.length - 1 - index).reduce(child, ''))]
   const places = placesOf(format, text, new Set(upwards))
   const found = upwards.find((one) => places.has(one))
-  const stands = found === undefined ? undefined : places.get(found)
-  return stands && new LineIndex(text).position(stands.value)
+  const location = found === undefined ? undefined : places.get(found)
+  return location && new LineIndex(text).position(location.value)
 }
 
 /** The default of the schema, for a value that no file sets. */
@@ -211,7 +211,10 @@ function defaultLayers(config: Explainable, pointer: string, source: ExplainSour
   return [{ layer: { ...layer, ...place(file, found.pointer) }, rest: '' }]
 }
 
-/** The targets of the references in the strongest layer. One that is gone or in another source has no value and no layer. */
+/**
+ * The targets of the references in the strongest layer. One that is gone or in another source has no value and no
+ * layer.
+ */
 function refsOf(
   config: Explainable,
   strongest: FoundLayer | undefined,

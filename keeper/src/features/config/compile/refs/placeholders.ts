@@ -54,7 +54,8 @@ export function eachTemplate(value: Json, visit: (text: string, pointer: string)
   if (typeof value === 'string') {
     if (value.includes('${')) visit(value, pointer)
   } else if (isArray(value)) {
-    for (const [at, item] of value.entries()) if (mayHave(item)) eachTemplate(item, visit, child(pointer, at))
+    for (const [at, item] of value.entries())
+      if (mayHavePlaceholder(item)) eachTemplate(item, visit, child(pointer, at))
   } else if (isObject(value)) {
     for (const key of Object.keys(value)) eachTemplate(value[key] as Json, visit, child(pointer, key))
   }
@@ -90,8 +91,8 @@ const processProblem = ({ text, pointer }: ProcessRef): string | undefined =>
     : `${text}: a process has /data, /instance and /ports/NAME, e.g. \${ref:process#/ports/http}`
 
 /**
- * Is a schema's complaint about a value certain? The compiler knows neither secrets nor the values of a process. It knows only their
- * type: text, or a number for a port that stands alone.
+ * Is this schema error certain? A secret or a process value is filled in later, so only a type error is certain for it.
+ * Its type is string, or number for a port that is the whole value.
  */
 export function isCertain({ rule, message }: Pick<Remark, 'rule' | 'message'>, value: Json | undefined): boolean {
   const late = typeof value === 'string' ? placeholdersIn(value).find(({ kind }) => kind !== 'ref') : undefined
@@ -100,8 +101,9 @@ export function isCertain({ rule, message }: Pick<Remark, 'rule' | 'message'>, v
   return rule === 'schema/type' && !(isPort && /^expected [^,]*(?:integer|number)/.test(message))
 }
 
-/** Checked before a pointer is made, because a list may have 100,000 words. */
-const mayHave = (value: Json): boolean => (typeof value === 'string' ? value.includes('${') : typeof value === 'object')
+/** May the value contain a placeholder? Checked before building a pointer, because a list may have 100,000 strings. */
+const mayHavePlaceholder = (value: Json): boolean =>
+  typeof value === 'string' ? value.includes('${') : typeof value === 'object'
 
 /** The secrets in the values, each with all its places. */
 export function secretsOf(values: readonly Json[]): SecretUse[] {

@@ -1,4 +1,7 @@
-/** `${ref:process#/ports/http}`: a value that only the host knows. It stays in the config until a file is rendered from it. */
+/**
+ * `${ref:process#/ports/http}`: a value that only the host knows. It stays in the config until a file is rendered from
+ * it.
+ */
 
 import { randomUUID } from 'node:crypto'
 import type { ProcessValues } from '@keeper/agent'
@@ -7,15 +10,15 @@ import { KeeperError } from '../../../../base/errors.js'
 import type { Json } from '../text/json.js'
 import { type ProcessRef, placeholdersIn } from './placeholders.js'
 
-/** Why a process lacks a value, by who runs it. */
+/** Error texts for a process that has no data folder or no such port. */
 export interface Lacks {
   readonly data: string
   port(name: string): string
 }
 
 /**
- * The value of a config with what it asks of its process. `partOf` picks the part that is rendered, because another part may be
- * for a role with other ports. Throws E_INVALID_ARGUMENT for a value that the process lacks.
+ * Parses a config and fills in its `${ref:process#…}` placeholders. `partOf` picks the part to render first, because
+ * another part may name ports of another role. Throws E_INVALID_ARGUMENT for a value that the process lacks.
  */
 export function withProcessValues(
   bytes: Uint8Array,
@@ -23,7 +26,7 @@ export function withProcessValues(
   values: ProcessValues,
   lacks: Lacks,
 ): Json {
-  // The keeper writes the `$` of such a placeholder as an escape where it is the text of a secret.
+  // Inside a secret, the keeper escapes the `$` of a placeholder as \u0024. Mask those, so that they are not filled in.
   const dollar = randomUUID()
   const masked = decodeText(bytes).replace(/\\(?:u0024|.)/g, (escaped) => (escaped.length > 2 ? dollar : escaped))
   const lookUp = ({ text, pointer }: ProcessRef): string | number => {

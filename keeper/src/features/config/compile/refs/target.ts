@@ -14,7 +14,7 @@ export interface RefTarget {
   valueFor(matched: readonly number[]): Json | undefined
 }
 
-interface Outcome {
+interface VariantValue {
   readonly overlays: readonly number[]
   readonly value: Json | undefined
   /** Its canonical text; '' when there is no value. */
@@ -23,7 +23,7 @@ interface Outcome {
 
 type Blobs = ReadonlyMap<string, Uint8Array>
 
-/** By pointer. */
+/** Cache of each config's targets, by pointer. */
 const known = new WeakMap<CompiledConfig, Map<string, RefTarget>>()
 
 /** What a compiled config has at `pointer`. It is looked up once, however many configs reference it. */
@@ -36,7 +36,7 @@ export function refTarget(config: CompiledConfig, blobs: Blobs, pointer: string)
 }
 
 function newTarget(config: CompiledConfig, blobs: Blobs, pointer: string): RefTarget {
-  const outcomes = outcomesOf(config, blobs, pointer)
+  const outcomes = variantValuesOf(config, blobs, pointer)
   const relevant = relevantOverlays(outcomes, config.overlays.length)
   const bySet = new Map(outcomes.map((one) => [one.overlays.filter((i) => relevant.has(i)).join(), one]))
   const listed = [...relevant]
@@ -52,8 +52,8 @@ function newTarget(config: CompiledConfig, blobs: Blobs, pointer: string): RefTa
   }
 }
 
-function outcomesOf(config: CompiledConfig, blobs: Blobs, pointer: string): Outcome[] {
-  const byHash = new Map<string, Omit<Outcome, 'overlays'>>()
+function variantValuesOf(config: CompiledConfig, blobs: Blobs, pointer: string): VariantValue[] {
+  const byHash = new Map<string, Omit<VariantValue, 'overlays'>>()
   return config.variants.map(({ overlays, hash }) => {
     let known = byHash.get(hash)
     if (!known) {
@@ -65,8 +65,8 @@ function outcomesOf(config: CompiledConfig, blobs: Blobs, pointer: string): Outc
   })
 }
 
-/** The smallest set of overlays that still decides the value: drops one overlay after the other, if the rest decides it. */
-function relevantOverlays(outcomes: readonly Outcome[], count: number): ReadonlySet<number> {
+/** Returns a minimal set of overlays that determines the value, by dropping each overlay that is not needed. */
+function relevantOverlays(outcomes: readonly VariantValue[], count: number): ReadonlySet<number> {
   const texts = new Set(outcomes.map(({ text }) => text))
   if (texts.size < 2) return new Set()
   const kept = new Set(Array.from({ length: count }, (_, index) => index))
@@ -77,7 +77,7 @@ function relevantOverlays(outcomes: readonly Outcome[], count: number): Readonly
   return new Set([...kept].sort((a, b) => a - b))
 }
 
-function decides(kept: ReadonlySet<number>, outcomes: readonly Outcome[]): boolean {
+function decides(kept: ReadonlySet<number>, outcomes: readonly VariantValue[]): boolean {
   const known = new Map<string, string>()
   return outcomes.every(({ overlays, text }) => {
     const key = overlays.filter((index) => kept.has(index)).join()

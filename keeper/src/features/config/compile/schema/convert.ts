@@ -10,8 +10,8 @@ export function usesUnits(schema: Json): boolean {
 }
 
 /**
- * Turns quantities (`5m`) into numbers where the schema has a `unit`. Changes `value` in place and returns it. Text that
- * is no quantity stays, and the schema refuses it.
+ * Turns quantities (`5m`) into numbers where the schema has a `unit`. Changes `value` in place and returns it. Text
+ * that is no quantity stays, and the schema refuses it.
  */
 export const applyUnits = (root: Json, schema: Json, value: Json): Json =>
   walkSchema(root, schema, value, (schemas, part) => schemas.reduce(inUnit, part))
@@ -35,8 +35,8 @@ export function withUnitDefaults(root: Json): Json {
 
 /**
  * Gives the values of a format without types the types that the schema asks for: `"8080"` becomes 8080 for an integer,
- * `"on"` true for a boolean, `"a, b"` a list for an array. Text stays where the schema allows text, and where it cannot be
- * converted: then the schema refuses it. Returns a copy.
+ * `"on"` true for a boolean, `"a, b"` a list for an array. Text stays where the schema allows text, and where it cannot
+ * be converted: then the schema refuses it. Returns a copy.
  */
 export const typeText = (root: Json, value: Json): Json => walkSchema(root, root, copy(value), typed)
 
@@ -100,7 +100,10 @@ const readers: Readonly<Record<string, (text: string) => Json | undefined>> = {
   array: list,
 }
 
-/** A JSON array, or items between commas. Undefined for broken JSON, whose brackets and quotes would end up in the items. */
+/**
+ * A JSON array, or items between commas. Undefined for broken JSON, whose brackets and quotes would end up in the
+ * items.
+ */
 function list(text: string): Json | undefined {
   const json = text.startsWith('[')
     ? parseJson(text).value

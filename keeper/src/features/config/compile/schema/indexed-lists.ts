@@ -80,8 +80,8 @@ function valueOfItems(items: Items, depth: number, report: Report): Json {
   }
   const sorted = [...groups].sort(([a], [b]) => a - b)
   const gap = sorted.findIndex(([index], at) => index !== at)
-  const behind = sorted[gap]?.[1][0]
-  if (behind)
-    report(behind, 'error', `has no item ${gap} before it: write the whole list, numbered from 0 without gaps`)
+  const afterGap = sorted[gap]?.[1][0]
+  if (afterGap)
+    report(afterGap, 'error', `has no item ${gap} before it: write the whole list, numbered from 0 without gaps`)
   return sorted.map(([, group]) => valueOfItems(group, depth + 1, report))
 }

@@ -68,7 +68,7 @@ const messages: Readonly<Record<string, MessageWriter>> = {
   maxProperties: limited(' properties'),
   multipleOf: (_, error) => ({ message: `expected a multiple of ${String(error.schema)}${got(error)}` }),
   pattern: ({ pattern }, error) => {
-    // Nobody reads a long pattern.
+    // Prefer the description to a long pattern.
     const about = String(pattern).length > 80 && error.parentSchema?.description
     if (typeof about === 'string' && /^an? /.test(about)) return { message: `expected ${about}${got(error)}` }
     return {

@@ -26,29 +26,32 @@ const draft2020 = /^https?:\/\/json-schema\.org\/draft\/2020-12\/schema#?$/
 /** An Ajv instance keeps some memory for every schema that it compiled, so it is replaced after this many. */
 const schemasPerInstance = 2_000
 
-/** Compiles schemas of draft-07 and 2020-12 (the default). Nothing is ever fetched. Files with the same text share a schema. */
+/**
+ * Compiles schemas of draft-07 and 2020-12 (the default). Nothing is ever fetched. Files with the same text share a
+ * schema.
+ */
 export class SchemaCompiler {
   readonly #known = new Generations<SchemaResult>()
   readonly #instances = new Map<'07' | '2020', { readonly ajv: Ajv; warnings: string[]; used: number }>()
 
-  /** `text`: of the schema file. */
+  /** Compiles the text of a schema file. */
   compile(text: string): SchemaResult {
     return this.#known.get(text, () => this.#read(text))
   }
 
-  /** Forgets the schemas that were not compiled since the turn before last. */
-  turn(): void {
-    this.#known.turn()
+  /** Evicts the cached schemas that were not used since the previous call. */
+  evictUnused(): void {
+    this.#known.evictUnused()
   }
 
   #read(text: string): SchemaResult {
     const parsed = parseJson(text)
     if (parsed.value === undefined) return parsed
     const source = parsed.value
-    if (!isObject(source)) return only('', 'expected a JSON Schema: an object')
+    if (!isObject(source)) return invalidSchema('', 'expected a JSON Schema: an object')
     const dialect = source.$schema ?? 'https://json-schema.org/draft/2020-12/schema'
     const draft = typeof dialect !== 'string' ? undefined : draftOf(dialect)
-    if (!draft) return only('/$schema', 'expected JSON Schema draft-07 or 2020-12')
+    if (!draft) return invalidSchema('/$schema', 'expected JSON Schema draft-07 or 2020-12')
     const remarks = checkStrings(source)
     return remarks.length > 0 ? { remarks } : this.#compile(source, draft)
   }
@@ -72,7 +75,7 @@ export class SchemaCompiler {
         remarks: [...unknown, ...remarks],
       }
     } catch (thrown) {
-      return only(
+      return invalidSchema(
         '',
         thrown instanceof RangeError ? endless : thrown instanceof Error ? thrown.message : String(thrown),
       )
@@ -121,7 +124,10 @@ function decimalOf(value: number): { digits: bigint; exponent: number } {
 
 const anyText = (): boolean => true
 
-/** JSON Schema lets a validator ignore a format that it does not know; Ajv refuses the schema. Returns a warning for each. */
+/**
+ * JSON Schema lets a validator ignore a format that it does not know; Ajv refuses the schema. Returns a warning for
+ * each.
+ */
 function allowUnknownFormats(ajv: Ajv, schema: Json, pointer = ''): Remark[] {
   if (typeof schema !== 'object' || schema === null) return []
   return Object.entries(schema).flatMap(([key, value]): Remark[] => {
@@ -147,7 +153,7 @@ const draftOf = (dialect: string) =>
 
 const endless = 'the schema refers to itself without end'
 
-const only = (pointer: string, message: string): SchemaResult => ({
+const invalidSchema = (pointer: string, message: string): SchemaResult => ({
   remarks: [{ rule: 'schema/invalid', pointer, message }],
 })
 

@@ -1,13 +1,13 @@
-/** Finds the parts of a schema that speak of a value. */
+/** Finds the subschemas that apply to a value. */
 
 import { at, below, isArray, isObject, type Json, type JsonObject, steps } from '../text/json.js'
 
 type Schemas = readonly JsonObject[]
 
-/** Returns the new value for a value that these schemas speak of. `path` is valid during the call only. */
+/** Returns the new value for a value to which `schemas` apply. `path` is valid during the call only. */
 type Convert = (schemas: Schemas, value: Json, path: readonly string[]) => Json
 
-/** Calls `convert` for every value that `schema` speaks of, containers first. Changes `value` in place and returns it. */
+/** Calls `convert` for every value that `schema` covers, containers first. Changes `value` in place and returns it. */
 export function walkSchema(root: Json, schema: Json, value: Json, convert: Convert): Json {
   const path: string[] = []
   const visit = (schemas: Schemas, given: Json): Json => {
@@ -25,7 +25,7 @@ export function walkSchema(root: Json, schema: Json, value: Json, convert: Conve
   return visit(withBranches(root, [schema]), value)
 }
 
-/** The schemas that speak of the part of `value` at `pointer`. */
+/** The schemas that apply to the part of `value` at `pointer`. */
 export function schemasAt(root: Json, value: Json, pointer: string): Schemas {
   let schemas = withBranches(root, [root])
   let container: Json | undefined = value

@@ -5,7 +5,7 @@ import { eachTemplate, placeholdersIn } from '../refs/placeholders.js'
 import type { Remark } from '../text/finding.js'
 import { isArray, isObject, type Json } from '../text/json.js'
 
-/** What the schema of the access file cannot say. */
+/** Checks the rules of the access file that its schema cannot express. */
 export function accessProblems(lines: Json): Remark[] {
   const remarks: Remark[] = []
   // With a reference, a publisher of the other config could grant permissions.

@@ -50,13 +50,13 @@ export const bridgeSchema: object = {
   items: { type: 'object', additionalProperties: false, required: ['format'], properties },
 }
 
-interface Kind {
+interface LineKind {
   readonly needs: readonly string[]
   readonly takes: readonly string[]
   readonly formats: readonly string[]
 }
 
-const kinds: readonly Kind[] = [
+const kinds: readonly LineKind[] = [
   { needs: ['config', 'to'], takes: ['labels', 'readers'], formats: valueFormats },
   { needs: ['role', 'to'], takes: ['address', 'readers', 'payload'], formats: instanceFormats },
   { needs: ['from', 'role'], takes: ['address'], formats: instanceFormats },
@@ -71,7 +71,7 @@ export function isForeignToBridge(source: string, value: Json | undefined): bool
   return ['config|role', 'to|from', 'format'].filter(hasKey).length < 2
 }
 
-/** What the schema cannot say. */
+/** Checks the rules that the schema cannot express. */
 export function bridgeProblems(value: Json): Remark[] {
   if (!isArray(value) || value.length > limits.bridgeLinesMax) return []
   const remarks: Remark[] = []
@@ -82,7 +82,7 @@ export function bridgeProblems(value: Json): Remark[] {
   })
   const earlier = new Map<number, BridgeLine>()
   for (const [index, written] of value.entries()) {
-    if (!isObject(written) || !hasTexts(written)) continue
+    if (!isObject(written) || !isWellTyped(written)) continue
     const line = written as unknown as BridgeLine
     const [at, message] = shapeFault(line) ?? nameFault(line) ?? pathFault(line) ?? collision(line, earlier) ?? []
     if (message) remarks.push({ rule: 'bridge/line', pointer: `/${index}${at}`, message })
@@ -91,8 +91,8 @@ export function bridgeProblems(value: Json): Remark[] {
   return remarks
 }
 
-/** The schema reports the other lines. */
-const hasTexts = (line: Readonly<Record<string, Json>>): boolean =>
+/** Does the line have only known keys, of the right types? The schema reports a line that does not. */
+const isWellTyped = (line: Readonly<Record<string, Json>>): boolean =>
   Object.keys(line).every((key) => Object.hasOwn(properties, key)) &&
   properties.format.enum.some((format) => format === line.format) &&
   ['config', 'role', 'to', 'from'].every((key) => !(key in line) || typeof line[key] === 'string')

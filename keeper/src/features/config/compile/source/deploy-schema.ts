@@ -221,7 +221,7 @@ export const deployProperties = {
   ),
 }
 
-/** What a schema cannot say about the `deploy` of a role file. The value has passed the schema. */
+/** Checks the rules of `deploy` that the schema cannot express. The value has passed the schema. */
 export function deployFaults(name: string, value: Json): SchemaFault[] {
   const deploy = name.startsWith('_keeper/roles/') ? at(value, '/deploy') : undefined
   if (!deploy) return []
@@ -291,7 +291,7 @@ function* loginFaults({ from = '', login }: Partial<Artefact> = {}): Iterable<Sc
       'login',
       `all readers of the role would see this login: store it by keeper secret put, and write ${example}`,
     )
-  // Releases have accepted such a URL, so it is no error.
+  // Only a warning, because earlier releases accepted such a URL.
   if (/^https:\/\/[^/]*@/.test(from))
     yield {
       ...fault('from', `all readers of the role see the login in this URL: write ${example}`),
@@ -299,7 +299,7 @@ function* loginFaults({ from = '', login }: Partial<Artefact> = {}): Iterable<Sc
     }
 }
 
-/** Releases have accepted these texts, so they are no errors. */
+/** Finds placeholders that the agent will not fill in. Only warnings, because earlier releases accepted them. */
 function* placeholderWarnings({ command = [], env = {}, ports = {}, data }: Partial<Program>): Iterable<SchemaFault> {
   for (const [key, words] of Object.entries({ command, env: Object.values(env) }))
     for (const [text, plural, port] of words.join(' ').matchAll(/(?<!\$)\{(?:data|port(s?)\.(\w+))\}/g)) {
@@ -314,7 +314,7 @@ function* placeholderWarnings({ command = [], env = {}, ports = {}, data }: Part
     }
 }
 
-/** Keys about rendered files that no agent could follow, each with its pointer. */
+/** Finds contradictory or incomplete settings for rendered files. Yields the pointer and the message. */
 function* fileFaults({
   render = {},
   signal,

@@ -3,9 +3,9 @@ import { FSWatcher } from 'chokidar'
 import type { FolderFollower } from './read-tree.js'
 
 export interface FolderWatchOptions {
-  /** Something happened to an entry of a folder; `rename` also when it came or went. `path` is below the root. */
+  /** An entry of a folder changed. The event is `rename` also for creation and deletion. `path` is below the root. */
   readonly onEvent: (event: string, path: string) => void
-  /** A folder cannot be followed. */
+  /** A folder cannot be watched. */
   readonly onError: (error: unknown) => void
 }
 
@@ -18,13 +18,15 @@ class FolderEvents extends FSWatcher {
     this.options = { ...this.options, usePolling: false }
   }
 
-  /** Turns off chokidar's listing, which has no option. It stats every entry after each event, even the ignored ones. */
+  /**
+   * Turns off chokidar's listing, which has no option. It stats every entry after each event, even the ignored ones.
+   */
   override _readdirp(): undefined {
     return undefined
   }
 }
 
-interface Followed {
+interface WatchedFolder {
   /** Below the root. Symlinks can give a folder several paths; any of them will do. */
   path: string
   readonly id: string
@@ -37,7 +39,7 @@ interface Followed {
 export class FolderWatch implements FolderFollower {
   readonly #options: FolderWatchOptions
   /** By real path. */
-  readonly #watches = new Map<string, Followed>()
+  readonly #watches = new Map<string, WatchedFolder>()
   #seen = new Set<string>()
 
   constructor(options: FolderWatchOptions) {
@@ -46,7 +48,7 @@ export class FolderWatch implements FolderFollower {
 
   follow(path: string, real: string, id: string): Promise<void> {
     this.#seen.add(real)
-    if (this.#watches.get(real)?.id !== id) this.#end(real)
+    if (this.#watches.get(real)?.id !== id) this.#stop(real)
     const followed = this.#watches.get(real) ?? this.#start(path, real, id)
     followed.path = path
     this.#watches.set(real, followed)
@@ -54,39 +56,39 @@ export class FolderWatch implements FolderFollower {
   }
 
   done(): void {
-    for (const real of this.#watches.keys()) if (!this.#seen.has(real)) this.#end(real)
+    for (const real of this.#watches.keys()) if (!this.#seen.has(real)) this.#stop(real)
     this.#seen = new Set()
   }
 
-  /** Ends following a folder, and those below it, because another one may have its place. False for one that is not followed. */
+  /** Stops watching a folder and its subfolders, which may have been replaced. False if none was watched. */
   drop(path: string): boolean {
     const before = this.#watches.size
-    for (const [real, one] of this.#watches) if (one.path === path || one.path.startsWith(`${path}/`)) this.#end(real)
+    for (const [real, one] of this.#watches) if (one.path === path || one.path.startsWith(`${path}/`)) this.#stop(real)
     return this.#watches.size < before
   }
 
   close(): void {
-    for (const real of this.#watches.keys()) this.#end(real)
+    for (const real of this.#watches.keys()) this.#stop(real)
   }
 
-  #start(path: string, real: string, id: string): Followed {
+  #start(path: string, real: string, id: string): WatchedFolder {
     const watcher = new FolderEvents(real)
     let onReady = (): void => {}
     const ready = new Promise<void>((done) => {
       onReady = done
     })
-    const followed: Followed = { path, id, ready, close: () => void watcher.close().then(onReady) }
+    const followed: WatchedFolder = { path, id, ready, close: () => void watcher.close().then(onReady) }
     watcher.on('ready', onReady)
     watcher.on('raw', (event, name) => this.#options.onEvent(event, [followed.path, name].filter(Boolean).join('/')))
     watcher.on('error', (error) => {
-      this.#end(real)
+      this.#stop(real)
       this.#options.onError(error)
     })
     watcher.add(real)
     return followed
   }
 
-  #end(real: string): void {
+  #stop(real: string): void {
     this.#watches.get(real)?.close()
     this.#watches.delete(real)
   }

@@ -21,12 +21,12 @@ const ageMs = (path: string): Promise<number | undefined> =>
 
 const hash = /^[0-9a-f]{40}(?:[0-9a-f]{24})?$/
 const refName = /^refs\/(?!.*\.\.)[\w./@+-]+$/
-/** Of packed-refs; a repository with more is read no further. */
+/** Larger files are ignored. Only packed-refs can be that large. */
 const fileCharsMax = 16 * 1024 * 1024
 
 /**
- * The commit that is checked out where `dir` lies, 40 or 64 hex digits; empty where there is none. Reads git's own
- * files, in a linked worktree too; runs nothing. Says nothing of edits that are not committed.
+ * Returns the checked-out commit of the repository that contains `dir`, or '' if there is none. Reads git's files,
+ * also in a linked worktree, and runs no command. Ignores uncommitted edits.
  */
 export async function gitCommitOf(dir: string): Promise<string> {
   for (let folder = resolve(dir); ; folder = dirname(folder)) {
@@ -62,7 +62,7 @@ async function commitIn(gitDir: string): Promise<string> {
   return ''
 }
 
-/** Trimmed; empty for what cannot be read, or is no text file of git's. */
+/** Returns the trimmed text, or '' if the file is unreadable or too large. */
 async function textOf(path: string): Promise<string> {
   const text = await readFile(path, 'utf8').catch(() => '')
   return text.length > fileCharsMax ? '' : text.trim()

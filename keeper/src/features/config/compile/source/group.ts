@@ -14,7 +14,7 @@ export interface OverlayFile extends GroupFile {
   readonly when: Readonly<Record<string, string>>
 }
 
-/** All files of one config. More than one base, or none, is an error that `groupProblems` tells. */
+/** All files of one config. `groupProblems` reports a group without exactly one base. */
 export interface ConfigGroup {
   readonly name: string
   readonly bases: GroupFile[]
@@ -33,8 +33,8 @@ export const filesOf = ({ bases, overlays, overlayLists, schemas }: ConfigGroup)
 ]
 
 /**
- * Sorts the files of a tree into configs; what belongs to none is told in `findings`. `isFlat` says of which configs
- * the .properties have keys without levels, `namingOf` what a path stands for.
+ * Groups the files of a tree into configs. Files that belong to no config are reported in `findings`. `isFlat` is true
+ * for configs whose .properties keys are not split at dots. `namingOf` classifies a path.
  */
 export function groupFiles(
   files: readonly SourceFile[],
@@ -82,7 +82,7 @@ export const ignoredNote = (file: string, why: string): Finding => ({
 
 const pathShownMax = 200
 
-/** A path as it may stand in a message: without control characters, not endless. */
+/** Formats a path for a message: escapes control characters and truncates it. */
 export const shownPath = (path: string): string => {
   const printable = path.replace(
     /[\p{Cc}\u2028\u2029]/gu,
@@ -119,7 +119,7 @@ export const foldedName = (name: string): string => name.normalize('NFC').toLowe
 /** The name and the folders that it is in, the outermost first. */
 export const prefixesOf = (name: string): string[] => newPrefixes(name, new Set())
 
-/** Those that are not in `seen`; they are from now on. */
+/** Returns the prefixes of `name` that are not in `seen`, and adds them to it. */
 function newPrefixes(name: string, seen: Set<string>): string[] {
   const fresh: string[] = []
   for (let end = name.length; end > 0; end = name.lastIndexOf('/', end - 1)) {
@@ -131,7 +131,7 @@ function newPrefixes(name: string, seen: Set<string>): string[] {
   return fresh.reverse()
 }
 
-/** What is wrong with the set of files that make a config, before any of them is read. */
+/** Reports a missing base and duplicate files, before any file is parsed. */
 export function groupProblems(group: ConfigGroup): Finding[] {
   const findings: Finding[] = []
   if (group.bases.length === 0) {

@@ -4,7 +4,7 @@ import { ACCESS_CONFIG } from '../../../../model/records/access.js'
 import { type Format, formatOf, formats } from '../formats/parse.js'
 import type { Remark } from '../text/finding.js'
 
-/** What a path says of itself. `name` is the config's: path without extension and overlay label. */
+/** The role of a file, derived from its path. `name` is the config name: the path without extension and label. */
 export type Naming =
   | { readonly kind: 'base'; readonly name: string; readonly format: Format }
   | {
@@ -17,12 +17,12 @@ export type Naming =
   | { readonly kind: 'overlays'; readonly name: string; readonly format: Format }
   | { readonly kind: 'schema'; readonly name: string }
   | { readonly kind: 'settings' }
-  /** Belongs to somebody else: `_keeper/tests/`. */
+  /** A file in `_keeper/tests/`, which the compiler does not read. */
   | { readonly kind: 'other' }
   | { readonly kind: 'ignored'; readonly why: string }
   | { readonly kind: 'refused'; readonly remark: Remark }
 
-const leftovers = /~$|\.sw[a-z]$|^#.*#$|\.(?:bak|orig|rej|tmp|old|dpkg-\w+|rpm\w+)$|^4913$/i
+const editorTempFiles = /~$|\.sw[a-z]$|^#.*#$|\.(?:bak|orig|rej|tmp|old|dpkg-\w+|rpm\w+)$|^4913$/i
 
 /**
  * Why a file or folder is no config, or undefined when it may be one. `segment` is one path segment; the only
@@ -32,10 +32,10 @@ export function whyIgnored(segment: string, isTop: boolean): string | undefined 
   if (segment.startsWith('.')) return 'its name begins with a dot'
   if (segment.startsWith('_') && !(isTop && (segment === '_shared' || segment === keeperFolder)))
     return 'its name begins with an underscore'
-  return leftovers.test(segment) ? 'an editor left it' : undefined
+  return editorTempFiles.test(segment) ? 'an editor left it' : undefined
 }
 
-/** Where everything lives that is not data. */
+/** The folder of Keeper's own files. */
 export const keeperFolder = '_keeper'
 export const settingsPath = `${keeperFolder}/settings.yaml`
 export const bridgePath = `${BRIDGE_CONFIG}.yaml`
@@ -47,7 +47,7 @@ export const likeRoleFiles = /^_keeper\/(?:roles|rules|deployments|roles\.yaml|p
 /** Would a file of this name be a config, so that a directory of this name is a mistake? */
 export const looksLikeConfig = (segment: string): boolean => formatOf(segment) !== undefined
 
-/** Sorts a path of the tree into what it is. */
+/** Classifies a path of the tree. */
 export function nameOf(path: string): Naming {
   const segments = path.split('/')
   for (const [index, segment] of segments.entries()) {

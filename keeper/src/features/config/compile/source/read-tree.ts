@@ -11,40 +11,40 @@ import { ignoredNote, shownPath } from './group.js'
 import { badPath, looksLikeConfig, nameOf, whyIgnored } from './naming.js'
 
 /**
- * Reads a directory as a tree of config files. What is no config is not read, only noted. Symlinks are followed as
- * long as they stay inside the directory (as in Kubernetes' mounts); everything that cannot be read is a problem of
- * the tree, never an exception. Rejects only when `dir` itself is no readable directory.
+ * Reads a directory as a tree of config files. Other files get a note and are not read. Symlinks are followed while
+ * they stay inside the directory, as in Kubernetes mounts. An unreadable file becomes a problem of the tree. Rejects
+ * only when `dir` itself is not a readable directory.
  */
 export const readTree = async (dir: string, onProgress?: (files: number) => void): Promise<SourceTree> =>
   (await new TreeReader(dir, onProgress).read()).tree
 
-/** Of the problem that a directory is read no further. */
+/** The rule of the error for a directory that exceeds the limits and is read only in part. */
 export const tooLargeRule = 'limit/tree'
-const inParts =
+const splitHint =
   'keep several directories, each below a first folder of its own, and apply each as a source (keeper apply DIR --source NAME)'
 
-/** What one reading gave. */
+/** The result of one read of the directory. */
 export interface Reading {
   readonly tree: SourceTree
   /** Identity of the directory: changes when another one takes its place. */
   readonly root: string
-  /** Files whose bytes were read now and not taken from the reading before. */
+  /** How many files were read from disk rather than from the cache. */
   readonly filesRead: number
 }
 
-interface Cached {
+interface CachedFile {
   readonly stamp: string
   readonly file: SourceFile
 }
 
-/** Is told of the folders that are read, each before it is read. */
+/** Is notified of each folder before the folder is read. */
 export interface FolderFollower {
   /**
    * `path` is below the root; `id` changes when another folder takes its place. Resolves when changes are reported. The
    * folder is read only then, so that every change is in the reading or in an event.
    */
   follow(path: string, real: string, id: string): Promise<void>
-  /** All folders of the directory were named since the last call. */
+  /** Called after a full read: `follow` was called for every folder since the previous `done`. */
   done(): void
 }
 
@@ -53,7 +53,7 @@ export class TreeReader {
   readonly #dir: string
   readonly #onProgress: (files: number) => void
   readonly #follower: FolderFollower | undefined
-  #known = new Map<string, Cached>()
+  #known = new Map<string, CachedFile>()
   #last: Reading | undefined
   #hasLinks = false
 
@@ -64,7 +64,7 @@ export class TreeReader {
     this.#follower = follower
   }
 
-  /** Looks at the whole directory. */
+  /** Reads the whole directory. */
   async read(): Promise<Reading> {
     const walk = new TreeWalk(await realpath(this.#dir), this.#known, this.#onProgress, this.#follower)
     await walk.folder('', [walk.root])
@@ -75,7 +75,7 @@ export class TreeReader {
     return this.#last
   }
 
-  /** The whole directory as it is. It does not count as a reading, so it may run beside `read` and `update`. */
+  /** Reads the whole directory but keeps the last result, so it may run concurrently with `read` and `update`. */
   async scan(): Promise<SourceTree> {
     const walk = new TreeWalk(await realpath(this.#dir), this.#known)
     await walk.folder('', [walk.root])
@@ -84,8 +84,8 @@ export class TreeReader {
   }
 
   /**
-   * Looks at `paths` alone, when that is enough: when each is a regular file that was there before and still is, in
-   * a tree without symlinks. Otherwise reads the whole directory.
+   * Reads only `paths`, if each is a known regular file that still exists and the tree has no symlinks. Otherwise reads
+   * the whole directory.
    */
   async update(paths: ReadonlySet<string>): Promise<Reading> {
     if (this.#hasLinks || [...paths].some((path) => !this.#known.has(path))) return this.read()
@@ -113,20 +113,20 @@ const progressEvery = 200
 
 class TreeWalk {
   readonly root: string
-  readonly found = new Map<string, Cached>()
+  readonly found = new Map<string, CachedFile>()
   readonly problems: Diagnostic[] = []
-  readonly #known: ReadonlyMap<string, Cached>
+  readonly #known: ReadonlyMap<string, CachedFile>
   readonly #onProgress: (files: number) => void
   readonly #follower: FolderFollower | undefined
   hasLinks = false
   filesRead = 0
   #entries = 0
   #bytes = 0
-  #full = false
+  #isOverLimit = false
 
   constructor(
     root: string,
-    known: ReadonlyMap<string, Cached>,
+    known: ReadonlyMap<string, CachedFile>,
     onProgress: (files: number) => void = () => {},
     follower?: FolderFollower,
   ) {
@@ -142,7 +142,7 @@ class TreeWalk {
     return { files, problems }
   }
 
-  /** `folders` are the real paths from the root down to this folder: one of them again is a circle. */
+  /** `folders` are the real paths from the root down to this folder. A repeated one means a symlink loop. */
   async folder(path: string, folders: readonly string[], id = ''): Promise<void> {
     await this.#follower?.follow(path, folders.at(-1) ?? this.root, id)
     let names: Buffer[]
@@ -154,13 +154,13 @@ class TreeWalk {
       return
     }
     const entries = names.flatMap((name) => this.#nameOf(path, name)).sort()
-    for (let at = 0; at < entries.length && !this.#full; at += foldersAtOnce)
+    for (let at = 0; at < entries.length && !this.#isOverLimit; at += foldersAtOnce)
       await Promise.all(entries.slice(at, at + foldersAtOnce).map((entry) => this.entry(entry, folders)))
   }
 
   /** One file or folder; `folders` as above. */
   async entry(path: string, folders: readonly string[]): Promise<void> {
-    if (this.#full || this.#isOver(++this.#entries, limits.treeFilesMax, 'files and folders')) return
+    if (this.#isOverLimit || this.#isOver(++this.#entries, limits.treeFilesMax, 'files and folders')) return
     const segments = path.split('/')
     const name = segments.at(-1) ?? ''
     const bad = badPath(path, segments)
@@ -240,23 +240,23 @@ class TreeWalk {
   }
 
   #ignore(path: string, name: string, why: string): void {
-    // Hidden files of git, editors and Kubernetes (..data, ..2024_…) are nobody's mistake.
+    // Hidden files of git, editors and Kubernetes (..data, ..2024_…) are expected, and get no note.
     const isHidden = name.startsWith('..') || (name.startsWith('.') && !looksLikeConfig(name))
-    if (!isHidden) this.#say(ignoredNote(path, why))
+    if (!isHidden) this.#report(ignoredNote(path, why))
   }
 
   #isOver(count: number, most: number, what: string): boolean {
     if (count <= most) return false
-    if (!this.#full) this.#problem('', tooLargeRule, `more than ${most} ${what} in the directory: ${inParts}`)
-    this.#full = true
+    if (!this.#isOverLimit) this.#problem('', tooLargeRule, `more than ${most} ${what} in the directory: ${splitHint}`)
+    this.#isOverLimit = true
     return true
   }
 
   #problem(file: string, rule: string, message: string): void {
-    this.#say({ severity: 'error', rule, file, message })
+    this.#report({ severity: 'error', rule, file, message })
   }
 
-  #say({ severity, rule, file, message }: Finding): void {
+  #report({ severity, rule, file, message }: Finding): void {
     if (this.problems.length >= limits.diagnosticsMax && rule !== tooLargeRule) return
     this.problems.push({ severity, rule, file: shownPath(file), message })
   }
@@ -274,9 +274,9 @@ const reasonOf = (thrown: unknown): string => reasons[codeOf(thrown)] ?? codeOf(
 
 const readTries = 5
 
-type Read = Cached | { readonly problem: string }
+type Read = CachedFile | { readonly problem: string }
 
-/** What changes whenever the content does. */
+/** A fingerprint of the file's metadata, which changes whenever the content does. */
 const stampOf = ({ dev, ino, size, mtimeNs, ctimeNs }: BigIntStats): string =>
   `${dev}:${ino}:${size}:${mtimeNs}:${ctimeNs}`
 

@@ -1,4 +1,4 @@
-/** Role files, `_keeper/roles/<cluster>/<role>.yaml`: how a role's processes take part. */
+/** Role files, `_keeper/roles/<cluster>/<role>.yaml`, which say how a role runs. */
 
 import { encodeText } from '../../../../base/codec.js'
 import { limits } from '../../../../base/limits.js'
@@ -60,15 +60,15 @@ const schemaFile = (path: string, content: object): GroupFile => ({
   file: { path, bytes: encodeText(JSON.stringify(content)) },
   format: 'json',
 })
-const ofRoles = schemaFile(`${rolesFolder}role.schema.json`, roleSchema)
-const ofCluster: ReadonlyMap<string, GroupFile> = new Map([
+const roleSchemaFile = schemaFile(`${rolesFolder}role.schema.json`, roleSchema)
+const schemaFilesByName: ReadonlyMap<string, GroupFile> = new Map([
   [ACCESS_CONFIG, schemaFile(`${ACCESS_CONFIG}.schema.json`, accessSchema)],
   [BRIDGE_CONFIG, schemaFile(`${BRIDGE_CONFIG}.schema.json`, bridgeSchema)],
 ])
 
 /** The schema of a config that comes with the keeper; undefined for the users' own. */
 export const builtInSchema = (name: string): GroupFile | undefined =>
-  name.startsWith(rolesFolder) ? ofRoles : ofCluster.get(name)
+  name.startsWith(rolesFolder) ? roleSchemaFile : schemaFilesByName.get(name)
 
 /** The word, and the word without each of its letters. Two words with one typing error between them share a form. */
 const formsOf = (word: string): string[] => [word, ...[...word].map((_, at) => word.slice(0, at) + word.slice(at + 1))]
@@ -77,7 +77,9 @@ const roleKeys = [...Object.keys(roleSchema.properties), 'command'].map((key) =>
 const isLikeRoleKey = (key: string): boolean =>
   roleKeys.some((known) => key.length <= known.length + 1 && formsOf(key).some((form) => formsOf(known).includes(form)))
 
-/** Is this a user's own file at the path of a role file? It has keys, and none is a role's key or a misspelling of one. */
+/**
+ * Is this a user's own file at the path of a role file? It has keys, and none is a role's key or a misspelling of one.
+ */
 export function isForeignToRoles(name: string, value: Json): boolean {
   if (!name.startsWith(rolesFolder)) return false
   const keys = Object.keys(value ?? {})

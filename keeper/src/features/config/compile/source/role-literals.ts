@@ -1,4 +1,4 @@
-/** Arguments and variables of a role are texts, so `1.10` must not pass through a number. */
+/** Parses role files. Arguments and variables are strings there, so `1.10` must not become the number 1.1. */
 
 import { type OnLiteral, type Parsed, parseJson } from '../formats/json.js'
 import { type Format, isTextFormat, parseConfig } from '../formats/parse.js'
@@ -15,8 +15,8 @@ export const parseFile = (path: string, format: Format, text: string): Parsed =>
   path.startsWith(rolesFolder) ? new RoleParser(format).parse(text) : parseConfig(format, text)
 
 /**
- * Parses in two steps, because aliases and merge keys move a value. First each literal becomes its index in a table. Then
- * its final pointer decides between its text and its value.
+ * Parses in two steps, because aliases and merge keys move a value. First each literal becomes its index in a table.
+ * Then its final pointer decides between its text and its value.
  */
 class RoleParser {
   readonly #format: Format

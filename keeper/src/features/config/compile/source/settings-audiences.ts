@@ -12,7 +12,7 @@ export interface DeclaredAudience {
 export const fits = (pattern: string, name: string): boolean =>
   pattern.endsWith('/*') ? name.startsWith(pattern.slice(0, -1)) : pattern === name
 
-/** The audiences of the settings: by a config's name if they have it, by its folders otherwise. */
+/** The audiences that the settings declare. An exact config name takes precedence over a folder pattern. */
 export class DeclaredAudiences {
   readonly all: readonly DeclaredAudience[]
   readonly #byName: ReadonlyMap<string, DeclaredAudience>

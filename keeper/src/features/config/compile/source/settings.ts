@@ -21,7 +21,7 @@ export interface Settings {
   /** Configs whose .properties have keys without levels: names, or `folder/*`. */
   readonly flatProperties: readonly string[]
   audienceOf(name: string): Selector
-  /** What is to be told of the settings once the names of all configs are known. */
+  /** Checks the settings against the names of all configs. */
   problemsWith(names: readonly string[]): Diagnostic[]
   /** Canonical value, for the config `_keeper/settings`; absent without a file. */
   readonly value?: Json
@@ -36,7 +36,7 @@ export const defaultSettings: Settings = {
   problemsWith: () => [],
 }
 
-/** Reads `_keeper/settings.yaml`; with errors, what they leave of it. */
+/** Reads `_keeper/settings.yaml`. If it has errors, returns the default settings. */
 export function readSettings(file: SourceFile): { settings: Settings; diagnostics: Diagnostic[] } {
   const decoded = decodeSource(file.bytes)
   const parsed = 'text' in decoded ? parseConfig('yaml', decoded.text) : { remarks: [decoded.remark] }
@@ -57,7 +57,7 @@ const checks: Readonly<Record<string, Check>> = {
   environments: (value, pointer) => checkNames(value, pointer, /^[^=,/\s]+$/, 'environment'),
   flatProperties: (value, pointer) => checkNames(value, pointer, patternPattern, 'config'),
   audiences: (value, pointer) => {
-    if (!isObject(value)) return [wrong(pointer, `expected CONFIG: {label: value}, got ${shown(value)}`)]
+    if (!isObject(value)) return [settingsError(pointer, `expected CONFIG: {label: value}, got ${shown(value)}`)]
     return Object.entries(value).flatMap(([name, audience]) => checkAudience(name, audience, child(pointer, name)))
   },
 }
@@ -66,33 +66,35 @@ const checks: Readonly<Record<string, Check>> = {
 const patternPattern = /^[^\s*/]+(?:\/[^\s*/]+)*(?:\/\*)?$/
 
 function check(value: Json): Remark[] {
-  if (!isObject(value)) return [wrong('', `expected ${Object.keys(checks).join(', ')}, got ${shown(value)}`)]
+  if (!isObject(value)) return [settingsError('', `expected ${Object.keys(checks).join(', ')}, got ${shown(value)}`)]
   return Object.entries(value).flatMap(([key, part]): Remark[] => {
     const pointer = child('', key)
     if (Object.hasOwn(checks, key)) return checks[key]?.(part, pointer) ?? []
-    return [{ ...wrong(pointer, `unknown setting; there are ${Object.keys(checks).join(', ')}`), spot: 'key' }]
+    return [{ ...settingsError(pointer, `unknown setting; there are ${Object.keys(checks).join(', ')}`), spot: 'key' }]
   })
 }
 
 function checkNames(value: Json, pointer: string, pattern: RegExp, what: string): Remark[] {
-  if (!isArray(value)) return [wrong(pointer, `expected a list, got ${shown(value)}`)]
+  if (!isArray(value)) return [settingsError(pointer, `expected a list, got ${shown(value)}`)]
   return value.flatMap((name, index) => {
     const here = child(pointer, index)
     if (typeof name !== 'string' || !pattern.test(name))
-      return [wrong(here, `expected the name of a ${what}, got ${shown(name)}`)]
-    return value.indexOf(name) < index ? [wrong(here, `${name} stands here twice`)] : []
+      return [settingsError(here, `expected the name of a ${what}, got ${shown(name)}`)]
+    return value.indexOf(name) < index ? [settingsError(here, `${name} stands here twice`)] : []
   })
 }
 
 function checkAudience(name: string, audience: Json, pointer: string): Remark[] {
   if (!patternPattern.test(name))
-    return [{ ...wrong(pointer, `expected a config's name, or FOLDER/* for all below: ${shown(name)}`), spot: 'key' }]
+    return [
+      { ...settingsError(pointer, `expected a config's name, or FOLDER/* for all below: ${shown(name)}`), spot: 'key' },
+    ]
   if (audience !== 'nobody' && fits(name, ACCESS_CONFIG))
-    return [{ ...wrong(pointer, `no process may get ${ACCESS_CONFIG}`), spot: 'key' }]
+    return [{ ...settingsError(pointer, `no process may get ${ACCESS_CONFIG}`), spot: 'key' }]
   if (audience === 'nobody' || audience === 'everyone') return []
   if (!isObject(audience) || Object.keys(audience).length === 0)
     return [
-      wrong(
+      settingsError(
         pointer,
         `expected labels, e.g. {cluster: push, role: [room, gate]}, nobody or everyone, got ${shown(audience)}`,
       ),
@@ -100,7 +102,7 @@ function checkAudience(name: string, audience: Json, pointer: string): Remark[] 
   return Object.entries(audience).flatMap(([label, value]) => checkLabel(label, value, child(pointer, label)))
 }
 
-const wrong = (pointer: string, message: string): Remark => ({ rule: 'settings/invalid', pointer, message })
+const settingsError = (pointer: string, message: string): Remark => ({ rule: 'settings/invalid', pointer, message })
 
 function settingsOf(value: Json, place: (remarks: readonly Remark[]) => Diagnostic[]): Settings {
   const list = (key: string) => (at(value, child('', key)) ?? []) as readonly string[]
@@ -112,12 +114,14 @@ function settingsOf(value: Json, place: (remarks: readonly Remark[]) => Diagnost
     environments: list('environments'),
     flatProperties: list('flatProperties'),
     audienceOf: (name) => declared.of(name)?.selector ?? audienceOf(name),
-    problemsWith: remembered((names) => place([...overlaps(declared, names), ...idle(value, declared, names)])),
+    problemsWith: memoizeLast((names) =>
+      place([...overlaps(declared, names), ...unusedPatterns(value, declared, names)]),
+    ),
   }
 }
 
-/** The last answer, for the same names as last time. */
-function remembered<T>(answer: (names: readonly string[]) => T): (names: readonly string[]) => T {
+/** Caches the last result, by the identity of `names`. */
+function memoizeLast<T>(answer: (names: readonly string[]) => T): (names: readonly string[]) => T {
   let last: { readonly names: readonly string[]; readonly is: T } | undefined
   return (names) => {
     if (last?.names !== names) last = { names, is: answer(names) }
@@ -138,8 +142,8 @@ function overlaps(declared: DeclaredAudiences, names: readonly string[]): Remark
   return [...found.values()]
 }
 
-/** A name that is no config's is misspelled, or belongs to another source. */
-function idle(value: Json, { all }: DeclaredAudiences, names: readonly string[]): Remark[] {
+/** Warns of patterns that match no config: they are misspelled, or belong to another source. */
+function unusedPatterns(value: Json, { all }: DeclaredAudiences, names: readonly string[]): Remark[] {
   const flat = (at(value, '/flatProperties') ?? []) as readonly string[]
   const patterns = [
     ...all.map(({ pattern }) => ({ pattern, pointer: child('/audiences', pattern), spot: 'key' as const })),

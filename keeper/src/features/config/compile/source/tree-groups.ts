@@ -10,48 +10,48 @@ import { fits } from './settings-audiences.js'
 export interface Grouped {
   /** By name. A group stays the same object as long as its files do. */
   readonly groups: readonly ConfigGroup[]
-  /** The groups' names: the same array as long as they do. */
+  /** The groups' names. The array stays the same object while no name changes. */
   readonly names: readonly string[]
   readonly findings: readonly Finding[]
 }
 
 type IsFlat = (name: string) => boolean
 
-/** What came, changed and went of the files of some configs; undefined: gone. */
+/** Config name → path → the new or changed file, or undefined for a deleted one. */
 type Changes = ReadonlyMap<string, ReadonlyMap<string, SourceFile | undefined>>
 
 /**
- * Sorts tree after tree into configs. Only the groups of files that changed, came or went are made anew, as long as they
- * are few: looking at tens of thousands of paths takes longer than compiling one config.
+ * Groups the files of successive trees into configs. If few files changed, only their groups are rebuilt, because
+ * classifying tens of thousands of paths takes longer than compiling one config.
  */
 export class TreeGroups {
   #files: readonly SourceFile[] = []
   #flat: string | undefined
   #grouped: Grouped = { groups: [], names: [], findings: [] }
   #indices = new Map<string, number>()
-  /** Folded name or folder → as it is written. Of those that went, too: a doubt is cleared by sorting anew. */
-  #written = new Map<string, string>()
+  /** Case-folded name or folder → its spelling. Deleted names stay, so a false collision only costs a full regroup. */
+  #spellings = new Map<string, string>()
   readonly #namings = new Generations<Naming>()
 
-  /** `flat`: as of Settings.flatProperties. */
+  /** `flat` is `Settings.flatProperties`. */
   update(files: readonly SourceFile[], flat: readonly string[]): Grouped {
     const isFlat = (name: string) => flat.some((pattern) => fits(pattern, name))
     const changes = this.#flat === flat.join('\n') ? changesOf(this.#files, files) : undefined
-    this.#grouped = (changes && this.#changed(changes, isFlat)) ?? this.#anew(files, isFlat)
+    this.#grouped = (changes && this.#regroupChanged(changes, isFlat)) ?? this.#regroupAll(files, isFlat)
     this.#files = files
     this.#flat = flat.join('\n')
     return this.#grouped
   }
 
-  #anew(files: readonly SourceFile[], isFlat: IsFlat): Grouped {
+  #regroupAll(files: readonly SourceFile[], isFlat: IsFlat): Grouped {
     const { groups: sorted, findings } = groupFiles(files, isFlat, (path) => {
       return this.#namings.get(path, () => nameOf(path))
     })
-    this.#namings.turn()
+    this.#namings.evictUnused()
     const groups = sorted.map((group) => this.#known(group) ?? group)
     const names = groups.map(({ name }) => name)
     this.#indices = new Map(names.map((name, index) => [name, index]))
-    this.#written = new Map(names.flatMap(prefixesOf).map((prefix) => [foldedName(prefix), prefix]))
+    this.#spellings = new Map(names.flatMap(prefixesOf).map((prefix) => [foldedName(prefix), prefix]))
     return { groups, findings, names }
   }
 
@@ -61,43 +61,49 @@ export class TreeGroups {
     return known && isSame(filesOf(known), filesOf(group)) ? known : undefined
   }
 
-  /** Undefined where two names may differ only by case, or did before. */
-  #changed(changes: Changes, isFlat: IsFlat): Grouped | undefined {
+  /** Rebuilds the changed groups. Undefined if a case collision is possible, which needs a full regroup. */
+  #regroupChanged(changes: Changes, isFlat: IsFlat): Grouped | undefined {
     if (this.#grouped.findings.some(({ rule }) => rule === caseRule)) return undefined
     const groups = [...this.#grouped.groups]
-    const come: ConfigGroup[] = []
-    const gone = new Set<string>()
+    const added: ConfigGroup[] = []
+    const removed = new Set<string>()
     for (const [name, files] of changes) {
       const index = this.#indices.get(name)
       const group = groupOf(index === undefined ? undefined : groups[index], files, isFlat)
       if (group && index !== undefined) groups[index] = group
-      else if (group) come.push(group)
-      else if (index !== undefined) gone.add(name)
+      else if (group) added.push(group)
+      else if (index !== undefined) removed.add(name)
     }
-    if (come.length + gone.size === 0) return { ...this.#grouped, groups }
-    return this.#isClear(come) ? this.#renamed(groups, come, gone) : undefined
+    if (added.length + removed.size === 0) return { ...this.#grouped, groups }
+    return this.#hasNoCaseCollision(added) ? this.#withAddedAndRemoved(groups, added, removed) : undefined
   }
 
-  #renamed(groups: readonly ConfigGroup[], come: readonly ConfigGroup[], gone: ReadonlySet<string>): Grouped {
-    const all = [...groups.filter(({ name }) => !gone.has(name)), ...come].sort((a, b) => compareText(a.name, b.name))
+  #withAddedAndRemoved(
+    groups: readonly ConfigGroup[],
+    added: readonly ConfigGroup[],
+    removed: ReadonlySet<string>,
+  ): Grouped {
+    const all = [...groups.filter(({ name }) => !removed.has(name)), ...added].sort((a, b) =>
+      compareText(a.name, b.name),
+    )
     const names = all.map(({ name }) => name)
     this.#indices = new Map(names.map((name, index) => [name, index]))
     return { ...this.#grouped, groups: all, names }
   }
 
-  /** Is every new name, and every folder of it, written as it was before, or new however it is written? */
-  #isClear(come: readonly ConfigGroup[]): boolean {
-    return come
+  /** True if no added name or folder differs from a known one only by case. Records the new spellings. */
+  #hasNoCaseCollision(added: readonly ConfigGroup[]): boolean {
+    return added
       .flatMap(({ name }) => prefixesOf(name))
       .every((prefix) => {
-        const written = this.#written.get(foldedName(prefix)) ?? prefix
-        this.#written.set(foldedName(prefix), written)
+        const written = this.#spellings.get(foldedName(prefix)) ?? prefix
+        this.#spellings.set(foldedName(prefix), written)
         return written === prefix
       })
   }
 }
 
-/** By config; undefined where some belong to none, or when they are too many to look at one by one. */
+/** Lists the changed files by config. Undefined if there are too many, or if one belongs to no config. */
 function changesOf(before: readonly SourceFile[], after: readonly SourceFile[]): Changes | undefined {
   const changes = new Map<string, Map<string, SourceFile | undefined>>()
   const known = new Map(before.map((file) => [file.path, file.bytes]))
@@ -117,7 +123,7 @@ function changesOf(before: readonly SourceFile[], after: readonly SourceFile[]):
   return changes
 }
 
-/** A group with its changes; undefined when nothing is left of it. */
+/** Applies the changes to a group. Undefined if no file remains. */
 function groupOf(
   group: ConfigGroup | undefined,
   changes: ReadonlyMap<string, SourceFile | undefined>,

@@ -10,8 +10,8 @@ interface Suspect {
 }
 
 /**
- * Holds back trees whose files look half written. Most formats are right at any length, and Node does not tell when a
- * writer closes a file.
+ * Delays trees whose files look half written. In most formats a truncated file still parses, and Node does not report
+ * when a writer closes a file.
  */
 export class UnfinishedFiles {
   /** Files that were renamed into place and not written since. They are whole. */
@@ -33,7 +33,7 @@ export class UnfinishedFiles {
     let until: number = now
     for (const [path, before, after] of differences(last, tree)) {
       if (after?.length && this.#renamed.has(path)) continue
-      const suspect = suspectOf(known.get(path), after?.length ?? -1, doubtMs(path, before, after), now)
+      const suspect = suspectOf(known.get(path), after?.length ?? -1, settleDelayMs(path, before, after), now)
       if (!suspect) continue
       this.#suspects.set(path, suspect)
       until = Math.max(until, suspect.until)
@@ -47,7 +47,7 @@ export class UnfinishedFiles {
   }
 }
 
-/** A suspect that grew has a slow writer, so it waits anew, however it looks. */
+/** A suspect that grew has a slow writer, so its delay restarts whatever its content. */
 function suspectOf(known: Suspect | undefined, size: number, waitMs: number, now: number): Suspect | undefined {
   if (!known) return waitMs > 0 ? { size, until: now + waitMs } : undefined
   return size > known.size ? { size, until: now + Math.max(waitMs, limits.settleShortMs) } : known
@@ -55,7 +55,7 @@ function suspectOf(known: Suspect | undefined, size: number, waitMs: number, now
 
 type Content = Uint8Array | undefined
 
-/** The files that came, changed or went. */
+/** Yields the added, changed and deleted files. */
 export function* differences(
   last: SourceTree,
   tree: SourceTree,
@@ -73,16 +73,19 @@ const lineFeed = 10
 /** Programs and file systems write in multiples of this. */
 const blockBytes = 4_096
 
-/** How long a file that changed so must stay as it is. */
-function doubtMs(path: string, before: Content, after: Content): number {
+/** How long the file must stay unchanged before it counts as complete. 0 if it does not look truncated. */
+function settleDelayMs(path: string, before: Content, after: Content): number {
   if (!after?.length) return limits.settleCutMs
   // Half of a JSON file is an error.
   if (/\.jsonc?$/i.test(path)) return 0
-  const isOpen = after.at(-1) !== lineFeed
-  if (after.length % blockBytes === 0 || (isOpen && (!before || before.at(-1) === lineFeed))) return limits.settleCutMs
+  const lacksFinalNewline = after.at(-1) !== lineFeed
+  if (after.length % blockBytes === 0 || (lacksFinalNewline && (!before || before.at(-1) === lineFeed)))
+    return limits.settleCutMs
   if (!before) return limits.settleShortMs
   if (Buffer.compare(after, before.subarray(0, after.length)) === 0) return limits.settleCutMs
-  return linesOf(after) < linesOf(before) || (isOpen && after.length < before.length) ? limits.settleShortMs : 0
+  return linesOf(after) < linesOf(before) || (lacksFinalNewline && after.length < before.length)
+    ? limits.settleShortMs
+    : 0
 }
 
 function linesOf(bytes: Uint8Array): number {

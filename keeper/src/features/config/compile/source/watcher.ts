@@ -13,18 +13,18 @@ import { differences, UnfinishedFiles } from './unfinished.js'
 export interface WatchOptions {
   /** The first tree, and then every tree that differs from the one before. */
   readonly onTree: (tree: SourceTree) => void
-  /** The directory vanished, or cannot be watched: said once until it is well again. The last tree stays. */
+  /** The directory vanished or cannot be watched. Called once until it recovers. The last tree stays valid. */
   readonly onProblem: (error: KeeperError) => void
   /** The directory that had vanished is back; a tree follows if it differs. */
   readonly onBack?: () => void
   readonly clock?: Clock
   /** Quiet time after the last event when one path changed; default limits.settleOneMs. */
   readonly settleOneMs?: number
-  /** The same when several did; default limits.settleManyMs. */
+  /** Quiet time when several paths changed; default limits.settleManyMs. */
   readonly settleManyMs?: number
-  /** How often to look whether the directory itself was taken away or replaced. */
+  /** How often to check whether the directory itself was removed or replaced. */
   readonly rootCheckMs?: number
-  /** How often to look at every file without having heard anything, for file systems that tell nothing. */
+  /** How often to scan all files, for file systems that send no events. */
   readonly rescanMs?: number
   /** Scans the directory with this pause between two scans, and uses no events. */
   readonly pollMs?: number | undefined
@@ -40,31 +40,31 @@ export interface TreeWatch {
 }
 
 /**
- * Watches a directory of config files and gives whole trees, each once things have settled: an editor's rename, a
- * checkout of many files, a swapped Kubernetes mount are one tree each. When the directory vanishes the last tree
- * stays, and watching goes on when it returns.
+ * Watches a directory of config files and emits whole trees, debounced. An editor's rename, a checkout of many files
+ * and a swapped Kubernetes mount each give one tree. When the directory vanishes the last tree stays, and watching
+ * resumes when it returns.
  */
 export const watchTree = (dir: string, options: WatchOptions): TreeWatch => new TreeWatcher(dir, options)
 
-/** No run of events puts a tree off longer than this. */
+/** The longest that events can delay a tree. */
 const settleLongestMs = 10_000
-/** Files that change again and again put a tree off for so long. */
+/** The longest that repeated changes of the same files can delay a tree. */
 const settleRepeatedMs = 1_000
-/** A copy touches new paths all the time: each puts the tree off for so much longer. */
+/** Each new path extends that delay by this much, because a copy keeps touching new paths. */
 const settlePathMs = 50
 /** Git holds its lock for a checkout, but also while somebody writes a commit's message. */
 const gitWaitLongestMs = 2_000
 const rootCheckMsDefault = 500
-/** A rescan may take this share of the time between two. */
-const rescanShare = 20
+/** The pause between two rescans is at least this many times the duration of a scan. */
+const rescanPauseFactor = 20
 
-/** Events that belong together. */
+/** A batch of events that is being debounced. */
 interface Changes {
-  /** Where something happened; '' stands for the whole tree. */
+  /** The changed paths; '' means the whole tree. */
   readonly paths: Set<string>
   readonly since: MonotonicMs
-  /** When the newest of the paths joined the others. */
-  joinedAt: MonotonicMs
+  /** When the newest path was added. */
+  lastPathAt: MonotonicMs
 }
 
 class TreeWatcher implements TreeWatch {
@@ -76,8 +76,8 @@ class TreeWatcher implements TreeWatch {
   readonly #unfinished = new UnfinishedFiles()
   /** Identity of the directory that is followed. */
   #watched = ''
-  #isToldUnwatched = false
-  /** What happened since the last reading. */
+  #hasReportedWatchError = false
+  /** The events since the last read. */
   #changes: Changes | undefined
   /** Resolve the calls of `flush`. */
   #flushes: (() => void)[] = []
@@ -89,7 +89,7 @@ class TreeWatcher implements TreeWatch {
   #last: Reading | undefined
   #problem: string | undefined
   #isClosed = false
-  /** Everything that looks at the directory, one after the other. */
+  /** The queue that serializes reads of the directory. */
   #work: Promise<void>
 
   constructor(dir: string, options: WatchOptions) {
@@ -98,20 +98,20 @@ class TreeWatcher implements TreeWatch {
     this.#clock = options.clock ?? systemClock
     this.#folders = new FolderWatch({
       onEvent: (event, path) => this.#onEvent(event, path),
-      onError: (error) => this.#onUnwatched(error),
+      onError: (error) => this.#onWatchError(error),
     })
     this.#reader = new TreeReader(dir, undefined, options.pollMs ? undefined : this.#folders)
     this.#work = Promise.resolve()
     void this.flush()
-    this.#planCheck()
-    this.#planScan(0)
+    this.#scheduleCheck()
+    this.#scheduleScan(0)
   }
 
   flush(): Promise<void> {
     if (this.#isClosed) return Promise.resolve()
     const isQuiet = this.#changes === undefined
     this.#touch('')
-    if (isQuiet) void this.#enqueue(() => this.#look())
+    if (isQuiet) void this.#enqueue(() => this.#readAndEmit())
     return new Promise((resolve) => this.#flushes.push(resolve))
   }
 
@@ -131,19 +131,19 @@ class TreeWatcher implements TreeWatch {
       try {
         await step()
       } catch (thrown) {
-        this.#tell(asKeeperError(thrown))
+        this.#reportProblem(asKeeperError(thrown))
       }
     }
     this.#work = this.#work.then(run)
     return this.#work
   }
 
-  /** Remembers that something happened at `path` and waits for quiet anew. */
+  /** Records a change at `path` and restarts the debounce timer. */
   #touch(path: string): void {
     if (this.#isClosed) return
     const now = this.#clock.monotonic()
-    this.#changes ??= { paths: new Set(), since: now, joinedAt: now }
-    if (!this.#changes.paths.has(path)) this.#changes.joinedAt = now
+    this.#changes ??= { paths: new Set(), since: now, lastPathAt: now }
+    if (!this.#changes.paths.has(path)) this.#changes.lastPathAt = now
     this.#changes.paths.add(path)
     this.#settle(this.#changes)
   }
@@ -159,9 +159,9 @@ class TreeWatcher implements TreeWatch {
     this.#cancelSettle = this.#clock.setTimer(delayMs, () => void this.#enqueue(() => this.#settled()))
   }
 
-  /** How much longer `changes` may put the tree off. */
-  #leftMs({ paths, since, joinedAt }: Changes): number {
-    const joiningMs = Math.min(joinedAt - since, paths.size * settlePathMs)
+  /** How much longer `changes` may delay the tree. */
+  #leftMs({ paths, since, lastPathAt }: Changes): number {
+    const joiningMs = Math.min(lastPathAt - since, paths.size * settlePathMs)
     return since + Math.min(settleLongestMs, settleRepeatedMs + joiningMs) - this.#clock.monotonic()
   }
 
@@ -172,18 +172,18 @@ class TreeWatcher implements TreeWatch {
       changes.paths.add('')
       return this.#settleIn(limits.settleManyMs)
     }
-    await this.#look()
+    await this.#readAndEmit()
   }
 
-  /** Reads what changed and gives the tree, unless more is happening already or a file looks half written. */
-  async #look(): Promise<void> {
+  /** Reads the changed files and emits the tree, unless new events have arrived or a file looks half written. */
+  async #readAndEmit(): Promise<void> {
     const [changes, flushes] = [this.#changes, this.#flushes]
     this.#changes = undefined
     this.#flushes = []
     this.#cancelSettle()
     const reading = await this.#read(changes?.paths ?? new Set())
     if (reading && !this.#isClosed) {
-      const all = changes && this.#changes && joined(changes, this.#changes)
+      const all = changes && this.#changes && mergeChanges(changes, this.#changes)
       if (all && this.#leftMs(all) > 0) {
         this.#changes = all
         this.#flushes.push(...flushes)
@@ -192,11 +192,11 @@ class TreeWatcher implements TreeWatch {
       const now = this.#clock.monotonic()
       const waitMs = this.#last ? this.#unfinished.waitMs(this.#last.tree, reading.tree, now) : 0
       if (waitMs > 0) {
-        this.#changes = { paths: (all ?? changes)?.paths ?? new Set(['']), since: now, joinedAt: now }
+        this.#changes = { paths: (all ?? changes)?.paths ?? new Set(['']), since: now, lastPathAt: now }
         this.#flushes.push(...flushes)
         return this.#settleIn(waitMs)
       }
-      this.#give(reading)
+      this.#emit(reading)
     }
     for (const resolve of flushes) resolve()
   }
@@ -212,12 +212,12 @@ class TreeWatcher implements TreeWatch {
     } catch (thrown) {
       this.#folders.close()
       this.#watched = ''
-      this.#tell(this.#lossOf(thrown))
+      this.#reportProblem(this.#readErrorOf(thrown))
       return undefined
     }
   }
 
-  /** Follows the directory that stands under the name now; another one may have taken its place. */
+  /** Drops all folder watches if the directory was replaced. */
   async #watchRoot(): Promise<void> {
     const root = await identityOf(this.#dir)
     if (root === this.#watched) return
@@ -232,26 +232,26 @@ class TreeWatcher implements TreeWatch {
     else if (nameOf(path).kind !== 'ignored') {
       this.#unfinished.note(event, path)
       this.#touch(path)
-    } else if (event === 'rename') void this.#onOther(path, name)
+    } else if (event === 'rename') void this.#onIgnoredEntry(path, name)
   }
 
-  /** A folder that came or went changes the tree; a temporary file does not. */
-  async #onOther(path: string, name: string): Promise<void> {
+  /** A created or deleted folder changes the tree; a temporary file does not. */
+  async #onIgnoredEntry(path: string, name: string): Promise<void> {
     if (this.#folders.drop(path)) return this.#touch('')
     const stats = await lstat(join(this.#dir, path)).catch(() => undefined)
     if (stats && !stats.isFile() && name !== '') this.#touch('')
   }
 
-  #onUnwatched(thrown: unknown): void {
-    if (this.#isToldUnwatched || this.#isClosed) return
-    this.#isToldUnwatched = true
+  #onWatchError(thrown: unknown): void {
+    if (this.#hasReportedWatchError || this.#isClosed) return
+    this.#hasReportedWatchError = true
     const reason = asKeeperError(thrown).message
     const message = `cannot watch ${this.#dir} (${reason}): changes arrive late; start the keeper with --config-poll 1s`
     this.#options.onProblem(new KeeperError('E_UNAVAILABLE', message, {}, { cause: thrown }))
   }
 
-  #give(reading: Reading): void {
-    // A directory that comes, or comes back, is empty first.
+  #emit(reading: Reading): void {
+    // A directory that was just created is empty at first.
     if (this.#problem !== undefined && reading.tree.files.length === 0 && this.#last?.tree.files.length !== 0) return
     if (this.#problem !== undefined) this.#options.onBack?.()
     this.#problem = undefined
@@ -260,13 +260,13 @@ class TreeWatcher implements TreeWatch {
     if (!isSame) this.#options.onTree(reading.tree)
   }
 
-  #tell(error: KeeperError): void {
+  #reportProblem(error: KeeperError): void {
     if (this.#problem === error.message || this.#isClosed) return
     this.#problem = error.message
     this.#options.onProblem(error)
   }
 
-  #lossOf(thrown: unknown): KeeperError {
+  #readErrorOf(thrown: unknown): KeeperError {
     const code = (thrown as NodeJS.ErrnoException).code
     const kept = this.#last ? ': keeping the last configs until it is back' : ': waiting for it'
     return code === 'ENOENT' || code === 'ENOTDIR'
@@ -279,24 +279,24 @@ class TreeWatcher implements TreeWatch {
         )
   }
 
-  #planCheck(): void {
+  #scheduleCheck(): void {
     const delayMs = this.#options.rootCheckMs ?? rootCheckMsDefault
     this.#cancelCheck = this.#clock.setTimer(delayMs, () => {
       void this.#enqueue(() => this.#check()).then(() => {
-        if (!this.#isClosed) this.#planCheck()
+        if (!this.#isClosed) this.#scheduleCheck()
       })
     })
   }
 
-  /** Notices that the directory itself went, came back or was replaced. */
+  /** Detects that the directory itself was removed, restored or replaced. */
   async #check(): Promise<void> {
     const root = await identityOf(this.#dir).catch(() => '')
     if ((root !== this.#watched || this.#problem !== undefined) && !this.#changes) this.#touch('')
   }
 
-  #planScan(lastScanMs: number): void {
+  #scheduleScan(lastScanMs: number): void {
     const { pollMs, rescanMs = limits.rescanMs } = this.#options
-    const delayMs = pollMs ?? Math.max(rescanMs, lastScanMs * rescanShare)
+    const delayMs = pollMs ?? Math.max(rescanMs, lastScanMs * rescanPauseFactor)
     if (!this.#isClosed) this.#cancelScan = this.#clock.setTimer(delayMs, () => void this.#scan())
   }
 
@@ -308,10 +308,10 @@ class TreeWatcher implements TreeWatch {
       if (tree) this.#touchDifferences(tree)
       else this.#touch('')
     }
-    this.#planScan(this.#clock.monotonic() - begun)
+    this.#scheduleScan(this.#clock.monotonic() - begun)
   }
 
-  /** Stands in for events: a tree that differs from the one before has not settled. */
+  /** Records the differences from the last seen tree as if events had reported them. */
   #touchDifferences(tree: SourceTree): void {
     if (this.#seen && sameTree(this.#seen, tree)) return
     this.#touch('')
@@ -320,13 +320,13 @@ class TreeWatcher implements TreeWatch {
   }
 }
 
-const joined = (earlier: Changes, later: Changes): Changes => {
+const mergeChanges = (earlier: Changes, later: Changes): Changes => {
   const paths = new Set([...earlier.paths, ...later.paths])
-  const joinedAt = paths.size > earlier.paths.size ? later.joinedAt : earlier.joinedAt
-  return { paths, since: earlier.since, joinedAt }
+  const lastPathAt = paths.size > earlier.paths.size ? later.lastPathAt : earlier.lastPathAt
+  return { paths, since: earlier.since, lastPathAt }
 }
 
-/** Folders and files that are no configs need no watching, but for Kubernetes' own (`..data`). */
+/** Ignores folders and files that are not configs, except those of Kubernetes mounts (`..data`). */
 const isUnwatched = (path: string): boolean =>
   path !== '' &&
   path.split('/').some((part, index) => !part.startsWith('..') && whyIgnored(part, index === 0) !== undefined)

@@ -7,7 +7,7 @@ import { formatDiagnostic, tree } from './tree.js'
 
 type Files = Readonly<Record<string, string | Uint8Array>>
 
-/** Compiles files that have to be right. */
+/** Compiles files, and throws if they have errors. */
 export function compiled(files: Files, options: CompileOptions = {}): CompileOutput {
   const output = compileTree(tree(files), options)
   const errors = output.diagnostics.filter(({ severity }) => severity === 'error')
@@ -31,14 +31,14 @@ export function effective(output: CompileOutput, name: string, as: string): Json
   return variant && JSON.parse(decodeText(output.blobs.get(variant.hash) ?? new Uint8Array()))
 }
 
-/** What is said of files, as a compiler prints it; with `ok` false nothing may come out. */
+/** Returns the formatted diagnostics. Throws if a failed compile has output. */
 export function told(files: Files, options: CompileOptions = {}): string[] {
   const output = compileTree(tree(files), options)
   if (!output.ok && output.configs.length + output.blobs.size > 0) throw new Error('half a change set')
   return output.diagnostics.map(formatDiagnostic)
 }
 
-/** The base value of the first config, from files that have to be right. */
+/** The base value of the first config. Throws if the files have errors. */
 export function valueOfFiles(files: Files): Json {
   const { configs, blobs } = compiled(files)
   return JSON.parse(decodeText(blobs.get(configs[0]?.variants[0]?.hash ?? '') ?? new Uint8Array()))

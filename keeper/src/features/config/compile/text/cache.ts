@@ -1,4 +1,4 @@
-/** A cache that drops the entries that were not used since the turn before last. */
+/** A two-generation cache. `evictUnused` drops the entries that were not used since its previous call. */
 export class Generations<V> {
   #young = new Map<string, V>()
   #old = new Map<string, V>()
@@ -9,7 +9,7 @@ export class Generations<V> {
     return value
   }
 
-  turn(): void {
+  evictUnused(): void {
     this.#old = this.#young
     this.#young = new Map()
   }

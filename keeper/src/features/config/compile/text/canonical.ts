@@ -3,8 +3,8 @@ import { encodeText } from '../../../../base/codec.js'
 import { isArray, isObject, type Json, type JsonObject } from './json.js'
 
 /**
- * JSON in the form of RFC 8785: keys sorted by UTF-16 code units, no spaces, numbers and strings as JSON.stringify writes
- * them. Equal values give equal bytes, so the hash names the value.
+ * JSON in the form of RFC 8785: keys sorted by UTF-16 code units, no spaces, numbers and strings as JSON.stringify
+ * writes them. Equal values give equal bytes, so the hash names the value.
  */
 export const canonicalJson = (value: Json): Uint8Array => encodeText(canonicalText(value))
 
@@ -12,7 +12,7 @@ export const canonicalJson = (value: Json): Uint8Array => encodeText(canonicalTe
 export const canonicalText = (value: Json): string => (isInOrder(value) ? JSON.stringify(value) : sortedText(value))
 
 function sortedText(value: Json): string {
-  // A list may have 100,000 words, and each would become a string of its own.
+  // One call for a flat list, which may have 100,000 items.
   if (isArray(value)) return value.every(isPlain) ? JSON.stringify(value) : `[${value.map(sortedText).join(',')}]`
   if (!isObject(value)) return JSON.stringify(value)
   const members = Object.keys(value)

@@ -23,7 +23,7 @@ export const steps = (pointer: string): string[] =>
     .slice(1)
     .map((step) => step.replaceAll('~1', '/').replaceAll('~0', '~'))
 
-/** The value one step below, or undefined when there is none. Own keys only; of a list, digits without a zero before them. */
+/** The member or item `step` of a value, or undefined. Own keys only; an array index has no leading zero. */
 export function below(value: Json | undefined, step: string): Json | undefined {
   if (isArray(value)) return indexPattern.test(step) ? value[Number(step)] : undefined
   return isObject(value) && Object.hasOwn(value, step) ? value[step] : undefined
@@ -38,7 +38,9 @@ export const at = (value: Json, pointer: string): Json | undefined =>
 /** The pointer of the container: `/a/b` → `/a`; '' stays ''. */
 export const parent = (pointer: string): string => pointer.slice(0, Math.max(0, pointer.lastIndexOf('/')))
 
-/** A deep copy that shares nothing with `value`, so that it may be changed. Depth is bounded by limits.nestingDepthMax. */
+/**
+ * A deep copy that shares nothing with `value`, so that it may be changed. Depth is bounded by limits.nestingDepthMax.
+ */
 export function copy(value: Json): Json {
   if (isArray(value)) return value.map(copy)
   if (!isObject(value)) return value
@@ -49,7 +51,7 @@ export function copy(value: Json): Json {
 
 const shownMax = 60
 
-/** A value as it stands in a message: JSON, cut short. */
+/** Formats a value for a message, as truncated JSON. */
 export function shown(value: Json | undefined): string {
   if (isArray(value)) return `an array of ${value.length}`
   if (isObject(value)) return 'an object'
@@ -65,9 +67,9 @@ export const keyProblem = (key: string): string | undefined =>
   refused.has(key) ? `the key ${JSON.stringify(key)} is not allowed` : undefined
 
 /**
- * Why JavaScript would change a number of a file, or undefined when it would not. `literal` is the number's text without
- * underscores. Integers must lie within ±(2^53 − 1). Fractions may be rounded to the nearest double, but not to infinity,
- * to zero or to another whole number.
+ * Why JavaScript would change a number of a file, or undefined when it would not. `literal` is the number's text
+ * without underscores. Integers must lie within ±(2^53 − 1). Fractions may be rounded to the nearest double, but not to
+ * infinity, to zero or to another whole number.
  */
 export function numberProblem(literal: string, value: number): string | undefined {
   if (Number.isNaN(value)) return 'NaN is not a number that JSON has; quote it if text is meant'

@@ -8,7 +8,7 @@ export type Decoded = { readonly text: string } | { readonly remark: Remark }
 export const fileTooLarge = (bytes: number | bigint): string =>
   `file of ${bytes} bytes; at most ${limits.fileBytesMax} are allowed: split it into several configs`
 
-/** How files begin that have no text to read, as hexadecimal digits. */
+/** Magic numbers of files that are not readable text, in hexadecimal, each with its error message. */
 const signatures: readonly (readonly [RegExp, string])[] = [
   [/^(?:504b0304|d0cf11e0)/, 'a workbook or an archive, not a text: save it as CSV UTF-8'],
   [/^1f8b/, 'compressed with gzip: unpack the file'],
@@ -18,8 +18,8 @@ const signatures: readonly (readonly [RegExp, string])[] = [
 ]
 
 /**
- * UTF-8 or UTF-16 within limits.fileBytesMax, or the reason with its place. Code pages are refused, because the bytes do not
- * tell Windows-1252 from GBK.
+ * UTF-8 or UTF-16 within limits.fileBytesMax, or the reason with its place. Code pages are refused, because the bytes
+ * do not tell Windows-1252 from GBK.
  */
 export function decodeSource(bytes: Uint8Array): Decoded {
   if (bytes.length > limits.fileBytesMax)
@@ -47,7 +47,10 @@ export function sourceText(bytes: Uint8Array): string {
   return 'text' in decoded ? decoded.text : ''
 }
 
-/** Drops the byte order marks of joined files and the Ctrl-Z of `copy`, and turns a Macintosh's line ends into line feeds. */
+/**
+ * Drops the byte order marks of joined files and the Ctrl-Z of `copy`, and turns a Macintosh's line ends into line
+ * feeds.
+ */
 function tidied(raw: string): string {
   const text = (raw.endsWith('\x1a') ? raw.slice(0, -1) : raw).replace(/(^|\n)\ufeff/g, '$1')
   return text.includes('\n') ? text : text.replaceAll('\r', '\n')

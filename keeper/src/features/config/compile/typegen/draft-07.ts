@@ -10,11 +10,20 @@ export interface Dialect {
   refer(pointer: string): string
 }
 
-const one = ['additionalProperties', 'additionalItems', 'contains', 'propertyNames', 'not', 'if', 'then', 'else']
-const many = ['allOf', 'anyOf', 'oneOf']
-const named = ['properties', 'patternProperties', 'definitions']
+const singleSchemaKeywords = [
+  'additionalProperties',
+  'additionalItems',
+  'contains',
+  'propertyNames',
+  'not',
+  'if',
+  'then',
+  'else',
+]
+const schemaListKeywords = ['allOf', 'anyOf', 'oneOf']
+const schemaMapKeywords = ['properties', 'patternProperties', 'definitions']
 /** Keywords that draft-07 lacks or that editors do not need. The translation leaves them out. */
-const without =
+const droppedKeywords =
   /^(?:\$id|\$schema|\$anchor|\$dynamicAnchor|\$vocabulary|\$comment|minContains|maxContains|unevaluated\w+)$/
 
 /** Translates a schema of draft-07 or 2020-12 to draft-07. */
@@ -33,11 +42,12 @@ class Translation {
 
   schema(source: Json, pointer: string, dialect: Dialect): Json {
     if (!isObject(source)) return source
-    const { $ref, $dynamicRef, ...rest } = older(source)
+    const { $ref, $dynamicRef, ...rest } = withDraft07Keywords(source)
     const out: Record<string, Json> = {}
     for (const [keyword, value] of Object.entries(rest)) {
       const inner = dialect.below(keyword)
-      if (inner && !without.test(keyword)) out[keyword] = this.#keyword(keyword, value, child(pointer, keyword), inner)
+      if (inner && !droppedKeywords.test(keyword))
+        out[keyword] = this.#keyword(keyword, value, child(pointer, keyword), inner)
     }
     const reference = typeof $ref === 'string' ? $ref : $dynamicRef
     if (typeof reference !== 'string') return dialect.finish(out, pointer)
@@ -48,10 +58,11 @@ class Translation {
 
   #keyword(keyword: string, value: Json, pointer: string, dialect: Dialect): Json {
     const each = (part: Json, step: string | number) => this.schema(part, child(pointer, step), dialect)
-    if (one.includes(keyword) || (keyword === 'items' && !isArray(value))) return this.schema(value, pointer, dialect)
-    if (many.includes(keyword) || keyword === 'items') return list(value).map(each)
+    if (singleSchemaKeywords.includes(keyword) || (keyword === 'items' && !isArray(value)))
+      return this.schema(value, pointer, dialect)
+    if (schemaListKeywords.includes(keyword) || keyword === 'items') return list(value).map(each)
     if (!isObject(value)) return value
-    if (named.includes(keyword))
+    if (schemaMapKeywords.includes(keyword))
       return Object.fromEntries(Object.entries(value).map(([name, part]) => [name, each(part, name)]))
     if (keyword !== 'dependencies') return value
     return Object.fromEntries(
@@ -59,7 +70,7 @@ class Translation {
     )
   }
 
-  /** Where the target of a reference stands in the translation. */
+  /** The pointer of a reference's target in the translated schema. */
   #pointer(reference: string): string {
     const fragment = decodeURIComponent(reference.slice(1))
     const pointer = this.#anchors.get(fragment) ?? fragment
@@ -70,11 +81,11 @@ class Translation {
 }
 
 /** Replaces the keywords that have another name in draft-07. */
-function older(source: JsonObject): JsonObject {
+function withDraft07Keywords(source: JsonObject): JsonObject {
   const { $defs, prefixItems, items, dependentSchemas, dependentRequired, ...rest } = source
   const definitions = { ...objectOf(rest.definitions), ...objectOf($defs) }
   const dependencies = { ...objectOf(rest.dependencies), ...objectOf(dependentRequired), ...objectOf(dependentSchemas) }
-  const isPlain = !many.some((word) => word in rest) && !('if' in rest) && !('$ref' in rest)
+  const isPlain = !schemaListKeywords.some((word) => word in rest) && !('if' in rest) && !('$ref' in rest)
   const closed = isPlain && !('additionalProperties' in rest) ? rest.unevaluatedProperties : undefined
   return {
     ...rest,
@@ -87,7 +98,7 @@ function older(source: JsonObject): JsonObject {
   }
 }
 
-/** One step of a pointer, with the keyword that `older` gives it. */
+/** One step of a pointer, renamed to its draft-07 keyword. */
 function renamed(root: JsonObject, before: readonly string[], step: string): string {
   const holder = at(root, before.reduce(child, ''))
   // Below these the keys are names.

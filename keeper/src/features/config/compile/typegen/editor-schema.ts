@@ -63,9 +63,9 @@ const overlaysOf = (overlayUrl: string): JsonObject => ({
   },
 })
 
-/** A whole config, whose own root stands at `root` of the file. */
+/** The dialect for a whole config. `root` is the pointer of its schema in the generated file. */
 const configDialect = (root: string): Dialect => ({
-  finish: (schema, pointer) => (pointer === '' ? schema : withStandIns(schema)),
+  finish: (schema, pointer) => (pointer === '' ? schema : allowPlaceholders(schema)),
   // Inside `not` and `if`, a schema that accepts more would change the meaning.
   below: (keyword) => (keyword === 'not' || keyword === 'if' ? plainDialect(root) : configDialect(root)),
   refer: (pointer) => `#${root}${pointer}`,
@@ -77,13 +77,13 @@ const plainDialect = (root: string): Dialect => ({
   refer: (pointer) => `#${root}${pointer}`,
 })
 
-/** Keywords that check a whole object say nothing about an overlay, which is a part of one. */
+/** Keywords that need the whole object. They do not apply to an overlay, which is partial. */
 const wholeOnly = /^(?:required|minProperties|dependencies|if|then|else|not)$/
 
-/** An overlay: its objects are parts, its arrays whole values. `whole` is the pointer of the schema for whole values. */
+/** The dialect for an overlay: objects are partial, arrays are whole. `whole` points to the schema for whole values. */
 const overlayDialect = (whole: string): Dialect => ({
   finish: (schema, pointer) => {
-    const { oneOf, ...rest } = pointer === '' ? schema : withStandIns(schema)
+    const { oneOf, ...rest } = pointer === '' ? schema : allowPlaceholders(schema)
     const choice = oneOf === undefined ? rest : { ...rest, allOf: [...list(rest.allOf), { anyOf: oneOf }] }
     return isObject(choice.properties) ? { ...choice, properties: deletable(choice.properties) } : choice
   },
@@ -102,7 +102,7 @@ const deletable = (properties: JsonObject): JsonObject =>
 const reference = '\\$\\{(?:ref|secret):[^}]+\\}'
 
 /** Also allows the text that may replace a value. */
-function withStandIns(schema: JsonObject): JsonObject {
+function allowPlaceholders(schema: JsonObject): JsonObject {
   const types = isArray(schema.type) ? schema.type.map(String) : typeof schema.type === 'string' ? [schema.type] : []
   return looser(types.length === 0 || types.includes('string') ? withPattern(schema) : withText(schema, types))
 }
@@ -120,7 +120,7 @@ function withText(schema: JsonObject, types: readonly string[]): JsonObject {
 
 const exact = ['enum', 'const', 'format', 'maxLength']
 
-/** A replacing text cannot fulfil some keywords, so these apply only to other values. */
+/** A placeholder cannot satisfy the `exact` keywords, so they apply only to other values. */
 function looser(schema: JsonObject): JsonObject {
   const strict = Object.entries(schema).filter(([keyword]) => exact.includes(keyword))
   if (strict.length === 0) return schema

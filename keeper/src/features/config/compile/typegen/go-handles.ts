@@ -13,8 +13,9 @@ export interface GoConfig {
 }
 
 /**
- * The declaration of each config's handle, by config. A handle has the name of its config without the cluster. If another
- * handle or a type wants that name, too, no handle gets it: so a new config never takes over the name in a program's code.
+ * The declaration of each config's handle, by config. A handle has the name of its config without the cluster. If
+ * another handle or a type wants that name, too, no handle gets it: so a new config never takes over the name in a
+ * program's code.
  */
 export function goHandles(
   configs: readonly GoConfig[],

@@ -8,7 +8,7 @@ export interface GoDeclaration {
   readonly isAlias?: boolean
 }
 
-/** Gives a type a name that no other has. */
+/** Returns a unique type name based on `wanted`. */
 export type NameFor = (wanted: string) => string
 
 /** Declares the type `name` for values that passed the schema, and every struct that it needs, itself first. */
@@ -20,8 +20,8 @@ export function goDeclarations(root: JsonObject, name: string, nameFor: NameFor)
 }
 
 /**
- * Where the config's type only stands for a struct (a `$ref` or a choice with null at the top), makes it that struct.
- * A defined type would lack the struct's methods, and read durations as nanoseconds. A config is never null.
+ * Makes the config's type an alias if it only wraps a struct (a `$ref`, or a choice with null, at the top). A defined
+ * type would lack the struct's methods, and read durations as nanoseconds. A config is never null.
  */
 export const withRootAsStruct = (declared: readonly GoDeclaration[]): GoDeclaration[] =>
   declared.flatMap((declaration) => {
@@ -43,9 +43,9 @@ class GoSchema {
   readonly #root: JsonObject
   readonly #rootName: string
   readonly #nameFor: NameFor
-  /** Reference → the struct it stands for. */
+  /** `$ref` → the name of its struct. */
   readonly #structs = new Map<string, string>()
-  /** References on the way down. */
+  /** The references being resolved, to detect recursion. */
   readonly #open = new Set<string>()
 
   constructor(root: JsonObject, rootName: string, nameFor: NameFor) {
@@ -58,7 +58,7 @@ class GoSchema {
     this.declarations.push(declaration)
   }
 
-  /** The type of values of `schema`. A struct it needs is named like `path`; `name` when that was given out already. */
+  /** The Go type for `schema`. A new struct is named `name` if that is given, and after `path` otherwise. */
   typeOf(schema: Json | undefined, path: string, name?: string): GoType {
     if (!isObject(schema)) return any
     const { $ref } = schema
@@ -147,16 +147,16 @@ class GoSchema {
     return at(this.#root, decodeURIComponent(ref.slice(1)))
   }
 
-  /** The schema with the members of what it is made of (`allOf`, a `$ref` beside members) among its own. */
+  /** Merges the properties of `allOf` parts and of a `$ref` into the schema. */
   #flat(schema: JsonObject, depth = 0): JsonObject {
     const { allOf, $ref, ...own } = schema
     const parts = [...list(allOf), ...(typeof $ref === 'string' ? [this.#lookUp($ref) ?? null] : [])].filter(isObject)
-    if (parts.length === 0 || depth > partsDeep) return schema
+    if (parts.length === 0 || depth > mergeDepthMax) return schema
     return parts.map((part) => this.#flat(part, depth + 1)).reduce(merged, own)
   }
 }
 
-const partsDeep = 8
+const mergeDepthMax = 8
 
 const merged = (a: JsonObject, b: JsonObject): JsonObject => {
   const properties = { ...(isObject(b.properties) && b.properties), ...(isObject(a.properties) && a.properties) }
@@ -171,7 +171,7 @@ const hasMembers = ({ properties }: JsonObject): boolean => isObject(properties)
 const isDuration = (unit: Json | undefined): unit is DurationUnit =>
   unit === 'ms' || unit === 's' || unit === 'min' || unit === 'h'
 
-/** What `type` says, or what the values and keywords can only mean. */
+/** The types from `type`, or else inferred from the other keywords. */
 function typesOf(schema: JsonObject): readonly string[] {
   if (isArray(schema.type)) return schema.type.map(String)
   if (typeof schema.type === 'string') return [schema.type]
@@ -188,14 +188,14 @@ function valueType(value: Json): string {
   return isArray(value) ? 'array' : typeof value
 }
 
-/** The one type that all have beside null; '' when there is none. */
+/** The single type apart from null, or '' if there is none. */
 function typeName(types: readonly string[]): string {
   const named = types.filter((type) => type !== 'null')
   if (named.length === 1) return named[0] as string
   return named.length > 1 && named.every((type) => type === 'integer' || type === 'number') ? 'number' : ''
 }
 
-/** A type that can also say that there is no value. */
+/** Makes a pointer type, unless the type already has nil. */
 const nullable = (type: GoType): GoType =>
   type === any || type.kind === 'slice' || type.kind === 'map' || type.kind === 'pointer'
     ? type

@@ -1,4 +1,4 @@
-/** Types of Go: as the module's user sees them, and as they stand in JSON where durations are numbers. */
+/** Go types in two forms: the real one with time.Duration, and the wire form for JSON, where durations are numbers. */
 
 export type DurationUnit = 'ms' | 's' | 'min' | 'h'
 
@@ -36,7 +36,7 @@ const goUnits: Readonly<Record<DurationUnit, string>> = {
 /** The type as the user of the module sees it. */
 export const realType = (type: GoType): string => written(type, () => 'time.Duration')
 
-/** The type as it stands in JSON. */
+/** The type used for JSON encoding. */
 export const wireType = (type: GoType): string => written(type, (unit) => wireTypes[unit])
 
 function written(type: GoType, duration: (unit: DurationUnit) => string): string {
@@ -99,7 +99,7 @@ export const helpers = {
   },
 } as const
 
-/** The type that stands for a duration in JSON, with what makes it a number of its unit. */
+/** Declares the wire type of a duration, with methods that encode it as a number of `unit`. */
 export const wireDeclaration = (unit: DurationUnit): string => `type ${wireTypes[unit]} time.Duration
 
 func (d ${wireTypes[unit]}) MarshalJSON() ([]byte, error) {

@@ -72,7 +72,7 @@ function declaration({ name, shape, isAlias }: GoDeclaration, isForSdk: boolean)
   return [type, ...structMethods(name, fields)].join('\n\n')
 }
 
-/** Fields as gofmt aligns them: in columns, which a comment ends. */
+/** Aligns fields in columns as gofmt does. A comment starts a new block of columns. */
 function aligned(fields: readonly GoField[], typeOf = realType, isForSdk = false): string[] {
   const runs: GoField[][] = []
   for (const field of fields) {
@@ -102,7 +102,7 @@ function tag({ key, isOptional }: GoField, isForSdk: boolean): string {
 /** What encoding/json takes as a name in a tag. */
 const canBeTagged = (key: string): boolean => /^[\p{L}\p{Nd}!#$%&()*+\-./:;<=>?@[\]^_{|}~ ]+$/u.test(key)
 
-/** Reads and writes durations as numbers: beside the other fields stand their forms in JSON, which win over them. */
+/** JSON methods that encode durations as numbers, through a struct whose wire-typed fields shadow the real ones. */
 function structMethods(name: string, all: readonly GoField[]): string[] {
   const fields = all.filter(({ type }) => durationIn(type))
   if (fields.length === 0) return []

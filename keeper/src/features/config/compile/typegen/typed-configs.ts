@@ -11,7 +11,7 @@ export interface TypedConfig {
   readonly name: string
   /** Absent when it has none. */
   readonly schema?: JsonObject
-  /** Of all its variants, the base first. */
+  /** The values of all its variants, the base first. */
   readonly values: readonly Json[]
   /** Its base has a format without types. */
   readonly isText: boolean
@@ -60,17 +60,17 @@ export interface GeneratedTypes {
   readonly text: string
   readonly sections: readonly Section[]
   /** The names of the configs in an existing module of the same language. */
-  namesIn(standing: string): readonly string[]
+  namesIn(existing: string): readonly string[]
 }
 
 /** The differences between an existing module and the generated one, a line each. */
-export function staleIn(standing: string, { text, sections, namesIn }: GeneratedTypes): string[] {
-  if (standing === text) return []
-  const before = new Set(namesIn(standing))
+export function staleIn(existing: string, { text, sections, namesIn }: GeneratedTypes): string[] {
+  if (existing === text) return []
+  const before = new Set(namesIn(existing))
   const now = new Set(sections.map(({ name }) => name))
   const stale = [
     ...sections
-      .filter((section) => !before.has(section.name) || !standing.includes(section.text))
+      .filter((section) => !before.has(section.name) || !existing.includes(section.text))
       .map(({ name }) => `${name} ${before.has(name) ? 'has changed' : 'is missing'}`),
     ...[...before].filter((name) => !now.has(name)).map((name) => `${name} exists no longer`),
   ]

@@ -91,7 +91,7 @@ const simple: Readonly<Record<string, string>> = {
 
 class SchemaTypes {
   readonly #root: JsonObject
-  /** References above the present schema. If one comes again, its type is `unknown`. */
+  /** The references being resolved. A recursive one gets the type `unknown`. */
   readonly #open = new Set<string>()
 
   constructor(root: JsonObject) {

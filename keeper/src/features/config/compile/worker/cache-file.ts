@@ -1,4 +1,4 @@
-/** The compiler's results on disk, for the next start. A file that is missing, damaged or of other code only costs time. */
+/** Caches the compiler's results on disk. A file that is missing, damaged or from another version is ignored. */
 
 import { createHash, hash } from 'node:crypto'
 import { readdirSync, readFileSync, rmSync, statfsSync, writeFileSync } from 'node:fs'
@@ -30,7 +30,7 @@ export function writeCache(file: string, units: SavedUnits): void {
     const body = serialize(units)
     rmSync(file, { force: true })
     const { bavail, bsize } = statfsSync(dirname(file))
-    // The log needs the last of the disk.
+    // Leave the last free disk space to the Raft log.
     if (bavail * bsize - body.length > 2 * limits.diskLowBytes)
       writeFileSync(file, Buffer.concat([sumOf(body), body]), { mode: 0o600 })
   } catch {

@@ -12,7 +12,7 @@ export type EndReason = 'deadline' | 'memory' | 'closed'
 export interface ThreadOptions {
   readonly heapMegabytes: number
   readonly cacheFile?: string
-  /** As of CompileOptions. */
+  /** See `CompileOptions.labels`. */
   readonly labels?: Readonly<Record<string, string>>
 }
 
@@ -38,7 +38,10 @@ const threadUrl = (): string => {
     : fileURLToPath(new URL('./entry.js', here))
 }
 
-/** The compiler's thread. Each side keeps the files and configs that were sent, so that only changed ones are sent again. */
+/**
+ * The compiler's thread. Each side keeps the files and configs that were sent, so that only changed ones are sent
+ * again.
+ */
 export class CompileThread {
   readonly #worker: Worker
   readonly #progress = new Int32Array(new SharedArrayBuffer(8)).fill(-1)
@@ -83,7 +86,7 @@ export class CompileThread {
     return [...this.#files.values()][Atomics.load(this.#progress, 0)]
   }
 
-  /** Do the caches of the thread take more memory than they save time? So it is with few files that are large. */
+  /** True if the thread's caches cost more memory than they are worth, as with a few large files. */
   get isHeavy(): boolean {
     if (this.#files.size > limits.compileHeavyFilesMax) return false
     let bytes = 0

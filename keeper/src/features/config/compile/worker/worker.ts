@@ -7,7 +7,7 @@ import type { CompileOutput, Diagnostic, SourceFile, SourceTree } from '../types
 import { CompileThread, ThreadEnd } from './thread.js'
 
 export interface CompileWorkerOptions {
-  /** As of CompileOptions. */
+  /** See `CompileOptions.labels`. */
   readonly labels?: Readonly<Record<string, string>>
   /** Where the results of a large directory are kept from one start to the next. */
   readonly cacheFile?: string
@@ -38,7 +38,7 @@ export class CompileWorker {
   #thread: CompileThread | undefined
   #isBusy = false
   #isClosed = false
-  #cancelRest: CancelTimer = () => {}
+  #cancelIdleTimer: CancelTimer = () => {}
 
   constructor(options: CompileWorkerOptions = {}) {
     this.#options = {
@@ -68,7 +68,7 @@ export class CompileWorker {
   /** Ends the thread; compiles that did not end reject with E_STOPPED. */
   async close(): Promise<void> {
     this.#isClosed = true
-    this.#cancelRest()
+    this.#cancelIdleTimer()
     for (const job of this.#queue.splice(0)) job.reject(stopped())
     await this.#thread?.end('closed')
   }
@@ -76,15 +76,15 @@ export class CompileWorker {
   async #next(): Promise<void> {
     if (this.#isBusy) return
     this.#isBusy = true
-    this.#cancelRest()
+    this.#cancelIdleTimer()
     for (let job = this.#queue.shift(); job; job = this.#queue.shift()) await this.#run(job)
     this.#isBusy = false
     if (this.#thread?.isHeavy && !this.#isClosed)
-      this.#cancelRest = this.#options.clock.setTimer(limits.compileRestMs, () => void this.#rest())
+      this.#cancelIdleTimer = this.#options.clock.setTimer(limits.compileRestMs, () => void this.#endIdleThread())
   }
 
-  /** The next compile begins with a fresh thread. */
-  async #rest(): Promise<void> {
+  /** Ends the idle thread to free its memory. The next compile starts a new one. */
+  async #endIdleThread(): Promise<void> {
     const thread = this.#thread
     this.#thread = undefined
     await thread?.end('closed')
@@ -97,7 +97,7 @@ export class CompileWorker {
     try {
       // The deadline is for the compile, not for the thread to start on a busy machine.
       await thread.started
-      cancel = this.#watch(thread)
+      cancel = this.#enforceDeadline(thread)
       resolve(await thread.compile(tree))
     } catch (thrown) {
       if (thrown instanceof ThreadEnd && thrown.why !== 'closed') resolve(this.#outputOf(thrown))
@@ -109,16 +109,16 @@ export class CompileWorker {
   }
 
   /**
-   * Ends a thread that takes too long for one file. A large directory has no deadline. Time counts only while this process
-   * has a CPU, so that a busy machine refuses no file.
+   * Ends a thread that takes too long for one file. A large directory has no deadline. Time counts only while this
+   * process has a CPU, so that a busy machine refuses no file.
    */
-  #watch(thread: CompileThread): CancelTimer {
+  #enforceDeadline(thread: CompileThread): CancelTimer {
     const { clock, cpuMs, deadlineMs } = this.#options
     let steps = thread.steps
     let last = { wall: clock.monotonic(), cpu: cpuMs() }
     let spentMs = 0
     let cancel: CancelTimer = () => {}
-    const look = () => {
+    const checkDeadline = () => {
       const now = { wall: clock.monotonic(), cpu: cpuMs() }
       spentMs += Math.min(now.wall - last.wall, now.cpu - last.cpu)
       last = now
@@ -126,9 +126,9 @@ export class CompileWorker {
         steps = thread.steps
         spentMs = 0
       } else if (spentMs >= this.#deadlineOf(thread.file)) return void thread.end('deadline')
-      cancel = clock.setTimer(Math.min(deadlineMs, looksEveryMs), look)
+      cancel = clock.setTimer(Math.min(deadlineMs, deadlineCheckMs), checkDeadline)
     }
-    look()
+    checkDeadline()
     return () => cancel()
   }
 
@@ -141,7 +141,7 @@ export class CompileWorker {
     const isTimeout = why === 'deadline'
     const file = tree.files.find((one) => one.path === path)
     const limit = isTimeout ? `${this.#deadlineOf(file)} ms` : `${this.#options.heapMegabytes} MB of memory`
-    const message = `compiling it takes more than ${limit}: ${wayOut(file, tree, isTimeout)}`
+    const message = `compiling it takes more than ${limit}: ${adviceFor(file, tree, isTimeout)}`
     const error: Diagnostic = {
       severity: 'error',
       rule: isTimeout ? 'limit/compile-time' : 'limit/compile-memory',
@@ -153,14 +153,14 @@ export class CompileWorker {
   }
 }
 
-const looksEveryMs = 100
+const deadlineCheckMs = 100
 
 function processCpuMs(): number {
   const { user, system } = process.cpuUsage()
   return (user + system) / 1_000
 }
 
-function wayOut(file: SourceFile | undefined, { files }: SourceTree, isTimeout: boolean): string {
+function adviceFor(file: SourceFile | undefined, { files }: SourceTree, isTimeout: boolean): string {
   const { path = '', bytes = [] } = file ?? {}
   if (formatOf(path) === 'yaml' && bytes.length >= limits.compileHeavyBytes)
     return 'write it as JSON, which takes far less time and memory than YAML'

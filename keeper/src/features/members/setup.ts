@@ -1,4 +1,4 @@
-/** Composes what makes a keeper a member: its data folder, its peer port, and how it finds the others. */
+/** Sets a keeper up as a member: opens its data folder and peer port, and finds the other members. */
 
 import { createHash } from 'node:crypto'
 import { type HostPort, hostPortOf, isAnyAddress } from '../../base/address.js'
@@ -29,12 +29,12 @@ export interface ClusterOptions {
   readonly listenPeer: HostPort
   /** Where the others reach this one, if that is not where it listens. */
   readonly advertisePeer?: string
-  /** Members of a new cluster and where they listen, this one among them. Not asked for once there is data. */
+  /** The members of a new cluster and their peer addresses, including this one. Ignored once there is data. */
   readonly initialCluster?: readonly { readonly name: string; readonly peer: string }[]
-  /** Peer address of any member of a cluster to which this one was added. Not asked for once there is data. */
+  /** The peer address of any member of a cluster to which this one was added. Ignored once there is data. */
   readonly join?: string
   readonly tls?: Certificates | undefined
-  /** As of TcpTransportOptions. */
+  /** See `TcpTransportOptions`. */
   readonly electionTimeoutMs?: number | undefined
   readonly clock: Clock
   readonly random: Random
@@ -45,8 +45,8 @@ export interface ClusterOptions {
   readonly signal?: AbortSignal | undefined
 }
 
-/** A member's place among the others, before it runs. */
-export interface Place {
+/** The disk, transport and addresses that a member needs to start. */
+export interface MemberSetup {
   readonly disk: MemberDisk
   readonly transport: TcpTransport
   readonly book: PeerBook
@@ -54,13 +54,13 @@ export interface Place {
   readonly peerAddress: string
   /** Voters of the cluster as it began. */
   readonly voters: readonly number[]
-  /** Those who come with --join are answered so. */
+  /** Sets the handler for keepers that start with --join. */
   answerJoins(join: (request: JoinRequest) => Promise<JoinAnswer>): void
-  /** The peer port; the transport is closed by the member. */
+  /** Closes the peer port. The member closes the transport. */
   close(): Promise<void>
 }
 
-/** A member's id, where it follows from its name: of a cluster's first members. */
+/** The id of a founding member, which is derived from its name. */
 export const idOfName = (name: string): number =>
   Number.parseInt(createHash('sha256').update(name).digest('hex').slice(0, 12), 16)
 
@@ -68,9 +68,9 @@ export const idOfName = (name: string): number =>
  * Opens the peer port and the data folder; a new folder waits here until its cluster is found. Rejects as
  * openMemberDisk, PeerListener.open and findCluster do.
  */
-export async function takePlace(options: ClusterOptions): Promise<Place> {
+export async function setUpMember(options: ClusterOptions): Promise<MemberSetup> {
   const { clock, random, logger, tls, listenPeer } = options
-  // one for both openings: it knows what it has looked through
+  // Claiming and opening share one LevelDisk, because it remembers what it has already scanned.
   const disk = new LevelDisk(options.dataDir)
   const folder = await claimFolder(disk, options.name, () => Buffer.from(random.bytes(16)).toString('hex'))
   const listener = await PeerListener.open({ ...listenPeer, tls, clock, random, logger })
@@ -79,7 +79,7 @@ export async function takePlace(options: ClusterOptions): Promise<Place> {
     const own = joined?.members.find(({ id }) => id === joined.id)
     const peerAddress = options.advertisePeer ?? own?.peer ?? advertised(options, listener.port)
     const opened = await openDisk(options, { ...folder, disk }, listener, peerAddress, joined)
-    return enter(options, opened, listener, peerAddress, joined?.members)
+    return openTransport(options, opened, listener, peerAddress, joined?.members)
   } catch (thrown) {
     await listener.close()
     throw thrown
@@ -102,7 +102,7 @@ async function joinedBy(
 function advertised({ name, initialCluster, listenPeer }: ClusterOptions, port: number): string {
   const founder = initialCluster?.find((one) => one.name === name)
   if (founder) return founder.peer
-  // what the cluster knows of it stays
+  // An empty address keeps the one that the cluster has stored.
   return isAnyAddress(listenPeer.host) ? '' : hostPortOf(listenPeer.host, port)
 }
 
@@ -146,20 +146,20 @@ async function findOthers(
   return await findCluster({ own, planned, listener, clock, logger, tls, signal, timeoutMs, onWaiting })
 }
 
-function enter(
+function openTransport(
   options: ClusterOptions,
   disk: MemberDisk,
   listener: PeerListener,
   peerAddress: string,
   others: readonly Founder[] = [],
-): Place {
+): MemberSetup {
   const { clock, random, logger, tls, electionTimeoutMs, initialCluster = [] } = options
   const { identity, home } = disk.recovered
   const { clusterId, storeEpoch, memberId, memberName } = identity
   const book = new PeerBook()
   book.learn(home.founders)
   book.learn(others)
-  // what was given at this start is newer than what the cluster began with
+  // The addresses on this command line are newer than the founding ones.
   book.learn(
     initialCluster.map((founder) => ({ ...founder, id: idOfName(founder.name) })).filter(({ id }) => book.knows(id)),
   )
@@ -195,7 +195,7 @@ function enter(
   }
 }
 
-/** How a keeper that was added to a cluster finds out, over the peer port of any member, which member it is. */
+// The join protocol: a keeper that was added to a cluster gets its identity from the peer port of any member.
 
 const topic = 'join'
 
@@ -205,19 +205,19 @@ interface JoinOptions {
   readonly clock: Clock
   readonly logger: Logger
   readonly tls?: Certificates | undefined
-  /** Of one attempt. */
+  /** The timeout of one attempt. */
   readonly timeoutMs?: number | undefined
   readonly signal?: AbortSignal | undefined
 }
 
 /**
- * Asks again while nobody answers, for limits.joinPatienceMs. Rejects E_MEMBER_UNKNOWN (nobody added it),
- * E_MEMBER_DUPLICATE, E_UNSUPPORTED (this program is too old), E_CONNECTION (nobody answers there), E_STOPPED.
+ * Retries for limits.joinPatienceMs while no member answers. Rejects E_MEMBER_UNKNOWN (it was not added),
+ * E_MEMBER_DUPLICATE, E_UNSUPPORTED (this version is too old), E_CONNECTION (no answer), E_STOPPED.
  */
 async function askToJoin(options: JoinOptions, request: JoinRequest): Promise<JoinAnswer> {
   const { address, clock, logger, signal } = options
   const until = clock.monotonic() + limits.joinPatienceMs
-  for (let told = ''; ; ) {
+  for (let loggedCode = ''; ; ) {
     if (signal?.aborted) throw new KeeperError('E_STOPPED', 'stopped while it looked for its cluster')
     try {
       return (await askAddress(options, topic, request)) as unknown as JoinAnswer
@@ -226,14 +226,14 @@ async function askToJoin(options: JoinOptions, request: JoinRequest): Promise<Jo
       if (!error.kind.retry) throw error
       if (clock.monotonic() > until)
         throw new KeeperError('E_CONNECTION', `--join ${address}: no member answers there (${error.message})`)
-      if (told !== error.code) logger.info({ code: error.code }, `waits for an answer of ${address}`)
-      told = error.code
+      if (loggedCode !== error.code) logger.info({ code: error.code }, `waits for an answer of ${address}`)
+      loggedCode = error.code
     }
     await delay(clock, limits.joinRetryMs, signal).catch(() => {})
   }
 }
 
-/** Answers those who come with --join. */
+/** Serves join requests on the peer port. */
 function answerJoins(listener: PeerListener, join: (request: JoinRequest) => Promise<JoinAnswer>): void {
   listener.onQuestion(topic, async ({ name, folder, format }) => {
     if (typeof name !== 'string' || typeof folder !== 'string' || typeof format !== 'number')

@@ -1,0 +1,12 @@
+import type { SchemaCompiler } from '../schema/schema.js'
+import type { Settings } from '../source/settings.js'
+
+/** What the configs of a tree have in common. */
+export interface ConfigContext {
+  readonly settings: Settings
+  /** Labels that every process of this keeper has. */
+  readonly labels: Readonly<Record<string, string>>
+  readonly schemas: SchemaCompiler
+  /** Called with a file's path before work on it begins. */
+  onProgress(path: string): void
+}

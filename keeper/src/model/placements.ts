@@ -1,0 +1,41 @@
+/** Reads the placements of deployed instances. */
+
+import type { StoreReader } from '../store/types.js'
+import { readRecord, readRecords } from './read.js'
+import { DEPLOYED_LABEL, isFromBeforeRestore, isKept, type PlacementRecord } from './records/deploy.js'
+import { DEFAULT_NAMESPACE } from './records.js'
+
+type Labels = Readonly<Record<string, string>>
+
+export interface Placed {
+  /** `cluster/role/instance` */
+  readonly path: string
+  readonly instance: string
+  /** The labels of its host, and `host`, `cluster`, `role` and `instance`. */
+  readonly labels: Labels
+  /** The program that it was running at a restore, while it keeps that. */
+  readonly kept?: Pick<PlacementRecord, 'program' | 'revision'>
+}
+
+/** The deployed instances of a role, or of all roles, running or not. */
+export const readPlaced = (store: StoreReader, ...role: [string] | []): Placed[] =>
+  readRecords(store, DEFAULT_NAMESPACE, 'placement', ...role).map(({ path, record }) => {
+    const { host } = record
+    const [cluster = '', role = '', instance = ''] = path.split('/')
+    const ofHost = readRecord(store, DEFAULT_NAMESPACE, 'host', host)?.record.labels
+    return {
+      path,
+      instance,
+      labels: { ...ofHost, host, cluster, role, instance },
+      ...(isKept(record) && { kept: record }),
+    }
+  })
+
+/** Does a process run a program newer than the restored snapshot? The snapshot's configs do not fit it then. */
+export function keepsConfigs(store: StoreReader, storeEpoch: number, path: string, labels: Labels): boolean {
+  const deployed = Number(labels[DEPLOYED_LABEL])
+  if (storeEpoch === 1 || !deployed) return false
+  const placement = readRecord(store, DEFAULT_NAMESPACE, 'placement', path)?.record
+  if (placement && !isFromBeforeRestore(placement, storeEpoch)) return placement.keptRevision === deployed
+  return placement?.revision !== deployed
+}

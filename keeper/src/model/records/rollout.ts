@@ -1,0 +1,61 @@
+/** Records of rollouts. */
+
+import type { Verdict } from './config.js'
+import type { Cause } from './process.js'
+
+/** The progress of a rollout in one role. */
+export interface RoleRollout {
+  /** `cluster/role` */
+  readonly role: string
+  /** The configs of the change set that are meant for the role, and its role file if that changes. */
+  readonly names: readonly string[]
+  /** The instances of each step. The last step is also for all that are not named. Emptied when the rollout ends. */
+  readonly turns: readonly (readonly string[])[]
+  /** How many instances `turns` named. Once the rollout is done, it includes new ones and omits those that left. */
+  readonly processes: number
+  /** How many were silent when the last step ended. */
+  readonly silent?: number
+  /** How many steps have begun. */
+  readonly step: number
+  /** When the newest step began. */
+  readonly stepWallMs?: number
+  /** The instances that were unhealthy before their step, and why. If they stay so, the change is not to blame. */
+  readonly unhealthy?: Readonly<Record<string, Cause | undefined>>
+  /** The old program joined by itself, so a process of the new one that does not join counts as hung. */
+  readonly mustJoin?: true
+  readonly watchMs: number
+  /** A process that takes longer to apply its configs is late. */
+  readonly startMs: number
+  /** Set if the program changes. */
+  readonly restarts?: {
+    readonly count: number
+    readonly atOnce: number
+    readonly drainMs: number
+    /** Earlier revisions of the role file with the same program. A process that still runs one does not restart. */
+    readonly sameAs: readonly number[]
+    /** The `deployed` labels of processes from before a restore, which look like future revisions. */
+    readonly restored?: readonly number[]
+  }
+  readonly paused?: Verdict
+  /** The number of silent processes that an operator has excused, so that they do not count for the brake. */
+  readonly passedOver?: number
+}
+
+/** `/<ns>/rollout/<change set>`: written with its change set. The newest few stay after their end. */
+export interface RolloutRecord {
+  readonly v: 1
+  /** The id of the change set. */
+  readonly id: string
+  readonly source: string
+  readonly author: string
+  readonly reason: string
+  readonly wallMs: number
+  /** The configs that are reverted with it: all of the change set but the access file. */
+  readonly names: readonly string[]
+  readonly roles: readonly RoleRollout[]
+  readonly ended?: RolloutEnd
+}
+
+export interface RolloutEnd extends Verdict {
+  readonly as: 'done' | 'reverted'
+}
