@@ -232,6 +232,8 @@ test('no source file imports itself by way of others, not even for a type', () =
       withoutExtension(file),
       importsOf(readFileSync(file, 'utf8'))
         .filter((specifier) => specifier.startsWith('.'))
+        // Users' generated types augment `Configs` in the SDK's entry file, so it must be declared there.
+        .filter((specifier) => !(file.endsWith('sdk/src/config.ts') && specifier === './index.js'))
         .map((specifier) => withoutExtension(join(dirname(file), specifier))),
     ]),
   )

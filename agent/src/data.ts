@@ -1,4 +1,4 @@
-/** The persistent folders for `deploy.data`: `data/<cluster>,<role>,<name>`. Only `keeper data delete` removes one. */
+/** The persistent folders for `deploy.data`: `data/<cluster>,<role>,<name>`. Only `keeper data remove` removes one. */
 
 import { execFile } from 'node:child_process'
 import { randomUUID } from 'node:crypto'

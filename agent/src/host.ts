@@ -27,5 +27,3 @@ export interface Host extends AgentOptions {
   /** Sends the reports that have changed. Resolves when the keepers have them, or cannot be reached. */
   report(): Promise<void>
 }
-
-export type { AgentOptions }

@@ -103,5 +103,3 @@ export function environmentOf(host: AgentOptions, launch: Launch): NodeJS.Proces
     KEEPER_TOKEN: token,
   }
 }
-
-export type { Launch }

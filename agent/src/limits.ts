@@ -1,6 +1,6 @@
 const MiB = 1024 * 1024
 
-/** The agent's limits and timeouts. docs/agent.md lists those that matter to users. */
+/** The agent's limits and timeouts. docs/deploying/agents.md lists those that matter to users. */
 export const limits = {
   backoffFirstMs: 500,
   backoffMsMax: 60_000,

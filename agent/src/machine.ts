@@ -10,10 +10,10 @@ import { removeTree } from './as-user.js'
 import { whyNotRunnable } from './command.js'
 import { DataFolders } from './data.js'
 import { Exits } from './exits.js'
-import type { Host } from './host.js'
 import { limits } from './limits.js'
 import type { ProgramLog } from './log.js'
 import { Log } from './log.js'
+import type { AgentOptions } from './options.js'
 import type { Child } from './parent.js'
 import { type Ending, readEnding, spawnProgram, watchEnding } from './parent.js'
 import { listeningPorts } from './ports.js'
@@ -47,7 +47,7 @@ export interface Machine {
   /** Returns a function that cancels the timer. */
   setTimer(delayMs: number, fire: () => void): () => void
   join(options: JoinOptions): Promise<Session>
-  spawn(host: Host, launch: Launch, log: ProgramLog): Promise<Child>
+  spawn(host: AgentOptions, launch: Launch, log: ProgramLog): Promise<Child>
   readStates(dataDir: string, tell: (line: string) => void): Saved[]
   openState(folder: string, saved: Saved, tell: (line: string) => void): SavedFile
   openLog(folder: string): ProgramLog
@@ -107,5 +107,3 @@ export const thisMachine: Machine = {
     }
   },
 }
-
-export type { Child }

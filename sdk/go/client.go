@@ -1,5 +1,5 @@
 // Package keeper lets a Go service take part in a Keeper cluster: typed configs, start, drain and stop,
-// slots, locks, discovery, commands, events, keys, metrics and profiles. docs/go.md is the manual.
+// slots, locks, discovery, commands, events, keys, metrics and profiles. docs/services/go.md is the manual.
 //
 // Everything is safe for concurrent use. Callbacks run in goroutines of their own. One that panics, blocks
 // or ignores its context neither stops heartbeats nor ends the program.

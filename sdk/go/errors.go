@@ -8,7 +8,7 @@ import (
 
 // Error is an error of a keeper or of the SDK. [errors.As] finds it as a *Error, with these fields:
 //
-//	Code      string // one of docs/errors.md, such as "E_TIMEOUT"
+//	Code      string // one of docs/reference/errors.md, such as "E_TIMEOUT"
 //	Message   string // for people; it may change between releases
 //	Retryable bool   // the same call may succeed later
 //

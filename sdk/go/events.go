@@ -45,7 +45,7 @@ type Problem struct {
 
 // EventFilter selects events.
 type EventFilter struct {
-	// Kind is such as "instance.lost". docs/strategies.md lists the kinds.
+	// Kind is such as "instance.lost". docs/services/strategies.md lists the kinds.
 	Kind string
 	// Role is cluster/role, or empty for every role.
 	Role string

@@ -12,7 +12,7 @@ import { zookeeperLimits } from './limits/zookeeper.js'
 
 /**
  * All limits on queues, sizes, rates and times. A name's suffix gives the unit: bytes, milliseconds, or else a
- * count. A limit with a trailing comment is printed in docs/limits.md, so write that comment for users.
+ * count. A limit with a trailing comment is printed in docs/reference/limits.md, so write that comment for users.
  */
 export const limits = {
   ...accessLimits,

@@ -1,10 +1,11 @@
 import { Agent } from '../../../agent/src/agent.js'
 import type { AllowList } from '../../../agent/src/allow-list.js'
-import type { AgentOptions, Host } from '../../../agent/src/host.js'
-import { environmentOf, type Launch } from '../../../agent/src/launch.js'
-import type { Child, Machine, ProcessTree, Session } from '../../../agent/src/machine.js'
-import type { Ending } from '../../../agent/src/parent.js'
+import { environmentOf } from '../../../agent/src/launch.js'
+import type { Machine, ProcessTree, Session } from '../../../agent/src/machine.js'
+import type { AgentOptions } from '../../../agent/src/options.js'
+import type { Child, Ending } from '../../../agent/src/parent.js'
 import type { Artefact } from '../../../agent/src/protocol.js'
+import type { Launch } from '../../../agent/src/saved-state.js'
 import { Computer } from './computer.js'
 import type { Fleet } from './fleet.js'
 import { Service } from './service.js'
@@ -176,7 +177,7 @@ export class AgentHost {
     }
   }
 
-  #spawn(agent: Service, host: Host, launch: Launch): Child {
+  #spawn(agent: Service, host: AgentOptions, launch: Launch): Child {
     const env = { ...environmentOf(host, launch), KEEPER_TTL_MS: String(this.computer.fleet.ttlMs) }
     const service = new Service(this.computer, launch.order.path.split('/')[2] ?? '')
     const terminated = new Promise<void>((resolve) => {

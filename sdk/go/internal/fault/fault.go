@@ -12,7 +12,7 @@ import (
 	"example.com/keeper/internal/pb"
 )
 
-// The codes that the SDK gives or acts on. docs/errors.md lists all.
+// The codes that the SDK gives or acts on. docs/reference/errors.md lists all.
 const (
 	BadName         = "E_BAD_NAME"
 	Compacted       = "E_COMPACTED"
@@ -46,7 +46,7 @@ const (
 
 // Error is an error of a keeper or of the SDK.
 type Error struct {
-	// Code is one of docs/errors.md, such as "E_TIMEOUT".
+	// Code is one of docs/reference/errors.md, such as "E_TIMEOUT".
 	Code string
 	// Message is for people. It may change between releases.
 	Message string

@@ -1,4 +1,4 @@
-// Package hash has the hashes and the order that must be equal in all SDKs. docs/protocol.md defines them over UTF-16.
+// Package hash has the hashes and the order that must be equal in all SDKs. proto/PROTOCOL.md defines them over UTF-16.
 package hash
 
 import (
