@@ -197,7 +197,7 @@ export class ProxySession {
     const keeper = await Keeper.join({
       ...identityOf(host, launch),
       endpoints,
-      ...(tls && { tls: { ca: tls.ca, serverName: tls.serverName } }),
+      ...(tls && { tls: { ...(tls.ca && { ca: tls.ca }), ...(tls.serverName && { serverName: tls.serverName }) } }),
       token: launch.token,
       stateDir: lastGoodFolder(launch.marker, 'configs', saved, program),
       lastGoodKey: saved.lastGoodKey,
