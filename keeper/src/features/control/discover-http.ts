@@ -24,31 +24,27 @@ import { watchRecords } from '../../runtime/record-watch.js'
 import { publicError } from '../../session/grpc/wire-status.js'
 import { allRights, type Rights } from '../../session/rights.js'
 import type { Platform } from '../feature.js'
-import type { DiscoverQuestion } from './service.js'
+import type { DiscoverQuery } from './service.js'
 
 const prefix = '/v1/discover/'
 const parameters = ['key', 'count', 'strategy', 'near', 'except', 'wait']
 
-interface HttpQuestion extends DiscoverQuestion {
+interface HttpQuery extends DiscoverQuery {
   readonly waitMs: number
 }
 
-/** Changes when the list of a role may be another one; an error when nobody shall wait any more. */
+/** Changes whenever the role's list may have changed. An error ends all long polls. */
 type Version = string | KeeperError
 
 /** Discovery for programs without the SDK: `GET /v1/discover/ROLE`, with a long poll. */
 export class DiscoverHttp implements Route {
   readonly paths = ['/v1/discover/ROLE']
   readonly #platform: Platform
-  readonly #find: (question: DiscoverQuestion) => Promise<readonly Instance[]>
+  readonly #find: (question: DiscoverQuery) => Promise<readonly Instance[]>
   readonly #registry: Registry
   readonly #polls: LongPolls<Version>
 
-  constructor(
-    platform: Platform,
-    find: (question: DiscoverQuestion) => Promise<readonly Instance[]>,
-    registry: Registry,
-  ) {
+  constructor(platform: Platform, find: (question: DiscoverQuery) => Promise<readonly Instance[]>, registry: Registry) {
     this.#registry = registry
     this.#platform = platform
     this.#find = find
@@ -84,7 +80,7 @@ export class DiscoverHttp implements Route {
     principal: string,
   ): Promise<Answer> {
     if (request.method !== 'GET' && request.method !== 'HEAD') return methodNotAllowed('GET, HEAD')
-    const question = readQuestion(path, new URLSearchParams(search))
+    const question = readQuery(path, new URLSearchParams(search))
     const { member, clock } = this.#platform
     const signal = AbortSignal.timeout(limits.httpReadTimeoutMs)
     await member.linearizableRead({ signal }).catch((error) => {
@@ -99,10 +95,12 @@ export class DiscoverHttp implements Route {
       const etag = tagOf(found)
       if (!known.includes(etag) && !known.includes('*'))
         return valueAnswer(Buffer.from(`${JSON.stringify(found)}\n`), { etag })
-      const isNews = (version: Version) => version !== seen
+      const hasChanged = (version: Version) => version !== seen
       const leftMs = until - clock.monotonic()
       // It may have changed while the list was made.
-      const next = isNews(wanted.look()) ? wanted.look() : await this.#polls.next(wanted, isNews, leftMs, response)
+      const next = hasChanged(wanted.look())
+        ? wanted.look()
+        : await this.#polls.next(wanted, hasChanged, leftMs, response)
       if (next instanceof KeeperError) throw next
       if (next === undefined || leftMs <= 0) return emptyAnswer(304, { etag })
     }
@@ -134,13 +132,13 @@ export class DiscoverHttp implements Route {
   }
 }
 
-/** Of who they are and what they do: how full they are changes all the time. */
+/** The ETag of a list. It excludes the loads, because they change all the time. */
 const tagOf = (found: readonly Instance[]): string => {
-  const told = found.map(({ load, ...rest }) => rest)
-  return `"${createHash('sha256').update(JSON.stringify(told)).digest('hex').slice(0, 32)}"`
+  const withoutLoads = found.map(({ load, ...rest }) => rest)
+  return `"${createHash('sha256').update(JSON.stringify(withoutLoads)).digest('hex').slice(0, 32)}"`
 }
 
-function readQuestion(path: string, query: URLSearchParams): HttpQuestion {
+function readQuery(path: string, query: URLSearchParams): HttpQuery {
   checkParameters(query, parameters)
   const role = decodePath(path, 'a role: /v1/discover/CLUSTER/ROLE')
   if (!/^[^/]+\/[^/]+$/.test(role)) throw new KeeperError('E_BAD_NAME', `role "${role}": expected CLUSTER/ROLE`)
@@ -160,7 +158,7 @@ function readQuestion(path: string, query: URLSearchParams): HttpQuestion {
   }
 }
 
-/** As `keeper discover`: one with a key, else all. */
+/** The default is that of `keeper discover`: one instance with a key, else all (0). */
 function readCount(text: string | null, hasKey: boolean): number {
   if (text === null || text === '') return hasKey ? 1 : 0
   if (!/^[1-9]\d{0,5}$/.test(text)) throw invalid(`count: expected a whole number from 1 on, got "${text}"`)

@@ -3,29 +3,29 @@ import type { Clock } from '../../base/clock.js'
 import { limits } from '../../base/limits.js'
 import type { Presence } from '../../model/presence.js'
 import type { PresenceFeed } from './presence.js'
-import type { DiscoverQuestion } from './service.js'
+import type { DiscoverQuery } from './service.js'
 
 type Loads = Readonly<Record<string, number>>
 
 export interface DiscoveryOptions {
   readonly clock: Clock
   readonly presence: PresenceFeed
-  /** Asks a named strategy; gives names. */
-  readonly choose: (question: DiscoverQuestion) => Promise<readonly string[]>
+  /** Calls a named strategy, and returns the instance names that it chose. */
+  readonly choose: (question: DiscoverQuery) => Promise<readonly string[]>
 }
 
-/** What discovery answers programs without the SDK: the same that the SDK picks. */
+/** Discovery for programs without the SDK. It picks the same instances as the SDK. */
 export class Discovery {
   readonly #options: DiscoveryOptions
-  /** By role. Many ask at once, and all members are asked for the loads. */
+  /** A cache by role, because collecting the loads takes a request to every member. */
   readonly #loads = new Map<string, { readonly atMs: number; readonly loads: Promise<Loads> }>()
 
   constructor(options: DiscoveryOptions) {
     this.#options = options
   }
 
-  /** Those that may be picked, best first. */
-  async find(question: DiscoverQuestion): Promise<readonly Instance[]> {
+  /** The eligible instances, best first. */
+  async find(question: DiscoverQuery): Promise<readonly Instance[]> {
     const { presence, choose } = this.#options
     const { role, key, count, near, except } = question
     const names = question.strategy === undefined ? undefined : await choose(question)
@@ -34,7 +34,7 @@ export class Discovery {
     const pickable = choosable(known)
     if (names) {
       const byName = new Map(known.map(({ instance }) => [instance.name, instance]))
-      // One that ended since the strategy chose it is left out.
+      // Omit an instance that has exited since the strategy chose it.
       return names.slice(0, count || names.length).flatMap((name) => byName.get(name) ?? [])
     }
     const ask = {

@@ -15,30 +15,30 @@ import { eventQueue } from './handlers/event-queue.js'
 import { Serving } from './handlers/serving.js'
 import { Strategies } from './handlers/strategies.js'
 import { SessionEnds } from './holders.js'
-import { Lives } from './lives.js'
+import { LifecycleTracker } from './lives.js'
 import { lockReaper } from './lock-reaper.js'
 import { Locks } from './locks.js'
 import { PresenceFeed } from './presence.js'
-import { type DiscoverQuestion, type OperationsContext, operationsService, processViews } from './service.js'
+import { type DiscoverQuery, type OperationsContext, operationsService, processViews } from './service.js'
 import { slotController, vacantSlots } from './slots.js'
 
 export interface ControlFeature extends Feature {
-  /** The newest figure of `keeper.errors`, 0 to 1, of a process with a stream here. */
+  /** The latest error rate (`keeper.errors`, 0 to 1) of a locally connected process. */
   errorsOf(session: Session): number | undefined
-  /** When a process with a stream here proved last that it works, by the monotonic clock. */
+  /** The monotonic time of the last sign of life from a locally connected process. */
   provenAt(session: Session): number | undefined
-  /** What the processes of a target do for their roles; all for ''. */
+  /** The lifecycle state of a target's processes; of all processes for ''. */
   processes(target: string): Promise<{ processes: ProcessView[]; unreachableMembers: string[] }>
 }
 
-/** What processes do for their roles: lifecycle, slots, discovery and commands. */
+/** Controls running processes: lifecycle, slots, locks, discovery, commands and event handlers. */
 export function controlFeature(
   platform: Platform,
   onResume?: OperationsContext['onResume'],
   registry: Registry = noRegistry,
 ): ControlFeature {
   const { member, clock } = platform
-  const lives = new Lives(platform)
+  const lives = new LifecycleTracker(platform)
   const presence = new PresenceFeed(platform, lives, registry)
   const ends = new SessionEnds(platform)
   const locks = new Locks(platform, ends)
@@ -46,15 +46,15 @@ export function controlFeature(
   const serving = new Serving(platform)
   const strategies = new Strategies(platform, serving)
   const discovery = new Discovery({ clock, presence, choose: (question) => strategies.choose(question) })
-  const find = (question: DiscoverQuestion): Promise<readonly Instance[]> => discovery.find(question)
+  const find = (question: DiscoverQuery): Promise<readonly Instance[]> => discovery.find(question)
   const { progressOf, servedCommands } = commands
   const context: OperationsContext = { ...platform, progressOf, servedCommands, discover: find, presence, onResume }
   const seen = new MemberCall(member, 'control.seen', async (revision: number) => {
     if (member.store.revision('system') < revision) await member.linearizableRead()
     await presence.batches.sent()
   })
-  /** Resolves when the newest report of a process is in the log, and each member that answers in time has sent it on. */
-  const hidden = async (): Promise<void> => {
+  /** Resolves when the process's state is committed, and each responsive member has pushed it to discovery clients. */
+  const awaitHidden = async (): Promise<void> => {
     await lives.written()
     await seen.all(member.store.revision('system'), limits.hiddenAskMs)
     await delay(clock, limits.hiddenGraceMs)
@@ -79,14 +79,14 @@ export function controlFeature(
     ],
     sessions: {
       frames: {
-        life: (session, { life }) => life && lives.told(session, life),
+        life: (session, { life }) => life && lives.onReport(session, life),
         commandAcks: (session, { commandAcks }) => commandAcks && delivery.answered(session, commandAcks.acks),
         discover: (session, frame) => frame.discover && presence.follow(session, frame.discover),
       },
       calls: {
         'lock.acquire': (session, { name }, { signal }) => locks.acquire(session, name, signal),
         'lock.release': (session, { name, epoch }) => locks.release(session, name, epoch),
-        'life.hidden': hidden,
+        'life.hidden': awaitHidden,
         'command.run': (session, body, stream) =>
           runForSession(platform, session, body, stream, (...handler) => serving.checkHandler(...handler)),
         'handlers.serve': (session, body, stream) => serving.serve(session, body, stream),

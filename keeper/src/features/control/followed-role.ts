@@ -7,18 +7,18 @@ import type { EncodedFrame } from '../../session/types.js'
 import { encodeFrame } from '../../session/wire/frames.js'
 import { wireStateOf } from './lives.js'
 
-/** Which fields of a Peer a frame brings. */
+/** Bit flags for the fields of a Peer that a frame carries. */
 const Fields = { state: 1, load: 2, all: 4, gone: 8 } as const
 
 interface Row {
-  /** Stands for the instance on the streams of this member. */
+  /** The id of the instance in the frames of this member. */
   readonly number: number
   presence: Presence
 }
 
 interface Follower {
   readonly withLoad: boolean
-  /** It missed a change: it gets the whole list when its stream takes frames again. */
+  /** The follower missed a change. It gets the whole list when its stream is writable again. */
   behind: boolean
 }
 

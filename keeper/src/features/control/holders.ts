@@ -1,4 +1,4 @@
-/** When the holder of a slot or a lock has ended. The next one is named only after proof of that, or after its TTL. */
+/** Decides when the holder of a slot or lock has ended. A successor needs proof of that, or waits for the TTL. */
 
 import { limits } from '../../base/limits.js'
 import { hasRecord } from '../../model/read.js'
@@ -6,7 +6,7 @@ import type { LockRecord, SlotRecord } from '../../model/records/control.js'
 import type { Controller, Reconciler } from '../../runtime/controller.js'
 import type { Actor } from '../../runtime/transact.js'
 
-/** What slots and locks say of their holder. */
+/** The fields of a slot or lock record that identify its holder. */
 export type Holder = Pick<SlotRecord & LockRecord, 'session' | 'incarnation' | 'ttlMs' | 'epoch'>
 
 /** Is this the holder's process? It may have come back with another session. */
@@ -14,15 +14,15 @@ export const isProcessOf = (holder: Holder, session: string, incarnation: string
   holder.session === session || (incarnation !== '' && holder.incarnation === incarnation)
 
 /**
- * Sees how each session ends. A goodbye, an agent's report of the exit and an expired lease prove that the process holds
- * nothing. A session that a namesake replaced proves nothing, and neither does an end that this member did not see.
+ * Observes how each session ends. A clean leave, an agent's exit report or an expired lease proves that the process
+ * holds nothing. Replacement by a newer process of the instance is no proof, nor is an end that this member missed.
  */
 export class SessionEnds implements Controller {
   readonly name = 'session ends'
   readonly runsOn = 'every-member'
   readonly watches = ['instance'] as const
   readonly #actor: Actor
-  /** By session, oldest first: when it ended, and for how long its process may trust it after that, if that is known. */
+  /** By session, oldest first: when it ended, and how long after that its process may still assume it is valid. */
   readonly #ends = new Map<string, { readonly atMs: number; readonly trustedMs: number | undefined }>()
   /** Since when this member has seen every end. */
   #sinceMs = Number.POSITIVE_INFINITY

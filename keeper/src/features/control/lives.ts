@@ -17,18 +17,18 @@ import type { Actor, Tx } from '../../runtime/transact.js'
 import type { Session } from '../../session/stream/session.js'
 import { hasGivenBack, isAbout, isResized } from './slots.js'
 
-/** A process with a stream here that has reported what it does. */
+/** A locally connected process, with its latest lifecycle report. */
 export interface LocalLife {
   readonly session: Session
   /** `cluster/role/instance` */
   readonly path: string
   life: Life__Output
-  /** That the process serves. */
+  /** The commands that the process serves. */
   commands: readonly CommandInfo__Output[]
   /** The newest assignment that it was sent, as JSON. */
   assigned: string
   /** Its stream has ended. */
-  isAway: boolean
+  isDisconnected: boolean
   /** When its probe succeeded last, by the monotonic clock. */
   probedAt?: number
 }
@@ -36,10 +36,10 @@ export interface LocalLife {
 const recordedKeys = ['state', 'epoch', 'needsSlot', 'reason', 'probeFault'] as const
 
 /**
- * What the processes of this member do for their roles. It keeps their `life` records equal to their newest reports, and sends
- * each process its assignment. Both are states, so neither needs a queue, and a write that failed heals by itself.
+ * Tracks the lifecycle of this member's processes. It stores their latest reports as `life` records, and sends each
+ * process its assignment. Both are full states, so neither needs a queue, and the next write repairs a failed one.
  */
-export class Lives implements Controller {
+export class LifecycleTracker implements Controller {
   readonly name = 'lives'
   readonly runsOn = 'every-member'
   readonly watches = ['slot', 'stopped', 'config', 'paused', 'life'] as const
@@ -82,17 +82,17 @@ export class Lives implements Controller {
     return step ? Math.min(1, (step - 1) / 10_000) : undefined
   }
 
-  /** When the process proved last that it works, by the monotonic clock: by a probe, or else by any frame. */
+  /** The monotonic time of the last successful probe, or of the last frame for a process without probes. */
   provenAt(session: Session): number | undefined {
     const local = this.#of(session)
     return local?.life.probes ? local.probedAt : session.heardAt
   }
 
-  /** A process reports what it does. */
-  told(session: Session, life: Life__Output): void {
+  /** Handles a lifecycle report from a process. */
+  onReport(session: Session, life: Life__Output): void {
     const path = pathOf(session.identity)
     const known = this.#of(session)
-    const local = known ?? { session, path, life, commands: [], assigned: '', isAway: false }
+    const local = known ?? { session, path, life, commands: [], assigned: '', isDisconnected: false }
     const isSame = recordedKeys.every((key) => known?.life[key] === life[key])
     if (life.probes > local.life.probes) local.probedAt = this.#clock.monotonic()
     local.life = life
@@ -104,7 +104,7 @@ export class Lives implements Controller {
   detached(session: Session): void {
     const local = this.#of(session)
     if (!local || session.leaving) return
-    local.isAway = true
+    local.isDisconnected = true
     this.#refresh(local)
   }
 
@@ -144,7 +144,7 @@ export class Lives implements Controller {
     return kind === 'life' && named.length > 0
   }
 
-  /** Gives the paths of the holders before and after. */
+  /** Updates the index of slots. Returns the paths of the old and the new holder. */
   #slotChanged({ path, kv, prevKv }: RecordChange): string[] {
     const number = Number(instanceOf(path))
     return [prevKv, kv].flatMap((one) => {
@@ -217,7 +217,7 @@ export class Lives implements Controller {
       ...(slot !== undefined && { slot }),
       ...(reason !== '' && { reason: reason.slice(0, limits.reasonBytesMax) }),
       ...(probeFault !== '' && { probeFault: probeFault.slice(0, limits.reasonBytesMax) }),
-      ...(local.isAway && { away: true }),
+      ...(local.isDisconnected && { away: true }),
     }
   }
 
@@ -239,8 +239,8 @@ export class Lives implements Controller {
   }
 
   /**
-   * Writes only while the session's newest stream is this one. A member that was paused wakes up to streams that broke, and
-   * would call processes away that are at another member since then.
+   * Writes only while this is the session's newest stream. A member that resumes after a pause sees broken streams,
+   * and would otherwise mark processes disconnected that have moved to another member.
    */
   #plan(tx: Tx, local: LocalLife): void {
     const { session, path } = local
@@ -251,7 +251,7 @@ export class Lives implements Controller {
   }
 }
 
-/** Adds what health needs and a process does not report: since when it is in trouble, and that a start follows a failure. */
+/** Adds the fields that health checks need: when a fault began, and the failure that preceded this start. */
 function withTimes(record: LifeRecord, stored: LifeRecord | undefined, nowMs: number): LifeRecord {
   const before = stored?.session === record.session ? stored : undefined
   const lastReason = record.state === 'starting' ? (before?.reason ?? before?.lastReason) : undefined

@@ -6,13 +6,13 @@ import type { Controller } from '../../runtime/controller.js'
 import type { Actor } from '../../runtime/transact.js'
 import type { SessionEnds } from './holders.js'
 
-/** Releases the locks of holders that have ended. Only the leader knows what was left of a replaced holder's lease. */
+/** Releases the locks of ended holders. It runs on the leader, which alone knows the remaining time of a lease. */
 export const lockReaper = ({ member: { store } }: Actor, ends: SessionEnds): Controller => ({
   name: 'locks',
   runsOn: 'leader',
   watches: ['lock', 'session'],
   open({ transact }) {
-    // This state ends with the term, and with a snapshot.
+    // This state is rebuilt in each term, and after a snapshot.
     const all = readRecords(store, DEFAULT_NAMESPACE, 'lock')
     const sessions = new Map(all.map(({ path, record }) => [path, record.session]))
     const ended = new Set([...sessions.values()].filter((session) => !hasRecord(store, 'session', session)))

@@ -15,7 +15,7 @@ import type { Session } from '../../session/stream/session.js'
 import type { SessionEnds } from './holders.js'
 import { isProcessOf } from './holders.js'
 
-/** Locks that processes hold by their sessions, each hold under a greater epoch than the one before. */
+/** Session-bound locks. Each acquisition gets a greater epoch than the one before, as a fencing token. */
 export class Locks {
   readonly #actor: Actor
   readonly #ends: SessionEnds
@@ -51,7 +51,7 @@ export class Locks {
     return undefined
   }
 
-  /** Gives the lock back; nothing, if another hold is in force. Epoch 0: any hold of the process. */
+  /** Releases the lock if the process holds it under `epoch`. Epoch 0 matches any epoch. */
   async release({ id, identity, principal }: Session, name: string, epoch: number): Promise<void> {
     // A process that cancels its `acquire` releases at once.
     await this.#taking.get(`${id} ${name}`)?.catch(() => {})
@@ -62,7 +62,7 @@ export class Locks {
     })
   }
 
-  /** Takes the lock if it is free. Gives its record after that; the session may have had it before, if an answer was lost. */
+  /** Takes the lock if it is free, and returns its record. After a lost response the session may hold it already. */
   #take(tx: Tx, { id, identity, ttlMs, rights }: Session, name: string): LockRecord {
     const before = tx.get('lock', name)
     if (before && this.#ends.waitMs(before) > 0) return before

@@ -4,17 +4,17 @@ import type { Controller, Reconciler, Scope } from '../../runtime/controller.js'
 import type { FollowedRole } from './followed-role.js'
 
 /**
- * Decides when the changes of a role are sent. A quiet role sends each of a few batches at once, which covers all steps of a
- * failover. After those it pauses between two batches.
+ * Rate-limits the discovery updates of each role. A quiet role may send a burst of batches without delay, which covers
+ * all steps of a failover. After the burst it pauses between batches.
  */
 export class PresenceBatches implements Controller {
   readonly name = 'discovery-batches'
   readonly runsOn = 'every-member'
   readonly #clock: Clock
   readonly #waiting = new Set<FollowedRole>()
-  /** Each batch adds one pause to this monotonic time. From then on, the role may send a whole burst again. */
-  readonly #restedAt = new WeakMap<FollowedRole, number>()
-  #hurried: Promise<void> | undefined
+  /** The monotonic time from which the role may send a full burst again. Each batch adds one pause to it. */
+  readonly #burstReadyAt = new WeakMap<FollowedRole, number>()
+  #flushing: Promise<void> | undefined
   #wake = (): void => {}
 
   constructor(clock: Clock) {
@@ -26,22 +26,22 @@ export class PresenceBatches implements Controller {
     return { reconcile: () => this.#sendDue() }
   }
 
-  /** The role may have changed. A round follows the apply, so all changes of one log entry share a batch. */
+  /** Schedules a batch if the role has changed. It is sent after the apply, so one log entry makes one batch. */
   note(role: FollowedRole): void {
     if (!role.hasUnsent || this.#waiting.has(role)) return
     this.#waiting.add(role)
     this.#wake()
   }
 
-  /** Resolves when all changes so far are sent. It cuts a long pause short, because a process that drains waits only briefly. */
+  /** Resolves when all changes so far are sent. It shortens a long pause, because a draining process waits briefly. */
   async sent(): Promise<void> {
     this.#sendDue()
     if (this.#waiting.size === 0) return
-    this.#hurried ??= delay(this.#clock, limits.presenceBatchMs).then(() => {
-      this.#hurried = undefined
+    this.#flushing ??= delay(this.#clock, limits.presenceBatchMs).then(() => {
+      this.#flushing = undefined
       for (const role of this.#waiting) this.#send(role)
     })
-    await this.#hurried
+    await this.#flushing
   }
 
   /** Returns the milliseconds until the next batch is due; infinite if none waits. */
@@ -49,7 +49,7 @@ export class PresenceBatches implements Controller {
     const now = this.#clock.monotonic()
     let nextMs = Number.POSITIVE_INFINITY
     for (const role of this.#waiting) {
-      const waitMs = (this.#restedAt.get(role) ?? now) - (limits.presenceBurstMax - 1) * pauseMsOf(role) - now
+      const waitMs = (this.#burstReadyAt.get(role) ?? now) - (limits.presenceBurstMax - 1) * pauseMsOf(role) - now
       if (waitMs > 0) nextMs = Math.min(nextMs, Math.ceil(waitMs))
       else this.#send(role)
     }
@@ -58,9 +58,9 @@ export class PresenceBatches implements Controller {
 
   #send(role: FollowedRole): void {
     const [now, pauseMs] = [this.#clock.monotonic(), pauseMsOf(role)]
-    const restedAt = Math.max(this.#restedAt.get(role) ?? now, now) + pauseMs
-    // A hurried batch does not postpone the next one by more than one pause.
-    this.#restedAt.set(role, Math.min(restedAt, now + limits.presenceBurstMax * pauseMs))
+    const burstReadyAt = Math.max(this.#burstReadyAt.get(role) ?? now, now) + pauseMs
+    // A forced flush postpones the next batch by one pause at most.
+    this.#burstReadyAt.set(role, Math.min(burstReadyAt, now + limits.presenceBurstMax * pauseMs))
     this.#waiting.delete(role)
     role.sendBatch()
   }

@@ -11,30 +11,30 @@ import type { Session } from '../../session/stream/session.js'
 import type { StoreReader } from '../../store/types.js'
 import type { Platform } from '../feature.js'
 import { FollowedRole } from './followed-role.js'
-import type { Lives } from './lives.js'
+import type { LifecycleTracker } from './lives.js'
 import { PresenceBatches } from './presence-batches.js'
 import { slotsInForce } from './slots.js'
 
 type Loads = Readonly<Record<string, number>>
 
-/** Tells processes who the instances of a role are. */
+/** Pushes the live instances of each role to the processes that follow it for discovery. */
 export class PresenceFeed implements Controller {
   readonly name = 'discovery'
   readonly runsOn = 'every-member'
   readonly watches = ['instance', 'life', 'run', 'config', 'paused', 'stopped'] as const
   readonly batches: PresenceBatches
   readonly #store: StoreReader
-  readonly #lives: Lives
+  readonly #lives: LifecycleTracker
   readonly #loads: MemberCall<string, Loads>
   readonly #roles = new Map<string, FollowedRole>()
-  /** Of the followed roles that take registrations. */
+  /** The rosters of the followed roles that accept ZooKeeper registrations. */
   readonly #rosters = new WeakMap<FollowedRole, Roster>()
   readonly #sources: RosterSources
   #numbers = 0
 
   constructor(
     { member, clock, quorum }: Pick<Platform, 'member' | 'clock' | 'quorum'>,
-    lives: Lives,
+    lives: LifecycleTracker,
     registry: Registry,
   ) {
     this.batches = new PresenceBatches(clock)
@@ -44,22 +44,22 @@ export class PresenceFeed implements Controller {
     this.#loads = new MemberCall(member, 'control.loads', (role) => this.#ownLoads(role), { isText: true })
   }
 
-  /** Its rounds gather the loads that processes follow. */
+  /** Each reconcile round collects the loads for the followers that want them. */
   open({ signal }: Scope): Reconciler {
-    const stop = this.#sources.registry.onChange((role, address) => this.#lookAtAddress(role, address))
+    const stop = this.#sources.registry.onChange((role, address) => this.#refreshAddress(role, address))
     signal.addEventListener('abort', stop, { once: true })
-    this.#lookAtAll()
+    this.#refreshAll()
     return {
       changed: ({ kind, path }) => {
-        if (kind === 'instance' || kind === 'life' || kind === 'run') this.#look(path)
-        else if (kind === 'stopped') this.#lookAtStop(path)
-        else if (kind === 'paused' || roleOfFile(path) !== undefined) this.#lookAtAll()
+        if (kind === 'instance' || kind === 'life' || kind === 'run') this.#refreshInstance(path)
+        else if (kind === 'stopped') this.#refreshStop(path)
+        else if (kind === 'paused' || roleOfFile(path) !== undefined) this.#refreshAll()
         return false
       },
       reconcile: async () => {
-        // A process that crashed again and again becomes healthy by time alone.
+        // Recheck excluded instances: after a crash loop a process becomes healthy without any record change.
         for (const role of this.#roles.values())
-          for (const { name, away } of role.list) if (away) this.#look(`${role.name}/${name}`)
+          for (const { name, away } of role.list) if (away) this.#refreshInstance(`${role.name}/${name}`)
         const wanted = [...this.#roles.values()].filter(({ needsLoads }) => needsLoads)
         await Promise.all(wanted.map(async (role) => role.sendLoads((await this.loadsOf(role.name)).loads)))
         return limits.loadsEveryMs
@@ -67,7 +67,7 @@ export class PresenceFeed implements Controller {
     }
   }
 
-  /** Everybody alive in a role; without load. */
+  /** The live instances of a role, without loads. */
   list(role: string): Presence[] {
     return this.#listOf(role, this.#rosterOf(role))
   }
@@ -128,50 +128,50 @@ export class PresenceFeed implements Controller {
     if (role.followerCount === 0) this.#roles.delete(role.name)
   }
 
-  #lookAtAll(): void {
-    for (const role of this.#roles.values()) this.#lookAtRole(role)
+  #refreshAll(): void {
+    for (const role of this.#roles.values()) this.#refreshRole(role)
   }
 
-  #lookAtRole(role: FollowedRole): void {
+  #refreshRole(role: FollowedRole): void {
     const roster = this.#rosterOf(role.name)
     if (roster) this.#rosters.set(role, roster)
     else this.#rosters.delete(role)
     const listed = new Map(this.#listOf(role.name, roster).map((one) => [one.name, one]))
     role.setSlots(this.slotsOf(role.name))
-    this.#show(role, new Set([...role.list.map(({ name }) => name), ...listed.keys()]), (name) => listed.get(name))
+    this.#update(role, new Set([...role.list.map(({ name }) => name), ...listed.keys()]), (name) => listed.get(name))
   }
 
   /** A record of an instance was written or deleted. */
-  #look(path: string): void {
+  #refreshInstance(path: string): void {
     const [role, name] = [this.#roles.get(roleOf(path)), instanceOf(path)]
     if (!role) return
     const roster = this.#rosters.get(role)
     if (roster) {
       const others = roster.read(name).flatMap((address) => roster.namesAt(address))
-      this.#show(role, new Set([name, ...others]), (one) => roster.shown(one))
+      this.#update(role, new Set([name, ...others]), (one) => roster.shown(one))
     } else {
       const { live, ...process } = readProcess(this.#store, path)
-      this.#show(role, [name], () => live && presenceOf(this.#store, { ...process, live }, this.#sources.moment))
+      this.#update(role, [name], () => live && presenceOf(this.#store, { ...process, live }, this.#sources.moment))
     }
   }
 
   /** A stopped process hides the registration of its address. */
-  #lookAtStop(path: string): void {
+  #refreshStop(path: string): void {
     const role = this.#roles.get(roleOf(path))
     if (!role || !this.#rosters.has(role)) return
-    if (path === role.name) this.#lookAtRole(role)
-    else this.#look(path)
+    if (path === role.name) this.#refreshRole(role)
+    else this.#refreshInstance(path)
   }
 
-  #lookAtAddress(name: string, address: string | undefined): void {
+  #refreshAddress(name: string, address: string | undefined): void {
     const role = this.#roles.get(name)
     if (!role) return
     const roster = this.#rosters.get(role)
-    if (address === undefined) this.#lookAtRole(role)
-    else if (roster) this.#show(role, roster.namesAt(address), (one) => roster.shown(one))
+    if (address === undefined) this.#refreshRole(role)
+    else if (roster) this.#update(role, roster.namesAt(address), (one) => roster.shown(one))
   }
 
-  #show(role: FollowedRole, names: Iterable<string>, find: (name: string) => Presence | undefined): void {
+  #update(role: FollowedRole, names: Iterable<string>, find: (name: string) => Presence | undefined): void {
     for (const name of names) {
       const presence = find(name)
       if (presence) role.set(presence)
@@ -187,7 +187,7 @@ export class PresenceFeed implements Controller {
     return loads
   }
 
-  /** Of a role's instances, as all members that answer know them. */
+  /** Collects the loads of a role's instances from all members that respond. */
   async loadsOf(role: string): Promise<{ loads: Loads; unreachable: string[] }> {
     const { answers, unreachable } = await this.#loads.all(role, limits.loadsEveryMs)
     return { loads: Object.assign({}, ...answers), unreachable }

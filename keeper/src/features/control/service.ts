@@ -27,12 +27,12 @@ export interface OperationsContext extends Platform {
   readonly progressOf: (id: string) => Promise<readonly Progress[]>
   /** Commands that the processes of all members serve. */
   readonly servedCommands: (target: string) => Promise<{ served: ServedCommand[]; unreachableMembers: string[] }>
-  /** Those that may be picked, best first. */
-  readonly discover: (request: DiscoverQuestion) => Promise<readonly Instance[]>
+  /** The eligible instances, best first. */
+  readonly discover: (request: DiscoverQuery) => Promise<readonly Instance[]>
   readonly presence: Pick<PresenceFeed, 'loadsOf' | 'registrations'>
 }
 
-export interface DiscoverQuestion {
+export interface DiscoverQuery {
   readonly role: string
   readonly key?: string
   /** 0: all. */
@@ -44,7 +44,7 @@ export interface DiscoverQuestion {
 
 const namespace = DEFAULT_NAMESPACE
 
-/** keeper.v1.Operations: processes at work. */
+/** keeper.v1.Operations: lists, stops and discovers processes, and runs commands. */
 export function operationsService(context: OperationsContext, all: Calls): Omit<OperationsHandlers, 'List'> {
   const calls = all.inDefaultNamespace()
   const { member } = context
@@ -139,7 +139,7 @@ export function operationsService(context: OperationsContext, all: Calls): Omit<
   }
 }
 
-/** What the processes of a target do for their roles; all for ''. */
+/** The lifecycle state of a target's processes; of all processes for ''. */
 export async function processViews(
   { member: { store }, presence }: Pick<OperationsContext, 'member' | 'presence'>,
   target: string,
@@ -206,8 +206,8 @@ interface StopRequest {
 }
 
 /**
- * A role and an instance are stopped as such, so that processes that come later are stopped, too. Labels stop the processes
- * that have them now.
+ * Stopping a role or an instance also stops its future processes. A label selector stops only the instances that
+ * match now.
  */
 function setStopped(
   tx: Tx,

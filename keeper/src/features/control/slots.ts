@@ -15,18 +15,18 @@ import type { StoreReader } from '../../store/types.js'
 import type { SessionEnds } from './holders.js'
 import { isProcessOf } from './holders.js'
 
-/** What a process reports of itself. */
+/** The lifecycle state that a process reported. */
 type Reported = Pick<LifeRecord, 'session' | 'state' | 'epoch'>
 
 /** Has a process given back the slot that it got with `epoch`? Each slot that a process gets has a greater epoch. */
-export const hasGivenBack = ({ state, epoch: told = 0 }: Reported, epoch: number): boolean =>
-  told > epoch || (told === epoch && (state === 'standby' || state === 'joined'))
+export const hasGivenBack = ({ state, epoch: reportedEpoch = 0 }: Reported, epoch: number): boolean =>
+  reportedEpoch > epoch || (reportedEpoch === epoch && (state === 'standby' || state === 'joined'))
 
-/** Is the report about this slot? In a later session it is only if the process knows the epoch. */
+/** Does the report refer to this slot? A report from a later session does only if it has the slot's epoch. */
 export const isAbout = (slot: SlotRecord, life: Reported, incarnation: string): boolean =>
   slot.session === life.session || (isProcessOf(slot, life.session, incarnation) && (life.epoch ?? 0) >= slot.epoch)
 
-/** Was the slot given for another number of slots? Its keys are then not those that clients send to it. */
+/** Was the slot assigned under another slot count? Clients then route other keys to it than it holds. */
 export const isResized = (slot: SlotRecord, slots: number): boolean => (slot.of ?? slots) !== slots
 
 interface Slot {
@@ -44,7 +44,7 @@ const readSlots = (store: StoreReader, role: string): Slot[] =>
     return { path, number: Number(instanceOf(path)), record, life: isHolders ? life : undefined }
   })
 
-/** The number of slots by which clients find a key's holder. A change waits while control is paused, as the holders do. */
+/** The slot count by which clients find a key's holder. A new count takes effect only while control is not paused. */
 export function slotsInForce(store: StoreReader, role: string): number {
   const { slots = 0 } = readRole(store, role)
   if (slots === 0 || !isControlPaused(store)) return slots
@@ -90,7 +90,7 @@ export const slotController = ({ member: { store } }: Actor, ends: SessionEnds):
   },
 })
 
-/** Gives free slots away, and notes what became of the other holders. Gives the time until a holder's TTL ends. */
+/** Assigns free slots and updates the other slot records. Returns the time until the next holder's TTL expires. */
 function planSlots(tx: Tx, role: string, ends: SessionEnds): number {
   const { store } = tx
   const { slots } = readRole(store, role)
@@ -102,13 +102,13 @@ function planSlots(tx: Tx, role: string, ends: SessionEnds): number {
     return { ...slot, waitMs }
   })
   const taken = all.filter(({ waitMs }) => waitMs > 0)
-  // A key must not have two holders, so all old ones end first. An older member would never tell its holders to.
+  // A key must not have two holders, so all old holders end first. An older member would never stop its holders.
   const isResizing = store.clusterVersion() >= holdersSince && taken.some(({ record }) => isResized(record, slots))
   const numbers = new Set(taken.map(({ number }) => number))
   const free = Array.from({ length: slots }, (_, number) => number).filter((number) => !numbers.has(number))
   const unhealthy = taken.filter(({ life }) => life?.probeFault !== undefined)
-  const isGiving = free.length + unhealthy.length > 0 && !isResizing && !tx.get('paused', 'control')
-  const candidates = isGiving ? candidatesOf(store, role, taken) : []
+  const canAssign = free.length + unhealthy.length > 0 && !isResizing && !tx.get('paused', 'control')
+  const candidates = canAssign ? candidatesOf(store, role, taken) : []
   const next = candidates.slice(0, Math.min(free.length, limits.holdersPerTxnMax))
   // An unhealthy holder is better than none, so it stops only for a standby whose last start did not fail.
   const standbys = candidates.filter(({ life }) => life.reason === undefined).length
@@ -146,7 +146,7 @@ function planSlots(tx: Tx, role: string, ends: SessionEnds): number {
   return Math.min(...taken.map(({ waitMs }) => waitMs))
 }
 
-/** The processes that stand by, the longest first; those whose start failed last. */
+/** The standby processes, oldest first. Processes whose start failed come last. */
 function candidatesOf(
   store: StoreReader,
   role: string,

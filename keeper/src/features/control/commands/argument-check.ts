@@ -10,24 +10,24 @@ interface Job {
 }
 
 /**
- * Holds the arguments of commands against the schemas that processes gave. Both are foreign text: a thread of its own
- * does it, within a time and a heap.
+ * Validates command arguments against the schemas that processes declared. Both are untrusted, so a worker thread
+ * does it, with a timeout and a heap limit.
  */
 export class ArgumentCheck {
   readonly #clock: Clock
   #worker: Worker | undefined
-  /** Resolves when the thread takes questions, or has ended. */
+  /** Resolves when the thread is ready, or has exited. */
   #ready: Promise<unknown> = Promise.resolve()
   readonly #queue: Job[] = []
   #busy = false
-  /** The last question and its answer: a command for a thousand processes is one check. */
+  /** Caches the last check, so that a command for a thousand processes is validated once. */
   #last: { readonly schema: string; readonly args: string; readonly answer: Promise<string | undefined> } | undefined
 
   constructor(clock: Clock) {
     this.#clock = clock
   }
 
-  /** What is wrong with `args`, JSON; undefined when they fit or there is no schema. */
+  /** Returns the validation error of the JSON `args`; undefined when they are valid or there is no schema. */
   faultOf(schema: string, args: string): Promise<string | undefined> {
     if (schema === '') return Promise.resolve(undefined)
     if (this.#last?.schema === schema && this.#last.args === args) return this.#last.answer
@@ -53,7 +53,7 @@ export class ArgumentCheck {
 
   async #run({ schema, args }: Job): Promise<string | undefined> {
     const worker = this.#worker ?? this.#open()
-    // The time is for the check, not for the thread to start on a busy machine.
+    // The timeout excludes the thread's start, which is slow on a busy machine.
     await this.#ready
     return new Promise((resolve) => {
       let cancel: CancelTimer = () => {}
@@ -83,7 +83,7 @@ export class ArgumentCheck {
     const worker = new Worker(threadFile(import.meta.url, 'argument-thread'), {
       resourceLimits: { maxOldGenerationSizeMb: limits.argumentCheckHeapMegabytes },
     })
-    // An end is told by `exit`; without a listener an error would end the keeper.
+    // The `exit` event reports the failure. Without this listener an error would crash the keeper.
     worker.on('error', () => {})
     worker.unref()
     this.#worker = worker

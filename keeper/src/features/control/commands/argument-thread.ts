@@ -1,4 +1,4 @@
-/** The thread of argument-check.ts: one question at a time, answered by the first fault or by ''. */
+/** The worker thread of argument-check.ts. It answers each request with the first validation error, or ''. */
 
 import { parentPort } from 'node:worker_threads'
 import { Ajv2020 } from 'ajv/dist/2020.js'

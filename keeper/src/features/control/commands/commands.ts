@@ -7,7 +7,7 @@ import type { Controller } from '../../../runtime/controller.js'
 import { Leading } from '../../../runtime/controller.js'
 import { MemberCall } from '../../../runtime/member-call.js'
 import type { Actor } from '../../../runtime/transact.js'
-import type { Lives } from '../lives.js'
+import type { LifecycleTracker } from '../lives.js'
 import { ArgumentCheck } from './argument-check.js'
 import { CommandDelivery } from './delivery.js'
 import type { Answers, Delivery, Progress } from './messages.js'
@@ -17,17 +17,17 @@ import { CommandRunner } from './runner.js'
 export interface Commands {
   readonly delivery: CommandDelivery
   readonly controllers: readonly Controller[]
-  /** Of the processes that run a command; empty if the leader does not answer. */
+  /** The progress of the processes that run a command; empty if the leader does not answer. */
   progressOf(id: string): Promise<readonly Progress[]>
   /** The commands that the processes of a target serve; of all processes for ''. */
   servedCommands(target: string): Promise<{ served: ServedCommand[]; unreachableMembers: string[] }>
   close(): Promise<void>
 }
 
-export function connectCommands(actor: Actor, lives: Lives): Commands {
+export function connectCommands(actor: Actor, lives: LifecycleTracker): Commands {
   const { member, clock } = actor
   const check = new ArgumentCheck(clock)
-  const delivery = new CommandDelivery({ lives, check, tellLeader: (all) => answers.leader(all, limits.ledgerAskMs) })
+  const delivery = new CommandDelivery({ lives, check, sendToLeader: (all) => answers.leader(all, limits.ledgerAskMs) })
   const deliver = new MemberCall(member, 'control.deliver', (one: Delivery) => delivery.deliver(one))
   const runner = new Leading(
     'commands',
@@ -53,8 +53,8 @@ export function connectCommands(actor: Actor, lives: Lives): Commands {
   }
 }
 
-/** Of the processes with a stream here that `wanted` names; of all when it is empty. */
-const servedHere = (lives: Lives, wanted: ReadonlySet<string>): ServedCommand[] =>
+/** The commands of the locally connected processes in `wanted`, or of all of them when it is empty. */
+const servedHere = (lives: LifecycleTracker, wanted: ReadonlySet<string>): ServedCommand[] =>
   merged(
     [...lives.all()]
       .filter(({ path }) => wanted.size === 0 || wanted.has(path))

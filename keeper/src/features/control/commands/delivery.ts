@@ -6,17 +6,17 @@ import type { AnswerEntry, AnswerState } from '../../../model/records/control.js
 import { DEFAULT_NAMESPACE } from '../../../model/records.js'
 import type { Controller, Reconciler, Scope } from '../../../runtime/controller.js'
 import type { Session } from '../../../session/stream/session.js'
-import type { Lives, LocalLife } from '../lives.js'
+import type { LifecycleTracker, LocalLife } from '../lives.js'
 import type { ArgumentCheck } from './argument-check.js'
 import { type Answers, type Delivery, inBatches, type Progress } from './messages.js'
 
 export interface DeliveryOptions {
-  readonly lives: Lives
+  readonly lives: LifecycleTracker
   readonly check: ArgumentCheck
-  readonly tellLeader: (answers: Answers) => Promise<void>
+  readonly sendToLeader: (answers: Answers) => Promise<void>
 }
 
-/** The wire's id of a command: another attempt is another command to a process. */
+/** The id on the wire. It includes the attempt, so that a process treats a new attempt as a new command. */
 const wireId = ({ id, attempt }: Pick<Delivery, 'id' | 'attempt'>): string => `${id}/${attempt}`
 
 const stateOfAck: Readonly<Record<string, AnswerState>> = {
@@ -35,8 +35,8 @@ export class CommandDelivery implements Controller {
   readonly #open = new WeakMap<Session, Map<string, Delivery>>()
   /** The sessions here whose SDK has no commands, by their path. */
   readonly #tooOld = new Map<string, Session>()
-  /** Answers that are due at the leader, by the command's id on the wire. */
-  #due = new Map<string, { id: string; attempt: number; answers: AnswerEntry[]; progress: Progress[] }>()
+  /** Answers not yet sent to the leader, by the command's id on the wire. */
+  #unsent = new Map<string, { id: string; attempt: number; answers: AnswerEntry[]; progress: Progress[] }>()
   #wake = (): void => {}
 
   constructor(options: DeliveryOptions) {
@@ -65,7 +65,11 @@ export class CommandDelivery implements Controller {
       if (local?.session.connected && local.session.identity.incarnation === incarnation)
         await this.#begin(local, path, delivery)
       else if (this.#tooOld.get(path)?.identity.incarnation === incarnation)
-        this.#tell(delivery, { path, state: 'refused', reason: 'its SDK takes no commands: upgrade @keeper/sdk' })
+        this.#queueAnswer(delivery, {
+          path,
+          state: 'refused',
+          reason: 'its SDK takes no commands: upgrade @keeper/sdk',
+        })
       else missed.push(path)
     }
     return missed
@@ -82,8 +86,8 @@ export class CommandDelivery implements Controller {
       if (answer) {
         open?.delete(id)
         const value = result.length > 0 && result.length <= limits.commandBytesMax ? { result: decodeText(result) } : {}
-        this.#tell(delivery, { path, state: answer, ...(reason !== '' && { reason }), ...value })
-      } else this.#dueOf(delivery).progress.push({ path, progress, text: reason })
+        this.#queueAnswer(delivery, { path, state: answer, ...(reason !== '' && { reason }), ...value })
+      } else this.#unsentOf(delivery).progress.push({ path, progress, text: reason })
     }
   }
 
@@ -94,7 +98,7 @@ export class CommandDelivery implements Controller {
     if (!open.has(id) && !delivery.cancel) {
       const schema = commands.find(({ name }) => name === delivery.name)?.schemaJson ?? ''
       const fault = await this.#options.check.faultOf(schema, delivery.args)
-      if (fault !== undefined) return this.#tell(delivery, { path, state: 'refused', reason: fault })
+      if (fault !== undefined) return this.#queueAnswer(delivery, { path, state: 'refused', reason: fault })
     }
     if (delivery.expired) open.delete(id)
     else open.set(id, delivery)
@@ -108,27 +112,27 @@ export class CommandDelivery implements Controller {
     })
   }
 
-  #tell(delivery: Delivery, answer: AnswerEntry): void {
-    this.#dueOf(delivery).answers.push(answer)
+  #queueAnswer(delivery: Delivery, answer: AnswerEntry): void {
+    this.#unsentOf(delivery).answers.push(answer)
   }
 
-  #dueOf({ id, attempt }: Pick<Delivery, 'id' | 'attempt'>) {
+  #unsentOf({ id, attempt }: Pick<Delivery, 'id' | 'attempt'>) {
     const key = wireId({ id, attempt })
-    const known = this.#due.get(key)
+    const known = this.#unsent.get(key)
     if (known) return known
     const due = { id, attempt, answers: [], progress: [] }
-    this.#due.set(key, due)
+    this.#unsent.set(key, due)
     this.#wake()
     return due
   }
 
   async #sendAnswers(): Promise<undefined> {
-    const all = [...this.#due.values()].flatMap(inMessages)
-    this.#due = new Map()
+    const all = [...this.#unsent.values()].flatMap(inMessages)
+    this.#unsent = new Map()
     for (const [at, answers] of all.entries())
-      await this.#options.tellLeader(answers).catch((thrown: unknown) => {
-        // Another leader asks again, and processes answer as before; this one may only be slow.
-        for (const unsent of all.slice(at)) this.#dueOf(unsent).answers.unshift(...unsent.answers)
+      await this.#options.sendToLeader(answers).catch((thrown: unknown) => {
+        // Retry, because the leader may only be slow. A new leader would resend the command and get the same answers.
+        for (const unsent of all.slice(at)) this.#unsentOf(unsent).answers.unshift(...unsent.answers)
         throw thrown
       })
   }

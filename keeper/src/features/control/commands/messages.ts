@@ -1,4 +1,4 @@
-/** What members tell each other of commands that run. */
+/** Messages between members about running commands. */
 
 import { limits } from '../../../base/limits.js'
 import type { AnswerEntry, CommandTarget } from '../../../model/records/control.js'

@@ -18,7 +18,7 @@ import type { Progress } from './messages.js'
 export interface CommandRequest {
   /** The same id is the same command. */
   readonly id: string
-  /** Of this call: a repeated one begins no other attempt. */
+  /** The id of this call. A retried call starts no new attempt. */
   readonly call: string
   readonly target: string | Readonly<Record<string, string>>
   readonly name: string
@@ -29,7 +29,7 @@ export interface CommandRequest {
   /** 0: the default. */
   readonly timeoutMs: number
   readonly author: string
-  /** Of the client. It needs `command` for the role of each target. */
+  /** The client's rights. It needs `command` for the role of each target. */
   readonly rights: Rights
   /** A call that was cancelled before its write begins nothing. */
   readonly signal: AbortSignal
@@ -39,8 +39,8 @@ const namespace = DEFAULT_NAMESPACE
 const idPattern = /^[\w.:-]{1,128}$/
 
 /**
- * Puts a command into the log, or finds the one that this call put there before. One that ended is begun again for
- * another call: only processes that did not answer `done` are asked. Rejects E_INVALID_ARGUMENT, E_TOO_LARGE, E_CONFLICT.
+ * Writes a command to the log, or returns the one that this call wrote before. A new call restarts a finished command
+ * for the processes that did not answer `done`. Rejects E_INVALID_ARGUMENT, E_TOO_LARGE, E_CONFLICT.
  */
 export async function beginCommand(actor: Actor, request: CommandRequest): Promise<CommandRecord> {
   checkRequest(request)
@@ -96,16 +96,16 @@ const parsed = (args: string): unknown => (args === '' ? undefined : JSON.parse(
 const idTaken = (id: string, by: string): KeeperError =>
   new KeeperError('E_CONFLICT', `the id ${id} belongs to ${by}: give each command its own id`)
 
-/** Answers as the log has them; the newest of a process last. */
+/** The stored answers, with the newest of each process last. */
 export const readAnswers = (store: StoreReader, id: string): (AnswerEntry & { attempt: number })[] =>
   readRecords(store, namespace, 'answer', id).flatMap(({ record }) =>
     record.answers.map((answer) => ({ ...answer, attempt: record.attempt })),
   )
 
-/** What is new of a command. */
-export interface CommandNews {
+/** An update on a running command. */
+export interface CommandUpdate {
   readonly record: CommandRecord
-  /** Since the last news. */
+  /** The answers since the last update. */
   readonly answers: readonly AnswerEntry[]
   readonly progress: readonly Progress[]
 }
@@ -116,15 +116,15 @@ export async function* followCommand(
   id: string,
   signal: AbortSignal,
   progressOf: (id: string) => Promise<readonly Progress[]>,
-): AsyncGenerator<CommandNews> {
+): AsyncGenerator<CommandUpdate> {
   const { store } = actor.member
   const concerns = ({ path }: RecordChange): boolean => path === id || path.startsWith(`${id}/`)
-  const told = new Set<string>()
+  const reported = new Set<string>()
   for await (const againIn of onEachChange(actor, { kinds: ['command', 'answer'], concerns, signal })) {
     const record = readRecord(store, namespace, 'command', id)?.record
     if (!record) throw new KeeperError('E_NOT_FOUND', `no command ${id}`)
-    const answers = newestAnswers(readAnswers(store, id), record).filter(({ path }) => !told.has(path))
-    for (const { path } of answers) told.add(path)
+    const answers = newestAnswers(readAnswers(store, id), record).filter(({ path }) => !reported.has(path))
+    for (const { path } of answers) reported.add(path)
     const hasEnded = record.endedWallMs !== undefined
     yield { record, answers, progress: hasEnded ? [] : await progressOf(id) }
     if (hasEnded) return
@@ -132,7 +132,7 @@ export async function* followCommand(
   }
 }
 
-/** Every process once: what it said last. Those that were `done` in an earlier attempt are among them. */
+/** The last answer of each process in this attempt, plus `done` answers from earlier attempts. */
 export function newestAnswers(
   all: readonly (AnswerEntry & { attempt: number })[],
   record: CommandRecord,
@@ -143,7 +143,7 @@ export function newestAnswers(
   return [...newest.values()]
 }
 
-/** Rejects E_NOT_FOUND, E_INVALID_ARGUMENT when `id` begins several. */
+/** `id` may be a prefix. Rejects E_NOT_FOUND, or E_INVALID_ARGUMENT when it matches several running commands. */
 export async function cancelCommand(actor: Actor, id: string, author: string, caller: Caller): Promise<CommandRecord> {
   const wholeId = await transact(actor, caller, (tx) => {
     const found = readRecords(tx.store, namespace, 'command').filter(

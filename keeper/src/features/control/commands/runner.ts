@@ -13,65 +13,65 @@ import { type Answers, type Delivery, inBatches, type Progress } from './message
 import { readAnswers } from './requests.js'
 
 export interface RunnerOptions extends Actor {
-  /** To the processes with a stream to a member. Gives the paths of those that cannot take it yet. */
+  /** Delivers to the processes connected to a member. Returns the paths of those that cannot take it yet. */
   readonly deliver: (member: number, delivery: Delivery) => Promise<readonly string[]>
 }
 
 const namespace = DEFAULT_NAMESPACE
 
-/** A process that was asked. */
-interface Asked {
+/** A process that was sent the command and has not answered. */
+interface InFlight {
   /** The revision of the session record whose stream got the command; 0: no stream got it. */
   stream: number
-  /** Without an answer or progress until then, nobody knows. */
+  /** Without an answer or progress by this deadline, the outcome is `unknown`. */
   until: MonotonicMs
 }
 
 /** A command that runs. */
 interface Run {
   record: CommandRecord
-  /** An earlier leader began it, and may have asked any target. */
+  /** An earlier leader started it, and may have sent it to any target. */
   readonly isInherited: boolean
   readonly answered: Set<string>
-  readonly asked: Map<string, Asked>
+  readonly asked: Map<string, InFlight>
   readonly progress: Map<string, Progress>
-  /** Not in the log yet. */
-  readonly due: AnswerEntry[]
+  /** Answers that are not in the log yet. */
+  readonly unwritten: AnswerEntry[]
 }
 
 /**
- * Goes through the targets of each command, so many at a time, and writes down their answers. It lives for one term. The
- * next leader asks again the processes whose answers the log lacks; a process answers as before, for it runs a command
- * once.
+ * Sends each command to its targets, `atOnce` at a time, and stores their answers. It lives for one leader term.
+ * The next leader resends to the processes without a stored answer. A process then repeats its answer without
+ * running the command again.
  */
 export class CommandRunner implements Reconciler {
   readonly #options: RunnerOptions
   readonly #scope: Scope
   readonly #runs = new Map<string, Run>()
-  #lookAtMs = 0
+  #nextCheckMs = 0
 
   constructor(options: RunnerOptions, scope: Scope) {
     this.#options = options
     this.#scope = scope
-    for (const { record } of readRecords(options.member.store, namespace, 'command')) this.#met(record, true)
+    for (const { record } of readRecords(options.member.store, namespace, 'command')) this.#track(record, true)
   }
 
   changed({ kv }: RecordChange): boolean {
-    if (kv) this.#met(decodeRecord('command', kv.value), false)
+    if (kv) this.#track(decodeRecord('command', kv.value), false)
     return this.#runs.size > 0
   }
 
   async reconcile(): Promise<number | undefined> {
     const { clock } = this.#options
-    if (clock.monotonic() >= this.#lookAtMs) {
-      this.#lookAtMs = clock.monotonic() + limits.commandTickMs
-      for (const run of this.#runs.values()) this.#look(run)
+    if (clock.monotonic() >= this.#nextCheckMs) {
+      this.#nextCheckMs = clock.monotonic() + limits.commandTickMs
+      for (const run of this.#runs.values()) this.#checkTargets(run)
     }
-    await allSettled([...this.#runs.values()].filter(hasNews).map((run) => this.#write(run)))
-    return this.#runs.size > 0 ? Math.max(0, this.#lookAtMs - clock.monotonic()) : undefined
+    await allSettled([...this.#runs.values()].filter(needsWrite).map((run) => this.#write(run)))
+    return this.#runs.size > 0 ? Math.max(0, this.#nextCheckMs - clock.monotonic()) : undefined
   }
 
-  /** Of the processes that run the command now. */
+  /** The progress of the processes that are running the command. */
   progressOf(id: string): Progress[] {
     return [...(this.#runs.get(id)?.progress.values() ?? [])]
   }
@@ -81,14 +81,14 @@ export class CommandRunner implements Reconciler {
     if (run?.record.attempt !== attempt) return
     for (const one of progress) {
       const asked = run.asked.get(one.path)
-      if (asked) asked.until = this.#patience(run)
+      if (asked) asked.until = this.#deadline(run)
       run.progress.set(one.path, one)
     }
     for (const answer of answers) this.#settle(run, answer)
-    this.#goOn(run)
+    this.#advance(run)
   }
 
-  #met(record: CommandRecord, isInherited: boolean): void {
+  #track(record: CommandRecord, isInherited: boolean): void {
     const { id } = record
     if (record.endedWallMs !== undefined) {
       this.#runs.delete(id)
@@ -106,9 +106,9 @@ export class CommandRunner implements Reconciler {
         attempt === record.attempt ? [path] : [],
       ),
     )
-    const run: Run = { record, isInherited, answered, asked: new Map(), progress: new Map(), due: [] }
+    const run: Run = { record, isInherited, answered, asked: new Map(), progress: new Map(), unwritten: [] }
     this.#runs.set(id, run)
-    this.#goOn(run)
+    this.#advance(run)
   }
 
   #settle(run: Run, answer: AnswerEntry): void {
@@ -116,11 +116,11 @@ export class CommandRunner implements Reconciler {
     run.progress.delete(answer.path)
     if (run.answered.has(answer.path)) return
     run.answered.add(answer.path)
-    run.due.push(answer)
+    run.unwritten.push(answer)
   }
 
-  /** Asks as many more as may run at a time, and writes what came. */
-  #goOn(run: Run): void {
+  /** Sends the command to further targets, up to `atOnce`, and schedules the write of new answers. */
+  #advance(run: Run): void {
     const { record, answered, asked } = run
     const atOnce = Math.min(record.atOnce || limits.commandsAtOnceMax, limits.commandsAtOnceMax)
     const next: CommandTarget[] = []
@@ -138,8 +138,8 @@ export class CommandRunner implements Reconciler {
         )
       else next.push(target)
     }
-    this.#ask(run, next)
-    if (hasNews(run)) this.#scope.wake()
+    this.#dispatch(run, next)
+    if (needsWrite(run)) this.#scope.wake()
   }
 
   /** Undefined when the process is gone. Each new stream rewrites the record. */
@@ -149,7 +149,7 @@ export class CommandRunner implements Reconciler {
   }
 
   /** Hands the command to processes, or its cancellation. */
-  #ask(run: Run, targets: readonly CommandTarget[], expired = false): void {
+  #dispatch(run: Run, targets: readonly CommandTarget[], expired = false): void {
     const byMember = new Map<number, CommandTarget[]>()
     for (const target of targets) {
       const session = this.#sessionOf(target)
@@ -157,7 +157,7 @@ export class CommandRunner implements Reconciler {
       const some = byMember.get(session.record.member) ?? []
       some.push(target)
       byMember.set(session.record.member, some)
-      const until = run.asked.get(target.path)?.until ?? this.#patience(run)
+      const until = run.asked.get(target.path)?.until ?? this.#deadline(run)
       run.asked.set(target.path, { stream: session.modRevision, until })
     }
     const { id, attempt, name, args, timeoutMs, cancelledBy } = run.record
@@ -175,20 +175,20 @@ export class CommandRunner implements Reconciler {
     }
   }
 
-  #patience({ record }: Run): MonotonicMs {
+  #deadline({ record }: Run): MonotonicMs {
     return (this.#options.clock.monotonic() + record.timeoutMs + limits.commandGraceMs) as MonotonicMs
   }
 
   #cancelRun(run: Run): void {
-    this.#ask(
+    this.#dispatch(
       run,
       run.record.targets.filter(({ path }) => run.asked.has(path)),
     )
-    this.#goOn(run)
+    this.#advance(run)
   }
 
-  /** Processes move to other members, end, or say nothing. */
-  #look(run: Run): void {
+  /** Handles targets that have reconnected, exited or timed out. */
+  #checkTargets(run: Run): void {
     const now = this.#options.clock.monotonic()
     const moved: CommandTarget[] = []
     const late: CommandTarget[] = []
@@ -201,29 +201,30 @@ export class CommandRunner implements Reconciler {
       else if (session.modRevision !== asked.stream) moved.push(target)
     }
     // A process that has not called `run` would otherwise run the command long after its end.
-    this.#ask(run, late, true)
+    this.#dispatch(run, late, true)
     for (const target of late) this.#settle(run, unknown(target, `no answer within ${run.record.timeoutMs} ms`))
-    this.#ask(run, moved)
-    this.#goOn(run)
+    this.#dispatch(run, moved)
+    this.#advance(run)
   }
 
   /** Writes a batch of answers; with the last one, the end of the command. */
   async #write(run: Run): Promise<void> {
     const { id, attempt, targets } = run.record
-    const [answers = []] = inBatches(run.due)
-    const isLast = answers.length === run.due.length && run.answered.size === targets.length
+    const [answers = []] = inBatches(run.unwritten)
+    const isLast = answers.length === run.unwritten.length && run.answered.size === targets.length
     await this.#scope.transact((tx) => {
       const record = isLast ? tx.get('command', id) : run.record
       if (record?.attempt !== attempt || record.endedWallMs !== undefined) return
       if (answers.length > 0) tx.put(recordKey(namespace, 'answer', id, ''), 'answer', { v: 1, attempt, answers }, true)
       if (isLast) tx.set('command', id, { ...record, endedWallMs: tx.wallMs })
     })
-    run.due.splice(0, answers.length)
-    if (run.due.length > 0) this.#scope.wake()
+    run.unwritten.splice(0, answers.length)
+    if (run.unwritten.length > 0) this.#scope.wake()
   }
 }
 
-const hasNews = ({ due, answered, record }: Run): boolean => due.length > 0 || answered.size === record.targets.length
+const needsWrite = ({ unwritten, answered, record }: Run): boolean =>
+  unwritten.length > 0 || answered.size === record.targets.length
 
 const refused = ({ path }: CommandTarget, reason: string): AnswerEntry => ({ path, state: 'refused', reason })
 const unknown = ({ path }: CommandTarget, reason: string): AnswerEntry => ({ path, state: 'unknown', reason })

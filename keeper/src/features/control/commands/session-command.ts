@@ -11,10 +11,10 @@ import type { Platform } from '../../feature.js'
 import { inBatches } from './messages.js'
 import { beginCommand, followCommand } from './requests.js'
 
-/** How many commands a session may send now, and since when it fills up again. */
+/** The token bucket that limits each session's rate of commands. */
 const budgets = new WeakMap<Session, { tokens: number; at: number }>()
 
-/** `keeper.command` of a process: sends the answers in numbered parts once all are there. */
+/** Serves the SDK's `keeper.command`. Sends the answers in numbered parts once all have arrived. */
 export async function runForSession(
   platform: Platform,
   session: Session,
@@ -38,7 +38,7 @@ export async function runForSession(
     rights: session.rights,
     signal: stream.signal,
   })
-  // The receipt: the process waits for a keeper no longer.
+  // Acknowledge the command, so that the SDK stops its timeout for reaching a keeper.
   stream.send({ part: 0, answers: [] })
   const answers: AnswerEntry[] = []
   for await (const news of followCommand(platform, record.id, stream.signal, async () => []))

@@ -1,4 +1,4 @@
-/** Which process gets a task, and when. */
+/** Assigns handler tasks to processes, with retries and a rate limit. */
 
 import { limits } from '../../../base/limits.js'
 import { lifeStateOf, readProcess, roleOf } from '../../../model/process.js'
@@ -49,25 +49,25 @@ export const readServers = (store: StoreReader, access: RightsOf, role: string):
     .filter(({ keys }) => keys.size > 0)
     .sort((a, b) => a.rank - b.rank || a.since - b.since)
 
-/** When each role got events in the last minute, by what they are about. */
+/** The times of the last minute's assignments, by role and event subject. It backs the rate limit. */
 export type Recent = Map<string, readonly number[]>
 
 /** Gives the waiting tasks of one role to its servers, and fails those that take too long. It adds to `recent`. */
 export function assign(tx: Tx, tasks: Map<string, TaskRecord>, servers: readonly Server[], recent: Recent): void {
   const now = tx.wallMs
   const waiting: [string, TaskRecord][] = []
-  let atWork = 0
+  let running = 0
   for (const [path, task] of tasks) {
     const holder = servers.find(({ record }) => record.session === task.session)
     const isDenied = holder && !eventFor(holder.rights, task.event)
     if (task.session === undefined || isDenied || !hasRecord(tx.store, 'session', task.session))
       waiting.push([path, task])
-    else if (now - (task.sinceWallMs ?? now) <= limits.handlerMs) atWork++
+    else if (now - (task.sinceWallMs ?? now) <= limits.handlerMs) running++
     else tasks.set(path, failedTask(task, `it did not end within ${limits.handlerMs / minuteMs} minutes`, now))
   }
   if (servers.length === 0 || isControlPaused(tx.store)) return
   for (const [path, task] of waiting) {
-    if (atWork >= limits.eventsAtOnceMax) return
+    if (running >= limits.eventsAtOnceMax) return
     if ((task.notBeforeWallMs ?? 0) > now) continue
     const { event, next, attempt, failures, reason } = task
     const unassigned = { v: 1, event, ...(next && { next }), attempt } as const
@@ -96,7 +96,7 @@ export function assign(tx: Tx, tasks: Map<string, TaskRecord>, servers: readonly
       sinceWallMs: now,
       ...failed,
     })
-    atWork++
+    running++
   }
 }
 
@@ -104,7 +104,7 @@ export function assign(tx: Tx, tasks: Map<string, TaskRecord>, servers: readonly
 export const stillRecent = (recent: Recent, now: number): Recent =>
   new Map([...recent].filter(([, times]) => now - (times.at(-1) ?? 0) < minuteMs))
 
-/** A task whose handler failed: it waits, longer each time, unless a newer event has overtaken it. */
+/** The task after its handler failed: a retry with backoff, or the newer event if one is queued. */
 export function failedTask(
   { event, next, attempt, failures = 0 }: TaskRecord,
   reason: string,

@@ -12,29 +12,29 @@ import type { Tx } from '../../../runtime/transact.js'
 import type { Event } from '../../../store/types.js'
 import type { Recent, Server } from './assignments.js'
 import { assign, keysOf, readServers, stillRecent } from './assignments.js'
-import type { Found } from './events-of.js'
-import { eventsOf, toldKinds } from './events-of.js'
+import type { SubjectEvent } from './events-of.js'
+import { eventSourceKinds, eventsOf } from './events-of.js'
 import { eventFor, type RightsOf, rightsIn } from './permitted.js'
 import { newestFiring, nextFiring, scheduleKey } from './schedules.js'
 
 type Options = ControllersOptions & { readonly access: RightsOf }
 
-/** Turns what happens into tasks for the roles that handle it. Tasks are written together with the position in the history. */
+/** Turns events into tasks for the roles that handle them. It commits the tasks together with its history cursor. */
 export const eventQueue = (options: Options): Controller => ({
   name: 'events',
   runsOn: 'leader',
-  watches: [...toldKinds, 'task', 'handling', 'serves', 'stopped', 'paused'],
+  watches: [...eventSourceKinds, 'task', 'handling', 'serves', 'stopped', 'paused'],
   open: (scope) => new EventQueue(options, scope),
 })
 
 /** By path. */
 type Tasks = Map<string, TaskRecord>
 
-/** What a term knows of a role with handlers. */
+/** The leader's in-memory state of a role with handlers. */
 interface Role {
   readonly name: string
   handling: HandlingRecord
-  /** As the store has them. */
+  /** A mirror of the stored tasks. */
   readonly tasks: Tasks
   /** Undefined after a change, until they are read again. */
   servers?: readonly Server[] | undefined
@@ -77,11 +77,11 @@ class EventQueue implements Reconciler {
     const { store } = member
     if (this.#roles.size === 0) return undefined
     const begins = [...this.#roles.values()].flatMap(({ handling }) => Object.values(handling.events))
-    const find = (events: readonly Event[]): Happened[] =>
+    const find = (events: readonly Event[]): RevisionEvent[] =>
       events.flatMap((event) =>
         eventsOf(event, store, events).map((one) => ({ ...one, revision: event.kv.modRevision })),
       )
-    // What was before the first handler is for nobody.
+    // Skip the events from before the first handler was registered.
     const after = Math.min(store.revision('system'), ...begins)
     const batch = await this.#cursor.read(find, { after, itemsMax: limits.eventsPerWriteMax })
     for (const { from, to } of batch.gaps)
@@ -97,7 +97,7 @@ class EventQueue implements Reconciler {
   }
 
   /** Writes the next state of a role's tasks. Gives the time of its next firing or retry. */
-  #plan(tx: Tx, role: Role, happened: readonly Happened[], recent: Recent): number {
+  #plan(tx: Tx, role: Role, happened: readonly RevisionEvent[], recent: Recent): number {
     const { storeEpoch } = this.#options.member.status().identity
     role.servers ??= readServers(tx.store, this.#options.access, role.name)
     const tasks = new Map(role.tasks)
@@ -107,7 +107,7 @@ class EventQueue implements Reconciler {
       const isAsked = keysOf(event).some((key) => revision > (handling.events[key] ?? Number.POSITIVE_INFINITY))
       const reader = isAsked ? readers.find((rights) => eventFor(rights, event)) : undefined
       const shown = reader && eventFor(reader, event)
-      // Revisions come again after a restore.
+      // The id includes the store epoch, because revisions repeat after a restore.
       if (shown) this.#add(tasks, `${role.name}/${subject}`, shown, String(storeEpoch))
     }
     const { fired, dueAt } = this.#fire(tx, role, handling, tasks)
@@ -123,7 +123,7 @@ class EventQueue implements Reconciler {
     return Math.min(dueAt, ...retries)
   }
 
-  /** Forgets what no process of the role has handled for long, and drops its tasks. A role that is down gets more time. */
+  /** Drops the keys that no process has served for long, and their tasks. A role that is down gets more time. */
   #withoutUnserved(tx: Tx, role: Role, servers: readonly Server[], tasks: Tasks): HandlingRecord {
     const now = this.#options.clock.monotonic()
     const keptMs = servers.length > 0 ? limits.handlersSettleMs : limits.handlingKeptMs
@@ -132,7 +132,7 @@ class EventQueue implements Reconciler {
     role.unservedSince = new Map(unserved.map((key) => [`${keptMs} ${key}`, before.get(`${keptMs} ${key}`) ?? now]))
     const gone = unserved.filter((key) => now - (before.get(`${keptMs} ${key}`) ?? now) > keptMs)
     if (gone.length === 0) return role.handling
-    // A process that registers meanwhile keeps them.
+    // This read makes the transaction conflict with a process that registers meanwhile.
     tx.list('serves', role.name)
     const without = (all: Readonly<Record<string, number>>): Record<string, number> =>
       Object.fromEntries(Object.entries(all).filter(([key]) => !gone.includes(key)))
@@ -155,7 +155,7 @@ class EventQueue implements Reconciler {
   /** A newer event of a subject takes the place of one that waits. */
   #add(tasks: Tasks, path: string, given: HandlerEvent, history = ''): void {
     const before = tasks.get(path)
-    // The id names commands. It differs between roles, and between subjects that end in one revision.
+    // Handlers use the id for commands, so it must differ between roles, and between subjects of one revision.
     const event = { ...given, id: `${given.id}:${shortHash(`${history}${path}`)}` }
     if (before?.session !== undefined) tasks.set(path, { ...before, next: event })
     else if (before || tasks.size < limits.eventsWaitingMax)
@@ -195,7 +195,7 @@ class EventQueue implements Reconciler {
   }
 }
 
-type Happened = Found & { readonly revision: number }
+type RevisionEvent = SubjectEvent & { readonly revision: number }
 
 const keysIn = ({ events, schedules }: HandlingRecord): string[] => [...Object.keys(events), ...Object.keys(schedules)]
 

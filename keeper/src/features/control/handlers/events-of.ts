@@ -1,4 +1,4 @@
-/** What changes of records mean for handlers. Purely from the log, so that each leader finds the same events. */
+/** Derives handler events from record changes. It uses only the log, so that each leader finds the same events. */
 
 import { plainWords } from '../../../model/problems/words.js'
 import { instanceOf, roleOf } from '../../../model/process.js'
@@ -8,50 +8,50 @@ import { DEFAULT_NAMESPACE, decodeRecord, recordKey, recordPath } from '../../..
 import type { Event, StoreReader } from '../../../store/types.js'
 
 /** An event, and the slot, instance or change that it is about: events of one subject come in order. */
-export interface Found {
+export interface SubjectEvent {
   readonly subject: string
   readonly event: HandlerEvent
 }
 
-type Finder = (event: Event, path: string, store: StoreReader, batch: readonly Event[]) => Found[]
+type Finder = (event: Event, path: string, store: StoreReader, batch: readonly Event[]) => SubjectEvent[]
 
-export const toldKinds = ['life', 'instance', 'slot', 'event', 'problem'] as const
+export const eventSourceKinds = ['life', 'instance', 'slot', 'event', 'problem'] as const
 
 /** The events of one change of the system keyspace. `batch` has all changes of its revision. */
-export function eventsOf(event: Event, store: StoreReader, batch: readonly Event[]): Found[] {
+export function eventsOf(event: Event, store: StoreReader, batch: readonly Event[]): SubjectEvent[] {
   const { namespace, kind, path } = recordPath(event.kv.key)
   return namespace === DEFAULT_NAMESPACE ? (finders[`${event.type} ${kind}`]?.(event, path, store, batch) ?? []) : []
 }
 
 const finders: Readonly<Record<string, Finder>> = {
-  'put life': life,
-  'delete instance': ended,
+  'put life': lifeEvents,
+  'delete instance': exitEvents,
   'put slot': slot,
-  'put event': told,
+  'put event': timelineEvents,
   'put problem': problem,
 }
 
-/** An outage is recorded after its end, so it only closes. */
-function problem({ kv, prevKv }: Event, path: string): Found[] {
+/** An outage is recorded after its end, so it yields only `problem.closed`. */
+function problem({ kv, prevKv }: Event, path: string): SubjectEvent[] {
   const now = decodeRecord('problem', kv.value)
   const before = prevKv && decodeRecord('problem', prevKv.value)
   const { subject, role, sinceMs, endedMs, processes, count } = now
   if (before?.sinceMs === sinceMs && before.endedMs === endedMs) return []
   const kind = endedMs ? 'problem.closed' : 'problem.opened'
   const { title } = plainWords(now)
-  const told = { kind: now.kind, subject, title, sinceMs, processes, count, ...(endedMs && { endedMs }) }
-  const event = { id: `${kind}:${kv.modRevision}`, kind, ...(role !== '' && { role }), problem: told, labels: {} }
+  const details = { kind: now.kind, subject, title, sinceMs, processes, count, ...(endedMs && { endedMs }) }
+  const event = { id: `${kind}:${kv.modRevision}`, kind, ...(role !== '' && { role }), problem: details, labels: {} }
   return [{ subject: `problem/${path}`, event }]
 }
 
-function life({ kv, prevKv }: Event, path: string, store: StoreReader): Found[] {
+function lifeEvents({ kv, prevKv }: Event, path: string, store: StoreReader): SubjectEvent[] {
   const now = decodeRecord('life', kv.value)
   const before = prevKv && decodeRecord('life', prevKv.value)
   if (before?.session === now.session && before.state === now.state) return []
   if (now.state === 'active' || now.state === 'draining')
     return [instanceEvent(`instance.${now.state}`, path, kv.modRevision, labelsOf(store, path))]
   if (now.state !== 'standby' || now.epoch === undefined) return []
-  return freed(
+  return freedSlotEvents(
     path,
     kv.modRevision,
     store,
@@ -60,10 +60,10 @@ function life({ kv, prevKv }: Event, path: string, store: StoreReader): Found[] 
 }
 
 /**
- * A process that leaves writes its final state in the revision that ends it. The final state of a lost process comes later, or
- * never if its keeper dies, so the event cannot wait for it.
+ * A process that leaves writes its final state in the revision that deletes its instance. The final state of a lost
+ * process comes later, or never if its keeper dies, so the event cannot wait for it.
  */
-function ended({ kv, prevKv }: Event, path: string, store: StoreReader, batch: readonly Event[]): Found[] {
+function exitEvents({ kv, prevKv }: Event, path: string, store: StoreReader, batch: readonly Event[]): SubjectEvent[] {
   if (!prevKv) return []
   const { identity } = decodeRecord('instance', prevKv.value)
   const key = recordKey(DEFAULT_NAMESPACE, 'lastword', path)
@@ -73,11 +73,11 @@ function ended({ kv, prevKv }: Event, path: string, store: StoreReader, batch: r
   const hasLeft = final !== undefined && decodeRecord('lastword', final.kv.value).why === 'left'
   return [
     instanceEvent(hasLeft ? 'instance.left' : 'instance.lost', path, kv.modRevision, identity.labels),
-    ...freed(path, kv.modRevision, store, ({ incarnation }) => incarnation === identity.incarnation),
+    ...freedSlotEvents(path, kv.modRevision, store, ({ incarnation }) => incarnation === identity.incarnation),
   ]
 }
 
-function slot({ kv, prevKv }: Event, path: string, store: StoreReader): Found[] {
+function slot({ kv, prevKv }: Event, path: string, store: StoreReader): SubjectEvent[] {
   const { epoch, instance } = decodeRecord('slot', kv.value)
   if (prevKv && decodeRecord('slot', prevKv.value).epoch === epoch) return []
   const role = roleOf(path)
@@ -87,7 +87,12 @@ function slot({ kv, prevKv }: Event, path: string, store: StoreReader): Found[] 
 }
 
 /** The slots that a process had, unless another has them already. */
-function freed(path: string, revision: number, store: StoreReader, wasHeld: (slot: SlotRecord) => boolean): Found[] {
+function freedSlotEvents(
+  path: string,
+  revision: number,
+  store: StoreReader,
+  wasHeld: (slot: SlotRecord) => boolean,
+): SubjectEvent[] {
   const role = roleOf(path)
   return readRecords(store, DEFAULT_NAMESPACE, 'slot', ...role.split('/'))
     .filter(({ record }) => wasHeld(record))
@@ -109,9 +114,9 @@ const ofEntry: Readonly<Record<string, (names: readonly string[], code?: string)
 }
 
 /** Events that follow from entries of the timeline. */
-function told({ kv }: Event, _path: string, store: StoreReader): Found[] {
+function timelineEvents({ kv }: Event, _path: string, store: StoreReader): SubjectEvent[] {
   const revision = kv.modRevision
-  return decodeRecord('event', kv.value).entries.flatMap(({ kind, names = [], code }, at): Found[] => {
+  return decodeRecord('event', kv.value).entries.flatMap(({ kind, names = [], code }, at): SubjectEvent[] => {
     const details = names.length > 0 ? ofEntry[kind]?.(names, code) : undefined
     if (!details) return []
     const { host } = details
@@ -121,7 +126,7 @@ function told({ kv }: Event, _path: string, store: StoreReader): Found[] {
   })
 }
 
-function instanceEvent(kind: string, path: string, revision: number, labels: HandlerEvent['labels']): Found {
+function instanceEvent(kind: string, path: string, revision: number, labels: HandlerEvent['labels']): SubjectEvent {
   const role = roleOf(path)
   const instance = path.slice(role.length + 1)
   return { subject: `instance/${path}`, event: { id: `${kind}:${revision}`, kind, role, instance, labels } }
@@ -134,7 +139,7 @@ const slotEvent = (
   slot: { readonly number: number; readonly epoch: number },
   revision: number,
   labels: HandlerEvent['labels'],
-): Found => ({
+): SubjectEvent => ({
   subject: `slot/${role}/${slot.number}`,
   event: { id: `${kind}:${revision}:${slot.number}`, kind, role, instance, slot, labels },
 })

@@ -1,4 +1,4 @@
-/** Which questions and events a process may get. Any member can tell, by the principals in its record. */
+/** Decides which strategy requests and events a process may get, from the principals in its record. */
 
 import { KeeperError } from '../../../base/errors.js'
 import { ACCESS_CONFIG } from '../../../model/records/access.js'
@@ -7,14 +7,14 @@ import { allRights, type Gate, type Rights } from '../../../session/rights.js'
 
 export type RightsOf = Pick<Gate, 'rightsOf'>
 
-/** An older keeper has checked the process by its own rules. */
+/** A record without principals comes from an older keeper, which has checked the process itself. */
 export const rightsIn = (access: RightsOf, { principals }: Pick<ServesRecord, 'principals'>): Rights =>
   principals ? access.rightsOf(principals) : allRights
 
 const mayServe = (rights: Rights, strategy: string): boolean =>
   !rights.isReserved(`strategy:${strategy}`) || rights.may('command', `strategy:${strategy}`)
 
-/** A strategy steers the traffic of the role that it is asked about, and sees the callers' keys. */
+/** A strategy needs `command` on the role, because it steers the role's traffic and sees the callers' keys. */
 export const mayAnswer = (rights: Rights, strategy: string, role: string): boolean =>
   rights.may('command', role) && mayServe(rights, strategy)
 
@@ -37,7 +37,7 @@ export function eventFor(rights: Rights, event: HandlerEvent): HandlerEvent | un
   return rights.mayBelow('read', '') ? shown : undefined
 }
 
-/** Why some handlers and strategies of a process get nothing. They are registered all the same, for a later permission. */
+/** A message for each handler or strategy that lacks its permission. They stay registered, for a later grant. */
 export function deniedParts(rights: Rights, { strategies, events }: ServesRecord): string[] {
   const denied = (what: string, lacked: string): string => {
     const message = `${what} is never called: ${rights.principal} lacks the permission ${lacked}`

@@ -11,7 +11,7 @@ export const scheduleKey = ({ cron, timeZone }: Schedule): string => `${timeZone
 const open = ({ cron, timeZone }: Schedule): Cron =>
   new Cron(cron, { paused: true, mode: '5-part', timezone: timeZone || 'UTC' })
 
-/** What is wrong with a schedule; undefined when it is sound. */
+/** The validation error of a schedule; undefined when it is valid. */
 export function faultOfSchedule(schedule: Schedule, nowWallMs: number): string | undefined {
   if (schedule.cron.length > limits.cronCharsMax) return `it has more than ${limits.cronCharsMax} characters`
   try {

@@ -21,8 +21,8 @@ const namespace = DEFAULT_NAMESPACE
 type Stream = CallStream<'handlers.serve'>
 
 /**
- * The processes of this member that serve strategies, events and schedules. Each has one call open, and gets its tasks as
- * parts of the answer.
+ * Tracks this member's processes that serve strategies, events and schedules. Each keeps one streaming call open,
+ * and receives its tasks on it.
  */
 export class Serving implements Controller {
   readonly name = 'handlers'
@@ -36,18 +36,18 @@ export class Serving implements Controller {
     this.#platform = platform
   }
 
-  /** A task may have come inside a snapshot. A process ignores an attempt that it has already. */
+  /** Resends all tasks, because a snapshot may have brought new ones. A process ignores a duplicate attempt. */
   open(): Reconciler {
-    if (this.#streams.size > 0) this.#giveAll()
+    if (this.#streams.size > 0) this.#sendTasks()
     return {
       changed: ({ path, kv }) => {
-        if (kv) this.#give(path, decodeRecord('task', kv.value))
+        if (kv) this.#sendTask(path, decodeRecord('task', kv.value))
         return false
       },
     }
   }
 
-  /** `handlers.serve`: says what a process serves, until the next such call. Rejects E_TOO_MANY. */
+  /** `handlers.serve`: registers a process's handlers, until its next such call. Rejects E_TOO_MANY. */
   async serve(session: Session, body: Plain.HandlersServe, stream: Stream): Promise<void> {
     const id = String(session.id)
     const { record, faults } = this.#recordOf(session, body)
@@ -55,7 +55,7 @@ export class Serving implements Controller {
     await this.#register(session, record, stream.signal)
     stream.signal.throwIfAborted()
     this.#streams.set(id, { stream, rights: session.rights })
-    this.#giveAll(roleOf(pathOf(session.identity)), id)
+    this.#sendTasks(roleOf(pathOf(session.identity)), id)
     try {
       await new Promise<void>((resolve) => {
         stream.signal.addEventListener('abort', () => resolve(), { once: true })
@@ -65,7 +65,7 @@ export class Serving implements Controller {
     }
   }
 
-  /** Hands a question to a process; false when it has no stream here. */
+  /** Sends a strategy request to a process; false when it has no stream here. */
   ask(session: string, ask: Plain.StrategyAsk): boolean {
     const stream = this.#streams.get(session)?.stream
     stream?.send({ ask })
@@ -95,13 +95,13 @@ export class Serving implements Controller {
       )
   }
 
-  /** The tasks of one role for one session, or all tasks. */
-  #giveAll(role?: string, session?: string): void {
+  /** Sends the tasks of one role to one session, or sends all tasks. */
+  #sendTasks(role?: string, session?: string): void {
     for (const { path, record } of readRecords(this.#platform.member.store, namespace, 'task', ...(role ? [role] : [])))
-      if (session === undefined || record.session === session) this.#give(path, record)
+      if (session === undefined || record.session === session) this.#sendTask(path, record)
   }
 
-  #give(task: string, { session, event, attempt }: TaskRecord): void {
+  #sendTask(task: string, { session, event, attempt }: TaskRecord): void {
     const { stream, rights } = this.#streams.get(session ?? '') ?? {}
     // The leader takes a task away from a process that has lost the permission.
     const shown = rights && eventFor(rights, event)
@@ -117,8 +117,8 @@ export class Serving implements Controller {
       )
     const now = this.#platform.clock.wall()
     const faults: string[] = []
-    const sound = schedules.filter((schedule) => {
-      // To find that a date never comes takes long: one such date is enough.
+    const valid = schedules.filter((schedule) => {
+      // Proving that a schedule never fires is expensive, so stop checking after the first invalid one.
       const fault = faults.length > 0 ? 'another schedule is wrong' : faultOfSchedule(schedule, now)
       if (fault !== undefined) faults.push(`schedule "${schedule.cron}" (${schedule.timeZone}) is not served: ${fault}`)
       return fault === undefined
@@ -129,13 +129,13 @@ export class Serving implements Controller {
       principals: session.rights.principals,
       strategies,
       events: events.map(({ kind, role }) => ({ kind, ...(role !== undefined && { role }) })),
-      schedules: sound,
+      schedules: valid,
       wallMs: now,
     }
     return { record, faults }
   }
 
-  /** What a role handles begins when one of its processes says so first. */
+  /** Stores the process's handlers. A role gets the events of a kind from its first registration on. */
   #register(session: Session, record: ServesRecord, signal: AbortSignal): Promise<void> {
     const path = pathOf(session.identity)
     return transact(this.#platform, bySystem, (tx) => {

@@ -9,39 +9,39 @@ import type { ServesRecord } from '../../../model/records/control.js'
 import { DEFAULT_NAMESPACE } from '../../../model/records.js'
 import { MemberCall } from '../../../runtime/member-call.js'
 import type { Platform } from '../../feature.js'
-import type { DiscoverQuestion } from '../service.js'
+import type { DiscoverQuery } from '../service.js'
 import { mayAnswer, rightsIn } from './permitted.js'
 import type { Serving } from './serving.js'
 
 const namespace = DEFAULT_NAMESPACE
 
 interface Reply {
-  /** The process is busy with another question, or not connected now: ask elsewhere. */
+  /** The process is busy or disconnected: retry with another one. */
   readonly moved?: boolean
   readonly names?: readonly string[]
   readonly reason?: string
 }
 
-interface Asked {
+interface StrategyRequest {
   readonly session: string
-  readonly question: DiscoverQuestion
+  readonly question: DiscoverQuery
 }
 
-interface Open {
+interface PendingRequest {
   readonly session: string
   readonly resolve: (reply: Reply) => void
 }
 
-/** Asks named strategies: each question goes to a process that serves the strategy, wherever its stream is. */
+/** Routes each request for a named strategy to a process that serves it, on whichever member. */
 export class Strategies {
   readonly #platform: Platform
   readonly #serving: Serving
-  readonly #open = new Map<number, Open>()
-  /** Sessions that did not answer in time → until when others are asked first, by the monotonic clock. */
+  readonly #pending = new Map<number, PendingRequest>()
+  /** Sessions that timed out → the monotonic time until which other sessions are preferred. */
   readonly #late = new Map<string, number>()
   #ids = 0
-  #turn = 0
-  readonly #call: MemberCall<Asked, Reply>
+  #roundRobin = 0
+  readonly #call: MemberCall<StrategyRequest, Reply>
 
   constructor(platform: Platform, serving: Serving) {
     this.#platform = platform
@@ -50,33 +50,33 @@ export class Strategies {
   }
 
   stop(): void {
-    for (const { resolve } of this.#open.values()) resolve({ moved: true })
+    for (const { resolve } of this.#pending.values()) resolve({ moved: true })
   }
 
   /**
-   * Names of instances, best first. Rejects E_NOT_FOUND when nobody serves the strategy, E_TIMEOUT, E_STRATEGY with what is
-   * wrong with its answer.
+   * Returns instance names, best first. Rejects E_NOT_FOUND when no process serves the strategy, E_TIMEOUT, or
+   * E_STRATEGY for an invalid answer.
    */
-  async choose(question: DiscoverQuestion): Promise<readonly string[]> {
+  async choose(question: DiscoverQuery): Promise<readonly string[]> {
     const { strategy = '' } = question
-    for (let turn = 0; turn < limits.strategyTurnsMax; turn++) {
+    for (let attempt = 0; attempt < limits.strategyTurnsMax; attempt++) {
       const { path, session } = this.#pick(strategy, question.role)
       const { names = [], reason, moved } = await this.#ask(path, { session, question })
       if (reason !== undefined) throw new KeeperError('E_STRATEGY', `strategy ${strategy}: ${reason}`)
       if (!moved) return names
-      this.#isLate(session)
+      this.#markLate(session)
     }
     throw new KeeperError('E_UNAVAILABLE', `the processes that serve the strategy ${strategy} do not answer now`)
   }
 
   /** `strategy.answer` of a process. */
   answered(session: string, { id, names, reason }: Plain.StrategyAnswer): void {
-    const asked = this.#open.get(id)
+    const asked = this.#pending.get(id)
     if (asked?.session !== session) return
     asked.resolve(reason === undefined ? { names } : { reason: reason.slice(0, limits.reasonBytesMax) })
   }
 
-  /** In turn; those that are stopped or owe an answer last. */
+  /** Round robin. Processes that are stopped or timed out recently are the last resort. */
   #pick(strategy: string, role: string): { path: string; session: string } {
     const { member, access } = this.#platform
     const { store } = member
@@ -95,41 +95,41 @@ export class Strategies {
     const quick = serving.filter(({ session }) => !this.#late.has(session))
     const working = quick.filter(({ path }) => !readStop(store, path))
     const candidates = [working, quick].find(({ length }) => length > 0) ?? serving
-    return candidates[this.#turn++ % candidates.length] ?? { path: '', session: '' }
+    return candidates[this.#roundRobin++ % candidates.length] ?? { path: '', session: '' }
   }
 
-  #ask(path: string, asked: Asked): Promise<Reply> {
+  #ask(path: string, asked: StrategyRequest): Promise<Reply> {
     return this.#call.memberOf(path, asked, limits.strategyMs + limits.commandGraceMs).catch((thrown: unknown) => {
-      if (asKeeperError(thrown).code === 'E_TIMEOUT') this.#isLate(asked.session)
+      if (asKeeperError(thrown).code === 'E_TIMEOUT') this.#markLate(asked.session)
       throw thrown
     })
   }
 
-  #openAt(session: string): Open[] {
-    return [...this.#open.values()].filter((one) => one.session === session)
+  #pendingAt(session: string): PendingRequest[] {
+    return [...this.#pending.values()].filter((one) => one.session === session)
   }
 
-  #isLate(session: string): void {
+  #markLate(session: string): void {
     this.#late.set(session, this.#platform.clock.monotonic() + limits.strategyLateMs)
   }
 
-  #askHere({ session, question }: Asked): Promise<Reply> {
+  #askHere({ session, question }: StrategyRequest): Promise<Reply> {
     const id = ++this.#ids
     return new Promise<Reply>((resolve, reject) => {
       let cancel: CancelTimer = () => {}
       const finish = (reply: Reply) => {
         cancel()
-        this.#open.delete(id)
+        this.#pending.delete(id)
         resolve(reply)
       }
-      if (!hasRoom(limits.strategyAsksMax, this.#open.size, () => this.#openAt(session).length))
+      if (!hasRoom(limits.strategyAsksMax, this.#pending.size, () => this.#pendingAt(session).length))
         return reject(new KeeperError('E_TOO_MANY', `${limits.strategyAsksMax} questions wait for strategies already`))
-      this.#open.set(id, { session, resolve: finish })
+      this.#pending.set(id, { session, resolve: finish })
       cancel = this.#platform.clock.setTimer(limits.strategyMs, () => {
-        this.#isLate(session)
-        this.#open.delete(id)
-        // Questions behind this one cost their callers nothing where another process serves the strategy.
-        for (const other of this.#openAt(session)) other.resolve({ moved: true })
+        this.#markLate(session)
+        this.#pending.delete(id)
+        // Retry the requests queued behind this one at another process.
+        for (const other of this.#pendingAt(session)) other.resolve({ moved: true })
         reject(
           new KeeperError('E_TIMEOUT', `strategy ${question.strategy} did not answer within ${limits.strategyMs} ms`),
         )
