@@ -1,14 +1,14 @@
-/** One budget for moves, new programs, changed files and restarts: which process goes next, and why the others wait. Pure. */
+/** The restart budget (`away`), shared by moves, new programs and restarts. Picks the next process to stop. Pure. */
 
 import type { Health } from '../../model/health.js'
 import { currentRun, instanceOf, isUnmanaged } from '../../model/process.js'
 import type { PlacementRecord } from '../../model/records/deploy.js'
-import { isUp, type Name } from './fleet.js'
+import { type DeployedInstance, isUp } from './fleet.js'
 import type { Role } from './roles.js'
 
-/** A step that takes a process away. */
+/** A step that stops a process. */
 export interface Disruption {
-  readonly name: Name
+  readonly instance: DeployedInstance
   readonly next: PlacementRecord
 }
 
@@ -16,41 +16,41 @@ export interface Wait {
   readonly why: string
   /** `why` without the reason for the step itself. */
   readonly cause?: string
-  /** Time alone does not end it. */
+  /** Waiting alone will not resolve it. */
   readonly isBlocked?: boolean
-  /** Why no host can run the program that the name shall get. A rollout goes back for it. */
+  /** Why no host can run the instance's new program. This reverts a rollout. */
   readonly fault?: string
 }
 
-const isServing = (name: Name): boolean => {
-  const run = currentRun(name)
-  return run?.state === 'running' && !name.stopped && name.life?.reason === undefined
+const isServing = (instance: DeployedInstance): boolean => {
+  const run = currentRun(instance)
+  return run?.state === 'running' && !instance.stopped && instance.life?.reason === undefined
 }
 
 /**
- * Gives each disruption with why it waits, or with nothing if it goes at once. Unhealthy processes go first, then moves.
- * Standbys go before the holders of slots. `healths` has the names that the role shall have.
+ * Pairs each disruption with the reason why it must wait, or with undefined if it may proceed. Unhealthy processes go
+ * first, then moves. Standbys go before slot holders. `healths` has the role's wanted instances.
  */
-export function spend(
+export function spendBudget(
   { away, hasSlots }: Pick<Role, 'away' | 'hasSlots'>,
-  healths: ReadonlyMap<Name, Health>,
+  healths: ReadonlyMap<DeployedInstance, Health>,
   disruptions: readonly Disruption[],
 ): [Disruption, Wait | undefined][] {
-  const names = [...healths.keys()]
-  const is = (name: Name, state: Health['state']): boolean => healths.get(name)?.state === state
-  const missing = new Set([...healths].flatMap(([name, health]) => (isUp(name, health) ? [] : [name])))
-  const starting = new Set(names.filter((name) => is(name, 'starting')))
-  const holds = ({ life }: Name): boolean =>
+  const instances = [...healths.keys()]
+  const is = (instance: DeployedInstance, state: Health['state']): boolean => healths.get(instance)?.state === state
+  const missing = new Set([...healths].flatMap(([instance, health]) => (isUp(instance, health) ? [] : [instance])))
+  const starting = new Set(instances.filter((instance) => is(instance, 'starting')))
+  const holdsSlot = ({ life }: DeployedInstance): boolean =>
     hasSlots && life !== undefined && life.state !== 'standby' && life.epoch !== undefined
-  const rank = ({ name, next }: Disruption): number =>
-    is(name, 'unhealthy') ? 0 : 1 + (next.leaving ? 0 : 2) + Number(holds(name))
-  const due = new Set(disruptions.map(({ name }) => name))
-  const standbys = names.filter((name) => !holds(name) && !missing.has(name) && !due.has(name))
-  let spare = standbys.length - [...missing].filter(holds).length
+  const rank = ({ instance, next }: Disruption): number =>
+    is(instance, 'unhealthy') ? 0 : 1 + (next.leaving ? 0 : 2) + Number(holdsSlot(instance))
+  const due = new Set(disruptions.map(({ instance }) => instance))
+  const standbys = instances.filter((instance) => !holdsSlot(instance) && !missing.has(instance) && !due.has(instance))
+  let spare = standbys.length - [...missing].filter(holdsSlot).length
 
-  /** A process that does not start by itself is the true cause, so it is named first. */
-  const waitFor = (awaited: ReadonlySet<Name>, needed: number): Wait => {
-    const stuck = [...awaited].filter((name) => !starting.has(name))
+  /** Names a stuck process before a starting one, because it is the root cause. */
+  const waitFor = (awaited: ReadonlySet<DeployedInstance>, needed: number): Wait => {
+    const stuck = [...awaited].filter((instance) => !starting.has(instance))
     const [first] = stuck.length > 0 ? stuck : awaited
     const others = awaited.size > 1 ? ` and ${awaited.size - 1} more` : ''
     const why = `waits for ${instanceOf(first?.path ?? '')}${others} to be up (away: ${away})`
@@ -58,32 +58,33 @@ export function spend(
     return { why: health ? `${why}; ${describe(stuck[0], health)}` : why, isBlocked: stuck.length >= needed }
   }
 
-  const waitOf = (name: Name): Wait | undefined => {
-    if (isUnmanaged(name) || !isServing(name) || (missing.has(name) && missing.size <= away)) return undefined
+  const waitOf = (instance: DeployedInstance): Wait | undefined => {
+    if (isUnmanaged(instance) || !isServing(instance) || (missing.has(instance) && missing.size <= away))
+      return undefined
     // It is missing already, but it may still serve.
-    if (is(name, 'unhealthy')) return starting.size < away ? undefined : waitFor(starting, away)
+    if (is(instance, 'unhealthy')) return starting.size < away ? undefined : waitFor(starting, away)
     if (missing.size >= away) return waitFor(missing, away)
-    if (holds(name) && spare <= 0 && missing.size > 0) return waitFor(missing, missing.size)
-    if (holds(name)) spare--
+    if (holdsSlot(instance) && spare <= 0 && missing.size > 0) return waitFor(missing, missing.size)
+    if (holdsSlot(instance)) spare--
     return undefined
   }
 
-  /** The wait of a healthy process, while nothing has changed since. A role may have thousands of them. */
-  let same: Wait | undefined
+  /** Caches the wait that all healthy processes share, because a role may have thousands of them. */
+  let sharedWait: Wait | undefined
   return disruptions
     .toSorted((a, b) => rank(a) - rank(b))
     .map((disruption) => {
-      const { name } = disruption
-      const isAlike = missing.size >= away && !missing.has(name) && !isUnmanaged(name)
-      const wait = (isAlike && same) || waitOf(name)
-      if (isAlike || !wait) same = wait
-      if (!wait) for (const set of [missing, starting]) set.add(name)
+      const { instance } = disruption
+      const sharesWait = missing.size >= away && !missing.has(instance) && !isUnmanaged(instance)
+      const wait = (sharesWait && sharedWait) || waitOf(instance)
+      if (sharesWait || !wait) sharedWait = wait
+      if (!wait) for (const set of [missing, starting]) set.add(instance)
       return [disruption, wait]
     })
 }
 
-function describe(name: Name | undefined, { state, reason }: Health): string {
-  const instance = instanceOf(name?.path ?? '')
-  if (name?.stopped) return `${instance} is ${reason} · keeper start ${instance}`
-  return state === 'healthy' ? `${instance} has not got its order` : `${instance} is ${state}: ${reason}`
+function describe(instance: DeployedInstance | undefined, { state, reason }: Health): string {
+  const name = instanceOf(instance?.path ?? '')
+  if (instance?.stopped) return `${name} is ${reason} · keeper start ${name}`
+  return state === 'healthy' ? `${name} has not got its order` : `${name} is ${state}: ${reason}`
 }

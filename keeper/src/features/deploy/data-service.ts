@@ -1,4 +1,4 @@
-/** `keeper data`: the only way by which a name leaves its data folder, or a folder is deleted. */
+/** `keeper data`: the only way to move an instance to another data folder, or to delete a folder. */
 
 import type { ChangeDataRequest__Output, ChangeDataResponse, DataFoldersResponse, DataFolderView } from '@keeper/proto'
 import { KeeperError } from '../../base/errors.js'
@@ -17,8 +17,8 @@ import type { StoreReader } from '../../store/types.js'
 import type { Change } from '../access/types.js'
 import type { Platform } from '../feature.js'
 import { HostChecks } from './checks.js'
-import { type Fleet, isBarred, type Name, readAll, readFleet } from './fleet.js'
-import { hostsWithFolder, whyNotHome } from './pins.js'
+import { type DeployedInstance, type Fleet, isBarred, readAll, readFleet } from './fleet.js'
+import { hostsWithFolder, whyHostRefuses } from './pins.js'
 import type { Questions } from './questions.js'
 import { loadsOf, Spread } from './spread.js'
 import type { Deploying } from './types.js'
@@ -34,15 +34,15 @@ interface Folder {
 
 const conflict = (message: string): KeeperError => new KeeperError('E_CONFLICT', message)
 
-const nameAt = ({ names }: Fleet, path: string): Name | undefined =>
-  names.get(roleOf(path))?.find((name) => name.path === path)
+const instanceAt = ({ instances }: Fleet, path: string): DeployedInstance | undefined =>
+  instances.get(roleOf(path))?.find((instance) => instance.path === path)
 
 /** Every pin, and every folder that an agent has reported for a role that its host may run. */
 function foldersOf({ member }: Platform, fleet: Fleet): Folder[] {
   const pins = readAll(member.store, 'pin')
   const reported = new Map([...(fleet.abilities ?? [])].map(([host, { data }]) => [host, new Set(data)]))
   const used = new Set(
-    [...fleet.names.values()].flat().flatMap(({ path, placement }) => (placement?.program.data ? [path] : [])),
+    [...fleet.instances.values()].flat().flatMap(({ path, placement }) => (placement?.program.data ? [path] : [])),
   )
   const pinned = Array.from(pins, ([path, { host, isMade }]): Folder => {
     const isMissing = reported.get(host)?.has(path) === false
@@ -102,7 +102,7 @@ export async function changeData(context: Context, given: Request, caller: Calle
   })
 }
 
-/** A short name means a folder that the client may change, or else one that it may read. Others do not exist for it. */
+/** Resolves a short name among the folders that the client may change, or else among those that it may read. */
 function foldersNamed(all: readonly Folder[], name: string, rights: Rights): [Folder, ...Folder[]] {
   if (name.includes('/')) rights.require('deploy', name)
   const named = all.filter(({ path }) => path === name || instanceOf(path) === name)
@@ -120,7 +120,7 @@ function folderToDelete(fleet: Fleet, folders: readonly [Folder, ...Folder[]], {
     throw new KeeperError('E_INVALID_ARGUMENT', `${name} has data on ${hosts}: name one with --host`)
   const folder = folders.find((one) => host === '' || one.host === host)
   if (!folder) throw new KeeperError('E_NOT_FOUND', `${name} has no data folder on ${host}, only on ${hosts}`)
-  const { placement } = nameAt(fleet, folder.path) ?? {}
+  const { placement } = instanceAt(fleet, folder.path) ?? {}
   if (placement?.program.data && (folder.state !== 'left' || placement.host === folder.host))
     throw conflict(
       `${name} uses its data on ${folder.host}: lower the count of its role, remove the role, or keeper data move ${name} first`,
@@ -153,9 +153,9 @@ function move(tx: Tx, fleet: Fleet, path: string, request: Request): ChangeDataR
       `${host} has no data folder of ${instance}: copy data/${path.replaceAll('/', ',')} into the --data-dir of its agent, or say --empty`,
     )
   const role = fleet.roles.get(roleOf(path))
-  const obstacle = role && whyNotHome(fleet, role, host)
+  const obstacle = role && whyHostRefuses(fleet, role, host)
   if (obstacle) throw conflict(`${host} ${obstacle}`)
-  const refusal = role && new HostChecks(fleet).refusal(host, role.name, role.meantFor(instance).program)
+  const refusal = role && new HostChecks(fleet).refusal(host, role.name, role.releaseFor(instance).program)
   if (refusal) throw conflict(`${host} cannot run ${instance}: ${refusal}`)
   if (!dryRun) {
     tx.set('pin', path, { v: 1, host, ...(!empty && { isMade: true }) })
@@ -167,14 +167,15 @@ function move(tx: Tx, fleet: Fleet, path: string, request: Request): ChangeDataR
   return { path, from: before?.host ?? '', to: host }
 }
 
-/** The host that the scheduler would choose among those without a folder of the name. */
+/** The host that the scheduler would choose among the hosts without a folder of the instance. */
 function emptyHostFor(fleet: Fleet, path: string, having: readonly string[]): string {
-  const [role, name] = [fleet.roles.get(roleOf(path)), nameAt(fleet, path)]
-  if (!role || !name) throw conflict(`no role has the name ${instanceOf(path)}: keeper data remove ${instanceOf(path)}`)
+  const [role, instance] = [fleet.roles.get(roleOf(path)), instanceAt(fleet, path)]
+  if (!role || !instance)
+    throw conflict(`no role has the name ${instanceOf(path)}: keeper data remove ${instanceOf(path)}`)
   const checks = new HostChecks(fleet)
-  const release = role.meantFor(instanceOf(path))
+  const release = role.releaseFor(instanceOf(path))
   const among = (host: string): boolean => !having.includes(host)
-  const choice = new Spread(fleet, role, loadsOf(fleet), checks).choose({ name, release, among, skipsTrial: true })
+  const choice = new Spread(fleet, role, loadsOf(fleet), checks).choose({ instance, release, among, skipsTrial: true })
   if ('why' in choice) throw conflict(`${instanceOf(path)} cannot move: ${choice.why}`)
   return choice.host
 }
@@ -191,7 +192,7 @@ function note(tx: Tx, { author, reason, action }: Request, path: string, text: s
   })
 }
 
-/** Refuses a role with a key that some member does not know. As the leader, that member would move or restart its names. */
+/** Refuses a role with a key that some member does not know. As leader, that member would misplace its instances. */
 export function requireKeysKnown(store: StoreReader, { records, blob }: Change): void {
   const keys = [
     { key: 'deploy.data', since: placingSince, isIn: ({ deploy }: RoleSpec) => deploy?.program.data },

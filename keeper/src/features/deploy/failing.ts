@@ -3,20 +3,24 @@
 import { limits } from '../../base/limits.js'
 import type { Health } from '../../model/health.js'
 import { currentRun } from '../../model/process.js'
-import { isUp, type Name, type Placed } from './fleet.js'
+import { type DeployedInstance, isUp, type Placed } from './fleet.js'
 
 export interface Failure {
   readonly reason: string
   readonly sinceMs: number
-  /** No process comes about, so a trial on its host may find the cause. */
+  /** No process was launched, so a trial on its host may find the cause. */
   readonly isAtStart: boolean
   /** It has failed often and long enough for a try on another host. */
   readonly isLasting: boolean
 }
 
-/** Undefined for a process that works, and for one that only a restart may cure. */
-export function failureOf(name: Name, { cause, reason, sinceMs }: Health, nowMs: number): Failure | undefined {
-  const run = currentRun(name)
+/** Undefined for a working process, and for a failure that only a restart can fix. */
+export function failureOf(
+  instance: DeployedInstance,
+  { cause, reason, sinceMs }: Health,
+  nowMs: number,
+): Failure | undefined {
+  const run = currentRun(instance)
   if (!run) return undefined
   if (run.state === 'launching' && run.reason.startsWith('waits for port '))
     return { reason: run.reason, sinceMs: run.sinceWallMs, isAtStart: true, isLasting: false }
@@ -26,7 +30,7 @@ export function failureOf(name: Name, { cause, reason, sinceMs }: Health, nowMs:
   return { reason, sinceMs, isAtStart: cause === 'cannot-start', isLasting }
 }
 
-/** The hosts that a name has left for this failure. One that begins long after the last move is another. */
+/** The hosts that an instance has left for this failure. A failure long after the last move counts as new. */
 export const hostsLeft = ({ placement: { failedOn } }: Placed, { sinceMs }: Failure): readonly string[] =>
   failedOn && sinceMs - failedOn.wallMs <= limits.crashLoopMs ? failedOn.hosts : []
 
@@ -35,11 +39,11 @@ export class Evidence {
   readonly #working = new Set<string>()
   readonly #failing = new Set<string>()
 
-  constructor(healths: ReadonlyMap<Name, Health>, nowMs: number) {
-    for (const [name, health] of healths) {
-      const host = name.placement?.host ?? ''
-      if (isUp(name, health)) this.#working.add(host)
-      else if (failureOf(name, health, nowMs)) this.#failing.add(host)
+  constructor(healths: ReadonlyMap<DeployedInstance, Health>, nowMs: number) {
+    for (const [instance, health] of healths) {
+      const host = instance.placement?.host ?? ''
+      if (isUp(instance, health)) this.#working.add(host)
+      else if (failureOf(instance, health, nowMs)) this.#failing.add(host)
     }
   }
 

@@ -14,7 +14,7 @@ import type { Deployments } from '../rollout/types.js'
 import { requireKeysKnown } from './data-service.js'
 import { readHosts } from './fleet.js'
 import { loginFor } from './logins.js'
-import { maskOfName } from './masking.js'
+import { maskOfInstance } from './masking.js'
 import { sendOrders } from './orders.js'
 import { Questions } from './questions.js'
 import { drain, takeReports } from './reports.js'
@@ -27,21 +27,21 @@ import { hostWarnings } from './warnings.js'
 export interface DeployFeature extends Feature {
   readonly deployments: Deployments
   readonly agents: Agents
-  /** What the processes of a host use, by path. Rejects as `agents.ask`. */
+  /** The resource usage of a host's processes, by path. Rejects like `agents.ask`. */
   usageAt(host: string): Promise<Record<string, Used>>
   /** Throws for a role that some member would run wrongly. Gives warnings for the client. */
   checkChange(change: Change): readonly string[]
-  /** The deployed names of a target that the client may read. `withUsage` asks their agents. */
+  /** The deployed instances of a target that the client may read. `withUsage` queries their agents. */
   placements(target: string, rights: Rights, withUsage: boolean): Promise<PlacementView[]>
 }
 
-/** Places the processes of roles on hosts, and tells their agents. */
+/** Places the processes of roles on hosts, and sends orders to the agents. */
 export function deployFeature(base: Platform, options: DeployOptions): DeployFeature {
   const platform = { ...base, ...options }
   const { member, hostRule } = platform
   const questions = new Questions(platform)
   const scheduler = new Leading('scheduler', Scheduler.watches, (scope) => new Scheduler(platform, scope))
-  /** The hello of a session has proven that it may be the agent of this host. */
+  /** The session's hello frame has already passed the permission check for this host. */
   const agentOf = ({ identity, namespace, rights }: Session): Agent => {
     if (`${identity.cluster}/${identity.role}` !== AGENT_ROLE || namespace !== DEFAULT_NAMESPACE)
       throw new KeeperError('E_PERMISSION', `only a process that joined as ${AGENT_ROLE} may call this`)
@@ -55,7 +55,7 @@ export function deployFeature(base: Platform, options: DeployOptions): DeployFea
     agents: {
       agentOf,
       ask: (host, question) => questions.ask(host, question),
-      maskOf: (host, path) => maskOfName(member.store, options.masks, host, path),
+      maskOf: (host, path) => maskOfInstance(member.store, options.masks, host, path),
     },
     usageAt: (host) => questions.ask(host, { kind: 'usage' }),
     checkChange(change) {

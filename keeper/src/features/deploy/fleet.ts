@@ -1,4 +1,4 @@
-/** All that the scheduler decides by, read from the store. Every member can read it. */
+/** The scheduler's input: hosts, roles and instances, read from the store. Every member can read it. */
 
 import type { Holder } from '@keeper/agent'
 import { groupBy } from '../../base/lists.js'
@@ -19,20 +19,21 @@ import type { HostRights, HostRule } from '../access/types.js'
 import { type Role, readDeployedRoles } from './roles.js'
 import type { Deploying } from './types.js'
 
-/** One instance name of a deployed role. */
-export interface Name extends Process {
+/** One instance of a deployed role. It exists with or without a running process. */
+export interface DeployedInstance extends Process {
   readonly holder?: Holder | undefined
-  /** By an operator. */
+  /** Set if an operator stopped it. */
   readonly stopped?: StoppedRecord | undefined
   readonly pin?: PinRecord | undefined
   /** How its last session ended, while it has none. */
   readonly ended?: FinalStateRecord | undefined
 }
 
-export type Placed = Name & { readonly placement: PlacementRecord }
+export type Placed = DeployedInstance & { readonly placement: PlacementRecord }
 
-/** Has the agent reported that no process of the name's generation runs or will run? */
-export const hasEnded = (name: Name): boolean => ['stopped', 'done'].includes(currentRun(name)?.state ?? '')
+/** Has the agent reported that no process of the instance's generation runs or will run? */
+export const hasEnded = (instance: DeployedInstance): boolean =>
+  ['stopped', 'done'].includes(currentRun(instance)?.state ?? '')
 
 export interface LiveAgent extends ProcessIdentity {
   readonly principals?: readonly string[] | undefined
@@ -45,11 +46,11 @@ export interface Fleet extends Moment {
   readonly trials?: ReadonlyMap<string, TrialRecord>
   /** The live agents, by host. */
   readonly agents: ReadonlyMap<string, LiveAgent>
-  /** What the access file says of a host. Default: nothing. */
+  /** The access file's limits on a host. Default: none. */
   rightsOf?(host: string): HostRights
   readonly roles: ReadonlyMap<string, Role>
-  /** By role: the names that it shall have, in their order, then those that it still has. */
-  readonly names: ReadonlyMap<string, readonly Name[]>
+  /** By role: its wanted instances in order, then surplus instances that are still placed. */
+  readonly instances: ReadonlyMap<string, readonly DeployedInstance[]>
   readonly brake: PausedRecord | undefined
   /** By `keeper control pause`. */
   readonly isPaused: boolean
@@ -75,12 +76,12 @@ export const readBrake = (store: StoreReader): PausedRecord | undefined =>
 export const readFleet = ({ member, quorum, hostRule }: Deploying): Fleet =>
   new FleetCache(member.store, hostRule).read(quorum.moment())
 
-/** Reads again only what has changed. Without calls of `changed` it is good for one reading. */
+/** Caches the fleet, and rereads only changed records. Without calls of `changed` it is valid for one read. */
 export class FleetCache {
   readonly #store: StoreReader
   readonly #hostRule: HostRule
-  readonly #names = new Map<string, Name>()
-  readonly #namesByRole = new Map<string, readonly Name[]>()
+  readonly #instances = new Map<string, DeployedInstance>()
+  readonly #instancesByRole = new Map<string, readonly DeployedInstance[]>()
   #roles: ReadonlyMap<string, Role> | undefined
   #placed: ReadonlyMap<string, readonly string[]> | undefined
   #hosts: Fleet['hosts'] | undefined
@@ -93,7 +94,7 @@ export class FleetCache {
     this.#store = store
   }
 
-  /** Forgets what a change outdates. Gives the role that it concerns, `all`, or nothing. */
+  /** Invalidates the entries that a change affects. Returns the affected role, `all`, or undefined. */
   changed({ kind, path, kv, prevKv }: RecordChange): { readonly role: string } | 'all' | undefined {
     const role = roleOf(path)
     if (kind === 'trial') {
@@ -108,13 +109,13 @@ export class FleetCache {
     else if (kind === 'config' && roleOfFile(path) === undefined) return path === ACCESS_CONFIG ? 'all' : undefined
     else if (kind === 'config' || kind === 'rollout' || (kind === 'stopped' && path === role)) {
       this.#roles = undefined
-      this.#names.clear()
-      this.#namesByRole.clear()
+      this.#instances.clear()
+      this.#instancesByRole.clear()
     } else if (kind !== 'paused') {
       if (kind === 'placement' && !(kv && prevKv)) this.#placed = undefined
-      else if (!this.#names.has(path)) return undefined
-      this.#names.delete(path)
-      this.#namesByRole.delete(role)
+      else if (!this.#instances.has(path)) return undefined
+      this.#instances.delete(path)
+      this.#instancesByRole.delete(role)
       return { role }
     }
     return 'all'
@@ -130,7 +131,7 @@ export class FleetCache {
     this.#agents ??= new Map(
       readRecords(store, namespace, 'instance', AGENT_ROLE).map(({ path, record }) => [
         instanceOf(path),
-        { ...record.identity, principals: record.principals ?? provenBefore(store, record) },
+        { ...record.identity, principals: record.principals ?? legacyPrincipals(store, record) },
       ]),
     )
     const roles = new Set([...this.#roles.keys(), ...this.#placed.keys()])
@@ -147,36 +148,36 @@ export class FleetCache {
       trials: this.#trials,
       agents: this.#agents,
       roles: this.#roles,
-      names: new Map(Array.from(roles, (role) => [role, this.#namesOf(role)])),
+      instances: new Map(Array.from(roles, (role) => [role, this.#instancesOf(role)])),
       brake: readBrake(store),
       isPaused: isControlPaused(store),
       restore: readRecord(store, namespace, 'paused', 'restore')?.record,
     }
   }
 
-  #namesOf(roleName: string): readonly Name[] {
-    const known = this.#namesByRole.get(roleName)
+  #instancesOf(roleName: string): readonly DeployedInstance[] {
+    const known = this.#instancesByRole.get(roleName)
     if (known) return known
     const role = this.#roles?.get(roleName)
     const paths = new Set([
       ...(role ? deployedPaths(roleName, role.count) : []),
       ...(this.#placed?.get(roleName) ?? []),
     ])
-    const names = Array.from(paths, (path) => this.#names.get(path) ?? readName(this.#store, path, role))
-    for (const name of names) this.#names.set(name.path, name)
-    this.#namesByRole.set(roleName, names)
-    return names
+    const instances = Array.from(paths, (path) => this.#instances.get(path) ?? readInstance(this.#store, path, role))
+    for (const instance of instances) this.#instances.set(instance.path, instance)
+    this.#instancesByRole.set(roleName, instances)
+    return instances
   }
 }
 
-/** A session from before cluster version 10 has only the first name of a certificate. The host's name is another one of it. */
-function provenBefore(store: StoreReader, { session, identity }: InstanceRecord): string[] | undefined {
+/** The principals of a session from before cluster version 10, which stored only a certificate's first name. */
+function legacyPrincipals(store: StoreReader, { session, identity }: InstanceRecord): string[] | undefined {
   const principal = readRecord(store, namespace, 'session', session)?.record.principal
   if (principal === undefined) return undefined
   return [...new Set([principal, ...(principal.startsWith('cert:') ? [`cert:${identity.instance}`] : [])])]
 }
 
-export function readName(store: StoreReader, path: string, role: Role | undefined): Name {
+export function readInstance(store: StoreReader, path: string, role: Role | undefined): DeployedInstance {
   const process = readProcess(store, path)
   const { live, life, stopped } = process
   return {
@@ -194,7 +195,7 @@ export function readName(store: StoreReader, path: string, role: Role | undefine
   }
 }
 
-/** An agent that has no record of the slot of its program takes it up by this. */
+/** The slot of a proxied program. An agent that has lost its own record of the slot resumes from this one. */
 function slotOf({ live, life, placement }: Process, role: Role | undefined): Pick<Holder, 'slot'> {
   if (!live || life?.slot === undefined || life.state === 'standby' || !isProxied(placement?.program)) return {}
   const { incarnation } = live.identity
@@ -207,15 +208,18 @@ function holderState(life: LifeRecord | undefined, hasSlots: boolean): Holder['s
   return life.state === 'active' || standsBy ? 'ready' : 'busy'
 }
 
-/** What the health of a name depends on, beside its own records. */
-export type Surroundings = Pick<Fleet, keyof Moment | 'hosts' | 'roles'>
+/** The inputs of an instance's health, besides its own records. */
+export type HealthContext = Pick<Fleet, keyof Moment | 'hosts' | 'roles'>
 
-export function healthIn({ nowMs, ledSinceMs, storeEpoch = 1, hosts, roles }: Surroundings, name: Name): Health {
-  const role = roles.get(roleOf(name.path)) ?? { ...roleDefaults, slots: undefined }
-  const host = hosts.get(name.placement?.host ?? '')
-  return healthOf(name, { nowMs, ledSinceMs, storeEpoch, role, host, ended: name.ended })
+export function healthIn(
+  { nowMs, ledSinceMs, storeEpoch = 1, hosts, roles }: HealthContext,
+  instance: DeployedInstance,
+): Health {
+  const role = roles.get(roleOf(instance.path)) ?? { ...roleDefaults, slots: undefined }
+  const host = hosts.get(instance.placement?.host ?? '')
+  return healthOf(instance, { nowMs, ledSinceMs, storeEpoch, role, host, ended: instance.ended })
 }
 
-/** Does a process do the work of this name? Every other name counts against `away`. */
-export const isUp = (name: Name, health: Health): boolean =>
-  health.state === 'healthy' && currentRun(name) !== undefined && !name.placement?.leaving
+/** Is the instance serving? Every other instance counts against the restart budget. */
+export const isUp = (instance: DeployedInstance, health: Health): boolean =>
+  health.state === 'healthy' && currentRun(instance) !== undefined && !instance.placement?.leaving

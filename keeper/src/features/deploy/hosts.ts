@@ -1,4 +1,4 @@
-/** Which hosts are silent, and the brake. Pure. */
+/** Detects silent hosts, and the brake, which stops replacements when many hosts fail at once. Pure. */
 
 import { isDeepStrictEqual } from 'node:util'
 import { limits } from '../../base/limits.js'
@@ -9,14 +9,19 @@ import { ANONYMOUS } from '../../session/rights.js'
 import type { Fleet } from './fleet.js'
 
 /** The hosts whose records must change. A host is silent when its agent and all its processes are. */
-export function changedHosts({ hosts, agents, names, nowMs }: Fleet, keepsPrincipals = true): Map<string, HostRecord> {
-  const heard = new Set(
-    [...names.values()].flat().flatMap((name) => (name.holder && !isUnmanaged(name) ? [name.placement?.host] : [])),
+export function changedHosts(
+  { hosts, agents, instances, nowMs }: Fleet,
+  keepsPrincipals = true,
+): Map<string, HostRecord> {
+  const withLiveProcess = new Set(
+    [...instances.values()]
+      .flat()
+      .flatMap((instance) => (instance.holder && !isUnmanaged(instance) ? [instance.placement?.host] : [])),
   )
   const changed = new Map<string, HostRecord>()
   for (const name of [...new Set([...hosts.keys(), ...agents.keys()])].slice(0, limits.hostsMax)) {
     const [before, agent] = [hosts.get(name), agents.get(name)]
-    const state = agent ? 'up' : heard.has(name) ? 'no agent' : 'silent'
+    const state = agent ? 'up' : withLiveProcess.has(name) ? 'no agent' : 'silent'
     if (state === 'silent' && isSilent(before)) continue
     const principals = (agent ?? before)?.principals?.filter((one) => one !== ANONYMOUS) ?? []
     const host: HostRecord = {
@@ -36,13 +41,13 @@ export function changedHosts({ hosts, agents, names, nowMs }: Fleet, keepsPrinci
 export interface Brake {
   /** Undefined: it is off. */
   readonly reason: string | undefined
-  /** The silent hosts that it is on for, and that are not marked yet. */
+  /** The silent hosts that are not marked `braked` yet. */
   readonly hosts: readonly string[]
 }
 
 /** The brake goes on when more than a fifth of the hosts, and at least three, fall silent within a minute. */
-export function brakeOf({ hosts, names, brake }: Pick<Fleet, 'hosts' | 'names' | 'brake'>): Brake {
-  const occupied = new Set([...names.values()].flat().map(({ placement }) => placement?.host))
+export function brakeOf({ hosts, instances, brake }: Pick<Fleet, 'hosts' | 'instances' | 'brake'>): Brake {
+  const occupied = new Set([...instances.values()].flat().map(({ placement }) => placement?.host))
   // A silent host without processes has nothing to replace. Machines that were scaled away look like that.
   const inUse = [...hosts].filter(
     ([name, host]) => !host.drained && host.state !== 'lost' && (!isSilent(host) || occupied.has(name)),

@@ -1,4 +1,4 @@
-/** The records of the runs of jobs: how they are written, and `keeper runs`. */
+/** Writes the history of job runs, and lists it for `keeper runs`. */
 
 import type { JobRun, RunsRequest__Output, RunsResponse } from '@keeper/proto'
 import { KeeperError } from '../../base/errors.js'
@@ -16,7 +16,7 @@ import type { Rights } from '../../session/rights.js'
 import { versionTooLow } from '../../store/commands/cluster-version.js'
 import type { StoreReader } from '../../store/types.js'
 
-/** Records what ends with this change of a placement, and deletes the name's oldest records. */
+/** Records the runs that end with this change of a placement, and deletes the instance's oldest records. */
 export function writeJobRuns(tx: Tx, path: string, before: PlacementRecord, next: PlacementRecord | undefined): void {
   if (tx.store.clusterVersion() < jobRunsSince) return
   const records = (['last', 'skipped'] as const).flatMap((key) =>
@@ -24,15 +24,15 @@ export function writeJobRuns(tx: Tx, path: string, before: PlacementRecord, next
   )
   const isRestore = next !== undefined && next.storeEpoch !== before.storeEpoch
   const goesOn = next?.job?.isDue === true && !(isRestore && next.generation !== before.generation)
-  // The planner of jobs ends a run itself. Here its name is removed, or a restore has found it over.
+  // jobs.ts records normal ends. This case is a removed instance, or a run that a restore found finished.
   if (before.job?.isDue && !goesOn && records.length === 0) {
-    const name = { path, placement: before, run: readRecord(tx.store, namespace, 'run', path)?.record }
+    const instance = { path, placement: before, run: readRecord(tx.store, namespace, 'run', path)?.record }
     records.push(
       isRestore
-        ? endOf(name, 'unknown', 'the restored snapshot does not have its end', tx.wallMs)
-        : currentRun(name)?.state === 'done'
-          ? endOf(name, name.run?.job?.result ?? 'succeeded', name.run?.job?.reason ?? '', tx.wallMs)
-          : endOf(name, 'stopped', 'its role file no longer has this job', tx.wallMs),
+        ? endOf(instance, 'unknown', 'the restored snapshot does not have its end', tx.wallMs)
+        : currentRun(instance)?.state === 'done'
+          ? endOf(instance, instance.run?.job?.result ?? 'succeeded', instance.run?.job?.reason ?? '', tx.wallMs)
+          : endOf(instance, 'stopped', 'its role file no longer has this job', tx.wallMs),
     )
   }
   if (records.length === 0) return
@@ -42,7 +42,7 @@ export function writeJobRuns(tx: Tx, path: string, before: PlacementRecord, next
   for (const key of others.slice(0, written.size - limits.jobRunsKept)) tx.delete(recordKey(namespace, 'jobrun', key))
 }
 
-/** The newest runs of the jobs that a target means and the client may read. Throws E_NOT_FOUND, E_UNSUPPORTED. */
+/** The newest runs of a target's jobs that the client may read. Throws E_NOT_FOUND, E_UNSUPPORTED. */
 export function listRuns(store: StoreReader, { target, limit }: RunsRequest__Output, rights: Rights): RunsResponse {
   if (store.clusterVersion() < jobRunsSince) throw versionTooLow(store.clusterVersion(), jobRunsSince)
   const named = new Set(target === '' ? [] : selectPlaced(store, target))
@@ -70,12 +70,12 @@ export function listRuns(store: StoreReader, { target, limit }: RunsRequest__Out
 
 function inProgress({ path, placement, run }: Process): JobRun[] {
   if (!placement?.job?.isDue) return []
-  const name = { path, placement, run }
-  const { attempts, failures, reason } = attemptsOf(name)
-  const report = currentRun(name)
+  const instance = { path, placement, run }
+  const { attempts, failures, reason } = attemptsOf(instance)
+  const report = currentRun(instance)
   const result = report?.pid ? 'running' : failures > 0 ? 'retrying' : attempts > 0 ? 'running' : 'pending'
   const why = reason || (placement.host === '' ? 'no host takes it' : (report?.reason ?? ''))
-  return [{ ...wireRun(path, endOf(name, 'unknown', why, 0)), result, endedMs: 0 }]
+  return [{ ...wireRun(path, endOf(instance, 'unknown', why, 0)), result, endedMs: 0 }]
 }
 
 const wireRun = (path: string, record: JobRunRecord): JobRun => ({

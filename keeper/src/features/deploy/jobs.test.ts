@@ -6,9 +6,9 @@ const HOUR = 3_600_000
 /** The step of an hourly job on a host in this state. */
 function step(job, nowMs, { state = 'up', program = {}, run = undefined } = {}) {
   const placement = { host: 'h0', generation: 1, wallMs: HOUR, revision: 1, program, job }
-  const role = { schedule: { cron: '0 * * * *', timeZone: 'UTC' }, meantFor: () => ({ program, revision: 1 }) }
+  const role = { schedule: { cron: '0 * * * *', timeZone: 'UTC' }, releaseFor: () => ({ program, revision: 1 }) }
   const fleet = { nowMs, ledSinceMs: 0, hosts: new Map([['h0', { state }]]) }
-  const place = { isAtHome: true, isLost: () => false, nextGeneration: () => ({ ...placement, generation: 2 }) }
+  const place = { fitsHost: true, isLost: () => false, nextGeneration: () => ({ ...placement, generation: 2 }) }
   return planJob(fleet, role, { path: 'shop/bill/bill-0', placement, run }, place).next?.job
 }
 

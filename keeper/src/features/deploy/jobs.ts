@@ -1,4 +1,4 @@
-/** The scheduler's decisions about jobs: when a run begins, moves and ends, and which firings get none. Pure. */
+/** Schedules jobs: when a run begins, moves and ends, and which cron firings are skipped. Pure. */
 
 import type { JobRules } from '@keeper/agent'
 import { Cron } from 'croner'
@@ -11,14 +11,14 @@ import type { Schedule } from '../../model/role.js'
 import { type Fleet, hasEnded, type Placed } from './fleet.js'
 import type { Role } from './roles.js'
 
-/** What the planner of the role knows of a name. */
-export interface JobPlace {
-  /** Its host still takes it. */
-  readonly isAtHome: boolean
+/** What the role's planner provides for one job instance. */
+export interface JobContext {
+  /** Its current host can still run it. */
+  readonly fitsHost: boolean
   /** Has its host been silent for `hostLost`? */
   isLost(): boolean
   /** Why no host takes it. */
-  lack(): string
+  whyNoHost(): string
   nextGeneration(why: string): PlacementRecord
 }
 
@@ -30,7 +30,7 @@ export interface JobStep {
 
 const textOf = ({ cron, timeZone }: Schedule): string => `${cron} ${timeZone}`
 
-/** The `job` of a new placement. A snapshot does not know which firings have had their run since. */
+/** The `job` of a new placement. State from before a restore is dropped, because its firings may have run since. */
 export function jobFor(
   { nowMs, storeEpoch = 1 }: Fleet,
   { schedule }: Role,
@@ -40,15 +40,15 @@ export function jobFor(
   return schedule && (known ?? { isDue: false, afterWallMs: nowMs, at: textOf(schedule) })
 }
 
-/** The step that the run of a job takes, with or without a host. Empty if the name is no job. */
-export function planJob(fleet: Fleet, role: Role, name: Placed, place: JobPlace): JobStep {
-  const { placement } = name
+/** The next step of a job's run, with or without a host. Empty if the instance is not a job. */
+export function planJob(fleet: Fleet, role: Role, instance: Placed, context: JobContext): JobStep {
+  const { placement } = instance
   const { job } = placement
   if (!job || !role.schedule || placement.leaving || isFromBeforeRestore(placement, fleet.storeEpoch ?? 1)) return {}
-  return new JobPlanner(fleet, role, role.schedule, name, job, place).step()
+  return new JobPlanner(fleet, role, role.schedule, instance, job, context).step()
 }
 
-/** What is left of the bounds of a run for the agent of its host. */
+/** The timeout, remaining retries and retry deadline of a run, for its agent. */
 export function jobRulesOf({ job, wallMs }: PlacementRecord, role: Role | undefined): JobRules {
   const { timeoutMs, retries } = role?.schedule ?? {}
   const { untilWallMs, earlier } = job?.run ?? {}
@@ -63,24 +63,24 @@ class JobPlanner {
   readonly #fleet: Fleet
   readonly #role: Role
   readonly #schedule: Schedule
-  readonly #name: Placed
+  readonly #instance: Placed
   readonly #job: JobState
-  readonly #place: JobPlace
+  readonly #context: JobContext
 
-  constructor(fleet: Fleet, role: Role, schedule: Schedule, name: Placed, job: JobState, place: JobPlace) {
+  constructor(fleet: Fleet, role: Role, schedule: Schedule, instance: Placed, job: JobState, context: JobContext) {
     this.#fleet = fleet
     this.#role = role
     this.#schedule = schedule
-    this.#name = name
+    this.#instance = instance
     this.#job = job
-    this.#place = place
+    this.#context = context
   }
 
   step(): JobStep {
-    const { placement, path } = this.#name
+    const { placement, path } = this.#instance
     const { nowMs, restore } = this.#fleet
     const job = this.#job
-    const release = this.#role.meantFor(instanceOf(path))
+    const release = this.#role.releaseFor(instanceOf(path))
     const isNewFile = release.revision !== placement.revision || isKept(placement)
     const at = textOf(this.#schedule)
     // A new schedule counts from now, or it would fire for a time that has passed.
@@ -94,11 +94,11 @@ class JobPlanner {
   }
 
   #betweenRuns(): JobStep {
-    const { placement, stopped } = this.#name
+    const { placement, stopped } = this.#instance
     const { nowMs, hosts } = this.#fleet
-    // It moves first. A job with data waits for its host instead, and its firing must then count as overdue.
-    const isAway = hosts.get(placement.host)?.state !== 'up' && !placement.program.data
-    if (placement.host !== '' && (isAway || !this.#place.isAtHome)) return {}
+    // The job moves before it fires. A job with data waits for its host instead, and its firing becomes overdue.
+    const isHostDown = hosts.get(placement.host)?.state !== 'up' && !placement.program.data
+    if (placement.host !== '' && (isHostDown || !this.#context.fitsHost)) return {}
     const { passed, next } = this.#firings(nowMs)
     const [firing] = passed
     if (stopped && firing)
@@ -112,106 +112,106 @@ class JobPlanner {
     const untilWallMs = typeof next === 'number' ? next : undefined
     const run = { firingWallMs: firing ?? nowMs, cause: firing ? undefined : placement.restart, untilWallMs }
     const job = { ...this.#job, isDue: true, afterWallMs: firing ?? this.#job.afterWallMs, run, skipped: undefined }
-    return { next: { ...this.#place.nextGeneration(run.cause ?? 'its time has come'), job } }
+    return { next: { ...this.#context.nextGeneration(run.cause ?? 'its time has come'), job } }
   }
 
-  /** An attempt is never interrupted, but by `keeper stop`, `keeper restart` and its timeout. */
+  /** Only `keeper stop`, `keeper restart` and the timeout interrupt an attempt. */
   #duringRun(): PlacementRecord | undefined {
-    const name = this.#name
-    const { placement, stopped } = name
+    const instance = this.#instance
+    const { placement, stopped } = instance
     const { nowMs, ledSinceMs, hosts } = this.#fleet
     if (placement.host === '') return this.#withoutHost()
     const run = runOf(placement)
-    const isFailing = attemptsHere(name).failures > 0
-    // A firing replaces a run that only fails, so it waits a moment for the attempt in flight.
+    const isFailing = attemptsHere(instance).failures > 0
+    // A firing replaces a failing run, after a grace period for the attempt in flight.
     const { passed } = this.#firings(this.#busyUntilMs() - (isFailing ? limits.jobGraceMs : 0))
-    // After an outage of the keepers the run may be over, and its report still on its way.
-    const isReportOld = !hasEnded(name) && nowMs - ledSinceMs < limits.jobGraceMs
+    // After an outage of the keepers the run may be over, with its report still in flight.
+    const isReportOld = !hasEnded(instance) && nowMs - ledSinceMs < limits.jobGraceMs
     if (passed.length > 0 && !isReportOld) return this.#skipOverdue(passed)
-    // The agent's words. The next agent of the host goes on with the run.
-    const isInterrupted = currentRun(name)?.reason.startsWith('its host shuts down') === true
-    if (hasEnded(name) && !isInterrupted) return this.#ended()
-    if (!hosts.has(placement.host) || this.#place.isLost())
-      return isInterrupted && hasEnded(name)
+    // This matches the agent's message. The host's next agent resumes the run.
+    const isInterrupted = currentRun(instance)?.reason.startsWith('its host shuts down') === true
+    if (hasEnded(instance) && !isInterrupted) return this.#ended()
+    if (!hosts.has(placement.host) || this.#context.isLost())
+      return isInterrupted && hasEnded(instance)
         ? this.#moved()
         : { ...this.#end('unknown', `host ${placement.host} was lost, so nobody saw its end`), host: '' }
     if (hosts.get(placement.host)?.state !== 'up') return undefined
     if (placement.restart !== undefined && !stopped) return this.#end('stopped', placement.restart)
     if (!isFailing || run.closing) return undefined
-    const closing = this.#firings(nowMs).passed.length > 0 ? 'firing' : this.#place.isAtHome ? undefined : 'move'
+    const closing = this.#firings(nowMs).passed.length > 0 ? 'firing' : this.#context.fitsHost ? undefined : 'move'
     return closing && this.#with({ run: { ...run, closing } })
   }
 
   #waitOfRun(): string | undefined {
-    const { placement } = this.#name
+    const { placement } = this.#instance
     const host = this.#fleet.hosts.get(placement.host)
-    return host?.state === 'up' && !this.#place.isAtHome
+    return host?.state === 'up' && !this.#context.fitsHost
       ? `it leaves ${placement.host} when its attempt has ended`
       : undefined
   }
 
-  /** Until when the run kept its name busy, by the keepers' clock. They may learn of its end much later. */
+  /** When the run ended, by the keepers' clock. Its report may arrive much later. */
   #busyUntilMs(): number {
     const { nowMs } = this.#fleet
-    const { startedWallMs, endedWallMs } = attemptsHere(this.#name)
-    if (!hasEnded(this.#name) || startedWallMs === undefined || endedWallMs === undefined) return nowMs
-    return Math.min(nowMs, this.#name.placement.wallMs + endedWallMs - startedWallMs)
+    const { startedWallMs, endedWallMs } = attemptsHere(this.#instance)
+    if (!hasEnded(this.#instance) || startedWallMs === undefined || endedWallMs === undefined) return nowMs
+    return Math.min(nowMs, this.#instance.placement.wallMs + endedWallMs - startedWallMs)
   }
 
   #withoutHost(): PlacementRecord | undefined {
-    const { placement, stopped } = this.#name
+    const { placement, stopped } = this.#instance
     if (stopped) return this.#end('stopped', `stopped by ${stopped.author}`)
     if (this.#firings(this.#fleet.nowMs).passed.length === 0 && placement.restart === undefined) return undefined
-    return this.#end('failed', attemptsOf(this.#name).reason || `it could not start: ${this.#place.lack()}`)
+    return this.#end('failed', attemptsOf(this.#instance).reason || `it could not start: ${this.#context.whyNoHost()}`)
   }
 
   /** The agent has reported that no further attempt begins. */
   #ended(): PlacementRecord {
-    const name = this.#name
-    const { placement } = name
-    const { state, reason = '', job: counted } = currentRun(name) ?? {}
+    const instance = this.#instance
+    const { placement } = instance
+    const { state, reason = '', job: counted } = currentRun(instance) ?? {}
     if (state === 'done') return this.#end(counted?.result ?? 'succeeded', counted?.reason ?? '')
-    // The words of `keeper stop` and of `keeper agent stop`.
-    if (name.stopped || reason.startsWith('stopped ')) return this.#end('stopped', reason)
+    // This matches the reasons that `keeper stop` and `keeper agent stop` produce.
+    if (instance.stopped || reason.startsWith('stopped ')) return this.#end('stopped', reason)
     const run = runOf(placement)
-    const attempts = attemptsOf(name)
+    const attempts = attemptsOf(instance)
     if (run.closing === 'move') return this.#moved()
     return this.#end(attempts.hasTimedOut ? 'timed-out' : 'failed', (run.closing && attempts.reason) || reason)
   }
 
-  /** The run goes on at another host, with the retries that it has left. */
+  /** The run continues on another host, with its remaining retries. */
   #moved(): PlacementRecord {
-    const { placement } = this.#name
-    const earlier = { ...attemptsOf(this.#name), host: placement.host }
+    const { placement } = this.#instance
+    const earlier = { ...attemptsOf(this.#instance), host: placement.host }
     return { ...this.#with({ run: { ...runOf(placement), closing: undefined, earlier } }), host: '' }
   }
 
   #end(result: JobRunRecord['result'], reason: string): PlacementRecord {
-    const last = endOf(this.#name, result, reason, this.#fleet.nowMs)
-    const { restart } = this.#name.placement
+    const last = endOf(this.#instance, result, reason, this.#fleet.nowMs)
+    const { restart } = this.#instance.placement
     return {
       ...this.#with({ isDue: false, run: undefined, last, skipped: undefined, fault: this.#faultAfter(last) }),
-      restart: this.#name.stopped ? undefined : restart,
+      restart: this.#instance.stopped ? undefined : restart,
     }
   }
 
   #faultAfter({ result, reason, firingWallMs }: JobRunRecord): JobFault | undefined {
     const { fault } = this.#job
     if (result === 'succeeded') return undefined
-    const attempts = attemptsOf(this.#name)
-    // To stop a run cures nothing.
+    const attempts = attemptsOf(this.#instance)
+    // Stopping a run does not clear an earlier fault.
     if (result === 'stopped' && attempts.failures === 0) return fault
     const sinceWallMs = fault?.sinceWallMs ?? Math.max(firingWallMs, this.#busyUntilMs())
     return { kind: 'job-failed', reason: result === 'stopped' ? attempts.reason : reason, sinceWallMs }
   }
 
   #skipOverdue(firings: readonly number[]): PlacementRecord {
-    const reason = `the run of ${new Date(runOf(this.#name.placement).firingWallMs).toISOString()} had not ended`
+    const reason = `the run of ${new Date(runOf(this.#instance.placement).firingWallMs).toISOString()} had not ended`
     const sinceWallMs = this.#job.fault?.sinceWallMs ?? firings[0] ?? 0
     return this.#skip(firings, reason, { kind: 'job-overdue', reason: `firings are skipped: ${reason}`, sinceWallMs })
   }
 
-  /** Firings in a row with one reason share a record, so that they do not push the runs out. */
+  /** Consecutive skips with one reason share a record, so that they do not evict real runs from the history. */
   #skip(firings: readonly number[], reason: string, fault = this.#job.fault): PlacementRecord {
     const [first = 0, last = first] = [firings[0], firings.at(-1)]
     const before = this.#job.skipped?.reason === reason ? this.#job.skipped : undefined
@@ -229,10 +229,10 @@ class JobPlanner {
   }
 
   #with(more: Partial<JobState>): PlacementRecord {
-    return { ...this.#name.placement, job: { ...this.#job, ...more } }
+    return { ...this.#instance.placement, job: { ...this.#job, ...more } }
   }
 
-  /** The oldest firings up to a time that have had no run, and the one after them or why there is none. */
+  /** `passed`: the unhandled firings up to a time. `next`: the firing after them, or why there is none. */
   #firings(untilMs: number): { passed: number[]; next: number | string } {
     const passed: number[] = []
     let next = nextFiring(this.#schedule, this.#job.afterWallMs)
@@ -244,7 +244,7 @@ class JobPlanner {
   }
 }
 
-/** A round asks for each name of each job, and all names of a role ask the same. */
+/** A cache: each round needs the same next firing for every instance of a job. */
 const firings = new Map<string, number | string>()
 
 /** The time, or why there is none. */

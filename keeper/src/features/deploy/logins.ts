@@ -1,4 +1,4 @@
-/** `agent.login`: the login of an artefact, with its secrets. An agent asks for each download, and stores nothing of it. */
+/** `agent.login`: returns the download credentials of an artefact. An agent requests them for each download. */
 
 import type { Plain } from '@keeper/proto'
 import { asKeeperError } from '../../base/errors.js'
@@ -8,9 +8,7 @@ import { DEFAULT_NAMESPACE as namespace } from '../../model/records.js'
 import { fits, readDeployedRoles } from './roles.js'
 import type { Agent, Deploying } from './types.js'
 
-/**
- * Only the role files count. The program of a placement may be an agent's own claim after a restore, so it could name any secret.
- */
+/** Trusts only role files. After a restore a placement may come from the agent itself, and could name any secret. */
 export async function loginFor(
   { member, fillSecrets }: Pick<Deploying, 'member' | 'fillSecrets'>,
   { host: name, mayRun }: Agent,
@@ -23,7 +21,7 @@ export async function loginFor(
   const isGiven = [...readDeployedRoles(store).values()].some(
     (role) =>
       mayRun(role.name) &&
-      [role.program.artefact, role.going].some((one) => one?.from === from && one?.login === login) &&
+      [role.program.artefact, role.oldArtefact].some((one) => one?.from === from && one?.login === login) &&
       (placed.some(({ path }) => roleOf(path) === role.name) || (host && fits(role, name, host))),
   )
   if (!isGiven || login === undefined) return { error: `no role that may run on ${name} has this login` }

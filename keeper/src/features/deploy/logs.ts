@@ -1,6 +1,6 @@
 /**
- * Pages of the log of a process, masked. A secret may lie across two pages, so the end of a page that may begin one waits in
- * the cursor. The cursor is sealed: it may hold a part of a secret, and a client must not begin a page inside one.
+ * Reads pages of a process's log, with secrets masked. A secret may span two pages, so the cursor carries any trailing
+ * bytes that could start one. The cursor is encrypted, so that a client can neither read them nor start mid-secret.
  */
 
 import type { LogPage } from '@keeper/agent'
@@ -19,17 +19,17 @@ export interface LogSource {
   read(cursor: string): Promise<{ readonly page: LogPage; readonly masking: Masking }>
 }
 
-interface Place {
-  /** The agent's; empty for the last lines. */
+interface LogPosition {
+  /** The agent's cursor; empty for the last lines. */
   readonly cursor: string
-  /** Base64. */
+  /** The withheld bytes of the previous page, in base64. */
   readonly held: string
 }
 
-const start: Place = { cursor: '', held: '' }
+const start: LogPosition = { cursor: '', held: '' }
 
 /** The cursor of another host means nothing here: the process has moved. */
-function placeOf({ host, path, keys }: LogSource, cursor: string): Place {
+function decodeCursor({ host, path, keys }: LogSource, cursor: string): LogPosition {
   if (!keys) return cursor.startsWith(`${host}/`) ? { cursor: cursor.slice(host.length + 1), held: '' } : start
   const [key = '', nonce = '', bytes = ''] = cursor.split('~')
   try {
@@ -39,26 +39,26 @@ function placeOf({ host, path, keys }: LogSource, cursor: string): Place {
   }
 }
 
-function cursorOf({ host, path, keys }: LogSource, place: Place): string {
-  if (!keys) return `${host}/${place.cursor}`
-  const { key, nonce, bytes } = keys.seal(encodeText(JSON.stringify(place)), `logs ${host} ${path}`)
+function encodeCursor({ host, path, keys }: LogSource, position: LogPosition): string {
+  if (!keys) return `${host}/${position.cursor}`
+  const { key, nonce, bytes } = keys.seal(encodeText(JSON.stringify(position)), `logs ${host} ${path}`)
   return [key, nonce, bytes].join('~')
 }
 
 /** Rejects as `source.read`, and E_SECRET_KEY when this keeper cannot open a secret of the process. */
 export async function readLogPage(source: LogSource, given: string): Promise<LogsResponse> {
-  const place = placeOf(source, given)
-  const { page, masking } = await source.read(place.cursor)
+  const position = decodeCursor(source, given)
+  const { page, masking } = await source.read(position.cursor)
   if (masking instanceof KeeperError)
     throw new KeeperError(
       masking.code,
       `the log may hold a secret: ${masking.message}. Run keeper agent logs on ${source.host}`,
     )
-  const bytes = joined(Buffer.from(place.held, 'base64'), Buffer.from(String(page.base64), 'base64'))
+  const bytes = joined(Buffer.from(position.held, 'base64'), Buffer.from(String(page.base64), 'base64'))
   // The file before this one may be deleted, with the start of a secret.
-  const isOtherFile = place.cursor.split(':')[0] !== String(page.cursor).split(':')[0]
+  const isOtherFile = position.cursor.split(':')[0] !== String(page.cursor).split(':')[0]
   const { shown, held } = masking?.page(bytes, isOtherFile) ?? { shown: bytes, held: Buffer.alloc(0) }
-  const cursor = cursorOf(source, { cursor: String(page.cursor), held: held.toString('base64') })
+  const cursor = encodeCursor(source, { cursor: String(page.cursor), held: held.toString('base64') })
   return { text: shown, cursor, more: page.more === true }
 }
 

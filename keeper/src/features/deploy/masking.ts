@@ -1,4 +1,4 @@
-/** An agent speaks for many processes. Each of its texts is masked with the secrets of the one process that it is about. */
+/** Masks each text in an agent's report with the secrets of the process that the text is about. */
 
 import type { Fetched, Report, TrialResult } from '@keeper/agent'
 import { readJoinedLabels, roleOf } from '../../model/process.js'
@@ -11,7 +11,7 @@ import type { StoreReader } from '../../store/types.js'
 import { readDeployedRoles } from './roles.js'
 import type { Agent, ProcessSecrets } from './types.js'
 
-/** The labels that an agent gives a name or a role. */
+/** The labels that an agent gives an instance or a role. */
 export const labelsOn = (store: StoreReader, host: string, path: string): Readonly<Record<string, string>> => ({
   ...readRecord(store, namespace, 'host', host)?.record.labels,
   host,
@@ -19,18 +19,23 @@ export const labelsOn = (store: StoreReader, host: string, path: string): Readon
 })
 
 /** A program with the SDK may have joined with further labels. */
-export const maskOfName = (store: StoreReader, masks: ProcessSecrets, host: string, path: string): Masking =>
+export const maskOfInstance = (store: StoreReader, masks: ProcessSecrets, host: string, path: string): Masking =>
   masks.of(namespace, labelsOn(store, host, path), ...readJoinedLabels(store, path))
 
-export interface Said {
+export interface ReportContent {
   readonly runs: readonly Report[]
   readonly fetched: readonly Fetched[]
   readonly trials: readonly TrialResult[]
 }
 
 /** A masked copy of a report. It has nothing about roles that the host may not run. */
-export function maskedReport(store: StoreReader, masks: ProcessSecrets, { host, mayRun }: Agent, said: Said): Said {
-  const { runs, fetched, trials } = structuredClone(said)
+export function maskedReport(
+  store: StoreReader,
+  masks: ProcessSecrets,
+  { host, mayRun }: Agent,
+  content: ReportContent,
+): ReportContent {
+  const { runs, fetched, trials } = structuredClone(content)
   const ofRoles = (roles: readonly string[]): Masking =>
     masks.of(namespace, ...roles.map((role) => labelsOn(store, host, role)))
   const own = {
@@ -38,7 +43,7 @@ export function maskedReport(store: StoreReader, masks: ProcessSecrets, { host, 
     trials: trials.filter(({ id }) => mayRun(roleOfTrial(id))),
     fetched: fetched.filter(({ artefact: { role } }) => role === undefined || mayRun(String(role))),
   }
-  for (const run of own.runs) maskFreeText(run, () => maskOfName(store, masks, host, run.path))
+  for (const run of own.runs) maskFreeText(run, () => maskOfInstance(store, masks, host, run.path))
   for (const trial of own.trials) maskFreeText(trial, () => ofRoles([roleOfTrial(trial.id)]))
   for (const one of own.fetched) maskFreeText(one, () => ofRoles(rolesOf(store, one).filter(mayRun)))
   return own
@@ -49,5 +54,5 @@ const rolesOf = (store: StoreReader, { artefact }: Fetched): string[] =>
   artefact.role !== undefined
     ? [String(artefact.role)]
     : [...readDeployedRoles(store).values()]
-        .filter(({ program, going }) => [program.artefact?.from, going?.from].includes(artefact.from))
+        .filter(({ program, oldArtefact }) => [program.artefact?.from, oldArtefact?.from].includes(artefact.from))
         .map(({ name }) => name)

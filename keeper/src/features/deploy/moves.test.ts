@@ -19,10 +19,10 @@ function world(count: number) {
     abilities,
     trials: new Map(),
     roles: new Map(),
-    names: new Map(),
+    instances: new Map(),
   }
   const [results, failing, moves] = [{}, {}, []]
-  const names = () => [...fleet.names.values()].flat()
+  const names = () => [...fleet.instances.values()].flat()
   const named = (instance) => names().find(({ path }) => path.endsWith(`/${instance}`))
   const obey = (name) => {
     const { host, generation, leaving, program } = name.placement ?? {}
@@ -65,13 +65,13 @@ function world(count: number) {
   }
   const deploy = (role, program, settings = {}) => {
     const name = `push/${role}`
-    const revision = (fleet.roles.get(name)?.meantFor().revision ?? 0) + 1
+    const revision = (fleet.roles.get(name)?.releaseFor().revision ?? 0) + 1
     const release = { program: { command: ['x'], ...program }, revision }
     const defaults = { count: 1, away: 1, hosts: {}, apart: ['host'], hostLostMs: MINUTE, startMs: MINUTE }
-    const functions = { meantFor: () => release, isChangedSince: () => false, isOnTrial: () => false }
+    const functions = { releaseFor: () => release, isChangedSince: () => false, isReachedByRollout: () => false }
     fleet.roles.set(name, { name, ...defaults, ...functions, ...settings })
-    if (!fleet.names.has(name))
-      fleet.names.set(
+    if (!fleet.instances.has(name))
+      fleet.instances.set(
         name,
         deployedPaths(name, settings.count ?? 1).map((path) => ({ path })),
       )

@@ -1,4 +1,4 @@
-/** Where the names of one role go, and when one must leave its host. Pure. */
+/** Decides where the instances of one role go, and when one must leave its host. Pure. */
 
 import { isDeepStrictEqual } from 'node:util'
 import type { Program } from '@keeper/agent'
@@ -8,12 +8,12 @@ import { currentRun, instanceOf } from '../../model/process.js'
 import type { PlacementRecord } from '../../model/records/deploy.js'
 import type { HostChecks, Verdict } from './checks.js'
 import { Evidence, failureOf, hostsLeft } from './failing.js'
-import type { Fleet, Name, Placed } from './fleet.js'
-import { findFolder, moveAdvice, pinOf, whyNotHome } from './pins.js'
+import type { DeployedInstance, Fleet, Placed } from './fleet.js'
+import { findFolder, moveAdvice, pinOf, whyHostRefuses } from './pins.js'
 import { fits, type Release, type Role } from './roles.js'
 import type { Choice, Spread } from './spread.js'
 
-/** What becomes of a name that fails: it moves for the reason `why`, or `wait` says why not. */
+/** The decision on a failing instance: it moves for the reason `why`, or stays for the reason `wait`. */
 export type Rescue =
   | ({ readonly why: string } & Pick<PlacementRecord, 'movesTo' | 'failedOn'>)
   | { readonly wait: string | undefined }
@@ -26,44 +26,45 @@ export class Moves {
   readonly #role: Role
   readonly #spread: Spread
   readonly #checks: HostChecks
-  readonly #listeningMs: number
-  /** To ask again would count the name on a further host. */
-  readonly #jobsBetterElsewhere = new Map<Name, boolean>()
+  readonly #leaderForMs: number
+  /** A cache, because each call of `elsewhere` adds the instance to a host's load. */
+  readonly #jobsBetterElsewhere = new Map<DeployedInstance, boolean>()
   #evidence: Evidence | undefined
 
-  constructor(fleet: Fleet, role: Role, spread: Spread, checks: HostChecks, listeningMs: number) {
+  constructor(fleet: Fleet, role: Role, spread: Spread, checks: HostChecks, leaderForMs: number) {
     this.#fleet = fleet
     this.#role = role
     this.#spread = spread
     this.#checks = checks
-    this.#listeningMs = listeningMs
+    this.#leaderForMs = leaderForMs
   }
 
-  pinOf(name: Name): string | undefined {
-    const { program } = this.#releaseOf(name)
-    if (name.pin || !program.data) return pinOf(name, program)
-    return findFolder(this.#fleet, name.path, this.#listeningMs).host
+  pinOf(instance: DeployedInstance): string | undefined {
+    const { program } = this.#releaseOf(instance)
+    if (instance.pin || !program.data) return pinOf(instance, program)
+    return findFolder(this.#fleet, instance.path, this.#leaderForMs).host
   }
 
-  isPinnedHere(name: Placed): boolean {
-    return this.pinOf(name) === name.placement.host
+  isPinnedHere(instance: Placed): boolean {
+    return this.pinOf(instance) === instance.placement.host
   }
 
-  /** The host for a name that has none. */
-  place(name: Name): Choice {
-    const release = this.#releaseOf(name)
-    const { path, placement } = name
-    const found = release.program.data && !name.pin ? findFolder(this.#fleet, path, this.#listeningMs) : {}
+  /** Chooses a host for an unplaced instance. */
+  place(instance: DeployedInstance): Choice {
+    const release = this.#releaseOf(instance)
+    const { path, placement } = instance
+    const found = release.program.data && !instance.pin ? findFolder(this.#fleet, path, this.#leaderForMs) : {}
     if (found.why) return { host: '', why: found.why }
-    const pin = release.program.data ? (name.pin?.host ?? found.host) : undefined
-    const obstacle = pin && whyNotHome(this.#fleet, this.#role, pin)
+    const pin = release.program.data ? (instance.pin?.host ?? found.host) : undefined
+    const obstacle = pin && whyHostRefuses(this.#fleet, this.#role, pin)
     if (obstacle) return { host: '', why: `its data is on ${pin}, which ${obstacle}, or ${moveAdvice(path)}` }
-    // The host has passed its trial. That of a pinned name needs none, because there is no other.
+    // The target of a move has passed its trial. A pinned instance needs none, because it has no alternative.
     const known = pin ?? placement?.movesTo
-    const choice = known && this.#spread.choose({ name, release, among: (host) => host === known, skipsTrial: true })
+    const choice =
+      known && this.#spread.choose({ instance, release, among: (host) => host === known, skipsTrial: true })
     if (choice && (choice.host || pin)) return choice
     if (this.#isSettling()) return { host: '', why: 'waits a moment for more agents' }
-    return this.#spread.choose({ name, release, mayFail: !release.program.data })
+    return this.#spread.choose({ instance, release, mayFail: !release.program.data })
   }
 
   #isSettling(): boolean {
@@ -77,59 +78,63 @@ export class Moves {
     )
   }
 
-  /** Why a name must leave its host; undefined if it may stay. */
-  whyLeave(name: Placed): string | undefined {
-    const { host: at } = name.placement
-    const [host, pin] = [this.#fleet.hosts.get(at), this.pinOf(name)]
+  /** Why an instance must leave its host; undefined if it may stay. */
+  whyLeave(instance: Placed): string | undefined {
+    const { host: at } = instance.placement
+    const [host, pin] = [this.#fleet.hosts.get(at), this.pinOf(instance)]
     if (pin !== undefined && pin !== at) return `its data is on ${pin}`
     if (host && fits(this.#role, at, host)) return undefined
     return host?.drained ? `host ${at} is drained` : `host ${at} no longer fits its role`
   }
 
-  /** Another host for a placed name. */
-  elsewhere(name: Placed, among: (host: string) => boolean = () => true): Choice {
-    const { path, placement } = name
-    const pin = this.pinOf(name)
+  /** Chooses another host for a placed instance. */
+  elsewhere(instance: Placed, among: (host: string) => boolean = () => true): Choice {
+    const { path, placement } = instance
+    const pin = this.pinOf(instance)
     if (pin === placement.host) {
-      const stop = name.stopped ? '' : `keeper stop ${instanceOf(path)}, or `
+      const stop = instance.stopped ? '' : `keeper stop ${instanceOf(path)}, or `
       return { host: '', why: `its data is there: ${stop}${moveAdvice(path)}` }
     }
-    const obstacle = pin && whyNotHome(this.#fleet, this.#role, pin)
+    const obstacle = pin && whyHostRefuses(this.#fleet, this.#role, pin)
     if (obstacle) return { host: '', why: `its data is on ${pin}, which ${obstacle}` }
     const isOther = (host: string): boolean => host !== placement.host && (pin ?? host) === host && among(host)
-    return this.#spread.choose({ name, release: this.#releaseOf(name), among: isOther })
+    return this.#spread.choose({ instance, release: this.#releaseOf(instance), among: isOther })
   }
 
-  /** Can the host of a name start `next` in place of its process? Only a running process is worth a trial. */
-  check(name: Placed, next: Release): Verdict {
-    const { host, program } = name.placement
+  /** Can the instance's host run `next`? A trial is requested only if a running process would be stopped for it. */
+  check(instance: Placed, next: Release): Verdict {
+    const { host, program } = instance.placement
     const isNew = !isDeepStrictEqual(needsOf(next.program), needsOf(program))
     const why = isNew
-      ? this.#checks.knownFault(host, name, next.program)
+      ? this.#checks.knownFault(host, instance, next.program)
       : this.#checks.refusal(host, this.#role.name, next.program)
     if (why) return { state: 'unable', why }
-    if (!isNew || currentRun(name)?.state !== 'running') return { state: 'able' }
-    const verdict = this.#checks.verdict(host, name, next)
-    if (verdict.state !== 'unable') this.#checks.ports.take(host, name.path, next.program)
+    if (!isNew || currentRun(instance)?.state !== 'running') return { state: 'able' }
+    const verdict = this.#checks.verdict(host, instance, next)
+    if (verdict.state !== 'unable') this.#checks.ports.take(host, instance.path, next.program)
     return verdict
   }
 
   /** May the next run of a job be on its host? One with data runs there also when the host is drained. */
-  mayRunJob(name: Placed): boolean {
-    if (this.#checks.refusal(name.placement.host, this.#role.name, this.#releaseOf(name).program) !== undefined)
+  mayRunJob(instance: Placed): boolean {
+    if (this.#checks.refusal(instance.placement.host, this.#role.name, this.#releaseOf(instance).program) !== undefined)
       return false
-    return this.isPinnedHere(name) || (this.whyLeave(name) === undefined && !this.#isJobBetterElsewhere(name))
+    return (
+      this.isPinnedHere(instance) || (this.whyLeave(instance) === undefined && !this.#isJobBetterElsewhere(instance))
+    )
   }
 
-  /** A job that fails leaves its host only for a known cause, because most failures are those of its own work. */
-  #isJobBetterElsewhere(name: Placed): boolean {
-    const { host, job } = name.placement
-    const hasFailed = job?.fault?.kind === 'job-failed' || (job?.isDue && (currentRun(name)?.job?.failures ?? 0) > 0)
-    if (!hasFailed || !this.#hasOtherHost(name)) return false
+  /** A failing job leaves its host only for a known cause, because most failures are in the job itself. */
+  #isJobBetterElsewhere(instance: Placed): boolean {
+    const { host, job } = instance.placement
+    const hasFailed =
+      job?.fault?.kind === 'job-failed' || (job?.isDue && (currentRun(instance)?.job?.failures ?? 0) > 0)
+    if (!hasFailed || !this.#hasOtherHost(instance)) return false
     const isBetter =
-      this.#jobsBetterElsewhere.get(name) ??
-      (this.#checks.verdict(host, name, name.placement).state === 'unable' && this.elsewhere(name).host !== '')
-    this.#jobsBetterElsewhere.set(name, isBetter)
+      this.#jobsBetterElsewhere.get(instance) ??
+      (this.#checks.verdict(host, instance, instance.placement).state === 'unable' &&
+        this.elsewhere(instance).host !== '')
+    this.#jobsBetterElsewhere.set(instance, isBetter)
     return isBetter
   }
 
@@ -137,21 +142,21 @@ export class Moves {
     return this.#spread.candidates.some(([host]) => host !== placement.host)
   }
 
-  /** Undefined for a name that does not fail, or that must stay whatever the hosts say. */
-  rescue(name: Placed, healths: ReadonlyMap<Name, Health>): Rescue | undefined {
+  /** Undefined for an instance that is not failing, or that cannot move at all. */
+  rescue(instance: Placed, healths: ReadonlyMap<DeployedInstance, Health>): Rescue | undefined {
     const { nowMs } = this.#fleet
-    const { path, placement } = name
+    const { path, placement } = instance
     const { host } = placement
-    const health = healths.get(name)
-    const failure = health && failureOf(name, health, nowMs)
-    if (!failure || this.pinOf(name) !== undefined || !this.#hasOtherHost(name)) return undefined
-    // A move wipes out the evidence by which a rollout takes its change back.
-    if (this.#role.isOnTrial(instanceOf(path)) || nowMs - failure.sinceMs < limits.refusedMoveMs)
+    const health = healths.get(instance)
+    const failure = health && failureOf(instance, health, nowMs)
+    if (!failure || this.pinOf(instance) !== undefined || !this.#hasOtherHost(instance)) return undefined
+    // A move would erase the failure that the rollout needs to see in order to revert.
+    if (this.#role.isReachedByRollout(instanceOf(path)) || nowMs - failure.sinceMs < limits.refusedMoveMs)
       return { wait: undefined }
-    const left = hostsLeft(name, failure)
-    const own = failure.isAtStart ? this.#checks.verdict(host, name, placement) : undefined
+    const left = hostsLeft(instance, failure)
+    const own = failure.isAtStart ? this.#checks.verdict(host, instance, placement) : undefined
     if (own?.state === 'unable') {
-      const choice = this.elsewhere(name)
+      const choice = this.elsewhere(instance)
       if ('why' in choice) return { wait: choice.why }
       return { why: `${host} cannot run it: ${own.why}`, movesTo: choice.host }
     }
@@ -161,13 +166,13 @@ export class Moves {
     const evidence = this.#evidence
     const stay = evidence.whyStay(host, left)
     if (stay) return { wait: stay }
-    const choice = this.elsewhere(name, (one) => !left.includes(one) && !evidence.isBad(one))
+    const choice = this.elsewhere(instance, (one) => !left.includes(one) && !evidence.isBad(one))
     if ('why' in choice) return { wait: choice.why }
     const failedOn = { hosts: [...left, host], wallMs: nowMs }
     return { why: `it keeps failing on ${host}: ${failure.reason}`, movesTo: choice.host, failedOn }
   }
 
-  #releaseOf({ path }: Name): Release {
-    return this.#role.meantFor(instanceOf(path))
+  #releaseOf({ path }: DeployedInstance): Release {
+    return this.#role.releaseFor(instanceOf(path))
   }
 }

@@ -1,4 +1,4 @@
-/** `agent.follow`: what the keepers want of a host, at first in full and then at each change. */
+/** `agent.follow`: streams a host's orders to its agent, first in full and then on each change. */
 
 import type { Following, Inventory, Message, Order, Program } from '@keeper/agent'
 import { limits } from '../../base/limits.js'
@@ -14,7 +14,7 @@ import { onEachChange } from '../../runtime/record-watch.js'
 import { type Actor, bySystem, transact } from '../../runtime/transact.js'
 import type { CallStream } from '../../session/stream/calls.js'
 import type { StoreReader } from '../../store/types.js'
-import { type Name, readName } from './fleet.js'
+import { type DeployedInstance, readInstance } from './fleet.js'
 import { jobRulesOf } from './jobs.js'
 import { labelsOn } from './masking.js'
 import { adopt, confirm, unclaimed } from './restore.js'
@@ -38,7 +38,7 @@ const watched = [
 const namesSecrets = ({ kind, kv }: RecordChange): boolean =>
   kind === 'secret' || (kind === 'config' && kv !== undefined && Buffer.from(kv.value).includes('"secrets"'))
 
-/** Sends until the stream ends. Only the newest order of a name counts, so a slow agent needs no queue. */
+/** Sends until the stream ends. Only the newest order of an instance counts, so a slow agent needs no queue. */
 export async function sendOrders(
   actor: Actor & Pick<DeployOptions, 'masks'>,
   claimant: Agent,
@@ -57,7 +57,7 @@ export async function sendOrders(
     await transact(actor, bySystem, (tx) => tx.set('ability', host, undefined))
   await adopt(actor, claimant, follows)
   const claimsEndMs = actor.clock.monotonic() + limits.claimMs
-  /** The names that are placed here; undefined until they are read. */
+  /** The instances that are placed on this host; undefined until they are read. */
   let paths: Set<string> | undefined
   const concerns = (change: RecordChange): boolean => {
     const { kind, path, kv } = change
@@ -75,23 +75,23 @@ export async function sendOrders(
     paths ??= new Set(
       readRecords(store, namespace, 'placement').flatMap(({ path, record }) => (record.host === host ? [path] : [])),
     )
-    // Such a name may have moved since the snapshot. Its new host must have time to say so.
-    const doubtful = unclaimed(actor, paths)
+    // An unclaimed instance may have moved since the snapshot. Give its new host time to report that.
+    const unconfirmed = unclaimed(actor, paths)
     const leftMs = claimsEndMs - actor.clock.monotonic()
-    if (doubtful.length > 0 && leftMs > 0) againIn(leftMs)
-    else if (doubtful.length > 0) await confirm(actor, host, doubtful)
-    // No record changes when the last keeper is upgraded.
-    if (store.clusterVersion() < placingSince && doubtful.length === 0) againIn(limits.agentAnswerMs)
+    if (unconfirmed.length > 0 && leftMs > 0) againIn(leftMs)
+    else if (unconfirmed.length > 0) await confirm(actor, host, unconfirmed)
+    // Poll, because no watched record changes when the last keeper is upgraded.
+    if (store.clusterVersion() < placingSince && unconfirmed.length === 0) againIn(limits.agentAnswerMs)
     const own = [...paths].filter((path) => claimant.mayRun(roleOf(path)))
     const secrets = masks ? own.flatMap((path) => secretsFor(store, masks, host, path)) : []
-    const all = [...secrets, ...messagesFor(store, claimant, own, new Set(doubtful))]
+    const all = [...secrets, ...messagesFor(store, claimant, own, new Set(unconfirmed))]
     const messages = new Map((knowsData ? all : all.map(withoutData)).map((one) => [JSON.stringify(one), one]))
     for (const [text, message] of messages) if (!sent.has(text) && !stream.send(message)) await stream.writable()
     sent = new Set(messages.keys())
   }
 }
 
-/** Only a name that can get a credential: with that, its agent could ask for the same values. */
+/** The secrets to mask in logs. Only for an instance with a credential, by which its agent could read them anyway. */
 function secretsFor(store: StoreReader, masks: ProcessSecrets, host: string, path: string): Message[] {
   const values = masks.present(namespace, labelsOn(store, host, path))
   if (values.length === 0 || readRecord(store, namespace, 'placement', path)?.record.stray) return []
@@ -108,19 +108,19 @@ function messagesFor(
   store: StoreReader,
   agent: Agent,
   paths: readonly string[],
-  doubtful: ReadonlySet<string>,
+  unconfirmed: ReadonlySet<string>,
 ): Message[] {
   const { host: name, mayRun } = agent
   const roles = readDeployedRoles(store)
   const host = readRecord(store, namespace, 'host', name)?.record
   const orders = paths.flatMap((path) => {
     const role = roles.get(roleOf(path))
-    return doubtful.has(path) ? [] : (orderOf(readName(store, path, role), role) ?? [])
+    return unconfirmed.has(path) ? [] : (orderOf(readInstance(store, path, role), role) ?? [])
   })
   const here = new Set(paths.map(roleOf))
   const fetch = [...roles.values()]
     .filter((role) => here.has(role.name) || (host && fits(role, name, host) && mayRun(role.name)))
-    .flatMap(({ coming, going }) => [coming ?? [], going ?? []].flat())
+    .flatMap(({ newArtefact, oldArtefact }) => [newArtefact ?? [], oldArtefact ?? []].flat())
   const inventory: Inventory = {
     paths,
     roles: [...roles.keys()],
@@ -130,7 +130,10 @@ function messagesFor(
   return [...orders.map((order) => ({ order })), { inventory }]
 }
 
-function orderOf({ path, placement, holder, stopped, pin }: Name, role: Role | undefined): Order | undefined {
+function orderOf(
+  { path, placement, holder, stopped, pin }: DeployedInstance,
+  role: Role | undefined,
+): Order | undefined {
   if (!placement) return undefined
   const { generation, program, revision, job, storeEpoch } = placement
   const { startMs, stopMs } = role ?? roleDefaults
@@ -143,22 +146,22 @@ function orderOf({ path, placement, holder, stopped, pin }: Name, role: Role | u
     ...settings,
     ...(job && { job: jobRulesOf(placement, role) }),
     ...(storeEpoch && { storeEpoch }),
-    ...wishOf(placement, stopped, role),
+    ...desiredStateOf(placement, stopped, role),
     ...(holder && { holder }),
     ...(placement.why.startsWith(UNHEALTHY_FOR) && { wantsStack: true }),
     ...(program.data && pin?.host === placement.host && { pin: pin.isMade ? 'made' : 'new' }),
   }
 }
 
-/** `logs` holds at once, also for a process that waits for its turn in a rollout. */
+/** A change of `logs` applies at once, also to a process that waits for its step of a rollout. */
 function withLogsOf({ program: { logs } }: Role, program: Program): Program {
   const { logs: _own, ...rest } = program
   return logs ? { ...program, logs } : rest
 }
 
-function wishOf(
+function desiredStateOf(
   { leaving, job, why }: PlacementRecord,
-  stopped: Name['stopped'],
+  stopped: DeployedInstance['stopped'],
   role: Role | undefined,
 ): Pick<Order, 'want' | 'why'> {
   if (stopped)

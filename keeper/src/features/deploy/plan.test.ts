@@ -22,9 +22,9 @@ function world(zones, settings) {
     apart: ['zone', 'host'],
     hostLostMs: 10 * MINUTE,
     startMs: MINUTE,
-    meantFor: () => release,
+    releaseFor: () => release,
     isChangedSince: () => false,
-    isOnTrial: () => false,
+    isReachedByRollout: () => false,
     ...settings,
   }
   const names = deployedPaths(role.name, role.count).map((path) => ({ path }))
@@ -40,7 +40,7 @@ function world(zones, settings) {
     hosts,
     agents: new Map(),
     roles: new Map([[role.name, role]]),
-    names: new Map([[role.name, names]]),
+    instances: new Map([[role.name, names]]),
   }
   /** Writes the next steps, and gives the numbers of their names. */
   const step = () =>
@@ -328,7 +328,7 @@ describe('the access file', () => {
 
   test('keeps a name with data waiting, and a claim of a barred host draws no name', () => {
     const release = { program: { command: ['db'], data: true }, revision: 1 }
-    const { fleet, names, settle, places } = world('ab', { count: 2, meantFor: () => release })
+    const { fleet, names, settle, places } = world('ab', { count: 2, releaseFor: () => release })
     const ability = { features: ['data'], users: ['app'], defaultUser: 'app', data: [] }
     fleet.abilities = new Map([
       ['h0', { ...ability, data: names.map(({ path }) => path) }],
@@ -344,7 +344,7 @@ describe('the access file', () => {
 
 test('a name avoids a host whose user is bound to other roles', () => {
   const release = { program: { command: ['one'], user: 'pay' }, revision: 1 }
-  const { fleet, names, settle, places } = world('ab', { count: 2, meantFor: () => release })
+  const { fleet, names, settle, places } = world('ab', { count: 2, releaseFor: () => release })
   const bound = (roles: string[]) => ({
     features: [],
     users: ['pay'],

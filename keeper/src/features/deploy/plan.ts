@@ -1,4 +1,4 @@
-/** The scheduler's decisions: from the fleet as it is to the next step of each name. Pure. */
+/** The scheduler's decisions: computes the next step of each instance from the current fleet. Pure. */
 
 import type { Program } from '@keeper/agent'
 import { limits } from '../../base/limits.js'
@@ -8,9 +8,9 @@ import { currentRun, instanceOf } from '../../model/process.js'
 import type { PlacementRecord } from '../../model/records/deploy.js'
 import { isFromBeforeRestore, isKept, isSilent, NOT_ADMITTED, UNHEALTHY_FOR } from '../../model/records/deploy.js'
 import { programOf, roleDefaults } from '../../model/role.js'
-import { type Disruption, spend, type Wait } from './budget.js'
+import { type Disruption, spendBudget, type Wait } from './budget.js'
 import { HostChecks } from './checks.js'
-import { type Fleet, hasEnded, healthIn, isBarred, type Name, type Placed } from './fleet.js'
+import { type DeployedInstance, type Fleet, hasEnded, healthIn, isBarred, type Placed } from './fleet.js'
 import { jobFor, planJob } from './jobs.js'
 import { Moves } from './moves.js'
 import { moveAdvice } from './pins.js'
@@ -22,27 +22,33 @@ export interface Plan {
   readonly steps: Map<string, PlacementRecord | undefined>
   /** Path → why its next step waits. */
   readonly waits: Map<string, Wait>
-  /** Roles whose next step may come by time alone, though no name waits. */
+  /** Roles to plan again on a timer, although none of their instances waits. */
   readonly watched: Set<string>
-  /** Hosts that lose processes for their silence. */
+  /** Silent hosts whose processes this plan replaces. */
   readonly lost: Set<string>
-  /** The trials that names wait for, by their path. */
+  /** The trials that instances wait for, by their path. */
   readonly trials: ReadonlyMap<string, Program>
 }
 
-/** Plans all roles, or `only` some. `listeningMs` is how long this leader has led: a silent host has had so long to reach it. */
-export function plan(fleet: Fleet, listeningMs = Number.POSITIVE_INFINITY, only?: ReadonlySet<string>): Plan {
+/** Plans all roles, or `only` some. `leaderForMs` is how long this leader has led, and hosts could reach it. */
+export function plan(fleet: Fleet, leaderForMs = Number.POSITIVE_INFINITY, only?: ReadonlySet<string>): Plan {
   const [loads, checks] = [loadsOf(fleet), new HostChecks(fleet)]
-  const result: Plan = { steps: new Map(), waits: new Map(), watched: new Set(), lost: new Set(), trials: checks.asked }
+  const result: Plan = {
+    steps: new Map(),
+    waits: new Map(),
+    watched: new Set(),
+    lost: new Set(),
+    trials: checks.neededTrials,
+  }
   const evictions: Plan['steps'] = new Map()
-  for (const [roleName, names] of fleet.names) {
+  for (const [roleName, instances] of fleet.instances) {
     if (only && !only.has(roleName)) continue
     const role = fleet.roles.get(roleName)
-    const barred = names.filter(isPlaced).filter(({ placement }) => isBarred(fleet, placement.host, roleName))
-    for (const name of barred) evictions.set(name.path, role && evicted(name, fleet.nowMs))
+    const barred = instances.filter(isPlaced).filter(({ placement }) => isBarred(fleet, placement.host, roleName))
+    for (const instance of barred) evictions.set(instance.path, role && evicted(instance, fleet.nowMs))
     if (barred.length > 0) continue
-    if (role) new RolePlanner(fleet, role, { loads, checks }, result, listeningMs).plan(names)
-    else for (const name of names) if (isPlaced(name)) planAbandoned(fleet, name, result)
+    if (role) new RolePlanner(fleet, role, { loads, checks }, result, leaderForMs).plan(instances)
+    else for (const instance of instances) if (isPlaced(instance)) planAbandoned(fleet, instance, result)
   }
   if (!fleet.isPaused) return { ...result, steps: new Map([...evictions, ...result.steps]) }
   for (const path of result.steps.keys()) result.waits.set(path, { why: 'control is paused: keeper control resume' })
@@ -50,21 +56,21 @@ export function plan(fleet: Fleet, listeningMs = Number.POSITIVE_INFINITY, only?
 }
 
 /**
- * The access file keeps the role off its host. The name leaves at once, which ends its credential: neither `away` nor a pause
- * holds it, and the word of that host about a drain counts for nothing.
+ * Removes an instance from a host that the access file bars. This revokes its credential at once. It ignores the
+ * restart budget and a pause, and does not wait for the untrusted host to report a drain.
  */
-function evicted(name: Placed, nowMs: number): PlacementRecord {
-  const { placement } = name
+function evicted(instance: Placed, nowMs: number): PlacementRecord {
+  const { placement } = instance
   const why = `the access file keeps its role off ${placement.host}`
   const job = placement.job?.isDue
-    ? { ...placement.job, isDue: false, run: undefined, last: endOf(name, 'stopped', why, nowMs) }
+    ? { ...placement.job, isDue: false, run: undefined, last: endOf(instance, 'stopped', why, nowMs) }
     : placement.job
   return { ...placement, host: '', wallMs: nowMs, why, job, leaving: undefined, movesTo: undefined }
 }
 
-const isPlaced = (name: Name): name is Placed => name.placement !== undefined
+const isPlaced = (instance: DeployedInstance): instance is Placed => instance.placement !== undefined
 
-/** Generations follow the wall clock, so that they also differ after a name was removed and placed again. */
+/** Generations follow the wall clock, so that they also differ after an instance was removed and placed again. */
 const nextGeneration = (placement: PlacementRecord, nowMs: number, why: string): PlacementRecord => ({
   ...placement,
   generation: Math.max(placement.generation + 1, nowMs),
@@ -75,14 +81,14 @@ const nextGeneration = (placement: PlacementRecord, nowMs: number, why: string):
   isRestartHeld: undefined,
 })
 
-/** Without its `deploy` a process runs on. Its name is forgotten when it has ended. */
-function planAbandoned({ hosts, nowMs }: Fleet, name: Placed, { steps, waits }: Plan): void {
-  const host = hosts.get(name.placement.host)
+/** A process whose role has lost `deploy` keeps running. Its placement is removed when it has exited. */
+function planAbandoned({ hosts, nowMs }: Fleet, instance: Placed, { steps, waits }: Plan): void {
+  const host = hosts.get(instance.placement.host)
   const isLost = !host || (isSilent(host) && nowMs - host.sinceWallMs >= roleDefaults.hostLostMs)
-  if (isLost || hasEnded(name)) steps.set(name.path, undefined)
+  if (isLost || hasEnded(instance)) steps.set(instance.path, undefined)
   else
-    waits.set(name.path, {
-      why: `${name.placement.stray ? 'the restored snapshot does not deploy its role' : 'its role has no deploy'}: it runs until it exits, or until keeper stop ${instanceOf(name.path)}`,
+    waits.set(instance.path, {
+      why: `${instance.placement.stray ? 'the restored snapshot does not deploy its role' : 'its role has no deploy'}: it runs until it exits, or until keeper stop ${instanceOf(instance.path)}`,
     })
 }
 
@@ -98,46 +104,46 @@ class RolePlanner {
   readonly #spread: Spread
   readonly #moves: Moves
   readonly #plan: Plan
-  readonly #listeningMs: number
+  readonly #leaderForMs: number
   readonly #disruptions: Disruption[] = []
-  /** Of the names that the role shall have. */
-  readonly #healths = new Map<Name, Health>()
-  /** Restarts cure nothing then: the cause lies outside, as a database that is down. */
+  /** The health of the role's wanted instances. */
+  readonly #healths = new Map<DeployedInstance, Health>()
+  /** Restarts do not help then, because the cause is external, such as a database that is down. */
   #areMostUnhealthy = false
 
-  constructor(fleet: Fleet, role: Role, { loads, checks }: Shared, result: Plan, listeningMs: number) {
+  constructor(fleet: Fleet, role: Role, { loads, checks }: Shared, result: Plan, leaderForMs: number) {
     this.#fleet = fleet
     this.#role = role
     this.#spread = new Spread(fleet, role, loads, checks)
-    this.#moves = new Moves(fleet, role, this.#spread, checks, listeningMs)
+    this.#moves = new Moves(fleet, role, this.#spread, checks, leaderForMs)
     this.#plan = result
-    this.#listeningMs = listeningMs
+    this.#leaderForMs = leaderForMs
   }
 
-  plan(names: readonly Name[]): void {
-    const wanted = names.slice(0, this.#role.count)
-    for (const name of wanted) this.#healths.set(name, this.#healthOf(name))
-    // Processes that hang together are found out one by one, and are unknown before that.
+  plan(instances: readonly DeployedInstance[]): void {
+    const wanted = instances.slice(0, this.#role.count)
+    for (const instance of wanted) this.#healths.set(instance, this.#healthOf(instance))
+    // `unknown` counts too: processes that hang together are detected one by one, and are unknown until then.
     const unhealthy = [...this.#healths.values()].filter(
       ({ state }) => state === 'unhealthy' || state === 'unknown',
     ).length
     this.#areMostUnhealthy = wanted.length >= 3 && unhealthy > wanted.length / 2
-    for (const name of names.slice(this.#role.count)) if (isPlaced(name)) this.#remove(name)
-    for (const name of wanted) {
-      if (isPlaced(name) && this.#stepsAsJob(name)) continue
-      if (isPlaced(name) && this.#fleet.hosts.has(name.placement.host)) this.#keep(name)
-      // Each choice looks at every host, and must not hold up the leader: the next round goes on.
-      else if (this.#plan.steps.size < limits.placementsPerTxn) this.#place(name)
+    for (const instance of instances.slice(this.#role.count)) if (isPlaced(instance)) this.#remove(instance)
+    for (const instance of wanted) {
+      if (isPlaced(instance) && this.#stepsAsJob(instance)) continue
+      if (isPlaced(instance) && this.#fleet.hosts.has(instance.placement.host)) this.#keep(instance)
+      // Each choice scans every host. Bound the work of one round, so that it does not block the leader.
+      else if (this.#plan.steps.size < limits.placementsPerTxn) this.#place(instance)
     }
-    for (const [{ name, next }, wait] of spend(this.#role, this.#healths, this.#disruptions))
-      if (wait) this.#plan.waits.set(name.path, { ...wait, cause: wait.why, why: `${next.why}: ${wait.why}` })
-      else this.#plan.steps.set(name.path, next)
+    for (const [{ instance, next }, wait] of spendBudget(this.#role, this.#healths, this.#disruptions))
+      if (wait) this.#plan.waits.set(instance.path, { ...wait, cause: wait.why, why: `${next.why}: ${wait.why}` })
+      else this.#plan.steps.set(instance.path, next)
   }
 
-  #healthOf(name: Name): Health {
-    const health = healthIn(this.#fleet, name)
-    // The snapshot's records may tell of a process that is gone.
-    if (name.placement && isFromBeforeRestore(name.placement, this.#fleet.storeEpoch ?? 1))
+  #healthOf(instance: DeployedInstance): Health {
+    const health = healthIn(this.#fleet, instance)
+    // The snapshot's records may describe a process that is gone.
+    if (instance.placement && isFromBeforeRestore(instance.placement, this.#fleet.storeEpoch ?? 1))
       return { state: 'unknown', reason: 'its agent has not reported since the restore', sinceMs: 0 }
     const isUnjoined = this.#role.mustJoin && health.reason === NOT_CHECKED
     if (!isUnjoined) return health
@@ -149,50 +155,50 @@ class RolePlanner {
     }
   }
 
-  #wait({ path }: Name, why: string, isBlocked = false): void {
+  #wait({ path }: DeployedInstance, why: string, isBlocked = false): void {
     this.#plan.waits.set(path, { why, isBlocked })
   }
 
-  /** After a restore a name stays as it is: until its agent has said what runs, and then until an operator lets it go. */
-  #isHeld(name: Placed, what: string): boolean {
+  /** After a restore an instance is frozen until its agent has reported, and then until an operator releases it. */
+  #isHeld(instance: Placed, what: string): boolean {
     const { storeEpoch = 1, restore } = this.#fleet
-    const isKnown = !isFromBeforeRestore(name.placement, storeEpoch)
-    const isHeld = !isKnown || (restore !== undefined && isKept(name.placement) && !hasEnded(name))
+    const isKnown = !isFromBeforeRestore(instance.placement, storeEpoch)
+    const isHeld = !isKnown || (restore !== undefined && isKept(instance.placement) && !hasEnded(instance))
     if (isHeld)
       this.#wait(
-        name,
+        instance,
         isKnown ? `${what} keeper control lift-brakes` : 'waits for its agent after the restore',
         isKnown,
       )
     return isHeld
   }
 
-  #next(name: Placed, why: string): PlacementRecord {
-    const wasCrashing = this.#healths.get(name)?.cause === 'crashing' || undefined
-    return { ...nextGeneration(name.placement, this.#fleet.nowMs, why), wasCrashing }
+  #next(instance: Placed, why: string): PlacementRecord {
+    const wasCrashing = this.#healths.get(instance)?.cause === 'crashing' || undefined
+    return { ...nextGeneration(instance.placement, this.#fleet.nowMs, why), wasCrashing }
   }
 
-  #remove(name: Placed): void {
-    const { path, placement } = name
-    if (!this.#fleet.hosts.has(placement.host) || (placement.leaving && hasEnded(name)) || this.#isLost(name))
+  #remove(instance: Placed): void {
+    const { path, placement } = instance
+    if (!this.#fleet.hosts.has(placement.host) || (placement.leaving && hasEnded(instance)) || this.#isLost(instance))
       this.#plan.steps.set(path, undefined)
     else if (
       !placement.leaving &&
-      !this.#isHeld(name, `the restored snapshot does not know it: keeper stop ${instanceOf(path)}, or`)
+      !this.#isHeld(instance, `the restored snapshot does not know it: keeper stop ${instanceOf(path)}, or`)
     )
       this.#plan.steps.set(path, {
-        ...this.#next(name, 'the count is smaller'),
+        ...this.#next(instance, 'the count is smaller'),
         leaving: true,
         job: jobFor(this.#fleet, this.#role),
       })
   }
 
-  #place(name: Name): void {
-    const { path, placement } = name
+  #place(instance: DeployedInstance): void {
+    const { path, placement } = instance
     const { nowMs, storeEpoch = 1 } = this.#fleet
-    const choice = this.#moves.place(name)
+    const choice = this.#moves.place(instance)
     const { host } = choice
-    if ('why' in choice) this.#wait(name, choice.why)
+    if ('why' in choice) this.#wait(instance, choice.why)
     // `keeper status` reads the reason from the placement.
     const why = 'why' in choice && choice.why === NOT_ADMITTED ? NOT_ADMITTED : 'it was placed anew'
     if (host === placement?.host) {
@@ -201,7 +207,7 @@ class RolePlanner {
     }
     const job = jobFor(this.#fleet, this.#role, placement)
     const generation = Math.max((placement?.generation ?? 0) + 1, nowMs)
-    const release = this.#role.meantFor(instanceOf(path))
+    const release = this.#role.releaseFor(instanceOf(path))
     this.#plan.steps.set(path, {
       v: 1,
       host,
@@ -217,94 +223,102 @@ class RolePlanner {
     })
   }
 
-  /** Has the name's host been silent for `hostLost`? Says why not, for a silent one. */
-  #isLost(name: Placed): boolean {
-    const { placement } = name
+  /** Has the instance's host been silent for `hostLost`? For a silent host that is not lost yet, records the wait. */
+  #isLost(instance: Placed): boolean {
+    const { placement } = instance
     const { hosts, nowMs, brake } = this.#fleet
     const host = hosts.get(placement.host)
     if (!host || !isSilent(host)) return false
     const { hostLostMs } = this.#role
-    const graceMs = Math.min(hostLostMs, limits.sessionTtlMs) - this.#listeningMs
-    // To drain a silent host is to say that it will not be back. So it is to move the data of a name.
-    const isGivenUp = host.drained !== undefined || (this.#moves.pinOf(name) ?? placement.host) !== placement.host
+    const graceMs = Math.min(hostLostMs, limits.sessionTtlMs) - this.#leaderForMs
+    // Draining a silent host, or moving the instance's data, declares that the host will not return.
+    const isGivenUp = host.drained !== undefined || (this.#moves.pinOf(instance) ?? placement.host) !== placement.host
     const leftMs = isGivenUp ? 0 : Math.max(host.sinceWallMs + hostLostMs - nowMs, graceMs)
     const wait = (why: string): false => {
-      this.#wait(name, `host ${placement.host} is silent: ${why}`)
+      this.#wait(instance, `host ${placement.host} is silent: ${why}`)
       return false
     }
     if (brake && !isGivenUp) return wait('the brake is on, so nothing is replaced')
     if (leftMs > 0) return wait(`it is given up in ${Math.ceil(leftMs / 1_000)} s`)
-    if (this.#spread.candidates.length === 0) return wait(this.#spread.lack)
+    if (this.#spread.candidates.length === 0) return wait(this.#spread.whyNoCandidates)
     this.#plan.lost.add(placement.host)
     return true
   }
 
-  #keep(name: Placed): void {
-    const { path, placement } = name
+  #keep(instance: Placed): void {
+    const { path, placement } = instance
     const { steps } = this.#plan
     const host = this.#fleet.hosts.get(placement.host)
-    const whyLeave = this.#moves.whyLeave(name)
-    const isPinned = this.#moves.isPinnedHere(name)
-    const isIdleJobAstray =
-      placement.job?.isDue === false && ((host?.state !== 'up' && !isPinned) || !this.#moves.mayRunJob(name))
+    const whyLeave = this.#moves.whyLeave(instance)
+    const isPinned = this.#moves.isPinnedHere(instance)
+    const mustIdleJobMove =
+      placement.job?.isDue === false && ((host?.state !== 'up' && !isPinned) || !this.#moves.mayRunJob(instance))
     if (isPinned && isSilent(host))
-      this.#wait(name, `host ${placement.host} is silent, and has its data: start its agent, or ${moveAdvice(path)}`)
-    else if (isIdleJobAstray || (placement.leaving && hasEnded(name)) || this.#isLost(name))
+      this.#wait(
+        instance,
+        `host ${placement.host} is silent, and has its data: start its agent, or ${moveAdvice(path)}`,
+      )
+    else if (mustIdleJobMove || (placement.leaving && hasEnded(instance)) || this.#isLost(instance))
       steps.set(path, { ...placement, host: '', leaving: undefined })
-    else if (host?.state === 'no agent') this.#wait(name, `the agent of ${placement.host} is not there`)
+    else if (host?.state === 'no agent') this.#wait(instance, `the agent of ${placement.host} is not there`)
     else if (host?.state !== 'up' || placement.leaving) return
-    else if (!this.#hasWantedProgram(name) && this.#isHeld(name, 'it keeps the program that the restore found:')) return
+    else if (
+      !this.#hasWantedProgram(instance) &&
+      this.#isHeld(instance, 'it keeps the program that the restore found:')
+    )
+      return
     else if (this.#role.schedule && placement.job) return
-    else if (whyLeave === undefined) this.#update(name)
+    else if (whyLeave === undefined) this.#update(instance)
     else {
-      const choice = this.#moves.elsewhere(name)
-      if (!('why' in choice)) this.#move(name, { why: whyLeave, movesTo: choice.host })
-      else if (choice.isPending) this.#wait(name, `${whyLeave}: ${choice.why}`)
+      const choice = this.#moves.elsewhere(instance)
+      if (!('why' in choice)) this.#move(instance, { why: whyLeave, movesTo: choice.host })
+      else if (choice.isPending) this.#wait(instance, `${whyLeave}: ${choice.why}`)
       else {
-        this.#wait(name, `it cannot leave ${placement.host}: ${choice.why}`)
-        this.#update(name)
+        this.#wait(instance, `it cannot leave ${placement.host}: ${choice.why}`)
+        this.#update(instance)
       }
     }
   }
 
-  #move(name: Placed, { why, ...more }: Pick<PlacementRecord, 'why' | 'movesTo' | 'failedOn'>): void {
-    this.#disruptions.push({ name, next: { ...this.#next(name, why), ...more, leaving: true } })
+  #move(instance: Placed, { why, ...more }: Pick<PlacementRecord, 'why' | 'movesTo' | 'failedOn'>): void {
+    this.#disruptions.push({ instance, next: { ...this.#next(instance, why), ...more, leaving: true } })
   }
 
   /** Stops a process for `next` only if its host can start that, or another host can. */
-  #replace(name: Placed, next: PlacementRecord): void {
-    const { path, placement } = name
-    const verdict = this.#moves.check(name, next)
-    if (verdict.state === 'able') this.#disruptions.push({ name, next })
-    else if (verdict.state === 'pending') this.#wait(name, `${next.why}: waits for ${placement.host} to check it`)
+  #replace(instance: Placed, next: PlacementRecord): void {
+    const { path, placement } = instance
+    const verdict = this.#moves.check(instance, next)
+    if (verdict.state === 'able') this.#disruptions.push({ instance, next })
+    else if (verdict.state === 'pending') this.#wait(instance, `${next.why}: waits for ${placement.host} to check it`)
     else {
       const fault = `${placement.host} cannot run r${next.revision}: ${verdict.why}`
-      const choice = this.#moves.elsewhere(name)
-      if (!('why' in choice)) this.#move(name, { why: fault, movesTo: choice.host })
-      else if (choice.isPending) this.#wait(name, `${fault} · ${choice.why}`)
+      const choice = this.#moves.elsewhere(instance)
+      if (!('why' in choice)) this.#move(instance, { why: fault, movesTo: choice.host })
+      else if (choice.isPending) this.#wait(instance, `${fault} · ${choice.why}`)
       else this.#plan.waits.set(path, { why: `${fault} · ${choice.why}`, isBlocked: true, fault })
     }
   }
 
   #hasWantedProgram({ path, placement }: Placed): boolean {
-    const { program } = this.#role.meantFor(instanceOf(path))
+    const { program } = this.#role.releaseFor(instanceOf(path))
     const isKnown = !isFromBeforeRestore(placement, this.#fleet.storeEpoch ?? 1)
-    return isKnown && programOf(program) === programOf(placement.program) && !this.#role.schedule === !placement.job
+    const [isJob, wasJob] = [Boolean(this.#role.schedule), Boolean(placement.job)]
+    return isKnown && programOf(program) === programOf(placement.program) && isJob === wasJob
   }
 
-  #update(name: Placed): void {
-    const { path, placement } = name
+  #update(instance: Placed): void {
+    const { path, placement } = instance
     const { isRolloutPaused } = this.#role
-    const release = this.#role.meantFor(instanceOf(path))
-    const isOther = !this.#hasWantedProgram(name)
+    const release = this.#role.releaseFor(instanceOf(path))
+    const needsNewProgram = !this.#hasWantedProgram(instance)
     const job = jobFor(this.#fleet, this.#role)
-    const restartFor = currentRun(name)?.restartFor
-    if (isOther && !isRolloutPaused) {
-      // The process that ends keeps its configs to the last.
+    const restartFor = currentRun(instance)?.restartFor
+    if (needsNewProgram && !isRolloutPaused) {
+      // The old process keeps its configs until it exits.
       const keptRevision = placement.keptRevision === release.revision ? undefined : placement.keptRevision
-      const next = this.#next(name, `r${release.revision} has another program`)
-      this.#replace(name, { ...next, ...release, job, keptRevision, stray: undefined, failedOn: undefined })
-    } else if (!isOther && (release.revision !== placement.revision || isKept(placement)))
+      const next = this.#next(instance, `r${release.revision} has another program`)
+      this.#replace(instance, { ...next, ...release, job, keptRevision, stray: undefined, failedOn: undefined })
+    } else if (!needsNewProgram && (release.revision !== placement.revision || isKept(placement)))
       this.#plan.steps.set(path, { ...placement, ...release, keptRevision: undefined, stray: undefined })
     else if (
       restartFor &&
@@ -312,70 +326,73 @@ class RolePlanner {
     )
       this.#plan.steps.set(path, { ...placement, claimedWallMs: undefined, isRestartHeld: true })
     else if (restartFor && placement.isRestartHeld && this.#fleet.restore && placement.restart === undefined)
-      this.#wait(name, `${restartFor}: it keeps the files that the restore found: keeper control lift-brakes`, true)
+      this.#wait(instance, `${restartFor}: it keeps the files that the restore found: keeper control lift-brakes`, true)
     else {
-      const why = placement.restart ?? (isRolloutPaused ? undefined : restartFor) ?? this.#reasonToCure(name)
-      if (why !== undefined) this.#replace(name, this.#next(name, why))
-      else if (isOther) this.#wait(name, 'the rollout of its new program is paused')
-      else if (restartFor) this.#wait(name, `${restartFor}: the rollout is paused`)
-      else this.#rescue(name)
+      const why = placement.restart ?? (isRolloutPaused ? undefined : restartFor) ?? this.#reasonToRestart(instance)
+      if (why !== undefined) this.#replace(instance, this.#next(instance, why))
+      else if (needsNewProgram) this.#wait(instance, 'the rollout of its new program is paused')
+      else if (restartFor) this.#wait(instance, `${restartFor}: the rollout is paused`)
+      else this.#rescue(instance)
     }
   }
 
-  #rescue(name: Placed): void {
-    const rescue = this.#moves.rescue(name, this.#healths)
+  #rescue(instance: Placed): void {
+    const rescue = this.#moves.rescue(instance, this.#healths)
     if (!rescue) return
     this.#plan.watched.add(this.#role.name)
-    if ('why' in rescue) this.#move(name, rescue)
-    else if (rescue.wait) this.#wait(name, rescue.wait)
+    if ('why' in rescue) this.#move(instance, rescue)
+    else if (rescue.wait) this.#wait(instance, rescue.wait)
   }
 
-  /** Why an unhealthy process is started anew: a change may have cured it, or `restartAfter` has passed. */
-  #reasonToCure(name: Placed): string | undefined {
+  /** Why an unhealthy process should restart: a config change may fix it, or `restartAfter` has passed. */
+  #reasonToRestart(instance: Placed): string | undefined {
     const { nowMs } = this.#fleet
     const { restartAfterMs } = this.#role
-    const [health, run] = [this.#healths.get(name), currentRun(name)]
+    const [health, run] = [this.#healths.get(instance), currentRun(instance)]
     if (!health || !run || health.state === 'healthy' || health.state === 'stopped') return undefined
     if (run.state === 'failed' || (run.state === 'backoff' && run.restarts >= limits.longBackoffExits)) {
       this.#plan.watched.add(this.#role.name)
       const triedMs = run.state === 'failed' ? 0 : run.sinceWallMs - (run.exits.at(-1)?.ageMs ?? 0)
-      const isChanged = this.#role.isChangedSince(instanceOf(name.path), Math.max(triedMs, name.placement.wallMs))
+      const isChanged = this.#role.isChangedSince(
+        instanceOf(instance.path),
+        Math.max(triedMs, instance.placement.wallMs),
+      )
       return isChanged ? 'its configs have changed' : undefined
     }
     if (restartAfterMs === undefined) return undefined
     this.#plan.watched.add(this.#role.name)
-    // The agent itself starts a process again that exits.
+    // The agent itself restarts a process that exits.
     if (health.state !== 'unhealthy' || health.cause === 'crashing' || run.pid === 0) return undefined
     const beganMs = Math.max(health.sinceMs + (health.cause === 'late' ? this.#role.startMs : 0), run.sinceWallMs)
-    // A restart wipes out the evidence by which a rollout takes its change back.
-    const trialMs = this.#role.isOnTrial(instanceOf(name.path))
+    // A restart would erase the failure that the rollout needs to see in order to revert.
+    const trialMs = this.#role.isReachedByRollout(instanceOf(instance.path))
       ? Math.max(this.#role.startMs, limits.launchMsMin) + limits.rolloutAlikeMs
       : 0
-    // The probes of the others must have had their turn.
+    // Wait for the probes of the other processes, which may be about to fail too.
     const othersMs = health.cause === 'probe' && this.#role.count >= 3 ? limits.rolloutAlikeMs : 0
     const leftMs = beganMs + Math.max(restartAfterMs, trialMs, othersMs) - nowMs
     if (this.#areMostUnhealthy)
-      this.#wait(name, 'most of the role is unhealthy or unknown, so restartAfter restarts none')
-    else if (leftMs > 0) this.#wait(name, `restarts in ${Math.ceil(leftMs / 1_000)} s`)
+      this.#wait(instance, 'most of the role is unhealthy or unknown, so restartAfter restarts none')
+    else if (leftMs > 0) this.#wait(instance, `restarts in ${Math.ceil(leftMs / 1_000)} s`)
     else return `${UNHEALTHY_FOR} ${restartAfterMs / 1_000} s: ${health.reason}`
     return undefined
   }
 
-  /** Has the run of a job taken a step? Otherwise the rules for all names apply. */
-  #stepsAsJob(name: Placed): boolean {
-    if (!name.placement.job) return false
-    const { next, wait } = planJob(this.#fleet, this.#role, name, {
-      isAtHome: this.#moves.mayRunJob(name),
-      isLost: () => !this.#moves.isPinnedHere(name) && this.#isLost(name),
-      lack: () => {
-        const choice = this.#moves.place(name)
+  /** Plans a job's run, and returns true if it took a step. Otherwise the rules for all instances apply. */
+  #stepsAsJob(instance: Placed): boolean {
+    if (!instance.placement.job) return false
+    const { next, wait } = planJob(this.#fleet, this.#role, instance, {
+      fitsHost: this.#moves.mayRunJob(instance),
+      isLost: () => !this.#moves.isPinnedHere(instance) && this.#isLost(instance),
+      whyNoHost: () => {
+        const choice = this.#moves.place(instance)
         return 'why' in choice ? choice.why : 'no host took it in time'
       },
-      nextGeneration: (why) => this.#next(name, why),
+      nextGeneration: (why) => this.#next(instance, why),
     })
     this.#plan.watched.add(this.#role.name)
-    if (next) this.#plan.steps.set(name.path, next)
-    else if (wait) this.#wait(name, wait)
+    if (next) this.#plan.steps.set(instance.path, next)
+    else if (wait) this.#wait(instance, wait)
     return next !== undefined
   }
 }

@@ -1,16 +1,16 @@
-/** The ports that placed names have or will take, by host. Pure. */
+/** The ports that placed instances have or will take, by host. Pure. */
 
 import type { Program } from '@keeper/agent'
 import { rangeOf } from '@keeper/agent/programs'
 import { groupBy } from '../../base/lists.js'
 import { currentRun, instanceOf } from '../../model/process.js'
-import type { Fleet, Name } from './fleet.js'
+import type { DeployedInstance, Fleet } from './fleet.js'
 
-/** The ports of the last process of a name. Its agent keeps them for the next one. */
-export const portsOf = ({ run }: Name): number[] =>
+/** The ports of an instance's last process. Its agent keeps them for the next one. */
+export const portsOf = ({ run }: DeployedInstance): number[] =>
   Object.values(run?.addresses ?? {}).map((address) => Number(address.slice(address.lastIndexOf(':') + 1)))
 
-/** Chooses as an agent does: the first free port of each range. Gives the name of a port that has none. */
+/** Chooses the first free port of each range, like an agent. Returns the port's name if its range is full. */
 function choose({ ports = {} }: Program, isTaken: (port: number) => boolean): number[] | string {
   const chosen: number[] = []
   for (const [name, range] of Object.entries(ports)) {
@@ -23,11 +23,11 @@ function choose({ ports = {} }: Program, isTaken: (port: number) => boolean): nu
   return chosen
 }
 
-type NamesByHost = ReadonlyMap<string, readonly Name[]>
+type InstancesByHost = ReadonlyMap<string, readonly DeployedInstance[]>
 
 export class PortBook {
   readonly #fleet: Fleet
-  #placed: { readonly here: NamesByHost; readonly coming: NamesByHost } | undefined
+  #placed: { readonly here: InstancesByHost; readonly coming: InstancesByHost } | undefined
   /** Host → port → the path that has it. */
   readonly #books = new Map<string, Map<number, string>>()
 
@@ -35,8 +35,13 @@ export class PortBook {
     this.#fleet = fleet
   }
 
-  /** Why a host has no ports for a name. `listening` are ports that its agent found taken. */
-  lack(host: string, path: string, program: Program, listening: ReadonlySet<number> = new Set()): string | undefined {
+  /** Why a host has no ports for an instance. `listening` are ports that its agent found taken. */
+  whyNoPorts(
+    host: string,
+    path: string,
+    program: Program,
+    listening: ReadonlySet<number> = new Set(),
+  ): string | undefined {
     if (!program.ports) return undefined
     const name = choose(program, (port) => listening.has(port) || (this.#bookOf(host).get(port) ?? path) !== path)
     if (typeof name !== 'string') return undefined
@@ -46,7 +51,7 @@ export class PortBook {
     return `ports.${name}: every port of ${range} is taken${holder === path ? '' : `, by ${instanceOf(holder)}`}`
   }
 
-  /** Notes the ports that a name will take. */
+  /** Reserves the ports that an instance will take. */
   take(host: string, path: string, program: Program): void {
     if (!program.ports) return
     const book = this.#bookOf(host)
@@ -60,13 +65,13 @@ export class PortBook {
     const book = new Map<number, string>()
     this.#books.set(host, book)
     if (!this.#placed) {
-      const all = [...this.#fleet.names.values()].flat()
-      const by = (key: 'host' | 'movesTo'): NamesByHost => groupBy(all, ({ placement }) => placement?.[key] ?? '')
+      const all = [...this.#fleet.instances.values()].flat()
+      const by = (key: 'host' | 'movesTo'): InstancesByHost => groupBy(all, ({ placement }) => placement?.[key] ?? '')
       this.#placed = { here: by('host'), coming: by('movesTo') }
     }
     const [here = [], coming = []] = [this.#placed.here.get(host), this.#placed.coming.get(host)]
-    for (const name of here) for (const port of portsOf(name)) book.set(port, name.path)
-    for (const { path, placement } of [...here.filter((name) => !currentRun(name)?.pid), ...coming])
+    for (const instance of here) for (const port of portsOf(instance)) book.set(port, instance.path)
+    for (const { path, placement } of [...here.filter((instance) => !currentRun(instance)?.pid), ...coming])
       if (placement) this.take(host, path, placement.program)
     return book
   }

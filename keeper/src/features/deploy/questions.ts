@@ -8,7 +8,7 @@ import { MemberCall } from '../../runtime/member-call.js'
 import type { CallStream } from '../../session/stream/calls.js'
 import type { Platform } from '../feature.js'
 
-/** As it travels between members. It is empty when the agent gives none. */
+/** An agent's reply as members exchange it. It is empty when the agent does not answer. */
 interface Reply {
   readonly answer?: LogPage | Plain.AgentUsageMap | Plain.KeptExitList | true
   readonly error?: string
@@ -16,12 +16,12 @@ interface Reply {
 
 type Stream = Pick<CallStream<'agent.follow'>, 'signal' | 'send'>
 
-/** Asks agents for what never enters the log: logs, exits and usage. A question goes by the member that has the agent's stream. */
+/** Queries agents for logs, exits and usage, which are not stored. It routes via the member with the agent's stream. */
 export class Questions {
   readonly #platform: Platform
   readonly #streams = new Map<string, Stream>()
-  /** Those of `Deploy.Questions`, from agents without a session. */
-  readonly #spares = new Map<string, Stream>()
+  /** Fallback streams (`Deploy.Questions`) from agents without a session, for use without a quorum. */
+  readonly #fallbackStreams = new Map<string, Stream>()
   /** By `host/id`. */
   readonly #waiting = new Map<string, (reply: Reply) => void>()
   /** By host, so that one agent that hangs leaves room for the questions to others. */
@@ -33,8 +33,8 @@ export class Questions {
     this.#call = new MemberCall(platform.member, 'deploy.ask', ({ host, question }) => this.#askHere(host, question))
   }
 
-  attach(host: string, stream: Stream, isSpare = false): void {
-    const streams = isSpare ? this.#spares : this.#streams
+  attach(host: string, stream: Stream, isFallback = false): void {
+    const streams = isFallback ? this.#fallbackStreams : this.#streams
     streams.set(host, stream)
     stream.signal.addEventListener('abort', () => streams.get(host) === stream && streams.delete(host))
   }
@@ -44,12 +44,13 @@ export class Questions {
     this.#waiting.get(`${host}/${id}`)?.(error === undefined ? { answer: page ?? usage ?? exits ?? true } : { error })
   }
 
-  /** Rejects E_HOST_SILENT, E_TOO_MANY, and E_NOT_FOUND with the agent's words. */
+  /** Rejects E_HOST_SILENT, E_TOO_MANY, and E_NOT_FOUND with the agent's message. */
   async ask<Answer>(host: string, question: Question): Promise<Answer> {
     const isLeaderless = this.#platform.member.status().leader === 0
-    const spare = isLeaderless && ['logs', 'exits', 'usage'].includes(question.kind) && this.#spares.get(host)
-    const asked = spare
-      ? this.#askHere(host, question, spare)
+    const fallback =
+      isLeaderless && ['logs', 'exits', 'usage'].includes(question.kind) && this.#fallbackStreams.get(host)
+    const asked = fallback
+      ? this.#askHere(host, question, fallback)
       : this.#call.memberOf(`${AGENT_ROLE}/${host}`, { host, question }, limits.agentAnswerMs)
     const { answer, error } = await asked.catch((thrown: unknown): Reply => {
       if (asKeeperError(thrown).code === 'E_TOO_MANY') throw thrown

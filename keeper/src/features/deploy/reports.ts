@@ -1,4 +1,4 @@
-/** `agent.report` and `agent.drain`. An agent is heard only about the names that are placed on its own host. */
+/** `agent.report` and `agent.drain`. An agent may report only on the instances that are placed on its host. */
 
 import { isDeepStrictEqual } from 'node:util'
 import type { Report } from '@keeper/agent'
@@ -19,14 +19,14 @@ import type { Session } from '../../session/stream/session.js'
 import { maskFreeText } from '../../session/wire/free-text.js'
 import type { StoreReader } from '../../store/types.js'
 import { writeJobRuns } from './job-runs.js'
-import { maskedReport, maskOfName } from './masking.js'
+import { maskedReport, maskOfInstance } from './masking.js'
 import { writeAbility, writeResults } from './trials.js'
 import type { Agent, DeployOptions } from './types.js'
 
 const isPlacedOn = (store: StoreReader, host: string, path: string): boolean =>
   readRecord(store, namespace, 'placement', path)?.record.host === host
 
-/** Rejects E_INVALID_ARGUMENT, E_CONNECTION. A report about a name that is not on the host is dropped: it may just have moved. */
+/** Rejects E_INVALID_ARGUMENT, E_CONNECTION. Ignores an instance that is not on the host: it may just have moved. */
 export async function takeReports(
   actor: Actor & Pick<DeployOptions, 'masks'>,
   agent: Agent,
@@ -38,13 +38,17 @@ export async function takeReports(
     [given.runs, given.fetched, given.trials].every(isSmall) &&
     JSON.stringify(ability ?? {}).length <= limits.abilityBytesMax
   if (!isWithinLimits || !given.runs.every(({ credential }) => /^(?:[0-9a-f]{64})?$/.test(credential))) throw invalid()
-  const said = { ...given, runs: [...new Map(given.runs.map((report) => [report.path, report])).values()] }
+  const content = { ...given, runs: [...new Map(given.runs.map((report) => [report.path, report])).values()] }
   await transact(actor, bySystem, (tx) => {
     // A report that waited at another keeper must not replace a newer one, because an agent sends each report once.
     if (tx.get('session', String(from.id))?.attachment !== from.attachment)
       throw new KeeperError('E_CONNECTION', 'the agent of this host has a newer stream')
-    const placed = said.runs.filter(({ path }) => isPlacedOn(tx.store, host, path))
-    const { runs, fetched: artefacts, trials } = maskedReport(tx.store, actor.masks, agent, { ...said, runs: placed })
+    const placed = content.runs.filter(({ path }) => isPlacedOn(tx.store, host, path))
+    const {
+      runs,
+      fetched: artefacts,
+      trials,
+    } = maskedReport(tx.store, actor.masks, agent, { ...content, runs: placed })
     for (const report of runs) writeReport(tx, host, report)
     if (!isDeepStrictEqual(artefacts, readRecord(tx.store, namespace, 'fetched', host)?.record.artefacts ?? []))
       tx.set('fetched', host, artefacts.length > 0 ? { v: 1, artefacts } : undefined)
@@ -54,7 +58,7 @@ export async function takeReports(
   })
 }
 
-/** Undefined removes the name. */
+/** Writes a placement and updates the records that depend on it. An undefined `next` removes the instance. */
 export function writePlacement(tx: Tx, path: string, next: PlacementRecord | undefined): void {
   const before = tx.get('placement', path)
   const credential = readRecord(tx.store, namespace, 'run', path)?.record.credential
@@ -70,7 +74,7 @@ export function writePlacement(tx: Tx, path: string, next: PlacementRecord | und
     tx.set('pin', path, { v: 1, host: next.host, ...(isMade && { isMade }) })
   }
   if (next?.host !== before?.host) {
-    // The report and the credential belong to the host that the name leaves.
+    // The report and the credential belong to the host that the instance leaves.
     tx.set('run', path, undefined)
     if (credential) tx.set('credential', credential, undefined)
   } else if (credential && before?.stray && !next?.stray && !tx.get('credential', credential))
@@ -96,7 +100,7 @@ function writeReport(tx: Tx, host: string, { path, ended, ...report }: Report): 
   const instance = readRecord(store, namespace, 'instance', path)?.record
   const exit = run.exits.at(-1)
   const last = readRecord(store, namespace, 'lastword', path)?.record
-  const isTold =
+  const isExitRecorded =
     exit?.reason.startsWith(UNHEALTHY_FOR) ||
     (last && last.reason === exit?.reason && last.endedWallMs >= (before?.sinceWallMs ?? 0))
   if (ended && ended.session !== instance?.session) endSlotOf(tx, path, ended.session)
@@ -107,7 +111,7 @@ function writeReport(tx: Tx, host: string, { path, ended, ...report }: Report): 
     const configs = unknownConfigs(readRecord(store, namespace, 'lastword', path)?.record)
     tx.set('lastword', path, { v: 1, identity, endedWallMs: wallMs, why, reason: ended.reason, ...configs })
     tx.revokes.push({ kind: 'leaseRevoke', id: BigInt(instance.session) })
-  } else if (exit && exit.wallMs !== before?.exits.at(-1)?.wallMs && !isTold) {
+  } else if (exit && exit.wallMs !== before?.exits.at(-1)?.wallMs && !isExitRecorded) {
     const text = `${instanceOf(path)} of ${roleOf(path)} ended on ${host}`
     tx.note({
       kind: 'left',
@@ -119,7 +123,7 @@ function writeReport(tx: Tx, host: string, { path, ended, ...report }: Report): 
   }
 }
 
-/** An exit long after the one before begins anew. */
+/** When the current series of exits began. An exit long after the previous one starts a new series. */
 function failingSince(
   { generation, restarts, exits }: Omit<Report, 'path'>,
   before: RunRecord | undefined,
@@ -131,7 +135,7 @@ function failingSince(
   return { failingSinceWallMs: (goesOn && before.failingSinceWallMs) || nowMs }
 }
 
-/** The next process of a name can replace the session before the exit is reported. The report still proves the end. */
+/** Frees the slot of an exited session. The next process may have replaced that session before the report arrived. */
 function endSlotOf(tx: Tx, path: string, session: string): void {
   for (const { path: slot, record } of readRecords(tx.store, namespace, 'slot', roleOf(path)))
     if (session !== '' && record.session === session && record.instance === instanceOf(path))
@@ -139,8 +143,8 @@ function endSlotOf(tx: Tx, path: string, session: string): void {
 }
 
 /**
- * Drains and stops the process of one session, and resolves when it has done so or is gone. The stop is bound to the session's
- * lease, so the next process of the name is not stopped.
+ * Drains and stops the process of one session, and resolves when it has stopped or is gone. The stop is bound to the
+ * session's lease, so it does not affect the instance's next process.
  */
 export async function drain(
   actor: Actor & Pick<DeployOptions, 'masks'>,
@@ -152,9 +156,9 @@ export async function drain(
     const life = readRecord(tx.store, namespace, 'life', path)?.record
     if (life?.session !== session || !isPlacedOn(tx.store, host, path) || !mayRun(roleOf(path))) return true
     if (readRecord(tx.store, namespace, 'stopped', path)) return life.state === 'standby' || life.state === 'joined'
-    const said = { why }
-    maskFreeText(said, () => maskOfName(tx.store, actor.masks, host, path))
-    const reason = said.why.slice(0, limits.reasonBytesMax)
+    const content = { why }
+    maskFreeText(content, () => maskOfInstance(tx.store, actor.masks, host, path))
+    const reason = content.why.slice(0, limits.reasonBytesMax)
     const stop = { v: 1, author: `agent ${host}`, reason, wallMs: tx.wallMs, byAgent: true } as const
     tx.dependOn('instance', path)
     tx.set('stopped', path, stop, BigInt(session))

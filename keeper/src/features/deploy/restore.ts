@@ -1,4 +1,4 @@
-/** After a restore the store is older than what runs. Agents say which orders they follow, and those become the placements. */
+/** After a restore the store is out of date. Agents report the orders that they run, which become the placements. */
 
 import type { Order } from '@keeper/agent'
 import { limits } from '../../base/limits.js'
@@ -19,7 +19,7 @@ const isOrder = (order: Order): boolean =>
   order.program.command.length > 0 &&
   JSON.stringify(order).length <= 2 * limits.programCharsMax
 
-/** Takes the orders of another epoch that an agent follows. A name that has been placed since the restore stays as it is. */
+/** Adopts an agent's orders from another store epoch. An instance placed since the restore stays as it is. */
 export async function adopt(actor: Actor, claimant: Agent, follows: readonly Order[]): Promise<void> {
   const { store } = actor.member
   const { storeEpoch } = actor.member.status().identity
@@ -39,7 +39,7 @@ export async function adopt(actor: Actor, claimant: Agent, follows: readonly Ord
         if (before && !isFromBeforeRestore(before, storeEpoch)) return false
         const isSame = before?.host === claimant.host && before.generation === order.generation
         const next = isSame ? before : placementOf(tx, claimant, order, roles.get(roleOf(order.path)))
-        // The name may have moved with its data since the snapshot.
+        // The instance may have moved with its data since the snapshot.
         const pin = order.program.data && !next.stray && tx.get('pin', order.path)
         if (pin && pin.host !== claimant.host) tx.set('pin', order.path, { v: 1, host: claimant.host })
         writePlacement(tx, order.path, {
@@ -59,7 +59,7 @@ function placementOf(tx: Tx, { host, labels }: Agent, order: Order, role: Role |
   const found = { v: 1, host, generation, wallMs: tx.wallMs, why: 'it ran before the restore', job } as const
   if (!role || !fits(role, host, { labels }))
     return { ...found, program, revision, keptRevision: revision, stray: true }
-  const wanted = role.meantFor(instanceOf(path))
+  const wanted = role.releaseFor(instanceOf(path))
   const isWanted =
     deployedPaths(role.name, role.count).includes(path) && programOf(program) === programOf(wanted.program)
   return { ...found, ...(isWanted ? wanted : { program, revision, keptRevision: revision }) }
@@ -71,7 +71,7 @@ export function hold(tx: Tx): void {
   tx.set('paused', 'restore', { v: 1, author: 'keeper', reason, wallMs: tx.wallMs })
 }
 
-/** Makes the snapshot's placements count that no agent has claimed. A job skips the firings since the snapshot. */
+/** Activates the snapshot's placements that no agent has claimed. A job skips the firings since the snapshot. */
 export async function confirm(actor: Actor, host: string, paths: readonly string[]): Promise<void> {
   const { storeEpoch } = actor.member.status().identity
   for (const batch of batchesOf(paths, limits.claimsPerTxn))
@@ -85,7 +85,7 @@ export async function confirm(actor: Actor, host: string, paths: readonly string
     })
 }
 
-/** Those of the paths whose placement no agent has claimed since the restore. */
+/** The paths whose placement no agent has claimed since the restore. */
 export function unclaimed({ member }: Actor, paths: Iterable<string>): string[] {
   const { storeEpoch } = member.status().identity
   if (storeEpoch === 1) return []

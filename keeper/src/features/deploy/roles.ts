@@ -27,18 +27,18 @@ export interface Role extends DeploySpec, Pick<RoleSpec, 'away' | 'slots' | 'sta
   /** An operator paused its rollout: no further process stops for it. */
   readonly isRolloutPaused: boolean
   readonly isRollingOut?: boolean
-  /** During a rollout: the artefact that comes, and the one that may come back. */
-  readonly coming: WantedArtefact | undefined
-  readonly going: WantedArtefact | undefined
+  /** During a rollout: the new artefact, and the old one, which a revert needs. */
+  readonly newArtefact: WantedArtefact | undefined
+  readonly oldArtefact: WantedArtefact | undefined
   /** What the rollout wants an instance to run. */
-  meantFor(instance: string): Release
-  /** Has an instance had its turn in a rollout that has not ended? */
-  isOnTrial(instance: string): boolean
+  releaseFor(instance: string): Release
+  /** Has a running rollout reached this instance? */
+  isReachedByRollout(instance: string): boolean
   /** The old program of its rollout joins by itself, so the new one is not up before it has joined. */
   readonly mustJoin: boolean
   /** Has a change of the role's configs reached an instance after this time? */
   isChangedSince(instance: string, wallMs: number): boolean
-  /** Does a config that the program renders ask for a value of its process? */
+  /** Does a config that the program renders reference `${ref:process#…}`? */
   asksForProcess?(program: Program): boolean
 }
 
@@ -64,10 +64,10 @@ export function readDeployedRole(store: StoreReader, name: string): Role | undef
     isRolloutPaused: running?.part.paused !== undefined,
     isRollingOut: running !== undefined,
     asksForProcess: (program) => asksForProcess(store, program),
-    coming: before && wantedBy(newest.program, name),
-    going: before && wantedBy(before.program, name),
-    meantFor: (instance) => (before && files.meantFor(instance)?.modRevision === before.revision ? before : newest),
-    isOnTrial: (instance) => running?.rollout.hasTurn(name, instance) === true,
+    newArtefact: before && wantedBy(newest.program, name),
+    oldArtefact: before && wantedBy(before.program, name),
+    releaseFor: (instance) => (before && files.meantFor(instance)?.modRevision === before.revision ? before : newest),
+    isReachedByRollout: (instance) => running?.rollout.hasTurn(name, instance) === true,
     mustJoin: running?.part.mustJoin === true,
     isChangedSince: (instance, wallMs) =>
       running

@@ -21,7 +21,7 @@ import { hold } from './restore.js'
 import { writeTrials } from './trials.js'
 import type { Deploying } from './types.js'
 
-/** Plans the roles that changed, and those that wait for a time. Its cache holds only what the store says. */
+/** The leader's controller. It plans the roles that changed or wait on a timer, and writes the plan to the store. */
 export class Scheduler implements Reconciler {
   static readonly watches = [
     ...processKinds,
@@ -34,7 +34,7 @@ export class Scheduler implements Reconciler {
     'trial',
     'pin',
   ] as const
-  /** Why names wait, as of the newest plan. */
+  /** Why instances wait, as of the newest plan. */
   waits: Plan['waits'] = new Map()
   readonly #platform: Pick<Deploying, 'member' | 'clock' | 'quorum' | 'hostRule'>
   readonly #scope: Scope
@@ -87,7 +87,7 @@ export class Scheduler implements Reconciler {
   }
 }
 
-const hostNews: Readonly<Record<HostRecord['state'], string>> = {
+const hostStateTexts: Readonly<Record<HostRecord['state'], string>> = {
   up: 'is up',
   'no agent': 'has no agent; its processes run on',
   silent: 'is silent',
@@ -100,7 +100,7 @@ function writeHost(tx: Tx, { hosts }: Fleet, name: string, host: HostRecord): vo
     tx.note({
       kind: 'host',
       code: host.state,
-      text: `host ${name} ${hostNews[host.state]}`,
+      text: `host ${name} ${hostStateTexts[host.state]}`,
       names: [name],
     })
 }
@@ -135,10 +135,10 @@ function noteMove(tx: Tx, path: string, what: string, reason: string): void {
   tx.note({ kind: 'host', code: 'move', text, reason, names: [instanceOf(path)], about: roleOf(path) })
 }
 
-/** The hold after a restore ends by itself when no process is left that it keeps. */
-function writeRestore(tx: Tx, { restore, names }: Fleet): void {
+/** Lifts the hold after a restore when no process depends on it any more. */
+function writeRestore(tx: Tx, { restore, instances }: Fleet): void {
   const isNeeded = (): boolean =>
-    [...names.values()]
+    [...instances.values()]
       .flat()
       .some(({ placement, run }) => placement && (isKept(placement) || (placement.isRestartHeld && run?.restartFor)))
   if (!restore || !tx.isEmpty || isNeeded()) return

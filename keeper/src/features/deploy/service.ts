@@ -25,10 +25,10 @@ import type { Caller, Calls } from '../../session/grpc/calls.js'
 import type { Rights } from '../../session/rights.js'
 import type { StoreReader } from '../../store/types.js'
 import { changeData, listData } from './data-service.js'
-import { readFleet, readName } from './fleet.js'
+import { readFleet, readInstance } from './fleet.js'
 import { listRuns } from './job-runs.js'
 import { type LogSource, readLogPage } from './logs.js'
-import { maskOfName } from './masking.js'
+import { maskOfInstance } from './masking.js'
 import { plan } from './plan.js'
 import type { Questions } from './questions.js'
 import { readDeployedRoles } from './roles.js'
@@ -82,7 +82,7 @@ export function deployService(context: Context, all: Calls): DeployHandlers {
   }
 }
 
-/** Carries out a change once, however often its request comes. */
+/** Applies a change exactly once, even if its request is retried. */
 function once<Request extends { author: string; reason: string }, Answer>(
   actor: Actor,
   change: (tx: Tx, request: Request, rights: Rights) => Answer,
@@ -93,17 +93,17 @@ function once<Request extends { author: string; reason: string }, Answer>(
   return transact(actor, caller, (tx) => change(tx, { ...request, ...signed }, caller.rights))
 }
 
-/** The deployed names that a target means and the client may read, in the order of their paths; all for ''. */
+/** The deployed instances of a target that the client may read, sorted by path; all for ''. */
 export function placementViews(context: Deploying, target: string, rights: Rights): PlacementView[] {
   const { member } = context
   const fleet = readFleet(context)
   const { waits } = plan(fleet)
   const named = new Set(target === '' ? [] : selectPlaced(member.store, target))
-  return [...fleet.names.values()]
+  return [...fleet.instances.values()]
     .flat()
     .filter(({ path }) => rights.may('read', path) && (target === '' || target === roleOf(path) || named.has(path)))
     .sort((a, b) => (a.path < b.path ? -1 : 1))
-    .map((name) => placementView(name, fleet, waits.get(name.path)?.why))
+    .map((instance) => placementView(instance, fleet, waits.get(instance.path)?.why))
 }
 
 async function placements(
@@ -125,7 +125,7 @@ async function placements(
   return { placements: views, next: last && views.length < all.length ? pathOfView(last) : '' }
 }
 
-/** The processes of an agent that does not answer stay without. */
+/** Adds resource usage to the views. Processes whose agent does not answer get none. */
 export async function addUsage(questions: Questions, views: readonly PlacementView[]): Promise<void> {
   const hosts = [...new Set(views.flatMap(({ host, pid }) => (host && pid ? [host] : [])))]
   const ask = (host: string) => questions.ask<Record<string, Used>>(host, { kind: 'usage' }).catch(() => undefined)
@@ -167,7 +167,7 @@ async function logs(
     const page = await questions.ask<LogPage>(host, { kind: 'logs', path, lines, cursor: from })
     // The process may have printed a secret that is newer than the request.
     oldSinceMs ||= await quorum.read({ orOld, signal })
-    return { page, masking: maskOfName(member.store, masks, host, path) }
+    return { page, masking: maskOfInstance(member.store, masks, host, path) }
   }
   return { ...(await readLogPage({ host, path, keys: sealingKeys, read }, cursor)), oldSinceMs }
 }
@@ -179,10 +179,12 @@ function restart(
 ): { processes: string[] } {
   const roles = readDeployedRoles(tx.store)
   const obstacleOf = (path: string): string | undefined => {
-    const name = readName(tx.store, path, undefined)
+    const instance = readInstance(tx.store, path, undefined)
     if (!roles.has(roleOf(path))) return 'its role has no deploy'
-    if (name.stopped) return `it is stopped: keeper start ${target}`
-    return isUnmanaged(name) || (name.run?.state === 'stopped' && !name.placement?.job) ? name.run?.reason : undefined
+    if (instance.stopped) return `it is stopped: keeper start ${target}`
+    return isUnmanaged(instance) || (instance.run?.state === 'stopped' && !instance.placement?.job)
+      ? instance.run?.reason
+      : undefined
   }
   const named = requirePlaced(tx.store, target, (path) => rights.may('command', path))
   const processes = named.filter((path) => obstacleOf(path) === undefined)

@@ -3,10 +3,10 @@ import { limits } from '../../base/limits.js'
 import { groupBy } from '../../base/lists.js'
 import { type HostRecord, NOT_ADMITTED } from '../../model/records/deploy.js'
 import { type HostChecks, TOO_OLD } from './checks.js'
-import { type Fleet, mayRun, type Name } from './fleet.js'
+import { type DeployedInstance, type Fleet, mayRun } from './fleet.js'
 import { fits, labelOf, type Release, type Role } from './roles.js'
 
-/** What the names of all roles take of a host. */
+/** The load that the instances of all roles put on a host. */
 export interface Load {
   readonly processes: number
   /** The sum of their `limits.memory`. */
@@ -18,14 +18,15 @@ function addLoad(loads: Map<string, Load>, host: string, { program }: Pick<Relea
   loads.set(host, { processes: processes + 1, memoryBytes: memoryBytes + (program.limits?.memory ?? 0) })
 }
 
-export function loadsOf({ names }: Fleet): Map<string, Load> {
+export function loadsOf({ instances }: Fleet): Map<string, Load> {
   const loads = new Map<string, Load>()
-  for (const name of [...names.values()].flat()) if (name.placement) addLoad(loads, hostOf(name), name.placement)
+  for (const instance of [...instances.values()].flat())
+    if (instance.placement) addLoad(loads, hostOf(instance), instance.placement)
   return loads
 }
 
 export interface Search {
-  readonly name: Name
+  readonly instance: DeployedInstance
   readonly release: Release
   /** Default: every candidate. */
   readonly among?: (host: string) => boolean
@@ -38,7 +39,7 @@ export interface Search {
 /** A host, or why there is none. `isPending`: an agent has not answered yet. */
 export type Choice = { readonly host: string } | { readonly host: ''; readonly why: string; readonly isPending?: true }
 
-/** Chooses hosts for the processes of one role. Of those that can run it: apart by its labels in their order, then the emptiest. */
+/** Chooses hosts for one role. It spreads by the labels of `place.apart`, then prefers the emptiest host. */
 export class Spread {
   /** The hosts that are up and fit the role. */
   readonly candidates: readonly (readonly [string, HostRecord])[]
@@ -48,8 +49,8 @@ export class Spread {
   readonly #checks: HostChecks
   /** For each label of `apart`: value → processes of the role. */
   readonly #counts: readonly { readonly label: string; readonly byValue: Map<string | undefined, number> }[]
-  /** By the revision of a program. The answer reads whole configs. */
-  readonly #asking = new Map<number, boolean>()
+  /** Caches `asksForProcess` by program revision, because it reads whole configs. */
+  readonly #usesProcessValues = new Map<number, boolean>()
   readonly #isAnyBarred: boolean
   #searches = 0
   #lastWhy = ''
@@ -64,38 +65,44 @@ export class Spread {
     const fitting = [...fleet.hosts].filter(([name, host]) => host.state === 'up' && fits(role, name, host))
     this.candidates = fitting.filter(([name]) => mayRun(fleet, name, role.name))
     this.#isAnyBarred = fitting.length > this.candidates.length
-    for (const name of fleet.names.get(role.name) ?? []) this.#count(hostOf(name), 1)
+    for (const instance of fleet.instances.get(role.name) ?? []) this.#count(hostOf(instance), 1)
   }
 
   /** Why there are no candidates. */
-  get lack(): string {
+  get whyNoCandidates(): string {
     if (this.#isAnyBarred) return NOT_ADMITTED
     const wanted = Object.entries(this.#role.hosts).map((pair) => pair.join('='))
     if (this.#fleet.hosts.size === 0) return 'no agent has joined: start `keeper agent` on a host'
     return `no host${wanted.length > 0 ? ` with ${wanted.join(',')}` : ''} is up and takes processes: keeper host list`
   }
 
-  /** The host for a name, which counts as taken. A name that lives on a machine without an agent's order stays there. */
+  /** Chooses a host and adds the instance to its load. It prefers the machine where the instance already runs. */
   choose(search: Search): Choice {
-    const { name, among = () => true } = search
+    const { instance, among = () => true } = search
     const hosts = this.candidates.filter(([host]) => among(host))
     if (hosts.length === 0)
-      return { host: '', why: this.candidates.length === 0 ? this.lack : 'no other host takes it: keeper host list' }
-    // A search looks at every host, and must not hold up the leader. The next round goes on.
+      return {
+        host: '',
+        why: this.candidates.length === 0 ? this.whyNoCandidates : 'no other host takes it: keeper host list',
+      }
+    // Each search scans every host. Bound the work of one round, so that it does not block the leader.
     if (hosts.length > 1 && this.#searches++ >= limits.placementsPerTxn)
       return { host: '', why: this.#lastWhy || 'waits for the names before it', isPending: true }
-    this.#count(hostOf(name), -1)
+    this.#count(hostOf(instance), -1)
     const { host, ...rest } = this.#firstAble(search, this.#ranked(search, hosts))
-    this.#count(host || hostOf(name), 1)
+    this.#count(host || hostOf(instance), 1)
     this.#lastWhy = host === '' ? (rest.why ?? '') : ''
     if (host === '') return { host, why: this.#lastWhy }
     addLoad(this.#loads, host, search.release)
-    this.#checks.ports.take(host, name.path, search.release.program)
+    this.#checks.ports.take(host, instance.path, search.release.program)
     return rest.why === undefined ? { host } : { host: '', why: rest.why, isPending: true }
   }
 
-  /** A host with a `why` has not answered yet. */
-  #firstAble({ name, release, mayFail, skipsTrial }: Search, hosts: readonly string[]): { host: string; why?: string } {
+  /** The first host that can run the instance. With `why`, its trial is pending, or `host` is '' and none can. */
+  #firstAble(
+    { instance, release, mayFail, skipsTrial }: Search,
+    hosts: readonly string[],
+  ): { host: string; why?: string } {
     const { abilities, nowMs } = this.#fleet
     const { program } = release
     const faults: [host: string, why: string][] = []
@@ -104,10 +111,10 @@ export class Spread {
       const isTooOld = !abilities?.get(host)?.features.includes('process-values') && this.#asksForProcess(release)
       const known = isTooOld
         ? `${TOO_OLD}, and fills no values of the process into configs`
-        : this.#checks.knownFault(host, name, program)
+        : this.#checks.knownFault(host, instance, program)
       // The start on the only host is its own trial.
       if (!known && (skipsTrial || (mayFail && hosts.length === 1))) return { host }
-      const verdict = known ? ({ state: 'unable', why: known } as const) : this.#checks.verdict(host, name, release)
+      const verdict = known ? ({ state: 'unable', why: known } as const) : this.#checks.verdict(host, instance, release)
       if (verdict.state === 'able') return { host }
       if (verdict.state === 'pending')
         return mayFail && nowMs - verdict.askedWallMs > limits.trialPatienceMs
@@ -116,7 +123,7 @@ export class Spread {
       if ('isCommand' in verdict) withoutCommand ??= host
       faults.push([host, verdict.why])
     }
-    // A command that no host has is a fault of the program. It shows as `failed`, by which rollouts and `--wait` judge.
+    // A command that no host has is the program's fault. Place it, so that rollouts and `--wait` see `failed`.
     if (mayFail && withoutCommand) return { host: withoutCommand }
     const reasons = Array.from(
       groupBy(faults, ([, why]) => why),
@@ -126,15 +133,15 @@ export class Spread {
   }
 
   #asksForProcess({ program, revision }: Release): boolean {
-    const asks = this.#asking.get(revision) ?? this.#role.asksForProcess?.(program) === true
-    this.#asking.set(revision, asks)
+    const asks = this.#usesProcessValues.get(revision) ?? this.#role.asksForProcess?.(program) === true
+    this.#usesProcessValues.set(revision, asks)
     return asks
   }
 
   /** Memory only ranks: few programs use their whole limit. */
-  #ranked({ name, release }: Search, hosts: Spread['candidates']): string[] {
+  #ranked({ instance, release }: Search, hosts: Spread['candidates']): string[] {
     const wantedBytes = release.program.limits?.memory ?? 0
-    const machine = name.placement?.host ? undefined : name.holder?.machine
+    const machine = instance.placement?.host ? undefined : instance.holder?.machine
     return hosts
       .map(([host, record]) => {
         const { processes = 0, memoryBytes = 0 } = this.#loads.get(host) ?? {}
@@ -161,8 +168,8 @@ export class Spread {
   }
 }
 
-/** A name that moves counts on its next host. */
-const hostOf = ({ placement }: Name): string => placement?.movesTo ?? placement?.host ?? ''
+/** An instance that moves counts on its next host. */
+const hostOf = ({ placement }: DeployedInstance): string => placement?.movesTo ?? placement?.host ?? ''
 
 function compare(a: readonly number[], b: readonly number[]): number {
   const at = a.findIndex((cost, index) => cost !== b[index])

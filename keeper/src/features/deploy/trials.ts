@@ -1,4 +1,4 @@
-/** What agents say of their hosts, and the trials that the scheduler asks of them. */
+/** Stores trials, in which an agent checks that it can run a program, and the abilities that agents report. */
 
 import { isDeepStrictEqual } from 'node:util'
 import type { Ability, Program, Trial, TrialResult } from '@keeper/agent'

@@ -1,4 +1,4 @@
-/** What the feature needs of others. */
+/** The interfaces between this feature and others. */
 
 import type { Question } from '@keeper/agent'
 import type { SealingKeys } from '../../base/sealing.js'
@@ -26,12 +26,12 @@ export interface DeployOptions {
 
 export type Deploying = Platform & DeployOptions
 
-/** An agent, as its connection has proven it. */
+/** An authenticated agent. */
 export interface Agent {
   readonly host: string
-  /** Its own word. */
+  /** Self-declared, not verified. */
   readonly labels: Labels
-  /** By the access file as it is at the moment. */
+  /** Whether the current access file lets the host run the role. */
   mayRun(role: string): boolean
 }
 
@@ -41,6 +41,6 @@ export interface Agents {
   agentOf(session: Session): Agent
   /** Rejects E_HOST_SILENT, E_TOO_MANY, E_NOT_FOUND. */
   ask<Answer>(host: string, question: Question): Promise<Answer>
-  /** The secrets of a name on a host. */
+  /** The mask for the secrets of an instance on a host. */
   maskOf(host: string, path: string): Masking
 }

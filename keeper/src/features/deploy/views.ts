@@ -12,13 +12,22 @@ import type { Rights } from '../../session/rights.js'
 import type { Platform } from '../feature.js'
 import type { DeployedProcess, Deployments } from '../rollout/types.js'
 import type { Wait } from './budget.js'
-import { type Fleet, healthIn, isUp, type Name, readBrake, readHosts, readName, type Surroundings } from './fleet.js'
+import {
+  type DeployedInstance,
+  type Fleet,
+  type HealthContext,
+  healthIn,
+  isUp,
+  readBrake,
+  readHosts,
+  readInstance,
+} from './fleet.js'
 import { pinOf } from './pins.js'
 import { type Role, readDeployedRole } from './roles.js'
 
-/** Without the hosts, users and folders that are only for roles which the client may not read. It counts the names that it may read. */
+/** Omits the hosts, users and folders that serve only roles hidden from the client. Counts only readable instances. */
 export function hostsView(fleet: Fleet, rights: Rights): HostsResponse {
-  const { names, brake, abilities } = fleet
+  const { instances, brake, abilities } = fleet
   const isShown = (on: readonly string[] | undefined): boolean =>
     !on ||
     rights.may('read', '') ||
@@ -29,11 +38,11 @@ export function hostsView(fleet: Fleet, rights: Rights): HostsResponse {
     )
   const hosts = new Map([...fleet.hosts].filter(([name]) => isShown(fleet.rightsOf?.(name).on)))
   const counts = new Map([...hosts.keys()].map((name) => [name, { processes: 0, up: 0 }]))
-  for (const name of [...names.values()].flat()) {
-    const count = counts.get(name.placement?.host ?? '')
-    if (!count || name.placement?.job?.isDue === false || !rights.may('read', name.path)) continue
+  for (const instance of [...instances.values()].flat()) {
+    const count = counts.get(instance.placement?.host ?? '')
+    if (!count || instance.placement?.job?.isDue === false || !rights.may('read', instance.path)) continue
     count.processes++
-    count.up += Number(isUp(name, healthIn(fleet, name)))
+    count.up += Number(isUp(instance, healthIn(fleet, instance)))
   }
   return {
     hosts: [...hosts].map(([name, { state, sinceWallMs, labels, drained }]) => ({
@@ -52,11 +61,11 @@ export function hostsView(fleet: Fleet, rights: Rights): HostsResponse {
 }
 
 /** `wait` says why the scheduler does not take the next step. */
-export function placementView(name: Name, fleet: Fleet, wait: string | undefined): PlacementView {
+export function placementView(instance: DeployedInstance, fleet: Fleet, wait: string | undefined): PlacementView {
   const { hosts, nowMs } = fleet
-  const { path, placement, run } = name
+  const { path, placement, run } = instance
   const host = hosts.get(placement?.host ?? '')
-  const state = stateOf(name, hosts)
+  const state = stateOf(instance, hosts)
   const isReported = state === run?.state
   return {
     role: roleOf(path),
@@ -65,9 +74,9 @@ export function placementView(name: Name, fleet: Fleet, wait: string | undefined
     state,
     sinceMs: (isReported ? run.sinceWallMs : state === 'unknown' ? host?.sinceWallMs : placement?.wallMs) ?? nowMs,
     reason: [isReported && run.reason, wait].filter(Boolean).join(' · '),
-    up: isUp(name, healthIn(fleet, name)),
-    restartDue: placement?.restart !== undefined || placement?.leaving === true || !currentRun(name),
-    dataHost: pinOf(name, fleet.roles.get(roleOf(path))?.meantFor(instanceOf(path)).program) ?? '',
+    up: isUp(instance, healthIn(fleet, instance)),
+    restartDue: placement?.restart !== undefined || placement?.leaving === true || !currentRun(instance),
+    dataHost: pinOf(instance, fleet.roles.get(roleOf(path))?.releaseFor(instanceOf(path)).program) ?? '',
     labels: host && placement ? { ...host.labels, host: placement.host } : {},
     ...(run && {
       pid: run.pid,
@@ -79,7 +88,7 @@ export function placementView(name: Name, fleet: Fleet, wait: string | undefined
   }
 }
 
-function stateOf({ placement, run, holder, stopped }: Name, hosts: Fleet['hosts']): string {
+function stateOf({ placement, run, holder, stopped }: DeployedInstance, hosts: Fleet['hosts']): string {
   const host = hosts.get(placement?.host ?? '')
   if (!host) return 'unplaced'
   if (isSilent(host) || (host.state === 'no agent' && !holder)) return 'unknown'
@@ -90,25 +99,25 @@ function stateOf({ placement, run, holder, stopped }: Name, hosts: Fleet['hosts'
 }
 
 export function deployments({ member, quorum }: Platform, waitOf: (path: string) => Wait | undefined): Deployments {
-  const namesOf = (role: Role | undefined): Name[] =>
-    role ? deployedPaths(role.name, role.count).map((path) => readName(member.store, path, role)) : []
+  const instancesOf = (role: Role | undefined): DeployedInstance[] =>
+    role ? deployedPaths(role.name, role.count).map((path) => readInstance(member.store, path, role)) : []
   return {
     processes(roleName) {
       const role = readDeployedRole(member.store, roleName)
       if (!role || role.schedule) return []
-      const around = { ...quorum.moment(), hosts: readHosts(member.store), roles: new Map([[roleName, role]]) }
-      return namesOf(role).map((name) => deployed(name, around, waitOf(name.path)))
+      const context = { ...quorum.moment(), hosts: readHosts(member.store), roles: new Map([[roleName, role]]) }
+      return instancesOf(role).map((instance) => deployed(instance, context, waitOf(instance.path)))
     },
     fetching(roleName) {
       const role = readDeployedRole(member.store, roleName)
       const missing: string[] = []
-      if (!role?.coming) return { missing }
-      const { coming } = role
-      const used = new Set(namesOf(role).map(({ placement }) => placement?.host))
+      if (!role?.newArtefact) return { missing }
+      const { newArtefact } = role
+      const used = new Set(instancesOf(role).map(({ placement }) => placement?.host))
       for (const [name, host] of readHosts(member.store)) {
         if (host.state !== 'up' || !used.has(name)) continue
         const all = readRecord(member.store, namespace, 'fetched', name)?.record.artefacts
-        const fetched = all?.find((one) => isOutcomeFor(coming, one))
+        const fetched = all?.find((one) => isOutcomeFor(newArtefact, one))
         if (fetched?.error !== undefined) return { missing: [name], fault: `${name}: ${fetched.error}` }
         if (!fetched) missing.push(name)
       }
@@ -118,21 +127,21 @@ export function deployments({ member, quorum }: Platform, waitOf: (path: string)
   }
 }
 
-function deployed(name: Name, around: Surroundings, wait: Wait | undefined): DeployedProcess {
-  const { path, placement } = name
-  const [run, health] = [currentRun(name), healthIn(around, name)]
+function deployed(instance: DeployedInstance, context: HealthContext, wait: Wait | undefined): DeployedProcess {
+  const { path, placement } = instance
+  const [run, health] = [currentRun(instance), healthIn(context, instance)]
   const lastExit = run?.restarts ? run.exits.at(-1)?.reason : undefined
   const host = placement?.host ?? ''
   return {
     instance: instanceOf(path),
     host,
-    reachable: around.hosts.get(host)?.state === 'up' && health.state !== 'stopped' && !isUnmanaged(name),
+    reachable: context.hosts.get(host)?.state === 'up' && health.state !== 'stopped' && !isUnmanaged(instance),
     revision: placement && !isKept(placement) ? placement.revision : 0,
     health,
-    up: isUp(name, health),
+    up: isUp(instance, health),
     exits: run?.restarts ?? 0,
     awaitsRestart: run?.restartFor !== undefined,
-    keys: keysTrialOf(name),
+    keys: keysTrialOf(instance),
     ...(lastExit && { lastExit }),
     ...(wait && { wait }),
   }

@@ -1,4 +1,4 @@
-/** What `plan` and `apply` say of a change after which a role has no host, or must leave one. */
+/** Warnings of `plan` and `apply` for a change after which a role has no host, or must leave one. */
 
 import { bindingFault } from '@keeper/agent/programs'
 import { few } from '../../base/few.js'
@@ -20,7 +20,7 @@ export function hostWarnings(store: StoreReader, rule: HostRule, { namespace, re
   const [hosts, abilities] = [readHosts(store), readAll(store, 'ability')]
   const accessFile = access && blob(access.variants[0]?.hash ?? '')
   const rights = new Map([...hosts].map(([name, { principals }]) => [name, rule(name, principals, accessFile)]))
-  const homeless = files.flatMap((file) => {
+  const withoutHost = files.flatMap((file) => {
     const role = roleOfFile(file.name) ?? ''
     const { deploy } = decodeRole(file, blob)
     if (!deploy?.count) return []
@@ -33,7 +33,7 @@ export function hostWarnings(store: StoreReader, rule: HostRule, { namespace, re
     if (faults.length === 0 || faults.includes(undefined)) return []
     return [`${role} has no host: ${faults.find((one) => one !== NOT_ADMITTED) ?? NOT_ADMITTED}`]
   })
-  return [...homeless, ...(access ? evictions(store, rights) : [])]
+  return [...withoutHost, ...(access ? evictions(store, rights) : [])]
 }
 
 function evictions(store: StoreReader, rights: ReadonlyMap<string, HostRights>): string[] {
