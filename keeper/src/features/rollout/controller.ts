@@ -33,14 +33,14 @@ interface Watched {
 
 const namespace = DEFAULT_NAMESPACE
 
-/** A role whose step is over. A step that nobody ran has proved nothing, so a stand-in gets a step of its own. */
+/** The role's record after a step. If no process ran the change, a stand-in gets an extra step as the canary. */
 function afterStep(
   part: RoleRollout,
   { standIn, unhealthy, added, progress: { silent, processes } }: Judgement,
 ): RoleRollout {
-  const turns = part.turns.flatMap((turn, at) => {
-    if (at < part.step || standIn === undefined) return [turn]
-    const others = turn.filter((name) => name !== standIn)
+  const turns = part.turns.flatMap((names, at) => {
+    if (at < part.step || standIn === undefined) return [names]
+    const others = names.filter((name) => name !== standIn)
     return at === part.step ? [[standIn], others] : [others]
   })
   const passedOver = Math.min(part.passedOver ?? 0, silent)
@@ -48,16 +48,16 @@ function afterStep(
   return { ...part, turns, silent, passedOver, unhealthy: isAtLastStep(part) ? {} : unhealthy, processes: all }
 }
 
-/** A role in which unhealthy processes have changed places with healthy ones of the current step. */
+/** The role's record after unhealthy processes have swapped places with healthy ones of the current step. */
 function afterSwaps(part: RoleRollout, { swaps, unhealthy }: Judgement): RoleRollout {
   const other = new Map(swaps.flatMap(([out, into]) => [[out, into] as const, [into, out] as const]))
-  const turns = part.turns.map((turn) => turn.map((name) => other.get(name) ?? name))
+  const turns = part.turns.map((names) => names.map((name) => other.get(name) ?? name))
   return { ...part, turns, unhealthy }
 }
 
 /**
- * Carries rollouts out during one term of the leader: begins steps, ends rollouts and takes them back. Each write compares
- * the term and the rollout as it was judged.
+ * Drives rollouts during one leader term: begins steps, ends rollouts and reverts them. Each write is conditional on
+ * the term and on the revision of the rollout that was evaluated.
  */
 export class RolloutSteps implements Reconciler {
   readonly #options: ControllerOptions
@@ -84,24 +84,24 @@ export class RolloutSteps implements Reconciler {
     const { instance, incarnation } = decodeRecord('instance', kv.value).identity
     for (const [id, roles] of this.#watched)
       if (readRollout(this.#options.member.store, namespace, id)?.hasTurn(roleOf(path), instance))
-        roles.get(roleOf(path))?.watch.standings.saw(instance, incarnation)
+        roles.get(roleOf(path))?.watch.standings.recordIncarnation(instance, incarnation)
     return false
   }
 
   async reconcile(): Promise<number> {
     const running = readRollouts(this.#options.member.store, namespace).filter(({ record }) => !record.ended)
     for (const id of this.#watched.keys()) if (!running.some(({ record }) => record.id === id)) this.#watched.delete(id)
-    return Math.min(...(await allSettled(running.map((rollout) => this.#look(rollout)))))
+    return Math.min(...(await allSettled(running.map((rollout) => this.#evaluate(rollout)))))
   }
 
-  /** Gives the time until the next look. */
-  async #look(rollout: Rollout): Promise<number> {
+  /** Evaluates a rollout and acts on it. Returns the time until the next evaluation. */
+  async #evaluate(rollout: Rollout): Promise<number> {
     const { member, clock, reports, configs } = this.#options
     const askedMs = clock.monotonic()
     const reported = await reports.gather(rollout)
     const judged = rollout.record.roles.map((part) => ({ part, ...this.#judge(rollout, part, reported, askedMs) }))
-    const lookMs = Math.max(limits.rolloutLookMs, reported.reports.length * limits.rolloutLookPerProcessMs)
-    const pauseMs = Math.min(lookMs, limits.rolloutLookMaxMs)
+    const intervalMs = Math.max(limits.rolloutLookMs, reported.reports.length * limits.rolloutLookPerProcessMs)
+    const pauseMs = Math.min(intervalMs, limits.rolloutLookMaxMs)
     if (isControlPaused(member.store)) return pauseMs
     const refused = reported.reports.find(({ refusal }) => refusal)
     const fault = refused ? `${refused.instance} ${refused.refusal}` : judged.find((one) => one.fault)?.fault
@@ -144,14 +144,14 @@ export class RolloutSteps implements Reconciler {
     return judgement
   }
 
-  /** Tells the watch of the processes whose turn has just come. */
+  /** Returns the role's watch, after recording the processes of the steps that have just begun. */
   #watchedOf(rollout: Rollout, { role, step, turns }: RoleRollout): Watched {
     const roles = this.#watched.get(rollout.record.id) ?? new Map<string, Watched>()
     const watched = roles.get(role) ?? { watch: new RoleWatch(), step: 0 }
     this.#watched.set(rollout.record.id, roles.set(role, watched))
     for (const instance of turns.slice(watched.step, step).flat()) {
       const live = readRecord(this.#options.member.store, namespace, 'instance', role, instance)
-      if (live) watched.watch.standings.saw(instance, live.record.identity.incarnation)
+      if (live) watched.watch.standings.recordIncarnation(instance, live.record.identity.incarnation)
     }
     watched.step = step
     return watched
@@ -164,7 +164,7 @@ function advance(tx: Tx, rollout: Rollout, over: readonly RoleRollout[], swapped
   const by = { author: 'keeper', reason: '', wallMs: tx.wallMs }
   const next = over.find((part) => !isAtLastStep(part))
   if (swapped.length > 0) {
-    // A process that has begun to restart meanwhile must keep its turn.
+    // This read makes the swap conflict with a restart that has begun meanwhile.
     for (const { role } of swapped) tx.list('placement', role)
     const parts = swapped.map((part) => ({ ...part, stepWallMs: tx.wallMs }))
     writeRollout(tx, rollout, parts, 'goes to unhealthy processes first', by)
@@ -182,7 +182,7 @@ function advance(tx: Tx, rollout: Rollout, over: readonly RoleRollout[], swapped
 
 const inTerm = ({ term = 0 }: Scope): Compare[] => [{ target: 'term', term }]
 
-/** Begins the parked change sets that wait for nothing any more, the oldest first. */
+/** Publishes the parked change sets whose wait is over, oldest first. */
 export const waitingChanges = ({ member: { store }, configs }: ControllerOptions): Controller => ({
   name: 'waiting change sets',
   runsOn: 'leader',

@@ -17,13 +17,13 @@ export interface RolloutOptions extends Pick<ReportsOptions, 'configsOf' | 'erro
 }
 
 export interface RolloutFeature extends Feature {
-  /** For `keeper control resume`. */
+  /** For `keeper control lift-brakes`. */
   liftBrakes(author: string, reason: string): Promise<void>
   /** By `id role`; empty on a follower. */
   progress(): ReturnType<RolloutSteps['progress']>
 }
 
-/** Change sets that reach a role step by step, and go back by themselves when they hurt. */
+/** Rolls change sets out to a role step by step, and reverts them automatically when processes fail. */
 export function rolloutFeature(platform: Platform, options: RolloutOptions): RolloutFeature {
   const { member } = platform
   const reports = new Reports({ ...platform, ...options })

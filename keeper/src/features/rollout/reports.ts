@@ -1,4 +1,4 @@
-/** Where each process stands with a rollout. Each member knows it of its own processes, and the leader asks them all. */
+/** Reports each process's state in a rollout. Each member reports its own processes, and the leader collects them. */
 
 import { limits } from '../../base/limits.js'
 import { AGENT_ROLE } from '../../model/records/deploy.js'
@@ -17,23 +17,23 @@ export interface Report extends Placed {
   /** `cluster/role` */
   readonly role: string
   readonly instance: string
-  /** `old`: it is not meant to have the change. `spread`: its time of delivery has not come. `due`: it has not answered. */
+  /** `old`: not reached yet. `spread`: `--spread` delays its delivery. `due`: it has not acknowledged the change. */
   readonly state: 'old' | 'spread' | 'due' | 'has' | 'refused'
   /** What it refused, and why. */
   readonly refusal?: string
   /** Of `due`: how long it has been silent. Absent for a program that reads by HTTP, which is never late. */
   readonly silentMs?: number
-  /** How long ago its last good probe was, or its last heartbeat if it is not probed. Absent for a reader, and from an older member. */
+  /** The age of its last good probe, or else heartbeat. Absent for an HTTP reader, and from an older member. */
   readonly provenAgoMs?: number
   /** It reads no value that the change set changes. */
   readonly isUnchanged?: true
-  /** What `keeper.errors` gave last. */
+  /** The latest error rate from `keeper.errors`. */
   readonly errors?: number | undefined
 }
 
 export interface Reported {
   readonly reports: readonly Report[]
-  /** Every member that the leader hears has answered, and knew the newest step. */
+  /** Every active member has answered, and knew the newest step. */
   readonly isComplete: boolean
 }
 
@@ -55,7 +55,7 @@ export class Reports implements SessionFeature {
       { member: options.member, limits },
       {
         topic: 'rollout.reports',
-        rows: (query) => this.#here((query as { id: string }).id),
+        rows: (query) => this.#localReports((query as { id: string }).id),
         keyOf: ({ role, instance }) => `${role}/${instance}`,
       },
     )
@@ -80,18 +80,18 @@ export class Reports implements SessionFeature {
     return { reports, isComplete: reports.length === rows.length }
   }
 
-  #here(id: string): Report[] {
+  #localReports(id: string): Report[] {
     const { member } = this.#options
     const rollout = readRollout(member.store, DEFAULT_NAMESPACE, id)
     if (!rollout) return []
-    // One row stands for each other member. It stays if that member does not answer, or is behind.
-    const asked = { role: '', state: 'old', connected: false, since: rollout.modRevision } as const
+    // A placeholder row for each other member. It remains if that member does not answer, or is behind.
+    const placeholder = { role: '', state: 'old', connected: false, since: rollout.modRevision } as const
     const others = otherMembers(member).filter(({ active }) => active)
     // A role without steps matters only when it refuses. The heartbeat of an agent proves that its reports still hold.
     const own = [...this.#ofReaders(rollout), ...this.#ofSessions(rollout)].filter(
       ({ role, state }) => state === 'refused' || role === AGENT_ROLE || rollout.part(role),
     )
-    return [...own, ...others.map((other) => ({ ...asked, member: other.id, instance: String(other.id) }))]
+    return [...own, ...others.map((other) => ({ ...placeholder, member: other.id, instance: String(other.id) }))]
   }
 
   #ofSessions(rollout: Rollout): Report[] {
@@ -133,7 +133,7 @@ export class Reports implements SessionFeature {
   }
 }
 
-/** `rows` are those of the change set's configs; undefined before the turn of the process. */
+/** `rows` are the ledger rows of the change set's configs; undefined until a step reaches the process. */
 function standingOf(
   { revision }: Rollout,
   rows: readonly LedgerEntry[] | undefined,
@@ -157,7 +157,7 @@ function standingOf(
 
 const isSent = (row: LedgerEntry): boolean => (row.reader ? row.revision >= row.wantedRevision : !row.lacking)
 
-/** A session that runs the wanted value and says `rejected` speaks of an earlier value. */
+/** A session that runs the wanted value and reports `rejected` has rejected an earlier value. */
 const isRefused = (row: LedgerEntry): boolean =>
   isSent(row) &&
   (row.state === 'failed' ||

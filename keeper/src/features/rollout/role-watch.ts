@@ -1,4 +1,4 @@
-/** The rules of a rollout in one role: when a step is over, and what stops it. It does no I/O and reads no clock. */
+/** Evaluates a rollout in one role: is the step over, blocked or failed? It does no I/O and reads no clock. */
 
 import { few } from '../../base/few.js'
 import { limits } from '../../base/limits.js'
@@ -23,24 +23,24 @@ export interface Progress {
 }
 
 export interface Judgement {
-  /** Why the rollout must go back. */
+  /** Why the rollout must be reverted. */
   readonly fault: string | undefined
   readonly isStepOver: boolean
-  /** Set if none that had a turn runs the change well: the process of the next step that goes first in their place. */
+  /** Set if no process runs the change well yet: a process from a later step that becomes the canary. */
   readonly standIn: string | undefined
-  /** The instances that are unhealthy before their turn, or were when it came. */
+  /** The instances that are unhealthy before their step, or were when it began. */
   readonly unhealthy: NonNullable<RoleRollout['unhealthy']>
   /** Pairs of a process of this step that cannot restart, and an unhealthy one that takes its place. */
   readonly swaps: readonly (readonly [string, string])[]
-  /** The processes that no step names and that have the change or are silent, such as those of a higher `count`. */
+  /** The processes outside all steps that have the change or are silent, such as those of a higher `count`. */
   readonly added: number
   readonly progress: Progress
 }
 
-/** What keeps a step from ending, other than its watch. */
-interface Hindrance {
+/** A reason why a step cannot end, other than its watch period. */
+interface WaitReason {
   readonly why: string
-  /** Time alone does not end it. */
+  /** Waiting alone will not resolve it. */
   readonly isBlocked?: boolean | undefined
 }
 
@@ -48,7 +48,7 @@ const ERRORS_FACTOR = 2
 const ERRORS_MARGIN = 0.005
 const BRAKE_SHARE = 1 / 5
 const BRAKE_SILENT_MIN = 3
-/** In a role without a healthy process, a change that has cured none of so many goes back. */
+/** In a role without a healthy process, revert once this many processes stay unhealthy with the change. */
 const UNCURED_MAX = 2
 
 const counted = (some: readonly Standing[]): number =>
@@ -61,10 +61,10 @@ export class RoleWatch {
   #worseSinceMs: number | undefined
   #blockedSinceMs: number | undefined
   #excusedUntilMs = Number.NEGATIVE_INFINITY
-  /** The instances of the turns that were seen with the change. */
+  /** The instances in the steps that were seen with the change. */
   readonly #reached = new Set<string>()
   /** By instance: since when it has been healthy with the change, without a break. */
-  #wellSinceMs = new Map<string, number>()
+  #healthySinceMs = new Map<string, number>()
   readonly standings = new Standings()
 
   judge(rollout: Rollout, part: RoleRollout, observed: Observed): Judgement {
@@ -77,33 +77,33 @@ export class RoleWatch {
     this.#worseSinceMs = isWorse ? (this.#worseSinceMs ?? nowMs) : undefined
     const worse = `errors are ${percent(errors)} with the change, ${percent(errorsOfOthers)} without it`
     const brake = observed.brake ?? brakeOf(part, all, observed.deployed.length > 0)
-    const alike = failingAlike(rollout, part, all)
-    if (alike) this.#excusedUntilMs = nowMs + limits.rolloutRecoveryMs
+    const common = commonFailure(rollout, part, all)
+    if (common) this.#excusedUntilMs = nowMs + limits.rolloutRecoveryMs
     // A program may exit or be late because it could not get its configs.
     const { ledSinceMs } = observed.moment
     const isAfterOutage =
       ledSinceMs > rollout.record.wallMs && observed.moment.nowMs - ledSinceMs < limits.rolloutRecoveryMs
     const isExcused = nowMs < this.#excusedUntilMs || (isAfterOutage && observed.deployed.length > 0)
     if (isExcused) this.standings.excuse(all)
-    const awaited = alike ?? awaitedOf(rollout, part, observed, all)
+    const awaited = common ?? awaitedOf(rollout, part, observed, all)
     const { goodMs, unproven } = this.#watch(part, named, have, awaited === undefined, nowMs)
-    const hindrance: Hindrance | undefined =
+    const waitReason: WaitReason | undefined =
       brake === undefined
         ? (awaited ?? (isWorse ? { why: worse } : unproven))
         : { why: `${brake}; \`keeper control lift-brakes\` goes on without them`, isBlocked: true }
-    this.#blockedSinceMs = hindrance?.isBlocked ? (this.#blockedSinceMs ?? nowMs) : undefined
+    this.#blockedSinceMs = waitReason?.isBlocked ? (this.#blockedSinceMs ?? nowMs) : undefined
     return {
       fault:
         observed.fetching.fault ??
         (isExcused ? undefined : (all.find(({ fault }) => fault)?.fault ?? curesNothing(all))) ??
         (nowMs - (this.#worseSinceMs ?? nowMs) >= limits.rolloutErrorsMs ? worse : undefined),
-      isStepOver: !hindrance && (part.step === 0 || goodMs >= part.watchMs),
+      isStepOver: !waitReason && (part.step === 0 || goodMs >= part.watchMs),
       standIn: part.step > 0 && have.length === 0 ? standInOf(part, others) : undefined,
       unhealthy: Object.fromEntries([
         ...Object.entries(part.unhealthy ?? {}).filter(([name]) => rollout.hasTurn(part.role, name)),
         ...others.flatMap(({ instance, unhealthy }) => (unhealthy ? [[instance, unhealthy.cause]] : [])),
       ]),
-      swaps: alike ? [] : swapsOf(all),
+      swaps: common ? [] : swapsOf(all),
       added: counted(all) - counted(named),
       progress: {
         step: part.step,
@@ -113,7 +113,7 @@ export class RoleWatch {
         exits: all.reduce((sum, { exits }) => sum + exits, 0),
         braked: brake !== undefined,
         goodMs,
-        waitsFor: hindrance?.why ?? '',
+        waitsFor: waitReason?.why ?? '',
         blockedMs: Math.floor(nowMs - (this.#blockedSinceMs ?? nowMs)),
         errors,
         errorsOfOthers,
@@ -122,8 +122,8 @@ export class RoleWatch {
   }
 
   /**
-   * For how long the step has been good, and the processes that have not proved so since its watch ended. The watch begins
-   * again when a process that was passed over gets the change, because nobody has watched it yet.
+   * Returns how long the step has been healthy, and the processes without a probe or heartbeat since the watch period
+   * ended. The period restarts when a skipped process gets the change, because that process has not been watched yet.
    */
   #watch(
     { step, watchMs }: RoleRollout,
@@ -131,15 +131,15 @@ export class RoleWatch {
     have: readonly Standing[],
     mayBegin: boolean,
     nowMs: number,
-  ): { goodMs: number; unproven?: Hindrance } {
+  ): { goodMs: number; unproven?: WaitReason } {
     const before = this.#reached.size
     for (const { instance, state } of named) if (state === 'has') this.#reached.add(instance)
     if (step !== this.#step || this.#reached.size > before) this.#goodSinceMs = undefined
     this.#step = step
     if (mayBegin) this.#goodSinceMs ??= nowMs
-    this.#wellSinceMs = new Map(have.map(({ instance }) => [instance, this.#wellSinceMs.get(instance) ?? nowMs]))
+    this.#healthySinceMs = new Map(have.map(({ instance }) => [instance, this.#healthySinceMs.get(instance) ?? nowMs]))
     // Some process must have run the change for the whole watch.
-    const longestMs = [...this.#wellSinceMs.values()].reduce((first, ms) => Math.min(first, ms), nowMs)
+    const longestMs = [...this.#healthySinceMs.values()].reduce((first, ms) => Math.min(first, ms), nowMs)
     const sinceMs = Math.max(this.#goodSinceMs ?? nowMs, have.length > 0 ? longestMs : Number.NEGATIVE_INFINITY)
     const goodMs = Math.min(watchMs, Math.floor(nowMs - sinceMs))
     const late = watchMs > 0 && goodMs >= watchMs ? have.filter(({ provenMs }) => provenMs < sinceMs + watchMs) : []
@@ -154,7 +154,7 @@ const among = (all: readonly Standing[], state: Standing['state']): Standing[] =
 const namesOf = (some: readonly Standing[]): string => few(some.map(({ instance }) => instance))
 
 /** Set while most of the unchanged processes have failed since the rollout began, as when their database is down. */
-function failingAlike({ record }: Rollout, { step }: RoleRollout, all: readonly Standing[]): Hindrance | undefined {
+function commonFailure({ record }: Rollout, { step }: RoleRollout, all: readonly Standing[]): WaitReason | undefined {
   const isRecent = ({ unhealthy }: Standing): boolean => (unhealthy?.sinceMs ?? 0) > record.wallMs
   const unchanged = all.filter((one) => one.isUnchanged && (!one.unhealthy || isRecent(one)))
   const failing = unchanged.filter(({ unhealthy }) => unhealthy)
@@ -168,7 +168,7 @@ function failingAlike({ record }: Rollout, { step }: RoleRollout, all: readonly 
   }
 }
 
-/** Says so if nothing of the role runs, with the change or without. To go back makes way for the next attempt. */
+/** A fault if no process of the role runs, with the change or without. A revert makes room for the next attempt. */
 function curesNothing(all: readonly Standing[]): string | undefined {
   const present = all.filter(({ state }) => state !== 'absent')
   const uncured = among(all, 'uncured').filter(({ unhealthy }) => unhealthy?.cause !== 'start-failed')
@@ -178,13 +178,13 @@ function curesNothing(all: readonly Standing[]): string | undefined {
   return `${first.instance} is as unhealthy as before: ${first.unhealthy?.reason}`
 }
 
-/** What keeps the watch of the step from beginning. */
+/** The reason why the step's watch period cannot begin yet. */
 function awaitedOf(
   { revision }: Rollout,
   part: RoleRollout,
   { isComplete, fetching }: Observed,
   all: readonly Standing[],
-): Hindrance | undefined {
+): WaitReason | undefined {
   if (!isComplete) return { why: 'waits for the reports of keepers and agents' }
   if (part.step === 0 && fetching.missing.length > 0)
     return { why: `waits for the artefact on ${few(fetching.missing)}` }
@@ -195,14 +195,14 @@ function awaitedOf(
   const cause = due.map(causeOf).sort((a, b) => Number(b?.isBlocked ?? -1) - Number(a?.isBlocked ?? -1))[0]
   if (cause?.isBlocked) return { why: [cause.why, asBefore].filter(Boolean).join(' · '), isBlocked: true }
   if (due.length > 0) return { why: `waits for ${namesOf(due)}${cause ? ` · ${cause.why}` : ''}` }
-  // The next process would be one that may still serve, or there is none.
+  // Block if the change has fixed nothing, and every remaining process may still be serving.
   const next = among(all, 'old')
   const mayGoOn = among(all, 'has').length > 0 || next.some((one) => !stillRuns(one.unhealthy?.cause))
   return asBefore && !mayGoOn ? { why: asBefore, isBlocked: true } : undefined
 }
 
-/** Why a process whose turn has come does not have the change, if more is known than that. */
-function causeOf({ instance, run, unhealthy, isUnchanged }: Standing): Hindrance | undefined {
+/** Why a process of the current step lacks the change, if the reason is known. */
+function causeOf({ instance, run, unhealthy, isUnchanged }: Standing): WaitReason | undefined {
   if (isUnchanged && run?.wait)
     return { why: `${instance}: ${run.wait.cause ?? run.wait.why}`, isBlocked: run.wait.isBlocked === true }
   const health = unhealthy ?? run?.health
@@ -210,7 +210,7 @@ function causeOf({ instance, run, unhealthy, isUnchanged }: Standing): Hindrance
   return { why: `${instance} is ${health.state}: ${health.reason}`, isBlocked: true }
 }
 
-/** An unhealthy process that uses up `away` gets the change first, in place of one that waits for it. */
+/** An unhealthy process that uses up the restart budget gets the change first, in place of one that it blocks. */
 function swapsOf(all: readonly Standing[]): [string, string][] {
   const waiting = among(all, 'due').filter(({ isUnchanged, run }) => isUnchanged && run?.up && run.wait?.isBlocked)
   const unhealthy = among(all, 'old').filter(({ unhealthy, run }) => unhealthy && run)
@@ -220,7 +220,7 @@ function swapsOf(all: readonly Standing[]): [string, string][] {
   })
 }
 
-/** The names of the next step may all be gone, as pods are. Then any process that waits stands in. */
+/** Picks the canary from the next step. If those instances are all gone, like replaced pods, any waiting one does. */
 function standInOf({ turns, step }: RoleRollout, waiting: readonly Standing[]): string | undefined {
   const next = new Set(turns[step])
   const named = waiting.find(({ instance }) => next.has(instance))
@@ -229,13 +229,13 @@ function standInOf({ turns, step }: RoleRollout, waiting: readonly Standing[]): 
   return isAlone ? undefined : (named ?? waiting[0])?.instance
 }
 
-/** The brake of one role. The agents have a brake of their own, so a deployed role brakes only if nobody is left. */
+/** Halts a role's rollout if too many processes are silent. A deployed role, with its hosts' brake, only if all are. */
 function brakeOf(
   { passedOver = 0 }: RoleRollout,
-  everybody: readonly Standing[],
+  standings: readonly Standing[],
   isDeployed: boolean,
 ): string | undefined {
-  const all = isDeployed ? everybody.filter(({ state, isSilent }) => state !== 'absent' || isSilent) : everybody
+  const all = isDeployed ? standings.filter(({ state, isSilent }) => state !== 'absent' || isSilent) : standings
   const silent = all.filter(({ isSilent }) => isSilent).map(({ instance }) => instance)
   const counted = silent.length - passedOver
   const areMany = !isDeployed && counted >= BRAKE_SILENT_MIN && counted > all.length * BRAKE_SHARE

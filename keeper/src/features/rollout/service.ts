@@ -20,7 +20,7 @@ import type { StoreReader } from '../../store/types.js'
 import type { Progress } from './role-watch.js'
 
 export interface ServiceContext extends Actor {
-  /** What the leader sees, by `id role`; empty if it does not answer. */
+  /** The leader's view of the progress, by `id role`; empty if it does not answer. */
   progress(): Promise<Record<string, Progress | undefined>>
 }
 
@@ -40,7 +40,7 @@ export const rolloutsService = (context: ServiceContext, calls: Calls): Rollouts
   }),
 })
 
-/** The rollouts that a request means, each with the roles that it means. */
+/** The rollouts that match a request, each with its matching roles. */
 function matching(
   store: StoreReader,
   { namespace, target }: RolloutsRequest__Output,
@@ -110,7 +110,7 @@ function viewOf(
   return { ...view, ...progress, step, goodMs, waitsFor, blockedMs, waiting }
 }
 
-/** Lets every braked rollout go on without its silent processes. Rejects E_UNAVAILABLE if the leader does not name them. */
+/** Lets every braked rollout skip its silent processes. Rejects E_UNAVAILABLE if the leader does not report them. */
 export async function liftBrakes(context: ServiceContext, author: string, reason: string): Promise<void> {
   // A new leader has not judged the rollouts yet.
   for (let attempt = 0; attempt < limits.publishAttemptsMax; attempt++) {
@@ -135,7 +135,7 @@ export async function liftBrakes(context: ServiceContext, author: string, reason
   throw new KeeperError('E_UNAVAILABLE', 'control goes on, but a rollout may still be braked: try again')
 }
 
-/** Resuming also tells the brake to pass over the processes that are silent. Rejects E_NOT_FOUND, E_PERMISSION. */
+/** Pauses or resumes. Resuming a braked rollout skips its silent processes. Rejects E_NOT_FOUND, E_PERMISSION. */
 async function pause(context: ServiceContext, request: PauseRolloutRequest__Output, caller: Caller): Promise<void> {
   const { target, paused, reason } = request
   const by = { author: request.author || caller.principal, reason, wallMs: context.clock.wall() }

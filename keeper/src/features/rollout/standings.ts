@@ -1,4 +1,4 @@
-/** Where each process of a role stands with a rollout, and whether the change hurts it. It does no I/O and reads no clock. */
+/** Classifies each process of a role in a rollout, and finds the faults that the change caused. No I/O, no clock. */
 
 import { limits } from '../../base/limits.js'
 import { type Health, type Moment, NOT_CHECKED } from '../../model/health.js'
@@ -28,7 +28,7 @@ export interface Observed {
   readonly fetching: Fetching
   /** Why the brake of the agents is on. */
   readonly brake: string | undefined
-  /** What the log says of a process without a stream: its session lives, it said goodbye, or neither. */
+  /** The stored state of a process without a stream: its session is alive, it left cleanly, or it was lost. */
   fateOf(instance: string): Fate
 }
 
@@ -37,29 +37,32 @@ type Fate = 'alive' | 'left' | 'lost'
 export interface Standing {
   readonly instance: string
   /**
-   * `old`: before its turn. `due`: the step waits for it. `has`: it is healthy with the change. `uncured`: it is as unhealthy
-   * with the change as before. `absent`: it is passed over.
+   * `old`: no step has reached it. `due`: the step waits for it. `has`: it is healthy with the change. `uncured`: it is
+   * as unhealthy with the change as before. `absent`: it is skipped.
    */
   readonly state: 'old' | 'due' | 'has' | 'uncured' | 'absent'
-  /** It runs without the change, whether its turn has come or not. */
+  /** It runs without the change, whether a step has reached it or not. */
   readonly isUnchanged: boolean
   readonly isSilent: boolean
   readonly unhealthy: Health | undefined
   readonly run: DeployedProcess | undefined
-  /** When it proved last that it works, by the leader's monotonic clock. */
+  /** The time of its last good probe or heartbeat, by the leader's monotonic clock. */
   readonly provenMs: number
   readonly exits: number
-  /** How the change hurts it. */
+  /** The failure that the change caused in it. */
   readonly fault: string | undefined
   readonly errors: number | undefined
 }
 
 const EXITS_MAX = 1
 
-/** A process that is unhealthy so was up once, and may still serve. */
+/** A process that is unhealthy for such a cause was up once, and may still serve. */
 export const stillRuns = (cause: Cause | undefined): boolean => cause === 'probe' || cause === 'hung'
 
-/** Any restart cures a hang. A probe that fails for an outside reason makes the next process late. All else is a new fault. */
+/**
+ * Is this the failure that the process had before the change? A restart clears a hang, but a probe that fails for an
+ * external reason makes the next process `late`.
+ */
 function isAsBefore(before: Cause | undefined, cause: Cause | undefined, exits: number): boolean {
   if (!stillRuns(before)) return !stillRuns(cause)
   if (cause === undefined) return before === 'probe' || exits === 0
@@ -72,23 +75,23 @@ export class Standings {
   readonly #unhealthySinceMs = new Map<string, number>()
   /** By instance: the incarnations that had the change. */
   readonly #incarnations = new Map<string, Set<string>>()
-  /** By instance: the exits that its agent had counted when its turn came. */
+  /** By instance: the exits that its agent had counted when its step began. */
   readonly #exitsBefore = new Map<string, number>()
   /** The instances that were sent a changed value. */
   readonly #concerned = new Set<string>()
 
-  /** Notes a process that lives after the turn of its name came. Each further one means that the one before exited. */
-  saw(instance: string, incarnation: string): void {
+  /** Records an incarnation of an instance that a step has reached. Each further one counts as an exit. */
+  recordIncarnation(instance: string, incarnation: string): void {
     this.#incarnations.set(instance, (this.#incarnations.get(instance) ?? new Set<string>()).add(incarnation))
   }
 
-  /** What has gone wrong so far is not the change's doing. */
+  /** Resets the exit counts, because the failures so far were not caused by the change. */
   excuse(all: readonly Standing[]): void {
     this.#incarnations.clear()
     for (const { instance, run } of all) if (run) this.#exitsBefore.set(instance, run.exits)
   }
 
-  /** The processes that the turns name come first. */
+  /** The instances listed in the steps come first. */
   of(rollout: Rollout, part: RoleRollout, observed: Observed): Standing[] {
     const reports = new Map(observed.reports.filter((one) => one.connected).map((one) => [one.instance, one]))
     const deployed = new Map(observed.deployed.map((one) => [one.instance, one]))
@@ -99,7 +102,7 @@ export class Standings {
       if (report && report.state !== 'old' && !report.isUnchanged) this.#concerned.add(instance)
       const isProgram = part.restarts !== undefined && run !== undefined
       const isConcerned = isProgram || named.has(instance) || this.#concerned.has(instance)
-      // A smaller `count` has removed the name.
+      // A smaller `count` has removed the instance.
       const isRemoved = part.restarts !== undefined && deployed.size > 0 && !run
       const fateOf = (): Fate =>
         isRemoved && observed.fateOf(instance) === 'lost' ? 'left' : observed.fateOf(instance)
@@ -107,10 +110,10 @@ export class Standings {
       const agentMs = provenMsOf(observed.agents.get(run?.host ?? ''), observed)
       const provenMs = report ? provenMsOf(report, observed) : agentMs
       const base = { instance, isSilent: isSilent && isConcerned, unhealthy, run, provenMs, errors: report?.errors }
-      const hasTurn = rollout.hasTurn(part.role, instance)
+      const isReached = rollout.hasTurn(part.role, instance)
       const lacksProgram = isProgram && !rollout.isNewProgram(part.role, run.revision)
-      if (!hasTurn || lacksProgram || !isConcerned) {
-        const state = isAbsent || (hasTurn && !isConcerned) ? 'absent' : hasTurn ? 'due' : 'old'
+      if (!isReached || lacksProgram || !isConcerned) {
+        const state = isAbsent || (isReached && !isConcerned) ? 'absent' : isReached ? 'due' : 'old'
         const fault = state === 'due' ? run?.wait?.fault : undefined
         return { ...base, state, isUnchanged: !isAbsent, exits: 0, fault: fault && `${instance}: ${fault}` }
       }
@@ -132,14 +135,20 @@ export class Standings {
         (isUnjoined ? joinFault(run, part, observed) : undefined) ??
         this.#lateness(instance, isUnchanged ? undefined : report, part, observed.nowMs)
       const isApplied = report ? report.state === 'has' : run?.health.reason === NOT_CHECKED
-      const isWell =
+      const isHealthy =
         isApplied && !keys?.isPending && !isUnjoined && !unhealthy && !isUnchanged && (!run?.reachable || run.up)
-      const state = isAbsent ? 'absent' : isWell ? 'has' : wasUnhealthy && unhealthy && !isUnchanged ? 'uncured' : 'due'
+      const state = isAbsent
+        ? 'absent'
+        : isHealthy
+          ? 'has'
+          : wasUnhealthy && unhealthy && !isUnchanged
+            ? 'uncured'
+            : 'due'
       return { ...base, state, isUnchanged, exits, fault: fault && `${instance}: ${fault}` }
     })
   }
 
-  /** The agent counts the exits of a new program from 0. If it is well after many, an earlier leader has excused them. */
+  /** Exits since the change. If a new program is up despite many exits, an earlier leader has excused them. */
   #exitsOf(instance: string, run: DeployedProcess | undefined, isProgram: boolean): number {
     if (!run) return (this.#incarnations.get(instance)?.size ?? 1) - 1
     if (!run.reachable) return 0
@@ -149,7 +158,7 @@ export class Standings {
     return run.exits - before
   }
 
-  /** `agentMs`: when its agent was heard last. The report of an agent that has died since proves nothing. */
+  /** `agentMs`: the agent's last heartbeat. The report of an agent that has died since proves nothing. */
   #healthFault(
     instance: string,
     health: Health | undefined,
@@ -174,7 +183,7 @@ export class Standings {
     return nowMs - sinceMs >= limits.rolloutAlikeMs && agentMs >= sinceMs ? reason : undefined
   }
 
-  /** Silence is no fault, so a process is late only if it was heard after its time was over. */
+  /** Silence is no fault, so a process is late only if it sent a heartbeat after its deadline. */
   #lateness(instance: string, report: Report | undefined, { startMs }: RoleRollout, nowMs: number): string | undefined {
     if (report?.silentMs === undefined) {
       this.#dueSinceMs.delete(instance)
@@ -189,7 +198,7 @@ export class Standings {
   }
 }
 
-/** A name without a host has no process that could be silent. */
+/** An instance without a host has no process that could be silent. */
 function presenceOf(
   report: Report | undefined,
   run: DeployedProcess | undefined,
@@ -201,7 +210,7 @@ function presenceOf(
   return { isAbsent: fate !== 'alive', isSilent: fate !== 'left' }
 }
 
-/** A reader has no heartbeat, and an older member names none. */
+/** An HTTP reader has no heartbeat, and an older member reports none. Both always count as proven. */
 function provenMsOf(report: Report | undefined, { askedMs }: Observed): number {
   if (!report) return Number.NEGATIVE_INFINITY
   return report.provenAgoMs === undefined ? Number.POSITIVE_INFINITY : askedMs - report.provenAgoMs

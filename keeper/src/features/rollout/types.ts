@@ -2,44 +2,44 @@
 
 import type { Health } from '../../model/health.js'
 
-/** One name of a role with `deploy`. */
+/** One instance of a role with `deploy`. */
 export interface DeployedProcess {
   readonly instance: string
   /** Empty while no host takes it. */
   readonly host: string
-  /** False while its host is silent, it has no host, or an operator stopped it. A rollout passes it over. */
+  /** False while its host is silent, it has no host, or an operator stopped it. A rollout skips it. */
   readonly reachable: boolean
-  /** Revision of the role file whose program its agent is told to run; 0 if none. */
+  /** Revision of the role file whose program its agent is ordered to run; 0 if none. */
   readonly revision: number
   readonly health: Health
   readonly up: boolean
-  /** Exits that nobody asked for, since it got this program. */
+  /** Unplanned exits since it got this program. */
   readonly exits: number
   /** How it exited last, as `exit code 1`. */
   readonly lastExit?: string
   /** It takes a changed file only by a restart, which has not begun. */
   readonly awaitsRestart: boolean
-  /** How its agent's trial of changed keys stands. Absent: there is none. */
+  /** The state of its agent's trial of changed role file keys. Absent if there is none. */
   readonly keys?: { readonly isPending: boolean; readonly fault: string | undefined }
-  /** Why the scheduler does not take its next step, and whether that needs more than time. */
+  /** Why the scheduler does not take its next step. `isBlocked`: waiting alone will not resolve it. */
   readonly wait?: {
     readonly why: string
     readonly cause?: string
     readonly isBlocked?: boolean
-    /** No host can run the program that it shall get. */
+    /** Why no host can run its new program. */
     readonly fault?: string
   }
 }
 
-/** How far the hosts of a role are with the artefact of its newest role file. Silent hosts do not count. */
+/** The download progress of a role's newest artefact. Silent hosts do not count. */
 export interface Fetching {
   /** Hosts that have not reported it as fetched and checked. */
   readonly missing: readonly string[]
-  /** Why a host cannot have it, with the name of the host. */
+  /** Why a host cannot fetch it, with the name of the host. */
   readonly fault?: string
 }
 
-/** The scheduler's knowledge. The leader asks several times a second while a rollout is under way. */
+/** The scheduler's state. The leader reads it several times a second during a rollout. */
 export interface Deployments {
   /** Empty for a role without `deploy`. Undefined while a new leader waits for the reports of the agents. */
   processes(role: string): readonly DeployedProcess[] | undefined
