@@ -52,7 +52,7 @@ export class ClusterSymptoms {
     } else if (kind === 'rollout' || kind === 'hold') this.#reverted = undefined
   }
 
-  /** `isUsed` tells whether names are placed on a host. */
+  /** `isUsed` returns whether instances are placed on a host. */
   symptoms(isUsed: (host: string) => boolean): Symptom[] {
     this.#reverted ??= this.#ofReverted()
     return [
@@ -104,7 +104,7 @@ export class ClusterSymptoms {
     const spare = voters.filter(({ active }) => active).length - Math.floor(voters.length / 2) - 1
     return all.flatMap(({ id, active, silentMs = 0 }): Symptom[] => {
       const record = active ? undefined : readRecord(member.store, namespace, 'member', String(id))?.record
-      // Nobody has started under the name of a member without a folder.
+      // A member without a data folder has never started.
       if (!record?.folder) return []
       const processes = readRecords(member.store, namespace, 'session')
         .filter(({ record: session }) => session.member === id)
@@ -149,7 +149,7 @@ export class ClusterSymptoms {
     })
   }
 
-  /** A rollout that went back by itself is a problem until its names are released. */
+  /** An automatically reverted rollout is a problem until the holds on its configs are released. */
   #ofReverted(): Symptom[] {
     const { store } = this.#actor.member
     return readRollouts(store, namespace).flatMap(({ revision, record: { ended, names, roles } }) => {

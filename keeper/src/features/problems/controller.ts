@@ -16,27 +16,27 @@ import type { Platform } from '../feature.js'
 import { ClusterSymptoms, clusterWatches } from './cluster-symptoms.js'
 import { entriesOf } from './entries.js'
 import { delayOf, type Finding, Findings, keyOf, type Now } from './findings.js'
-import type { Question, Report } from './member-reports.js'
-import { isOnTrial, ProcessSymptoms, processWatches } from './process-symptoms.js'
+import type { Report, ReportRequest } from './member-reports.js'
+import { isRecoveryUnproven, ProcessSymptoms, processWatches } from './process-symptoms.js'
 import { ProblemProfiles, profileKindOf } from './profiles.js'
 import { outageOf, reportedSymptoms } from './reported.js'
 import { Suspects } from './suspects.js'
 import type { ProblemSources } from './types.js'
 
-export interface ControllerParts {
+export interface ControllerOptions {
   readonly platform: Platform
   readonly sources: ProblemSources
-  readonly reports: MemberCall<Question, Report>
+  readonly reports: MemberCall<ReportRequest, Report>
 }
 
-export const problemsController = (parts: ControllerParts): Controller => ({
+export const problemsController = (options: ControllerOptions): Controller => ({
   name: 'problems',
   runsOn: 'leader',
   watches: [...new Set([...processWatches, ...clusterWatches])],
-  open: (scope) => new Problems(parts, scope),
+  open: (scope) => new Problems(options, scope),
 })
 
-interface Kept {
+interface StoredProblem {
   readonly namespace: string
   readonly record: ProblemRecord
 }
@@ -49,7 +49,7 @@ interface Write {
 }
 
 class Problems implements Reconciler {
-  readonly #parts: ControllerParts
+  readonly #options: ControllerOptions
   readonly #scope: Scope
   readonly #opened: Now
   readonly #processes: ProcessSymptoms
@@ -57,17 +57,17 @@ class Problems implements Reconciler {
   readonly #profiles: ProblemProfiles
   readonly #findings = new Findings()
   /** The records by `keyOf`; undefined after a write whose outcome is unknown. */
-  #kept: Map<string, Kept> | undefined
-  /** By `keyOf`: when a record was written last, and since when its symptoms are gone. */
+  #stored: Map<string, StoredProblem> | undefined
+  /** By `keyOf`: when a record was last written, and when its symptoms disappeared. */
   readonly #writtenAt = new Map<string, number>()
   readonly #gone = new Map<string, Now>()
-  /** By `keyOf` of a problem of stalls: the streams of its processes, and when one of them was new. */
+  /** By `keyOf` of a `slow` problem: the streams of its processes, and when one of them last changed. */
   readonly #streams = new Map<string, { readonly ids: readonly string[]; readonly newAt: number }>()
   #counted: readonly string[] = []
 
-  constructor(parts: ControllerParts, scope: Scope) {
-    const { platform, sources } = parts
-    this.#parts = parts
+  constructor(options: ControllerOptions, scope: Scope) {
+    const { platform, sources } = options
+    this.#options = options
     this.#scope = scope
     this.#opened = { at: platform.clock.monotonic(), wallMs: platform.clock.wall() }
     const lost = [...this.#records().values()].flatMap(({ record }) =>
@@ -81,7 +81,7 @@ class Problems implements Reconciler {
     this.#profiles = new ProblemProfiles({ store: member.store, clock, profiler: sources.profiles, scope })
   }
 
-  /** Only an operator's decision begins a round at once. The next look covers the rest. */
+  /** Only a pause or a hold starts a round at once. The next periodic round covers all other changes. */
   changed(change: RecordChange): boolean {
     if (processWatches.some((kind) => kind === change.kind)) this.#processes.changed(change)
     this.#cluster.changed(change)
@@ -89,24 +89,24 @@ class Problems implements Reconciler {
   }
 
   async reconcile(): Promise<number> {
-    const { platform, reports } = this.#parts
+    const { platform, reports } = this.#options
     const { clock, quorum } = platform
     const { answers, unreachable } = await reports.all({ counted: this.#counted, processes: [] })
     // Changes may come faster than they are read.
-    for (let turns = 0; this.#processes.readSome(quorum.moment()) && turns < 200; turns++)
+    for (let batches = 0; this.#processes.readSome(quorum.moment()) && batches < 200; batches++)
       await delay(clock, 0, this.#scope.signal)
     const moment = quorum.moment()
     const now = { at: clock.monotonic(), wallMs: moment.nowMs }
     const logged = [
       ...this.#processes.symptoms(moment),
-      ...this.#cluster.symptoms((host) => this.#processes.hasNamesOn(host)),
+      ...this.#cluster.symptoms((host) => this.#processes.hasInstancesOn(host)),
     ]
     const reported = reportedSymptoms(platform.member.store, answers, (path) => this.#processes.healthOf(path))
     this.#counted = reported.counted
     const found = bounded(this.#findings.of([...logged, ...reported.symptoms], now), now)
     const openings = await this.#openings(found)
     // Of two writes of one record, the later one counts.
-    const writes = [...this.#others(found, new Set(unreachable), now), ...openings, ...this.#outage(answers, now)]
+    const writes = [...this.#updates(found, new Set(unreachable), now), ...openings, ...this.#outage(answers, now)]
     await this.#write(writes, now)
     this.#profiles.advance(
       [...this.#records().values()].flatMap(({ record }) => (record.profile ? record : [])),
@@ -116,17 +116,17 @@ class Problems implements Reconciler {
   }
 
   get #storeEpoch(): number {
-    return this.#parts.platform.member.status().identity.storeEpoch
+    return this.#options.platform.member.status().identity.storeEpoch
   }
 
-  #records(): Map<string, Kept> {
-    const { store } = this.#parts.platform.member
-    this.#kept ??= new Map(
+  #records(): Map<string, StoredProblem> {
+    const { store } = this.#options.platform.member
+    this.#stored ??= new Map(
       readNamespaces(store).flatMap((namespace) =>
         readRecords(store, namespace, 'problem').map(({ record }) => [keyOf(namespace, record), { namespace, record }]),
       ),
     )
-    return this.#kept
+    return this.#stored
   }
 
   /** The record that a finding continues: an open one, or one that has just ended. A restore continues none. */
@@ -137,7 +137,7 @@ class Problems implements Reconciler {
 
   /** The problems that open, come back, or are about another rollout than their record says. */
   async #openings(found: ReadonlyMap<string, Finding>): Promise<Write[]> {
-    const { platform, reports } = this.#parts
+    const { platform, reports } = this.#options
     const opening = [...found].flatMap(([key, { namespace, problem, hasLasted }]) => {
       const before = this.#continued(key)
       const isOtherCrash = !!before && this.#isOtherCrash(namespace, before, problem)
@@ -155,9 +155,9 @@ class Problems implements Reconciler {
     for (const [namespace, some] of groupBy(opening, (one) => one.namespace)) {
       const finder = new Suspects(platform.member.store, namespace, configsOf)
       for (const { key, problem, before, isNew, isOtherCrash } of some) {
-        const anew = before && !isNew && this.#afterRepair(finder, before, problem)
-        if (anew) {
-          writes.push({ namespace, before, after: this.#withProfile(namespace, anew, undefined) })
+        const fresh = before && !isNew && this.#afterRepair(finder, before, problem)
+        if (fresh) {
+          writes.push({ namespace, before, after: this.#withProfile(namespace, fresh, undefined) })
           continue
         }
         const earlier = before?.suspects ?? []
@@ -177,13 +177,13 @@ class Problems implements Reconciler {
     return writes
   }
 
-  /** A problem that comes back is a new one if its suspect's config was repaired before its end, and has changed again since. */
+  /** A recurring problem is new if its suspect's config was fixed before it ended, and has changed again since. */
   #afterRepair(finder: Suspects, before: ProblemRecord, problem: Finding['problem']): ProblemRecord | undefined {
     const {
       endedMs = 0,
       suspects: [first],
     } = before
-    const suspects = finder.of({ ...problem, sinceMs: this.#parts.platform.clock.wall() })
+    const suspects = finder.of({ ...problem, sinceMs: this.#options.platform.clock.wall() })
     const [newest] = suspects
     const wasRepaired = suspects.some(
       ({ name, revision, wallMs }) => name === first?.name && revision > first.revision && wallMs <= endedMs,
@@ -193,11 +193,11 @@ class Problems implements Reconciler {
     return { v: 1, storeEpoch: this.#storeEpoch, ...problem, sinceMs, suspects }
   }
 
-  /** Exits for memory follow other exits, or the reverse, and the suspect of the earlier ones is not live. */
+  /** True if the exits switched to or from out-of-memory kills, and the earlier suspect cannot be undone. */
   #isOtherCrash(namespace: string, before: ProblemRecord, problem: Finding['problem']): boolean {
     if (profileKindOf(before) === profileKindOf(problem)) return false
     const [suspect] = before.suspects
-    return !suspect || !this.#parts.sources.canUndo(namespace, suspect.revision)
+    return !suspect || !this.#options.sources.canUndo(namespace, suspect.revision)
   }
 
   /** Only processes of the default namespace can be profiled. */
@@ -207,8 +207,8 @@ class Problems implements Reconciler {
     return profile ? { ...bare, profile } : bare
   }
 
-  /** Brings open problems up to date, closes the cured ones, and forgets those that can no longer come back. */
-  #others(found: ReadonlyMap<string, Finding>, unreachable: ReadonlySet<string>, now: Now): Write[] {
+  /** Updates open problems, closes resolved ones, and deletes ended ones after the relapse period. */
+  #updates(found: ReadonlyMap<string, Finding>, unreachable: ReadonlySet<string>, now: Now): Write[] {
     return [...this.#records()].flatMap(([key, { namespace, record: before }]): Write[] => {
       const finding = found.get(key)
       const write = (after: ProblemRecord | undefined): Write[] => [{ namespace, before, after }]
@@ -223,13 +223,13 @@ class Problems implements Reconciler {
         if (isUnsampled || this.#isInDoubt(before, unreachable, now)) return []
         const gone = this.#gone.get(key) ?? now
         this.#gone.set(key, gone)
-        // A sample covers more time than a flicker takes.
-        const curedMs = before.kind === 'slow' ? 0 : Math.min(delayOf(before.kind), limits.problemCuredMs)
-        return now.at - gone.at >= curedMs ? write({ ...before, endedMs: gone.wallMs }) : []
+        // `slow` needs no debounce, because one sample already covers a longer time.
+        const debounceMs = before.kind === 'slow' ? 0 : Math.min(delayOf(before.kind), limits.problemCuredMs)
+        return now.at - gone.at >= debounceMs ? write({ ...before, endedMs: gone.wallMs }) : []
       }
       const { v, storeEpoch, sinceMs, suspects, profile } = before
       const after = { v, storeEpoch, ...finding.problem, sinceMs, suspects, ...(profile && { profile }) }
-      // The readers at a silent member are still there.
+      // Keep the count of readers, because those at an unreachable member still exist.
       if (after.config && before.config && unreachable.size > 0)
         after.config = { ...after.config, of: Math.max(after.config.of, before.config.of) }
       const isDue = writtenAgoMs >= limits.problemRewriteMs || after.count !== before.count
@@ -240,7 +240,7 @@ class Problems implements Reconciler {
   /** A keeper needs some samples of a process that has moved to it or restarted, before it can find that process slow. */
   #hasNewStream(key: string, { processes }: ProblemRecord, isFound: boolean, now: Now): boolean {
     const ids = processes.flatMap((path) => {
-      const session = readSession(this.#parts.platform.member.store, path)
+      const session = readSession(this.#options.platform.member.store, path)
       return session ? `${path} ${session.modRevision}` : []
     })
     const known = this.#streams.get(key)
@@ -250,9 +250,9 @@ class Problems implements Reconciler {
     return now.at - newAt < limits.problemResampledMs
   }
 
-  /** Missing evidence closes nothing: the leader is new, a member did not report, or a process is not proven well. */
+  /** True if evidence is missing: the leader is new, a member did not report, or a process is not proven healthy. */
   #isInDoubt(record: ProblemRecord, unreachable: ReadonlySet<string>, now: Now): boolean {
-    const { store } = this.#parts.platform.member
+    const { store } = this.#options.platform.member
     const { kind, role, member, processes } = record
     if (kind === 'paused' || kind === 'brake' || kind === 'restored' || kind === 'reverted') return false
     if (member !== undefined) return unreachable.has(member)
@@ -261,7 +261,7 @@ class Problems implements Reconciler {
     return processes.some((path) => {
       const state = this.#processes.healthOf(path)?.state
       if (state === 'unknown' || (state === 'starting' && kind !== 'not-running')) return true
-      if (isOnTrial(store, record, path, now.wallMs)) return true
+      if (isRecoveryUnproven(store, record, path, now.wallMs)) return true
       const session = unreachable.size > 0 ? readSession(store, path) : undefined
       return session !== undefined && unreachable.has(readMemberName(store, session.record.member))
     })
@@ -269,10 +269,10 @@ class Problems implements Reconciler {
 
   /** Nothing can be written without a quorum, so the leader that ends an outage records it. */
   #outage(reports: readonly Report[], now: Now): Write[] {
-    // Each member notices the new leader at its next look.
+    // Each member notices the new leader at its next quorum check.
     const ageMs = now.at - this.#opened.at
     if (ageMs < 2 * limits.quorumCheckMs || ageMs > limits.problemNewLeaderMs) return []
-    const outage = outageOf(this.#parts.platform.member.store, reports, this.#opened.wallMs)
+    const outage = outageOf(this.#options.platform.member.store, reports, this.#opened.wallMs)
     if (!outage) return []
     const problem = problemOf('no-leader', outage.silent.join(', '), { sinceMs: outage.sinceMs })
     const before = this.#records().get(keyOf(DEFAULT_NAMESPACE, problem))?.record
@@ -282,10 +282,10 @@ class Problems implements Reconciler {
   }
 
   async #write(writes: readonly Write[], now: Now): Promise<void> {
-    const kept = this.#records()
+    const stored = this.#records()
     // An outage may replace the record that this round deletes.
     const last = new Map(writes.map((one) => [keyOf(one.namespace, (one.after ?? one.before) as ProblemRecord), one]))
-    this.#kept = undefined
+    this.#stored = undefined
     for (const [namespace, all] of groupBy([...last.values()], (one) => one.namespace))
       for (const batch of batchesOf(all, limits.holdersPerTxnMax))
         await this.#scope.transact((tx) => {
@@ -295,15 +295,15 @@ class Problems implements Reconciler {
         }, namespace)
     for (const [key, { namespace, after }] of last) {
       if (after) {
-        kept.set(key, { namespace, record: after })
+        stored.set(key, { namespace, record: after })
         this.#writtenAt.set(key, now.at)
-      } else for (const map of [kept, this.#writtenAt, this.#gone, this.#streams]) map.delete(key)
+      } else for (const map of [stored, this.#writtenAt, this.#gone, this.#streams]) map.delete(key)
     }
-    this.#kept = kept
+    this.#stored = stored
   }
 }
 
-/** At most `problemsMax` findings, the worst ones, and one that says so. A named low disk explains the cluster's alarm. */
+/** Keeps the worst `problemsMax` findings and reports the cut. A member's low disk replaces the cluster's alarm. */
 function bounded(found: Map<string, Finding>, now: Now): Map<string, Finding> {
   if ([...found.values()].some(({ problem }) => problem.kind === 'disk-low' && problem.subject !== ''))
     found.delete(keyOf(DEFAULT_NAMESPACE, problemOf('disk-low', '')))

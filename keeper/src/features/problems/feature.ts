@@ -11,14 +11,16 @@ import { MemberCall } from '../../runtime/member-call.js'
 import type { Calls } from '../../session/grpc/calls.js'
 import type { Feature, Platform } from '../feature.js'
 import { problemsController } from './controller.js'
-import { MemberReports, type Question, type Report } from './member-reports.js'
+import { MemberReports, type Report, type ReportRequest } from './member-reports.js'
 import { shownProblems, shownTo } from './shown.js'
 import type { ProblemSources } from './types.js'
 
-/** The one list of what is wrong. */
+/** Maintains the cluster's list of open problems, and serves it by gRPC and as metrics. */
 export function problemsFeature(platform: Platform, sources: ProblemSources): Feature {
   const here = new MemberReports(platform, sources)
-  const reports = new MemberCall<Question, Report>(platform.member, 'problems.report', (asked) => here.report(asked))
+  const reports = new MemberCall<ReportRequest, Report>(platform.member, 'problems.report', (asked) =>
+    here.report(asked),
+  )
   return {
     sessions: here,
     controllers: [problemsController({ platform, sources, reports })],
@@ -45,7 +47,7 @@ const problemsService = (
     const withUndo = (problem: Problem): Problem => {
       const [first] = problem.suspects
       const canUndo =
-        first && first.action !== 'secret' && reachesThem(problem) && sources.canUndo(namespace, first.revision)
+        first && first.action !== 'secret' && canUndoReach(problem) && sources.canUndo(namespace, first.revision)
       return canUndo ? { ...problem, undo: `r${first.revision}` } : problem
     }
     return {
@@ -57,7 +59,7 @@ const problemsService = (
 })
 
 /** An undo does not reach a process without a connection. */
-const reachesThem = ({ kind }: Problem): boolean => kind !== 'lost' && kind !== 'away' && kind !== 'unknown'
+const canUndoReach = ({ kind }: Problem): boolean => kind !== 'lost' && kind !== 'away' && kind !== 'unknown'
 
 const viewOf = (problem: Problem): ProblemView => ({
   ...problem,

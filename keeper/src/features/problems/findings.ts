@@ -1,4 +1,4 @@
-/** Groups symptoms into problems, and tells a lasting condition from a flicker. It does no I/O and reads no clock. */
+/** Groups symptoms into problems, and debounces brief ones. It does no I/O and reads no clock. */
 
 import { limits } from '../../base/limits.js'
 import { groupBy } from '../../base/lists.js'
@@ -15,7 +15,7 @@ export interface Finding {
   readonly hasLasted: boolean
 }
 
-/** For how long a symptom must last, where that is not `problemFlickerMs`. A recorded decision is no flicker. */
+/** How long a symptom must last to open a problem. Default: `problemFlickerMs`. Recorded decisions open at once. */
 const delays: Partial<Record<ProblemKind, number>> = {
   paused: 0,
   brake: 0,
@@ -34,7 +34,7 @@ const delays: Partial<Record<ProblemKind, number>> = {
 
 export const delayOf = (kind: ProblemKind): number => delays[kind] ?? limits.problemFlickerMs
 
-/** A stall is in one sample only, so two make a problem. A hung process is unknown between two proofs. */
+/** How long an absent symptom is remembered. A stall shows in single samples, and a hang alternates with `unknown`. */
 const gaps: Partial<Record<ProblemKind, number>> = {
   slow: limits.problemRelapseMs,
   blocked: 2 * limits.hungAfterMs,
@@ -48,20 +48,20 @@ const problemKey = (symptom: Symptom): string => keyOf(symptom.namespace ?? DEFA
 interface Seen {
   readonly symptom: Symptom
   readonly sinceMs: number
-  /** Of its first evidence and of the last look at it, by the monotonic clock. */
+  /** When it was first and last observed, by the monotonic clock. */
   readonly firstAt: number
   readonly lastAt: number
   /** The `seenMs` of its first evidence. */
   readonly firstSeenMs: number
 }
 
-/** The monotonic clock measures how long something lasts. The wall clock only names times. */
+/** `at` is monotonic and measures durations. `wallMs` is only for timestamps. */
 export interface Now {
   readonly at: number
   readonly wallMs: number
 }
 
-/** Each symptom has its own time, so a rolling restart, in which one process after the other is away, opens nothing. */
+/** Times each symptom separately, so that the brief disconnects of a rolling restart open no problem. */
 export class Findings {
   readonly #seen = new Map<string, Seen>()
 
@@ -82,12 +82,12 @@ export class Findings {
 
 function seenAgain(before: Seen | undefined, symptom: Symptom, now: Now): Seen {
   const stated = Math.min(symptom.sinceMs || now.wallMs, now.wallMs)
-  // Later exits tell better when a crash loop began.
+  // Later exits give a better estimate of when a crash loop began.
   const sinceMs = before && symptom.kind !== 'crashing' ? Math.min(before.sinceMs, stated) : stated
   return { firstAt: now.at, firstSeenMs: symptom.seenMs ?? 0, ...before, symptom, sinceMs, lastAt: now.at }
 }
 
-/** Higher for the symptom that shall speak for the problem. */
+/** The symptom with the highest weight supplies the problem's reason and facts. */
 const weightOf = ({ symptom: { facts = {} } }: Seen): number =>
   facts.config?.wanted ?? facts.rollout ?? facts.errors ?? Math.max(facts.lagMs ?? 0, facts.stallMs ?? 0)
 

@@ -15,7 +15,7 @@ import type { Session } from '../../session/stream/session.js'
 import type { Platform } from '../feature.js'
 import type { MemberSources, Symptom } from './types.js'
 
-export interface Question {
+export interface ReportRequest {
   /** Configs whose readers shall be counted, as `namespace name`. */
   readonly counted: readonly string[]
   /** Processes whose configs shall be named. */
@@ -61,7 +61,7 @@ export class MemberReports implements SessionFeature {
     this.#sessions.delete(session)
   }
 
-  /** The problems of this keeper. `lostSince` overrides what the watch of the quorum says. */
+  /** The problems of this keeper. `lostSince` overrides the time since which the quorum is lost. */
   own(lostSince: number = this.#platform.quorum.lostSince): Problem[] {
     const { member, memberName, startedUnixMs, quorum, controllers, clock } = this.#platform
     const state = this.#sources.keeperState()
@@ -80,7 +80,7 @@ export class MemberReports implements SessionFeature {
     return problems
   }
 
-  report({ counted, processes }: Question): Report {
+  report({ counted, processes }: ReportRequest): Report {
     const { memberName: member, quorum } = this.#platform
     const own = this.own(0).map(({ kind, subject, role, reason, sinceMs }) => ({
       kind,
@@ -108,7 +108,7 @@ export class MemberReports implements SessionFeature {
     for (const session of this.#sessions) {
       const silentMs = now - session.heardAt
       if (!session.connected) yield symptomOf(session, 'away')
-      // It was well until its heartbeat was due.
+      // The problem began when the first missed heartbeat was due.
       else if (silentMs > 2 * limits.heartbeatIntervalMs)
         yield symptomOf(session, 'blocked', { sinceMs: wallMs(silentMs - limits.heartbeatIntervalMs) })
       const errors = this.#sources.errorsOf(session) ?? 0
@@ -184,7 +184,7 @@ function withoutBehindOfBlocked(symptoms: readonly Symptom[]): Symptom[] {
   return symptoms.filter((one) => one.kind !== 'behind' || !blocked.has(processOf(one)))
 }
 
-/** The first symptoms of each problem. The last of them stands for the rest, too. */
+/** Keeps the first symptoms of each problem. The `count` of the last one includes the omitted ones. */
 function shortened(symptoms: readonly Symptom[]): Symptom[] {
   const groups = [...groupBy(symptoms, (one) => `${one.namespace} ${problemPath(one)}`).values()]
   const each = Math.max(1, Math.min(limits.problemProcessesMax, Math.floor(limits.symptomsMax / groups.length)))

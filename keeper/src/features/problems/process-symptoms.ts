@@ -1,4 +1,4 @@
-/** The symptoms of processes and slots that the log shows. A round reads only what changed, and what is not well. */
+/** Finds the symptoms of processes and slots in the store. A round reads only changed and unhealthy processes. */
 
 import { limits } from '../../base/limits.js'
 import type { Health, Moment } from '../../model/health.js'
@@ -40,7 +40,7 @@ export class ProcessSymptoms {
   readonly #dueRoles: Set<string>
   readonly #dueSlots = new Set<string>()
   /** The processes that are not known to be healthy. Time alone can change their health. */
-  readonly #unwell = new Map<string, Process>()
+  readonly #notHealthy = new Map<string, Process>()
   /** Path → the host that it is placed on. */
   readonly #hosts = new Map<string, string>()
   /** Processes without an agent that fell silent, and when. */
@@ -88,9 +88,9 @@ export class ProcessSymptoms {
       const known = (['instance', 'placement', 'lastword'] as const).flatMap((kind) =>
         readPaths(store, namespace, kind, role),
       )
-      const unwell = [...this.#unwell.keys()].filter((path) => roleOf(path) === role)
+      const notHealthy = [...this.#notHealthy.keys()].filter((path) => roleOf(path) === role)
       const wanted = deployedPaths(role, readRole(store, role).deploy?.count ?? 0)
-      for (const path of [...known, ...unwell, ...wanted]) this.#duePaths.add(path)
+      for (const path of [...known, ...notHealthy, ...wanted]) this.#duePaths.add(path)
       this.#dueSlots.add(role)
     }
     this.#dueRoles.clear()
@@ -105,12 +105,12 @@ export class ProcessSymptoms {
     return false
   }
 
-  /** Of a process that the last call of `symptoms` did not find healthy. */
+  /** The health from the last call of `symptoms`; undefined for a healthy process. */
   healthOf(path: string): Health | undefined {
     return this.#health.get(path)
   }
 
-  hasNamesOn(host: string): boolean {
+  hasInstancesOn(host: string): boolean {
     return [...this.#hosts.values()].includes(host)
   }
 
@@ -118,9 +118,9 @@ export class ProcessSymptoms {
     const roleAt = rolesOf(this.#store)
     const symptoms: Symptom[] = []
     this.#health = new Map()
-    for (const [path, process] of this.#unwell) {
+    for (const [path, process] of this.#notHealthy) {
       const health = readHealth(this.#store, process, moment, roleAt(path))
-      if (health.state === 'healthy') this.#unwell.delete(path)
+      if (health.state === 'healthy') this.#notHealthy.delete(path)
       else this.#health.set(path, health)
       symptoms.push(...symptomsOf(process, health, roleAt(path)))
     }
@@ -157,8 +157,9 @@ export class ProcessSymptoms {
     if (placement) this.#hosts.set(path, placement.host)
     else this.#hosts.delete(path)
     const isThere = live !== undefined || placement !== undefined || isWanted(path, role)
-    if (isThere && readHealth(this.#store, process, moment, role).state !== 'healthy') this.#unwell.set(path, process)
-    else this.#unwell.delete(path)
+    if (isThere && readHealth(this.#store, process, moment, role).state !== 'healthy')
+      this.#notHealthy.set(path, process)
+    else this.#notHealthy.delete(path)
     if (placement?.job?.isDue || placement?.job?.fault) this.#jobs.set(path, process)
     else this.#jobs.delete(path)
     const refusal = refusalOf(process, role)
@@ -178,16 +179,16 @@ export class ProcessSymptoms {
   #lostSince(path: string, nowMs: number): number | undefined {
     const final = readRecord(this.#store, namespace, 'lastword', path)?.record
     const ended = this.#ended.get(path)
-    const isUntold = ended?.identity
+    const lacksFinalState = ended?.identity
       ? ended.identity.incarnation !== final?.identity.incarnation
       : ended !== undefined && ended.endedWallMs > (final?.endedWallMs ?? 0)
-    const last = isUntold ? ended : final?.why === 'expired' && !final.reason ? final : undefined
-    // A name that an agent ran and that has no placement is no longer wanted.
+    const last = lacksFinalState ? ended : final?.why === 'expired' && !final.reason ? final : undefined
+    // A deployed instance without a placement was removed on purpose.
     if (!last || last.identity?.labels[DEPLOYED_LABEL] !== undefined) return undefined
     return last.endedWallMs || (this.#lost.get(path) ?? nowMs)
   }
 
-  /** A slot is not vacant while a process that can take it is on its way, or while its whole role is stopped. */
+  /** A slot is not vacant while a process that can take it is starting, or while its whole role is stopped. */
   #ofSlots(roleAt: (path: string) => RoleSpec): Symptom[] {
     for (const role of this.#dueSlots) {
       const isStopped = readRecord(this.#store, namespace, 'stopped', role) !== undefined
@@ -199,7 +200,7 @@ export class ProcessSymptoms {
     if (this.#vacant.size === 0) return []
     const coming = new Map<string, number>()
     for (const [path, { state }] of this.#health) {
-      const process = this.#unwell.get(path)
+      const process = this.#notHealthy.get(path)
       if (state === 'starting' && process?.placement?.host && !process.life?.epoch && !process.run?.restarts)
         coming.set(roleOf(path), (coming.get(roleOf(path)) ?? 0) + 1)
     }
@@ -231,7 +232,7 @@ function isWanted(path: string, { deploy }: RoleSpec): boolean {
 function kindOf({ life, placement }: Process, { state, cause }: Health): ProblemKind | undefined {
   if (state === 'unhealthy') return (cause && kindsByCause[cause]) ?? 'unhealthy'
   if (state === 'unknown') return life?.away ? 'away' : 'unknown'
-  // The role is below its count from the moment in which no host takes the name.
+  // The role is below its count as soon as no host takes the instance.
   return state === 'starting' && placement?.host === '' ? 'not-running' : undefined
 }
 
@@ -272,10 +273,10 @@ function memoryKillOf(process: Process): MemoryKill | undefined {
 }
 
 /**
- * Is the successor of a hung or leaking process too young to prove a cure? A restart or a move clears its exits, and one
- * that hangs at once looks healthy until its session runs out.
+ * Is the successor of a hung or leaking process too young to prove recovery? A restart or a move clears its exits,
+ * and a process that hangs at once looks healthy until its session expires.
  */
-export function isOnTrial(
+export function isRecoveryUnproven(
   store: StoreReader,
   { kind, reason, sinceMs }: ProblemRecord,
   path: string,

@@ -1,4 +1,4 @@
-/** Gets each problem of stalls, errors or memory one profile, during one term of the leader. */
+/** Captures one profile for each problem of stalls, errors or memory. It lives for one leader term. */
 
 import type { Clock } from '../../base/clock.js'
 import { asKeeperError } from '../../base/errors.js'
@@ -10,7 +10,7 @@ import type { Scope } from '../../runtime/controller.js'
 import type { StoreReader } from '../../store/types.js'
 import type { ProblemCapture, ProblemProfiler } from '../telemetry/types.js'
 
-export interface ProblemProfilesParts {
+export interface ProblemProfilesOptions {
   readonly store: StoreReader
   readonly clock: Clock
   readonly profiler: ProblemProfiler
@@ -40,7 +40,7 @@ export function profileKindOf({
   return kind === 'slow' || kind === 'errors' || kind === 'blocked' ? 'cpu' : undefined
 }
 
-/** The same for every leader. */
+/** The key of a problem's capture. Every leader computes the same one. */
 const keyOf = (record: ProblemRecord): string => `${problemPath(record)} ${record.sinceMs}`
 
 function noteProgress(attempts: Attempts, state: 'pending' | 'none', reason: string): void {
@@ -48,17 +48,17 @@ function noteProgress(attempts: Attempts, state: 'pending' | 'none', reason: str
 }
 
 export class ProblemProfiles {
-  readonly #parts: ProblemProfilesParts
+  readonly #options: ProblemProfilesOptions
   readonly #attempts = new Map<string, Attempts>()
   /** Role → the monotonic time from which it may be profiled again. Infinite while a capture runs. */
-  readonly #restsUntil = new Map<string, number>()
+  readonly #cooldownUntil = new Map<string, number>()
   #running = 0
 
-  constructor(parts: ProblemProfilesParts) {
-    this.#parts = parts
+  constructor(options: ProblemProfilesOptions) {
+    this.#options = options
   }
 
-  /** What the record of a problem shall say. */
+  /** The `profile` field to store in the problem's record. */
   of(record: ProblemRecord): ProblemProfile | undefined {
     const kind = profileKindOf(record)
     if (!kind) return undefined
@@ -67,14 +67,14 @@ export class ProblemProfiles {
   }
 
   /**
-   * Begins the captures that are due, and waits for none. `records`: all that are written. A profile at a `silent` keeper cannot
-   * be read, so another one is taken. The problem keeps the first until then.
+   * Starts the captures that are due, without waiting for them. `records` are all stored problems. A profile at a
+   * `silent` keeper cannot be read, so it is taken again. The problem keeps the first one until then.
    */
   advance(records: readonly ProblemRecord[], silent: readonly string[]): void {
-    const now = this.#parts.clock.monotonic()
+    const now = this.#options.clock.monotonic()
     const keys = new Set(records.map(keyOf))
     for (const key of this.#attempts.keys()) if (!keys.has(key)) this.#attempts.delete(key)
-    for (const [role, until] of this.#restsUntil) if (until <= now) this.#restsUntil.delete(role)
+    for (const [role, until] of this.#cooldownUntil) if (until <= now) this.#cooldownUntil.delete(role)
     const due = records.flatMap((record) => {
       const profile = this.of(record)
       if (!profile || record.endedMs || (profile.state === 'taken' && !silent.includes(profile.member ?? ''))) return []
@@ -83,16 +83,16 @@ export class ProblemProfiles {
       return attempts.isRunning || attempts.dueAt > now ? [] : { record, attempts }
     })
     for (const { record, attempts } of due.sort((a, b) => a.attempts.dueAt - b.attempts.dueAt)) {
-      if (this.#running >= limits.problemProfilesMax || this.#restsUntil.has(record.role)) continue
+      if (this.#running >= limits.problemProfilesMax || this.#cooldownUntil.has(record.role)) continue
       const choice = this.#choose(record, attempts)
       if (typeof choice === 'string') noteProgress(attempts, 'none', choice)
       else if (choice) void this.#take(record, attempts, choice)
     }
   }
 
-  /** The worst process that has not failed yet. A text says why there is none; undefined means that one is on its way. */
+  /** The worst process whose capture has not failed. A string says why there is none; undefined means retry later. */
   #choose({ processes, kind, sinceMs }: ProblemRecord, { profile, failed }: Attempts): Choice | string | undefined {
-    const { store, clock, profiler } = this.#parts
+    const { store, clock, profiler } = this.#options
     const refusals = processes.map((path) => profiler.refusal(path))
     if (refusals.every(Boolean)) return refusals[0]
     const allowed = processes.filter((_, at) => !refusals[at]).map((path) => readProcess(store, path))
@@ -118,24 +118,24 @@ export class ProblemProfiles {
 
   /** Never rejects. */
   async #take(record: ProblemRecord, attempts: Attempts, { session, ...choice }: Choice): Promise<void> {
-    const { clock, profiler, scope } = this.#parts
+    const { clock, profiler, scope } = this.#options
     const { kind } = attempts.profile
     attempts.isRunning = true
     if (attempts.failed.length === 0) noteProgress(attempts, 'pending', '')
     this.#running++
-    this.#restsUntil.set(record.role, Infinity)
+    this.#cooldownUntil.set(record.role, Infinity)
     try {
       const taken = await profiler.take({ key: keyOf(record), kind, ...choice }, scope.signal)
       const comparison = kind === 'cpu' ? await this.#comparison(record) : { beforeRevision: 0, reason: '' }
       attempts.profile = { state: 'taken', kind, ...taken, ...comparison }
-      this.#restsUntil.set(record.role, clock.monotonic() + limits.problemProfileRestMs)
+      this.#cooldownUntil.set(record.role, clock.monotonic() + limits.problemProfileRestMs)
     } catch (thrown) {
       attempts.failed = [...attempts.failed, session].slice(-limits.problemProcessesMax)
       const failures = attempts.failed.length
       const reason = `${instanceOf(choice.instance)}: ${asKeeperError(thrown).message}`.slice(0, limits.eventTextChars)
       noteProgress(attempts, 'none', reason)
       attempts.dueAt = clock.monotonic() + Math.min(limits.problemLookMs * 2 ** (failures - 1), limits.profileTurnMs)
-      this.#restsUntil.delete(record.role)
+      this.#cooldownUntil.delete(record.role)
     }
     attempts.isRunning = false
     this.#running--
@@ -145,7 +145,7 @@ export class ProblemProfiles {
   async #comparison({ role, suspects }: ProblemRecord): Promise<Pick<ProblemProfile, 'beforeRevision' | 'reason'>> {
     const [suspect] = suspects
     if (!suspect) return { beforeRevision: 0, reason: 'the problem has no suspect' }
-    return (await this.#parts.profiler.mayHaveBefore(role, suspect.revision))
+    return (await this.#options.profiler.mayHaveBefore(role, suspect.revision))
       ? { beforeRevision: suspect.revision, reason: '' }
       : { beforeRevision: 0, reason: 'no profile from before the suspect is kept' }
   }

@@ -1,4 +1,4 @@
-/** Joins the reports of the members. */
+/** Merges the reports of the members. */
 
 import { limits } from '../../base/limits.js'
 import type { Health } from '../../model/health.js'
@@ -9,7 +9,7 @@ import type { StoreReader } from '../../store/types.js'
 import type { Report } from './member-reports.js'
 import type { Symptom } from './types.js'
 
-/** The symptoms that count, and the configs whose readers the members shall count next. */
+/** The relevant symptoms, and the configs whose readers the members must count in the next round. */
 export function reportedSymptoms(
   store: StoreReader,
   reports: readonly Report[],
@@ -22,13 +22,13 @@ export function reportedSymptoms(
       const { kind, namespace = DEFAULT_NAMESPACE, subject, role, process, facts } = symptom
       if (process === undefined) return [symptom]
       const state = namespace === DEFAULT_NAMESPACE ? healthOf(process)?.state : undefined
-      // Its health says more than its lost connection.
+      // The process's health already explains its lost connection.
       if (state === 'stopped' || (kind === 'away' && (state === 'unhealthy' || state === 'starting'))) return []
-      // A program takes its configs when it has started, or when its turn to restart has come.
+      // A program applies its configs only when it has started, or at its scheduled restart.
       if (kind === 'behind' && (state || isHeldBack(store, namespace, process))) return []
       if (!facts?.config) return [symptom]
       const config = `${namespace} ${subject}`
-      // A program that reads by HTTP may have gone on at another member.
+      // A program that reads by HTTP may have switched to another member.
       const appliedMs = Math.max(...reports.map(({ appliedByHttp }) => appliedByHttp[`${config} ${process}`] ?? -1))
       const of = reports.reduce((sum, { readers }) => sum + (readers[`${config} ${role}`] ?? 0), 0)
       if (counted.size < limits.problemProcessesMax) counted.add(config)
@@ -46,7 +46,7 @@ function isHeldBack(store: StoreReader, namespace: string, path: string): boolea
   return isRestored || readRecord(store, namespace, 'run', path)?.record.restartFor !== undefined
 }
 
-/** The time without a leader that ended with this leader's term, as the member that saw most of it reports it. */
+/** The leaderless period that this leader's term ended, from the member that saw the longest one. */
 export function outageOf(
   store: StoreReader,
   reports: readonly Report[],

@@ -1,4 +1,4 @@
-/** The list as one member shows it: the records, and what the member knows better of itself. */
+/** Builds the list that one member serves: the stored problems, overridden by its live knowledge of itself. */
 
 import { problemOf, problemPath, problemsSince, readProblems, worstFirst } from '../../model/problems/list.js'
 import { readRecord, readRecords } from '../../model/read.js'
@@ -38,7 +38,7 @@ export function shownProblems({ member, memberName }: Platform, own: readonly Pr
   return worstFirst([...all.values(), ...(names === '' ? [] : [problemOf('unread', names, { reason })])])
 }
 
-/** A problem as far as the client may read it. */
+/** Filters a problem to the parts that the client may read. */
 export function shownTo(rights: Rights, store: StoreReader, problem: Problem): Problem[] {
   const mayRead = (name: string): boolean => rights.may('read', name)
   const { kind, role, subject, config } = problem

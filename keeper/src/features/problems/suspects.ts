@@ -14,30 +14,30 @@ import { labelsOfPath } from '../../model/selector.js'
 import { revisionSuffix } from '../../store/keys/key-range.js'
 import type { StoreReader } from '../../store/types.js'
 
-type About = Pick<Problem, 'kind' | 'subject' | 'role' | 'sinceMs' | 'processes' | 'config' | 'rollout'>
+type ProblemScope = Pick<Problem, 'kind' | 'subject' | 'role' | 'sinceMs' | 'processes' | 'config' | 'rollout'>
 
 interface Affected {
   readonly instance: string
   readonly labels: Readonly<Record<string, string>>
-  /** The configs that it reads; empty if nobody knows. */
+  /** The configs that it reads; empty if unknown. */
   readonly reads: ReadonlySet<string>
 }
 
-interface Revised {
+interface StoredChangeSet {
   readonly revision: number
   readonly record: ChangeSetRecord
 }
 
-/** Serves the problems that open in one round in one namespace, and reads what they share once. */
+/** Finds suspects for the problems that open in one round and namespace, and caches their common reads. */
 export class Suspects {
   readonly #store: StoreReader
   readonly #namespace: string
   readonly #configsOf: (path: string) => readonly string[]
-  #sets: Revised[] | undefined
+  #sets: StoredChangeSet[] | undefined
   #withSecrets: ConfigRecord[] | undefined
   readonly #versions = new Map<string, readonly (ConfigRecord | undefined)[]>()
 
-  /** `configsOf`: the configs that a live process reads, as far as its member said. */
+  /** `configsOf`: the configs that a live process reads, as its member reported them. */
   constructor(store: StoreReader, namespace: string, configsOf: (path: string) => readonly string[]) {
     this.#store = store
     this.#namespace = namespace
@@ -45,7 +45,7 @@ export class Suspects {
   }
 
   /** Newest first. A problem with a revision or a rollout has that one as its suspect. */
-  of(problem: About): Suspect[] {
+  of(problem: ProblemScope): Suspect[] {
     if (problem.role === '') return []
     // A process that is behind may hang on an earlier revision than the wanted one.
     const own = problem.kind === 'behind' ? undefined : this.#own(problem)
@@ -56,7 +56,7 @@ export class Suspects {
       .slice(0, limits.suspectsMax)
   }
 
-  #own({ config, rollout, subject, role }: About): Suspect | undefined {
+  #own({ config, rollout, subject, role }: ProblemScope): Suspect | undefined {
     const revision = config?.wanted ?? rollout
     if (revision === undefined) return undefined
     // The revision that a process refuses may also be that of a secret, or of a step of a rollout.
@@ -67,7 +67,7 @@ export class Suspects {
   }
 
   /** A problem without processes, such as a vacant slot, affects those that the role has or had. */
-  #affected({ role, processes }: About): Affected[] {
+  #affected({ role, processes }: ProblemScope): Affected[] {
     const [store, namespace] = [this.#store, this.#namespace]
     const ofRole = (): string[] =>
       (['instance', 'placement', 'lastword'] as const).flatMap((kind) =>
@@ -89,12 +89,12 @@ export class Suspects {
     })
   }
 
-  #changeSets({ kind, role, sinceMs, config, subject }: About, all: readonly Affected[]): Suspect[] {
+  #changeSets({ kind, role, sinceMs, config, subject }: ProblemScope, all: readonly Affected[]): Suspect[] {
     this.#sets ??= this.#newestSets()
     const found: Suspect[] = []
     for (const set of this.#sets) {
       const { id, names, removed, wallMs, author, undoes } = set.record
-      // Keeper's own way back from a rollout brings what worked before.
+      // An automatic revert is never a suspect, because it restores values that worked.
       if (wallMs > sinceMs || (undoes !== undefined && author === 'keeper')) continue
       const rollout = readRollout(this.#store, this.#namespace, id)
       const part = rollout?.part(role)
@@ -138,7 +138,7 @@ export class Suspects {
     return versions
   }
 
-  #secrets({ sinceMs }: About, affected: readonly Affected[]): Suspect[] {
+  #secrets({ sinceMs }: ProblemScope, affected: readonly Affected[]): Suspect[] {
     return readRecords(this.#store, this.#namespace, 'secret').flatMap(({ path: name, kv, record }) => {
       const { version, wallMs, author, reason } = record
       if (version < 2 || wallMs > sinceMs || sinceMs - wallMs > limits.suspectAgeMs) return []
@@ -153,7 +153,7 @@ export class Suspects {
     })
   }
 
-  #newestSets(): Revised[] {
+  #newestSets(): StoredChangeSet[] {
     const range = { ...everything, ...recordRange(this.#namespace, 'changeset'), limit: limits.suspectChangeSetsMax }
     return this.#store
       .range('system', { ...range, sortTarget: 'key', sortOrder: 'descend' })
@@ -161,7 +161,7 @@ export class Suspects {
   }
 }
 
-function suspectOf({ revision, record }: Revised, name: string, reachedMs: number): Suspect {
+function suspectOf({ revision, record }: StoredChangeSet, name: string, reachedMs: number): Suspect {
   const { wallMs, action, author, names, removed } = record
   const reason = record.reason.slice(0, limits.eventTextChars)
   return { revision, wallMs, reachedMs, action, author, reason, name, others: names.length + removed.length - 1 }
