@@ -32,7 +32,7 @@ import type { Feature, Platform } from '../feature.js'
 import { HealthCounts } from './health-counts.js'
 import { roleMetrics, roleSummaries } from './role-metrics.js'
 
-/** What the other features know of the processes of a target; of all for ''. */
+/** The other features' data on a target's processes; on all processes for ''. */
 export interface ProcessSources {
   readonly hub: Pick<SessionHub, 'clusterInstances' | 'nameOf'>
   lives(target: string): Promise<{ processes: ProcessView[]; unreachableMembers: string[] }>

@@ -17,8 +17,8 @@ interface Paths {
 const listingKinds = ['instance', 'placement'] as const
 
 /**
- * Counts the processes of roles by health. Time alone never ends the health of a process. So a count judges only those that
- * were not healthy, or whose records have changed.
+ * Counts the processes of roles by health. A healthy process never turns unhealthy without a record change, so a count
+ * re-evaluates only the processes that were not healthy, or whose records have changed.
  */
 export class HealthCounts implements Controller {
   readonly name = 'health-counts'
@@ -47,7 +47,7 @@ export class HealthCounts implements Controller {
     return [...this.#read().keys()].sort()
   }
 
-  /** Counts each process that the role shall have, has placed or has a session of. */
+  /** Counts the role's processes that are wanted, placed or have a session. */
   count(name: string, moment: Moment): Record<HealthState, number> {
     const store = this.#store
     const role = readRole(store, name)
@@ -56,7 +56,7 @@ export class HealthCounts implements Controller {
       for (const path of healthy) others.add(path)
       healthy.clear()
     }
-    // One pass over the reports of a role is cheaper than a look at each of many processes.
+    // One pass over the role's reports is cheaper than reading many processes one by one.
     const doubtful = others.size > healthy.size / 4 ? readDoubtful(store, name, moment) : others
     const judge = (path: string): HealthState => readHealth(store, readProcess(store, path), moment, role).state
     const counts = Object.fromEntries(healthStates.map((state) => [state, 0])) as Record<HealthState, number>

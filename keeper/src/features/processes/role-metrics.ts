@@ -7,7 +7,7 @@ import type { StoreReader } from '../../store/types.js'
 import type { Platform } from '../feature.js'
 import type { HealthCounts } from './health-counts.js'
 
-/** What `/metrics` says of each role. */
+/** The metrics of each role for `/metrics`. */
 export function roleMetrics(
   { member: { store }, quorum }: Pick<Platform, 'member' | 'quorum'>,
   counts: HealthCounts,
@@ -34,7 +34,7 @@ export function roleMetrics(
   ]
 }
 
-/** What each role file wants. */
+/** The wanted count and slots of each role file. */
 export const roleSummaries = (store: StoreReader): (RoleSummary & { role: string })[] =>
   readRoleNames(store).map((role) => {
     const { deploy, slots } = readRole(store, role)
