@@ -1,4 +1,4 @@
-/** Collects the exits of one name from the hosts that keep some. */
+/** Collects the exit records of one instance from the hosts that store them. */
 
 import type { Plain } from '@keeper/proto'
 import { asKeeperError, KeeperError } from '../../base/errors.js'
@@ -14,14 +14,14 @@ import type { StoreReader } from '../../store/types.js'
 import { shownExit } from './shown.js'
 import type { StacksContext } from './types.js'
 
-interface Part {
+interface ExitList {
   readonly exits: Plain.KeptExit[]
   readonly missing: string[]
 }
 
 const bare = { ageMs: 0, pid: 0, version: '', planned: false, log: '', omittedBefore: 0 }
 
-/** The names of a target whose session has ended. With `isSilent` only those that did not leave, and so may hang. */
+/** A target's instances whose session has ended. With `isSilent`, only expired ones, which may be hung. */
 export function selectEnded(store: StoreReader, target: string, isSilent = false): string[] {
   const selector = parseSelector(target)
   return readRecords(store, namespace, 'lastword').flatMap(({ path, record: { identity, why } }) =>
@@ -29,12 +29,12 @@ export function selectEnded(store: StoreReader, target: string, isSilent = false
   )
 }
 
-/** Newest first. Rejects E_NOT_FOUND, and E_INVALID_ARGUMENT for a target of several names. */
+/** Newest first. Rejects E_NOT_FOUND, and E_INVALID_ARGUMENT for a target of several instances. */
 export async function readExits(
   context: StacksContext,
   target: string,
   rights: Rights,
-): Promise<Part & { instance: string }> {
+): Promise<ExitList & { instance: string }> {
   const { store } = context.member
   const abilities = readRecords(store, namespace, 'ability')
   const selector = parseSelector(target)
@@ -65,9 +65,13 @@ export async function readExits(
   return { instance: path, exits, missing: [...parts.flatMap(({ missing }) => missing), ...cut] }
 }
 
-/** Without an answer, the last report of the present host still has times and reasons. */
-async function atHost({ member: { store }, ask, maskOf }: StacksContext, host: string, path: string): Promise<Part> {
-  const reported = (why: string): Part => {
+/** Queries the host's agent. Without an answer, falls back to the exit times and reasons in its last report. */
+async function atHost(
+  { member: { store }, ask, maskOf }: StacksContext,
+  host: string,
+  path: string,
+): Promise<ExitList> {
+  const reported = (why: string): ExitList => {
     const { placement, run } = readProcess(store, path)
     if (placement?.host !== host) return { exits: [], missing: [`${why}: the exits on that host are missing`] }
     const exits = (run?.exits ?? []).map((exit) => ({ ...bare, ...exit, ageMs: exit.ageMs ?? 0, host }))
@@ -79,7 +83,7 @@ async function atHost({ member: { store }, ask, maskOf }: StacksContext, host: s
   try {
     const exits = await ask<Plain.KeptExitList>(host, { kind: 'exits', path })
     const masking = maskOf(host, path)
-    // An earlier agent of the host has kept none, and its successor still reports them.
+    // An older agent stored no exit records, but its successor still reports those exits.
     const earlier = reported('').exits.filter(({ wallMs }) => wallMs < (exits[0]?.wallMs ?? Number.POSITIVE_INFINITY))
     return {
       exits: [...earlier, ...exits.map((exit) => shownExit({ ...exit, host }, masking))],
@@ -90,7 +94,7 @@ async function atHost({ member: { store }, ask, maskOf }: StacksContext, host: s
   }
 }
 
-function lastEnd(store: StoreReader, path: string): Part {
+function lastEnd(store: StoreReader, path: string): ExitList {
   const missing = ['no agent keeps its exits: only the end of its last session is known, without log lines']
   const last = readRecord(store, namespace, 'lastword', path)?.record
   if (!last) return { exits: [], missing }

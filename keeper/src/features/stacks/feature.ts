@@ -12,7 +12,7 @@ import { Offers } from './offers.js'
 import { Stacks } from './stacks.js'
 import type { StacksContext, StacksOptions } from './types.js'
 
-/** Where a process hangs, and how the earlier processes of its name ended. */
+/** Serves stack traces of hung processes, and the exit history of instances. */
 export function stacksFeature(platform: Platform, options: StacksOptions): Feature {
   const context = { ...platform, ...options }
   const offers = new Offers(platform)
@@ -48,7 +48,7 @@ export function stacksFeature(platform: Platform, options: StacksOptions): Featu
   }
 }
 
-/** The names of a target that the client may profile. Those that are known to hang come first. */
+/** A target's instances that the client may profile. Instances that are known to hang come first. */
 async function ranked(
   { member: { store }, quorum }: StacksContext,
   stacks: Stacks,

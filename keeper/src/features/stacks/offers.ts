@@ -5,9 +5,9 @@ import { Shares } from '../../base/shares.js'
 import { roleOf } from '../../model/process.js'
 import type { Platform } from '../feature.js'
 
-export interface Wanted {
+export interface StackRequest {
   readonly path: string
-  /** The process that has the name, if one has it. An earlier one may hang on. */
+  /** The instance's current process, if any. An earlier process may still be hung and offer its stack. */
   readonly holder?: { readonly host: string; readonly pid: number } | undefined
 }
 
@@ -23,7 +23,7 @@ interface Offer {
   answer(id: string): void
 }
 
-interface Capture extends Wanted {
+interface Capture extends StackRequest {
   readonly result: Promise<Offered | undefined>
   /** Set once the process has been asked. */
   id?: string
@@ -31,16 +31,16 @@ interface Capture extends Wanted {
   end(offered?: Offered): void
 }
 
-const isFrom = ({ path, holder }: Wanted, { instance, host, pid }: OfferStackRequest__Output): boolean =>
+const isFrom = ({ path, holder }: StackRequest, { instance, host, pid }: OfferStackRequest__Output): boolean =>
   instance === path && (!holder || (holder.host === host && holder.pid === pid))
 
-/** The open calls of `Stacks.Offer` at this member: the way to a process whose session is blocked or over. */
+/** Holds the `Stacks.Offer` long polls of blocked processes, which cannot be reached through their sessions. */
 export class Offers {
   readonly #platform: Pick<Platform, 'clock' | 'random'>
   readonly #open = new Set<Offer>()
   /** By role, so that one role leaves room for the others. */
   readonly #shares = new Shares()
-  /** By path. Callers at the same time share one. */
+  /** By path. Concurrent callers share one capture. */
   readonly #captures = new Map<string, Capture>()
 
   constructor(platform: Pick<Platform, 'clock' | 'random'>) {
@@ -51,7 +51,7 @@ export class Offers {
     return [...this.#open].map(({ request }) => request.instance)
   }
 
-  /** Takes the stack that the request brings, and resolves when the next one is wanted. Rejects E_TOO_MANY. */
+  /** Accepts the stack in the request, if any, and resolves when the next one is wanted. Rejects E_TOO_MANY. */
   async hold({ frames, error, ...rest }: OfferStackRequest__Output, signal: AbortSignal): Promise<OfferStackResponse> {
     const { instance, id, blockedMs } = rest
     if ([instance, id, rest.host].some(({ length }) => length > limits.reasonBytesMax))
@@ -78,7 +78,7 @@ export class Offers {
   }
 
   /** Undefined when the process makes no offer here in time, or sends nothing. */
-  take(wanted: Wanted): Promise<Offered | undefined> {
+  take(wanted: StackRequest): Promise<Offered | undefined> {
     const running = this.#captures.get(wanted.path)
     if (running) {
       if (running.id === undefined) this.#endIn(Object.assign(running, { holder: wanted.holder }), limits.stackWaitMs)
@@ -108,7 +108,7 @@ export class Offers {
     for (const capture of this.#captures.values()) capture.end()
   }
 
-  /** A further offer is asked again: the one before may have been left from an earlier hang. */
+  /** Requests the stack from each matching offer, because an earlier one may be left over from a previous hang. */
   #match(capture: Capture | undefined, offer: Offer): void {
     if (!capture || !isFrom(capture, offer.request)) return
     if (capture.id === undefined) this.#endIn(capture, limits.stackCaptureMs)

@@ -7,7 +7,7 @@ import { readMemberName, readRecord } from '../../model/read.js'
 import { stacksSince } from '../../model/records/deploy.js'
 import { DEFAULT_NAMESPACE as namespace } from '../../model/records.js'
 import { MemberCall } from '../../runtime/member-call.js'
-import type { Offered, Offers, Wanted } from './offers.js'
+import type { Offered, Offers, StackRequest } from './offers.js'
 import { shownStack } from './shown.js'
 import type { StacksContext } from './types.js'
 
@@ -20,12 +20,12 @@ const OLDER_SDK = 'its SDK gives no stacks: they need @keeper/sdk 0.11.0 or late
 const isNode = (sdk: string): boolean => sdk.startsWith('@keeper/sdk ')
 const isOlderNode = (sdk: string): boolean => /^@keeper\/sdk 0\.(?:\d|10)\./.test(sdk)
 
-/** Takes the stack of a process by whichever way answers first: its session, or its offer at any member. */
+/** Gets the stack of a process through its session or its offer at any member, whichever answers first. */
 export class Stacks {
   readonly #context: StacksContext
   readonly #offers: Offers
-  /** A member answers with the stack that is wanted, or else with the names that offer one. */
-  readonly #call: MemberCall<Wanted | undefined, { offered?: Offered | undefined; paths?: string[] }>
+  /** A member returns the requested stack. Without a request, it lists the instances that offer one. */
+  readonly #call: MemberCall<StackRequest | undefined, { offered?: Offered | undefined; paths?: string[] }>
 
   constructor(context: StacksContext, offers: Offers) {
     this.#context = context
@@ -35,7 +35,7 @@ export class Stacks {
     )
   }
 
-  /** The names that offer a stack at the members that answer. */
+  /** The instances that offer a stack at any responsive member. */
   async blocked(): Promise<Set<string>> {
     return new Set((await this.#call.all(undefined)).answers.flatMap(({ paths = [] }) => paths))
   }

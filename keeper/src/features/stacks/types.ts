@@ -1,4 +1,4 @@
-/** What the feature needs of others. */
+/** The interfaces between this feature and others. */
 
 import type { ProcessProfile } from '@keeper/proto'
 import type { KeeperError } from '../../base/errors.js'
@@ -6,7 +6,7 @@ import type { Agents } from '../deploy/types.js'
 import type { Platform } from '../feature.js'
 
 export interface StacksOptions extends Agents {
-  /** Asks over the session of a process. Never rejects. */
+  /** Requests a goroutine profile through the process's session. Never rejects. */
   goroutines(path: string): Promise<ProcessProfile>
   /** The refusal while `keeper profile off` holds for a process. */
   switchedOff(path: string): KeeperError | undefined
