@@ -20,8 +20,8 @@ export interface BackgroundProfilesOptions extends Pick<Platform, 'member' | 'cl
 }
 
 /**
- * Profiles processes in turn, so that there is something to compare with when a change went wrong. Whose turn it is
- * follows from the clock and the list of processes: members need not agree on it.
+ * Profiles processes in rotation, as a baseline for when a change goes wrong. The process of each period follows from
+ * the clock and the list of processes, so members need no coordination.
  */
 export class BackgroundProfiles implements Controller {
   readonly name = 'background profiles'
@@ -30,10 +30,10 @@ export class BackgroundProfiles implements Controller {
   /** Path → for how long the last background profile paused the process that has its session here. */
   readonly pauses = new Map<string, number>()
   readonly #options: BackgroundProfilesOptions
-  /** Process id → the first turn in which the process may be profiled again. */
-  readonly #restsUntil = new Map<string, number>()
+  /** Process id → the first period in which the process may be profiled again. */
+  readonly #cooldownUntil = new Map<string, number>()
   /** Role → the attempts at its first profile, and the monotonic time of the next. */
-  readonly #firsts = new Map<string, { readonly count: number; readonly dueAt: number }>()
+  readonly #firstAttempts = new Map<string, { readonly count: number; readonly dueAt: number }>()
   #running = 0
 
   constructor(options: BackgroundProfilesOptions) {
@@ -42,45 +42,45 @@ export class BackgroundProfiles implements Controller {
 
   open(): Reconciler {
     const { member, clock } = this.#options
-    const turnNow = (): number => Math.floor(clock.wall() / limits.profileTurnMs)
-    let turn = turnNow()
+    const currentPeriod = (): number => Math.floor(clock.wall() / limits.profileTurnMs)
+    let period = currentPeriod()
     return {
-      // A role file that names a share takes effect without waiting for the next turn.
+      // A role file that sets a share takes effect without waiting for the next period.
       changed: ({ path }) => {
         const role = roleOfFile(path)
         if (role && readRole(member.store, role).profileShare) void this.round(role)
         return false
       },
       reconcile: () => {
-        if (turn !== turnNow()) void this.round()
-        turn = turnNow()
+        if (period !== currentPeriod()) void this.round()
+        period = currentPeriod()
         return limits.profileTurnMs - (clock.wall() % limits.profileTurnMs)
       },
     }
   }
 
-  /** Profiles the processes whose turn it is and that have their stream here. */
+  /** Profiles the locally connected processes that are due in this period. */
   async round(onlyRole?: string): Promise<void> {
     const { member, clock, isHere } = this.#options
     const { store } = member
     if (switchedOff(store, '') || member.status().alarms.length > 0) return
-    const turn = Math.floor(clock.wall() / limits.profileTurnMs)
+    const period = Math.floor(clock.wall() / limits.profileTurnMs)
     const roles = rolesOf(store)
     const alive = new Set([...roles.values()].flat().map(({ id }) => id))
-    for (const [id, until] of this.#restsUntil) if (until <= turn || !alive.has(id)) this.#restsUntil.delete(id)
+    for (const [id, until] of this.#cooldownUntil) if (until <= period || !alive.has(id)) this.#cooldownUntil.delete(id)
     // Some member profiles the role now, so the others need no first profile of it.
     if (onlyRole && roles.has(onlyRole))
-      this.#firsts.set(onlyRole, { count: 0, dueAt: clock.monotonic() + limits.profileTurnMs })
+      this.#firstAttempts.set(onlyRole, { count: 0, dueAt: clock.monotonic() + limits.profileTurnMs })
     const due = [...roles]
       .filter(([role]) => onlyRole === undefined || role === onlyRole)
-      .flatMap(([role, processes]) => inTurn(processes, turn, readRole(store, role).profileShare))
-      .filter(({ path, id }) => isHere(path) && !this.#restsUntil.has(id) && !switchedOff(store, path))
+      .flatMap(([role, processes]) => dueInPeriod(processes, period, readRole(store, role).profileShare))
+      .filter(({ path, id }) => isHere(path) && !this.#cooldownUntil.has(id) && !switchedOff(store, path))
     await Promise.all(due.map((process) => this.#take(process)))
   }
 
   /**
    * Profiles one process of each role of which this member has no recent profile, because a change may come before the
-   * role's first turn. `here`: the sessions with a stream here, by path.
+   * role's first period. `here`: the locally connected sessions, by path.
    */
   async firstRound(here: ReadonlyMap<string, Session>, kept: readonly KeptProfile[]): Promise<void> {
     const { member, clock } = this.#options
@@ -89,20 +89,20 @@ export class BackgroundProfiles implements Controller {
     const recent = kept.filter((one) => isBaseline(one) && nowMs - one.wallMs < limits.firstProfileAgeMs)
     const done = new Set([AGENT_ROLE, ...recent.map(({ instance }) => roleOf(instance))])
     const roles = groupBy([...here], ([, { identity }]) => `${identity.cluster}/${identity.role}`)
-    for (const [role, { dueAt }] of this.#firsts)
-      if (dueAt <= now && (done.has(role) || !roles.has(role))) this.#firsts.delete(role)
+    for (const [role, { dueAt }] of this.#firstAttempts)
+      if (dueAt <= now && (done.has(role) || !roles.has(role))) this.#firstAttempts.delete(role)
     const taken = [...roles].map(async ([role, all]) => {
-      const { count = 0, dueAt = now } = this.#firsts.get(role) ?? {}
+      const { count = 0, dueAt = now } = this.#firstAttempts.get(role) ?? {}
       if (done.has(role) || dueAt > now || this.#running >= limits.backgroundProfilesMax) return
       if (readRole(member.store, role).profileShare === 0 || switchedOff(member.store, role)) return
       const ready = all
         .filter(([, { openedWallMs }]) => Math.abs(nowMs - openedWallMs) >= limits.warmUpMs)
         .map(([path, session]) => ({ path, id: idOf(path, session) }))
-        .filter(({ id }) => !this.#restsUntil.has(id))
+        .filter(({ id }) => !this.#cooldownUntil.has(id))
       const process = ready[count % ready.length]
       if (!process) return
-      const waitMs = Math.min(2 ** count * limits.profileGraceMs, TURNS_MIN * limits.profileTurnMs)
-      this.#firsts.set(role, { count: count + 1, dueAt: now + waitMs })
+      const waitMs = Math.min(2 ** count * limits.profileGraceMs, COOLDOWN_PERIODS * limits.profileTurnMs)
+      this.#firstAttempts.set(role, { count: count + 1, dueAt: now + waitMs })
       await this.#take(process)
     })
     await Promise.all(taken)
@@ -112,18 +112,18 @@ export class BackgroundProfiles implements Controller {
     const { clock, capture, isHere } = this.#options
     if (this.#running >= limits.backgroundProfilesMax) return
     this.#running++
-    this.#restsUntil.set(id, Math.floor(clock.wall() / limits.profileTurnMs) + TURNS_MIN)
+    this.#cooldownUntil.set(id, Math.floor(clock.wall() / limits.profileTurnMs) + COOLDOWN_PERIODS)
     const { pauseMs = 0, error } = await capture(path)
     this.#running--
-    if (error) this.#restsUntil.delete(id)
+    if (error) this.#cooldownUntil.delete(id)
     else if (isHere(path)) this.pauses.set(path, pauseMs)
-    if (pauseMs > limits.profilePauseMsMax) this.#restsUntil.set(id, Infinity)
+    if (pauseMs > limits.profilePauseMsMax) this.#cooldownUntil.set(id, Infinity)
   }
 }
 
 interface Process {
   readonly path: string
-  /** A restarted process has another. */
+  /** Changes when the process restarts. */
   readonly id: string
 }
 
@@ -139,13 +139,13 @@ const rolesOf = (store: StoreReader): Map<string, Process[]> =>
     ({ path }) => roleOf(path),
   )
 
-/** Turns after which a process is due again, at the earliest. */
-const TURNS_MIN = Math.ceil(3_600_000 / limits.profileTurnMs)
+/** The minimum number of periods between two profiles of one process. */
+const COOLDOWN_PERIODS = Math.ceil(3_600_000 / limits.profileTurnMs)
 
-/** Whose turn it is: one process of a role, or a share of it. */
-function inTurn(processes: readonly Process[], turn: number, share: number | undefined): Process[] {
+/** The processes that are due in a period: one of the role, or a share of it. */
+function dueInPeriod(processes: readonly Process[], period: number, share: number | undefined): Process[] {
   const count = share === undefined ? 1 : Math.ceil(processes.length * share)
   if (count === 0) return []
-  const first = (turn % Math.ceil(processes.length / count)) * count
+  const first = (period % Math.ceil(processes.length / count)) * count
   return processes.slice(first, first + count)
 }

@@ -22,7 +22,7 @@ const orderKinds = {
 interface Capture {
   readonly session: Session
   readonly rank: number
-  /** Set once it gives way to a capture of a higher rank. */
+  /** Set once a capture of a higher rank preempts it: the callbacks that wait for its end. */
   waiting?: (() => void)[]
   readonly parts: Buffer[]
   bytes: number
@@ -52,7 +52,7 @@ export interface CaptureRequest {
 /** A process runs one capture at a time: a client's comes before a problem's, and that before a routine one. */
 const rankOf = ({ background }: CaptureRequest): number => (background ? (background.problem ? 1 : 0) : 2)
 
-const gaveWay = (): KeeperError => new KeeperError('E_REJECTED', 'another profile is running')
+const busyError = (): KeeperError => new KeeperError('E_REJECTED', 'another profile is running')
 
 /** Asks the processes with a stream here for profiles, and collects the parts that they send. */
 export class Captures {
@@ -98,8 +98,8 @@ export class Captures {
     const { instance, seconds, heap, kind } = request
     const rank = rankOf(request)
     const running = [...this.#captures].filter(([, one]) => one.session === this.#sessions.get(instance))
-    if (request.background && running.some(([, one]) => one.rank >= rank)) throw gaveWay()
-    for (const [id, one] of running) if (one.rank < rank && this.#captures.has(id)) await this.#displace(id, one)
+    if (request.background && running.some(([, one]) => one.rank >= rank)) throw busyError()
+    for (const [id, one] of running) if (one.rank < rank && this.#captures.has(id)) await this.#preempt(id, one)
     const { member, clock } = this.#platform
     const off = switchedOff(member.store, instance)
     if (off) throw off
@@ -128,7 +128,7 @@ export class Captures {
   readonly receive: CallHandler<'profile.part'> = (session, { id, data: part, last, error, longPause, pauseMs }) => {
     const capture = this.#captures.get(id)
     if (capture?.session !== session) throw new KeeperError('E_NOT_FOUND', 'nobody waits for this profile')
-    if (capture.waiting) return capture.reject(gaveWay())
+    if (capture.waiting) return capture.reject(busyError())
     if (error !== undefined)
       return capture.reject(new KeeperError('E_REJECTED', error.slice(0, limits.reasonBytesMax), { longPause }))
     capture.bytes += part.length
@@ -139,11 +139,11 @@ export class Captures {
   }
 
   /** Cancels a capture and waits until the process has ended it, because a new request would share it until then. */
-  async #displace(id: string, capture: Capture): Promise<void> {
+  async #preempt(id: string, capture: Capture): Promise<void> {
     if (!capture.waiting)
       capture.session.stream?.control({ commands: { commands: [{ id, kind: COMMAND, cancel: true }] } })
     // The Go SDK does not confirm the end.
-    const cancel = this.#platform.clock.setTimer(limits.profileCancelMs, () => capture.reject(gaveWay()))
+    const cancel = this.#platform.clock.setTimer(limits.profileCancelMs, () => capture.reject(busyError()))
     await new Promise<void>((resume) => {
       capture.waiting = [...(capture.waiting ?? []), resume]
     })

@@ -26,7 +26,7 @@ import { switchedOff } from './switch.js'
 import type { ProblemProfiler } from './types.js'
 
 export interface TelemetryOptions extends Pick<AgentSampling, 'usageAt'> {
-  /** Where this member keeps its part of the sums by revision, and beside it the last hour; undefined: in memory only. */
+  /** The file for this member's sums by revision. The last hour is stored beside it. Undefined: in memory only. */
   readonly file: string | undefined
   /** Where it keeps profiles. */
   readonly profilesFolder: string
@@ -44,7 +44,7 @@ export interface TelemetryFeature extends Feature, Pick<Samples, 'usage' | 'slow
   }
 }
 
-/** What processes use, and what each config revision did to them. Samples and profiles never enter the log. */
+/** Collects resource usage and profiles of processes, by config revision. Neither enters the Raft log. */
 export function telemetryFeature(
   platform: Platform,
   { file, profilesFolder, configsOf, usageAt, maskOf }: TelemetryOptions,
@@ -65,7 +65,7 @@ export function telemetryFeature(
   })
 
   const firstProfiles = every('first profiles', limits.firstProfileLookMs, async () => {
-    // A capture takes longer than the time between two looks.
+    // Not awaited, because a capture takes longer than the interval.
     void background.firstRound(captures.sessions, await kept.list())
   })
 
@@ -130,7 +130,7 @@ export function telemetryFeature(
   }
 }
 
-/** Forgets old names, and records that the part of a removed member is gone. */
+/** Expires old instances, and records the loss of a removed member's samples. */
 function hourUpkeep({ member }: Platform, hour: LastHour): Controller {
   let before = new Map<number, string>()
   return every('last hour', limits.agentSampleMs, () => {

@@ -1,4 +1,4 @@
-/** Carries a member's sums and its last hour over its restarts. */
+/** Persists a member's sums and its last hour of samples across restarts. */
 
 import { rm, writeFile } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
@@ -31,7 +31,7 @@ export class TelemetryFiles implements Controller {
     this.#work = this.loaded = this.#load()
   }
 
-  /** Large files are written less often, because the log needs the disk. */
+  /** Large files are written less often, to leave disk bandwidth for the Raft log. */
   open(): Reconciler {
     return {
       reconcile: async () =>
@@ -60,7 +60,7 @@ export class TelemetryFiles implements Controller {
     const { member, logger } = this.#platform
     try {
       const hasRoom = !member.status().alarms.includes('disk-low')
-      // The log needs the room, and the next run reports an empty file as a loss.
+      // Free the space for the Raft log. The next start reports the empty file as a loss.
       if (!hasRoom) await writeFile(this.#hourFile, '')
       return (hasRoom ? await this.#hour.save(this.#hourFile, isFinal) : 0) + (await this.#sums.save(this.#sumsFile))
     } catch (err) {

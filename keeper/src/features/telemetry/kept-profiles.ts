@@ -8,7 +8,7 @@ export interface KeptProfile {
   readonly id: string
   /** `cluster/role/instance` */
   readonly instance: string
-  /** Of the system keyspace when the capture ended: it tells what came before a change, whatever clocks say. */
+  /** The system revision when the capture ended. It orders profiles and changes without relying on clocks. */
   readonly revision: number
   readonly wallMs: number
   readonly bytes: number
@@ -18,19 +18,19 @@ export interface KeptProfile {
   readonly problem?: string | undefined
 }
 
-/** An older release takes every kept profile for one of CPU, and profiles no problem. */
+/** The cluster version for other profile kinds. An older release reads every stored profile as a CPU profile. */
 export const evidenceSince = 12
 
-/** Does it serve for comparisons? The profile of an earlier problem shows no usual state. */
+/** Can it serve as a baseline? A profile that was taken for a problem does not show normal behaviour. */
 export const isBaseline = ({ kind, problem }: KeptProfile): boolean => kind === undefined && problem === undefined
 
-/** Of all profiles, newest first: the ids of those that must stay. */
+/** Given all profiles, newest first, returns the ids that must not be evicted. */
 type Needed = (all: readonly KeptProfile[]) => ReadonlySet<string>
 
 const INDEX = 'index.json'
 const fileOf = (id: string): string => `${id}.pb.gz`
 
-/** The profiles that this member took, as files in a folder. The oldest go when they exceed an age or a total size. */
+/** Stores this member's profiles as files in a folder. It evicts the oldest by age and by total size. */
 export class KeptProfiles {
   readonly #folder: string
   readonly #needed: Needed
@@ -40,7 +40,7 @@ export class KeptProfiles {
   constructor(folder: string, needed: Needed = () => new Set()) {
     this.#needed = needed
     this.#folder = folder
-    // Without a sound index the list starts empty, and the next `add` removes the files.
+    // Without a valid index the list starts empty, and the next `add` removes the files.
     this.#all = readFile(join(folder, INDEX), 'utf8')
       .then((text) => (JSON.parse(text) as KeptProfile[]).filter(({ id }) => typeof id === 'string'))
       .catch(() => [])

@@ -1,4 +1,4 @@
-/** What this member knows of the last hour of each name. It outlives processes, and in a file the keeper, too. */
+/** This member's last hour of samples for each instance. It survives restarts of processes and of the keeper. */
 
 import { open, rename, writeFile } from 'node:fs/promises'
 import type { Clock } from '../../base/clock.js'
@@ -18,18 +18,18 @@ export interface LastHourOptions {
 
 /** Times are by the monotonic clock. */
 interface Seen {
-  /** Of the last process that read any. */
+  /** The configs of the last process that read any. */
   configs: readonly KnownConfig[]
   configsAt: number
   seenAt: number
 }
 
-interface Name extends Seen {
+interface InstanceHistory extends Seen {
   readonly series: Series
   session: Session | undefined
 }
 
-/** The first line of the file. Each further line is a `SavedName`. */
+/** The first line of the file. Each further line is a `SavedHistory`. */
 interface Header {
   readonly v: 1
   readonly wallMs: number
@@ -40,12 +40,12 @@ interface Header {
   readonly losses: readonly Loss[]
 }
 
-type SavedName = Seen & SavedSeries & { readonly path: string }
+type SavedHistory = Seen & SavedSeries & { readonly path: string }
 
 const WRITE_CHARS = 256 * 1024
 
 /** An estimate of its memory. */
-const bytesOf = ({ series, configs }: Name): number =>
+const bytesOf = ({ series, configs }: InstanceHistory): number =>
   configs.reduce(
     (sum, { reason }) => sum + 100 + reason.length,
     1_500 + series.length * 64 + series.starts.length * 100,
@@ -54,8 +54,8 @@ const bytesOf = ({ series, configs }: Name): number =>
 export class LastHour {
   readonly #options: LastHourOptions
   /** By path. */
-  readonly #names = new Map<string, Name>()
-  /** The names without a session here, with their sizes, in the order in which they were last seen. */
+  readonly #histories = new Map<string, InstanceHistory>()
+  /** The instances without a session here, with their sizes, least recently seen first. */
   readonly #idle = new Map<string, number>()
   #idleBytes = 0
   #losses: readonly Loss[] = []
@@ -66,25 +66,25 @@ export class LastHour {
 
   opened(session: Session): void {
     if (session.namespace !== DEFAULT_NAMESPACE) return
-    this.#change(pathOf(session.identity), (name) => {
-      Object.assign(name, this.#seen(name), { session })
-      name.series.started(session.identity.incarnation, session.openedWallMs - this.#wallOffset)
+    this.#change(pathOf(session.identity), (history) => {
+      Object.assign(history, this.#seen(history), { session })
+      history.series.started(session.identity.incarnation, session.openedWallMs - this.#wallOffset)
     })
   }
 
-  /** The session must still have its configs. */
+  /** Call it before the session's ledger rows are dropped. */
   ended(session: Session): void {
     const path = pathOf(session.identity)
-    if (this.#names.get(path)?.session === session)
-      this.#change(path, (name) => Object.assign(name, this.#seen(name), { session: undefined }))
+    if (this.#histories.get(path)?.session === session)
+      this.#change(path, (history) => Object.assign(history, this.#seen(history), { session: undefined }))
   }
 
-  /** `start` names a process that has no session, with the Unix time of its beginning. */
+  /** `start` identifies a process that has no session, with the Unix time of its start. */
   add(path: string, sample: Sample, start?: Start): void {
-    this.#change(path, (name) => {
-      name.seenAt = this.#options.clock.monotonic()
-      if (start) name.series.started(start.id, start.at - this.#wallOffset)
-      name.series.add(sample, name.seenAt)
+    this.#change(path, (history) => {
+      history.seenAt = this.#options.clock.monotonic()
+      if (start) history.series.started(start.id, start.at - this.#wallOffset)
+      history.series.add(sample, history.seenAt)
     })
   }
 
@@ -99,9 +99,9 @@ export class LastHour {
   of(path: string): HourPart {
     const { clock, memberName: member } = this.#options
     const offset = this.#wallOffset
-    const name = this.#names.get(path)
-    const seen = name && this.#seen(name)
-    const points = (name?.series.all() ?? [])
+    const history = this.#histories.get(path)
+    const seen = history && this.#seen(history)
+    const points = (history?.series.all() ?? [])
       .filter(({ at }) => clock.monotonic() - at <= limits.seriesMs)
       .map(({ at, metric, ...figures }) => ({
         ...figures,
@@ -111,21 +111,21 @@ export class LastHour {
       }))
     const kept = {
       member,
-      starts: (name?.series.starts ?? []).map(({ id, at }) => ({ id, wallMs: Math.round(at + offset) })),
+      starts: (history?.series.starts ?? []).map(({ id, at }) => ({ id, wallMs: Math.round(at + offset) })),
       configs: seen?.configs ?? [],
       configsMs: seen ? Math.round(seen.configsAt + offset) : 0,
       losses: this.#recentLosses(),
     }
-    return { points, metric: name?.series.metric ?? '', kept }
+    return { points, metric: history?.series.metric ?? '', kept }
   }
 
-  /** Forgets the names that were not seen for an hour. */
+  /** Forgets the instances that were not seen for an hour. */
   expire(): void {
     const oldest = this.#options.clock.monotonic() - limits.seriesMs
-    for (const path of this.#idle.keys()) if ((this.#names.get(path)?.seenAt ?? 0) < oldest) this.#forget(path)
+    for (const path of this.#idle.keys()) if ((this.#histories.get(path)?.seenAt ?? 0) < oldest) this.#forget(path)
   }
 
-  /** Adds what an earlier run saved, and records what that lacks. False if there is no file. Never rejects. */
+  /** Loads the saved samples, and records any gap as a loss. False if there is no file. Never rejects. */
   async load(file: string): Promise<boolean> {
     try {
       const handle = await open(file)
@@ -141,17 +141,21 @@ export class LastHour {
   /** Resolves with the file's length. Rejects when the disk fails; the old file stays then. */
   async save(file: string, isFinal: boolean): Promise<number> {
     const { clock } = this.#options
-    // The order of the idle names is that of their eviction.
-    const names = [...this.#names].sort(([, a], [, b]) => a.seenAt - b.seenAt)
+    // Save in eviction order.
+    const names = [...this.#histories].sort(([, a], [, b]) => a.seenAt - b.seenAt)
     const times = { wallMs: clock.wall(), at: clock.monotonic() }
     const header: Header = { v: 1, ...times, names: names.length, isFinal, losses: this.#recentLosses() }
-    const savedOf = (path: string, name: Name): SavedName => ({ path, ...this.#seen(name), ...name.series.saved() })
+    const savedOf = (path: string, history: InstanceHistory): SavedHistory => ({
+      path,
+      ...this.#seen(history),
+      ...history.series.saved(),
+    })
     let length = 0
     // Other work runs between two parts.
     function* parts(): Iterable<string> {
       let part = `${JSON.stringify(header)}\n`
-      for (const [path, name] of names) {
-        const line = `${JSON.stringify(savedOf(path, name))}\n`
+      for (const [path, history] of names) {
+        const line = `${JSON.stringify(savedOf(path, history))}\n`
         length += line.length
         part += line
         if (part.length < WRITE_CHARS) continue
@@ -175,15 +179,15 @@ export class LastHour {
         this.#losses = [...header.losses, ...this.#losses]
         continue
       }
-      const saved = JSON.parse(line) as SavedName
+      const saved = JSON.parse(line) as SavedHistory
       // A clock that went back must not put the saved samples into the future.
       const shiftMs = Math.round(Math.min(header.wallMs, this.#options.clock.wall()) - header.at - this.#wallOffset)
-      const isKnown = this.#names.has(saved.path)
-      this.#change(saved.path, (name) => {
-        name.series.restore(saved, shiftMs)
-        if (!isKnown) name.seenAt = saved.seenAt + shiftMs
-        if (name.configs.length === 0)
-          Object.assign(name, { configs: [...saved.configs], configsAt: saved.configsAt + shiftMs })
+      const isKnown = this.#histories.has(saved.path)
+      this.#change(saved.path, (history) => {
+        history.series.restore(saved, shiftMs)
+        if (!isKnown) history.seenAt = saved.seenAt + shiftMs
+        if (history.configs.length === 0)
+          Object.assign(history, { configs: [...saved.configs], configsAt: saved.configsAt + shiftMs })
       })
       count++
     }
@@ -201,7 +205,7 @@ export class LastHour {
   }
 
   /** The ledger has the configs of a live process, so they are copied only when it ends. */
-  #seen({ session, configs, configsAt, seenAt }: Name): Seen {
+  #seen({ session, configs, configsAt, seenAt }: InstanceHistory): Seen {
     if (!session) return { configs, configsAt, seenAt }
     const now = Math.round(this.#options.clock.monotonic())
     const live = this.#options.configsOf(session).map(({ name, revision, wantedRevision, state, reason }) => ({
@@ -219,16 +223,16 @@ export class LastHour {
     }
   }
 
-  /** Changes a name, which may be new, and keeps the idle names within their limit. */
-  #change(path: string, change: (name: Name) => void): void {
+  /** Updates or creates an instance's history, and keeps the idle ones within their memory limit. */
+  #change(path: string, change: (history: InstanceHistory) => void): void {
     const now = this.#options.clock.monotonic()
-    const known = this.#names.get(path)
-    const name = known ?? { series: new Series(), session: undefined, configs: [], configsAt: now, seenAt: now }
-    change(name)
+    const known = this.#histories.get(path)
+    const history = known ?? { series: new Series(), session: undefined, configs: [], configsAt: now, seenAt: now }
+    change(history)
     if (this.#idle.has(path)) this.#forget(path)
-    this.#names.set(path, name)
-    if (name.session) return
-    const bytes = bytesOf(name)
+    this.#histories.set(path, history)
+    if (history.session) return
+    const bytes = bytesOf(history)
     this.#idle.set(path, bytes)
     this.#idleBytes += bytes
     if (this.#idleBytes > limits.endedSeriesBytesMax) this.#evict()
@@ -239,7 +243,7 @@ export class LastHour {
     let until = -Infinity
     for (const path of this.#idle.keys()) {
       if (this.#idleBytes <= limits.endedSeriesBytesMax * 0.9) break
-      until = Math.max(until, this.#names.get(path)?.seenAt ?? until)
+      until = Math.max(until, this.#histories.get(path)?.seenAt ?? until)
       this.#forget(path)
     }
     this.lost('limit', { untilMs: Math.round(until + this.#wallOffset) })
@@ -248,6 +252,6 @@ export class LastHour {
   #forget(path: string): void {
     this.#idleBytes -= this.#idle.get(path) ?? 0
     this.#idle.delete(path)
-    this.#names.delete(path)
+    this.#histories.delete(path)
   }
 }

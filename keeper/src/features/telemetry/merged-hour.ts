@@ -1,4 +1,4 @@
-/** Joins the members' parts of the last hour of a name. */
+/** Merges the members' parts of an instance's last hour. */
 
 import type { SeriesResponse } from '@keeper/proto'
 import { limits } from '../../base/limits.js'
@@ -6,7 +6,7 @@ import { groupBy } from '../../base/lists.js'
 import type { FinalStateRecord } from '../../model/records/process.js'
 import type { HourPart, KnownConfig, Loss } from './types.js'
 
-export interface Known {
+export interface LastConfigs {
   readonly configs: readonly KnownConfig[]
   readonly configsMs: number
 }
@@ -15,21 +15,21 @@ export interface HourSources {
   readonly parts: readonly HourPart[]
   /** The names of the members that gave them. */
   readonly members: readonly string[]
-  /** How the last session of the name ended. The log has it, so it outlives its keeper. */
+  /** How the instance's last session ended. It is replicated, so it outlives the keeper that had the session. */
   readonly final: FinalStateRecord | undefined
   readonly nowMs: number
 }
 
-/** Two minutes of one unbroken series are less far apart. */
+/** Two points of an unbroken series are never further apart than this. */
 const GAP_MS = 90_000
-/** A final state and the copy of its keeper are of one moment, and the copy says more. */
+/** A final state and a keeper's copy within this time describe the same exit. The copy has more detail. */
 const SAME_END_MS = 5_000
 
-export function mergeHour(sources: HourSources): Omit<SeriesResponse, keyof Known> & Known {
+export function mergeHour(sources: HourSources): Omit<SeriesResponse, keyof LastConfigs> & LastConfigs {
   const { parts, nowMs } = sources
   const lastMs = ({ points }: HourPart): number => points.at(-1)?.wallMs ?? 0
   const metric = parts.toSorted((a, b) => lastMs(b) - lastMs(a)).find((part) => part.metric !== '')?.metric ?? ''
-  // Each member that a process came to knows its start.
+  // Each member that a process connected to reports its start.
   const starts = groupBy(
     parts.flatMap(({ kept }) => kept?.starts ?? []),
     ({ id }) => id,
@@ -48,7 +48,7 @@ export function mergeHour(sources: HourSources): Omit<SeriesResponse, keyof Know
   return { points, metric, startsMs, lagMeasured, losses: lossesOf(sources), ...lastConfigs(sources) }
 }
 
-function lastConfigs({ parts, final }: HourSources): Known {
+function lastConfigs({ parts, final }: HourSources): LastConfigs {
   const [newest] = parts
     .flatMap(({ kept }) => kept ?? [])
     .sort((a, b) => Math.sign(b.configs.length) - Math.sign(a.configs.length) || b.configsMs - a.configsMs)
@@ -65,7 +65,7 @@ function lastConfigs({ parts, final }: HourSources): Known {
     : { configs, configsMs }
 }
 
-/** Leaves out the losses during which the name was sampled throughout. */
+/** Omits the losses during which the instance was sampled throughout. */
 function lossesOf({ parts, members, nowMs }: HourSources): Loss[] {
   const oldestMs = nowMs - limits.seriesMs
   const ofOlder = members

@@ -18,7 +18,7 @@ import type { Samples } from './samples.js'
 import { switchedOff } from './switch.js'
 import type { ProblemCapture, ProblemProfiler, TakenProfile } from './types.js'
 
-export interface ProblemCapturesParts extends Pick<Platform, 'member' | 'memberName' | 'clock'> {
+export interface ProblemCapturesOptions extends Pick<Platform, 'member' | 'memberName' | 'clock'> {
   readonly profiles: Pick<Profiles, 'takeHere' | 'list'>
   readonly kept: Pick<KeptProfiles, 'list'>
   readonly background: Pick<BackgroundProfiles, 'pauses'>
@@ -26,15 +26,15 @@ export interface ProblemCapturesParts extends Pick<Platform, 'member' | 'memberN
 }
 
 export class ProblemCaptures implements ProblemProfiler {
-  readonly #parts: ProblemCapturesParts
+  readonly #options: ProblemCapturesOptions
   /** The keys of the captures that run here. */
   readonly #running = new Set<string>()
   readonly #take: MemberCall<ProblemCapture, TakenProfile>
   readonly #find: MemberCall<string, { isRunning: boolean; taken: TakenProfile | undefined }>
 
-  constructor(parts: ProblemCapturesParts) {
-    const { member, memberName, kept } = parts
-    this.#parts = parts
+  constructor(options: ProblemCapturesOptions) {
+    const { member, memberName, kept } = options
+    this.#options = options
     this.#take = new MemberCall(member, 'telemetry.problem-take', (capture) => this.#takeHere(capture))
     this.#find = new MemberCall(member, 'telemetry.problem-find', async (key) => {
       const isRunning = this.#running.has(key)
@@ -44,7 +44,7 @@ export class ProblemCaptures implements ProblemProfiler {
   }
 
   refusal(instance: string): string | undefined {
-    const { store } = this.#parts.member
+    const { store } = this.#options.member
     if (store.clusterVersion() < evidenceSince) return 'it needs 0.11.0 on every keeper'
     if (readRole(store, roleOf(instance)).profileShare === 0) return 'the role file says `profile: off`'
     return switchedOff(store, instance)?.message
@@ -52,7 +52,7 @@ export class ProblemCaptures implements ProblemProfiler {
 
   async take(capture: ProblemCapture, signal: AbortSignal): Promise<TakenProfile> {
     // An earlier leader may have asked for it.
-    for (; ; await delay(this.#parts.clock, limits.problemLookMs, signal)) {
+    for (; ; await delay(this.#options.clock, limits.problemLookMs, signal)) {
       const { answers } = await this.#find.all(capture.key)
       const taken = answers.find((one) => one.taken)?.taken
       if (taken) return taken
@@ -64,12 +64,12 @@ export class ProblemCaptures implements ProblemProfiler {
   }
 
   async mayHaveBefore(role: string, revision: number): Promise<boolean> {
-    const { profiles, unreachableMembers } = await this.#parts.profiles.list({ target: role }, revision)
+    const { profiles, unreachableMembers } = await this.#options.profiles.list({ target: role }, revision)
     return profiles.length + unreachableMembers.length > 0
   }
 
   async #takeHere({ key, instance, kind, seconds: least }: ProblemCapture): Promise<TakenProfile> {
-    const { member, memberName, profiles, background, samples } = this.#parts
+    const { member, memberName, profiles, background, samples } = this.#options
     const refused = (why: string): KeeperError => new KeeperError('E_REJECTED', why)
     const noRoom = `keeper ${memberName} has no room for profiles`
     if (member.status().alarms.length > 0) throw refused(noRoom)
@@ -77,7 +77,7 @@ export class ProblemCaptures implements ProblemProfiler {
     const earlierMs = background.pauses.get(instance) ?? 0
     if (earlierMs > limits.problemProfilePauseMsMax)
       throw refused(`its last profile paused it for ${Math.round(earlierMs)} ms`)
-    // With some slack, because stalls keep no exact rhythm.
+    // Add 20 %, because stalls are not exactly periodic.
     const interval = Math.ceil((samples.stallIntervalMs(instance) * 1.2) / 1_000)
     const what =
       kind === 'heap'

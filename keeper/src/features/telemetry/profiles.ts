@@ -23,7 +23,7 @@ type Taken = Omit<ProcessProfile, 'profile' | 'pprof'> & {
   readonly kind?: CaptureRequest['kind']
 }
 
-interface Whose {
+interface ProfileFilter {
   /** Empty: all processes. */
   readonly target: string
   /** The principals of a client that may not read all names. */
@@ -33,12 +33,12 @@ interface Whose {
 }
 
 /** In base64. Members before 0.11.0 give no `pprof`. */
-type Read = KeptProfile & { readonly profile: string; readonly pprof?: string }
+type LoadedProfile = KeptProfile & { readonly profile: string; readonly pprof?: string }
 
 /** The `beforeRevision` of a search that is for no comparison. */
 const ANY_REVISION = Number.MAX_SAFE_INTEGER
 
-export const readerOf = (rights: Rights): Pick<Whose, 'reader'> =>
+export const readerOf = (rights: Rights): Pick<ProfileFilter, 'reader'> =>
   rights.may('read', '') ? {} : { reader: rights.principals }
 
 export const infoOf = ({ id, instance, wallMs, revision, kind }: KeptProfile): KeptProfileView => ({
@@ -49,7 +49,7 @@ export const infoOf = ({ id, instance, wallMs, revision, kind }: KeptProfile): K
   kind: kind ?? 'cpu',
 })
 
-interface Search extends Whose {
+interface Search extends ProfileFilter {
   readonly beforeRevision: number
 }
 
@@ -61,7 +61,7 @@ export class Profiles {
   readonly #maskOf: (path: string) => Masking
   readonly #take: MemberCall<CaptureRequest, Taken>
   readonly #list: MemberCall<Search, KeptProfile[]>
-  readonly #read: MemberCall<readonly string[], Read[]>
+  readonly #read: MemberCall<readonly string[], LoadedProfile[]>
 
   constructor(platform: Platform, captures: Captures, kept: KeptProfiles, maskOf: (path: string) => Masking) {
     const { member } = platform
@@ -108,18 +108,21 @@ export class Profiles {
 
   /** The kept profiles of a target at the members that answer, newest first. */
   async list(
-    whose: Whose,
+    filter: ProfileFilter,
     beforeRevision: number = ANY_REVISION,
   ): Promise<{ profiles: KeptProfile[]; unreachableMembers: string[] }> {
-    const { answers, unreachable } = await this.#list.all({ ...whose, beforeRevision })
+    const { answers, unreachable } = await this.#list.all({ ...filter, beforeRevision })
     const newest = answers.flat().sort((a, b) => b.revision - a.revision || b.wallMs - a.wallMs)
     return { profiles: newest.slice(0, limits.listedProfilesMax), unreachableMembers: unreachable }
   }
 
   /** The newest profiles of a target from before a revision; none for revision 0. */
-  async before(whose: Whose, revision: number): Promise<{ before: ProcessProfile[]; unreachableMembers: string[] }> {
+  async before(
+    filter: ProfileFilter,
+    revision: number,
+  ): Promise<{ before: ProcessProfile[]; unreachableMembers: string[] }> {
     if (revision === 0) return { before: [], unreachableMembers: [] }
-    const { profiles, unreachableMembers } = await this.list(whose, revision)
+    const { profiles, unreachableMembers } = await this.list(filter, revision)
     const ids = profiles.slice(0, limits.pastProfilesMax).map(({ id }) => id)
     const { answers, unreachable } = await this.#read.all(ids)
     return {
@@ -164,7 +167,7 @@ export class Profiles {
     const { store } = this.#platform.member
     const selector = target === '' ? undefined : parseSelector(target)
     const labelled = new Set(target.includes('=') ? selectPaths(store, target) : [])
-    // Processes that are gone count, too, as far as their names tell.
+    // Exited processes count too, if their path alone matches.
     const matches = (path: string): boolean =>
       !selector || labelled.has(path) || path.startsWith(`${target}/`) || selects(selector, labelsOfPath(path))
     const isWanted = (one: KeptProfile): boolean =>
@@ -176,7 +179,7 @@ export class Profiles {
   }
 
   /** Leaves out files that are gone or damaged. A single profile comes with its file. */
-  async #readHere(ids: readonly string[]): Promise<Read[]> {
+  async #readHere(ids: readonly string[]): Promise<LoadedProfile[]> {
     const found = (await this.#kept.list()).filter(({ id }) => ids.includes(id))
     const read = found.map((one) =>
       this.#kept

@@ -2,15 +2,15 @@ import type { MetricReading__Output, Sample__Output } from '@keeper/proto'
 import { limits } from '../../base/limits.js'
 import type { Reading, Readings } from './types.js'
 
-/** Metrics of a sample, as far as they are sound: a process may send anything. */
+/** The valid metrics of a sample. The input is untrusted. */
 export function readReadings({ readings, metrics }: Pick<Sample__Output, 'readings' | 'metrics'>): Readings {
   const given = readings.length > 0 ? readings.slice(0, limits.metricsMax).map(entryOf) : entriesOfJson(metrics)
-  const sound = given.flatMap(([name, reading]): [string, Reading][] => {
+  const valid = given.flatMap(([name, reading]): [string, Reading][] => {
     const read = readOne(reading)
     // Sums are plain objects, in which a name such as `constructor` is taken.
     return read && name.length <= 128 && !(name in Object.prototype) ? [[name, read]] : []
   })
-  return Object.fromEntries(sound.slice(0, limits.metricsMax))
+  return Object.fromEntries(valid.slice(0, limits.metricsMax))
 }
 
 function entryOf({ name, value, rate, histogram }: MetricReading__Output): [string, unknown] {
@@ -49,7 +49,7 @@ const isNumber = (value: unknown): value is number => typeof value === 'number' 
 export interface MetricSum {
   count: number
   sum: number
-  /** Upper bound, '' for none → how many. */
+  /** The bucket's upper bound ('' for infinity) → its count. */
   readonly buckets: Record<string, number>
 }
 

@@ -3,7 +3,7 @@ import { limits } from '../../base/limits.js'
 import { addReading, type MetricSum, mergeSums } from './readings.js'
 import type { Sample } from './types.js'
 
-/** What the processes with one revision, or one version, used. */
+/** The summed resource usage of the processes with one revision, or one version. */
 interface Sum<Processes> {
   samples: number
   cpu: number
@@ -11,7 +11,7 @@ interface Sum<Processes> {
   lagUs: number
   /** The longest, not a sum. Older members have none. */
   stallUs?: number
-  /** From each sample to the next. Older members have none. */
+  /** The sum of the differences between consecutive samples. Older members have none. */
   rssGrowthBytes?: number
   /** `cluster/role/instance` of the first processes. */
   readonly processes: Processes

@@ -28,11 +28,11 @@ interface Process {
   revisions: ReadonlyMap<string, number>
   /** The stall of the sample before the newest. A process that stalls every 11 s has samples without a stall. */
   earlierStallUs: number
-  /** The newest sample after the warm-up in which it was slow, with its monotonic time. A calm sample ends it from `staysUntil` on. */
+  /** The latest slow sample after the warm-up, and its monotonic time. A normal one clears it after `staysUntil`. */
   slow?: (Pick<Sample, 'lagUs' | 'stallUs'> & { readonly at: number; readonly staysUntil: number }) | undefined
 }
 
-/** Takes the samples of the processes at this member, and answers for the processes of all members. */
+/** Stores the samples of this member's processes, and answers queries for the whole cluster. */
 export class Samples {
   readonly #platform: Platform
   readonly #sums: RevisionSums
@@ -44,7 +44,7 @@ export class Samples {
   readonly #series: MemberCall<string, HourPart>
   readonly #revisions: MemberCall<string, { revisions: SumList; versions: SumList }>
 
-  /** `loaded`: the sums and the hour have what an earlier run saved. */
+  /** `loaded` resolves when the saved sums and samples have been read from disk. */
   constructor(platform: Platform, sums: RevisionSums, hour: LastHour, loaded: Promise<void> = Promise.resolve()) {
     const { member } = platform
     this.#platform = platform
@@ -126,7 +126,7 @@ export class Samples {
     return (process?.slow && process.stall?.intervalMs) ?? 0
   }
 
-  /** The last hour of a name, with the configs that the client may read. */
+  /** The last hour of an instance, with the configs that the client may read. */
   async series(path: string, rights: Rights): Promise<SeriesResponse> {
     const { member, clock } = this.#platform
     const others = otherMembers(member).map(({ id }) => readMemberName(member.store, id))

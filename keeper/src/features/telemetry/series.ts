@@ -3,7 +3,7 @@ import { shownReadings } from './readings.js'
 import type { Sample } from './types.js'
 
 const MINUTE_MS = 60_000
-/** For so long, samples stay as they came. */
+/** Samples keep their full resolution for this long. */
 const RECENT_MS = 5 * MINUTE_MS
 
 const fields = ['at', 'cpu', 'rssBytes', 'lagUs', 'stallUs', 'metric'] as const
@@ -12,7 +12,7 @@ type Field = (typeof fields)[number]
 /** A sample, or a minute of them. A `metric` that was not read is NaN. */
 export type Point = Readonly<Record<Field, number>>
 
-/** The beginning of one process of the name. */
+/** The start of one process of the instance. */
 export interface Start {
   readonly id: string
   readonly at: number
@@ -27,8 +27,8 @@ export interface SavedSeries {
 }
 
 /**
- * The last hour of one name: five minutes as it came, the rest minute by minute. Times are by the monotonic clock. Each field
- * has a list of plain numbers, because an object for each point takes three times the memory.
+ * The last hour of one instance: five minutes of raw samples, the rest downsampled to minutes. Times are monotonic.
+ * The storage is columnar, because an object for each point takes three times the memory.
  */
 export class Series {
   /** The name of the process' first metric. Only this metric has a history. */
@@ -74,7 +74,7 @@ export class Series {
     return { columns: this.#columns, minutes: this.#minutes, starts: this.starts, metric: this.metric }
   }
 
-  /** Puts what an earlier run of the keeper saved before its own. `shiftMs` brings those times to this run's clock. */
+  /** Prepends the points that an earlier run of the keeper saved. `shiftMs` converts them to this run's clock. */
   restore({ columns, minutes, starts, metric }: SavedSeries, shiftMs: number): void {
     if (fields.some((field) => columns[field].length !== columns.at.length)) throw new Error('its columns differ')
     this.metric ??= metric
@@ -89,8 +89,8 @@ export class Series {
   }
 
   /**
-   * A metric that a new process never gives leaves its place to another, because a new version of the program may lack it. Within
-   * one process it may only rest.
+   * The value of the tracked metric. If a new process never reports it, another metric replaces it, because the new
+   * version may lack it. Once a process has reported it, a gap does not replace it.
    */
   #metricOf({ metrics }: Sample): number {
     const [first] = Object.keys(metrics)

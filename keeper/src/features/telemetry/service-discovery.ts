@@ -68,10 +68,10 @@ export class ServiceDiscovery implements Route {
   }
 }
 
-/** Processes that live, and those that fell silent within the last hour. One that said goodbye is gone. */
+/** Live processes, and those that fell silent within the last hour. A process that left cleanly is omitted. */
 export class KnownProcesses {
   readonly #store: StoreReader
-  /** Alive at the last reading: how they ended is written a moment after their records are gone. */
+  /** The processes alive at the last read. A final state is written shortly after the instance record is deleted. */
   #alive = new Map<string, ProcessIdentity>()
   /** The end of a process that was seen alive and has no final state yet. */
   readonly #vanished = new Map<string, { readonly identity: ProcessIdentity; readonly wallMs: number }>()
@@ -97,8 +97,8 @@ export class KnownProcesses {
     this.#alive = alive
     this.hasKnown ||= alive.size > 0 || ended.size > 0
     for (const [path, { identity, wallMs: since }] of this.#vanished) {
-      const isTold = ended.get(path)?.identity.incarnation === identity.incarnation
-      if (alive.has(path) || isTold || !isRecent(since, wallMs)) this.#vanished.delete(path)
+      const hasFinalState = ended.get(path)?.identity.incarnation === identity.incarnation
+      if (alive.has(path) || hasFinalState || !isRecent(since, wallMs)) this.#vanished.delete(path)
       else ended.set(path, { identity, isSilent: true })
     }
     const silent = [...ended].filter(([path, { isSilent }]) => isSilent && !alive.has(path))
@@ -109,7 +109,7 @@ export class KnownProcesses {
 /** Clocks may differ: an end in the future is recent, too. */
 const isRecent = (wallMs: number, nowMs: number): boolean => Math.abs(nowMs - wallMs) < limits.silentTargetMs
 
-/** Undefined for a process that has no `addresses.metrics`, or none that can be asked. */
+/** Undefined for a process without a usable `addresses.metrics`. */
 export function targetOf({
   cluster,
   role,

@@ -15,7 +15,7 @@ export interface TelemetryContext extends Platform {
   readonly profiles: Profiles
 }
 
-/** keeper.v1.Telemetry: what processes use. */
+/** keeper.v1.Telemetry: resource usage and profiles. */
 export function telemetryService(context: TelemetryContext, all: Calls): TelemetryHandlers {
   const calls = all.inDefaultNamespace()
   const { member, samples, profiles } = context
@@ -25,7 +25,7 @@ export function telemetryService(context: TelemetryContext, all: Calls): Telemet
       return { ...(await samples.usage(target)), profilingOff: off ?? null }
     }),
     Series: calls.unary(({ instance }, { rights }) => samples.series(instance, rights)),
-    // The history of a config in any namespace asks. Only configs of the default one have processes, and so samples.
+    // `keeper history` calls this for any namespace, but only the default one has samples.
     Revisions: all.unary(({ name, namespace }) =>
       ['', DEFAULT_NAMESPACE].includes(namespace) ? samples.revisions(name) : {},
     ),

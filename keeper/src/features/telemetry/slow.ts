@@ -19,7 +19,7 @@ interface SlowProcess extends Delays {
   readonly instance: string
 }
 
-/** Writes processes that become slow into the timeline: those of one second together, each at most once in ten minutes. */
+/** Writes slow processes to the timeline, batched by second, and each process at most once in ten minutes. */
 export class SlowNotes {
   readonly controller = new TimelineNotes<SlowProcess>('slow processes', limits.slowBatchMs, (all) =>
     Array.from(
@@ -28,8 +28,8 @@ export class SlowNotes {
     ),
   )
   readonly #clock: Clock
-  /** `cluster/role/instance` → when it was told last, by the monotonic clock. */
-  readonly #toldAt = new Map<string, number>()
+  /** `cluster/role/instance` → when it was last reported, by the monotonic clock. */
+  readonly #reportedAt = new Map<string, number>()
 
   constructor(clock: Clock) {
     this.#clock = clock
@@ -39,13 +39,13 @@ export class SlowNotes {
     if (!isSlow(process)) return
     const now = this.#clock.monotonic()
     // The map is in the order of time.
-    for (const [path, at] of this.#toldAt) {
+    for (const [path, at] of this.#reportedAt) {
       if (now - at < limits.slowRepeatMs) break
-      this.#toldAt.delete(path)
+      this.#reportedAt.delete(path)
     }
     const path = `${process.role}/${process.instance}`
-    if (this.#toldAt.has(path)) return
-    this.#toldAt.set(path, now)
+    if (this.#reportedAt.has(path)) return
+    this.#reportedAt.set(path, now)
     this.controller.add(process)
   }
 }

@@ -1,4 +1,4 @@
-/** A metric as a process told it: see Sample in session.proto. */
+/** A metric as a process reported it: see Sample in session.proto. */
 export type Reading =
   | { readonly value: number }
   | { readonly rate: number }
@@ -20,7 +20,7 @@ export interface Sample {
   readonly metrics: Readings
 }
 
-/** A time of which a member may have lost samples: see SeriesLoss in telemetry.proto. */
+/** A period in which a member may have lost samples: see SeriesLoss in telemetry.proto. */
 export interface Loss {
   readonly member: string
   readonly fromMs: number
@@ -28,7 +28,7 @@ export interface Loss {
   readonly cause: 'crash' | 'limit' | 'release' | 'removed'
 }
 
-/** A row of the ledger, as it outlives its process. */
+/** A copy of a ledger row that outlives its process. */
 export interface KnownConfig {
   readonly name: string
   readonly revision: number
@@ -43,7 +43,7 @@ export interface HourPoint extends Omit<Sample, 'metrics'> {
   readonly noMetric?: boolean
 }
 
-/** One member's part of the last hour of a name. Times are Unix milliseconds. */
+/** One member's part of an instance's last hour. Times are Unix milliseconds. */
 export interface HourPart {
   readonly points: readonly HourPoint[]
   readonly metric: string
@@ -57,14 +57,14 @@ export interface HourPart {
   }
 }
 
-/** Asks for the one profile of a problem. */
+/** A request for the profile of a problem. */
 export interface ProblemCapture {
   /** Names the problem. No second profile is taken under one key. */
   readonly key: string
   /** `cluster/role/instance` */
   readonly instance: string
   readonly kind: 'cpu' | 'heap'
-  /** At least. A process that stalls at longer intervals is profiled for one interval. */
+  /** The minimum. A process that stalls at longer intervals is profiled for one interval. */
   readonly seconds: number
 }
 
