@@ -1,6 +1,6 @@
 /**
- * Timeline entries for changed records of processes, members and publisher leases. They follow from the log alone, so that
- * every member that reads the same revisions writes the same. Changes of configs write theirs in their own step.
+ * Derives timeline entries from changed records of processes, members and publisher leases. It uses only the log, so
+ * every member derives the same entries. A config change writes its entries in its own transaction.
  */
 
 import { few } from '../../base/few.js'
@@ -17,7 +17,7 @@ import {
 } from '../../model/records.js'
 import type { Event } from '../../store/types.js'
 
-/** An entry, and the words under which several of one batch become one. */
+/** An entry. Entries of one batch with the same `group.key` are merged. */
 export interface NewEntry {
   readonly namespace: string
   readonly entry: TimelineEntry
@@ -26,9 +26,9 @@ export interface NewEntry {
 
 type EntryMaker = (event: Event, path: string) => Omit<NewEntry, 'namespace'> | undefined
 
-/** The changes of one revision of the system keyspace; nothing for what is not news. */
+/** The entries for the changes of one revision of the system keyspace. */
 export function entriesOf(events: readonly Event[]): NewEntry[] {
-  // A process that leaves, or gives way to a newer one, says so in the revision that ends its life.
+  // A process that leaves or is replaced writes that in the same revision, so its deleted records are no loss.
   const ended = new Set(
     events.flatMap(({ type, kv }) => {
       const { kind, path } = recordPath(kv.key)
@@ -110,11 +110,11 @@ function ofProcess(kind: TimelineKind, verb: string, path: string, reason?: stri
 
 function memberChange({ kv, prevKv }: Event): Omit<NewEntry, 'namespace'> | undefined {
   const now = decodeRecord('member', kv.value)
-  const text = memberWords(now, prevKv && decodeRecord('member', prevKv.value))
+  const text = memberChangeText(now, prevKv && decodeRecord('member', prevKv.value))
   return text === undefined ? undefined : { entry: { kind: 'member', text, names: [now.name] } }
 }
 
-function memberWords(now: MemberRecord, before: MemberRecord | undefined): string | undefined {
+function memberChangeText(now: MemberRecord, before: MemberRecord | undefined): string | undefined {
   if (!before) return now.wanted ? `member ${now.name} is added, to be a ${now.wanted}` : `member ${now.name} is there`
   if (now.wanted !== before.wanted && now.wanted === 'removed') return `member ${now.name} is removed`
   if (now.wanted !== before.wanted && now.wanted) return `member ${now.name} is to be a ${now.wanted}`
@@ -123,7 +123,7 @@ function memberWords(now: MemberRecord, before: MemberRecord | undefined): strin
   return undefined
 }
 
-/** Its name and who, never what it is. */
+/** Records the secret's name and author, never its value. */
 function secretChange({ type, kv, prevKv }: Event, name: string): Omit<NewEntry, 'namespace'> {
   if (type === 'delete') return { entry: { kind: 'secret', text: `secret ${name} is removed`, names: [name] } }
   const { author, reason } = decodeRecord('secret', kv.value)
@@ -135,24 +135,25 @@ const leaseTaken = ({ name, directory }: PublisherLeaseRecord, source: string): 
   entry: { kind: 'source', text: `${name} publishes for ${source}, from ${directory}`, source, names: [name] },
 })
 
-/** Names shown of a group. */
+/** The number of names that a merged entry shows. */
 const SHOWN = 5
 
-/** The entries of one batch, those of a kind told together where the first of them stood. */
-export function together(all: readonly NewEntry[]): Map<string, TimelineEntry[]> {
+/** The entries of one batch by namespace. Each group is merged at the position of its first entry. */
+export function mergeEntries(all: readonly NewEntry[]): Map<string, TimelineEntry[]> {
   const byNamespace = new Map<string, TimelineEntry[]>()
-  const groups = new Map<string, { at: number; names: string[]; told: NewEntry }>()
-  for (const told of all) {
-    const entries = byNamespace.get(told.namespace) ?? []
-    byNamespace.set(told.namespace, entries)
-    const key = told.group && `${told.namespace} ${told.group.key}`
+  const groups = new Map<string, { at: number; names: string[]; first: NewEntry }>()
+  for (const item of all) {
+    const entries = byNamespace.get(item.namespace) ?? []
+    byNamespace.set(item.namespace, entries)
+    const key = item.group && `${item.namespace} ${item.group.key}`
     const group = key === undefined ? undefined : groups.get(key)
-    if (group && told.group) {
-      group.names.push(told.group.name)
-      entries[group.at] = grouped(group.told, group.names)
+    if (group && item.group) {
+      group.names.push(item.group.name)
+      entries[group.at] = grouped(group.first, group.names)
     } else {
-      if (key !== undefined && told.group) groups.set(key, { at: entries.length, names: [told.group.name], told })
-      entries.push(told.entry)
+      if (key !== undefined && item.group)
+        groups.set(key, { at: entries.length, names: [item.group.name], first: item })
+      entries.push(item.entry)
     }
   }
   return byNamespace

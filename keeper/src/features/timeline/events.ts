@@ -1,4 +1,4 @@
-/** Control.Events: the timeline, and what is added to it, from a revision on; each record once, in order. */
+/** Control.Events: streams the timeline from a revision on, each record once and in order. */
 
 import type { ControlHandlers, EventBatch, EventsRequest__Output, EventView } from '@keeper/proto'
 import { Changes } from '../../base/change-flag.js'
@@ -12,7 +12,7 @@ import type { Platform } from '../feature.js'
 import { type EntryFilter, processFilter } from './process-filter.js'
 import { eventsAfter, oldestEvent, startOfLast, startOfLastShown, type TimelineRecord } from './timeline.js'
 
-/** Tells followers that the timeline grew: one look per applied entry, however many follow, none when nobody does. */
+/** Notifies followers of new records. It costs one check per applied entry, and none without followers. */
 class TimelineFeed {
   readonly #member: Pick<Member, 'onApplied' | 'onReplaced'>
   readonly #followers = new Set<() => void>()
@@ -22,7 +22,7 @@ class TimelineFeed {
     this.#member = member
   }
 
-  /** Returns the way to stop it. */
+  /** Returns a function that unsubscribes. */
   listen(follower: () => void): () => void {
     if (this.#followers.size === 0) this.#begin()
     this.#followers.add(follower)
@@ -33,13 +33,13 @@ class TimelineFeed {
   }
 
   #begin(): void {
-    const tell = () => {
+    const notify = () => {
       for (const follower of this.#followers) follower()
     }
-    const grew = this.#member.onApplied(({ events }) => {
-      if (events.some(({ keyspace, kv }) => keyspace === 'system' && recordPath(kv.key).kind === 'event')) tell()
+    const stopApplied = this.#member.onApplied(({ events }) => {
+      if (events.some(({ keyspace, kv }) => keyspace === 'system' && recordPath(kv.key).kind === 'event')) notify()
     })
-    this.#stops = [grew, this.#member.onReplaced(tell)]
+    this.#stops = [stopApplied, this.#member.onReplaced(notify)]
   }
 }
 
@@ -48,12 +48,12 @@ export function eventsService(platform: Platform, calls: Calls): Pick<ControlHan
   const feed = new TimelineFeed(platform.member)
   return {
     Events: calls.serverStream(async (request, sink, caller) => {
-      await tellEvents(platform, feed, request, sink, caller)
+      await streamEvents(platform, feed, request, sink, caller)
     }),
   }
 }
 
-async function tellEvents(
+async function streamEvents(
   { member, quorum }: Platform,
   feed: TimelineFeed,
   request: EventsRequest__Output,
@@ -96,12 +96,12 @@ async function tellEvents(
     if (!request.follow) return
     await sink.writable()
     await changes.wait()
-    // Processes come and go.
+    // Rebuild the filter, because the set of processes changes.
     passes = filterNow()
   }
 }
 
-/** The entry as far as the client may read it. */
+/** Filters an entry to the parts that the client may read. */
 function shownTo(rights: Rights, entry: TimelineEntry): TimelineEntry[] {
   const { kind, about, names = [], author = 'a keeper' } = entry
   if (kind === 'secret') return rights.may('read', `secret:${names[0]}`) ? [entry] : []

@@ -6,11 +6,11 @@ import type { ProcessRefusal } from './refusals.js'
 import { refusalNotes } from './refusals.js'
 
 export interface TimelineFeature extends Feature {
-  /** Puts down that a process refused a config. */
+  /** Records that a process refused a config. */
   refused(fact: ProcessRefusal): void
 }
 
-/** What happened when, and by whom. */
+/** Records and serves the cluster's event history (`keeper events`). */
 export function timelineFeature(platform: Platform): TimelineFeature {
   const refusals = refusalNotes()
   return {

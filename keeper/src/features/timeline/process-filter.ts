@@ -13,7 +13,7 @@ import type { StoreReader } from '../../store/types.js'
 
 export type EntryFilter = (entry: TimelineEntry, revision: number) => boolean
 
-/** Their names are those of configs. */
+/** The kinds of entries whose `names` are config names. */
 const configKinds: readonly TimelineKind[] = ['published', 'parked', 'held', 'released', 'superseded', 'takeover']
 
 /**
@@ -68,7 +68,7 @@ export function processFilter(
   }
 }
 
-/** If no process has said what it reads, every config that is meant for it counts. */
+/** If no process has reported its configs, every config whose audience includes it counts. */
 function configsOf(store: StoreReader, namespace: string, paths: readonly string[], live: readonly string[]): string[] {
   const ended = paths.flatMap((path) => configsRead(readRecord(store, namespace, 'lastword', path)?.record))
   if (live.length + ended.length > 0) return [...live, ...ended]

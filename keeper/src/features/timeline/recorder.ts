@@ -5,15 +5,15 @@ import type { Controller } from '../../runtime/controller.js'
 import { HistoryCursor } from '../../runtime/history-cursor.js'
 import type { Actor } from '../../runtime/transact.js'
 import type { NewEntry } from './entries.js'
-import { entriesOf, recordedKinds, together } from './entries.js'
+import { entriesOf, mergeEntries, recordedKinds } from './entries.js'
 import { surplusEvents } from './timeline.js'
 
-/** Of one batch; what is of one kind is one entry. */
+/** For one batch and namespace. A merged group counts as one entry. */
 const ENTRIES_MAX = 1_000
 
 /**
- * Records what no transaction records itself: processes that come and go, members, and who leads. It reads the history from
- * where the last leader stopped, so nothing is recorded twice or left out. It also deletes the records beyond `eventsMax`.
+ * Records the events that no transaction records itself: joins, exits, members and leaders. It resumes at the previous
+ * leader's cursor, so each event is recorded exactly once. It also deletes the records beyond `eventsMax`.
  */
 export const recorder = (actor: Actor, memberName: string): Controller => ({
   name: 'timeline',
@@ -28,12 +28,12 @@ export const recorder = (actor: Actor, memberName: string): Controller => ({
         const isNewTerm = batch.position.term !== scope.term
         const all = [...batch.gaps.map(gap), ...batch.items, ...(isNewTerm ? [leads(memberName, scope.term)] : [])]
         await cursor.commit(batch, (tx) => {
-          const byNamespace = together(all)
+          const byNamespace = mergeEntries(all)
           for (const namespace of new Set([DEFAULT_NAMESPACE, ...byNamespace.keys()])) {
             const writes = new Writes()
             writes.tell(namespace, tx.wallMs, ...(byNamespace.get(namespace) ?? []).slice(0, ENTRIES_MAX))
             tx.puts.push(...writes.puts)
-            // Others write records, too. Their surplus is worth a write of its own once it is a whole batch.
+            // Other writers add records too. Without new entries, trim only when the surplus fills a whole batch.
             const surplus = surplusEvents(tx.store, namespace)
             if (writes.puts.length === 0 && surplus.length < limits.eventTrimsPerWrite) continue
             for (const key of surplus) tx.delete(key)

@@ -9,14 +9,14 @@ export interface ProcessRefusal {
   readonly namespace: string
   readonly name: string
   readonly revision: number
-  /** It took nothing of the push, or a callback failed on the new value. */
+  /** `rejected`: it applied nothing of the push. `failed`: a callback failed on the new value. */
   readonly state: 'rejected' | 'failed'
   readonly instance: string
   readonly reason: string
 }
 
 /**
- * Puts what processes refuse into the timeline, because acks are no records. The refusals of one revision are one line,
+ * Writes config refusals to the timeline, because acks are not stored. The refusals of one revision are one line,
  * and a second has at most `rejectionsPerSecond` lines.
  */
 export const refusalNotes = (batchMs = 1_000): TimelineNotes<ProcessRefusal> =>

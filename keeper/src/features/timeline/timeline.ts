@@ -1,4 +1,4 @@
-/** The timeline: one record for each step of the log that has something to tell, in the log's own order. */
+/** Reads and trims the timeline, which has one record for each revision with events, in log order. */
 
 import { setImmediate } from 'node:timers/promises'
 import { limits } from '../../base/limits.js'
@@ -75,10 +75,14 @@ export function surplusEvents(store: StoreReader, namespace: string, agreedMs = 
   return (young < 0 ? kvs : kvs.slice(0, young)).map(({ key }) => key)
 }
 
-/** If the record that would be deleted is recent: keys of old records that only repeat a crash loop, to delete in its place. */
-function loopRecords(store: StoreReader, namespace: string, doomed: Uint8Array | undefined): Uint8Array[] {
+/** If the next record to trim is recent, returns the keys of old crash loop repeats to delete instead. */
+function loopRecords(store: StoreReader, namespace: string, nextTrimmed: Uint8Array | undefined): Uint8Array[] {
   const [newest] = eventsAfter(store, namespace, startOfLast(store, namespace, 1))
-  if (!doomed || !newest || newest.record.wallMs - decodeRecord('event', doomed).wallMs > limits.eventRecentMs)
+  if (
+    !nextTrimmed ||
+    !newest ||
+    newest.record.wallMs - decodeRecord('event', nextTrimmed).wallMs > limits.eventRecentMs
+  )
     return []
   const oldest = { ...everything, ...recordRange(namespace, 'event'), limit: limits.eventLoopSearchMax }
   const records = store.range('system', oldest).kvs.map(recordOf)
