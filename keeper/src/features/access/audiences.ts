@@ -1,6 +1,6 @@
 /**
- * A team may give its configs to other clusters. It must not start a rollout there, which would hold up the changes of that
- * team, nor send a secret there. Settings that a client with wider rights has published allow both.
+ * A team may add other clusters to the audience of its configs. It must not start a rollout there, which would block
+ * that cluster's changes, or send a secret there. Settings published by a client with wider rights allow both.
  */
 
 import { KeeperError } from '../../base/errors.js'
@@ -15,8 +15,8 @@ import type { StoreReader } from '../../store/types.js'
 import { settingsFor } from './sources.js'
 import type { Change } from './types.js'
 
-/** A config reaches the processes below a name. */
-type Reach = readonly [config: string, name: string, effect: string]
+/** A config has an effect on the processes under a cluster or role name. */
+type AudienceEffect = readonly [config: string, name: string, effect: string]
 
 /** Throws E_PERMISSION. */
 export function requireAudiences(
@@ -26,26 +26,26 @@ export function requireAudiences(
   change: Change,
 ): void {
   const hasSettings = change.records.some(({ name }) => plainName(name) === SETTINGS_CONFIG)
-  for (const [config, name, effect] of [...staged(change), ...change.records.flatMap(withSecrets)]) {
+  for (const [config, name, effect] of [...rolloutEffects(change), ...change.records.flatMap(secretEffects)]) {
     // Without settings a config is for the cluster or the role in its name.
     if (config.split('/')[0] === name.split('/')[0] || rights.may('publish', name)) continue
-    const giver = hasSettings ? rights : publisherOf(store, gate, change.namespace, config)
-    if (!giver?.may('publish', config) || giver.may('publish', name)) continue
+    const publisher = hasSettings ? rights : publisherOf(store, gate, change.namespace, config)
+    if (!publisher?.may('publish', config) || publisher.may('publish', name)) continue
     const message = `${rights.principal} lacks the permission publish on a cluster in the audience of ${config}, where it would ${effect}: name only your own clusters in \`audiences\`, or let an administrator publish ${SETTINGS_CONFIG}`
     throw rights.refused(new KeeperError('E_PERMISSION', message))
   }
 }
 
-const staged = ({ operations }: Change): Reach[] =>
+const rolloutEffects = ({ operations }: Change): AudienceEffect[] =>
   operations.flatMap((one) =>
     one.kind === 'put' && recordPath(one.key).kind === 'rollout'
       ? decodeRecord('rollout', one.value).roles.flatMap(({ role, names }) =>
-          names.flatMap((config): Reach[] => (roleOfFile(config) ? [] : [[config, role, 'start a rollout']])),
+          names.flatMap((config): AudienceEffect[] => (roleOfFile(config) ? [] : [[config, role, 'start a rollout']])),
         )
       : [],
   )
 
-function withSecrets({ name, secrets, audience }: ConfigRecord): Reach[] {
+function secretEffects({ name, secrets, audience }: ConfigRecord): AudienceEffect[] {
   if (!secrets || audience.nobody) return []
   const { cluster, role = '' } = audience.labels
   const names = cluster ? [cluster].flat().flatMap((one) => [role].flat().map((below) => `${one}/${below}`)) : ['']

@@ -11,9 +11,9 @@ export interface ClientCertificate {
   readonly principals: readonly string[]
   /** Issuer and serial number of the certificate and of those that signed it. Undefined when its chain hides them. */
   readonly ids: readonly string[] | undefined
-  /** The first end in its chain. */
+  /** The earliest expiry in its chain. */
   readonly endsMs: number
-  /** The name of the CA that has this end; undefined if the certificate itself has it. */
+  /** The name of the CA that expires first; undefined if the certificate itself does. */
   readonly endingAuthority: string | undefined
 }
 
@@ -27,7 +27,7 @@ export class CertificateReader {
     this.#tls = tls
   }
 
-  /** Of a socket whose certificate OpenSSL has accepted. */
+  /** Reads the peer certificate of a socket. OpenSSL must have accepted it. */
   of(socket: TLSSocket): ClientCertificate {
     if (this.#ca !== this.#tls?.ca) this.#trusted = certificatesIn(this.#tls?.ca)
     this.#ca = this.#tls?.ca

@@ -1,4 +1,4 @@
-/** The one check of change sets: the permission for all that a transaction touches, and that an access file leaves a way in. */
+/** Checks that the client may make each write of a change set, and that a new access file keeps an administrator. */
 
 import { KeeperError } from '../../base/errors.js'
 import { isPortPrincipal } from '../../model/port-principals.js'
@@ -28,11 +28,11 @@ export interface ChangeContext {
   readonly mutual: boolean
 }
 
-/** As `CheckChange`. */
+/** Implements `CheckChange`. */
 export function checkChange(context: ChangeContext, change: Change): string[] {
   const { rights, records, namespace, waitedFor } = change
   if (rights && !rights.may('all', '')) requireRights(context, rights, change)
-  if (waitedFor) requireSecretsStill(context, waitedFor, change)
+  if (waitedFor) recheckSecrets(context, waitedFor, change)
   const file = records.find(({ name, removed }) => name === ACCESS_CONFIG && !removed)
   if (!file) return []
   if (namespace !== DEFAULT_NAMESPACE)
@@ -52,7 +52,7 @@ export function checkChange(context: ChangeContext, change: Change): string[] {
 const refused = (why: string): KeeperError => new KeeperError('E_ACCESS_FILE', `${ACCESS_CONFIG} is refused: ${why}`)
 
 function requireRights({ store, gate }: ChangeContext, rights: Rights, change: Change): void {
-  const permission = change.isPlan && !acts(rights, change.permission) ? 'read' : change.permission
+  const permission = change.isPlan && !mayAct(rights, change.permission) ? 'read' : change.permission
   const changed = new Set(change.records.map(({ name }) => name))
   requireEffect(rights, permission, { names: [...changed], what: 'a config that this change set changes or removes' })
   for (const operation of change.operations) {
@@ -65,8 +65,8 @@ function requireRights({ store, gate }: ChangeContext, rights: Rights, change: C
   if (permission === 'publish') requireAudiences(store, gate, rights, change)
 }
 
-/** A client that has the permission on no name at all reviews the changes of others. */
-const acts = (rights: Rights, permission: Permission): boolean =>
+/** False for a reviewer: a client that has the permission on no name at all. */
+const mayAct = (rights: Rights, permission: Permission): boolean =>
   rights.mayBelow(permission, '') || (permission === 'publish' && rights.mayBelow('deploy', ''))
 
 function requireEffect(rights: Rights, permission: Permission, { names, anyOf, or, what }: Effect): void {
@@ -81,7 +81,7 @@ function requireEffect(rights: Rights, permission: Permission, { names, anyOf, o
 }
 
 /** A secret may have gone to another team while the change set waited. */
-function requireSecretsStill({ store, gate }: ChangeContext, author: string, { records, namespace }: Change): void {
+function recheckSecrets({ store, gate }: ChangeContext, author: string, { records, namespace }: Change): void {
   const rights = gate.rightsOf([principalOf(author)])
   const own = records.filter(({ name }) => rights.may('publish', name))
   requireSecrets(store, rights, 'publish', { records: own, namespace })

@@ -4,8 +4,8 @@ import { type Permission, principalOf } from '../../model/records/access.js'
 import { ANONYMOUS, type Rights } from '../../session/rights.js'
 import type { StoreReader } from '../../store/types.js'
 import type { Grants } from './policy.js'
-import { type Asker, lacks, type Rule } from './rules.js'
-import { isOfSource, lackedSource, mayOnSource, type SourceUse } from './sources.js'
+import { lacks, type Requester, type Rule } from './rules.js'
+import { forbiddenSource, isOfSource, mayOnSource, type SourceUse } from './sources.js'
 import { table } from './table.js'
 
 /** What a client needs of the gate that identified it. */
@@ -23,19 +23,19 @@ export interface Authority {
 const unlisted: Rule = { needs: ['all'] }
 
 /** The rights of one client. */
-export class Client implements Rights, Asker {
+export class Client implements Rights, Requester {
   readonly principal: string
   readonly principals: readonly string[]
   readonly #authority: Authority
-  readonly #look: () => Grants | KeeperError
+  readonly #currentGrants: () => Grants | KeeperError
   #known: { readonly generation: number; readonly grants: Grants | KeeperError } | undefined
 
-  /** `look` gives the client's permissions as they are, or why its proof does not count. */
-  constructor(principals: readonly string[], authority: Authority, look: () => Grants | KeeperError) {
+  /** `currentGrants` returns the client's current permissions, or the reason why its credentials are invalid. */
+  constructor(principals: readonly string[], authority: Authority, currentGrants: () => Grants | KeeperError) {
     this.principal = principals[0] ?? 'cert:'
     this.principals = principals
     this.#authority = authority
-    this.#look = look
+    this.#currentGrants = currentGrants
   }
 
   get store(): StoreReader {
@@ -53,7 +53,7 @@ export class Client implements Rights, Asker {
   requireSource(use: SourceUse): void {
     const grants = this.#grants()
     if (grants instanceof KeeperError) throw this.refused(grants)
-    const lacked = lackedSource(this, grants, use)
+    const lacked = forbiddenSource(this, grants, use)
     if (lacked !== undefined) throw lacks(this, use.permission, lacked)
   }
 
@@ -120,7 +120,7 @@ export class Client implements Rights, Asker {
 
   #grants(): Grants | KeeperError {
     const { generation } = this.#authority
-    if (this.#known?.generation !== generation) this.#known = { generation, grants: this.#look() }
+    if (this.#known?.generation !== generation) this.#known = { generation, grants: this.#currentGrants() }
     return this.#known.grants
   }
 }

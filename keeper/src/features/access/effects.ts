@@ -1,4 +1,4 @@
-/** What the operations of a change set's transaction do, as names that need a permission. */
+/** Maps each operation of a change set's transaction to the names on which the client needs a permission. */
 
 import { readRecord } from '../../model/read.js'
 import { decodeRecord, type RecordKind, type RecordTypes, recordPath } from '../../model/records.js'
@@ -8,9 +8,9 @@ import type { Operation, StoreReader } from '../../store/types.js'
 export interface Effect {
   readonly names: readonly string[]
   readonly anyOf?: true
-  /** This permission does as well. */
+  /** An alternative permission that also suffices. */
   readonly or?: 'undo' | 'approve'
-  /** What the names are, for a client that may not read them. */
+  /** Describes the names in the error for a client that may not read them. */
   readonly what: string
 }
 
@@ -37,7 +37,7 @@ const effects: Effects = {
   },
   pending(_id, before) {
     const parked = before()
-    // A rejected one makes room for any other.
+    // Any change set may replace a rejected one.
     if (!parked || parked.rejected) return undefined
     const names = parked.changes.map(({ name }) => name)
     const what = 'a config of the parked change set that this one would replace'

@@ -35,17 +35,17 @@ export interface AccessFeature extends Feature {
   readonly gate: Gate
   readonly checkChange: CheckChange
   readonly hostRule: HostRule
-  /** The lines that count after a change. Undefined if it leaves the access file alone, or opens the cluster. */
+  /** The lines in force after a change. Undefined if it leaves the access file alone, or opens the cluster. */
   linesAfter(change: Pick<Change, 'records' | 'blob'>): readonly AccessLine[] | undefined
-  /** What operators should mend, for `keeper status`. The log has each once. */
+  /** Warnings for `keeper status`. Each is also logged once. */
   warnings(): readonly string[]
   /** The parts of the live access file that have no effect. */
   doubts(): readonly string[]
-  /** A token for a process that this keeper starts, `cluster/role/instance`. It counts as soon as a quorum has stored it. */
+  /** Creates a token for a process that this keeper starts, `cluster/role/instance`. It is valid once committed. */
   credentialFor(process: string): string
 }
 
-/** Who may do what. It is made before the other features, because its gate is a part of their platform. */
+/** Access control. It is created before the other features, because their platform includes its gate. */
 export function accessFeature(
   platform: Pick<Platform, 'member' | 'clock' | 'logger'>,
   options: AccessOptions,
@@ -93,12 +93,12 @@ export function accessFeature(
       }
     },
   }
-  // It is apart from `storing`, because tokens also end while a write waits for a quorum.
-  const looking = every('access', limits.accessLookMs, () => {
+  // Separate from `storing`, because tokens also expire while a write waits for a quorum.
+  const polling = every('access', limits.accessLookMs, () => {
     for (const message of warnings()) warn({ message })
     refusals.summarise()
     try {
-      gate.look()
+      gate.refresh()
     } catch (thrown) {
       warn(thrown as Error)
     }
@@ -119,7 +119,7 @@ export function accessFeature(
         name: 'keeper_host_certificates_ending',
         help: 'Certificates of agents that end within 30 days, of those that are connected to this keeper.',
         type: 'gauge',
-        read: () => endingHosts(gate, clock.wall()).length,
+        read: () => expiringHosts(gate, clock.wall()).length,
       },
     ],
     checkChange(change) {
@@ -139,14 +139,14 @@ export function accessFeature(
       wake()
       return token
     },
-    controllers: [storing, looking],
+    controllers: [storing, polling],
     close: () => gate.close(),
   }
 }
 
 function warningsOf(gate: AccessGate, options: AccessOptions, nowMs: number): string[] {
   const step = `run \`keeper access init --data-dir ${options.dataDir}\`, then publish _keeper/access.yaml (docs/access.md)`
-  if (gate.lines) return endingHosts(gate, nowMs)
+  if (gate.lines) return expiringHosts(gate, nowMs)
   if (gate.isEnforced) return [`this keeper is closed and lets nobody in: ${step}`]
   const isLocal = [options.listenClient, options.listenHttp].every(({ host }) => isLoopback(host))
   return isLocal ? [] : [`every client that reaches this keeper may do everything: ${step}`]
@@ -159,8 +159,8 @@ function peerWarnings({ peerTls }: AccessOptions): string[] {
   ]
 }
 
-/** A host whose certificate ended long ago is gone. */
-function endingHosts({ hostCertificates }: AccessGate, nowMs: number): string[] {
+/** Warnings for agent certificates near their expiry. A host whose certificate expired long ago is gone. */
+function expiringHosts({ hostCertificates }: AccessGate, nowMs: number): string[] {
   const lines = [...hostCertificates]
     .filter(({ endsMs }) => Math.abs(endsMs - nowMs) <= limits.certificateWarnMs)
     .map(

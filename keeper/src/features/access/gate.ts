@@ -1,4 +1,4 @@
-/** Tells who a client is, and follows the access file, the tokens and the revocation lists. */
+/** Authenticates clients, and watches the access file, the tokens and the revocation lists. */
 
 import type { Socket } from 'node:net'
 import type { TLSSocket } from 'node:tls'
@@ -44,22 +44,22 @@ export class AccessGate implements Gate, Authority {
   readonly #options: GateOptions
   readonly #listeners = new Listeners<[]>()
   readonly #anonymous = new Client([ANONYMOUS], this, () => (this.isEnforced ? unproven(NO_PROOF) : everything))
-  /** By connection: its certificate, or why it is not taken. */
+  /** By connection: its certificate, or why it is rejected. */
   readonly #certificates = new WeakMap<Socket, ClientCertificate | string>()
   readonly #reader: CertificateReader
-  /** By the principals of a client, for the lines as they are. */
+  /** Cache by the principals of a client. It is cleared when the access file changes. */
   readonly #grants = new Map<string, Grants>()
-  /** By address, in this second. */
+  /** Invalid tokens in the current second, by client address. */
   readonly #wrongTokens = new Map<string | undefined, number>()
-  /** The certificates that agents are connected with, and those that ended while they were. */
+  /** The certificates of connected agents, and certificates that expired while their agent was connected. */
   readonly hostCertificates = new Set<ClientCertificate>()
   readonly close: () => void
   #lines: readonly AccessLine[] | undefined
   #isReserved = reservedBy([])
-  /** The earliest end of a token or certificate that is in use. */
-  #nextEndMs = Number.POSITIVE_INFINITY
+  /** The earliest expiry of a token or certificate that is in use. */
+  #nextExpiryMs = Number.POSITIVE_INFINITY
   #hasCaughtUp = false
-  #looks = 0
+  #refreshCount = 0
 
   constructor(options: GateOptions) {
     this.#options = options
@@ -89,10 +89,10 @@ export class AccessGate implements Gate, Authority {
     return this.#listeners.add(listener)
   }
 
-  /** To be called every `accessLookMs`: finds what ends without a change of the store. Throws for a bad revocation list. */
-  look(): void {
-    if (++this.#looks % Math.ceil(1_000 / limits.accessLookMs) === 0) this.#wrongTokens.clear()
-    if (this.#options.clock.wall() >= this.#nextEndMs) this.#changed()
+  /** Call every `accessLookMs`. Detects expiries and new revocation lists. Throws for a bad revocation list. */
+  refresh(): void {
+    if (++this.#refreshCount % Math.ceil(1_000 / limits.accessLookMs) === 0) this.#wrongTokens.clear()
+    if (this.#options.clock.wall() >= this.#nextExpiryMs) this.#changed()
     if (this.#options.revocations?.refresh()) this.#changed()
   }
 
@@ -127,7 +127,7 @@ export class AccessGate implements Gate, Authority {
     const shown = mutual ? this.#certificateOf(socket) : undefined
     const from = token === undefined ? undefined : socket.remoteAddress
     const isPrivate = (socket as TLSSocket).encrypted === true || isLoopback(from ?? '')
-    if (!this.#hasCaughtUp && !this.isEnforced) await this.#firstLook()
+    if (!this.#hasCaughtUp && !this.isEnforced) await this.#catchUpAfterStart()
     if (typeof shown === 'string' && !(shown === NONE_SHOWN && this.isEnforced)) throw certificateRefusal(shown)
     const certificate = typeof shown === 'object' ? shown : undefined
     const refusal = this.#refusalOf(certificate)
@@ -142,7 +142,7 @@ export class AccessGate implements Gate, Authority {
     return this.#afterCatchUp(from, () => this.#byToken(hash, certificate, atPort))
   }
 
-  /** The token may be newer than this member's state. Each look costs a round to the leader, so their rate is limited. */
+  /** The token may be newer than this member's state. Each catch-up is a round trip to the leader: limit the rate. */
   async #afterCatchUp(from: string | undefined, find: () => Client | undefined): Promise<Client> {
     const wrong = (this.#wrongTokens.get(from) ?? 0) + 1
     this.#wrongTokens.set(from, wrong)
@@ -159,9 +159,9 @@ export class AccessGate implements Gate, Authority {
   }
 
   /** A member that has just started may lack the access file only because it is behind. Rejects E_UNAVAILABLE. */
-  async #firstLook(): Promise<void> {
+  async #catchUpAfterStart(): Promise<void> {
     const isEmpty = this.store.clusterVersion() === 0
-    // Without a leader a member answers by the state that it has, so that `keeper status` can say what is wrong.
+    // Without a leader a member answers from its local state, so that `keeper status` can report the fault.
     if (!isEmpty && this.#options.member.status().leader === 0) return
     if (!(await this.#catchUp()) && isEmpty)
       throw new KeeperError('E_UNAVAILABLE', 'this keeper has not received the state of its cluster yet')
@@ -187,7 +187,7 @@ export class AccessGate implements Gate, Authority {
   #refusalOf(certificate: ClientCertificate | undefined): KeeperError | undefined {
     if (!certificate) return undefined
     if (this.#options.revocations?.revokes(certificate)) return certificateRefusal('CERT_REVOKED')
-    return this.isEnforced && this.#hasEnded(certificate) ? certificateRefusal('CERT_HAS_EXPIRED') : undefined
+    return this.isEnforced && this.#hasExpired(certificate) ? certificateRefusal('CERT_HAS_EXPIRED') : undefined
   }
 
   #withoutToken(certificate: ClientCertificate | undefined, socket: Socket, atPort: readonly string[]): Client {
@@ -203,21 +203,21 @@ export class AccessGate implements Gate, Authority {
   #noteHost(certificate: ClientCertificate, socket: Socket): void {
     const all = this.hostCertificates
     if (all.has(certificate) || socket.destroyed) return
-    const hasEnded = ({ endsMs }: ClientCertificate): boolean => endsMs <= this.#options.clock.wall()
-    for (const one of all) if (hasEnded(one) && one.principals[0] === certificate.principals[0]) all.delete(one)
+    const hasExpired = ({ endsMs }: ClientCertificate): boolean => endsMs <= this.#options.clock.wall()
+    for (const one of all) if (hasExpired(one) && one.principals[0] === certificate.principals[0]) all.delete(one)
     all.add(certificate)
-    socket.once('close', () => hasEnded(certificate) || all.delete(certificate))
+    socket.once('close', () => hasExpired(certificate) || all.delete(certificate))
   }
 
   /** Undefined for a token that is not valid. */
   #byToken(hash: string, certificate: ClientCertificate | undefined, atPort: readonly string[]): Client | undefined {
     const principal = this.#holderOf(hash)?.principal
     if (principal === undefined) return undefined
-    const look = (): Grants | KeeperError =>
+    const currentGrants = (): Grants | KeeperError =>
       this.#refusalOf(certificate) ??
       this.#holderOf(hash, atPort)?.grants ??
       (this.isEnforced ? unproven(NOT_VALID) : everything)
-    return new Client([principal, ...atPort], this, look)
+    return new Client([principal, ...atPort], this, currentGrants)
   }
 
   #holderOf(hash: string, atPort: readonly string[] = []): { principal: string; grants: Grants } | undefined {
@@ -227,15 +227,15 @@ export class AccessGate implements Gate, Authority {
       return { principal, grants: this.#grantsOf([principal, ...atPort], [{ who: '*', may: ['join'], as: process }]) }
     }
     const token = readRecord(this.store, DEFAULT_NAMESPACE, 'token', hash)?.record
-    if (!token || token.revokedMs !== undefined || this.#hasEnded(token)) return undefined
+    if (!token || token.revokedMs !== undefined || this.#hasExpired(token)) return undefined
     const principal = `token:${token.name}`
     return { principal, grants: token.init ? everything : this.#grantsOf([principal, ...atPort]) }
   }
 
-  /** Also notes an end that is still to come. */
-  #hasEnded({ endsMs }: { readonly endsMs: number }): boolean {
+  /** Also records a future expiry in `#nextExpiryMs`. */
+  #hasExpired({ endsMs }: { readonly endsMs: number }): boolean {
     if (endsMs <= this.#options.clock.wall()) return true
-    this.#nextEndMs = Math.min(this.#nextEndMs, endsMs)
+    this.#nextExpiryMs = Math.min(this.#nextExpiryMs, endsMs)
     return false
   }
 
@@ -259,7 +259,7 @@ export class AccessGate implements Gate, Authority {
 
   #changed(): void {
     const generation = ++this.generation
-    this.#nextEndMs = Number.POSITIVE_INFINITY
+    this.#nextExpiryMs = Number.POSITIVE_INFINITY
     // Once for all changes of an entry, and outside of its apply.
     queueMicrotask(() => generation === this.generation && this.#listeners.call())
   }

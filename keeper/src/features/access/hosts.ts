@@ -22,14 +22,14 @@ const lineFor = (own: readonly AccessLine[], role: string): AccessLine | undefin
 export const lineForHost = (lines: readonly AccessLine[], who: string, role: string): AccessLine | undefined =>
   lineFor(agentLines(lines, hostOf(who), [who]), role)
 
-/** What an agent with the name of the host can prove. */
-const namesakesOf = (host: string): string[] => [`token:${host}`, `cert:${host}`]
+/** The principals that have the host's name. */
+const principalsNamed = (host: string): string[] => [`token:${host}`, `cert:${host}`]
 
-/** A host whose last agent has no line is limited by the lines of its next one. */
+/** If no line matches the host's last agent, the lines for principals with the host's name limit it. */
 function rightsBy(lines: readonly AccessLine[], host: string, principals: readonly string[]): HostRights {
   const proven = agentLines(lines, host, principals)
   const isLetIn = proven.length > 0 && !new Grants(lines, principals).shutOutBy
-  const own = proven.length > 0 ? proven : agentLines(lines, host, namesakesOf(host))
+  const own = proven.length > 0 ? proven : agentLines(lines, host, principalsNamed(host))
   const on = own.length > 0 && own.every((line) => line.on) ? own.flatMap((line) => line.on ?? []) : undefined
   const covered = new Map<string, boolean>()
   const bars = (role: string): boolean => {
@@ -44,7 +44,7 @@ function rightsBy(lines: readonly AccessLine[], host: string, principals: readon
 /** A host of which no principals are known counts as the token and the certificate with its name. */
 export function hostRule(gate: AccessGate): HostRule {
   let known = { generation: gate.generation, hosts: new Map<string, HostRights>() }
-  return (host, principals = namesakesOf(host), accessFile = undefined) => {
+  return (host, principals = principalsNamed(host), accessFile = undefined) => {
     if (accessFile) return rightsBy(linesOf(accessFile), host, principals)
     const { lines, generation } = gate
     if (!lines) return unlimited

@@ -29,12 +29,12 @@ export class Grants {
     const [permission, name] = needed(asked, askedName)
     const lines = this.#lines.get(permission)
     if (!lines) return undefined
-    // A line without `on` was never about secrets: a writer of all keys must not replace passwords.
+    // A line without `on` does not cover secrets: a writer of all keys must not replace passwords.
     const everywhere = name.startsWith('secret:') && !this.isAdmin ? undefined : lines.get('')
     return everywhere ?? covering(lines, name)
   }
 
-  /** On any name. */
+  /** Whether the client has the permission on at least one name. */
   hasSome(permission: Permission): boolean {
     return permission === 'all' ? this.isAdmin : this.#lines.has(permission)
   }

@@ -31,7 +31,7 @@ export class Refusals {
     this.counts.set(code, (this.counts.get(code) ?? 0) + 1)
     if (this.#recent.size === 0) this.#sinceMs = this.#platform.clock.monotonic()
     const isProven = principalOf(client) !== ''
-    // Strangers leave room for principals.
+    // Unauthenticated clients may fill only half of the map.
     const room = isProven ? limits.refusedClientsMax : limits.refusedClientsMax / 2
     const who = this.#recent.has(client) || this.#recent.size < room ? client : OTHERS
     const count = (this.#recent.get(who) ?? 0) + 1
@@ -41,7 +41,7 @@ export class Refusals {
     if (count === 1 && isProven) this.#entries.push({ kind: 'refused', text: message, author: client, code })
   }
 
-  /** To be called regularly. Ends a period with the number of refusals that have no line. */
+  /** Call regularly. At the end of a period, logs the number of refusals that were not logged singly. */
   summarise(): void {
     const { clock, logger } = this.#platform
     if (clock.monotonic() - this.#sinceMs < limits.refusalPeriodMs) return
@@ -53,7 +53,7 @@ export class Refusals {
     this.#entries = this.#entries.slice(-limits.refusedClientsMax)
   }
 
-  /** What the timeline has not got yet. */
+  /** Returns and clears the entries that are not in the timeline yet. */
   takeEntries(): TimelineEntry[] {
     return this.#entries.splice(0)
   }

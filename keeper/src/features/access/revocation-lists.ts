@@ -1,6 +1,6 @@
 /**
- * The lists that revoke certificates (RFC 5280). `asn1` reads them entry by entry. A parser that builds the whole tree, as that
- * of `keeper init` does, would stop a keeper for seconds on a company's list.
+ * Certificate revocation lists (RFC 5280). `asn1` reads them entry by entry. A parser that builds the whole tree,
+ * like that of `keeper init`, would block a keeper for seconds on a large list.
  */
 
 import { readFileSync, statSync } from 'node:fs'
@@ -25,7 +25,7 @@ export class RevocationLists {
     return ids?.some((id) => this.#revoked.has(id)) ?? true
   }
 
-  /** Reads the file if it has changed, and says so. Throws E_INVALID_ARGUMENT; the last good lists hold then. */
+  /** Rereads a changed file and returns true. Throws E_INVALID_ARGUMENT, and then keeps the last good lists. */
   refresh(): boolean {
     try {
       const { ctimeMs, size, ino } = statSync(this.#file)

@@ -12,22 +12,22 @@ import type { StoreReader } from '../../store/types.js'
 import type { SourceUse } from './sources.js'
 
 /** The client that a rule is applied to. */
-export interface Asker extends Pick<Rights, 'principal' | 'may' | 'mayBelow' | 'require' | 'refused'> {
+export interface Requester extends Pick<Rights, 'principal' | 'may' | 'mayBelow' | 'require' | 'refused'> {
   readonly store: StoreReader
-  /** On any name. */
+  /** Whether the client has the permission on at least one name. */
   maySome(permission: Permission): boolean
   /** Throws unless the client may apply or plan a directory as this source. */
   requireSource(use: SourceUse): void
 }
 
-/** What one operation demands. */
+/** The permission rule of one operation. */
 export interface Rule {
   /** One of these permissions, on any name. */
   readonly needs: readonly [Permission, ...Permission[]] | 'nothing'
   /** Throws unless the client has the permission on the names of the request. It runs before anything is looked up. */
-  readonly check?: (request: never, asker: Asker) => void
-  /** The fields of an answer that name what the client may not read, without these names. */
-  readonly show?: (response: never, asker: Asker) => object
+  readonly check?: (request: never, asker: Requester) => void
+  /** Returns replacements for the response's fields, without the names that the client may not read. */
+  readonly show?: (response: never, asker: Requester) => object
 }
 
 type Labels = Readonly<Record<string, string>>
@@ -44,10 +44,10 @@ export function lacks(
 }
 
 /**
- * An instance or labels name the processes that the client may see, and it needs the permission on each. So a handler acts on
- * those with the permission. A target that matches none is refused like one that matches only hidden ones.
+ * Requires the permission on every process that the target (an instance or labels) matches and the client may see.
+ * A target without any match gets the same refusal as one that matches only hidden processes.
  */
-export function requireTarget(asker: Asker, permission: Permission, target: string | Labels): void {
+export function requireTarget(asker: Requester, permission: Permission, target: string | Labels): void {
   if (asker.may(permission, '')) return
   const named = typeof target === 'string' ? parseSelector(target).path : undefined
   const isSeen = (path: string): boolean => asker.may('read', path) || asker.may(permission, path)
@@ -59,27 +59,27 @@ export function requireTarget(asker: Asker, permission: Permission, target: stri
 /** Each of these on `secret:NAME` lists the secret. */
 export const secretPermissions = ['read', 'publish', 'write'] as const
 
-export function requireSomeSecret(_request: unknown, asker: Asker): void {
+export function requireSomeSecret(_request: unknown, asker: Requester): void {
   if (!secretPermissions.some((one) => asker.mayBelow(one, 'secret:'))) throw lacks(asker, 'read', 'any secret:NAME')
 }
 
-export function requireJoin({ cluster = '', role = '', instance = '' }: Labels, asker: Asker): void {
+export function requireJoin({ cluster = '', role = '', instance = '' }: Labels, asker: Requester): void {
   if (cluster === '_keeper' && role === 'agent') asker.require('agent', instance)
   else if (!mayJoin({ cluster, role, instance }, asker)) throw lacks(asker, 'join', `${cluster}/${role}`)
 }
 
-export const mayJoin = ({ cluster = '', role = '', instance = '' }: Labels, asker: Asker): boolean =>
+export const mayJoin = ({ cluster = '', role = '', instance = '' }: Labels, asker: Requester): boolean =>
   !`${cluster}${role}`.includes('/') && asker.may('join', `${cluster}/${role}/${instance}`)
 
 /** A config, and the labels of the process that asks for it. */
-export interface Wanted {
+export interface ConfigRequest {
   readonly namespace: string
   readonly name: string
   readonly labels: Labels
 }
 
 /** A process learns nothing of the configs of other roles, not even whether they exist. */
-export function requireAudience({ namespace, name, labels }: Wanted, asker: Asker): void {
+export function requireAudience({ namespace, name, labels }: ConfigRequest, asker: Requester): void {
   const [cluster, role] = name.split('/')
   if (cluster === labels.cluster && (role === labels.role || role === 'common')) return
   const config = readRecord(asker.store, namespace, 'config', name)?.record
@@ -103,29 +103,29 @@ export function nameOfKeys({ key, rangeEnd }: Keys): string {
 
 const SLASH = 0x2f
 
-export const requireRead = (keys: Keys, asker: Asker): void => asker.require('read', nameOfKeys(keys))
+export const requireRead = (keys: Keys, asker: Requester): void => asker.require('read', nameOfKeys(keys))
 
 /** Both branches count, whichever is taken. */
-export function requireTxn({ compares, success, failure }: TxnRequest__Output, asker: Asker): void {
+export function requireTxn({ compares, success, failure }: TxnRequest__Output, asker: Requester): void {
   for (const compare of compares) requireRead(compare, asker)
   for (const operation of success) requireOperation(operation, asker)
   for (const operation of failure) requireOperation(operation, asker)
 }
 
-function requireOperation({ range, put, delete: deletion }: Operation__Output, asker: Asker): void {
+function requireOperation({ range, put, delete: deletion }: Operation__Output, asker: Requester): void {
   if (range) requireRead(range, asker)
   for (const write of [put, deletion]) {
     if (write) asker.require('write', nameOfKeys(write))
     if (write?.prevKv) requireRead(write, asker)
   }
-  // With a foreign key on it, the owner of a lease could not renew it. One key tells the owner, as each put is checked.
+  // An owner could not renew a lease with a foreign key on it. Checking one key suffices, because each put is checked.
   if (put?.lease && put.lease !== '0') requireLeaseKeys(put.lease, asker, 1)
 }
 
 /** A lease decides how long its keys live, so a client that renews or revokes it must be allowed to write them. */
-export const requireLease = ({ id }: { readonly id: string }, asker: Asker): void => requireLeaseKeys(id, asker)
+export const requireLease = ({ id }: { readonly id: string }, asker: Requester): void => requireLeaseKeys(id, asker)
 
-function requireLeaseKeys(id: string, asker: Asker, count?: number): void {
+function requireLeaseKeys(id: string, asker: Requester, count?: number): void {
   if (asker.may('write', 'kv:')) return
   const keys = asker.store.leaseKeys('user', id64('id', id), count)
   if (!asker.maySome('write') || !keys.every((key) => asker.may('write', nameOfKeys({ key: Buffer.from(key) }))))
@@ -133,7 +133,7 @@ function requireLeaseKeys(id: string, asker: Asker, count?: number): void {
 }
 
 /** A request on the session stream. A foreign client may send several bodies in one, so each is checked. */
-export function requireRequest(request: Request__Output, asker: Asker): void {
+export function requireRequest(request: Request__Output, asker: Requester): void {
   if (request.txn) requireTxn(request.txn, asker)
   if (request.range) requireRead(request.range, asker)
   if (request.leaseGrant && !asker.maySome('write')) throw lacks(asker, 'write')

@@ -1,6 +1,6 @@
 /**
- * Who may put a secret into a config. A secret that a line names is for those with a permission on `secret:NAME`. Any other
- * belongs to the configs that name it.
+ * Decides which clients may put a secret into a config. A secret that an access line names requires a permission on
+ * `secret:NAME`. Any other secret belongs to the configs that reference it.
  */
 
 import { readRecord, readRecords } from '../../model/read.js'
@@ -27,8 +27,9 @@ export function requireSecrets(
   for (const { name: config, secrets = [] } of records)
     for (const { name } of secrets) {
       if (rights.isReserved(`secret:${name}`)) {
-        // On-call takes a value back without any right on the password beside it.
-        if (mayOn(`secret:${name}`) || (permission !== 'publish' && names(store, namespace, config, name))) continue
+        // A rollback needs no permission on a secret that the live config already references.
+        if (mayOn(`secret:${name}`) || (permission !== 'publish' && referencesSecret(store, namespace, config, name)))
+          continue
         throw lacks(rights, permission, `secret:${name}`)
       }
       users ??= usersOf(store, namespace)
@@ -37,10 +38,10 @@ export function requireSecrets(
     }
 }
 
-const names = (store: StoreReader, namespace: string, config: string, secret: string): boolean =>
+const referencesSecret = (store: StoreReader, namespace: string, config: string, secret: string): boolean =>
   readRecord(store, namespace, 'config', config)?.record.secrets?.some(({ name }) => name === secret) === true
 
-/** A secret that no live config names goes with the parked change sets that do, because they may be published unasked. */
+/** The configs of each secret. Parked change sets count if no live config has it: they may publish automatically. */
 function usersOf(store: StoreReader, namespace: string): ReadonlyMap<string, readonly string[]> {
   const parked = new Map<string, string[]>()
   for (const { record } of readRecords(store, namespace, 'pending'))

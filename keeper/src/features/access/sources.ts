@@ -1,6 +1,6 @@
 /**
- * Who may use a source, `source:NAME`, and its own files: its settings and `_shared/`. A source that a line names is for
- * those with the permission on that name. Any other source goes with its configs.
+ * Decides which clients may use a source and its own files (its settings and `_shared/`). A source that an access
+ * line names requires the permission on `source:NAME`. For any other source, the permissions on its configs decide.
  */
 
 import { historyAt, historyRevisions } from '../../model/history.js'
@@ -15,7 +15,7 @@ import type { Grants } from './policy.js'
 const SOURCE = 'source:'
 
 /** The client that the rules are applied to. */
-export interface SourceAsker {
+export interface SourceRequester {
   readonly store: StoreReader
   readonly principal: string
   /** Does any line have the name in `on`? */
@@ -36,19 +36,19 @@ export interface SourceUse {
 /** Is it `source:NAME` or a source's own file? Then `mayOnSource` answers for it. */
 export const isOfSource = (name: string): boolean => name.startsWith(SOURCE) || isOwnFile(name)
 
-/** As `Rights.may`. The access file counts for all namespaces, so the answer must hold in each that has the name. */
-export function mayOnSource(asker: SourceAsker, grants: Grants, permission: Permission, name: string): boolean {
+/** Implements `Rights.may` for such names. The answer must hold in each namespace that has the name. */
+export function mayOnSource(asker: SourceRequester, grants: Grants, permission: Permission, name: string): boolean {
   if (grants.lineFor(permission, '')) return true
   const named = name.startsWith(SOURCE) ? name.slice(SOURCE.length) : qualifierOf(name)
-  if (named !== undefined) return mayWhole(asker, grants, permission, named)
+  if (named !== undefined) return mayOnWholeSource(asker, grants, permission, named)
   // `on: [_shared/]` is about the plain names only.
   if (byLine(grants, permission, name)) return true
   const sources = catalogOf(asker.store).sourcesOf(name)
-  return sources.length > 0 && sources.every((source) => mayWhole(asker, grants, permission, source))
+  return sources.length > 0 && sources.every((source) => mayOnWholeSource(asker, grants, permission, source))
 }
 
 /** The `source:NAME` that the client lacks for this use; undefined if it lacks none. */
-export function lackedSource(asker: SourceAsker, grants: Grants, use: SourceUse): string | undefined {
+export function forbiddenSource(asker: SourceRequester, grants: Grants, use: SourceUse): string | undefined {
   const { namespace, source, names, takeover, permission } = use
   const catalog = catalogOf(asker.store)
   const losers = takeover ? new Set(names.flatMap((name) => (isOwnFile(name) ? [] : prefixOf(name)))) : []
@@ -58,7 +58,7 @@ export function lackedSource(asker: SourceAsker, grants: Grants, use: SourceUse)
   const permissions: Permission[] = permission === 'read' ? ['read', 'publish', 'deploy'] : ['publish', 'deploy']
   const lacked = named.find((name) => !permissions.some((one) => grants.lineFor(one, name)))
   if (lacked !== undefined || asker.isReserved(`${SOURCE}${source}`)) return lacked
-  return permissions.some((one) => mayJoinIn(asker, grants, one, use)) ? undefined : `${SOURCE}${source}`
+  return permissions.some((one) => mayPublishAs(asker, grants, one, use)) ? undefined : `${SOURCE}${source}`
 }
 
 /** The name of the live settings in the source of a config. */
@@ -69,14 +69,14 @@ export function settingsFor(store: StoreReader, namespace: string, config: strin
 }
 
 /** The permission on the source as a whole, and so on its own files. */
-function mayWhole(asker: SourceAsker, grants: Grants, permission: Permission, source: string): boolean {
+function mayOnWholeSource(asker: SourceRequester, grants: Grants, permission: Permission, source: string): boolean {
   if (asker.isReserved(`${SOURCE}${source}`)) return grants.lineFor(permission, `${SOURCE}${source}`) !== undefined
   const catalog = catalogOf(asker.store)
   const found = catalog.contentsOf(source)
   const filled = found.filter(isFilled)
   // A source without any file is free, like one that has never published.
   if (filled.length === 0 && !catalog.hasOwnFiles(source))
-    return permission === 'publish' && mayFound(asker, grants, permission, source)
+    return permission === 'publish' && mayCreateSource(asker, grants, permission, source)
   const deciding = filled.length > 0 ? filled : found
   return deciding.length > 0 && deciding.every((content) => content.isAllFor(asker, grants, permission))
 }
@@ -84,7 +84,7 @@ function mayWhole(asker: SourceAsker, grants: Grants, permission: Permission, so
 const isFilled = ({ prefixes }: Content): boolean => prefixes.size > 0
 
 /** Teams may share one repository, so the permission on one of its configs is enough to publish as the source. */
-function mayJoinIn(asker: SourceAsker, grants: Grants, permission: Permission, use: SourceUse): boolean {
+function mayPublishAs(asker: SourceRequester, grants: Grants, permission: Permission, use: SourceUse): boolean {
   if (grants.lineFor(permission, '')) return true
   const catalog = catalogOf(asker.store)
   const all = catalog.contentsOf(use.source)
@@ -95,19 +95,19 @@ function mayJoinIn(asker: SourceAsker, grants: Grants, permission: Permission, u
     const addsNothing = use.names.every((name) => isOwnFile(name) || here.prefixes.has(prefixOf(name)))
     return addsNothing && here.ownFiles.some((name) => qualifierOf(name) === undefined && isPermitted(name))
   }
-  // The configs of a newcomer would give it the source's own files, or take them from their team.
-  if (catalog.hasOwnFiles(use.source)) return mayWhole(asker, grants, permission, use.source)
-  return mayFound(asker, grants, permission, use.source)
+  // By adding configs, a new client would gain the source's own files, or take them from their team.
+  if (catalog.hasOwnFiles(use.source)) return mayOnWholeSource(asker, grants, permission, use.source)
+  return mayCreateSource(asker, grants, permission, use.source)
 }
 
 /** A new source may have any name but that of another team's cluster. */
-function mayFound(asker: SourceAsker, grants: Grants, permission: Permission, source: string): boolean {
+function mayCreateSource(asker: SourceRequester, grants: Grants, permission: Permission, source: string): boolean {
   const cluster = `${source}/`
   if (!asker.isReserved(cluster)) return grants.hasSome(permission)
   return grants.names(permission).some((name) => name.startsWith(cluster) || cluster.startsWith(name))
 }
 
-/** The permission on a plain name itself. No `on` has ever covered the settings. */
+/** The permission on a plain name itself. No `on` covers the settings. */
 const byLine = (grants: Grants, permission: Permission, name: string): boolean =>
   name !== SETTINGS_CONFIG && grants.lineFor(permission, name) !== undefined
 
@@ -123,7 +123,7 @@ class Content {
   readonly ownFiles: readonly string[]
   readonly prefixes: ReadonlySet<string>
   readonly #publishers: readonly string[]
-  /** A source may have 50,000 configs, and a list asks once for each own file. */
+  /** A cache: a source may have 50,000 configs, and a listing checks once for each own file. */
   readonly #covered = new WeakMap<Grants, Map<Permission, boolean>>()
 
   constructor(namespace: string, names: readonly string[], authors: readonly string[]) {
@@ -134,8 +134,8 @@ class Content {
     this.#publishers = authors.map(principalOf)
   }
 
-  /** A source without configs is for those who published it. */
-  isAllFor({ principal }: SourceAsker, grants: Grants, permission: Permission): boolean {
+  /** Whether the client has the permission on all configs. A source without configs belongs to its publishers. */
+  isAllFor({ principal }: SourceRequester, grants: Grants, permission: Permission): boolean {
     const isCovered = (name: string): boolean => qualifierOf(name) === undefined && covers(grants, permission, name)
     if (this.configs.length === 0) {
       if (this.ownFiles.length > 0 && this.ownFiles.every(isCovered)) return true

@@ -8,8 +8,9 @@ import type { Plain } from '@keeper/proto'
 import type { Permission } from '../../model/records/access.js'
 import { labelsOfPath, parseSelector, selectPaths } from '../../model/selector.js'
 import {
-  type Asker,
+  type ConfigRequest,
   mayJoin,
+  type Requester,
   type Rule,
   requireAudience,
   requireJoin,
@@ -19,7 +20,6 @@ import {
   requireSomeSecret,
   requireTarget,
   requireTxn,
-  type Wanted,
 } from './rules.js'
 import type { SourceUse } from './sources.js'
 import * as views from './views.js'
@@ -29,7 +29,7 @@ type Body = Readonly<Record<string, unknown>>
 const anyone: Rule = { needs: 'nothing' }
 const admin: Rule = { needs: ['all'] }
 const reader: Rule = { needs: ['read'] }
-/** What a process does for itself. Its hello has shown as which one it may join. */
+/** Operations of a process on its own session. Its hello frame has passed `requireJoin`. */
 const joined: Rule = { needs: ['join', 'agent'] }
 
 /** The permission on the name in a field of the request. */
@@ -50,7 +50,7 @@ const onTarget = (permission: Permission): Rule => ({
   check: ({ target }: { target: string }, asker) => requireTarget(asker, permission, target),
 })
 
-/** As `onTarget`. Only the handler finds names that have ended, and it leaves out those without the permission. */
+/** Like `onTarget`. Only the handler finds exited instances, and it omits those without the permission. */
 const onEndedTarget = (permission: Permission): Rule => ({
   needs: [permission],
   check({ target }: { target: string }, asker) {
@@ -94,8 +94,8 @@ const releasing = (needs: Rule['needs'], permission: Permission): Rule => ({
   },
 })
 
-/** A client may know what it may change. */
-function requireKnown(names: readonly string[], asker: Asker): void {
+/** A client may also read the state of names that it may change. */
+function requireKnown(names: readonly string[], asker: Requester): void {
   for (const name of names) if (!asker.may('publish', name) && !asker.may('undo', name)) asker.require('read', name)
 }
 
@@ -253,7 +253,7 @@ export const table: Readonly<Record<string, Rule>> = {
   'Telemetry.KeptProfile': reader,
   'Telemetry.Revisions': on('read'),
   'Telemetry.Profile': onTarget('command'),
-  // Its handler switches the names on which the client has the permission.
+  // Its handler switches profiling only for the names on which the client has the permission.
   'Telemetry.SetProfiling': { needs: ['command'] },
 
   'frame hello': { ...joined, check: requireJoin },
@@ -264,7 +264,7 @@ export const table: Readonly<Record<string, Rule>> = {
   'frame commandAcks': joined,
   'frame telemetry': joined,
   'frame discover': joined,
-  // Each name, request and call in these frames is asked for by itself, so that a refusal ends no stream.
+  // Each name, request and call in these frames is checked separately, so that a refusal does not end the stream.
   'frame subscribe': joined,
   'frame requests': joined,
   'frame calls': joined,
@@ -299,7 +299,7 @@ export const table: Readonly<Record<string, Rule>> = {
   'http /v1/configs/NAME': { needs: ['read', 'join'] },
   'http config': {
     needs: ['read', 'join'],
-    check(wanted: Wanted & { instance: string }, asker) {
+    check(wanted: ConfigRequest & { instance: string }, asker) {
       if (mayJoin(wanted.labels, asker) && wanted.labels.role) return requireAudience(wanted, asker)
       asker.require('read', wanted.name)
       if (wanted.instance !== '') requireTarget(asker, 'read', { instance: wanted.instance })
@@ -308,7 +308,7 @@ export const table: Readonly<Record<string, Rule>> = {
   'http /v1/acks': { needs: ['join'] },
   'http ack': {
     needs: ['join'],
-    check(wanted: Wanted, asker) {
+    check(wanted: ConfigRequest, asker) {
       requireJoin(wanted.labels, asker)
       requireAudience(wanted, asker)
     },

@@ -4,18 +4,18 @@ import type { Operation } from '../../store/types.js'
 
 /** A change set that is about to be written, parked or shown. */
 export interface Change {
-  /** Of the client that asks. Absent when the keeper itself does: for a watched directory, or a rollout. */
+  /** The rights of the requesting client. Absent for the keeper's own changes: a watched directory, or a rollout. */
   readonly rights?: Rights | undefined
   readonly namespace: string
-  /** Who asked for a parked change set that the keeper publishes after its wait. */
+  /** The author of a parked change set that the keeper publishes after its delay. */
   readonly waitedFor?: string | undefined
   /** What the client does. `read`: it only compares. */
   readonly permission: 'publish' | 'undo' | 'approve' | 'read'
   /** A plan or a dry run. It gets the answer of the change itself, unless the client may only read. */
   readonly isPlan?: boolean
-  /** Of its transaction. */
+  /** The operations of its transaction. */
   readonly operations: readonly Operation[]
-  /** Every config that it changes, as it shall be. */
+  /** The new record of every config that it changes. */
   readonly records: readonly ConfigRecord[]
   /** A value of these records, new or stored. */
   blob(hash: string): Uint8Array | undefined
@@ -27,7 +27,7 @@ export interface Change {
  */
 export type CheckChange = (change: Change) => readonly string[]
 
-/** Warnings for which other members must be asked. It is called for a change that has passed `CheckChange`. */
+/** Collects warnings from other members. It is called for a change that has passed `CheckChange`. */
 export type SurveyChange = (change: Pick<Change, 'records' | 'blob'>) => Promise<readonly string[]>
 
 /** What the access file says of one host. */

@@ -1,22 +1,22 @@
-/** Takes out of answers the names that a client may not read. */
+/** Removes from responses the names that a client may not read. */
 
 import type * as Wire from '@keeper/proto'
 import { readRecord } from '../../model/read.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import { roleFileName } from '../../model/role.js'
-import { type Asker, secretPermissions } from './rules.js'
+import { type Requester, secretPermissions } from './rules.js'
 
-const readable = (asker: Asker, names: readonly string[] = []): string[] =>
+const readable = (asker: Requester, names: readonly string[] = []): string[] =>
   names.filter((name) => asker.may('read', name))
 
 /** The rows whose `field` is a name that the client may read. */
 export const rowsBy = <Field extends string, Row extends { [Key in Field]?: string }>(
   field: Field,
-  asker: Asker,
+  asker: Requester,
   rows: readonly Row[] = [],
 ): Row[] => rows.filter((row) => asker.may('read', row[field] ?? ''))
 
-export function ledger(view: Wire.LedgerView, asker: Asker): Wire.LedgerView {
+export function ledger(view: Wire.LedgerView, asker: Requester): Wire.LedgerView {
   const rows = rowsBy('name', asker, view.rows)
   return {
     rows,
@@ -28,7 +28,7 @@ export function ledger(view: Wire.LedgerView, asker: Asker): Wire.LedgerView {
 }
 
 /** The reason of a process may quote its output. It is for those who may read the role, or change its file. */
-export function followed({ settling }: Wire.FollowView, asker: Asker): Wire.FollowView {
+export function followed({ settling }: Wire.FollowView, asker: Requester): Wire.FollowView {
   if (!settling) return {}
   const shown = (all: readonly Wire.UnsettledProcess[] = []): Wire.UnsettledProcess[] =>
     all.map((one) => {
@@ -40,7 +40,7 @@ export function followed({ settling }: Wire.FollowView, asker: Asker): Wire.Foll
   return { settling: { ...settling, unsettled: shown(settling.unsettled), skipped: shown(settling.skipped) } }
 }
 
-export function status(view: Wire.StatusResponse, asker: Asker): Wire.StatusResponse {
+export function status(view: Wire.StatusResponse, asker: Requester): Wire.StatusResponse {
   if (asker.may('read', '')) return view
   const parked = (view.parked ?? []).filter(({ name = '' }) => {
     const changes = readRecord(asker.store, DEFAULT_NAMESPACE, 'pending', name)?.record.changes
@@ -62,28 +62,28 @@ export function status(view: Wire.StatusResponse, asker: Asker): Wire.StatusResp
   }
 }
 
-export const instances = (view: Wire.InstancesResponse, asker: Asker): Wire.InstancesResponse => ({
+export const instances = (view: Wire.InstancesResponse, asker: Requester): Wire.InstancesResponse => ({
   instances: (view.instances ?? []).filter(({ identity }) =>
     asker.may('read', `${identity?.cluster}/${identity?.role}`),
   ),
 })
 
-export const processes = (view: Wire.ProcessList, asker: Asker): Wire.ProcessList => ({
+export const processes = (view: Wire.ProcessList, asker: Requester): Wire.ProcessList => ({
   processes: (view.processes ?? []).filter(({ role, name }) => asker.may('read', `${role}/${name}`)),
 })
 
-const changeSet = (set: Wire.ChangeSetView, asker: Asker): Wire.ChangeSetView => ({
+const changeSet = (set: Wire.ChangeSetView, asker: Requester): Wire.ChangeSetView => ({
   ...set,
   names: readable(asker, set.names),
   removed: readable(asker, set.removed),
   deltas: rowsBy('name', asker, set.deltas),
 })
 
-export const changeSets = ({ sets = [] }: Wire.ChangeSetsResponse, asker: Asker): Wire.ChangeSetsResponse => ({
+export const changeSets = ({ sets = [] }: Wire.ChangeSetsResponse, asker: Requester): Wire.ChangeSetsResponse => ({
   sets: sets.map((set) => changeSet(set, asker)).filter(({ names, removed }) => names?.length || removed?.length),
 })
 
-export const pending = ({ sets = [] }: Wire.PendingResponse, asker: Asker): Wire.PendingResponse => ({
+export const pending = ({ sets = [] }: Wire.PendingResponse, asker: Requester): Wire.PendingResponse => ({
   sets: sets.flatMap((set) => {
     const names = readable(asker, set.names)
     if (names.length === set.changes) return [set]
@@ -94,7 +94,7 @@ export const pending = ({ sets = [] }: Wire.PendingResponse, asker: Asker): Wire
   }),
 })
 
-export const rollouts = (view: Wire.RolloutList, asker: Asker): Wire.RolloutList => ({
+export const rollouts = (view: Wire.RolloutList, asker: Requester): Wire.RolloutList => ({
   rollouts: rowsBy('role', asker, view.rollouts).map((one) => ({
     ...one,
     names: readable(asker, one.names),
@@ -102,22 +102,22 @@ export const rollouts = (view: Wire.RolloutList, asker: Asker): Wire.RolloutList
   })),
 })
 
-export const commands = (view: Wire.CommandsResponse, asker: Asker): Wire.CommandsResponse => ({
+export const commands = (view: Wire.CommandsResponse, asker: Requester): Wire.CommandsResponse => ({
   served: rowsBy('role', asker, view.served),
 })
 
-export const secret = ({ usedBy }: Pick<Wire.SecretSummary, 'usedBy'>, asker: Asker): { usedBy: string[] } => ({
+export const secret = ({ usedBy }: Pick<Wire.SecretSummary, 'usedBy'>, asker: Requester): { usedBy: string[] } => ({
   usedBy: readable(asker, usedBy),
 })
 
-export const secrets = (view: { secrets?: Wire.SecretSummary[] }, asker: Asker): typeof view => ({
+export const secrets = (view: { secrets?: Wire.SecretSummary[] }, asker: Requester): typeof view => ({
   secrets: (view.secrets ?? [])
     .filter(({ name }) => secretPermissions.some((one) => asker.may(one, `secret:${name}`)))
     .map((one) => ({ ...one, ...secret(one, asker) })),
 })
 
 /** A hidden config loses its value, too: after a rollback it differs from the one in the config that refers to it. */
-export const explanation = (one: Wire.Explanation, asker: Asker): Wire.Explanation =>
+export const explanation = (one: Wire.Explanation, asker: Requester): Wire.Explanation =>
   asker.may('read', one.name ?? '')
     ? { ...one, refs: (one.refs ?? []).map((ref) => ({ ...ref, from: explanation(ref.from ?? {}, asker) })) }
     : { ...one, valueJson: '"(hidden)"', layers: [], refs: [] }
