@@ -32,7 +32,7 @@ export interface ActionRequest {
   readonly reason: string
   /** A request that is sent again with the same id is carried out once. */
   readonly requestId?: string | undefined
-  /** Of a rollback: the revision to go back to. Of an edit and its plan: the one that was edited. */
+  /** For a rollback: the revision to go back to. For an edit and its plan: the revision that was edited. */
   readonly revision?: number | undefined
   readonly count?: number | undefined
   /** The file of an edit, and its new text. */
@@ -92,12 +92,12 @@ export interface Plan {
 export interface LiveFile {
   readonly path: string
   readonly text: string
-  /** Of the config, as are `paths`. */
+  /** The revision of the config. `paths` lists all its files. */
   readonly revision: number
   readonly paths: readonly string[]
 }
 
-/** How far a change set has come, as `--wait` judges it. */
+/** The progress of a change set, by the criteria of `--wait`. */
 export interface Arrival {
   /** As in the history: `edit`, `undo`, … */
   readonly action: string
@@ -105,14 +105,14 @@ export interface Arrival {
   /** They have it, and no health check fails. */
   readonly applied: number
   readonly failed: number
-  /** Of the applied: the file was written, and nothing shows that the program uses it. */
+  /** Applied processes whose file was written, without evidence that the program uses it. */
   readonly unconfirmed: number
   /** Stopped or unknown. They are not among the processes. */
   readonly skipped: number
   readonly done: boolean
   /** Open problems of the roles that get it. */
   readonly problems: readonly Problem[]
-  /** The first processes that hold it up. `hangs`: it takes no change until its agent restarts it. */
+  /** The first processes that lack the change. `hangs`: the process applies none until its agent restarts it. */
   readonly missing: readonly {
     readonly path: string
     readonly state: string

@@ -1,4 +1,4 @@
-/** What the page's buttons do: each calls the method of its command, which asks for the permission. */
+/** The actions of the page's buttons. Each calls the same gRPC method as its command, which checks the permission. */
 
 import type { ProfileResponse__Output, PublishResult__Output } from '@keeper/proto'
 import { asKeeperError, isErrorCode, KeeperError } from '../../base/errors.js'
@@ -14,23 +14,23 @@ import type { Question } from './question.js'
 import type { ActionName, ActionRequest, ActionResult, Details } from './types.js'
 
 /** Predicts the permission check of a method. It only disables a button: the method decides. */
-type Permits = (question: Question, target: string) => Promise<Details['permission']>
+type Permits = (context: Question, target: string) => Promise<Details['permission']>
 
 export interface Action {
   readonly needs: readonly ('login' | keyof ActionRequest)[]
   readonly permits: Permits
-  readonly run: (question: Question, request: ActionRequest) => Promise<ActionResult>
+  readonly run: (context: Question, request: ActionRequest) => Promise<ActionResult>
 }
 
-type NamesOf = (target: string, question: Question) => readonly string[] | Promise<readonly string[]>
+type NamesOf = (target: string, context: Question) => readonly string[] | Promise<readonly string[]>
 
 /** One of the permissions on each name. */
 const on =
   (namesOf: NamesOf, ...permissions: [Permission, ...Permission[]]): Permits =>
-  async (question, target) => {
-    const { rights } = question
+  async (context, target) => {
+    const { rights } = context
     if (rights.may('all', '')) return {}
-    const name = (await namesOf(target, question)).find((one) => !permissions.some((may) => rights.may(may, one)))
+    const name = (await namesOf(target, context)).find((one) => !permissions.some((may) => rights.may(may, one)))
     if (name === undefined) return {}
     const [permission, onName] = needed(permissions[0], name)
     return { lacks: { permission, name: onName } }
@@ -39,7 +39,7 @@ const on =
 const itself: NamesOf = (target) => [target]
 const allNames: NamesOf = () => ['']
 
-/** A change set that the caller may not read whole counts as one of all names. */
+/** A change set that is partly hidden from the caller requires the permission on all names. */
 const hidden = (thrown: unknown): string[] => {
   if (asKeeperError(thrown).code === 'E_PERMISSION') return ['']
   throw thrown
@@ -51,10 +51,10 @@ const changeSet: NamesOf = (changeSet, { client }) =>
     .then(({ set }) => (set ? [...set.names, ...set.removed] : []), hidden)
 
 /** A rollout has a revision, a parked change set has only an id. */
-const waitingSet: NamesOf = (id, question) =>
+const waitingSet: NamesOf = (id, context) =>
   /^r\d+$/.test(id)
-    ? changeSet(id, question)
-    : question.client
+    ? changeSet(id, context)
+    : context.client
         .call('control', 'Pending', { id })
         .then(({ sets }) => sets.flatMap(({ deltas, names }) => [...names, ...deltas.map(({ name }) => name)]), hidden)
 
@@ -116,17 +116,17 @@ export const actions: Readonly<Record<ActionName, Action>> = {
   plan: {
     needs: ['login', 'target', 'revision', 'path', 'text'],
     permits: on(itself, 'publish'),
-    run: async (question, request) => ({ plan: planOf(await edit(question, request, true)) }),
+    run: async (context, request) => ({ plan: planOf(await edit(context, request, true)) }),
   },
   edit: {
     needs: [...needs, 'revision', 'path', 'text'],
     permits: on(itself, 'publish'),
-    run: (question, request) => edit(question, request, false).then(published),
+    run: (context, request) => edit(context, request, false).then(published),
   },
   scale: {
     needs: [...needs, 'count'],
     permits: on((role) => [roleFileName(role)], 'publish'),
-    run: (question, request) => scale(question, request, false).then(published),
+    run: (context, request) => scale(context, request, false).then(published),
   },
   release: {
     needs: ['login', 'target'],
@@ -177,10 +177,10 @@ export const actions: Readonly<Record<ActionName, Action>> = {
 }
 
 /** Says whether the caller may do an action. A refusal here is neither logged nor counted. */
-export function permission(question: Question<'permission'>): Promise<Details['permission']> {
-  const { query } = question
+export function permission(context: Question<'permission'>): Promise<Details['permission']> {
+  const { query } = context
   const name = oneOf(query, 'action', Object.keys(actions)) ?? required(query, 'action')
-  return actions[name as ActionName].permits(question, query.target ?? '')
+  return actions[name as ActionName].permits(context, query.target ?? '')
 }
 
 const accepted = ({ revision }: { readonly revision: string }): ActionResult => ({ revision: Number(revision) })

@@ -13,7 +13,7 @@ import { limits } from '../../base/limits.js'
 import type { LocalCaller, LocalCalls } from '../../session/grpc/local-calls.js'
 import type { TimelineEvent } from './types.js'
 
-/** Asks this keeper what the command line would ask it, with the permissions of one caller. */
+/** Calls this keeper's gRPC handlers in process, with the permissions of one caller. */
 export class Client {
   readonly namespace: string
   readonly #calls: LocalCalls

@@ -146,7 +146,7 @@ export class DataRoute implements Route {
   }
 
   async #detail({ read }: Detail<object>, exchange: Exchange): Promise<Answer> {
-    const data = await read(this.#question(exchange))
+    const data = await read(this.#contextOf(exchange))
     if (Buffer.isBuffer(data)) return valueAnswer(data, { ...noStore, 'content-type': 'application/octet-stream' })
     return valueAnswer(jsonOf(data), noStore)
   }
@@ -161,12 +161,12 @@ export class DataRoute implements Route {
         'E_PERMISSION',
         'the console does this only after a login: set up access, or use the command line',
       )
-    const result = await action.run(this.#question({ ...exchange, requestId: asked.requestId }), asked)
+    const result = await action.run(this.#contextOf({ ...exchange, requestId: asked.requestId }), asked)
     if (!result.plan) for (const readings of Object.values(this.#readings)) readings.refill()
     return valueAnswer(jsonOf(result), noStore)
   }
 
-  #question(exchange: Exchange): Question {
+  #contextOf(exchange: Exchange): Question {
     const { rights, query, namespace } = exchange
     const client = new Client(this.#calls, exchange, namespace)
     return {
@@ -184,7 +184,7 @@ export class DataRoute implements Route {
     return this.#platform.access.isEnforced && principal !== ANONYMOUS ? principal : ''
   }
 
-  /** Callers that may read the same names share a reading, so it does not end with the request that began it. */
+  /** Callers that may read the same names share a reading, so it outlives the request that started it. */
   #overview({ rights, namespace }: Exchange, depth: Depth = 'whole'): Promise<Overview> {
     const { clock } = this.#platform
     const read = async (): Promise<Overview> => {

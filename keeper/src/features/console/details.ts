@@ -1,4 +1,4 @@
-/** The routes that a page asks once, and again only after a change that concerns them. */
+/** The routes without long polls. A page requests them once, and again after a relevant change. */
 
 import { pprofOf } from '@keeper/proto'
 import { limits } from '../../base/limits.js'
@@ -16,7 +16,7 @@ import type { Question } from './question.js'
 import type { Details, RouteName, TimelineEvent } from './types.js'
 
 export interface Detail<Data, Route extends RouteName = RouteName> {
-  readonly read: (question: Question<Route>) => Promise<Data>
+  readonly read: (context: Question<Route>) => Promise<Data>
 }
 
 export const details: { readonly [Name in keyof Details]: Detail<Details[Name], Name> } & {
@@ -37,7 +37,7 @@ export const details: { readonly [Name in keyof Details]: Detail<Details[Name], 
   series: { read: series },
   profiles: { read: profiles },
   profile: { read: profile },
-  pprof: { read: async (question) => pprofOf(addProfiles([(await profile(question)).profile])) },
+  pprof: { read: async (context) => pprofOf(addProfiles([(await profile(context)).profile])) },
 }
 
 async function configs({ client, query }: Question<'configs'>): Promise<Details['configs']> {
@@ -81,9 +81,9 @@ async function history({ client, query }: Question<'history'>): Promise<Details[
 }
 
 /** Without `to`, the newest revision; without `from`, the one before `to`. */
-async function diff(question: Question<'diff'>): Promise<Details['diff']> {
-  const { client, query } = question
-  const revisions = (await history(question)).entries.map(({ revision }) => revision)
+async function diff(context: Question<'diff'>): Promise<Details['diff']> {
+  const { client, query } = context
+  const revisions = (await history(context)).entries.map(({ revision }) => revision)
   const toRevision = wholeNumber(query, 'to') || (revisions[0] ?? 0)
   const fromRevision = wholeNumber(query, 'from') || (revisions.find((revision) => revision < toRevision) ?? 0)
   if (fromRevision === 0) return { fromRevision, outcomes: [] }

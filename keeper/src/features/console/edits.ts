@@ -1,4 +1,4 @@
-/** The steps of a change from the page: the live text, the plan, the edit, and its arrival. */
+/** The steps of a change from the page: the live text, the plan, the edit, and its progress. */
 
 import type { LiveFile__Output, PublishResult__Output } from '@keeper/proto'
 import { KeeperError } from '../../base/errors.js'
@@ -32,16 +32,16 @@ async function readFile(
   return { ...file, paths }
 }
 
-export async function liveFile(question: Question<'file'>): Promise<LiveFile> {
-  const name = required(question.query, 'name')
-  const file = await readFile(question, name, question.query.path)
+export async function liveFile(context: Question<'file'>): Promise<LiveFile> {
+  const name = required(context.query, 'name')
+  const file = await readFile(context, name, context.query.path)
   const { path, paths, bytes } = file
   if (bytes.length > limits.consoleEditBytesMax)
     throw new KeeperError(
       'E_TOO_LARGE',
       `${path} has more than ${limits.consoleEditBytesMax} bytes: use \`keeper edit ${name}\``,
     )
-  return { path, paths, revision: Number(file.revision), text: question.editing.editableText(file) }
+  return { path, paths, revision: Number(file.revision), text: context.editing.editableText(file) }
 }
 
 export const edit = (
@@ -53,16 +53,16 @@ export const edit = (
   client.edit({ name: target, baseRevision: revision, author, reason: dryRun ? 'plan' : reason, dryRun }, path, text)
 
 export async function scale(
-  question: Question,
+  context: Question,
   { target: role, count = 0, reason }: ActionRequest,
   dryRun: boolean,
 ): Promise<PublishResult__Output> {
-  const { withCount, editableText } = question.editing
+  const { withCount, editableText } = context.editing
   const target = roleFileName(role)
-  const file = await readFile(question, target)
+  const file = await readFile(context, target)
   // An unchanged text is sent too, so that a repeated request gets its first answer.
   const text = withCount(file, role, count) ?? editableText(file)
-  return edit(question, { target, revision: Number(file.revision), path: file.path, text, reason }, dryRun)
+  return edit(context, { target, revision: Number(file.revision), path: file.path, text, reason }, dryRun)
 }
 
 type Planned = Pick<Plan, 'deltas'> & Partial<Pick<PublishResult__Output, 'status' | 'diagnostics' | 'parked'>>
@@ -75,16 +75,16 @@ export const planOf = ({ deltas, status, diagnostics = [], parked }: Planned): P
   guards: parked?.guards ?? [],
 })
 
-export const preview = (question: Question<'preview'>): Promise<Plan> => dryRunOf(question).then(planOf)
+export const preview = (context: Question<'preview'>): Promise<Plan> => dryRunOf(context).then(planOf)
 
-async function dryRunOf(question: Question<'preview'>): Promise<Planned> {
-  const { client, query, overview } = question
+async function dryRunOf(context: Question<'preview'>): Promise<Planned> {
+  const { client, query, overview } = context
   const target = required(query, 'target')
   const action = oneOf(query, 'action', ['undo', 'approve', 'rollback', 'scale']) ?? 'undo'
   if (action === 'undo') return client.call('changes', 'PlanUndo', { changeSet: target })
   if (action === 'rollback')
     return client.call('changes', 'PlanRollback', { name: target, toRevision: wholeNumber(query, 'revision') })
-  if (action === 'scale') return scale(question, { target, reason: '', count: wholeNumber(query, 'count') }, true)
+  if (action === 'scale') return scale(context, { target, reason: '', count: wholeNumber(query, 'count') }, true)
   const rollout = (await overview()).facts.rollouts.find(({ revision }) => `r${revision}` === target)
   if (rollout) return { deltas: rollout.names.map((name) => ({ name, kind: 'changed', paths: [] })) }
   return { deltas: (await client.call('control', 'Pending', { id: target })).sets[0]?.deltas ?? [] }

@@ -10,7 +10,7 @@ import { oneOf, required, wholeNumber } from './query.js'
 import type { Question } from './question.js'
 import type { Change, Details, SeriesPoint, StackTrace } from './types.js'
 
-/** `configs` are those of a process that has ended, which the ledger lacks. */
+/** `configs` lists the configs of an exited process, which has no ledger rows. */
 const changesOfProcess = async ({ overview }: Question, path: string, configs?: readonly string[]): Promise<Change[]> =>
   changesOfRole((await overview()).facts, path.split('/', 2).join('/'), configs)
 
@@ -23,9 +23,9 @@ const figuresOf = (
   stallMs: wire.stallUs / 1_000,
 })
 
-export async function series(question: Question<'series'>): Promise<Details['series']> {
-  const instance = required(question.query, 'name')
-  const kept = await question.client.call('telemetry', 'Series', { instance })
+export async function series(context: Question<'series'>): Promise<Details['series']> {
+  const instance = required(context.query, 'name')
+  const kept = await context.client.call('telemetry', 'Series', { instance })
   return {
     points: kept.points.map(({ wallMs, metric, noMetric, first, ...figures }) => ({
       wallMs: Number(wallMs),
@@ -46,7 +46,7 @@ export async function series(question: Question<'series'>): Promise<Details['ser
     unreachable: kept.unreachableMembers,
     losses: kept.losses.map((loss) => ({ ...loss, fromMs: Number(loss.fromMs), untilMs: Number(loss.untilMs) })),
     changes: await changesOfProcess(
-      question,
+      context,
       instance,
       kept.configs.map(({ name }) => name),
     ),
@@ -107,8 +107,8 @@ export async function profiles({ client, query }: Question<'profiles'>): Promise
   return { profiles: kept.profiles.map(withNumbers), offBy: kept.offBy, unreachable: kept.unreachableMembers }
 }
 
-export async function profile(question: Question<'profile'>): Promise<Details['profile']> {
-  const { client, query } = question
+export async function profile(context: Question<'profile'>): Promise<Details['profile']> {
+  const { client, query } = context
   const id = required(query, 'id')
   const kept = await client.call('telemetry', 'KeptProfile', {
     id,
@@ -121,6 +121,6 @@ export async function profile(question: Question<'profile'>): Promise<Details['p
     unreachable: kept.unreachableMembers,
     profile: unpackProfile(kept.profile),
     before: kept.before.length > 0 ? addProfiles(kept.before.map((one) => unpackProfile(one.profile))) : undefined,
-    changes: (await changesOfProcess(question, info.instance)).filter(({ revision }) => revision <= info.revision),
+    changes: (await changesOfProcess(context, info.instance)).filter(({ revision }) => revision <= info.revision),
   }
 }

@@ -18,12 +18,12 @@ import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import { type Client, withNumbers } from './client.js'
 import type { Rollout, TimelineEvent } from './types.js'
 
-/** The answers from which all live views are made. */
+/** The gRPC responses from which all live views are computed. */
 export interface Facts {
   readonly nowMs: number
   readonly status: StatusResponse__Output
   readonly members: readonly MemberStatus__Output[]
-  /** Members that have processes and did not say how these are. */
+  /** Members that have processes and did not report their state. */
   readonly unreachable: ReadonlySet<string>
   readonly processes: readonly ProcessEntry__Output[]
   readonly roles: readonly RoleSummary__Output[]
@@ -35,7 +35,7 @@ export interface Facts {
   /** Newest first, as are `events`. */
   readonly changeSets: readonly ChangeSetView__Output[]
   readonly events: readonly TimelineEvent[]
-  /** The keeper's list, and one more problem if a question got no answer. */
+  /** The keeper's list, plus one problem if a request failed. */
   readonly problems: readonly Problem[]
 }
 

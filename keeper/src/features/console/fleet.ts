@@ -1,4 +1,4 @@
-/** The live views of roles and hosts. Those that lack something come first. */
+/** The live views of roles and hosts. Degraded ones come first. */
 
 import { groupBy } from '../../base/lists.js'
 import { roleFileName } from '../../model/role.js'
@@ -16,7 +16,7 @@ interface Fleet {
 /** `room-2` comes before `room-10`. */
 export const { compare } = new Intl.Collator('en', { numeric: true })
 
-/** A process that nobody can judge may be healthy. */
+/** A process with unknown health counts as healthy here. */
 const isShort = ({ wanted = 0, healthy, counts, slots, slotsHeld }: RoleRow): boolean =>
   healthy + counts.unknown < wanted || slotsHeld < slots
 

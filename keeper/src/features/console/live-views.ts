@@ -30,7 +30,7 @@ export interface Overview {
   /** By name, as are `rows`. */
   readonly processes: readonly Process[]
   readonly rows: readonly ProcessRow[]
-  /** They stand in the list of hosts, and count as processes only for a query that names them. */
+  /** Agents appear in the list of hosts. They count as processes only for a query that names them. */
   readonly agents: readonly Process[]
   readonly problems: readonly Problem[]
 }
@@ -112,7 +112,7 @@ function problemList({ facts, problems }: Overview): LiveViews['problems'] {
   return {
     problems: problems.slice(0, limits.consoleProblemsMax),
     standstills: standstillsOf(facts).slice(0, limits.consoleProblemsMax),
-    rollouts: facts.rollouts.filter(isUnderWay),
+    rollouts: facts.rollouts.filter(isInProgress),
     zookeeper: zookeeper && {
       sessions: zookeeper.sessions,
       nodes: Number(zookeeper.nodes),
@@ -271,7 +271,7 @@ function oneConfig({ facts, problems }: Overview, query: Query<'config'>): LiveV
   }
 }
 
-const isUnderWay = ({ state }: Rollout): boolean => state === 'running' || state === 'paused'
+const isInProgress = ({ state }: Rollout): boolean => state === 'running' || state === 'paused'
 
 function rollouts({ facts }: Overview): LiveViews['rollouts'] {
   const parked = facts.pending
@@ -287,8 +287,8 @@ function rollouts({ facts }: Overview): LiveViews['rollouts'] {
       stale,
     }))
   return {
-    rollouts: facts.rollouts.filter(isUnderWay),
-    ended: facts.rollouts.filter((one) => !isUnderWay(one)),
+    rollouts: facts.rollouts.filter(isInProgress),
+    ended: facts.rollouts.filter((one) => !isInProgress(one)),
     unfinished: unfinishedOf(facts),
     parked,
   }

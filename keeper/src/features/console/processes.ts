@@ -20,7 +20,7 @@ export interface Process extends Readonly<Reports> {
   readonly row: ProcessRow
 }
 
-/** A process may be healthy during these: it has errors, or has only just been restarted. */
+/** Problems that a healthy process can have: it may report errors, or have just been restarted. */
 const besideHealth: readonly ProblemKind[] = ['crashing', 'errors', 'slow']
 
 export function processesOf(facts: Facts): Process[] {
@@ -41,7 +41,7 @@ export function processesOf(facts: Facts): Process[] {
 const stateOf = ({ life, placement }: Reports): string =>
   life ? String(life.state).replace('LIFE_STATE_', '').toLowerCase() : (placement?.state ?? 'joined')
 
-const stands =
+const hasStanding =
   (standing: string) =>
   ({ ledger }: Reports): boolean =>
     ledger.some((row) => row.standing === standing)
@@ -53,7 +53,7 @@ const isIn =
 
 const transitions = ['placed', 'fetching', 'launching', 'backoff', 'starting', 'draining', 'stopping']
 
-/** The first that applies names the process. Only evidence makes it fine. */
+/** The first match is the condition of the process. A process without evidence is unknown, not fine. */
 const conditions: readonly (readonly [condition: string, health: Health, applies: (reports: Reports) => unknown])[] = [
   ...Object.entries(kindsByCause).map(
     ([cause, kind]) => [kind, 'wrong', ({ health }: Reports) => health?.cause === cause] as const,
@@ -63,10 +63,10 @@ const conditions: readonly (readonly [condition: string, health: Health, applies
   ['away', 'wrong', ({ session }) => session && !session.connected],
   ['blocked', 'wrong', ({ session }) => Number(session?.silentMs) > 2 * limits.heartbeatIntervalMs],
   ['slow', 'wrong', ({ usage }) => usage?.slow],
-  ['failed', 'wrong', stands('failed')],
-  ['rejected', 'wrong', stands('rejected')],
+  ['failed', 'wrong', hasStanding('failed')],
+  ['rejected', 'wrong', hasStanding('rejected')],
   ['unknown', 'unknown', isIn('unknown')],
-  ['unknown', 'unknown', stands('unknown')],
+  ['unknown', 'unknown', hasStanding('unknown')],
   ['unknown', 'unknown', ({ session, ledger }) => !session && ledger.some((row) => !row.connected)],
   ...besideHealth.map((kind) => [kind, 'wrong', ({ problem }: Reports) => problem === kind] as const),
   ...transitions.map((state) => [state, 'change', (reports: Reports) => stateOf(reports) === state] as const),

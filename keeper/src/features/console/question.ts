@@ -5,7 +5,7 @@ import type { Overview } from './live-views.js'
 import type { Query } from './query.js'
 import type { RouteName } from './types.js'
 
-/** What the handler of a detail or an action gets. */
+/** The context of a request, for the handler of a detail or an action. */
 export interface Question<Route extends RouteName = RouteName> {
   readonly client: Client
   readonly rights: Rights

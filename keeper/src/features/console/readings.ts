@@ -1,4 +1,4 @@
-/** Decides when the cluster is read again, so that open pages cost a bounded share of the keeper. */
+/** Caches readings of the cluster's state, and refreshes them within a budget of rows a second. */
 
 import type { Clock } from '../../base/clock.js'
 import { KeeperError } from '../../base/errors.js'
@@ -7,9 +7,9 @@ import { Shares } from '../../base/shares.js'
 
 export interface ReadingsOptions<Value> {
   readonly clock: Pick<Clock, 'monotonic' | 'setTimer'>
-  /** Of the system keyspace. */
+  /** The revision of the system keyspace. */
   readonly revision: () => number
-  /** What a reading has cost. */
+  /** The cost of a reading, in rows. */
   readonly rowsOf: (value: Value) => number
 }
 
@@ -19,9 +19,9 @@ interface Reading<Value> {
   /** When a reading first saw this revision. */
   readonly changedAt: number
   usedAt: number
-  /** Absent while it is under way. */
+  /** Absent while it is in flight. */
   doneAt?: number
-  /** The time in which the budget pays for it. */
+  /** Its rows divided by the budget's rate. */
   costMs: number
 }
 
@@ -30,7 +30,7 @@ export class Readings<Value> {
   readonly #options: ReadingsOptions<Value>
   readonly #all = new Map<string, Reading<Value>>()
   readonly #shares = new Shares()
-  /** When the budget will have paid for all readings so far. */
+  /** When the budget has recovered from all readings so far. */
   #paidAt = 0
 
   constructor(options: ReadingsOptions<Value>) {

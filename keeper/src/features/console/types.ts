@@ -1,4 +1,4 @@
-/** The JSON of the console's routes. The page imports this file, so it imports only what the page may. Times are Unix milliseconds. */
+/** The JSON of the console's routes. The page imports this file, so it must run in a browser. Times are Unix ms. */
 
 import type { Change, Problem as Listed } from '../../model/records/problem.js'
 
@@ -36,7 +36,7 @@ export interface ProcessRow {
   /** `cluster/role` */
   readonly role: string
   readonly state: string
-  /** The worst that is known of it, in a word; its state if nothing is wrong. */
+  /** Its worst known condition; its state if nothing is wrong. */
   readonly condition: string
   readonly health: Health
   readonly reason: string
@@ -87,11 +87,11 @@ export interface TimelineEvent extends Authored {
   readonly names: readonly string[]
   /** It reports a fault. Only a request with `fold` gets this mark. */
   readonly bad?: boolean
-  /** It stands for a crash loop, and has the time and reason of the last exit. */
+  /** Set if the line summarises a crash loop. The line has the time and reason of the last exit. */
   readonly loop?: { readonly process: string; readonly exits: number; readonly firstWallMs: number }
 }
 
-/** It names three processes at most. */
+/** A problem as the page shows it, with at most three processes. */
 export interface Problem extends Listed {
   /** The first of its suspects. */
   readonly before?: Change | undefined
@@ -113,7 +113,7 @@ export interface KeeperRow {
   readonly active: boolean
 }
 
-/** How far the processes of a config are. */
+/** How many processes run each revision of a config. */
 export interface ConfigProgress {
   readonly name: string
   readonly processes: number
@@ -191,7 +191,7 @@ export interface HostRow {
   readonly labels: Readonly<Record<string, string>>
   readonly processes: number
   readonly up: number
-  /** Nobody can tell how so many of its processes are. */
+  /** The number of its processes with unknown health. */
   readonly unknown: number
   readonly drainedBy: string
   readonly drainedReason: string
@@ -223,7 +223,7 @@ export interface LiveViews {
     /** `*` alone stands for all zones. */
     readonly zones: readonly string[]
     readonly map: readonly { readonly role: string; readonly cells: readonly MapCell[] }[]
-    /** Of the processes that pass all filters but `health`. */
+    /** Counts the processes that pass all filters except `health`. */
     readonly matching: Counts
   }
   readonly process: {
@@ -235,7 +235,7 @@ export interface LiveViews {
   readonly config: {
     readonly progress: ConfigProgress
     readonly exceptions: readonly LedgerRow[]
-    /** Those whose first suspect it is, but for its `exceptions`. */
+    /** Problems whose first suspect is this config, except those in `exceptions`. */
     readonly problems: readonly Problem[]
     readonly hold: Standstill | undefined
     /** All configs that some process does not run yet. */
