@@ -1,4 +1,4 @@
-/** One client's socket. Its requests are served in order: while one waits for the cluster, the others wait behind it. */
+/** One client's socket. Its requests are served in order: one that waits for the cluster blocks the later ones. */
 
 import type { Socket } from 'node:net'
 import { asKeeperError, KeeperError } from '../../base/errors.js'
@@ -26,7 +26,7 @@ export interface ConnectionHost extends HandshakeContext, CredentialsOptions {
   readonly bySession: Map<bigint, Connection>
   readonly traffic: Traffic
   answerWord(word: string, client: Credentials): string
-  /** A connection ends for a reason that the protocol cannot tell its client. */
+  /** Logs why a connection is closed, because the protocol cannot send the reason to the client. */
   report(error: KeeperError, socket: Socket): void
 }
 
@@ -37,7 +37,7 @@ const HEADER_BYTES = 8
 const TYPE_OFFSET = 8
 /** Types of requests; undefined while the type has not arrived. */
 const needNoRights: ReadonlySet<number | undefined> = new Set([Op.auth, Op.sasl, Op.closeSession, undefined])
-const TURN_MS = 8
+const TIME_SLICE_MS = 8
 const TLS_HANDSHAKE = 0x1603
 
 export class Connection implements Watcher {
@@ -51,9 +51,9 @@ export class Connection implements Watcher {
   #session: Session | undefined
   /** From this time on, the next request first checks that the client may still write its ephemeral nodes. */
   #checkOwnedAt: number | undefined
-  /** A request waits for the cluster, or the connection for its next turn. */
+  /** A request waits for the cluster, or the connection has yielded to the event loop. */
   #isWaiting = false
-  /** `closeSession` is under way. */
+  /** `closeSession` is in flight. */
   #isLeaving = false
   #isClosed = false
 
@@ -132,7 +132,7 @@ export class Connection implements Watcher {
     }
   }
 
-  /** A client that may not release its lock must not keep it. The session expires as a silent one does. Throws E_PERMISSION. */
+  /** Lets the session expire if the client may no longer delete its ephemeral nodes (locks). Throws E_PERMISSION. */
   #checkOwned(session: bigint): void {
     this.#checkOwnedAt = undefined
     if (this.client.may('write', '/')) return
@@ -155,7 +155,7 @@ export class Connection implements Watcher {
     if (this.#output.length > 0 && this.socket.writable) this.socket.write(this.#output.take())
   }
 
-  /** Serves nothing else until `work` is done. A failure closes the connection: no error code says "perhaps". */
+  /** Serves nothing else until `work` is done. A failure closes the connection: no code means "outcome unknown". */
   #waitFor(work: Promise<void>): void {
     this.#isWaiting = true
     work.then(
@@ -173,7 +173,7 @@ export class Connection implements Watcher {
     try {
       if (this.#session && this.#host.member.store.tree.isWhollyClosed()) this.#serveClosed(this.#session)
       else if (this.#session) this.#serveRequests(this.#session)
-      else if (!this.#isWaiting) this.#greet()
+      else if (!this.#isWaiting) this.#readFirstFrame()
       this.#flush()
       if (this.socket.isPaused() && this.#input.bytes <= this.#host.requestBytesMax + 4) this.socket.resume()
       if (this.socket.readableEnded && !this.#isWaiting && !this.#hasRequest()) this.close()
@@ -182,7 +182,7 @@ export class Connection implements Watcher {
     }
   }
 
-  #greet(): void {
+  #readFirstFrame(): void {
     const first = this.#input.peekInt(0) ?? 0
     if (first >>> 16 === TLS_HANDSHAKE)
       throw new Malformed('the client speaks TLS to a plain port: turn its TLS off, or give --zookeeper-tls on')
@@ -211,7 +211,7 @@ export class Connection implements Watcher {
     const { session, attachment, timeoutMs, renewedAt } = granted
     if (host.member.store.tree.session(session)?.attachment !== attachment) return this.close()
     this.#session = { session, attachment, timeoutMs, renewedAt, dueSince: undefined, onRenewed: () => this.#serve() }
-    // The credentials follow the session.
+    // A client that resumes a session sends its credentials afterwards, so delay the check.
     this.#checkOwnedAt = request.session === 0n ? undefined : host.clock.monotonic() + limits.zkLoginMs
     host.bySession.set(session, this)
     host.renewals.touch(this.#session, host.clock.monotonic())
@@ -256,7 +256,8 @@ export class Connection implements Watcher {
       return
     }
     while (!this.#isWaiting && !this.socket.writableNeedDrain && this.#hasRequest()) {
-      if (this.#output.length >= limits.zkTurnBytes || clock.monotonic() - now > TURN_MS) this.#waitFor(nextTurn())
+      if (this.#output.length >= limits.zkTurnBytes || clock.monotonic() - now > TIME_SLICE_MS)
+        this.#waitFor(yieldToEventLoop())
       else if (this.#isWriteNext()) this.#waitFor(this.#write(session, this.#takeWrites()))
       else this.#answer(session, this.#takeRequest())
     }
@@ -301,13 +302,13 @@ export class Connection implements Watcher {
     return writes
   }
 
-  /** One command at a time holds the waiting writes, so that no change of leader keeps a later write alone. */
+  /** Proposes all waiting writes as one command, so that a leader change cannot drop one and commit a later one. */
   async #write({ session, attachment }: Attached, writes: readonly WriteRequest[]): Promise<void> {
     if (writes.every((write) => knownCode(write) !== undefined)) {
       const { zxid } = this.#host.member.store.tree
       for (const write of writes)
         writeAnswer(this.#output, write, { zxid, code: knownCode(write) as number, written: [] })
-      return nextTurn()
+      return yieldToEventLoop()
     }
     const { principal, identities } = this.client
     const requests = writes.map(({ operations }) => operations)
@@ -336,7 +337,7 @@ export class Connection implements Watcher {
   }
 
   async #afterLogin(isAccepted: boolean): Promise<void> {
-    if (isAccepted) return await nextTurn()
+    if (isAccepted) return await yieldToEventLoop()
     // Some clients retry for ever, and each new connection renews the session.
     if (this.#session) this.#checkOwned(this.#session.session)
     this.close()
@@ -350,4 +351,4 @@ export class Connection implements Watcher {
   }
 }
 
-const nextTurn = (): Promise<void> => new Promise((resolve) => setImmediate(resolve))
+const yieldToEventLoop = (): Promise<void> => new Promise((resolve) => setImmediate(resolve))

@@ -1,4 +1,4 @@
-/** Who the client of a connection is: to Keeper's access file, and to the ACLs of nodes. A request must pass both. */
+/** A client's identities, for Keeper's access file and for the ACLs of nodes. A request must pass both. */
 
 import { createHash, timingSafeEqual, X509Certificate } from 'node:crypto'
 import { TLSSocket } from 'node:tls'
@@ -68,24 +68,24 @@ export class Credentials {
     }
   }
 
-  /** For the log of the cluster. Clients without a token or certificate share one part of the store's reserve. */
+  /** The principal in Raft commands. Clients without a token or certificate share one part of the store's reserve. */
   get principal(): string {
     const principal = this.#rights?.principal ?? ANONYMOUS
     return principal.startsWith(AT_PORT) ? ANONYMOUS : principal
   }
 
-  /** What an access file is compared with. None for a client with a token that only an open cluster overlooks. */
+  /** The principals to match against an access file. None if the client has an invalid token in an open cluster. */
   get principals(): readonly string[] {
     const hasBadToken = this.#proof.token !== undefined && !/^(?:token|role):/.test(this.principal)
     return hasBadToken ? [] : (this.#rights?.principals ?? [])
   }
 
-  /** Its principals, for people. */
+  /** Its principals, for messages. */
   get name(): string {
     return visible([...new Set(this.#rights?.principals.map(withoutHash))].join(' + ').slice(0, 200))
   }
 
-  /** Asks the access file. Curator reads the empty `/zookeeper/config` at each connection, so all may. */
+  /** Checks the access file. Every client may read `/zookeeper/config`, because Curator does so on connect. */
   may(permission: 'read' | 'write', path: string, rights = this.#rights): boolean {
     return rights?.may(permission, `zk:${path}`) || (permission === 'read' && path === '/zookeeper/config')
   }
@@ -119,11 +119,11 @@ export class Credentials {
   }
 
   /** Is it an ancestor of a path that the client may read? The recipes of clients ask whether each ancestor exists. */
-  mayPass(path: string): boolean {
+  isAncestorOfReadable(path: string): boolean {
     return this.#rights?.mayBelow('read', `zk:${folderOf(path)}`) ?? false
   }
 
-  /** Finds the rights of all that the client has shown. Rejects as `Gate.identify`. */
+  /** Resolves the rights of all credentials presented so far. Rejects like `Gate.identify`. */
   async identify(): Promise<void> {
     const proof = this.#proof
     const rights = await this.#options.access.identify(proof)
@@ -181,7 +181,7 @@ export class Credentials {
     return this.identities.filter(({ scheme }) => scheme === 'digest' || scheme === 'sasl' || scheme === 'x509')
   }
 
-  /** Any password is accepted, as in ZooKeeper. So the name alone is a principal only with the password of the JAAS file. */
+  /** Any password is accepted, as in ZooKeeper. `digest:USER` is granted only for the password in the JAAS file. */
   #addDigest(secret: Buffer): Promise<boolean> {
     const { users, superDigest = '' } = this.#options
     const [user = ''] = secret.toString().split(':', 1)

@@ -48,7 +48,7 @@ const reaper = (platform: Platform): Controller => ({
   open: ({ signal }) => ({ reconcile: () => reap(platform, signal).then(() => limits.zkReapMs) }),
 })
 
-/** Deletes empty containers and expired TTL nodes. Apply checks each again, because a client may be faster. */
+/** Deletes empty containers and expired TTL nodes. Apply checks each again, because a client's write may race. */
 async function reap(platform: Platform, signal: AbortSignal): Promise<void> {
   const { member, clock } = platform
   for (let after: string | undefined = ''; after !== undefined; await delay(clock, 0, signal)) {

@@ -1,4 +1,4 @@
-/** ZooKeeper's commands of four letters, in the forms that clients and monitoring parse. */
+/** ZooKeeper's four-letter words (`ruok`, `mntr`, …), in the formats that clients and monitoring parse. */
 
 import type { Socket } from 'node:net'
 import { limits } from '../../base/limits.js'
@@ -29,7 +29,7 @@ export interface WordContext extends Pick<Platform, 'member' | 'clock' | 'versio
   connections(): readonly ConnectionFigures[]
 }
 
-/** The word that stands in place of a connection's first length, if it is one. */
+/** Decodes a connection's first length field as a four-letter word; undefined if it is none. */
 export function wordOf(length: number): string | undefined {
   const word = String.fromCharCode(length >>> 24, (length >>> 16) & 255, (length >>> 8) & 255, length & 255)
   return /^[a-z]{4}$/.test(word) ? word : undefined

@@ -57,7 +57,7 @@ export function writeConnected(to: JuteWriter, request: ConnectRequest, granted:
 
 const hashOf = (password: Uint8Array): Buffer => createHash('sha256').update(password).digest()
 
-/** Queues for `grantSession`, which costs a write. The protocol cannot tell a client when to come back, so the wait is long. */
+/** Queues for `grantSession`, which costs a write. The wait is long, because the protocol has no "retry after". */
 export function admit(
   context: HandshakeContext,
   request: ConnectRequest,

@@ -8,7 +8,7 @@ import { limits } from '../../base/limits.js'
 import { type Certificates, isTlsTrouble, serverTls } from '../../base/tls.js'
 import type { ZooKeeperOptions } from './types.js'
 
-/** Throws E_INVALID_ARGUMENT for a mode without its files, and E_INSECURE_LISTEN for a plain port that nobody chose. */
+/** Throws E_INVALID_ARGUMENT for a mode without its files, and E_INSECURE_LISTEN for an implicitly plain port. */
 export function checkPortTls(
   { listen: { host }, tlsMode }: ZooKeeperOptions,
   tls: Certificates | undefined,

@@ -1,6 +1,6 @@
 /**
- * Keeps the leases of sessions alive, and says how long a member may speak for them. A client trusts its session for
- * two thirds of the timeout after each answer. So a member answers only while the lease is certain to last longer.
+ * Renews the leases of sessions, and decides how long a member may answer their requests. A client trusts its session
+ * for two thirds of the timeout after each answer, so a member answers only while the lease is certain to outlast that.
  */
 
 import type { CancelTimer } from '../../base/clock.js'
@@ -9,8 +9,8 @@ import type { Platform } from '../feature.js'
 
 /** A lease lasts this much longer than the timeout, so that not every request needs a renewal. */
 const SLACK_MS = 1_000
-/** An election takes less. */
-const PATIENCE_MS_MIN = 2_000
+/** The minimum wait for a renewal. It is longer than an election. */
+const RENEWAL_WAIT_MS_MIN = 2_000
 
 export const leaseSecondsOf = (timeoutMs: number): number => Math.ceil((timeoutMs + SLACK_MS) / 1000)
 
@@ -28,10 +28,10 @@ export interface Lease {
 export const mayAnswer = ({ renewedAt, timeoutMs }: Lease, now: number): boolean =>
   now - renewedAt < timeoutMs / 4 + SLACK_MS
 
-/** Must the connection end? The lease is almost over, or the client should use its time at another member. */
+/** Must the connection close? Either the lease is about to expire, or the client should try another member. */
 export function isOverdue({ renewedAt, dueSince, timeoutMs }: Lease, now: number): boolean {
   if (now - renewedAt > 0.9 * (timeoutMs + SLACK_MS)) return true
-  return dueSince !== undefined && now - dueSince > Math.max(timeoutMs / 3, PATIENCE_MS_MIN)
+  return dueSince !== undefined && now - dueSince > Math.max(timeoutMs / 3, RENEWAL_WAIT_MS_MIN)
 }
 
 /** Sends renewals to the leader in batches, and repeats those that fail. */
@@ -44,14 +44,14 @@ export class Renewals {
     this.#platform = platform
   }
 
-  /** The client has shown that it lives. */
+  /** Records activity of the client, and schedules a renewal if one is due. */
   touch(lease: Lease, now: number): void {
     if (lease.dueSince !== undefined || now - lease.renewedAt < SLACK_MS) return
     lease.dueSince = now
     this.#add(lease)
   }
 
-  /** A request waits for this renewal. */
+  /** Sends the batch at once, because a request waits for this renewal. */
   hurry(lease: Lease): void {
     if (this.#due.has(lease)) void this.#send()
   }

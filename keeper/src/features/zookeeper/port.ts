@@ -22,9 +22,9 @@ import { Watches } from './watches.js'
 
 export interface PortOptions extends ZooKeeperOptions {
   readonly tls: Certificates | undefined
-  /** Streams of the SDK at this keeper. They use the same share of file descriptors. */
+  /** The number of SDK streams at this keeper. They share one budget of file descriptors with this port. */
   readonly streams: () => number
-  /** Told how many descriptors of that share this port has, at each change. */
+  /** Called at each change with the number of descriptors that this port uses. */
   readonly borrow: (descriptors: number) => void
 }
 
@@ -145,7 +145,7 @@ export class ZooKeeperPort {
   /** Serves one client. */
   accept(socket: Socket): void {
     if (socket.destroyed) return
-    // A client may end its side behind its last request, as `echo ruok | nc` does.
+    // A client may half-close after its last request, as `echo ruok | nc` does.
     socket.allowHalfOpen = true
     const connection = new Connection(socket, this.#host)
     this.#connections.add(connection)

@@ -17,7 +17,7 @@ export interface ReadContext {
   readonly watcher: Watcher
 }
 
-/** A code without a body, or what writes the body of a success. */
+/** A result code without a body, or a function that writes the body of a success. */
 type Answer = number | ((to: JuteWriter) => void)
 type Read = (from: JuteReader, context: ReadContext) => Answer
 
@@ -36,7 +36,7 @@ const reads = new Map<number, Read>([
   [Op.checkWatches, (from, context) => findWatches(from, context, false)],
   [Op.removeWatches, (from, context) => findWatches(from, context, true)],
   [Op.setWatches, (from, context) => setWatches(from, context, oneShotLists)],
-  [Op.setWatches2, (from, context) => setWatches(from, context, [...oneShotLists, ...lastingLists])],
+  [Op.setWatches2, (from, context) => setWatches(from, context, [...oneShotLists, ...persistentLists])],
 ])
 
 /** Answers any type. Throws Malformed or a KeeperError before it has begun the answer. */
@@ -66,12 +66,12 @@ function find(path: string, context: ReadContext, watch: number, needed: number 
   return watch === 0 || watches.add(watcher, path, watch) ? node : Code.badArguments
 }
 
-/** Asks no ACL, as in ZooKeeper 3.8.0, and also watches a node that is missing. */
+/** Checks no ACL, as in ZooKeeper 3.8.0, and also watches a node that is missing. */
 function exists(from: JuteReader, context: ReadContext): Answer {
   const { tree, client, watches, watcher } = context
   const [path, isWatched] = [from.text(), from.boolean()]
   if (path.includes('\0')) return Code.badArguments
-  if (!client.may('read', path) && (isWatched || !client.mayPass(path)))
+  if (!client.may('read', path) && (isWatched || !client.isAncestorOfReadable(path)))
     return isWatched ? client.refuse('read', path) : refusal(path, context)
   tree.expectOpen(path, true)
   if (isWatched && !watches.add(watcher, path, Watch.data)) return Code.badArguments
@@ -181,7 +181,7 @@ const oneShotLists: readonly WatchList[] = [
   { kind: Watch.data, missed: (node) => node && EventType.created },
   { kind: Watch.children, missed: changedSince('pzxid', EventType.childrenChanged) },
 ]
-const lastingLists: readonly WatchList[] = [{ kind: Watch.persistent }, { kind: Watch.recursive }]
+const persistentLists: readonly WatchList[] = [{ kind: Watch.persistent }, { kind: Watch.recursive }]
 
 /** Restores the watches of a client's last connection. Events that it has missed come before the answer. */
 function setWatches(from: JuteReader, context: ReadContext, lists: readonly WatchList[]): Answer {

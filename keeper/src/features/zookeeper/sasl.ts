@@ -17,7 +17,7 @@ export type SaslStep = { readonly token: Buffer; readonly user?: string } | { re
 export class SaslLogin {
   readonly #users: ReadonlyMap<string, string> | undefined
   readonly #random: Pick<Random, 'bytes'>
-  /** Of the challenge that waits for its response. */
+  /** The nonce of the pending challenge. */
   #nonce: string | undefined
 
   constructor(users: ReadonlyMap<string, string> | undefined, random: Pick<Random, 'bytes'>) {
@@ -41,7 +41,7 @@ export class SaslLogin {
   }
 }
 
-/** Each character of a value stands for one byte. */
+/** Parses the `name=value` pairs. Values are Latin-1 strings, with one character for each byte. */
 function directivesOf(token: Buffer): Partial<Record<string, string>> {
   const found = token.toString('latin1').matchAll(/[\s,]*([\w-]+)\s*=\s*(?:"((?:[^"\\]|\\.)*)"|([^\s,]*))/gsy)
   return Object.fromEntries(

@@ -86,7 +86,7 @@ export class ShutOutSurvey {
     return more > 0 ? [...found, `${more} more ZooKeeper clients at ${memberName} lose access`] : found
   }
 
-  /** The gravest loss. */
+  /** Describes the most serious access that the client would lose. */
   #lossOf({ client, session, watched }: ConnectedClient, after: Rights): string | undefined {
     const lost = (permission: 'read' | 'write', paths: readonly string[]): string | undefined =>
       paths.find((path) => client.may(permission, path) && !client.may(permission, path, after))

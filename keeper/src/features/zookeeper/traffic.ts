@@ -1,6 +1,6 @@
 /** Counts of frames and the latency of requests. Times are monotonic milliseconds. */
 
-/** Of a connection, or of the port since its start. */
+/** The counters of one connection, or of the port since its start. */
 export class Traffic {
   received = 0
   /** Answers and events. */

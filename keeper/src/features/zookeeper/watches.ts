@@ -19,7 +19,7 @@ const firedBy = {
 }
 
 export interface Watcher {
-  /** May it read the node? Asked for lasting watches, because they also cover nodes that come later. */
+  /** May it read the node? Checked for persistent watches, because they also cover nodes created later. */
   maySee(event: NodeEvent): boolean
   notify(frame: Buffer): void
 }
@@ -32,7 +32,7 @@ export class Watches {
   readonly #limits: WatchLimits
   readonly #byPath = new Map<string, Map<Watcher, number>>()
   readonly #byWatcher = new Map<Watcher, { readonly paths: Set<string>; bytes: number }>()
-  /** Listed apart, because each event looks for them at all ancestors of its node. */
+  /** A separate index, because each event checks all ancestors of its node for recursive watches. */
   readonly #recursive = new Map<string, Set<Watcher>>()
   #bytes = 0
 
@@ -95,21 +95,21 @@ export class Watches {
   fire(event: NodeEvent): void {
     const { type, path } = event
     const direct = this.#byPath.get(path)
-    const looksUp = this.#recursive.size > 0 && type !== EventType.childrenChanged
-    if (!direct && !looksUp) return
-    const told = new Set<Watcher>()
+    const checksAncestors = this.#recursive.size > 0 && type !== EventType.childrenChanged
+    if (!direct && !checksAncestors) return
+    const notified = new Set<Watcher>()
     for (const [watcher, kinds] of direct ?? []) {
       const fired = kinds & firedBy[type]
       if (fired & ONE_SHOT) this.remove(watcher, path, fired & ONE_SHOT)
-      if (fired & ONE_SHOT || (fired !== 0 && watcher.maySee(event))) told.add(watcher)
+      if (fired & ONE_SHOT || (fired !== 0 && watcher.maySee(event))) notified.add(watcher)
     }
-    for (let above = path; looksUp && above !== '/'; ) {
+    for (let above = path; checksAncestors && above !== '/'; ) {
       above = parentOf(above)
-      for (const watcher of this.#recursive.get(above) ?? []) if (watcher.maySee(event)) told.add(watcher)
+      for (const watcher of this.#recursive.get(above) ?? []) if (watcher.maySee(event)) notified.add(watcher)
     }
-    if (told.size === 0) return
+    if (notified.size === 0) return
     const frame = eventFrame(type, path)
-    for (const watcher of told) watcher.notify(frame)
+    for (const watcher of notified) watcher.notify(frame)
   }
 }
 

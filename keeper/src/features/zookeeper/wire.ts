@@ -1,4 +1,4 @@
-/** ZooKeeper's encoding, Jute: big-endian integers; strings, buffers and lists behind their length, which is −1 for null. */
+/** ZooKeeper's encoding, Jute: big-endian integers, and length-prefixed strings, buffers and lists (−1 is null). */
 
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
@@ -43,7 +43,7 @@ const SYNC_CONNECTED = 3
 /** A node as clients see it. */
 export type Stat = Omit<Znode, 'creates' | 'lifetime' | 'origin' | 'ttlMs' | 'acl'> & { readonly cversion: number }
 
-/** The bytes are not what the protocol has in this place. */
+/** The bytes violate the protocol. */
 export class Malformed extends Error {}
 
 /** Collects the bytes of a socket and cuts them into frames. */
@@ -54,7 +54,7 @@ export class Frames {
   #tail: Buffer[] = []
   #bytes = 0
 
-  /** Bytes that wait. */
+  /** The number of buffered bytes. */
   get bytes(): number {
     return this.#bytes
   }
@@ -70,7 +70,7 @@ export class Frames {
     return this.#gather(offset + 4) ? this.#head.readInt32BE(this.#at + offset) : undefined
   }
 
-  /** Has a whole frame come? Throws Malformed unless its length is from `least` to below `below`. */
+  /** Is a whole frame buffered? Throws Malformed unless `least` <= its length < `below`. */
   hasFrame(least: number, below: number): boolean {
     const length = this.peekInt(0)
     if (length === undefined) return false
@@ -201,7 +201,7 @@ export class JuteReader {
   }
 }
 
-/** Writes frames one behind the other, each between `begin` and `end`. */
+/** Writes consecutive frames, each between `begin` and `end`. */
 export class JuteWriter {
   #bytes: Buffer = EMPTY
   #length = 0

@@ -32,7 +32,7 @@ const TTL_MS_MAX = 2 ** 40 - 1
 
 const refused = (code: number): TreeOperation => ({ kind: 'refused', code })
 
-/** Reads a frame of one of the `writeTypes`. What is wrong with it becomes an operation that is `refused`. */
+/** Reads a frame of one of the `writeTypes`. An invalid request becomes an operation of the kind `refused`. */
 export function readWrite(from: JuteReader, client: Credentials): WriteRequest {
   const xid = from.int()
   const type = from.int()

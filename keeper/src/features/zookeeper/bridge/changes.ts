@@ -1,4 +1,4 @@
-/** What `plan` and `apply` say of a change set that concerns the bridge. */
+/** The warnings of `plan` and `apply` for a change set that affects the bridge. */
 
 import { KeeperError } from '../../../base/errors.js'
 import { few } from '../../../base/few.js'
@@ -20,10 +20,10 @@ import type { Change } from '../../access/types.js'
 import { Children } from './children.js'
 import { obstacleAt } from './nodes.js'
 import { RoleNodes } from './role-nodes.js'
-import type { WriterParts } from './writer.js'
+import type { WriterOptions } from './writer.js'
 
 /** Gives warnings. Throws for a file that would have no effect. */
-export function checkChange(parts: WriterParts, { namespace, records, blob }: Change): string[] {
+export function checkChange(parts: WriterOptions, { namespace, records, blob }: Change): string[] {
   const { platform, registry, configs } = parts
   const { store } = platform.member
   const file = records.find(({ name }) => name === BRIDGE_CONFIG)
@@ -62,7 +62,7 @@ function requireEffect(store: StoreReader, namespace: string): void {
     : new KeeperError('E_UNAVAILABLE', `${BRIDGE_CONFIG} waits until every member has said that it knows this file`)
 }
 
-function ofInstances({ platform, registry }: WriterParts, line: Exclude<BridgeLine, ConfigLine>): string[] {
+function ofInstances({ platform, registry }: WriterOptions, line: Exclude<BridgeLine, ConfigLine>): string[] {
   const { store } = platform.member
   const children = new Children(store.tree, pathOfLine(line), line.format)
   if (!isFromLine(line)) {

@@ -1,4 +1,4 @@
-/** The children of one bridged path, by the address that each stands for. */
+/** The children of one bridged path, indexed by the address that each registers. */
 
 import { limits } from '../../../base/limits.js'
 import type { InstanceFormat } from '../../../model/bridge.js'

@@ -1,4 +1,4 @@
-/** What the node of a `config` line shall hold. */
+/** Computes the wanted content of the node of a `config` line in the bridge file. */
 
 import { encodeText } from '../../../base/codec.js'
 import { asKeeperError } from '../../../base/errors.js'
@@ -18,7 +18,7 @@ type Blobs = (hash: string) => Uint8Array | undefined
 /** The data of a node, or the reason why there is none. */
 type Rendered = Uint8Array | string
 
-/** Empty if the node is as it shall be. */
+/** Empty if the node is up to date. */
 export interface NodePlan {
   readonly put?: BridgePut
   readonly fault?: string
@@ -44,7 +44,7 @@ export class ConfigNodes {
     const result = this.#wanted(line)
     const fault = typeof result === 'string' && { fault: result }
     const node = tree.node(line.to)
-    // A node that keeps its last value still follows its readers.
+    // A node that keeps its last value still gets ACL updates.
     const data = result instanceof Uint8Array ? result : node && tree.data(line.to, node)
     if (!data) return { ...fault }
     const acl = aclFor(tree, line.to, line.readers)
@@ -75,10 +75,10 @@ export class ConfigNodes {
     const blob: Blobs = (hash) => store.blob(hash)
     const newest = readRecord(store, DEFAULT_NAMESPACE, 'config', name)?.record
     const { rollout, before } = stagedOf(store, DEFAULT_NAMESPACE, newest) ?? {}
-    // Even the last step can go back, so only the end of a rollout counts.
-    const isOnTrial =
+    // Even the last step can be reverted, so only the end of a rollout counts.
+    const isRollingOut =
       rollout?.record.ended?.as !== 'done' && rollout?.record.roles.some(({ names }) => names.includes(name))
-    if (!isOnTrial) return this.render(line, newest, blob)
+    if (!isRollingOut) return this.render(line, newest, blob)
     return before && !before.record.removed ? this.render(line, before.record, blob) : undefined
   }
 

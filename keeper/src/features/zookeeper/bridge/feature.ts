@@ -10,14 +10,14 @@ import { checkChange } from './changes.js'
 import { ConfigNodes } from './config-nodes.js'
 import { isClosedAt } from './nodes.js'
 import { BridgeRegistry } from './registry.js'
-import { BridgeWriter, type WriterParts, writerWatches } from './writer.js'
+import { BridgeWriter, type WriterOptions, writerWatches } from './writer.js'
 
 export interface BridgeFeature extends Feature {
   readonly registry: Registry
   readonly checkChange: CheckChange
   /** Complete on the leader only. */
   faults(): BridgeFault[]
-  /** The nodes that lack the value of one of these configs. The bridge's own file stands for all. */
+  /** The nodes that lack the value of one of these configs. The name of the bridge file selects all nodes. */
   unbridged(namespace: string, names: readonly string[]): Unbridged[]
 }
 
@@ -41,7 +41,7 @@ export function bridgeFeature(
   }
 }
 
-function unbridged({ platform, registry, configs }: WriterParts, names: ReadonlySet<string>): Unbridged[] {
+function unbridged({ platform, registry, configs }: WriterOptions, names: ReadonlySet<string>): Unbridged[] {
   return registry.lines.filter(isConfigLine).flatMap((line) => {
     const { name } = configOfLine(line)
     if (!names.has(name) && !names.has(BRIDGE_CONFIG)) return []

@@ -1,4 +1,4 @@
-/** How ZooKeeper's clients write an instance as a child. */
+/** The formats in which ZooKeeper's clients register an instance as a child node. */
 
 import { createHash } from 'node:crypto'
 import { unescape as percentDecoded } from 'node:querystring'
@@ -7,7 +7,7 @@ import { limits } from '../../../base/limits.js'
 import type { InstanceFormat, RoleLine } from '../../../model/bridge.js'
 import { plainAddress, type RosterProcess } from '../../../model/presence.js'
 
-/** The name of the address that a child stands for, unless its line names another. */
+/** The name of a child's address, unless its line names another. */
 export const DEFAULT_ADDRESS = 'tcp'
 
 export interface ParsedChild {

@@ -1,4 +1,4 @@
-/** Where the bridge may write, and who may read what it writes. */
+/** Checks where the bridge may write, and computes the ACLs of its nodes. */
 
 import { isDeepStrictEqual } from 'node:util'
 import { ancestorsOf } from '../../../store/tree/tree.js'

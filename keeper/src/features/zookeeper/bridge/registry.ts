@@ -80,7 +80,7 @@ export class BridgeRegistry implements Controller, Registry {
     return this.#listeners.add(listener)
   }
 
-  /** Of the children that `from` lines leave out. */
+  /** The faults of the children that `from` lines omit. */
   faults(): BridgeFault[] {
     return this.lines
       .filter(isFromLine)

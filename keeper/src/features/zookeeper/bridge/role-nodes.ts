@@ -1,4 +1,4 @@
-/** The children that a `role` line shall have. */
+/** Computes the child nodes that publish a role's processes, for a `role` line in the bridge file. */
 
 import { isDeepStrictEqual } from 'node:util'
 import { choosable } from '@keeper/sdk'
@@ -18,13 +18,13 @@ export class RoleNodes {
   /** Processes to read again, and addresses whose child may be wrong. */
   readonly #names = new Set<string>()
   readonly #addresses = new Set<string>()
-  /** Addresses to plan again at the next look: their edit may have failed, or a foreign node is in the way. */
+  /** Addresses to plan again at the next recheck: their edit may have failed, or a foreign node is in the way. */
   readonly #unsettled = new Map<string, string | undefined>()
-  /** Active processes that seem bad, and those without a usable address. */
-  readonly #away = new Set<string>()
+  /** Active processes that are disconnected or unhealthy, and those without a usable address. */
+  readonly #excluded = new Set<string>()
   readonly #unreachable = new Set<string>()
-  /** Most of the role seems bad, so discovery hands out all of it. */
-  #picksAway = false
+  /** Most of the role is disconnected or unhealthy, so discovery returns all of it. */
+  #picksExcluded = false
   #acl: Acl | undefined
 
   constructor(sources: RosterSources, line: RoleLine) {
@@ -42,9 +42,9 @@ export class RoleNodes {
     this.#addresses.add(address)
   }
 
-  /** For what changes without an event. A process that crashed again and again becomes healthy by time alone. */
-  lookAgain(): void {
-    for (const name of this.#away) this.#names.add(name)
+  /** Rechecks state that changes without an event: after a crash loop a process becomes healthy by time alone. */
+  recheck(): void {
+    for (const name of this.#excluded) this.#names.add(name)
     for (const address of this.#unsettled.keys()) this.#addresses.add(address)
   }
 
@@ -80,11 +80,11 @@ export class RoleNodes {
       this.#classify(name)
     }
     this.#names.clear()
-    const listed = this.#away.size > 0 ? this.#roster.list() : []
+    const listed = this.#excluded.size > 0 ? this.#roster.list() : []
     const known = listed.map(({ slot: _, away, ...one }) => ({ instance: { ...one, role: this.line.role }, away }))
-    const picksAway = choosable(known).some(({ name }) => this.#away.has(name))
-    if (picksAway !== this.#picksAway) this.#mark(this.#away)
-    this.#picksAway = picksAway
+    const picksExcluded = choosable(known).some(({ name }) => this.#excluded.has(name))
+    if (picksExcluded !== this.#picksExcluded) this.#mark(this.#excluded)
+    this.#picksExcluded = picksExcluded
   }
 
   #mark(names: Iterable<string>): void {
@@ -94,10 +94,10 @@ export class RoleNodes {
 
   #classify(name: string): void {
     const presence = this.#roster.processes.get(name)?.presence
-    this.#away.delete(name)
+    this.#excluded.delete(name)
     this.#unreachable.delete(name)
     if (presence?.state !== 'active') return
-    if (presence.away) this.#away.add(name)
+    if (presence.away) this.#excluded.add(name)
     if (this.#addressOf(presence) === undefined) this.#unreachable.add(name)
   }
 
@@ -111,7 +111,7 @@ export class RoleNodes {
   /** The newest process that may be picked at an address. */
   #pickedAt(address: string): RosterProcess | undefined {
     const isPicked = ({ presence }: RosterProcess): boolean =>
-      presence.state === 'active' && (!presence.away || this.#picksAway) && this.#addressOf(presence) === address
+      presence.state === 'active' && (!presence.away || this.#picksExcluded) && this.#addressOf(presence) === address
     return this.#roster
       .processesAt(address)
       .filter(isPicked)
@@ -120,7 +120,7 @@ export class RoleNodes {
 
   #planAddress(tree: TreeReader, address: string, present: readonly Child[], acl: Acl): TreeEdit[] {
     const own = present.filter(({ owner }) => owner === 'bridge').map(({ path }) => path)
-    // A client's child stands for the address already.
+    // Write no child if a client has already registered the address.
     const process = own.length === present.length ? this.#pickedAt(address) : undefined
     const put = process && this.#putOf(address, process, own, acl)
     const isDue = put && !isWritten(tree, put)

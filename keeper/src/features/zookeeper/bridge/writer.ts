@@ -21,14 +21,14 @@ import { RoleNodes } from './role-nodes.js'
 
 export const writerWatches = ['config', 'rollout', 'instance', 'life', 'run', 'tree-move'] as const
 
-export interface WriterParts {
+export interface WriterOptions {
   readonly platform: Platform
   readonly registry: BridgeRegistry
   readonly configs: ConfigNodes
 }
 
 export class BridgeWriter implements Reconciler {
-  readonly #parts: WriterParts
+  readonly #options: WriterOptions
   readonly #scope: Scope
   #lines: readonly BridgeLine[] | undefined
   #byConfig: ReadonlyMap<string, readonly ConfigLine[]> = new Map()
@@ -36,18 +36,18 @@ export class BridgeWriter implements Reconciler {
   #byRole: ReadonlyMap<string, readonly RoleNodes[]> = new Map()
   /** The lines for the next round. */
   #due = new Set<ConfigLine | RoleNodes>()
-  /** The `config` lines whose node is not as it shall be, each with its fault if it has one. */
+  /** The `config` lines whose node is out of date, each with its fault if it has one. */
   readonly #unsettled = new Map<ConfigLine, string | undefined>()
   /** By the path of a line: why the store refused its last write. */
   readonly #refusals = new Map<string, string>()
   /** Nodes of the bridge that no line has. */
   #orphans: readonly string[] = []
-  #nextLookAt = 0
+  #nextRecheckAt = 0
 
-  constructor(parts: WriterParts, scope: Scope) {
-    this.#parts = parts
+  constructor(options: WriterOptions, scope: Scope) {
+    this.#options = options
     this.#scope = scope
-    const stop = parts.registry.onChange((role, address) => {
+    const stop = options.registry.onChange((role, address) => {
       const all = this.#byRole.get(role) ?? []
       if (address !== undefined) for (const nodes of all) nodes.childChanged(address)
       if (this.#markDue(all)) scope.wake()
@@ -56,7 +56,7 @@ export class BridgeWriter implements Reconciler {
   }
 
   changed({ kind, path }: RecordChange): boolean {
-    if (kind === 'tree-move') this.#nextLookAt = 0
+    if (kind === 'tree-move') this.#nextRecheckAt = 0
     if (kind === 'tree-move' || path === BRIDGE_CONFIG) return true
     if (kind === 'rollout') return this.#markDue([...this.#byPath.values()])
     const role = kind === 'config' ? roleOfFile(path) : roleOf(path)
@@ -72,13 +72,13 @@ export class BridgeWriter implements Reconciler {
   }
 
   async reconcile(): Promise<number | undefined> {
-    const { platform, registry } = this.#parts
+    const { platform, registry } = this.#options
     if (registry.lines !== this.#lines) this.#takeLines(registry.lines)
     if (this.#byPath.size + this.#byRole.size + this.#orphans.length === 0) return undefined
     await beginTree(platform)
-    if (platform.clock.monotonic() >= this.#nextLookAt) {
+    if (platform.clock.monotonic() >= this.#nextRecheckAt) {
       await this.#deleteOrphans()
-      this.#lookAgain()
+      this.#recheck()
     }
     // The next round begins with the new file.
     if (registry.lines !== this.#lines) return 1
@@ -86,7 +86,7 @@ export class BridgeWriter implements Reconciler {
     const configs = [...this.#due].filter((one) => 'config' in one).slice(0, limits.bridgeConfigsPerRound)
     for (const one of [...roles, ...configs]) this.#due.delete(one)
     await allSettled([...roles.map((nodes) => this.#writeRole(nodes)), this.#writeConfigs(configs)])
-    return Math.max(1, this.#due.size > 0 ? 0 : this.#nextLookAt - platform.clock.monotonic())
+    return Math.max(1, this.#due.size > 0 ? 0 : this.#nextRecheckAt - platform.clock.monotonic())
   }
 
   faults(): BridgeFault[] {
@@ -107,7 +107,7 @@ export class BridgeWriter implements Reconciler {
   }
 
   #takeLines(lines: readonly BridgeLine[]): void {
-    const { platform, registry } = this.#parts
+    const { platform, registry } = this.#options
     const { store } = platform.member
     const sources = { store, registry, moment: () => platform.quorum.moment() }
     const known = new Map(this.#roles().map((nodes) => [nodes.line, nodes]))
@@ -121,23 +121,23 @@ export class BridgeWriter implements Reconciler {
     this.#due = new Set([...roles, ...configs])
     this.#unsettled.clear()
     this.#refusals.clear()
-    this.#nextLookAt = 0
+    this.#nextRecheckAt = 0
     this.#lines = lines
   }
 
-  /** A new ACL makes no event, and neither does room in the store. */
-  #lookAgain(): void {
-    const { member, clock } = this.#parts.platform
+  /** The periodic recheck. A changed ACL raises no event, and neither does freed space in the store. */
+  #recheck(): void {
+    const { member, clock } = this.#options.platform
     const { tree } = member.store
     const isDoubtful = (line: ConfigLine): boolean =>
       this.#unsettled.has(line) || !isDeepStrictEqual(tree.node(line.to)?.acl, aclFor(tree, line.to, line.readers))
-    for (const nodes of this.#roles()) nodes.lookAgain()
+    for (const nodes of this.#roles()) nodes.recheck()
     this.#markDue([...this.#roles(), ...[...this.#byPath.values()].filter(isDoubtful)])
-    this.#nextLookAt = clock.monotonic() + limits.bridgeLookMs
+    this.#nextRecheckAt = clock.monotonic() + limits.bridgeLookMs
   }
 
   async #deleteOrphans(): Promise<void> {
-    const { tree } = this.#parts.platform.member.store
+    const { tree } = this.#options.platform.member.store
     this.#orphans = this.#orphans.filter((path) => tree.node(path)?.origin === 'bridge')
     await this.#commit(
       this.#orphans.filter((path) => !tree.isClosed(path)).map((path) => ({ kind: 'bridgeDelete', path })),
@@ -151,7 +151,7 @@ export class BridgeWriter implements Reconciler {
   }
 
   async #writeConfig(line: ConfigLine): Promise<void> {
-    const { platform, configs } = this.#parts
+    const { platform, configs } = this.#options
     const { put, fault } = configs.plan(line)
     if (put || fault) this.#unsettled.set(line, fault)
     else this.#unsettled.delete(line)
@@ -160,7 +160,7 @@ export class BridgeWriter implements Reconciler {
   }
 
   async #writeRole(nodes: RoleNodes): Promise<void> {
-    const { platform, registry } = this.#parts
+    const { platform, registry } = this.#options
     const children = registry.childrenOf(nodes.line.to)
     if (!children) return
     const { edits, hasMore } = nodes.plan(platform.member.store.tree, children)

@@ -1,4 +1,4 @@
-/** The states of a subtree in a move. Each function plans one transaction, so the record, the tree and the timeline agree. */
+/** Closes, imports and reopens a subtree during a move. Each function plans one atomic transaction. */
 
 import { createHash } from 'node:crypto'
 import { KeeperError } from '../../../base/errors.js'
@@ -44,7 +44,7 @@ function save(tx: Tx, purpose: MovePurpose, record: TreeMoveRecord): void {
   )
 }
 
-/** Has this record closed the path for the way back? */
+/** Has this record closed the path for an export to ZooKeeper? */
 export const isExportedBy = ({ root, closure }: TreeMoveRecord, path: string): boolean =>
   closure?.purpose === 'export' && isInSubtree(path, { ...closure, root })
 

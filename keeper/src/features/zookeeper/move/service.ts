@@ -18,10 +18,10 @@ import { beginTree, proposeTree } from '../propose.js'
 import type { ZooKeeperOptions } from '../types.js'
 import { closeSubtree, importStep, isExportedBy, openSubtree } from './closure.js'
 
-/** Leaves room to count on among the safe integers. */
+/** The greatest imported zxid or time. It leaves room for increments below `Number.MAX_SAFE_INTEGER`. */
 const NUMBER_MAX = 2 ** 52
 
-/** Every method may be repeated. */
+/** Every method is idempotent. */
 export function moveService(platform: Platform, calls: Calls, port: ZooKeeperOptions | undefined): ZooKeeperHandlers {
   const { member } = platform
   const { store } = member
