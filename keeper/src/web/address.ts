@@ -46,7 +46,7 @@ export function setQuery(changes: Query): void {
   redraw()
 }
 
-/** What a view draws from. */
+/** The props of a view. */
 export interface ViewProps<Name extends keyof LiveViews> extends Address {
   readonly data: LiveViews[Name] & { readonly summary: Summary }
 }

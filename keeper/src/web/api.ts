@@ -36,8 +36,8 @@ export class ApiError extends Error {
 export const asApiError = (thrown: unknown): ApiError =>
   thrown instanceof ApiError ? thrown : new ApiError(0, String(thrown))
 
-/** The same request may work later. An action may have been done in spite of such an error. */
-export const mayPass = ({ status }: ApiError): boolean => status === 0 || status === 429 || status > 501
+/** The same request may succeed later. An action may have been applied despite such an error. */
+export const isRetryable = ({ status }: ApiError): boolean => status === 0 || status === 429 || status > 501
 
 let clockOffsetMs = 0
 
@@ -117,8 +117,8 @@ export function useDetail<Name extends keyof Details, Given extends QueryOf<Name
       },
       (thrown) => {
         const error = asApiError(thrown)
-        setLoaded((old) => ({ ...(mayPass(error) && old), error }))
-        if (mayPass(error)) setTimeout(() => end(`failed at ${Date.now()}`), retryMs)
+        setLoaded((old) => ({ ...(isRetryable(error) && old), error }))
+        if (isRetryable(error)) setTimeout(() => end(`failed at ${Date.now()}`), retryMs)
         else end(key)
       },
     )
@@ -126,13 +126,13 @@ export function useDetail<Name extends keyof Details, Given extends QueryOf<Name
   return loaded
 }
 
-export interface Work<Data> extends Loaded<Data> {
+export interface RequestState<Data> extends Loaded<Data> {
   readonly isBusy?: true
 }
 
-/** The state of a request that the reader starts. */
-export function useWork<Data>(): [Work<Data>, follow: (request: Promise<Data>) => void] {
-  const [work, setWork] = useState<Work<Data>>({})
+/** The state of a request that the user starts. */
+export function useRequest<Data>(): [RequestState<Data>, follow: (request: Promise<Data>) => void] {
+  const [work, setWork] = useState<RequestState<Data>>({})
   const follow = (request: Promise<Data>): void => {
     setWork({ isBusy: true })
     request.then(
@@ -144,7 +144,7 @@ export function useWork<Data>(): [Work<Data>, follow: (request: Promise<Data>) =
 }
 
 /** Repeats `step` while `key` stays the same. A step gives the milliseconds until the next one, or nothing to end. */
-export function useRepeated(
+export function usePolling(
   key: readonly unknown[],
   firstMs: number,
   step: (isWanted: () => boolean) => Promise<number | undefined>,

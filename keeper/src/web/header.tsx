@@ -1,4 +1,4 @@
-/** The top of the page, and the keys that reach it from anywhere. */
+/** The page header and the global keyboard shortcuts. */
 
 import type { VNode } from 'preact'
 import { useEffect, useState } from 'preact/hooks'

@@ -10,7 +10,7 @@ import { Header } from './header.js'
 import { errorLine, mark } from './parts/inline.js'
 import { clock } from './parts/time.js'
 import { ActionDialog } from './repair/action-dialog.js'
-import { Acting, type Intent } from './repair/actions.js'
+import { ActionContext, type Intent } from './repair/actions.js'
 import { Editor } from './repair/editor.js'
 import { choose, redraw, settings } from './settings.js'
 import { Config } from './views/config.js'
@@ -95,7 +95,7 @@ function App(): VNode {
     return errorLine(error) ?? <p class="dim">{t('Loading…')}</p>
   }
   return (
-    <Acting.Provider
+    <ActionContext.Provider
       value={{ isLoggedIn: Boolean(data?.summary.principal), lastChange: data?.summary.lastChange ?? 0, ask }}
     >
       <header id="top">
@@ -124,7 +124,7 @@ function App(): VNode {
       </main>
       {footer(live)}
       {intent && <ActionDialog key={JSON.stringify(intent)} intent={intent} onClose={() => ask(undefined)} />}
-    </Acting.Provider>
+    </ActionContext.Provider>
   )
 }
 

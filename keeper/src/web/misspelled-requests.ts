@@ -1,4 +1,4 @@
-/** Requests that must not compile. The page does not import them: `npm run types` fails when a marked line has no error. */
+/** Requests that must not compile. `npm run types` fails when a marked line has no error. Nothing imports this file. */
 
 import { act, getView, useDetail } from './api.js'
 

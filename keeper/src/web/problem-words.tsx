@@ -1,11 +1,11 @@
-/** Shows the sentences of a problem in the reader's language, with links. */
+/** Shows the sentences of a problem in the user's language, with links. */
 
 import type { ComponentChildren, VNode } from 'preact'
 import type { Problem } from '../features/console/types.js'
 import { type Part, type Sentence, wordingOf } from '../model/problems/words.js'
 import { hrefOf } from './address.js'
 import { Command, keeperCommand } from './parts/commands.js'
-import { configLink, mono, processLink, some } from './parts/inline.js'
+import { configLink, mono, processLink, shortList } from './parts/inline.js'
 import { Action } from './repair/actions.js'
 import { type Phrase, sentence, t } from './words.js'
 
@@ -18,7 +18,7 @@ export interface Shown {
 function shownPart(part: Part): ComponentChildren {
   if (typeof part !== 'object') return part
   if (!('processes' in part)) return 'name' in part ? mono(part.name) : configLink(part.config)
-  return some(part.processes, processLink, part.count)
+  return shortList(part.processes, processLink, part.count)
 }
 
 /** The view that has what the problem's command would print. */
@@ -38,7 +38,7 @@ function viewOf(
 
 const see = (href: string, text: string): VNode => <p>{sentence('See {0}.', <a href={href}>{text}</a>)}</p>
 
-/** The profile that the keepers take by themselves. */
+/** Links to the profile that the keepers take automatically. */
 function profileOf({ profile, before: suspect }: Problem): ComponentChildren {
   if (!profile) return undefined
   const { state, kind, id, beforeRevision: before, reason } = profile

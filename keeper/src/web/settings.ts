@@ -1,4 +1,4 @@
-/** What the reader chose: language, time zone and token. */
+/** The user's settings: language, time zone and token. */
 
 type Setting = 'lang' | 'time' | 'token'
 
@@ -13,13 +13,13 @@ function stored(name: Setting): string | null {
   }
 }
 
-const asked = new URLSearchParams(location.search)
+const urlParameters = new URLSearchParams(location.search)
 
-export const namespace: string = asked.get('namespace') ?? ''
+export const namespace: string = urlParameters.get('namespace') ?? ''
 
 export const settings: Record<Setting, string> = {
-  lang: asked.get('lang') ?? stored('lang') ?? (navigator.language.startsWith('zh') ? 'zh' : 'en'),
-  time: asked.get('time') ?? stored('time') ?? 'utc',
+  lang: urlParameters.get('lang') ?? stored('lang') ?? (navigator.language.startsWith('zh') ? 'zh' : 'en'),
+  time: urlParameters.get('time') ?? stored('time') ?? 'utc',
   token: stored('token') ?? '',
 }
 

@@ -1,4 +1,4 @@
-/** Sentences and numbers in the reader's language. */
+/** Formats sentences and numbers in the user's language. */
 
 import type { ComponentChildren } from 'preact'
 import { filled } from '../model/problems/words.js'
@@ -8,7 +8,7 @@ import { settings } from './settings.js'
 /** An English text that has a translation. */
 export type Phrase = keyof typeof chinese
 
-/** A phrase with `{0}`, `{1}` filled in. Of "one|many", the first value chooses. */
+/** Translates a phrase and fills in `{0}`, `{1}`. In "singular|plural", the first value selects the form. */
 export function sentence(phrase: Phrase, ...values: ComponentChildren[]): ComponentChildren[] {
   const shown = values.map((value) => (typeof value === 'number' ? count(value) : value))
   return filled(settings.lang === 'zh' ? (chinese[phrase] ?? phrase) : phrase, values[0] === 1, shown)

@@ -13,10 +13,10 @@ interface Chart {
   readonly format: (value: number) => string
 }
 
-/** Three samples are missing. */
+/** A line breaks when three samples are missing. */
 const gapMs = 35_000
 
-/** After five minutes, a keeper has one point for each minute. */
+/** Does the line connect these points? Points older than five minutes are a minute apart. */
 const continues = ({ first, wallMs }: SeriesPoint, before: SeriesPoint | undefined): boolean =>
   !first &&
   before !== undefined &&
@@ -47,7 +47,7 @@ export function Charts({ points, metric, changes, lagMeasured, startsMs }: Detai
     .map((back) => (Math.floor(end / tickMs) - back) * tickMs)
     .filter((ms) => x(ms) > 5 && x(ms) < 95)
   const marks = changes.filter(({ wallMs }) => x(wallMs) > 0)
-  // A label gives way to a newer one.
+  // Omit a label that would overlap a newer one.
   const labelled = marks.filter(
     ({ wallMs }, at) => x(wallMs) > 8 && x(marks[at - 1]?.wallMs ?? Infinity) - x(wallMs) > 18,
   )

@@ -4,7 +4,7 @@ import type { Health, PathChange, TimelineEvent } from '../../features/console/t
 import { useDetail } from '../api.js'
 import { excerpts } from '../repair/draft.js'
 import { person, sentence, t } from '../words.js'
-import { configLink, mark, processLink, revisionLink, some } from './inline.js'
+import { configLink, mark, processLink, revisionLink, shortList } from './inline.js'
 import { ago, clock } from './time.js'
 
 const changeKinds = ['published', 'secret', 'stopped', 'started', 'takeover']
@@ -21,7 +21,7 @@ const processKinds = [
 ]
 const configKinds = ['held', 'released', 'process-rejected', 'process-failed']
 
-/** Lines from the top that show changed values: each needs a request. */
+/** Only this many lines show their changed values, because each needs a request. */
 const linesWithPaths = 10
 
 const healthOf = ({ kind, bad }: TimelineEvent): Health =>
@@ -35,7 +35,7 @@ export function pathList(paths: readonly PathChange[], total?: number): VNode {
   )
   return (
     <span class="m paths">
-      {some(
+      {shortList(
         texts,
         (text) => (
           <span>{text}</span>
@@ -80,7 +80,7 @@ function line(event: TimelineEvent, withPaths: boolean): VNode {
   return (
     <>
       <span>
-        {some(names.slice(0, 3), configLink)}
+        {shortList(names.slice(0, 3), configLink)}
         {names.length > 3 && ' …'}
       </span>{' '}
       {withPaths && name && names.length === 1 && <ChangedPaths name={name} revision={revision} />}{' '}

@@ -1,9 +1,9 @@
-/** Where a process hangs, and how the earlier processes of its name ended. */
+/** The stack trace of a process, and the exit history of its instance. */
 
 import type { VNode } from 'preact'
 import { useEffect, useState } from 'preact/hooks'
 import type { ActionResult, Exit, StackTrace } from '../../features/console/types.js'
-import { act, useDetail, useWork } from '../api.js'
+import { act, useDetail, useRequest } from '../api.js'
 import { plainLine } from '../log-tail.js'
 import { GuardedButton, useRefusal } from '../repair/actions.js'
 import { duration, t } from '../words.js'
@@ -34,7 +34,7 @@ function stackView({ kind, error, blockedMs, threads, omittedThreads }: StackTra
 
 /** The stack of a hung process is taken without a click, because a pause cannot harm it. */
 export function Stack({ path, isHung }: { readonly path: string; readonly isHung: boolean }): VNode {
-  const [{ data, error, isBusy }, follow] = useWork<ActionResult>()
+  const [{ data, error, isBusy }, follow] = useRequest<ActionResult>()
   const take = (): void => follow(act('stack', { target: path, reason: '' }))
   const isDue = useRefusal('stack', path) === '' && isHung
   useEffect(() => {

@@ -1,4 +1,4 @@
-/** Links and marks that stand inside sentences and cells. */
+/** Inline links and marks for sentences and table cells. */
 
 import type { ComponentChildren, VNode } from 'preact'
 import type { Health, Paged, ProcessRow } from '../../features/console/types.js'
@@ -28,7 +28,7 @@ export const revisionLink = (revision: number): VNode => (
 )
 
 /** The first three of `total` names. */
-export function some(
+export function shortList(
   names: readonly string[],
   show: (name: string) => VNode,
   total: number = names.length,
@@ -40,7 +40,7 @@ export function some(
   ]
 }
 
-/** Each health has a shape, so that colour is never alone. `fine` is an empty place. */
+/** The status icon. Each health has a shape as well as a colour. `fine` is blank. */
 export const mark = (health: Health): VNode => <span class={`k ${health}`} aria-hidden="true" />
 
 export const processState = ({ health, condition }: ProcessRow): VNode => (
@@ -75,7 +75,7 @@ export const searchField = (hint: Phrase, value = ''): VNode => (
   />
 )
 
-/** A narrow screen breaks such a name behind its slashes. */
+/** Lets a narrow screen wrap the name after its slashes. */
 export const breakable = (name: string): ComponentChildren => name.split(/(?<=\/)/).map((part) => [part, <wbr />])
 
 export const pager = ({ page, pages }: Paged<unknown>): ComponentChildren =>

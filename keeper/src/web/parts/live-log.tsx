@@ -1,7 +1,7 @@
 import type { VNode } from 'preact'
 import { useLayoutEffect, useRef, useState } from 'preact/hooks'
 import { consoleLimits } from '../../base/limits/console.js'
-import { type ApiError, asApiError, getDetail, retryMs, useRepeated } from '../api.js'
+import { type ApiError, asApiError, getDetail, retryMs, usePolling } from '../api.js'
 import { type LogLine, LogTail, plainLine } from '../log-tail.js'
 import { t } from '../words.js'
 import { keeperCommand } from './commands.js'
@@ -16,12 +16,12 @@ interface Log {
   readonly error?: ApiError
 }
 
-/** Follows the end of a log. A page that falls behind begins again at the end, so a flood costs a bounded share. */
+/** Follows the end of a log. A page that falls behind skips to the end, which bounds the cost of a flood. */
 function useLog(name: string, isPaused: boolean): Log {
   const [log, setLog] = useState<Log>({})
   let [tail, cursor, linesRead] = [new LogTail(), '', 0]
   let wasBehind = false
-  useRepeated([name, isPaused], 0, async (isWanted) => {
+  usePolling([name, isPaused], 0, async (isWanted) => {
     if (isPaused) return undefined
     if (document.hidden) return pollMs
     try {
@@ -52,7 +52,7 @@ export function LiveLog({ path }: { readonly path: string }): VNode {
   useLayoutEffect(() => {
     if (!isPaused) box.current?.scrollTo(0, box.current.scrollHeight)
   }, [lines, isPaused, search])
-  // The log stands still while the reader looks at earlier lines.
+  // Scrolling up pauses the log.
   const onScroll = (): void => {
     const { scrollHeight = 0, scrollTop = 0, clientHeight = 0 } = box.current ?? {}
     if (scrollTop < lastTop.current && scrollHeight - scrollTop - clientHeight > 40) setPaused(true)

@@ -5,14 +5,14 @@ import { shownProblem } from '../problem-words.js'
 import { Action, EditButton } from '../repair/actions.js'
 import { duration, person, sentence, t } from '../words.js'
 import { ChangedPaths } from './event-log.js'
-import { configLink, mark, mono, revisionLink, some } from './inline.js'
+import { configLink, mark, mono, revisionLink, shortList } from './inline.js'
 import { when } from './time.js'
 
 /** `r214 push/room`. */
 export const changeLink = ({ revision, name, others, action }: Change): VNode => (
   <>
     {revisionLink(revision)}{' '}
-    {action === 'secret' ? sentence('secret {0}', mono(name)) : some([name], configLink, others + 1)}
+    {action === 'secret' ? sentence('secret {0}', mono(name)) : shortList([name], configLink, others + 1)}
   </>
 )
 

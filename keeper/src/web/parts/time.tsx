@@ -38,7 +38,7 @@ export const when = (ms: number): VNode =>
     <span class="dim">{t('not recorded')}</span>
   )
 
-/** Of a process that has ended or is stopping, the time is that of its state. */
+/** The start time of a process. For one that has exited or is stopping, the time of its last state change. */
 export const startOf = ({ member, state, startedUnixMs }: ProcessRow): VNode => (
   <>
     {t(member || state === 'running' ? 'started' : 'last change')} {when(startedUnixMs)}

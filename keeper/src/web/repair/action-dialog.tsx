@@ -1,13 +1,13 @@
 import type { VNode } from 'preact'
 import { useState } from 'preact/hooks'
 import type { ActionResult } from '../../features/console/types.js'
-import { act, useDetail, useWork } from '../api.js'
+import { act, useDetail, useRequest } from '../api.js'
 import { Dialog } from '../parts/dialog.js'
 import { errorLine, instanceOf } from '../parts/inline.js'
 import { t } from '../words.js'
 import { actions, type Intent, titleOf, useRefusal } from './actions.js'
 import { ActionForm, Following, outcomeOf } from './outcome.js'
-import { planView, wayBack } from './plan.js'
+import { planView, pullInstructions } from './plan.js'
 
 const previewed: readonly Intent['name'][] = ['undo', 'approve', 'rollback', 'scale']
 const ofProcess: readonly Intent['name'][] = ['restart', 'stop', 'start']
@@ -17,14 +17,14 @@ function Preview({ name, ...query }: Omit<Intent, 'hung'>): VNode {
   return data ? planView(data) : <div class="dim">{errorLine(error) ?? t('Loading…')}</div>
 }
 
-/** Shows what an action would do, asks for the reason, and says what came of it. */
+/** Previews an action, asks for the reason, and shows the result. */
 export function ActionDialog({ intent, onClose }: { readonly intent: Intent; readonly onClose: () => void }): VNode {
   const [typed, setTyped] = useState(String(intent.count ?? 0))
   const [result, setResult] = useState<ActionResult>()
   const { name, hung = [], ...request } = { ...intent, count: Number(typed) }
   const isReady = /^\d{1,9}$/.test(typed)
   const [restarts, setRestarts] = useState(true)
-  const [restarting, follow] = useWork<unknown>()
+  const [restarting, follow] = useRequest<unknown>()
   const mayRestart = useRefusal('restart', hung[0] ?? '') === '' && hung.length > 0
   const onDone = (done: ActionResult, reason: string): void => {
     setResult(done)
@@ -40,7 +40,7 @@ export function ActionDialog({ intent, onClose }: { readonly intent: Intent; rea
       ) : (
         <ActionForm name={name} request={request} title={title} isReady={isReady} onDone={onDone}>
           <p>{t(actions[name].effect)}</p>
-          {name === 'release' && wayBack(request.target)}
+          {name === 'release' && pullInstructions(request.target)}
           {name === 'scale' && (
             <label>
               {t('Count')}

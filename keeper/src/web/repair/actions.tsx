@@ -1,4 +1,4 @@
-/** The buttons that change something. A reader without a login gets their commands. */
+/** The buttons that change something. A user without a login gets the equivalent commands. */
 
 import { type ComponentChildren, createContext, type VNode } from 'preact'
 import { useContext, useEffect, useState } from 'preact/hooks'
@@ -86,30 +86,30 @@ export const actions = {
 export interface Intent {
   readonly name: keyof typeof actions
   readonly target: string
-  /** Of a rollback. */
+  /** The revision that a rollback goes back to. */
   readonly revision?: number
   /** The count that a role has before it is scaled. */
   readonly count?: number
-  /** Of an undo: processes that get it only by a restart. */
+  /** For an undo: hung processes, which need a restart to apply it. */
   readonly hung?: readonly string[] | undefined
 }
 
 export const titleOf = ({ name, target, revision }: Intent): string => t(actions[name].label, target, `r${revision}`)
 
 /** The dialog belongs to the page, not to its button, so that new data neither closes it nor changes its target. */
-export const Acting = createContext({ isLoggedIn: false, lastChange: 0, ask: (_intent: Intent): void => {} })
+export const ActionContext = createContext({ isLoggedIn: false, lastChange: 0, ask: (_intent: Intent): void => {} })
 
-export const useLogin = (): boolean => useContext(Acting).isLoggedIn
+export const useLogin = (): boolean => useContext(ActionContext).isLoggedIn
 
 /** The rows of a table share a request. */
 const inFlight = new Map<string, Promise<Details['permission']>>()
 
-/** Why the reader may not do it: empty if nothing forbids it, undefined until the keeper has answered. */
+/** Why the user may not do the action: empty if it is allowed, undefined until the keeper has answered. */
 export const useRefusal = (action: ActionName, target: string): string | undefined =>
   refusalOf(usePermission(action, target))
 
 function usePermission(action: ActionName, target: string): Details['permission'] | undefined {
-  const { lastChange } = useContext(Acting)
+  const { lastChange } = useContext(ActionContext)
   const key = JSON.stringify([action, target, settings.token])
   const [answers, setAnswers] = useState<Readonly<Record<string, Details['permission']>>>({})
   useEffect(() => {
@@ -142,7 +142,7 @@ interface GuardedProps {
   readonly children: ComponentChildren
 }
 
-/** A button that says before the click if it is forbidden. */
+/** A button that is disabled, with the reason, when the user lacks the permission. */
 export function GuardedButton({ action, target, label, isBusy, onClick, children }: GuardedProps): VNode {
   const permission = usePermission(action, target)
   const refusal = refusalOf(permission)
@@ -167,7 +167,7 @@ export function GuardedButton({ action, target, label, isBusy, onClick, children
 
 /** `short` is its text in a row that names the target already. */
 export function ActionButton({ short, ...intent }: Intent & { readonly short?: Phrase }): VNode {
-  const { ask } = useContext(Acting)
+  const { ask } = useContext(ActionContext)
   return (
     <GuardedButton
       action={intent.name}

@@ -1,27 +1,27 @@
-/** `keeper edit` in the page: the keeper plans each text, and publishes only a text whose plan the reader sees. */
+/** `keeper edit` in the page. The keeper plans each draft, and the user can publish only after seeing its plan. */
 
 import type { VNode } from 'preact'
 import { useMemo, useState } from 'preact/hooks'
 import type { ActionResult, LiveFile, Plan } from '../../features/console/types.js'
 import { hrefWith, type ViewProps } from '../address.js'
-import { act, asApiError, type Loaded, mayPass, retryMs, useDetail, useRepeated } from '../api.js'
+import { act, asApiError, isRetryable, type Loaded, retryMs, useDetail, usePolling } from '../api.js'
 import { keeperCommand } from '../parts/commands.js'
 import { configLink, errorLine, mark, mono, revisionLink } from '../parts/inline.js'
+import { standstillLine } from '../parts/standstill.js'
 import { namespace } from '../settings.js'
-import { standstillLine } from '../views/now.js'
 import { person, quoted, sentence, t } from '../words.js'
 import { useLogin, useRefusal } from './actions.js'
 import { type Draft, draftOf, editorText, fileText, isEdited, merged, patchOf } from './draft.js'
 import { ActionForm, outcomeOf } from './outcome.js'
-import { planView, wayBack } from './plan.js'
+import { planView, pullInstructions } from './plan.js'
 import { TextField } from './text-field.js'
 
 type Props = ViewProps<'config'>
 
-/** The plan waits for a pause in typing. */
+/** The debounce before a plan is requested. */
 const typingMs = 400
 
-/** The reader's changes. They last as long as the tab, also through a reload and a new login. */
+/** The user's draft. It lasts as long as the tab, also through a reload and a new login. */
 function useDraft(key: string): [Draft | undefined, (draft?: Draft) => void] {
   const [draft, setDraft] = useState((): Draft | undefined => {
     try {
@@ -53,14 +53,14 @@ const requestOf = (target: string, draft: Draft): { target: string; revision: nu
 /** The plan of exactly this draft. It is made again after each change set, because the text may refer to other configs. */
 function usePlan(name: string, draft: Draft | undefined, lastChange: number): Loaded<Plan | undefined> {
   const [planned, setPlanned] = useState<Loaded<Plan | undefined> & { of?: Draft }>({})
-  useRepeated([draft, lastChange], typingMs, async (isWanted) => {
+  usePolling([draft, lastChange], typingMs, async (isWanted) => {
     if (!draft) return undefined
     const loaded: Loaded<Plan | undefined> = await act('plan', { ...requestOf(name, draft), reason: '' }).then(
       ({ plan }) => ({ data: plan }),
       (thrown) => ({ error: asApiError(thrown) }),
     )
     if (isWanted()) setPlanned({ ...loaded, of: draft })
-    return loaded.error && mayPass(loaded.error) ? retryMs : undefined
+    return loaded.error && isRetryable(loaded.error) ? retryMs : undefined
   })
   return planned.of === draft ? planned : {}
 }
@@ -127,7 +127,7 @@ function FileEditor({ name, live, data: { summary, hold } }: Props & { readonly 
     return (
       <div class="outcome">
         {outcomeOf(result)}
-        {hold && [standstillLine(hold), wayBack(name)]}
+        {hold && [standstillLine(hold), pullInstructions(name)]}
         <button type="button" class="act" onClick={() => setResult(undefined)}>
           {t('Edit again')}
         </button>
@@ -178,7 +178,7 @@ function FileEditor({ name, live, data: { summary, hold } }: Props & { readonly 
             {sentence('An edit holds {0}: its source cannot change it until you release it.', mono(name))}
           </p>
         </ActionForm>
-        {wayBack(name)}
+        {pullInstructions(name)}
       </section>
     </div>
   )

@@ -1,4 +1,4 @@
-/** Sends an action with its reason, and follows what comes of it. */
+/** Sends an action with its reason, and follows its result. */
 
 import type { ComponentChildren, VNode } from 'preact'
 import { useMemo, useState } from 'preact/hooks'
@@ -11,7 +11,17 @@ import type {
   ProcessRow,
 } from '../../features/console/types.js'
 import { hrefOf } from '../address.js'
-import { act, asApiError, getDetail, getView, type Loaded, mayPass, retryMs, useRepeated, useWork } from '../api.js'
+import {
+  act,
+  asApiError,
+  getDetail,
+  getView,
+  isRetryable,
+  type Loaded,
+  retryMs,
+  usePolling,
+  useRequest,
+} from '../api.js'
 import { errorLine, mark, processLink, processState, revisionLink, shareBar } from '../parts/inline.js'
 import { startOf } from '../parts/time.js'
 import { shownProblem } from '../problem-words.js'
@@ -28,13 +38,13 @@ interface FormProps {
 }
 
 export function ActionForm({ name, request, title, isReady, onDone, children }: FormProps): VNode {
-  // A second try after a lost answer has the same id, so that the keepers act once.
+  // A retry after a lost response has the same id, so that the keepers act once.
   const requestId = useMemo(() => crypto.getRandomValues(new Uint32Array(4)).join('-'), Object.values(request))
   const [reason, setReason] = useState('')
   const [sentId, setSentId] = useState('')
-  const [work, follow] = useWork<void>()
+  const [work, follow] = useRequest<void>()
   const error = sentId === requestId ? work.error : undefined
-  const isUncertain = error && mayPass(error)
+  const isUncertain = error && isRetryable(error)
   // Configs.Release records no reason.
   const needsReason = name !== 'release'
   const submit = (event: Event): void => {
@@ -80,22 +90,22 @@ export function outcomeOf({ parked, changed, revision }: ActionResult): VNode {
   )
 }
 
-/** A process may still fail after a change has arrived, so the page keeps looking. */
+/** A process may still fail after a change has arrived, so the page keeps polling. */
 const arrivedPauseMs = 5_000
 
 function Arriving({ revision }: { readonly revision: number }): VNode {
   const [{ data, error }, setLoaded] = useState<Loaded<Arrival>>({})
-  useRepeated([revision], 0, async () => {
+  usePolling([revision], 0, async () => {
     if (document.hidden) return retryMs
     try {
       const data = await getDetail('arrival', { revision })
       setLoaded({ data })
-      // Each request reads all processes of the change, so a large one is asked less often.
+      // Each request reads all processes of the change, so a large change is polled less often.
       return data.replacedBy ? undefined : (data.done ? arrivedPauseMs : 500) + data.processes
     } catch (thrown) {
       const error = asApiError(thrown)
       setLoaded({ error })
-      return mayPass(error) ? retryMs : undefined
+      return isRetryable(error) ? retryMs : undefined
     }
   })
   return (
@@ -120,22 +130,22 @@ function arrivalView(
   const isSuspectOf = ({ suspects }: Problem): boolean => suspects[0]?.revision === revision
   // A hang that came with this change has it as its suspect. Any other hang says nothing about the change.
   const isOnlyHung = missing.length > 0 && missing.every(({ hangs }) => hangs)
-  const hurts = (failed > 0 && !isOnlyHung) || problems.some(isSuspectOf)
-  const isCalm = problems.length + missing.length === 0
+  const hasFailures = (failed > 0 && !isOnlyHung) || problems.some(isSuspectOf)
+  const hasNoProblems = problems.length + missing.length === 0
   return (
     <>
-      <p class={hurts ? 'wrong b' : 'b'}>
+      <p class={hasFailures ? 'wrong b' : 'b'}>
         {done && processes === 0
           ? t('No process that runs reads it.')
           : t(
               // `applied` leaves out a process that has the change and is not healthy.
-              isCalm || applied < processes
+              hasNoProblems || applied < processes
                 ? '{0} of {1} processes has it and is healthy.|{0} of {1} processes have it and are healthy.'
                 : '{0} of {1} processes has it.|{0} of {1} processes have it.',
               applied,
               processes,
             )}{' '}
-        {!done && !hurts && !isOnlyHung && <a href={hrefOf('rollouts')}>{t('It is on its way.')}</a>}
+        {!done && !hasFailures && !isOnlyHung && <a href={hrefOf('rollouts')}>{t('It is on its way.')}</a>}
       </p>
       {shareBar([
         ['fine', applied],
@@ -159,7 +169,7 @@ function arrivalView(
           )}
         </p>
       ))}
-      {hurts && action !== 'undo' && <ActionButton name="undo" target={`r${revision}`} />}
+      {hasFailures && action !== 'undo' && <ActionButton name="undo" target={`r${revision}`} />}
     </>
   )
 }
@@ -167,7 +177,7 @@ function arrivalView(
 /** The state of a process that an action is about, and what its restart waits for. */
 export function Following({ path }: { readonly path: string }): VNode | null {
   const [row, setRow] = useState<ProcessRow>()
-  useRepeated([path], retryMs / 4, async () => {
+  usePolling([path], retryMs / 4, async () => {
     setRow((await getView('process', { name: path }).catch(() => undefined))?.matches[0])
     return retryMs / 2
   })

@@ -40,8 +40,8 @@ export const planView = ({ refusal, diagnostics, deltas, total, guards }: Plan):
   </div>
 )
 
-/** How a held config gets back into the files. */
-export const wayBack = (name: string): VNode => (
+/** Shows how to copy a held config back into the source files. */
+export const pullInstructions = (name: string): VNode => (
   <div class="way-back">
     <p>
       {t('To bring the live text into the files, run this in their config folder and commit. Then release the name.')}

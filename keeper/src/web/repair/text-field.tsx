@@ -7,7 +7,7 @@ import { diagnosticText } from './plan.js'
 interface Props {
   readonly label: string
   readonly text: string
-  /** Those with a line in this text. */
+  /** The diagnostics that point to a line in this text. */
   readonly diagnostics: readonly Diagnostic[]
   readonly onInput: (text: string) => void
 }

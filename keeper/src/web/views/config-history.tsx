@@ -1,4 +1,4 @@
-/** The revisions of a config: how they differ, what they did to the processes, and the way back to each. */
+/** The revisions of a config: their differences, the resource usage under each, and rollback buttons. */
 
 import type { VNode } from 'preact'
 import type { HistoryEntry, RevisionFigures } from '../../features/console/types.js'

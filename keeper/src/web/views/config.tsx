@@ -6,13 +6,13 @@ import { useDetail } from '../api.js'
 import { keeperCommand } from '../parts/commands.js'
 import { breakable, errorLine, mono, processLink, revisionLink, searchField, shareBar } from '../parts/inline.js'
 import { Problems } from '../parts/problems.js'
+import { standstillLine } from '../parts/standstill.js'
 import { Table } from '../parts/table.js'
 import { ago, clock } from '../parts/time.js'
 import { Action, EditButton } from '../repair/actions.js'
-import { wayBack } from '../repair/plan.js'
+import { pullInstructions } from '../repair/plan.js'
 import { person, quoted, sentence, stateWord, t } from '../words.js'
 import { Difference, History } from './config-history.js'
-import { standstillLine } from './now.js'
 
 type Props = ViewProps<'config'>
 
@@ -185,7 +185,7 @@ function OneConfig(props: Props): VNode {
         </>
       )}
       <Problems problems={data.problems} />
-      {hold && [standstillLine(hold), wayBack(name)]}
+      {hold && [standstillLine(hold), pullInstructions(name)]}
       {data.exceptions.length > 0 && exceptionTable(data)}
       {past.data && (
         <div class="two uneven">

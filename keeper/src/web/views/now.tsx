@@ -1,13 +1,13 @@
 import type { ComponentChildren, VNode } from 'preact'
 import { useState } from 'preact/hooks'
-import type { LiveViews, Standstill } from '../../features/console/types.js'
+import type { LiveViews } from '../../features/console/types.js'
 import { hrefOf, type ViewProps } from '../address.js'
-import { asApiError, getView, type Loaded, useRepeated } from '../api.js'
+import { asApiError, getView, type Loaded, usePolling } from '../api.js'
 import { EventLog } from '../parts/event-log.js'
-import { configLink, errorLine, mark, mono } from '../parts/inline.js'
+import { errorLine, mark } from '../parts/inline.js'
 import { changeLink, Problems } from '../parts/problems.js'
+import { standstillLine } from '../parts/standstill.js'
 import { ago } from '../parts/time.js'
-import { Action, type Intent } from '../repair/actions.js'
 import { bytes, person, sentence, t } from '../words.js'
 import { rolloutState, rolloutTitle } from './rollouts.js'
 import { useEvents } from './timeline.js'
@@ -27,46 +27,12 @@ function lead({ problems, lastChange }: LiveViews['problems']): ComponentChildre
   return lastChange && sentence('The last change was {0}, {1}.', changeLink(lastChange), ago(lastChange.wallMs))
 }
 
-/** What stands still, and the action that lets it go on. */
-const standstills: Readonly<Record<Standstill['kind'], (name: string) => [ComponentChildren, Intent['name']?]>> = {
-  paused: () => [t('Slots, events and schedules are paused.'), 'control-resume'],
-  stopped: (name) => [sentence('{0} is stopped.', mono(name)), 'start'],
-  held: (name) => [sentence('{0} is held: its source cannot change it.', configLink(name)), 'release'],
-  parked: (name) => [
-    sentence(
-      'Change set {0} waits.',
-      <a class="m" href={hrefOf('rollouts')}>
-        {name}
-      </a>,
-    ),
-  ],
-  drained: (name) => [sentence('Host {0} takes no processes.', mono(name)), 'host-resume'],
-}
-
-export function standstillLine({ kind, name, author, reason, wallMs }: Standstill): VNode {
-  const [text, action] = standstills[kind](name)
-  return (
-    <div class="standstill" key={`${kind} ${name}`}>
-      <p>
-        {mark('change')}
-        {text}{' '}
-        <span class="dim">
-          {person(author)}
-          {reason && `: ${reason}`} ·
-        </span>{' '}
-        {wallMs > 0 && ago(wallMs)}
-      </p>
-      {action && <Action name={action} target={kind === 'paused' ? '' : name} />}
-    </div>
-  )
-}
-
 const countsMs = 1_000
 
 /** Counting takes long in a large cluster, so it begins after the problems are drawn. */
 function Counts(): VNode {
   const [{ data, error }, setLoaded] = useState<Loaded<LiveViews['now']>>({})
-  useRepeated([], countsMs / 5, async () => {
+  usePolling([], countsMs / 5, async () => {
     if (!document.hidden)
       await getView('now', {}).then(
         (data) => setLoaded({ data }),

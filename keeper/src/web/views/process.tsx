@@ -151,7 +151,7 @@ export function Process({ name, data }: ViewProps<'process'>): VNode {
   )
 }
 
-/** The configs of a name that has no session. */
+/** The last known configs of an instance that has no session. */
 const lastConfigs = ({ configs, configsMs }: Series): VNode =>
   configs.length === 0 ? (
     <p class="dim">{t('No config is known for it.')}</p>
@@ -186,7 +186,7 @@ const lastHour = (series: Details['series']): VNode => (
   </>
 )
 
-/** What Keeper has of a name. Its process may be gone. */
+/** The stack, charts, exits, log, configs, profiles and events of an instance. Its process may be gone. */
 function Evidence({
   path,
   data: {

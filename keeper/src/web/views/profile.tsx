@@ -3,7 +3,7 @@ import { useContext, useMemo, useState } from 'preact/hooks'
 import { BUSY_LITTLE, coresOf, isGo, isWaiting, SAMPLES_ENOUGH } from '../../base/profile/ranking.js'
 import type { Change, Details, Stacks } from '../../features/console/types.js'
 import { hrefOf, setQuery, type ViewProps } from '../address.js'
-import { getPprof, useDetail, useWork } from '../api.js'
+import { getPprof, useDetail, useRequest } from '../api.js'
 import { type Call, type CallTree, calleesOf, callTreeOf, type FunctionTime, matches } from '../call-tree.js'
 import { keeperCommand } from '../parts/commands.js'
 import { ChangedPaths } from '../parts/event-log.js'
@@ -12,7 +12,7 @@ import { errorLine, instanceOf, mark, missingParts, processLink, revisionLink, s
 import { changeLink } from '../parts/problems.js'
 import { type Column, Table } from '../parts/table.js'
 import { when } from '../parts/time.js'
-import { Acting, Action, EditButton } from '../repair/actions.js'
+import { Action, ActionContext, EditButton } from '../repair/actions.js'
 import { bytes, count, duration, milliseconds, type Phrase, percent, person, sentence, stateWord, t } from '../words.js'
 
 const functionsShown = 25
@@ -109,7 +109,7 @@ const changeLine = (change: Change): VNode => (
 /** Offers an undo only while it would change something. */
 function WorkingUndo({ revision }: { readonly revision: number }): VNode | null {
   const target = `r${revision}`
-  const { data } = useDetail('preview', { action: 'undo', target }, useContext(Acting).lastChange)
+  const { data } = useDetail('preview', { action: 'undo', target }, useContext(ActionContext).lastChange)
   return data?.deltas.some(({ kind }) => kind !== 'removed') ? <Action name="undo" target={target} /> : null
 }
 
@@ -125,7 +125,7 @@ function OneProfile({
 }: Details['profile'] & { readonly revision: number; readonly suspect: number; readonly search: string }): VNode {
   const tree = useMemo(() => callTreeOf(profile, before), [profile, before])
   const [picked, choose] = useState<Call>()
-  const [downloading, follow] = useWork<void>()
+  const [downloading, follow] = useRequest<void>()
   const { functions } = tree
   const format = formatOf(profile)
   const isTime = !profile.heap && !profile.kind

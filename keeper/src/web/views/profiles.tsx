@@ -1,6 +1,6 @@
 import type { VNode } from 'preact'
 import { hrefOf, type ViewProps } from '../address.js'
-import { act, sampleTick, useDetail, useWork } from '../api.js'
+import { act, sampleTick, useDetail, useRequest } from '../api.js'
 import { errorLine, instanceOf, missingParts, processLink, revisionLink } from '../parts/inline.js'
 import { Table } from '../parts/table.js'
 import { when } from '../parts/time.js'
@@ -15,7 +15,7 @@ interface TakeProps {
 
 /** Opens the profile when it is taken. A long pause needs a second click. */
 function TakeProfile({ action, label, target }: TakeProps): VNode {
-  const [{ isBusy, error, data: longPause }, follow] = useWork<string | undefined>()
+  const [{ isBusy, error, data: longPause }, follow] = useRequest<string | undefined>()
   const take = async (): Promise<string | undefined> => {
     const { hash } = location
     const result = await act(action, { target, reason: '', allowLongPause: longPause !== undefined })

@@ -2,12 +2,12 @@ import type { VNode } from 'preact'
 import type { RoleRow } from '../../features/console/types.js'
 import { hrefOf, type ViewProps } from '../address.js'
 import { keeperCommand } from '../parts/commands.js'
-import { breakable, mark, mono, pager, searchField, shareBar, some } from '../parts/inline.js'
+import { breakable, mark, mono, pager, searchField, shareBar, shortList } from '../parts/inline.js'
 import { Table } from '../parts/table.js'
 import { Action, ActionButton, useLogin } from '../repair/actions.js'
 import { count, orDash, t } from '../words.js'
 
-const against = (have: number, wanted = 0, unknown = 0): VNode => (
+const countAgainstWanted = (have: number, wanted = 0, unknown = 0): VNode => (
   <span class={have + unknown < wanted ? 'wrong b' : ''}>
     {have + unknown < wanted && mark('wrong')}
     {count(have)}
@@ -47,15 +47,15 @@ export function Roles({ data, query }: ViewProps<'roles'>): VNode {
           {
             title: t('Healthy'),
             class: 'num',
-            cell: ({ healthy, wanted, counts }) => against(healthy, wanted, counts.unknown),
+            cell: ({ healthy, wanted, counts }) => countAgainstWanted(healthy, wanted, counts.unknown),
           },
           {
             title: t('Slots'),
             class: 'num',
-            cell: ({ slots, slotsHeld }) => (slots ? [against(slotsHeld, slots), `/${slots}`] : '–'),
+            cell: ({ slots, slotsHeld }) => (slots ? [countAgainstWanted(slotsHeld, slots), `/${slots}`] : '–'),
           },
           { title: t('Processes'), class: 'narrow-off', cell: ({ counts }) => shareBar(Object.entries(counts)) },
-          { title: t('Version'), class: 'narrow-off', cell: ({ versions }) => some(versions, mono) },
+          { title: t('Version'), class: 'narrow-off', cell: ({ versions }) => shortList(versions, mono) },
           {
             title: t('Role file'),
             class: 'narrow-off',

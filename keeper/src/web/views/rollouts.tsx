@@ -2,7 +2,7 @@ import type { VNode } from 'preact'
 import type { ParkedSet, Rollout } from '../../features/console/types.js'
 import { hrefOf, type ViewProps } from '../address.js'
 import { keeperCommand } from '../parts/commands.js'
-import { configLink, mark, mono, revisionLink, shareBar, some } from '../parts/inline.js'
+import { configLink, mark, mono, revisionLink, shareBar, shortList } from '../parts/inline.js'
 import { Table } from '../parts/table.js'
 import { clock, when } from '../parts/time.js'
 import { Action } from '../repair/actions.js'
@@ -31,7 +31,7 @@ export function rolloutState({
   return t('Step {0} of {1} has been good for {2} of {3}.', step, steps, duration(goodMs), duration(watchMs))
 }
 
-function underWay(rollout: Rollout): VNode {
+function activeRollout(rollout: Rollout): VNode {
   const { role, revision, have, processes, silent, errors, errorsOfOthers, reason } = rollout
   return (
     <section class="rollout" key={`${revision} ${role}`}>
@@ -63,7 +63,7 @@ function underWay(rollout: Rollout): VNode {
       </p>
       <p class="gaps">
         {revisionLink(revision)}
-        <span>{some(rollout.names, configLink)}</span>
+        <span>{shortList(rollout.names, configLink)}</span>
         <span class="dim">
           {person(rollout.author)}
           {reason && `: ${reason}`}
@@ -85,7 +85,7 @@ const parkedSet = ({ id, names, changes, guards, stale, author, reason, wallMs }
         {mark('change')}
         {mono(id)}
       </b>
-      <span>{some(names, configLink, changes)}</span>
+      <span>{shortList(names, configLink, changes)}</span>
       <span>{when(wallMs)}</span>
       <span class="dim">
         {person(author)}
@@ -107,7 +107,7 @@ const parkedSet = ({ id, names, changes, guards, stale, author, reason, wallMs }
 export function Rollouts({ data: { rollouts, ended, unfinished, parked } }: ViewProps<'rollouts'>): VNode {
   return (
     <>
-      {rollouts.length > 0 ? rollouts.map(underWay) : <h1>{t('Nothing is being rolled out.')}</h1>}
+      {rollouts.length > 0 ? rollouts.map(activeRollout) : <h1>{t('Nothing is being rolled out.')}</h1>}
       <h2>{t('Configs on their way')}</h2>
       {unfinished.length === 0 ? (
         <p class="dim">{t('None: every process runs what is live for it.')}</p>

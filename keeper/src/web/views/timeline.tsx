@@ -10,7 +10,7 @@ import { type Phrase, t } from '../words.js'
 
 type Lines = Details['events']
 
-/** A keeper may read its whole timeline to count a crash loop, so a page asks at most this often. */
+/** A keeper may read its whole timeline to count a crash loop, so a page polls at most this often. */
 const refreshMs = 2_000
 
 /** The newest lines that pass a filter. */
@@ -19,19 +19,19 @@ export function useEvents<Given extends QueryOf<'events'>>(
   lastEvent: number,
 ): Loaded<Lines> {
   const filter: QueryOf<'events'> = { fold: 'loops', ...given }
-  const [asked, setAsked] = useState({ lastEvent, atMs: 0 })
+  const [requested, setRequested] = useState({ lastEvent, atMs: 0 })
   useEffect(() => {
-    if (asked.lastEvent === lastEvent) return
+    if (requested.lastEvent === lastEvent) return
     const timer = setTimeout(
-      () => setAsked({ lastEvent, atMs: Date.now() }),
-      Math.max(0, asked.atMs + refreshMs - Date.now()),
+      () => setRequested({ lastEvent, atMs: Date.now() }),
+      Math.max(0, requested.atMs + refreshMs - Date.now()),
     )
     return () => clearTimeout(timer)
   }, [lastEvent])
-  return useDetail('events', filter, filter.until ? 0 : asked.lastEvent)
+  return useDetail('events', filter, filter.until ? 0 : requested.lastEvent)
 }
 
-/** A filter that applies when the reader has finished typing. */
+/** A filter that applies when the user has finished typing. */
 function Field({
   name,
   label,
@@ -75,7 +75,7 @@ export function Timeline({ name, query, data: { summary } }: ViewProps<'summary'
     until: query.until ?? (chosen && chosen + 20),
   }
   const { data, error } = useEvents(filter, summary.lastEvent)
-  // The list stands still while the reader is in it.
+  // The list is frozen while the user scrolls, focuses or selects in it.
   const shown = useRef<{ lines: Lines | undefined; search: string }>()
   const [, setClicks] = useState(0)
   const search = searchOf(filter)

@@ -1,0 +1,43 @@
+/** One line for something that is paused, stopped, held, parked or drained. */
+
+import type { ComponentChildren, VNode } from 'preact'
+import type { Standstill } from '../../features/console/types.js'
+import { hrefOf } from '../address.js'
+import { Action, type Intent } from '../repair/actions.js'
+import { person, sentence, t } from '../words.js'
+import { configLink, mark, mono } from './inline.js'
+import { ago } from './time.js'
+
+/** For each kind of halt: its description, and the action that ends it. */
+const standstills: Readonly<Record<Standstill['kind'], (name: string) => [ComponentChildren, Intent['name']?]>> = {
+  paused: () => [t('Slots, events and schedules are paused.'), 'control-resume'],
+  stopped: (name) => [sentence('{0} is stopped.', mono(name)), 'start'],
+  held: (name) => [sentence('{0} is held: its source cannot change it.', configLink(name)), 'release'],
+  parked: (name) => [
+    sentence(
+      'Change set {0} waits.',
+      <a class="m" href={hrefOf('rollouts')}>
+        {name}
+      </a>,
+    ),
+  ],
+  drained: (name) => [sentence('Host {0} takes no processes.', mono(name)), 'host-resume'],
+}
+
+export function standstillLine({ kind, name, author, reason, wallMs }: Standstill): VNode {
+  const [text, action] = standstills[kind](name)
+  return (
+    <div class="standstill" key={`${kind} ${name}`}>
+      <p>
+        {mark('change')}
+        {text}{' '}
+        <span class="dim">
+          {person(author)}
+          {reason && `: ${reason}`} ·
+        </span>{' '}
+        {wallMs > 0 && ago(wallMs)}
+      </p>
+      {action && <Action name={action} target={kind === 'paused' ? '' : name} />}
+    </div>
+  )
+}
