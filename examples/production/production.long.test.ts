@@ -88,7 +88,7 @@ const admin = (script: string) => typed(`. cluster/admin/env\n${script}`)
 /** The first block of the page. Between its two commands, the hosts' files get the paths that they have here. */
 async function installHosts() {
   const [init = '', ...loop] = install.split('\n')
-  await typed(`touch keeper-0.11.0.tgz\n${init}`)
+  await typed(`touch keeper-0.12.0.tgz\n${init}`)
   for (const host of [...hosts, ...agents]) {
     const own = join(folder, 'cluster', network + host)
     for (const name of readdirSync(own).filter((one) => !/\.(?:pem|key)$/.test(one))) {
