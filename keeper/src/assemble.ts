@@ -2,8 +2,8 @@
 
 import { join } from 'node:path'
 import type { FileCertificates } from './base/certificate-files.js'
+import type { CleanupStack } from './base/cleanup-stack.js'
 import { type Timings, timed } from './base/durations.js'
-import type { Parts } from './base/opened-parts.js'
 import { version } from './base/version.js'
 import { type AccessFeature, accessFeature } from './features/access/feature.js'
 import { printPart } from './features/config/compile/formats/print.js'
@@ -77,7 +77,7 @@ export interface Assembly {
 }
 
 /** Connects the features. Closing `parts` stops them. */
-export function assemble(host: Host, options: KeeperOptions, parts: Parts): Assembly {
+export function assemble(host: Host, options: KeeperOptions, parts: CleanupStack): Assembly {
   const { member, clock, logger, place, tls, peerTls, borrow, clients } = host
   const access = accessFeature({ member, clock, logger }, { ...options, tls, peerTls })
   const platform = openPlatform(host, options, access.gate, parts)
@@ -211,7 +211,7 @@ export function assemble(host: Host, options: KeeperOptions, parts: Parts): Asse
   return { platform, hub, features, localCalls, agreement, access, config, zooKeeper, start }
 }
 
-function openPlatform(host: Host, options: KeeperOptions, access: Gate, parts: Parts): Platform {
+function openPlatform(host: Host, options: KeeperOptions, access: Gate, parts: CleanupStack): Platform {
   const { member, clock, random, logger, startedUnixMs } = host
   const watches = {
     systemKeys: new SystemKeys(member),
@@ -248,11 +248,11 @@ const refusalOf = (row: LedgerEntry, namespace: string): ProcessRefusal => ({
 const settingsOf = (options: KeeperOptions): MemberSettings => ({
   sealingKeys: options.sealingKeys?.ids ?? [],
   labels: options.labels ?? {},
-  ...rhythm(options),
+  ...raftIntervals(options),
   clientTls: options.tls ? (options.tls.mutual ? 'mutual' : 'on') : 'off',
 })
 
-export const rhythm = ({ heartbeatIntervalMs = 50, electionTimeoutMs = 600 }: KeeperOptions) => ({
+export const raftIntervals = ({ heartbeatIntervalMs = 50, electionTimeoutMs = 600 }: KeeperOptions) => ({
   heartbeatIntervalMs,
   electionTimeoutMs,
 })

@@ -5,14 +5,14 @@
 
 import { rm } from 'node:fs/promises'
 import { join } from 'node:path'
-import { assemble, type Host, rhythm } from './assemble.js'
+import { assemble, type Host, raftIntervals } from './assemble.js'
 import { hostPortOf, isAnyAddress } from './base/address.js'
 import { type CertificateFiles, FileCertificates } from './base/certificate-files.js'
+import { CleanupStack } from './base/cleanup-stack.js'
 import { type Clock, delay, systemClock } from './base/clock.js'
 import { Timings } from './base/durations.js'
 import { KeeperError } from './base/errors.js'
 import { type Logger, silentLogger } from './base/logger.js'
-import { Parts } from './base/opened-parts.js'
 import { systemRandom } from './base/random.js'
 import { setUpMember } from './features/members/setup.js'
 import { WaitingFor } from './features/members/waiting.js'
@@ -42,7 +42,7 @@ export type { KeeperOptions, RunningKeeper }
  */
 export async function startKeeper(options: KeeperOptions): Promise<RunningKeeper> {
   const logger = options.logger ?? silentLogger
-  const parts = new Parts(logger)
+  const parts = new CleanupStack(logger)
   parts.onClose(holdProcess())
   try {
     return await compose(options, logger, parts)
@@ -58,7 +58,7 @@ function holdProcess(): () => void {
   return () => clearInterval(hold)
 }
 
-async function compose(options: KeeperOptions, logger: Logger, parts: Parts): Promise<RunningKeeper> {
+async function compose(options: KeeperOptions, logger: Logger, parts: CleanupStack): Promise<RunningKeeper> {
   const clock = systemClock
   const random = systemRandom
   const startedUnixMs = clock.wall()
@@ -186,7 +186,7 @@ async function compose(options: KeeperOptions, logger: Logger, parts: Parts): Pr
   }
 }
 
-function certificates({ tls, peerTls }: KeeperOptions, clock: Clock, logger: Logger, parts: Parts) {
+function certificates({ tls, peerTls }: KeeperOptions, clock: Clock, logger: Logger, parts: CleanupStack) {
   const open = (files: CertificateFiles, clients?: FileCertificates) => {
     const opened = new FileCertificates(files, clock, logger.child({ module: 'certificates' }), clients)
     parts.onClose(() => opened.close())
@@ -212,7 +212,7 @@ const reasonOf = (error: KeeperError | undefined): string | undefined => error &
 
 /** One heartbeat is one tick: the election timeout is counted in them. */
 function timing(options: KeeperOptions) {
-  const { heartbeatIntervalMs, electionTimeoutMs } = rhythm(options)
+  const { heartbeatIntervalMs, electionTimeoutMs } = raftIntervals(options)
   const electionTimeoutTicks = Math.round(electionTimeoutMs / heartbeatIntervalMs)
   if (!(heartbeatIntervalMs >= 10 && electionTimeoutTicks >= 5))
     throw new KeeperError(

@@ -10,7 +10,7 @@ import { frame } from '../../keeper/src/transport/frames.js'
 import { writePeerMessage } from '../../keeper/src/transport/message-codec.js'
 import { ChunkWriter } from '../../keeper/src/transport/snapshot-codec.js'
 import { freeAddress } from '../../keeper/src/transport/testing/free-address.js'
-import { Stranger, snapshotMessage } from '../../keeper/src/transport/testing/members.js'
+import { RawClient, snapshotMessage } from '../../keeper/src/transport/testing/members.js'
 import { putAt } from '../harness/asking.js'
 import { keeperCommand } from '../harness/command-line.js'
 import { KeeperCluster } from '../harness/keeper-cluster.js'
@@ -35,7 +35,7 @@ beforeAll(async () => {
   ;[first, third] = [one as Side, three as Side]
 }, 30_000)
 afterAll(async () => {
-  Stranger.endAll()
+  RawClient.endAll()
   await cluster.end()
   await rm(folder, { recursive: true })
 })
@@ -60,7 +60,7 @@ describe('somebody at the peer port of a keeper who says it is n3, while n3 is a
   const speak = (but: object = {}) => {
     const { identity, home } = third
     const about = { clusterId: identity.clusterId, from: identity.memberId, to: first.identity.memberId }
-    return Stranger.hello(cluster.peerOf('n1'), { ...about, name: 'n3', folder: home.folder, ...but })
+    return RawClient.hello(cluster.peerOf('n1'), { ...about, name: 'n3', folder: home.folder, ...but })
   }
 
   test.each<[string, object, string]>([

@@ -10,7 +10,7 @@ import * as grpc from '@grpc/grpc-js'
 import { services } from '@keeper/proto'
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest'
 import { limits } from '../../keeper/src/base/limits.js'
-import { told } from '../../keeper/src/features/config/compile/testing/effective.js'
+import { diagnosticsOf } from '../../keeper/src/features/config/compile/testing/effective.js'
 import { keeperCommand } from '../harness/command-line.js'
 import { KeeperProcess } from '../harness/keeper-process.js'
 
@@ -42,12 +42,14 @@ test.each<[keyof typeof limits, (size: number) => Record<string, string>, string
     'split the',
   ],
 ])('%s (%#) compiles, and one more is refused', { timeout: 120_000 }, (name, files, message) => {
-  expect(told(files(limits[name]))).toEqual([])
-  expect(told(files(limits[name] + 1))).toEqual([expect.stringContaining(message)])
+  expect(diagnosticsOf(files(limits[name]))).toEqual([])
+  expect(diagnosticsOf(files(limits[name] + 1))).toEqual([expect.stringContaining(message)])
 })
 
 test('YAML with too many values is refused before it is parsed', () => {
-  expect(told({ 'push/a.yaml': `[${'1,'.repeat(limits.yamlScalarsMax)}1` }).join()).toContain('write it as JSON')
+  expect(diagnosticsOf({ 'push/a.yaml': `[${'1,'.repeat(limits.yamlScalarsMax)}1` }).join()).toContain(
+    'write it as JSON',
+  )
 })
 
 test('kv put takes the largest value from a pipe, and refuses a larger file', async () => {

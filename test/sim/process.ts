@@ -7,8 +7,8 @@ import { startMember } from '../../keeper/src/node/member/member.js'
 import type { MemberOptions } from '../../keeper/src/node/options.js'
 import type { Member, StartedMember } from '../../keeper/src/node/types.js'
 import type { TestHub } from '../../keeper/src/session/testing/test-hub.js'
-import { openLastingDisk } from '../../keeper/src/storage/lasting-disk.js'
 import { openMemberDisk } from '../../keeper/src/storage/member-disk.js'
+import { openReopeningDisk } from '../../keeper/src/storage/reopening-disk.js'
 import type { Identity, MemberDisk } from '../../keeper/src/storage/types.js'
 import type { AppliedEntry } from '../../keeper/src/store/types.js'
 import type { RaftChecker } from './checkers/raft.js'
@@ -261,7 +261,7 @@ export class SimProcess {
     // the others know of an earlier folder: a member with a new one has lost its disk
     const condition = this.#known ? 'recovering' : 'clean'
     const parts = { clock, logger: silentLogger }
-    const opened = await openLastingDisk(this.#raw.attach(), { identity, condition }, parts)
+    const opened = await openReopeningDisk(this.#raw.attach(), { identity, condition }, parts)
     this.#known = true
     if (life.owner.dead) return
     const { reason, flush, entries, notes, condition: found, hardState } = opened.recovered

@@ -3,11 +3,11 @@
 import type { ApplyHeader } from '@keeper/proto'
 import type { Context } from '../../keeper/src/cli/client/context.js'
 import { exact } from '../../keeper/src/cli/client/exact.js'
-import { following } from '../../keeper/src/cli/client/repeating.js'
+import { followStream } from '../../keeper/src/cli/client/repeating.js'
 import { sendEdit } from '../../keeper/src/cli/client/send-edit.js'
 import { fetchPlan } from '../../keeper/src/cli/commands/plan.js'
 import { required } from '../../keeper/src/features/console/query.js'
-import type { Question } from '../../keeper/src/features/console/question.js'
+import type { RequestContext } from '../../keeper/src/features/console/question.js'
 
 const good = { dryRun: true }
 const bad = { dryrun: true }
@@ -51,8 +51,8 @@ export async function serverStream(context: Context): Promise<void> {
   // @ts-expect-error a unary call as a stream
   await context.client.watch('kv', 'Range', {})
   // @ts-expect-error a field of the request that a callback returns
-  following(context, 'control', 'Events', () => ({ follow: true, aftr: 1 }))
-  for await (const batch of following(context, 'control', 'Events', () => ({ follow: true, after: 1 }))) {
+  followStream(context, 'control', 'Events', () => ({ follow: true, aftr: 1 }))
+  for await (const batch of followStream(context, 'control', 'Events', () => ({ follow: true, after: 1 }))) {
     // @ts-expect-error a field of the response
     if (batch.caughtUp || batch.coughtUp) return
   }
@@ -75,7 +75,7 @@ export async function requestStream(context: Context): Promise<void> {
   exact<ApplyHeader>()({ source: 'a', ...bad })
 }
 
-export async function ofConsole({ client, query }: Question<'history'>): Promise<unknown> {
+export async function ofConsole({ client, query }: RequestContext<'history'>): Promise<unknown> {
   const answer = await client.call('deploy', 'Restart', { target: required(query, 'name'), ...good })
   // @ts-expect-error a field of the request
   await client.call('deploy', 'Restart', { target: 'a', ...bad })

@@ -129,7 +129,7 @@ export const errorKinds = {
     'unauthenticated',
     'Provide a valid token (KEEPER_TOKEN, --token-file) or certificate. Resuming a session needs the secret that it was given.',
   ),
-  E_ACCESS_FILE: kind('failedPrecondition', 'Follow the message; nothing was changed. See docs/access.md.', {
+  E_ACCESS_FILE: kind('failedPrecondition', 'Follow the message; nothing was changed. See docs/operating/access.md.', {
     exit: 'invalidConfig',
   }),
   E_NOT_IN_AUDIENCE: kind(

@@ -32,7 +32,7 @@ export const serverTls = ({ cert, key, ca, trust = ca, mutual }: Certificates) =
 export const NONE_SHOWN = 'none was shown'
 
 /** Why the certificate of a client is refused; undefined when it is accepted. */
-export function notTaken(socket: TLSSocket): string | undefined {
+export function certificateRejection(socket: TLSSocket): string | undefined {
   if (Object.keys(socket.getPeerCertificate() ?? {}).length === 0) return NONE_SHOWN
   return socket.authorized ? undefined : String(socket.authorizationError)
 }

@@ -46,7 +46,7 @@ export class Writes {
   }
 
   /** Adds timeline entries. All entries of a transaction form one record, in one namespace. */
-  tell(namespace: string, wallMs: number, ...entries: readonly TimelineEntry[]): void {
+  addToTimeline(namespace: string, wallMs: number, ...entries: readonly TimelineEntry[]): void {
     this.#timelineEntries.push(...entries.map(shortEntry))
     if (this.#timelineEntries.length === 0) return
     const at = this.#timelinePutIndex < 0 ? this.puts.length : this.#timelinePutIndex

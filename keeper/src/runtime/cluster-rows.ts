@@ -21,7 +21,7 @@ export interface Gathered<T> {
 }
 
 /** The fields of every row: where its process is connected. */
-export interface Placed {
+export interface ProcessRow {
   /** The member with the process' newest stream. */
   readonly member: MemberId
   readonly connected: boolean
@@ -33,7 +33,7 @@ export interface Placed {
 }
 
 /** A list of which each member holds a part. */
-export interface RowSource<T extends Placed> {
+export interface RowSource<T extends ProcessRow> {
   /** The topic of the requests between members. */
   readonly topic: Topic
   /** The rows that this member knows, including those of other members' processes. Queries and rows are JSON. */
@@ -50,7 +50,7 @@ export interface ClusterRowsOptions {
 }
 
 /** Serves this member's rows from `source` until closed, and gathers the rows of the others. */
-export class ClusterRows<T extends Placed> {
+export class ClusterRows<T extends ProcessRow> {
   readonly #options: ClusterRowsOptions
   readonly #source: RowSource<T>
   readonly #call: MemberCall<{ readonly after?: string }, Page<T> | Uint8Array>
@@ -161,7 +161,7 @@ function checkPage<T>(answer: unknown): Page<T> {
 }
 
 /** A process that reads by HTTP may ask another member each time: its newest report counts. */
-const isLaterReport = (row: Placed, known: Placed): boolean =>
+const isLaterReport = (row: ProcessRow, known: ProcessRow): boolean =>
   row.reader === true && known.reader === true && (row.atUnixMs ?? 0) > (known.atUnixMs ?? 0)
 
 /**
@@ -169,7 +169,7 @@ const isLaterReport = (row: Placed, known: Placed): boolean =>
  * with no row, if it is at least as new as their `since`. If a moving process has rows at two members, the
  * connected one wins.
  */
-function merged<T extends Placed>(
+function merged<T extends ProcessRow>(
   ownId: MemberId,
   own: readonly T[],
   answers: ReadonlyMap<MemberId, Answer<T>>,

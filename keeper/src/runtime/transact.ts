@@ -87,7 +87,7 @@ export class Tx extends Writes {
 
   /** Adds entries to the timeline. */
   note(...entries: readonly TimelineEntry[]): void {
-    this.tell(this.namespace, this.wallMs, ...entries)
+    this.addToTimeline(this.namespace, this.wallMs, ...entries)
   }
 }
 

@@ -3,7 +3,7 @@
 import type { Socket } from 'node:net'
 import type { TLSSocket } from 'node:tls'
 import { KeeperError } from '../base/errors.js'
-import { notTaken } from '../base/tls.js'
+import { certificateRejection } from '../base/tls.js'
 import type { AccessLine, Permission } from '../model/records/access.js'
 
 /** The principal of an unauthenticated client. */
@@ -82,7 +82,7 @@ export const allRights: Rights = {
 export const openGate: Gate = {
   isEnforced: false,
   async identify({ socket, mutual }) {
-    const reason = mutual ? notTaken(socket as TLSSocket) : undefined
+    const reason = mutual ? certificateRejection(socket as TLSSocket) : undefined
     if (reason !== undefined) throw certificateRefusal(reason)
     return allRights
   },

@@ -133,7 +133,7 @@ export class OpenDisk implements MemberDisk {
     })
   }
 
-  /** This class does not monitor free space; see lasting-disk.ts. */
+  /** This class does not monitor free space; see reopening-disk.ts. */
   space(): DiskSpace {
     return { freeBytes: Number.POSITIVE_INFINITY, low: false }
   }

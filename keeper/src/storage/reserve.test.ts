@@ -7,7 +7,7 @@ import { mayMount, SmallDisk } from '../../../test/harness/small-disk.js'
 import { systemClock } from '../base/clock.js'
 import { silentLogger } from '../base/logger.js'
 import { LevelDisk } from './files/level-disk.js'
-import { openLastingDisk } from './lasting-disk.js'
+import { openReopeningDisk } from './reopening-disk.js'
 import type { MemberDisk } from './types.js'
 
 const MEGABYTE = 1024 * 1024
@@ -24,7 +24,7 @@ const killed = () => join(after.path, 'data')
 const sizeOf = async (path: string) => (await stat(path).catch(() => undefined))?.size ?? 0
 
 async function opened(data: string, clock = systemClock): Promise<MemberDisk> {
-  const member = await openLastingDisk(new LevelDisk(data), { identity }, { clock, logger: silentLogger })
+  const member = await openReopeningDisk(new LevelDisk(data), { identity }, { clock, logger: silentLogger })
   open.add(member)
   return member
 }

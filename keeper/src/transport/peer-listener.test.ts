@@ -9,7 +9,7 @@ import { askAddress } from './dial.js'
 import { frame } from './frames.js'
 import { peerProtocol } from './greeting.js'
 import { PeerListener } from './peer-listener.js'
-import { Stranger } from './testing/members.js'
+import { RawClient } from './testing/members.js'
 import { soon } from './testing/wires.js'
 
 describe('the peer port', () => {
@@ -26,7 +26,7 @@ describe('the peer port', () => {
     address = `127.0.0.1:${listener.port}`
   })
   afterEach(async () => {
-    Stranger.endAll()
+    RawClient.endAll()
     await listener.close()
   }, 3_000)
 
@@ -35,9 +35,9 @@ describe('the peer port', () => {
     frame('question', encodeText(JSON.stringify({ protocol: peerProtocol, topic, body: {} })))
 
   test('refuses hellos until there is somebody to take them', async () => {
-    expect(await (await Stranger.hello(address)).refusal()).toBe('E_UNAVAILABLE')
+    expect(await (await RawClient.hello(address)).refusal()).toBe('E_UNAVAILABLE')
     take()
-    await Stranger.hello(address)
+    await RawClient.hello(address)
     await soon(() => accepted.length)
     expect(accepted).toEqual(['n2'])
   })
@@ -50,7 +50,7 @@ describe('the peer port', () => {
 
   test('takes no hello that answers the challenge of another connection', async () => {
     take()
-    const stranger = await Stranger.hello(address, { nonce: '00'.repeat(16) })
+    const stranger = await RawClient.hello(address, { nonce: '00'.repeat(16) })
     expect(await stranger.refusal()).toBe('E_UNAUTHENTICATED')
     expect(accepted).toEqual([])
   })
@@ -66,10 +66,10 @@ describe('the peer port', () => {
     ['a question that nobody answers', 'E_UNAVAILABLE', question('toString')],
   ])('refuses %s with %s, and goes on', async (_what, code, bytes) => {
     take()
-    const stranger = await Stranger.at(address)
+    const stranger = await RawClient.at(address)
     stranger.write(bytes)
     expect(await stranger.refusal()).toBe(code)
-    await Stranger.hello(address)
+    await RawClient.hello(address)
     await soon(() => accepted.length)
   })
 
@@ -84,12 +84,12 @@ describe('the peer port', () => {
     ['clusterId', { toString: 'c1' }],
   ] as const)('refuses a hello whose %s is %j', async (field, value) => {
     take()
-    expect(await (await Stranger.hello(address, { [field]: value })).refusal()).toBe('E_FRAME_GARBAGE')
+    expect(await (await RawClient.hello(address, { [field]: value })).refusal()).toBe('E_FRAME_GARBAGE')
   })
 
   test('sends away who connects and says nothing, or only bits of it now and then', async () => {
-    const silent = await Stranger.at(address)
-    const slow = await Stranger.at(address)
+    const silent = await RawClient.at(address)
+    const slow = await RawClient.at(address)
     await Promise.all([silent.next('challenge'), slow.next('challenge')])
     slow.write(Buffer.from([0xff, 0, 0, 0]))
     for (let passed = 0; passed < limits.peerGreetingTimeoutMs; passed += limits.peerPulseMs) {
@@ -103,9 +103,9 @@ describe('the peer port', () => {
 
   test('lets a member in beside any number of strangers who say nothing', async () => {
     take()
-    const strangers: Stranger[] = []
-    for (let count = 0; count < limits.peerConnectionsMax + 10; count++) strangers.push(await Stranger.at(address))
-    await Stranger.hello(address)
+    const strangers: RawClient[] = []
+    for (let count = 0; count < limits.peerConnectionsMax + 10; count++) strangers.push(await RawClient.at(address))
+    await RawClient.hello(address)
     await soon(() => accepted.length)
     expect(await strangers[0]?.refusal()).toBe('E_TOO_MANY')
   })
@@ -124,7 +124,7 @@ describe('the peer port', () => {
 
   test('closes although one who was answered does not go', async () => {
     listener.onQuestion('who', () => ({ name: 'n1' }))
-    const stranger = await Stranger.at(address)
+    const stranger = await RawClient.at(address)
     stranger.write(question('who'))
     await stranger.next('reply')
     await listener.close()
@@ -133,7 +133,7 @@ describe('the peer port', () => {
 
   test('sends away who was answered and does not go', async () => {
     listener.onQuestion('who', () => ({ name: 'n1' }))
-    const stranger = await Stranger.at(address)
+    const stranger = await RawClient.at(address)
     stranger.write(question('who'))
     await stranger.next('reply')
     clock.advance(limits.peerGreetingTimeoutMs)

@@ -6,7 +6,7 @@ import { KeeperError } from '../base/errors.js'
 import { limits } from '../base/limits.js'
 import type { Logger } from '../base/logger.js'
 import type { Random } from '../base/random.js'
-import { type Certificates, notTaken, serverTls } from '../base/tls.js'
+import { type Certificates, certificateRejection, serverTls } from '../base/tls.js'
 import { Connection } from './connection.js'
 import { type Frame, frame } from './frames.js'
 import { challengeFrame, fields, type Hello, peerProtocol, readHello } from './greeting.js'
@@ -102,7 +102,7 @@ export class PeerListener {
     )
     this.#makeRoom()
     this.#greeting.add(connection)
-    const reason = socket instanceof TLSSocket ? notTaken(socket) : undefined
+    const reason = socket instanceof TLSSocket ? certificateRejection(socket) : undefined
     if (reason)
       connection.refuse(new KeeperError('E_TLS', `this keeper does not take the other’s certificate: ${reason}`))
     else connection.send(challengeFrame({ protocol: peerProtocol, nonce }))

@@ -5,7 +5,7 @@ import { limits } from '../base/limits.js'
 import { frame } from './frames.js'
 import { readWelcome } from './greeting.js'
 import { ChunkWriter, readTaken } from './snapshot-codec.js'
-import { Stranger, snapshotMessage, startPeers, TestPeer } from './testing/members.js'
+import { RawClient, snapshotMessage, startPeers, TestPeer } from './testing/members.js'
 import { fastClock, soon, Wire } from './testing/wires.js'
 import type { StateRecord } from './types.js'
 
@@ -55,7 +55,7 @@ beforeEach(async () => {
   two.receiver.takeSnapshot = disk.take
 })
 afterEach(async () => {
-  Stranger.endAll()
+  RawClient.endAll()
   wire.close()
   await one.end()
   await two.end()
@@ -258,9 +258,9 @@ describe('a snapshot', () => {
 
 describe('a snapshot that is not as it should be', () => {
   /** Speaks as member 1 to member 2, after the welcome. */
-  async function sender(transfer = 't1'): Promise<Stranger> {
+  async function sender(transfer = 't1'): Promise<RawClient> {
     const about = { from: 1, to: 2, name: 'n1', folder: 'f1', purpose: 'snapshot', transfer }
-    const stranger = await Stranger.hello(two.address, about)
+    const stranger = await RawClient.hello(two.address, about)
     expect(readWelcome((await stranger.next('welcome')).body).next).toBe(0)
     return stranger
   }
@@ -355,7 +355,7 @@ describe('a snapshot that is not as it should be', () => {
     await soon(() => disk.rows.length === 2)
     first.end()
     const about = { from: 1, to: 2, name: 'n1', folder: 'f1', purpose: 'snapshot', transfer: 't1' }
-    const again = await Stranger.hello(two.address, about)
+    const again = await RawClient.hello(two.address, about)
     expect(readWelcome((await again.next('welcome')).body).next).toBe(3)
     expect(readTaken((await again.next('snapshotTaken')).body)).toEqual({ next: 3, whole: false })
     again.write(chunks[1] as Buffer)

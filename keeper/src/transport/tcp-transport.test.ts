@@ -6,12 +6,12 @@ import type { Message } from '../raft/types.js'
 import { ManualClock } from '../session/testing/manual-clock.js'
 import { frame } from './frames.js'
 import { writePeerMessage } from './message-codec.js'
-import { heartbeat, Stranger, startPeers, TestPeer } from './testing/members.js'
+import { heartbeat, RawClient, startPeers, TestPeer } from './testing/members.js'
 import { soon, Wire } from './testing/wires.js'
 
 const ends: (() => unknown)[] = []
 afterEach(async () => {
-  Stranger.endAll()
+  RawClient.endAll()
   for (const end of ends.splice(0).reverse()) await end()
 })
 
@@ -136,9 +136,9 @@ describe('members', () => {
 
   test('hear the newest stream of a member; an older one is told that it is fenced', async () => {
     const one = await alone()
-    const first = await Stranger.hello(one.address)
+    const first = await RawClient.hello(one.address)
     await first.next('welcome')
-    const second = await Stranger.hello(one.address)
+    const second = await RawClient.hello(one.address)
     await second.next('welcome')
     expect(await first.refusal()).toBe('E_FENCED')
     second.write(messages(heartbeat(2, 1, 5)))
@@ -148,16 +148,16 @@ describe('members', () => {
 
   test('do not hear a process any more once another one spoke for the same member', async () => {
     const one = await alone()
-    const older = await Stranger.hello(one.address, { incarnation: 'a' })
+    const older = await RawClient.hello(one.address, { incarnation: 'a' })
     await older.next('welcome')
-    expect(await (await Stranger.hello(one.address, { incarnation: 'b' })).refusal()).toBe('E_MEMBER_DUPLICATE')
+    expect(await (await RawClient.hello(one.address, { incarnation: 'b' })).refusal()).toBe('E_MEMBER_DUPLICATE')
     older.end()
     await soon(() => one.receiver.lost.includes(2))
-    const newer = await Stranger.hello(one.address, { incarnation: 'b' })
+    const newer = await RawClient.hello(one.address, { incarnation: 'b' })
     await newer.next('welcome')
-    expect(await (await Stranger.hello(one.address, { incarnation: 'a' })).refusal()).toBe('E_MEMBER_DUPLICATE')
+    expect(await (await RawClient.hello(one.address, { incarnation: 'a' })).refusal()).toBe('E_MEMBER_DUPLICATE')
     const snapshot = { incarnation: 'a', purpose: 'snapshot', transfer: 't' }
-    expect(await (await Stranger.hello(one.address, snapshot)).refusal()).toBe('E_MEMBER_DUPLICATE')
+    expect(await (await RawClient.hello(one.address, snapshot)).refusal()).toBe('E_MEMBER_DUPLICATE')
     newer.write(messages(heartbeat(2, 1, 6)))
     await soon(() => one.receiver.commits.includes(6))
   })
@@ -207,7 +207,7 @@ describe('the peer port of a member refuses', () => {
     ['a known id under another name', { name: 'n9' }, 'E_MEMBER_DUPLICATE'],
   ])('%s', async (_what, but, code) => {
     const [one, two] = await pair()
-    expect(await (await Stranger.hello(one.address, but)).refusal()).toBe(code)
+    expect(await (await RawClient.hello(one.address, but)).refusal()).toBe(code)
     two.say(1, 4)
     await soon(() => one.receiver.commits.includes(4))
   })
@@ -216,7 +216,7 @@ describe('the peer port of a member refuses', () => {
     const [one, two] = await pair()
     two.say(1, 1)
     await soon(() => one.receiver.heard.length)
-    expect(await (await Stranger.hello(one.address, { folder: 'other' })).refusal()).toBe('E_MEMBER_DUPLICATE')
+    expect(await (await RawClient.hello(one.address, { folder: 'other' })).refusal()).toBe('E_MEMBER_DUPLICATE')
     two.say(1, 2)
     await soon(() => one.receiver.commits.includes(2))
   })
@@ -237,7 +237,7 @@ describe('the peer port of a member refuses', () => {
     const all = await members(3)
     const [one, two, three] = all as [TestPeer, TestPeer, TestPeer]
     await two.end()
-    const stranger = await Stranger.hello(one.address)
+    const stranger = await RawClient.hello(one.address)
     await stranger.next('welcome')
     stranger.write(bytes)
     expect(await stranger.refusal()).toBe(code)

@@ -1,4 +1,4 @@
-import { rhythm } from '../../../keeper/src/assemble.js'
+import { raftIntervals } from '../../../keeper/src/assemble.js'
 import type { KeeperOptions } from '../../../keeper/src/types.js'
 import { costsAt } from '../costs.js'
 import { Fleet } from '../fleet/fleet.js'
@@ -46,7 +46,7 @@ export class Crowd extends Fleet {
   readonly #processes: CrowdProcess[] = []
 
   constructor({ processes, scale, ...options }: CrowdOptions) {
-    const { heartbeatIntervalMs: tickMs, electionTimeoutMs } = rhythm({} as KeeperOptions)
+    const { heartbeatIntervalMs: tickMs, electionTimeoutMs } = raftIntervals({} as KeeperOptions)
     const raft = { tickMs, electionTimeoutTicks: electionTimeoutMs / tickMs }
     super({ ...options, plan: { ...calmPlan, ...raft, costs: costsAt(scale) } })
     this.size = processes

@@ -4,8 +4,8 @@ import { KeeperError } from '../../../keeper/src/base/errors.js'
 import { limits } from '../../../keeper/src/base/limits.js'
 import { silentLogger } from '../../../keeper/src/base/logger.js'
 import { seededRandom } from '../../../keeper/src/base/testing/seeded-random.js'
-import { openLastingDisk } from '../../../keeper/src/storage/lasting-disk.js'
 import { openMemberDisk } from '../../../keeper/src/storage/member-disk.js'
+import { openReopeningDisk } from '../../../keeper/src/storage/reopening-disk.js'
 import type { MemberDisk } from '../../../keeper/src/storage/types.js'
 import { describeWorld, emptyWorld, Workload, worldOf } from './disk-model.js'
 import { DoubleDisk } from './double-disk.js'
@@ -22,7 +22,7 @@ const hastyClock: Clock = {
 }
 
 const open = (raw: DoubleDisk) =>
-  openLastingDisk(raw.attach(), { identity }, { clock: hastyClock, logger: silentLogger })
+  openReopeningDisk(raw.attach(), { identity }, { clock: hastyClock, logger: silentLogger })
 
 /** As a member with peers: a snapshot that found no room comes again. */
 const resending = (disk: MemberDisk): MemberDisk =>
@@ -117,7 +117,7 @@ test('a single write without space is no full disk: nobody is refused while the 
       await attached.setBallast(bytes)
     },
   }
-  const disk = await openLastingDisk(watched, { identity }, { clock: hastyClock, logger: silentLogger })
+  const disk = await openReopeningDisk(watched, { identity }, { clock: hastyClock, logger: silentLogger })
   while (raw.ballastBytes === 0) await new Promise((resolve) => setImmediate(resolve))
   raw.inject({ kind: 'no-space' })
   await disk.append({ entries: [entry(1)] })
@@ -138,7 +138,7 @@ test('a member that is closed leaves nothing behind that still writes into its f
       done++
     },
   }
-  const disk = await openLastingDisk(slow, { identity }, { clock: hastyClock, logger: silentLogger })
+  const disk = await openReopeningDisk(slow, { identity }, { clock: hastyClock, logger: silentLogger })
   while (begun === 0) await new Promise((resolve) => setImmediate(resolve))
   await disk.close()
   expect([begun, done]).toEqual([1, 1])

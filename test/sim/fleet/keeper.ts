@@ -3,10 +3,10 @@ import type { Socket } from 'node:net'
 import { Metadata, type ServiceDefinition, type ServiceError } from '@grpc/grpc-js'
 import { status } from '@keeper/proto'
 import { type Assembly, assemble, type Host } from '../../../keeper/src/assemble.js'
+import { CleanupStack } from '../../../keeper/src/base/cleanup-stack.js'
 import type { KeeperError } from '../../../keeper/src/base/errors.js'
 import { limits } from '../../../keeper/src/base/limits.js'
 import { type Logger, silentLogger } from '../../../keeper/src/base/logger.js'
-import { Parts } from '../../../keeper/src/base/opened-parts.js'
 import { SealingKeys } from '../../../keeper/src/base/sealing.js'
 import { IncrementalCompiler } from '../../../keeper/src/features/config/compile/config/compiler.js'
 import { outputOf } from '../../../keeper/src/features/config/compile/config/result.js'
@@ -57,7 +57,7 @@ export class SimKeeper {
   readonly #hasBacklog = watchBacklog()
   readonly #assembly: Assembly
   readonly #logger: Logger
-  readonly #parts: Parts
+  readonly #parts: CleanupStack
   readonly #rights = new Map<string, Rights>()
   readonly #handlers = new Map<ServiceDefinition, Record<string, (call: object, respond: unknown) => void>>()
 
@@ -93,7 +93,7 @@ export class SimKeeper {
       sealingKeys: new SealingKeys([new Uint8Array(32)], random),
     }
     this.#logger = logger
-    this.#parts = new Parts(logger)
+    this.#parts = new CleanupStack(logger)
     this.#assembly = assemble(host, options, this.#parts)
     const { features, hub, start } = this.#assembly
     this.#time = keepers.time

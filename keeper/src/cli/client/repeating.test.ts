@@ -3,7 +3,7 @@ import { type ErrorCode, KeeperError } from '../../base/errors.js'
 import { createOutput } from '../output/output.js'
 import type { StreamCall } from './client.js'
 import type { Client } from './lazy-client.js'
-import { following } from './repeating.js'
+import { followStream } from './repeating.js'
 import { withRetries } from './retry.js'
 
 const failure = (code: ErrorCode) => new KeeperError(code, 'gone')
@@ -56,7 +56,7 @@ test('a stream goes on at another keeper from where it was, after an error and a
   ])
   let from = 0
   const seen: number[] = []
-  for await (const answer of following<number>(context, 'kv', 'Watch', () => ({ from }))) {
+  for await (const answer of followStream<number>(context, 'kv', 'Watch', () => ({ from }))) {
     seen.push(answer)
     from = answer
     if (answer === 4) break
@@ -69,7 +69,7 @@ test('a stream ends with an error that another keeper would give, too', async ()
   const { context } = followed([{ answers: [1], error: 'E_STORE_EPOCH' }, { answers: [2] }])
   const seen: number[] = []
   const all = async () => {
-    for await (const answer of following<number>(context, 'kv', 'Watch', () => ({}))) seen.push(answer)
+    for await (const answer of followStream<number>(context, 'kv', 'Watch', () => ({}))) seen.push(answer)
   }
   await expect(all()).rejects.toMatchObject({ code: 'E_STORE_EPOCH' })
   expect(seen).toEqual([1])

@@ -14,7 +14,7 @@ const WARN_AFTER_MS = 2_000
  * decides whether to keep retrying after `silentMs` without a response. Rejects with errors that cannot be retried, and
  * with E_CONNECTION if the first connection fails.
  */
-export async function* following<
+export async function* followStream<
   Service extends ServiceName,
   Method extends MethodOf<Service, 'serverStream'>,
   Given extends RequestOf<Service, Method>,

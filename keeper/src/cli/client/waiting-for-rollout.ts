@@ -8,7 +8,7 @@ import { BRIDGE_CONFIG } from '../../model/bridge.js'
 import type { Output } from '../output/output.js'
 import { printRollouts, rolloutLine } from '../output/rollout-view.js'
 import type { Context } from './context.js'
-import { following } from './repeating.js'
+import { followStream } from './repeating.js'
 import { type Changed, firstView, neededOf, type Wait, waitForProcesses } from './waiting.js'
 
 type Views = readonly RolloutView__Output[]
@@ -63,7 +63,7 @@ export async function waitForRollout(context: Context, changed: Changed, wait: W
   const { output, namespace } = context
   const deadline = wait.hasDefaultTimeout ? Number.POSITIVE_INFINITY : Date.now() + wait.timeoutMs
   const request = () => ({ namespace, target: `r${changed.revision}` })
-  const lists = following(context, 'rollouts', 'Watch', request, () => Date.now() < deadline)
+  const lists = followStream(context, 'rollouts', 'Watch', request, () => Date.now() < deadline)
   let before: Views = []
   for await (const { rollouts: views } of lists) {
     const state = views[0]?.state

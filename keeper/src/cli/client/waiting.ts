@@ -12,7 +12,7 @@ import { type Output, paint } from '../output/output.js'
 import { plain } from '../output/plain.js'
 import { isUnconfirmed } from '../output/published.js'
 import type { Context } from './context.js'
-import { following } from './repeating.js'
+import { followStream } from './repeating.js'
 
 export interface WaitOptions {
   /** False after `--no-wait`. */
@@ -187,7 +187,7 @@ function viewsOf(
     selector: { ...selector },
     timeoutMs: Math.max(1, deadline - Date.now()),
   })
-  return following(context, 'changes', 'Follow', request, mayWait)
+  return followStream(context, 'changes', 'Follow', request, mayWait)
 }
 
 export async function firstView(

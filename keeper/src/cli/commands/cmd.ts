@@ -10,7 +10,7 @@ import { ExitCode, KeeperError } from '../../base/errors.js'
 import { safeJson } from '../../base/safe-text.js'
 import { type Context, withContext } from '../client/context.js'
 import { exact } from '../client/exact.js'
-import { following } from '../client/repeating.js'
+import { followStream } from '../client/repeating.js'
 import { parseDuration, targetHelp } from '../input/arguments.js'
 import { authorOf } from '../input/author.js'
 import { ago, paint, table } from '../output/output.js'
@@ -78,7 +78,7 @@ async function run(
 async function* updates(context: Context, request: RunCommandRequest): AsyncGenerator<CommandUpdate__Output> {
   const printed = new Set<string>()
   const mayWait = (silentMs: number) => silentMs < RETRY_FOR_MS
-  for await (const update of following(context, 'operations', 'Run', () => request, mayWait)) {
+  for await (const update of followStream(context, 'operations', 'Run', () => request, mayWait)) {
     const isNew = ({ instance, state }: CommandAnswer__Output) => state === 'running' || !printed.has(instance)
     const answers = update.answers.filter(isNew)
     for (const { instance, state } of answers) if (state !== 'running') printed.add(instance)

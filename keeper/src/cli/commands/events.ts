@@ -8,7 +8,7 @@ import { roleFileName } from '../../model/role.js'
 import { processRequest, timelineFilter } from '../../model/timeline/filter.js'
 import { type Context, withContext } from '../client/context.js'
 import { listProcesses } from '../client/processes.js'
-import { following } from '../client/repeating.js'
+import { followStream } from '../client/repeating.js'
 import { targetHelp } from '../input/arguments.js'
 import { warnIfStale } from '../output/stale.js'
 import { TimelineView } from '../output/timeline-view.js'
@@ -80,7 +80,7 @@ async function run(context: Context, _args: [], options: Options): Promise<numbe
   const request = () => ({ namespace, after, last: after === 0 ? last : 0, follow, orOld: true, ...serverFilter })
   let found = 0
   try {
-    for await (const batch of following({ ...context, signal }, 'control', 'Events', request, () => follow)) {
+    for await (const batch of followStream({ ...context, signal }, 'control', 'Events', request, () => follow)) {
       if (serverFilter.process && !batch.byProcess)
         throw new KeeperError(
           'E_UNSUPPORTED',

@@ -6,7 +6,7 @@ import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { withContext } from '../client/context.js'
 import { exact } from '../client/exact.js'
-import { following } from '../client/repeating.js'
+import { followStream } from '../client/repeating.js'
 import type { Output } from '../output/output.js'
 
 interface RangeOptions {
@@ -152,7 +152,7 @@ function watchCommand(): Command {
         let epoch = count('--epoch', options.epoch)
         const printed = new EventDeduplicator()
         const request = () => ({ ...range(key, options.prefix), startRevision, storeEpoch: epoch })
-        const responses = following(context, 'kv', 'Watch', request)
+        const responses = followStream(context, 'kv', 'Watch', request)
         for await (const { events, created, storeEpoch, revision } of responses) {
           if (created) {
             epoch = Number(storeEpoch)

@@ -5,7 +5,7 @@ import { oneLine } from '../../base/one-line.js'
 import { pathOf } from '../../model/process.js'
 import { type Context, withContext } from '../client/context.js'
 import { listProcesses } from '../client/processes.js'
-import { following } from '../client/repeating.js'
+import { followStream } from '../client/repeating.js'
 import { storedName } from '../client/stored-name.js'
 import { deliveryAdvice } from '../output/delivery.js'
 import { ago, type Output, paint, table } from '../output/output.js'
@@ -33,7 +33,7 @@ export function ledgerCommand(): Command {
           return 0
         }
         let printed = ''
-        for await (const view of following(context, 'configs', 'WatchLedger', () => request)) {
+        for await (const view of followStream(context, 'configs', 'WatchLedger', () => request)) {
           const text = JSON.stringify(view)
           if (text !== printed) printLedger(output, view)
           printed = text

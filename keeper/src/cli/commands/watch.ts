@@ -2,7 +2,7 @@ import type { ConfigView__Output, GetConfigRequest } from '@keeper/proto'
 import { Command } from 'commander'
 import { type Context, withContext } from '../client/context.js'
 import { exact } from '../client/exact.js'
-import { following } from '../client/repeating.js'
+import { followStream } from '../client/repeating.js'
 import { storedName } from '../client/stored-name.js'
 import { parseAs } from '../input/arguments.js'
 
@@ -42,7 +42,7 @@ async function* views(context: Context, request: Request): AsyncGenerator<Config
     isFirstOfStream = true
     return request
   }
-  for await (const view of following(context, 'configs', 'Watch', streamRequest)) {
+  for await (const view of followStream(context, 'configs', 'Watch', streamRequest)) {
     const missed = last && isFirstOfStream ? await viewsBetween(context, request, last, view) : []
     isFirstOfStream = false
     for (const next of [...missed, view]) {

@@ -145,7 +145,7 @@ export function accessFeature(
 }
 
 function warningsOf(gate: AccessGate, options: AccessOptions, nowMs: number): string[] {
-  const step = `run \`keeper access init --data-dir ${options.dataDir}\`, then publish _keeper/access.yaml (docs/access.md)`
+  const step = `run \`keeper access init --data-dir ${options.dataDir}\`, then publish _keeper/access.yaml (docs/operating/access.md)`
   if (gate.lines) return expiringHosts(gate, nowMs)
   if (gate.isEnforced) return [`this keeper is closed and lets nobody in: ${step}`]
   const isLocal = [options.listenClient, options.listenHttp].every(({ host }) => isLoopback(host))

@@ -7,7 +7,7 @@ import type { Clock } from '../../base/clock.js'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { Listeners } from '../../base/listeners.js'
-import { type Certificates, NONE_SHOWN, notTaken } from '../../base/tls.js'
+import { type Certificates, certificateRejection, NONE_SHOWN } from '../../base/tls.js'
 import { doubtsOf } from '../../model/access-doubts.js'
 import { readRecord, readRecords } from '../../model/read.js'
 import { ACCESS_CONFIG, type AccessLine, tokenHash } from '../../model/records/access.js'
@@ -179,7 +179,9 @@ export class AccessGate implements Gate, Authority {
 
   #certificateOf(socket: Socket): ClientCertificate | string {
     const shown =
-      this.#certificates.get(socket) ?? notTaken(socket as TLSSocket) ?? this.#reader.of(socket as TLSSocket)
+      this.#certificates.get(socket) ??
+      certificateRejection(socket as TLSSocket) ??
+      this.#reader.of(socket as TLSSocket)
     this.#certificates.set(socket, shown)
     return shown
   }

@@ -10,19 +10,19 @@ import { roleFileName } from '../../model/role.js'
 import { author, edit, planOf, scale } from './edits.js'
 import { stackOf } from './evidence.js'
 import { oneOf, required } from './query.js'
-import type { Question } from './question.js'
+import type { RequestContext } from './question.js'
 import type { ActionName, ActionRequest, ActionResult, Details } from './types.js'
 
 /** Predicts the permission check of a method. It only disables a button: the method decides. */
-type Permits = (context: Question, target: string) => Promise<Details['permission']>
+type Permits = (context: RequestContext, target: string) => Promise<Details['permission']>
 
 export interface Action {
   readonly needs: readonly ('login' | keyof ActionRequest)[]
   readonly permits: Permits
-  readonly run: (context: Question, request: ActionRequest) => Promise<ActionResult>
+  readonly run: (context: RequestContext, request: ActionRequest) => Promise<ActionResult>
 }
 
-type NamesOf = (target: string, context: Question) => readonly string[] | Promise<readonly string[]>
+type NamesOf = (target: string, context: RequestContext) => readonly string[] | Promise<readonly string[]>
 
 /** One of the permissions on each name. */
 const on =
@@ -177,7 +177,7 @@ export const actions: Readonly<Record<ActionName, Action>> = {
 }
 
 /** Says whether the caller may do an action. A refusal here is neither logged nor counted. */
-export function permission(context: Question<'permission'>): Promise<Details['permission']> {
+export function permission(context: RequestContext<'permission'>): Promise<Details['permission']> {
   const { query } = context
   const name = oneOf(query, 'action', Object.keys(actions)) ?? required(query, 'action')
   return actions[name as ActionName].permits(context, query.target ?? '')

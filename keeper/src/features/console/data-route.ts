@@ -29,7 +29,7 @@ import { type Detail, details } from './details.js'
 import { type Depth, readFacts } from './facts.js'
 import { type LiveView, liveViews, type Overview, overviewOf, summaryOf } from './live-views.js'
 import type { Query } from './query.js'
-import type { Question } from './question.js'
+import type { RequestContext } from './question.js'
 import { Readings } from './readings.js'
 import { routeParameters } from './types.js'
 
@@ -166,7 +166,7 @@ export class DataRoute implements Route {
     return valueAnswer(jsonOf(result), noStore)
   }
 
-  #contextOf(exchange: Exchange): Question {
+  #contextOf(exchange: Exchange): RequestContext {
     const { rights, query, namespace } = exchange
     const client = new Client(this.#calls, exchange, namespace)
     return {

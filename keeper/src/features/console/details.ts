@@ -12,11 +12,11 @@ import { withNumbers } from './client.js'
 import { arrival, liveFile, preview } from './edits.js'
 import { exits, logs, profile, profiles, revisions, series } from './evidence.js'
 import { oneOf, required, wholeNumber } from './query.js'
-import type { Question } from './question.js'
+import type { RequestContext } from './question.js'
 import type { Details, RouteName, TimelineEvent } from './types.js'
 
 export interface Detail<Data, Route extends RouteName = RouteName> {
-  readonly read: (context: Question<Route>) => Promise<Data>
+  readonly read: (context: RequestContext<Route>) => Promise<Data>
 }
 
 export const details: { readonly [Name in keyof Details]: Detail<Details[Name], Name> } & {
@@ -40,7 +40,7 @@ export const details: { readonly [Name in keyof Details]: Detail<Details[Name], 
   pprof: { read: async (context) => pprofOf(addProfiles([(await profile(context)).profile])) },
 }
 
-async function configs({ client, query }: Question<'configs'>): Promise<Details['configs']> {
+async function configs({ client, query }: RequestContext<'configs'>): Promise<Details['configs']> {
   const isFound = searchFor(query.q)
   const listed = await client.call('configs', 'List', { orOld: true })
   const found = listed.configs.filter(({ name }) => isFound(name))
@@ -52,7 +52,7 @@ async function configs({ client, query }: Question<'configs'>): Promise<Details[
   }
 }
 
-async function value({ client, query }: Question<'value'>): Promise<Details['value']> {
+async function value({ client, query }: RequestContext<'value'>): Promise<Details['value']> {
   const { as = '' } = query
   const viewer = as.includes('=') ? { asLabels: parseLabels('as', as) } : { asInstance: as }
   const { revision, values } = await client.call('changes', 'Explain', {
@@ -72,7 +72,7 @@ async function value({ client, query }: Question<'value'>): Promise<Details['val
   }
 }
 
-async function history({ client, query }: Question<'history'>): Promise<Details['history']> {
+async function history({ client, query }: RequestContext<'history'>): Promise<Details['history']> {
   const { entries } = await client.call('configs', 'History', {
     orOld: true,
     name: required(query, 'name'),
@@ -81,7 +81,7 @@ async function history({ client, query }: Question<'history'>): Promise<Details[
 }
 
 /** Without `to`, the newest revision; without `from`, the one before `to`. */
-async function diff(context: Question<'diff'>): Promise<Details['diff']> {
+async function diff(context: RequestContext<'diff'>): Promise<Details['diff']> {
   const { client, query } = context
   const revisions = (await history(context)).entries.map(({ revision }) => revision)
   const toRevision = wholeNumber(query, 'to') || (revisions[0] ?? 0)
@@ -101,7 +101,7 @@ async function diff(context: Question<'diff'>): Promise<Details['diff']> {
   }
 }
 
-async function events({ client, query, nowMs, overview }: Question<'events'>): Promise<Details['events']> {
+async function events({ client, query, nowMs, overview }: RequestContext<'events'>): Promise<Details['events']> {
   const after = wholeNumber(query, 'after')
   const until = wholeNumber(query, 'until') || Number.POSITIVE_INFINITY
   const { passes } = timelineFilter({ since: query.from, until: query.to, kind: query.kind, search: query.q }, nowMs)

@@ -9,7 +9,7 @@ import { roleFileName } from '../../model/role.js'
 import { changeOf } from './changes.js'
 import type { Process } from './processes.js'
 import { oneOf, required, wholeNumber } from './query.js'
-import type { Question } from './question.js'
+import type { RequestContext } from './question.js'
 import type { ActionRequest, Arrival, LiveFile, Plan } from './types.js'
 
 /** The keeper records the proven principal beside it. */
@@ -17,7 +17,7 @@ export const author = 'console'
 
 /** Without `path`, the base file. */
 async function readFile(
-  { client, editing }: Question,
+  { client, editing }: RequestContext,
   name: string,
   path?: string,
 ): Promise<LiveFile__Output & { paths: string[] }> {
@@ -32,7 +32,7 @@ async function readFile(
   return { ...file, paths }
 }
 
-export async function liveFile(context: Question<'file'>): Promise<LiveFile> {
+export async function liveFile(context: RequestContext<'file'>): Promise<LiveFile> {
   const name = required(context.query, 'name')
   const file = await readFile(context, name, context.query.path)
   const { path, paths, bytes } = file
@@ -45,7 +45,7 @@ export async function liveFile(context: Question<'file'>): Promise<LiveFile> {
 }
 
 export const edit = (
-  { client }: Question,
+  { client }: RequestContext,
   { target, revision, reason, path = '', text = '' }: ActionRequest,
   dryRun: boolean,
 ): Promise<PublishResult__Output> =>
@@ -53,7 +53,7 @@ export const edit = (
   client.edit({ name: target, baseRevision: revision, author, reason: dryRun ? 'plan' : reason, dryRun }, path, text)
 
 export async function scale(
-  context: Question,
+  context: RequestContext,
   { target: role, count = 0, reason }: ActionRequest,
   dryRun: boolean,
 ): Promise<PublishResult__Output> {
@@ -75,9 +75,9 @@ export const planOf = ({ deltas, status, diagnostics = [], parked }: Planned): P
   guards: parked?.guards ?? [],
 })
 
-export const preview = (context: Question<'preview'>): Promise<Plan> => dryRunOf(context).then(planOf)
+export const preview = (context: RequestContext<'preview'>): Promise<Plan> => dryRunOf(context).then(planOf)
 
-async function dryRunOf(context: Question<'preview'>): Promise<Planned> {
+async function dryRunOf(context: RequestContext<'preview'>): Promise<Planned> {
   const { client, query, overview } = context
   const target = required(query, 'target')
   const action = oneOf(query, 'action', ['undo', 'approve', 'rollback', 'scale']) ?? 'undo'
@@ -90,7 +90,7 @@ async function dryRunOf(context: Question<'preview'>): Promise<Planned> {
   return { deltas: (await client.call('control', 'Pending', { id: target })).sets[0]?.deltas ?? [] }
 }
 
-export async function arrival({ client, query, overview }: Question<'arrival'>): Promise<Arrival> {
+export async function arrival({ client, query, overview }: RequestContext<'arrival'>): Promise<Arrival> {
   const revision = wholeNumber(query, 'revision')
   const { set } = await client.call('changes', 'FindChangeSet', { changeSet: `r${revision}` })
   const names = set ? [...set.names, ...set.removed] : []

@@ -7,12 +7,15 @@ import { addProfiles, unpackProfile } from '../../base/profile/profile.js'
 import { changesOfRole } from './changes.js'
 import { withNumbers } from './client.js'
 import { oneOf, required, wholeNumber } from './query.js'
-import type { Question } from './question.js'
+import type { RequestContext } from './question.js'
 import type { Change, Details, SeriesPoint, StackTrace } from './types.js'
 
 /** `configs` lists the configs of an exited process, which has no ledger rows. */
-const changesOfProcess = async ({ overview }: Question, path: string, configs?: readonly string[]): Promise<Change[]> =>
-  changesOfRole((await overview()).facts, path.split('/', 2).join('/'), configs)
+const changesOfProcess = async (
+  { overview }: RequestContext,
+  path: string,
+  configs?: readonly string[],
+): Promise<Change[]> => changesOfRole((await overview()).facts, path.split('/', 2).join('/'), configs)
 
 const figuresOf = (
   wire: Pick<SeriesPoint__Output, 'cpu' | 'rssBytes' | 'lagUs' | 'stallUs'>,
@@ -23,7 +26,7 @@ const figuresOf = (
   stallMs: wire.stallUs / 1_000,
 })
 
-export async function series(context: Question<'series'>): Promise<Details['series']> {
+export async function series(context: RequestContext<'series'>): Promise<Details['series']> {
   const instance = required(context.query, 'name')
   const kept = await context.client.call('telemetry', 'Series', { instance })
   return {
@@ -53,7 +56,7 @@ export async function series(context: Question<'series'>): Promise<Details['seri
   }
 }
 
-export async function revisions({ client, query }: Question<'revisions'>): Promise<Details['revisions']> {
+export async function revisions({ client, query }: RequestContext<'revisions'>): Promise<Details['revisions']> {
   const sums = await client.call('telemetry', 'Revisions', { name: required(query, 'name') })
   return {
     revisions: sums.revisions.map(({ revision, processes, samples, metricsJson, histograms, ...figures }) => ({
@@ -68,7 +71,7 @@ export async function revisions({ client, query }: Question<'revisions'>): Promi
   }
 }
 
-export async function logs({ client, query }: Question<'logs'>): Promise<Details['logs']> {
+export async function logs({ client, query }: RequestContext<'logs'>): Promise<Details['logs']> {
   const request = { target: required(query, 'name'), cursor: query.cursor, lines: limits.consoleLogLines, orOld: true }
   const { text, cursor, more } = await client.call('deploy', 'Logs', request)
   return { base64: text.toString('base64'), cursor, more }
@@ -82,7 +85,7 @@ export const stackOf = ({ kind, error, threads, omittedThreads, blockedMs }: Pro
   blockedMs: Number(blockedMs),
 })
 
-export async function exits({ client, query }: Question<'exits'>): Promise<Details['exits']> {
+export async function exits({ client, query }: RequestContext<'exits'>): Promise<Details['exits']> {
   const kept = await client.call('stacks', 'Exits', { target: required(query, 'name'), orOld: true })
   return {
     instance: kept.instance,
@@ -99,7 +102,7 @@ export async function exits({ client, query }: Question<'exits'>): Promise<Detai
   }
 }
 
-export async function profiles({ client, query }: Question<'profiles'>): Promise<Details['profiles']> {
+export async function profiles({ client, query }: RequestContext<'profiles'>): Promise<Details['profiles']> {
   const kept = await client.call('telemetry', 'KeptProfiles', {
     target: query.target,
     allKinds: oneOf(query, 'kinds', ['all']) !== undefined,
@@ -107,7 +110,7 @@ export async function profiles({ client, query }: Question<'profiles'>): Promise
   return { profiles: kept.profiles.map(withNumbers), offBy: kept.offBy, unreachable: kept.unreachableMembers }
 }
 
-export async function profile(context: Question<'profile'>): Promise<Details['profile']> {
+export async function profile(context: RequestContext<'profile'>): Promise<Details['profile']> {
   const { client, query } = context
   const id = required(query, 'id')
   const kept = await client.call('telemetry', 'KeptProfile', {

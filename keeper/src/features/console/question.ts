@@ -6,7 +6,7 @@ import type { Query } from './query.js'
 import type { RouteName } from './types.js'
 
 /** The context of a request, for the handler of a detail or an action. */
-export interface Question<Route extends RouteName = RouteName> {
+export interface RequestContext<Route extends RouteName = RouteName> {
   readonly client: Client
   readonly rights: Rights
   readonly query: Query<Route>

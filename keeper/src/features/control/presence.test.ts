@@ -47,7 +47,7 @@ function keeper() {
   }
 }
 
-/** The list that a client has, by the rules of docs/protocol.md. */
+/** The list that a client has, by the rules of proto/PROTOCOL.md. */
 function listOf(client) {
   const known = new Map()
   for (const { whole, peers } of client.got('presence')) {

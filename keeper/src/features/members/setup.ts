@@ -10,8 +10,8 @@ import type { Random } from '../../base/random.js'
 import type { Certificates } from '../../base/tls.js'
 import { checkPeerMessage } from '../../raft/check-message.js'
 import { LevelDisk } from '../../storage/files/level-disk.js'
-import { openLastingDisk } from '../../storage/lasting-disk.js'
 import { claimFolder } from '../../storage/member-disk.js'
+import { openReopeningDisk } from '../../storage/reopening-disk.js'
 import type { Home, MemberDisk } from '../../storage/types.js'
 import { CLUSTER_VERSION } from '../../store/commands/cluster-version.js'
 import { isNewest } from '../../store/tables.js'
@@ -116,7 +116,7 @@ async function openDisk(
   const { name, random, clock, logger } = options
   const parts = { clock, logger: logger.child({ module: 'storage' }) }
   if (identity)
-    return await openLastingDisk(disk, { identity: { ...identity, memberName: name }, keep: isNewest }, parts)
+    return await openReopeningDisk(disk, { identity: { ...identity, memberName: name }, keep: isNewest }, parts)
   const memberId = joined?.id ?? idOfName(name)
   const formed = joined ?? (await findOthers(options, { id: memberId, name, peer, folder }, listener))
   const { clusterId, storeEpoch, founders, lostDisk } = formed ?? {
@@ -128,7 +128,7 @@ async function openDisk(
   const home: Home = { folder, founders }
   const condition = lostDisk ? 'recovering' : 'clean'
   const own = { clusterId, storeEpoch, memberId, memberName: name }
-  return await openLastingDisk(disk, { identity: own, home, condition }, parts)
+  return await openReopeningDisk(disk, { identity: own, home, condition }, parts)
 }
 
 /** Undefined for a cluster of one. */

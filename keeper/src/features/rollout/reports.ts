@@ -4,7 +4,7 @@ import { limits } from '../../base/limits.js'
 import { AGENT_ROLE } from '../../model/records/deploy.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import { type Rollout, readRollout } from '../../model/rollout/record.js'
-import type { Placed } from '../../runtime/cluster-rows.js'
+import type { ProcessRow } from '../../runtime/cluster-rows.js'
 import { ClusterRows } from '../../runtime/cluster-rows.js'
 import { otherMembers } from '../../runtime/member-call.js'
 import type { SessionFeature } from '../../session/feature.js'
@@ -13,7 +13,7 @@ import type { LedgerEntry } from '../../session/types.js'
 import type { RolloutConfigs } from '../config/types.js'
 import type { Platform } from '../feature.js'
 
-export interface Report extends Placed {
+export interface Report extends ProcessRow {
   /** `cluster/role` */
   readonly role: string
   readonly instance: string

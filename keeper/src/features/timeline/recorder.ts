@@ -31,7 +31,7 @@ export const recorder = (actor: Actor, memberName: string): Controller => ({
           const byNamespace = mergeEntries(all)
           for (const namespace of new Set([DEFAULT_NAMESPACE, ...byNamespace.keys()])) {
             const writes = new Writes()
-            writes.tell(namespace, tx.wallMs, ...(byNamespace.get(namespace) ?? []).slice(0, ENTRIES_MAX))
+            writes.addToTimeline(namespace, tx.wallMs, ...(byNamespace.get(namespace) ?? []).slice(0, ENTRIES_MAX))
             tx.puts.push(...writes.puts)
             // Other writers add records too. Without new entries, trim only when the surplus fills a whole batch.
             const surplus = surplusEvents(tx.store, namespace)

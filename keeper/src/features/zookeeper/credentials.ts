@@ -6,7 +6,7 @@ import { asKeeperError, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import type { Random } from '../../base/random.js'
 import { visible } from '../../base/safe-text.js'
-import { notTaken } from '../../base/tls.js'
+import { certificateRejection } from '../../base/tls.js'
 import { AT_PORT, withoutHash } from '../../model/port-principals.js'
 import { ANONYMOUS, type Gate, type Proof, type Rights } from '../../session/rights.js'
 import { parseNetwork } from '../../store/tree/acl.js'
@@ -61,7 +61,7 @@ export class Credentials {
     const address = (socket.remoteAddress ?? '').replace(/^::ffff:|%.*/g, '')
     this.identities = [{ scheme: 'ip', id: address }]
     this.#proof = { ...proof, atPort: [AT_PORT + address] }
-    if (socket instanceof TLSSocket && notTaken(socket) === undefined) {
+    if (socket instanceof TLSSocket && certificateRejection(socket) === undefined) {
       // `getPeerX509Certificate` would take the CAs off the socket, and revocation needs them.
       const { subject = '' } = new X509Certificate(socket.getPeerCertificate().raw)
       this.identities.push({ scheme: 'x509', id: subject.split('\n').reverse().join(',') })

@@ -66,14 +66,14 @@ export function admit(
   return new Promise((resolve, reject) => {
     context.queue.add({
       isReturning: request.session !== 0n,
-      patienceMs: 0.8 * limits.zkConnectMs,
+      maxWaitMs: 0.8 * limits.zkConnectMs,
       hasGivenUp,
       enter: () => {
         const granted = grantSession(context, request)
         resolve(granted)
         return granted.then(Boolean, () => false)
       },
-      sendAway: () => reject(new KeeperError('E_TOO_MANY', 'more clients connect at once than are taken in')),
+      refuse: () => reject(new KeeperError('E_TOO_MANY', 'more clients connect at once than are taken in')),
     })
   })
 }

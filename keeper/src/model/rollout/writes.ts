@@ -58,7 +58,7 @@ export function writeRollout(
   writes.expect(key, rollout)
   writes.put(key, 'rollout', { ...record, roles, ...('as' in by && { ended: by }) })
   for (const { role, names } of parts)
-    writes.tell(DEFAULT_NAMESPACE, by.wallMs, {
+    writes.addToTimeline(DEFAULT_NAMESPACE, by.wallMs, {
       kind: 'rollout',
       text: `r${revision} of ${role} ${what}`,
       about: role,

@@ -21,7 +21,7 @@ function made() {
           return state.isStuck ? new Promise(() => {}) : Promise.resolve(true)
         },
         reportProgress: (ahead) => client.aheads.push(ahead),
-        sendAway(ms) {
+        refuse(ms) {
           client.comeBackMs = ms
         },
         ...more,

@@ -11,13 +11,13 @@ export interface Applicant {
   /** The client resumes a session, which can expire while it waits. Such clients go first. */
   readonly isReturning: boolean
   /** Set for a client with a fixed timeout: the queue refuses it after this wait. Others wait while it moves. */
-  readonly patienceMs?: number
+  readonly maxWaitMs?: number
   hasGivenUp(): boolean
   /** Opens its session. Resolves with whether that succeeded, and never rejects. */
   enter(): Promise<boolean>
   /** Reports to the client that the queue moves, and how many clients are ahead of it. */
   reportProgress?(ahead: number): void
-  sendAway(comeBackMs: number): void
+  refuse(comeBackMs: number): void
 }
 
 interface QueueEntry {
@@ -77,7 +77,7 @@ export class AdmissionQueue {
       this.#admit(entry)
       return
     }
-    this.#lanes[applicant.isReturning ? 0 : applicant.patienceMs === undefined ? 2 : 1].add(entry)
+    this.#lanes[applicant.isReturning ? 0 : applicant.maxWaitMs === undefined ? 2 : 1].add(entry)
     if (!this.#isTicking) this.#tickLater()
   }
 
@@ -162,10 +162,10 @@ export class AdmissionQueue {
       for (const entry of lane) {
         const { applicant, since } = entry
         if (applicant.hasGivenUp()) lane.delete(entry)
-        else if (now - since < (applicant.patienceMs ?? Number.POSITIVE_INFINITY)) reportProgress(entry, ahead++)
+        else if (now - since < (applicant.maxWaitMs ?? Number.POSITIVE_INFINITY)) reportProgress(entry, ahead++)
         else {
           lane.delete(entry)
-          applicant.sendAway(this.#nextRetryDelayMs(now))
+          applicant.refuse(this.#nextRetryDelayMs(now))
         }
       }
   }

@@ -41,11 +41,11 @@ export class Admission {
     queue.add({
       isReturning: hello.resume !== undefined,
       ...((hello.features & TAKES_QUEUED) === 0n
-        ? { patienceMs: limits.helloQueueMs }
+        ? { maxWaitMs: limits.helloQueueMs }
         : { reportProgress: (ahead) => stream.queued(ahead) }),
       hasGivenUp: () => stream.ended,
       enter: () => this.#enter(stream, hello, frame),
-      sendAway(comeBackMs) {
+      refuse(comeBackMs) {
         const text = `more processes come at once than are taken in: come back in ${comeBackMs} ms`
         stream.goodbye(new KeeperError('E_UNAVAILABLE', text), comeBackMs)
       },

@@ -30,7 +30,7 @@ const stateOptions: LevelDbOptions = {
  *     state/         a LevelDB database
  *     member.json    the side file: the folder's owner and condition
  *     marks          two fixed slots, overwritten in place
- *     ballast        filler, deleted when the disk is full; see lasting-disk.ts
+ *     ballast        filler, deleted when the disk is full; see reopening-disk.ts
  *     reserve        filler, deleted when LevelDB has no space to open `state/`; see `open`
  *     holder         pid of the last process that opened it; only for messages, the lock is LevelDB's
  */

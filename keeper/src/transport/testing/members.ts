@@ -129,8 +129,8 @@ export async function startPeers(count: number, clock?: Clock): Promise<TestPeer
 }
 
 /** A raw client of the peer port that can send arbitrary frames. */
-export class Stranger {
-  static readonly #all = new Set<Stranger>()
+export class RawClient {
+  static readonly #all = new Set<RawClient>()
   readonly frames: Frame[] = []
   closed = false
   readonly #socket: Socket
@@ -145,24 +145,24 @@ export class Stranger {
     })
   }
 
-  static async at(address: string): Promise<Stranger> {
+  static async at(address: string): Promise<RawClient> {
     const [host, port] = address.split(':')
     const socket = connect(Number(port), host)
-    const client = new Stranger(socket)
-    Stranger.#all.add(client)
+    const client = new RawClient(socket)
+    RawClient.#all.add(client)
     await once(socket, 'connect')
     return client
   }
 
   /** Closes all raw clients. */
   static endAll(): void {
-    for (const client of Stranger.#all) client.end()
-    Stranger.#all.clear()
+    for (const client of RawClient.#all) client.end()
+    RawClient.#all.clear()
   }
 
   /** Sends a hello as member 2 of cluster c1, with `overrides` applied. */
-  static async hello(address: string, overrides: Partial<Record<keyof Hello, unknown>> = {}): Promise<Stranger> {
-    const client = await Stranger.at(address)
+  static async hello(address: string, overrides: Partial<Record<keyof Hello, unknown>> = {}): Promise<RawClient> {
+    const client = await RawClient.at(address)
     const { nonce } = readChallenge((await client.next('challenge')).body)
     const hello = { protocol: peerProtocol, nonce, clusterId: 'c1', from: 2, to: 1, name: 'n2', folder: 'f2' }
     const more = { incarnation: 'a', address: '127.0.0.1:1', features: 0, purpose: 'messages', ...overrides }

@@ -77,7 +77,7 @@ function writeIntervention(
     if (!record.intervention || !record.changes.some(({ name }) => names.has(name))) continue
     writes.delete(recordKey(view.namespace, 'pending', record.id))
     if (record.id !== options.changeSet && !record.rejected)
-      writes.tell(view.namespace, options.wallMs, supersededEntry(record, options))
+      writes.addToTimeline(view.namespace, options.wallMs, supersededEntry(record, options))
   }
 }
 

@@ -58,7 +58,7 @@ export function planParking(
   const { author, reason, source, changeSet, wallMs } = options
   const text = `${titleOf(record)} by ${author} ${describeGuards(plan.guards)}`
   const names = plan.deltas.map(({ name }) => name)
-  writes.tell(view.namespace, wallMs, { kind: 'parked', text, author, reason, source, names, changeSet })
+  writes.addToTimeline(view.namespace, wallMs, { kind: 'parked', text, author, reason, source, names, changeSet })
   return { id: record.id, writes, content }
 }
 
@@ -286,6 +286,6 @@ export function planRejection(
   writes.put(key, 'pending', record)
   const text = `${titleOf(record)} is rejected by ${author}`
   const { source } = record
-  writes.tell(view.namespace, wallMs, { kind: 'rejected', text, author, reason, source, changeSet: record.id })
+  writes.addToTimeline(view.namespace, wallMs, { kind: 'rejected', text, author, reason, source, changeSet: record.id })
   return { writes, record }
 }

@@ -222,7 +222,7 @@ function writeSources(
   put(options.source, sourceRecord(source?.record, published, tree, options))
   for (const rival of rivals) {
     put(rival.source, withoutPrefixes(rival.stored.record, rival.prefixes))
-    writes.tell(view.namespace, options.wallMs, takeoverEntry(rival, options))
+    writes.addToTimeline(view.namespace, options.wallMs, takeoverEntry(rival, options))
   }
 }
 
@@ -242,7 +242,7 @@ function writeReleases(writes: Writes, view: PublishView, drafts: readonly Draft
   for (const name of new Set(options.release)) {
     if (!view.hold(name)) continue
     writes.delete(recordKey(view.namespace, 'hold', name))
-    writes.tell(view.namespace, options.wallMs, releasedEntry(name, options))
+    writes.addToTimeline(view.namespace, options.wallMs, releasedEntry(name, options))
   }
 }
 
@@ -277,7 +277,7 @@ function writeSuperseded(
     writes.delete(recordKey(view.namespace, 'pending', record.id))
     const text = `${record.id} of ${source} gave way to what it published since`
     if (record.id !== changeSet && !record.rejected)
-      writes.tell(view.namespace, wallMs, { kind: 'superseded', text, author, source })
+      writes.addToTimeline(view.namespace, wallMs, { kind: 'superseded', text, author, source })
   }
 }
 

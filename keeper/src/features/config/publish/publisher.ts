@@ -288,7 +288,7 @@ export class Publisher {
     const writes = new Writes()
     const wallMs = this.#clock.wall()
     const text = `change of ${source} by ${author} refused: ${message}`
-    writes.tell(namespace, wallMs, { kind: 'refused', text, author, reason, source, code })
+    writes.addToTimeline(namespace, wallMs, { kind: 'refused', text, author, reason, source, code })
     const refused = { code, message, details }
     if (request.request) writes.answer(namespace, wallMs, request.request, { answer: null, refused })
     await this.#writer.propose('system', writes).catch(() => {})

@@ -49,7 +49,7 @@ export function writeDrafts(
     },
     true,
   )
-  writes.tell(view.namespace, wallMs, publishedEntry([...names, ...removed], options))
+  writes.addToTimeline(view.namespace, wallMs, publishedEntry([...names, ...removed], options))
   for (const revision of view.surplusChangeSets()) {
     writes.delete(recordKey(view.namespace, 'changeset', revisionSuffix(revision)))
   }
@@ -145,7 +145,7 @@ export function writeHold(writes: Writes, view: PublishView, name: string, optio
   const { author, reason, wallMs, action } = options
   const record: HoldRecord = { v: 1, author, reason, wallMs, action }
   writes.put(recordKey(view.namespace, 'hold', name), 'hold', record)
-  writes.tell(view.namespace, wallMs, {
+  writes.addToTimeline(view.namespace, wallMs, {
     kind: 'held',
     text: `${name} is held by ${author}`,
     author,

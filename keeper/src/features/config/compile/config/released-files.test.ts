@@ -1,7 +1,7 @@
 /** Files that a release compiled. */
 
 import { expect, test } from 'vitest'
-import { compiled, told, valueOfFiles } from '../testing/effective.js'
+import { compiled, diagnosticsOf, valueOfFiles } from '../testing/effective.js'
 
 test.each([
   ['ini', 'a = 1\n  b =\n    c = 3\n  [s]\n\td = 4', { a: '1', b: '', c: '3', s: { d: '4' } }],
@@ -21,7 +21,7 @@ test.each([
   ['a = 1\n  b = 2\nc =\n  more', /^error .*:2:3: .*indented/],
   ['a = x\ry\nb = 2', /^error .*carriage return/],
 ])('the INI text %j has two readings, and the message says why', (text, message) => {
-  expect(told({ 'push/a.ini': text })).toEqual([expect.stringMatching(message)])
+  expect(diagnosticsOf({ 'push/a.ini': text })).toEqual([expect.stringMatching(message)])
 })
 
 test.each([
@@ -40,7 +40,7 @@ test.each([
 test.each(['slot: 2', 'Slots: 2', 'delpoy: {}', 'command: [run]', 'slots: 2\nowner: ops'])(
   'the role file %j is an error',
   (text) => {
-    expect(told({ '_keeper/roles/push/room.yaml': text })[0]).toMatch(/^error .*unknown property/)
+    expect(diagnosticsOf({ '_keeper/roles/push/room.yaml': text })[0]).toMatch(/^error .*unknown property/)
   },
 )
 
@@ -49,5 +49,5 @@ test('a reference to an ignored file is an error', () => {
     '_keeper/roles/push/room.yaml': 'owner: ops',
     'push/room.yaml': 'a: ${ref:_keeper/roles/push/room#/owner}',
   }
-  expect(told(files)[0]).toMatch(/^error .*there is no config/)
+  expect(diagnosticsOf(files)[0]).toMatch(/^error .*there is no config/)
 })

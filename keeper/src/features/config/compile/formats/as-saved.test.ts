@@ -1,13 +1,13 @@
 /** Files as people, Windows and spreadsheets save them: each gives the right value, or a message that names the cause. */
 import { describe, expect, test } from 'vitest'
-import { compiled, effective, told } from '../testing/effective.js'
+import { compiled, diagnosticsOf, effective } from '../testing/effective.js'
 
 const { raw } = String
 const files = (extension: string, content: string | Uint8Array, schema?: object) => ({
   [`push/a.${extension}`]: content,
   ...(schema && { 'push/a.schema.json': JSON.stringify(schema) }),
 })
-const said = (...given: Parameters<typeof files>) => told(files(...given)).join('\n')
+const said = (...given: Parameters<typeof files>) => diagnosticsOf(files(...given)).join('\n')
 
 function value(...given: Parameters<typeof files>) {
   const output = compiled(files(...given))
@@ -179,6 +179,6 @@ describe('with a schema', () => {
   test('that asks for a text, `off` in YAML gets no warning', () => {
     const schema = { $schema: 'https://json-schema.org/draft-07/schema', ...of({ enum: ['on', 'off'] }) }
     const overlays = { 'push/a.overlays.yaml': '- {when: {zone: no}, set: {a: on}}' }
-    expect(told({ ...files('yaml', 'a: off', schema), ...overlays })).toEqual([])
+    expect(diagnosticsOf({ ...files('yaml', 'a: off', schema), ...overlays })).toEqual([])
   })
 })

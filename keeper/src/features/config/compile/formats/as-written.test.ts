@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { told, valueOfFiles } from '../testing/effective.js'
+import { diagnosticsOf, valueOfFiles } from '../testing/effective.js'
 
 test.each([
   ['07:32:00.123456', '07:32:00.123456'],
@@ -18,6 +18,6 @@ test.each([
   ['<<: [{a: [1]}, {a: [2]}]\n<<: {}', []],
   ['<<: {a: 2}\n<<: {a: 3}\na: [1]', []],
 ])('%j gets a warning only if the winner is in doubt', (text, warnings) => {
-  expect(told({ 'push/a.yaml': text })).toEqual(warnings)
+  expect(diagnosticsOf({ 'push/a.yaml': text })).toEqual(warnings)
   expect(valueOfFiles({ 'push/a.yaml': text })).toEqual({ a: [1] })
 })

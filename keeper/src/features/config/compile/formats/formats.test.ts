@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { compiled, effective, told } from '../testing/effective.js'
+import { compiled, diagnosticsOf, effective } from '../testing/effective.js'
 
 const value = (path: string, text: string, schema?: object, settings?: string) => {
   const name = path.slice(0, path.lastIndexOf('.'))
@@ -24,10 +24,10 @@ describe('JSON with comments', () => {
     ['{"a": 1 /* open', 'error push/a.jsonc:1:9: expected "," or "}", found "/"'],
     ['{"a": 1,, "b": 2}', 'error push/a.jsonc:1:9: expected a key in double quotes, found ","'],
     ['{,}', 'error push/a.jsonc:1:2: expected a key in double quotes, found ","'],
-  ])('%s', (text, expected) => expect(told({ 'push/a.jsonc': text })).toEqual([expected]))
+  ])('%s', (text, expected) => expect(diagnosticsOf({ 'push/a.jsonc': text })).toEqual([expected]))
 
   test('plain JSON still has none', () => {
-    expect(told({ 'push/a.json': '{"a": 1,} // x' })).toEqual([
+    expect(diagnosticsOf({ 'push/a.json': '{"a": 1,} // x' })).toEqual([
       'error push/a.json:1:9: expected a key in double quotes, found "}": delete the comma before it',
     ])
   })
@@ -54,11 +54,11 @@ describe('.properties', () => {
     const schema = { properties: { redis: { properties: { db: integer } }, size: { ...integer, unit: 'bytes' } } }
     expect(value('push/a.properties', 'redis.db=3\nsize=64KiB', schema)).toEqual({ redis: { db: 3 }, size: 65_536 })
     const files = { 'push/a.properties': 'x=1\nredis.db = three\n', 'push/a.schema.json': JSON.stringify(schema) }
-    expect(told(files)).toEqual(['error push/a.properties:2:12 /redis/db: expected integer, got "three"'])
+    expect(diagnosticsOf(files)).toEqual(['error push/a.properties:2:12 /redis/db: expected integer, got "three"'])
   })
 
   test('tells a key twice, a value that is a group, and a key that reaches too far, all at once', () => {
-    expect(told({ 'push/a.properties': 'a.b=1\na=2\na.b=3\nc=1\nc.d=2\n__proto__.x=1\n.y=1\n' })).toEqual([
+    expect(diagnosticsOf({ 'push/a.properties': 'a.b=1\na=2\na.b=3\nc=1\nc.d=2\n__proto__.x=1\n.y=1\n' })).toEqual([
       `error push/a.properties:2:1 /a: a is a group already${flat}`,
       'error push/a.properties:3:1 /a/b: duplicate key "a.b"',
       `error push/a.properties:5:1 /c: c has a value already and cannot be a group, too${flat}`,
@@ -105,7 +105,7 @@ describe('.env', () => {
   })
 
   test('tells every line that is none', () => {
-    expect(told({ 'push/a.env': 'A=1\n  what is this\nB="x" y\nA=2\nC="open\nD=1' })).toEqual([
+    expect(diagnosticsOf({ 'push/a.env': 'A=1\n  what is this\nB="x" y\nA=2\nC="open\nD=1' })).toEqual([
       'error push/a.env:2:3: expected KEY=value, with letters, digits, _, - and . in the key',
       'error push/a.env:3:6: expected the end of the line after the closing quote',
       'error push/a.env:4:1 /A: duplicate key "A"',
@@ -131,7 +131,7 @@ describe('INI', () => {
   })
 
   test('tells every line that is none', () => {
-    expect(told({ 'push/a.ini': '[a\nx\n[]\n[a]\nk=1\nk=2\n= 3\n' })).toEqual([
+    expect(diagnosticsOf({ 'push/a.ini': '[a\nx\n[]\n[a]\nk=1\nk=2\n= 3\n' })).toEqual([
       'error push/a.ini:1:1: expected [section] or [section.part]',
       'error push/a.ini:2:1: expected key = value, or [section]',
       'error push/a.ini:3:1: expected [section] or [section.part]',
@@ -152,7 +152,7 @@ describe('CSV', () => {
   })
 
   test('tells rows with other cells than the header, open quotes and columns twice', () => {
-    expect(told({ 'push/a.csv': 'a,b\n1\n1,2,3\n4,5"\n"x"y,1\n"open' })).toEqual([
+    expect(diagnosticsOf({ 'push/a.csv': 'a,b\n1\n1,2,3\n4,5"\n"x"y,1\n"open' })).toEqual([
       'error push/a.csv:2:1: expected 2 cells, as the header has, found 1',
       'error push/a.csv:3:1: expected 2 cells, as the header has, found 3',
       'error push/a.csv:4:4: a quote inside a cell: put the whole cell in quotes',
@@ -160,7 +160,7 @@ describe('CSV', () => {
       'error push/a.csv:6:1: expected 2 cells, as the header has, found 1',
       'error push/a.csv:6:1: unfinished cell: the closing quote is missing',
     ])
-    expect(told({ 'push/a.csv': 'a,a,\n', 'push/b.csv': '' })).toEqual([
+    expect(diagnosticsOf({ 'push/a.csv': 'a,a,\n', 'push/b.csv': '' })).toEqual([
       'error push/a.csv:1:3: duplicate column "a"',
       'error push/b.csv: empty file: the first row names the columns',
     ])
@@ -168,7 +168,7 @@ describe('CSV', () => {
 
   test('a wrong cell is told at its place', () => {
     const schema = JSON.stringify({ items: { properties: { port: integer } } })
-    expect(told({ 'push/a.csv': 'host,port\na,1\nb,x\n', 'push/a.schema.json': schema })).toEqual([
+    expect(diagnosticsOf({ 'push/a.csv': 'host,port\na,1\nb,x\n', 'push/a.schema.json': schema })).toEqual([
       'error push/a.csv:3:3 /1/port: expected integer, got "x"',
     ])
   })
@@ -189,7 +189,7 @@ test('every format may be laid over every other', () => {
 
 test.each(['jsonc', 'properties', 'env', 'ini', 'csv'])('.%s that is not UTF-8 is told with its place', (format) => {
   const bytes = new Uint8Array([...Buffer.from('ok\nx'), 0xff])
-  expect(told({ [`push/a.${format}`]: bytes })).toEqual([
+  expect(diagnosticsOf({ [`push/a.${format}`]: bytes })).toEqual([
     `error push/a.${format}:2:2: not UTF-8: save the file as UTF-8`,
   ])
 })

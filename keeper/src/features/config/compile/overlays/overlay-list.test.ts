@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { compiled, effective, told } from '../testing/effective.js'
+import { compiled, diagnosticsOf, effective } from '../testing/effective.js'
 import { combinations } from './combinations.js'
 
 const base = { 'push/room.yaml': 'max: 1\nredis: {addr: a}\nkeep: 1\n' }
@@ -44,7 +44,7 @@ test('what is wrong with a list is told at once, each at its place', () => {
     '- {when: {zone: bj}, set: {a: {$delete: true, b: 1}}}',
     '- text',
   ].join('\n')
-  expect(told({ ...base, 'push/room.overlays.yaml': text })).toEqual([
+  expect(diagnosticsOf({ ...base, 'push/room.overlays.yaml': text })).toEqual([
     'error push/room.overlays.yaml:1:3 /0: set is missing: what is laid over the base',
     'error push/room.overlays.yaml:2:3 /1: when is missing: the labels that a process must have',
     'error push/room.overlays.yaml:3:17 /2/when/zone: expected text, got 1: quote it',
@@ -60,24 +60,24 @@ test('what is wrong with a list is told at once, each at its place', () => {
 
 test('the same labels twice, in a list or beside it, and a list without its config', () => {
   const list = '- when: {zone: bj}\n  set: {max: 2}\n- when: {zone: bj}\n  set: {max: 3}\n'
-  expect(told({ ...base, 'push/room.overlays.yaml': list })).toEqual([
+  expect(diagnosticsOf({ ...base, 'push/room.overlays.yaml': list })).toEqual([
     'error push/room.overlays.yaml:4:8 /1/set: the same labels as entry 0 of push/room.overlays.yaml: put both into one',
   ])
   const one = '- when: {zone: bj}\n  set: {max: 2}\n'
-  expect(told({ ...base, 'push/room@zone=bj.yaml': 'max: 1', 'push/room.overlays.yaml': one })).toEqual([
+  expect(diagnosticsOf({ ...base, 'push/room@zone=bj.yaml': 'max: 1', 'push/room.overlays.yaml': one })).toEqual([
     'error push/room.overlays.yaml:2:8 /0/set: the same labels as push/room@zone=bj.yaml: put both into one',
   ])
-  expect(told({ 'push/lone.overlays.yaml': one, 'push/a.yaml': 'a: 1' })).toEqual([
+  expect(diagnosticsOf({ 'push/lone.overlays.yaml': one, 'push/a.yaml': 'a: 1' })).toEqual([
     'error push/lone.overlays.yaml: list of overlays without its config: push/lone.yaml is missing',
   ])
-  expect(told({ ...base, 'push/room.overlays.toml': 'a = 1' })).toEqual([
+  expect(diagnosticsOf({ ...base, 'push/room.overlays.toml': 'a = 1' })).toEqual([
     'error push/room.overlays.toml: a list of overlays is written as YAML or JSON: NAME.overlays.yaml',
   ])
 })
 
 test('a fault of the schema is told at the entry that brought it', () => {
   expect(
-    told({
+    diagnosticsOf({
       ...base,
       'push/room.overlays.yaml': '- when: {zone: bj, track: canary}\n  set:\n    max: lots\n',
       'push/room.schema.json': '{"properties": {"max": {"type": "integer"}}}',
@@ -87,7 +87,7 @@ test('a fault of the schema is told at the entry that brought it', () => {
 
 test('an entry that nobody can match is warned of', () => {
   const list = '- when: {role: gate, zone: bj}\n  set: {max: 2}\n'
-  expect(told({ ...base, 'push/room.overlays.yaml': list })).toEqual([
+  expect(diagnosticsOf({ ...base, 'push/room.overlays.yaml': list })).toEqual([
     'warning push/room.overlays.yaml:2:8 /0/set: no process can match this overlay: the config is for cluster=push role=room',
   ])
 })
@@ -121,7 +121,7 @@ test('more than 1,024 combinations are an error, in whichever file they stand', 
     Array.from({ length: 32 }, (_, at) => [`push/common@track=t${at}.yaml`, `x: ${at + 2}`]),
   )
   const ref = `max: 1\nx: "$\{ref:push/common#/x}"`
-  expect(told({ ...zones, ...tracks, 'push/common.yaml': 'x: 1', 'push/room.yaml': ref })).toEqual([
+  expect(diagnosticsOf({ ...zones, ...tracks, 'push/common.yaml': 'x: 1', 'push/room.yaml': ref })).toEqual([
     expect.stringContaining(
       'error push/room.yaml: 64 overlays, 32 of them of what it refers to, make too many combinations, more than 1024: split the config',
     ),

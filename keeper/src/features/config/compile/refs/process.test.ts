@@ -1,7 +1,7 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: placeholders are what it is about
 
 import { expect, test } from 'vitest'
-import { compiled, effective, told } from '../testing/effective.js'
+import { compiled, diagnosticsOf, effective } from '../testing/effective.js'
 import { withProcessValues } from './process.js'
 
 const port = '${ref:process#/ports/http}'
@@ -29,14 +29,14 @@ test('a schema refuses a value of the process that can never have its type', () 
   ]) {
     const schema = JSON.stringify({ properties: { a: { type } } })
     const files = { 'push/web.json': JSON.stringify({ a: text }), 'push/web.schema.json': schema }
-    expect(told(files).join()).toContain(`expected ${type}`)
+    expect(diagnosticsOf(files).join()).toContain(`expected ${type}`)
   }
 })
 
 test.for(['', '#', '#/ports', '#/ports/', '#/ports/HTTP', '#/port/http', '#/data/x', '#data', '#/Instance'])(
   'the compiler refuses the value "process%s"',
   (rest) => {
-    expect(told({ 'push/web.json': JSON.stringify({ a: `\${ref:process${rest}}` }) }).join()).toContain(
+    expect(diagnosticsOf({ 'push/web.json': JSON.stringify({ a: `\${ref:process${rest}}` }) }).join()).toContain(
       'a process has /data, /instance and /ports/NAME',
     )
   },
@@ -44,7 +44,7 @@ test.for(['', '#', '#/ports', '#/ports/', '#/ports/HTTP', '#/port/http', '#/data
 
 test('a role file is told to write the short form', () => {
   const files = { '_keeper/roles/push/web.json': JSON.stringify({ deploy: { command: ['x', port] } }) }
-  expect(told(files).join()).toContain('in deploy, write {data}, {instance} or {ports.NAME}')
+  expect(diagnosticsOf(files).join()).toContain('in deploy, write {data}, {instance} or {ports.NAME}')
 })
 
 test('a port alone becomes a number, and keys and the spellings of released files stay', () => {

@@ -3,7 +3,7 @@
 import { describe, expect, test } from 'vitest'
 import { IncrementalCompiler } from '../config/compiler.js'
 import { outputOf } from '../config/result.js'
-import { compiled, effective, told } from '../testing/effective.js'
+import { compiled, diagnosticsOf, effective } from '../testing/effective.js'
 import { tree } from '../testing/tree.js'
 
 /** `${ref:…}` without looking like a template of ours. */
@@ -66,7 +66,7 @@ describe('a reference', () => {
 
   test('is seen by the schema of the reader: a wrong value is told where the reference stands', () => {
     expect(
-      told({
+      diagnosticsOf({
         '_shared/redis.yaml': 'port: lots\naddr: {}\n',
         'push/room.yaml': `redis:\n  port: "${ref('_shared/redis#/port')}"\naddr: "${ref('_shared/redis#/addr')}"\n`,
         'push/room.schema.json': JSON.stringify({
@@ -86,7 +86,7 @@ describe('a reference', () => {
 describe('a reference that may not be', () => {
   test('leads nowhere, or into another audience: all told at once, each at its place', () => {
     expect(
-      told({
+      diagnosticsOf({
         'push/gate.yaml': 'a: 1',
         'push/common.yaml': `x: "${ref('push/gate#/a')}"`,
         'push/room.yaml': `a: "${ref('push/nowhere#/a')}"\nb: "${ref('push/gate#/a')}"\nc: "${ref('_shared/x#/none')}"\nd: "at ${ref('_shared/x')}"\n`,
@@ -105,7 +105,7 @@ describe('a reference that may not be', () => {
 
   test('goes in a circle', () => {
     expect(
-      told({
+      diagnosticsOf({
         'push/a/1.yaml': `x: "${ref('push/common#/x')}"`,
         'push/common.yaml': `x: "${ref('_shared/z#/x')}"\nself: "${ref('push/common#/x')}"`,
         '_shared/z.yaml': `x: "${ref('_shared/y#/x')}"`,
@@ -119,7 +119,9 @@ describe('a reference that may not be', () => {
   })
 
   test('is written wrongly', () => {
-    expect(told({ 'push/a.yaml': `a: "${ref('common')}"\nb: "${ref('push/b#x')}"\nc: "$\{ref:push/b"\n` })).toEqual([
+    expect(
+      diagnosticsOf({ 'push/a.yaml': `a: "${ref('common')}"\nb: "${ref('push/b#x')}"\nc: "$\{ref:push/b"\n` }),
+    ).toEqual([
       expect.stringContaining('error push/a.yaml:1:4 /a: ${ref:common}: expected ${ref:CONFIG#/pointer}'),
       expect.stringContaining('error push/a.yaml:2:4 /b: ${ref:push/b#x}: expected'),
       'error push/a.yaml:3:4 /c: a ${ref:…} or ${secret:…} without its }',
@@ -128,7 +130,7 @@ describe('a reference that may not be', () => {
 
   test('is missing only where an overlay takes it away', () => {
     expect(
-      told({
+      diagnosticsOf({
         '_shared/x.yaml': 'a: 1',
         '_shared/x@zone=bj.yaml': 'a: {$delete: true}',
         'push/room.yaml': `a: "${ref('_shared/x#/a')}"`,
@@ -138,7 +140,7 @@ describe('a reference that may not be', () => {
 
   test('does not hide what else is wrong with the reader, and what it refers to is told once', () => {
     expect(
-      told({
+      diagnosticsOf({
         '_shared/x.yaml': 'a: [',
         'push/room.yaml': `a: "${ref('_shared/x#/a')}"\nb: lots`,
         'push/room.schema.json': '{"properties": {"a": {"type": "integer"}, "b": {"type": "integer"}}}',
@@ -164,7 +166,7 @@ test('a secret is named, listed, and never judged by its form', () => {
     db: { password: '${secret:db/main}', url: 'pg://u:${secret:db/main}@h' },
     key: '${secret:api}',
   })
-  expect(told({ 'push/a.yaml': 'a: "${secret:../etc}"\nb: "${secret:}"' })).toEqual([
+  expect(diagnosticsOf({ 'push/a.yaml': 'a: "${secret:../etc}"\nb: "${secret:}"' })).toEqual([
     expect.stringContaining('error push/a.yaml:1:4 /a: ${secret:../etc}: a secret’s name has letters'),
     expect.stringContaining('error push/a.yaml:2:4 /b: ${secret:}: a secret’s name'),
   ])

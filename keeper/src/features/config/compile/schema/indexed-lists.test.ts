@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { seededRandom } from '../../../../base/testing/seeded-random.js'
 import { explainValue } from '../refs/explain.js'
-import { compiled, effective, told, valueOfFiles } from '../testing/effective.js'
+import { compiled, diagnosticsOf, effective, valueOfFiles } from '../testing/effective.js'
 
 const list = (items: object): object => ({ type: 'array', items })
 const properties = {
@@ -44,7 +44,7 @@ test.each([
   ['hosts=a\nhosts[0]=b', /^warning .*:2:1 .*keep one/],
   ['x=1\na[0].grid[0][0]=lots', /^error .*:2:17 \/a\/0\/grid\/0\/0: expected integer/],
 ])('%j is reported at its line', (text, message) => {
-  expect(told(files(text))).toEqual([expect.stringMatching(message)])
+  expect(diagnosticsOf(files(text))).toEqual([expect.stringMatching(message)])
 })
 
 test('an overlay replaces the list, and explain finds the lines of an item', () => {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { parse } from 'yaml'
 import { printPart } from '../formats/print.js'
-import { compiled, told } from '../testing/effective.js'
+import { compiled, diagnosticsOf } from '../testing/effective.js'
 
 const file = '_keeper/zookeeper.yaml'
 const first = '- { role: push/gate, to: /services/gate, format: curator }\n'
@@ -36,11 +36,13 @@ test.each([
   ['config: push/db, to: /a, format: json', 'has a secret'],
 ])('{ %s } is an error at its line', (line, message) => {
   const others = { '_shared/db.yaml': 'key: ${secret:db}', 'push/db.yaml': 'key: ${ref:_shared/db#/key}' }
-  expect(told({ [file]: `${first}- { ${line} }`, ...others })[0]).toMatch(new RegExp(`^error .*${file}:2:.*${message}`))
+  expect(diagnosticsOf({ [file]: `${first}- { ${line} }`, ...others })[0]).toMatch(
+    new RegExp(`^error .*${file}:2:.*${message}`),
+  )
 })
 
 test('a syntax error among lines is an error', () => {
-  expect(told({ [file]: `${first}- { role: ` })[0]).toMatch(/^error/)
+  expect(diagnosticsOf({ [file]: `${first}- { role: ` })[0]).toMatch(/^error/)
 })
 
 test.each(['', 'servers: [zk1]', '- { host: zk1, role: leader }', '- zk1', 'a: 1\n---\nb: 2', 'a: ${ref:no/such}'])(

@@ -1,8 +1,10 @@
 import { expect, test } from 'vitest'
-import { told } from '../testing/effective.js'
+import { diagnosticsOf } from '../testing/effective.js'
 
 const check = (deploy) =>
-  told({ '_keeper/roles/push/room.json': JSON.stringify({ away: '10%', deploy: { command: ['room', 1], ...deploy } }) })
+  diagnosticsOf({
+    '_keeper/roles/push/room.json': JSON.stringify({ away: '10%', deploy: { command: ['room', 1], ...deploy } }),
+  })
 
 const remote = { from: 'https://127.0.0.1/room.tgz', sha256: 'a'.repeat(64) }
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { told, valueOfFiles } from '../testing/effective.js'
+import { diagnosticsOf, valueOfFiles } from '../testing/effective.js'
 
 const role = (extension: string, text: string): Record<string, string> => ({
   [`_keeper/roles/push/room.${extension}`]: text,
@@ -26,7 +26,7 @@ test.each([
     expect(valueOfFiles(files)).toEqual({
       deploy: { command: ['run', literal], env: { V: literal }, version: literal },
     })
-    expect(told(files)).toEqual([])
+    expect(diagnosticsOf(files)).toEqual([])
   }
 })
 
@@ -42,5 +42,7 @@ test('other numbers of a role stay numbers, also behind an anchor, and are check
     slots: 2,
     deploy: { command: ['2.0'], place: { hosts: { os: '5.10', ssd: true } } },
   })
-  expect(told(role('yaml', 'away: 12345678901234567890'))).toEqual([expect.stringMatching(/^error .*:1:7 .*beyond/)])
+  expect(diagnosticsOf(role('yaml', 'away: 12345678901234567890'))).toEqual([
+    expect.stringMatching(/^error .*:1:7 .*beyond/),
+  ])
 })

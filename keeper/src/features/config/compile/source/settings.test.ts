@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { compiled, effective, told } from '../testing/effective.js'
+import { compiled, diagnosticsOf, effective } from '../testing/effective.js'
 
 const settings = (text: string) => ({ '_keeper/settings.yaml': text })
 
@@ -37,15 +37,15 @@ describe('audiences', () => {
       'push/both: {cluster: push, role: [room, dispatcher]}',
       'push/hidden: nobody',
     ]
-    expect(told({ ...files, ...settings(`audiences:\n  ${audiences.join('\n  ')}\n`) })).toEqual([
+    expect(diagnosticsOf({ ...files, ...settings(`audiences:\n  ${audiences.join('\n  ')}\n`) })).toEqual([
       'error push/both.yaml:1:4 /a: push/both may not take from push/rooms: it is for cluster=push role=room|dispatcher, and push/rooms is only for cluster=push role=room|gate',
     ])
   })
 
   test('that overlap are told, unless the config is named itself', () => {
     const audiences = 'audiences:\n  push/*: {cluster: push}\n  push/gate/*: {team: x}\n  push/gate/b: {team: y}\n'
-    expect(told({ ...settings(audiences), 'push/gate/b.yaml': 'a: 1' })).toEqual([])
-    expect(told({ ...settings(audiences), 'push/gate/a.yaml': 'a: 1', 'push/gate/b.yaml': 'a: 1' })).toEqual([
+    expect(diagnosticsOf({ ...settings(audiences), 'push/gate/b.yaml': 'a: 1' })).toEqual([])
+    expect(diagnosticsOf({ ...settings(audiences), 'push/gate/a.yaml': 'a: 1', 'push/gate/b.yaml': 'a: 1' })).toEqual([
       'error _keeper/settings.yaml:3:3 /audiences/push~1gate~1*: push/* and push/gate/* both say who gets push/gate/a: name the config itself',
     ])
   })
@@ -68,7 +68,7 @@ test('what is wrong with the settings is told at once, each at its place', () =>
     '  push/b: {zone: 1, "bad label": x}',
     'colour: red',
   ].join('\n')
-  expect(told({ ...settings(text), 'push/a.yaml': 'a: 1' })).toEqual([
+  expect(diagnosticsOf({ ...settings(text), 'push/a.yaml': 'a: 1' })).toEqual([
     'error _keeper/settings.yaml:1:22 /overlayOrder/1: zone stands here twice',
     'error _keeper/settings.yaml:1:28 /overlayOrder/2: expected the name of a label, got "a b"',
     'error _keeper/settings.yaml:2:15 /environments: expected a list, got "prod"',
@@ -84,7 +84,7 @@ test('what is wrong with the settings is told at once, each at its place', () =>
 
 test('a setting for a config that is not there is warned of', () => {
   const text = 'audiences:\n  push/rom: nobody\nflatProperties: [old/*]\n'
-  expect(told({ ...settings(text), 'push/room.yaml': 'a: 1' })).toEqual([
+  expect(diagnosticsOf({ ...settings(text), 'push/room.yaml': 'a: 1' })).toEqual([
     'warning _keeper/settings.yaml:2:3 /audiences/push~1rom: no config push/rom in this directory, and settings reach no other source',
     'warning _keeper/settings.yaml:3:18 /flatProperties/0: no config below old in this directory, and settings reach no other source',
   ])
@@ -124,17 +124,21 @@ describe('environments', () => {
   test('without one all of them are checked; a keeper without one is told to say which', () => {
     const output = compiled(files)
     expect(effective(output, 'push/a', 'cluster=push role=a env=staging zone=bj')).toEqual({ x: 3, addr: 'staging' })
-    expect(told(files, { labels: {} })).toEqual([
+    expect(diagnosticsOf(files, { labels: {} })).toEqual([
       'error _keeper/settings.yaml /environments: the settings list the environments prod, staging, and this keeper has none: start it with --label env=prod',
     ])
-    expect(told(files, { labels: { env: 'prd' } })).toEqual([
+    expect(diagnosticsOf(files, { labels: { env: 'prd' } })).toEqual([
       expect.stringContaining('and this keeper says env=prd: start it with --label env=prod'),
     ])
   })
 
   test('an overlay of one that there is not is an error', () => {
     expect(
-      told({ ...settings('environments: [prod]'), 'push/a.yaml': 'a: 1', 'push/a@env=porduction.yaml': 'a: 2' }),
+      diagnosticsOf({
+        ...settings('environments: [prod]'),
+        'push/a.yaml': 'a: 1',
+        'push/a@env=porduction.yaml': 'a: 2',
+      }),
     ).toEqual(['error push/a@env=porduction.yaml: env=porduction is none of the environments in the settings: prod'])
   })
 

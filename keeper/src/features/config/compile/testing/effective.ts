@@ -32,7 +32,7 @@ export function effective(output: CompileOutput, name: string, as: string): Json
 }
 
 /** Returns the formatted diagnostics. Throws if a failed compile has output. */
-export function told(files: Files, options: CompileOptions = {}): string[] {
+export function diagnosticsOf(files: Files, options: CompileOptions = {}): string[] {
   const output = compileTree(tree(files), options)
   if (!output.ok && output.configs.length + output.blobs.size > 0) throw new Error('half a change set')
   return output.diagnostics.map(formatDiagnostic)

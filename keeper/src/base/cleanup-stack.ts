@@ -1,7 +1,7 @@
 import type { Logger } from './logger.js'
 
 /** A stack of cleanup callbacks. `close` runs each once, in reverse order. */
-export class Parts {
+export class CleanupStack {
   readonly #logger: Logger
   readonly #closers: (() => Promise<unknown> | unknown)[] = []
   #closed: Promise<void> | undefined

@@ -28,7 +28,7 @@ interface PendingWrite {
  * later records would be lost. After a failed fsync, the kernel may have dropped pages that it still serves from cache.
  * Reopening rewrites that log as a synced table, and checks that every acknowledged append is in the log or the marks.
  */
-export async function openLastingDisk(
+export async function openReopeningDisk(
   raw: RawDisk,
   options: OpenOptions,
   { clock, logger }: { clock: Clock; logger: Logger },
