@@ -26,13 +26,13 @@ export const crowd: readonly Mutant[] = [
   {
     name: 'hellos-admitted-at-once',
     bug: 'a keeper admits each hello when it comes, so an operator waits in the kernel until the crowd has joined',
-    patches: [{ file: queue, find: 'if (this.#passesAlone(since))', replace: 'if (true)' }],
+    patches: [{ file: queue, find: 'if (this.#takeBypassToken(since))', replace: 'if (true)' }],
     noticed: ['operator ms', 'elections'],
   },
   {
     name: 'nobody-dialled-beside-a-hung-keeper',
     bug: 'a process waits in the kernel of a keeper that hangs, and dials no other',
-    patches: [{ file: dialer, find: 'this.#beside.push(this.#dial(this.#freeEndpoint()))', replace: '' }],
+    patches: [{ file: dialer, find: 'this.#parallel.push(this.#dial(this.#freeEndpoint()))', replace: '' }],
     noticed: ['missing'],
     skippedSeeds: before.hung,
     quick: true,
@@ -43,7 +43,7 @@ export const crowd: readonly Mutant[] = [
     patches: [
       { file: admission, find: 'hasGivenUp: () => stream.ended', replace: 'hasGivenUp: () => false' },
       { file: admission, find: 'isWaiting: () => !stream.ended', replace: 'isWaiting: () => true' },
-      { file: admission, find: '{ patienceMs: limits.helloQueueMs }', replace: '{}' },
+      { file: admission, find: '{ maxWaitMs: limits.helloQueueMs }', replace: '{}' },
     ],
     noticed: ['missing'],
     skippedSeeds: before['released-sdk'],

@@ -8,8 +8,8 @@ export const deploy: readonly Mutant[] = [
     patches: [
       {
         file: 'keeper/src/features/deploy/budget.ts',
-        find: 'new Set([...healths].flatMap(([name, health]) => (isUp(name, health) ? [] : [name])))',
-        replace: 'new Set<Name>()',
+        find: 'new Set([...healths].flatMap(([instance, health]) => (isUp(instance, health) ? [] : [instance])))',
+        replace: 'new Set<DeployedInstance>()',
       },
     ],
     noticed: ['away'],
@@ -20,8 +20,8 @@ export const deploy: readonly Mutant[] = [
     patches: [
       {
         file: 'keeper/src/features/deploy/plan.ts',
-        find: 'isIdleJobAstray || (placement.leaving && hasEnded(name)) ||',
-        replace: 'isIdleJobAstray ||',
+        find: 'mustIdleJobMove || (placement.leaving && hasEnded(instance)) ||',
+        replace: 'mustIdleJobMove ||',
       },
     ],
     noticed: ['liveness'],

@@ -58,12 +58,12 @@ export const elections: readonly Mutant[] = [
     patches: [
       {
         file: 'keeper/src/node/membership/recovery.ts',
-        find: 'if (deaf.has(message.type)) return undefined',
+        find: 'if (blockedIncoming.has(message.type)) return undefined',
         replace: '',
       },
       {
         file: 'keeper/src/node/membership/recovery.ts',
-        find: 'if (mute.has(message.type)) return undefined',
+        find: 'if (blockedOutgoing.has(message.type)) return undefined',
         replace: '',
       },
     ],

@@ -28,7 +28,7 @@ export const leases: readonly Mutant[] = [
       },
       {
         file: lessor,
-        find: 'else if (this.#askedAt !== undefined && now - this.#askedAt > this.#times.gapMs) this.#stall(this.#askedAt)',
+        find: 'else if (this.#checkStartedAt !== undefined && now - this.#checkStartedAt > this.#times.gapMs)\n      this.#stall(this.#checkStartedAt)',
         replace: '',
       },
       { file: lessor, find: '() => this.#stall(now),', replace: '() => {},' },

@@ -26,7 +26,11 @@ export const problems: readonly Mutant[] = [
     name: 'cured-problem-stays',
     bug: 'a problem stays open after its cure',
     patches: [
-      { file: 'keeper/src/features/problems/controller.ts', find: 'now.at - gone.at >= curedMs ?', replace: 'false ?' },
+      {
+        file: 'keeper/src/features/problems/controller.ts',
+        find: 'now.at - gone.at >= debounceMs ?',
+        replace: 'false ?',
+      },
     ],
     noticed: ['problems'],
   },

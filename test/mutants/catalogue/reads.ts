@@ -76,7 +76,7 @@ export const reads: readonly Mutant[] = [
     patches: [
       {
         file: 'keeper/src/features/config/push/subscribing.ts',
-        find: 'if (held) takeHeld(subscription, held, storeEpoch)',
+        find: 'if (held) recordHeld(subscription, held, storeEpoch)',
         replace: '',
       },
     ],

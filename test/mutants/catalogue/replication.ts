@@ -70,8 +70,8 @@ export const replication: readonly Mutant[] = [
     patches: [
       {
         file: raft('follower'),
-        find: 'if (snapshot.index <= log.committed || !concerns(snapshot, raft.id)) return false',
-        replace: 'if (!concerns(snapshot, raft.id)) return false',
+        find: 'if (snapshot.index <= log.committed || !includesMember(snapshot, raft.id)) return false',
+        replace: 'if (!includesMember(snapshot, raft.id)) return false',
       },
       {
         file: raft('follower'),

@@ -30,8 +30,8 @@ export const sdk: readonly Mutant[] = [
     patches: [
       {
         file: lifecycle,
-        find: 'const unbind = this.#active?.sole?.bind(controller)',
-        replace: "const unbind = () => {}\n    this.slot?.lose('it was given back')\n    this.#become('standby')",
+        find: 'const unbind = this.#active?.exclusive?.bind(controller)',
+        replace: "const unbind = () => {}\n    this.slot?.lose('it was given back')\n    this.#setState('standby')",
       },
     ],
     noticed: ['one holder'],

@@ -37,7 +37,7 @@ function stopping(members: number, following: readonly number[]) {
   const alive = (id: number) => follows.has(id)
   const leadership = new Leadership({ raw, alive, halted: () => false, changed: () => {}, confirm: async () => {} })
   const timeouts = { timeoutMs: 1_000, othersTimeoutMs: 500 }
-  const quiet = { underWay: () => 0, halted: () => false, wake: () => {} }
+  const quiet = { inFlight: () => 0, halted: () => false, wake: () => {} }
   const shutdown = new Shutdown({ clock, raw, leadership, ...timeouts, ...quiet })
   const pass = async (ms: number) => {
     for (let at = 0; at < ms; at += 5) {
