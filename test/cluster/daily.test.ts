@@ -298,3 +298,18 @@ test('pull and plan name what keeps a folder from being as live is: an undone ov
   await writeFile(join(dir, 'back/common.yaml'), 'port: 2\n')
   expect((await pull()).stderr).toMatch(/db 1 → 2.*files that it refers to/s)
 })
+
+test('after an undo, plan and apply say that the unchanged files are not live', async () => {
+  const dir = await directory('undone', { 'undone/room.yaml': 'max: 1\n' })
+  await run('apply', dir)
+  await writeFile(join(dir, 'undone/room.yaml'), 'max: 2\n')
+  await run('apply', dir)
+  await run('undo', 'undone/room')
+  for (const command of ['plan', 'apply'])
+    expect(await run(command, dir)).toMatchObject({
+      code: 0,
+      stderr: expect.stringMatching(/warning · undone.room is held, and its files are not live.*--release undone.room/),
+    })
+  expect(await run('apply', dir, '--release', 'undone/room')).toMatchObject({ code: 0, stderr: '' })
+  expect((await run('get', 'undone/room')).stdout).toBe('{"max":2}\n')
+})

@@ -54,7 +54,7 @@ export const errorKinds = {
   E_INVALID_ARGUMENT: kind('invalidArgument', 'Correct the argument named in the message.', { exit: 'usage' }),
   E_NOT_FOUND: kind(
     'notFound',
-    'Check the name: `keeper status` lists configs, `keeper ps` lists processes, and `keeper history --changesets` and `keeper pending` list change sets.',
+    'Check the name: `keeper status` lists configs, `keeper ps` processes, `keeper history --changesets` change sets, and the subcommand `list` members, hosts, data folders, secrets and tokens.',
   ),
   E_CONFLICT: kind(
     'aborted',
@@ -123,7 +123,7 @@ export const errorKinds = {
   }),
   E_PERMISSION: kind(
     'permissionDenied',
-    'Check the name in the message. If it is right, ask an administrator for that permission in the access file.',
+    'Check the name in the message. If it is right, ask an administrator for that permission in the access file. If there is no access file yet, run `keeper access init` on a keeper’s host.',
   ),
   E_UNAUTHENTICATED: kind(
     'unauthenticated',

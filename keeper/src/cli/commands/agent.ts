@@ -74,7 +74,9 @@ export const agentCommand = (): Command =>
     .addCommand(switchCommand('start', 'Start a process that `keeper agent stop` stopped'))
     .addCommand(
       new Command('shutdown')
-        .description('Drain and stop all processes of this host, until the agent starts again')
+        .description(
+          'Drain and stop all processes of this host; the agent runs on, and starts them only after its restart',
+        )
         .addHelpText(
           'after',
           '\nExamples:\n  keeper agent shutdown\n\nUnder systemd the agent does this automatically when the host shuts down.',

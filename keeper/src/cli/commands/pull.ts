@@ -69,7 +69,9 @@ async function pullOne(context: Context, name: string, files: readonly LiveText[
     else output.line(`${to} ${changed ? 'is' : 'was already'} ${name} r${base.revision}`)
   }
   if (others.length > 0 && !output.json)
-    output.error(`${name} has ${others.map(({ path }) => path).join(', ')} besides: give a folder to get all`)
+    output.error(
+      `${name} has ${others.map(({ path }) => path).join(', ')} besides: give --out an existing folder to get all`,
+    )
 }
 
 /**

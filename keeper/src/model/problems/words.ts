@@ -213,7 +213,7 @@ const wordings: Readonly<Record<ProblemKind, (problem: Problem) => Wording>> = {
   reverted: ({ subject, reason }) => ({
     title: ['The rollout of {0} went back', subject],
     detail: [verbatim(reason)],
-    advice: [['Its names are held. Correct the change in its source, then release them.']],
+    advice: [['Its configs are held, and the status lists them. Correct the change in its source, then release them.']],
     command: ['keeper', 'rollout', subject],
   }),
   'rollout-stuck': ({ subject, reason }) => ({

@@ -46,6 +46,6 @@ export const pullInstructions = (name: string): VNode => (
     <p>
       {t('To bring the live text into the files, run this in their config folder and commit. Then release the name.')}
     </p>
-    {keeperCommand('pull', name, '-o', '.')}
+    {keeperCommand('pull', name, '--out', '.')}
   </div>
 )

@@ -18,6 +18,9 @@ import type { Caller, Sink } from '../../../session/grpc/calls.js'
 import { wireStatus } from '../../../session/grpc/wire-status.js'
 import type { CompileOutput, Diagnostic, SourceTree } from '../compile/types.js'
 import type { ConfigContext } from '../context.js'
+import { driftDiagnostics } from '../plan/drift.js'
+import { asStored } from '../plan/own-files.js'
+import { viewOf } from '../records/view.js'
 import type { ConfigDelta, Owners, PathDelta, PublishResult } from '../types.js'
 import { ledgerChanges, ledgerEntries, ledgerView } from './ledger-view.js'
 import { checkCluster, publishRequest, requireDirectory } from './publish-request.js'
@@ -106,7 +109,9 @@ async function publish(
   try {
     checkCluster(header, context.member.status().identity.clusterId)
     const result = await context.publisher.publish({ ...request, ...(seen && { seen }) })
-    return wireResult(result)
+    const view = viewOf(context.member.store, header.namespace || DEFAULT_NAMESPACE)
+    const drift = driftDiagnostics(view, asStored(view, request).output, [...result.deltas, ...(result.held ?? [])])
+    return wireResult({ ...result, diagnostics: [...result.diagnostics, ...drift] })
   } catch (error) {
     if (!(error instanceof KeeperError) || !refusals.has(error.code)) throw error
     if (!header.dryRun) await context.publisher.noteRefusal(request, error)

@@ -9,14 +9,14 @@ import { isOwnFile } from '../../../model/sources.js'
 import type { Caller, Sink } from '../../../session/grpc/calls.js'
 import { wireStatus } from '../../../session/grpc/wire-status.js'
 import type { Rights } from '../../../session/rights.js'
-import type { CompileOutput, Diagnostic } from '../compile/types.js'
+import type { CompileOutput } from '../compile/types.js'
 import type { ConfigContext } from '../context.js'
+import { driftDiagnostics } from '../plan/drift.js'
 import { lostAudiences } from '../plan/lost-audiences.js'
 import { asStored } from '../plan/own-files.js'
 import { accessWarnings, idleReleases } from '../plan/plan.js'
 import { slotWarnings } from '../plan/slot-notes.js'
 import { hidingSecrets } from '../publish/unknown-secrets.js'
-import { digestOf } from '../records/digest.js'
 import { sourceFinder } from '../records/owners.js'
 import { ProcessLabels } from '../records/process-labels.js'
 import { viewOf } from '../records/view.js'
@@ -72,24 +72,12 @@ export async function plan(
     ...accessWarnings(warnings),
     ...accessWarnings(await context.surveyChange?.({ records, blob })),
     ...slotWarnings(view, review.records, blob),
-    ...driftNotes(view, output, review),
+    ...driftDiagnostics(view, output, [...review.records, ...review.holds]),
     ...(await keyOrderNotes(view, output)),
   ]
   const summary = summaryOf({ ...output, diagnostics }, { ...review, refusals })
   sink.send({ summary: { ...summary, clusterId, storeEpoch, unreachableMembers: unreachable } })
   for (const config of review.configs) if (!sink.send({ config: wireConfig(config) })) await sink.writable()
-}
-
-/** After a release, a file may differ from live without being a change of its source. */
-function driftNotes(view: PublishView, { ok, configs }: CompileOutput, { records }: Review): Diagnostic[] {
-  const planned = new Set(records.map(({ name }) => name))
-  return (ok ? configs : []).flatMap((config) => {
-    const { name } = config
-    const live = planned.has(name) ? undefined : view.config(name)?.record
-    if (!live || live.removed || digestOf(live) === digestOf(config) || view.hold(name)) return []
-    const message = `${name} differs from its files, whose next change overwrites it: see \`keeper diff ${name} --live DIR\``
-    return { severity: 'note', rule: 'source/differs', file: '', message } as const
-  })
 }
 
 /** The source that publishes the first config of a folder. */
