@@ -4,7 +4,7 @@ import type { Call, Call__Output, Result, Result__Output } from './gen/messages.
 import { methods, type Requests, type Responses } from './gen/plain.js'
 import { fromPlain, toPlain } from './plain.js'
 
-/** `lock.acquire` is the field `lock_acquire` of `Call` and `Result`. */
+/** The name of a call, such as `lock.acquire`. Its field in `Call` and `Result` is then `lock_acquire`. */
 export type Method = keyof Requests
 
 /** An encoding of calls in frames: typed or JSON. Each function throws for a value that does not fit its message. */
@@ -38,6 +38,6 @@ export const typedCalls: CallForm = {
 
 const allMethods = Object.keys(methods) as Method[]
 
-/** Undefined for a call that this version does not know. */
+/** Returns the name of a call in either encoding; undefined if this version does not know it. */
 export const methodOf = ({ request, method }: Call__Output): Method | undefined =>
   allMethods.find((one) => (request ? methods[one][0] === request : one === method))

@@ -9,7 +9,7 @@ export interface ChannelSecurity {
   readonly options: ChannelOptions
 }
 
-/** Plaintext without `files`. Throws if a file cannot be read, and for a certificate without a key. */
+/** Builds the credentials: plaintext without `files`. Throws for an unreadable file or a certificate without a key. */
 export function channelSecurity(endpoint: string, files: TlsFiles | undefined): ChannelSecurity {
   if (!files) return { credentials: credentials.createInsecure(), options: {} }
   const name = files.serverName ?? parseEndpoint(endpoint).host

@@ -78,7 +78,7 @@ export interface LoadedPart {
   read(from: number, to: number): readonly Uint8Array[]
 }
 
-/** The same bytes that `configChange.encode` would give. */
+/** Encodes a ConfigChange as parts, without copying its value. The bytes equal those of `configChange.encode`. */
 export function partsOfChange({
   value,
   ...rest

@@ -48,7 +48,7 @@ type SendableValue<Value> = Value extends Scalar
  */
 export type Exact<Given, Message> = Given & NoInfer<Refusal<UnknownFields<Given, Message>>>
 
-/** The compiler's error names the fields. */
+/** A type that no argument satisfies if there are unknown `Fields`. The compiler's error then names them. */
 type Refusal<Fields> = [Fields] extends [never] ? unknown : { readonly unknownField: Fields }
 
 type UnknownFields<Given, Message> = Given extends Scalar

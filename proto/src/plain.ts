@@ -18,7 +18,7 @@ const maxValues: Readonly<Record<string, number>> = { uint32: 2 ** 32 - 1, uint6
 const typeError = (path: string, expected: string): TypeError => new TypeError(`${path}: expected ${expected}`)
 const isWrapper = (fields: readonly Field[]): boolean => fields[0]?.[0] === 'items' && fields.length === 1
 
-/** Throws TypeError or RangeError for an enum without a known value, and for an integer past 2^53 − 1. */
+/** Converts a decoded message to a plain value. Throws for an unknown enum value or an integer past 2^53 − 1. */
 export function toPlain(type: string, value: unknown, path: string = type): unknown {
   const [fields, enumValues] = [messages[type], enums[type]]
   if (enumValues) {
@@ -31,7 +31,7 @@ export function toPlain(type: string, value: unknown, path: string = type): unkn
   return isWrapper(fields) ? plain.items : plain
 }
 
-/** With `isExact`, an integer field must be whole and in its type's range. Otherwise it is rounded and clamped. */
+/** Builds a converter from plain values. With `isExact` it refuses integers that need rounding or clamping. */
 function writer(isExact: boolean): (type: string, value: unknown, path?: string) => unknown {
   return function write(type, value, path = type) {
     const [fields, enumValues] = [messages[type], enums[type]]
@@ -46,7 +46,7 @@ function writer(isExact: boolean): (type: string, value: unknown, path?: string)
   }
 }
 
-/** Throws TypeError with the path of a value of the wrong type. Leaves out fields that the message does not have. */
+/** Converts a plain value to a message, without unknown fields. Throws TypeError for a value of the wrong type. */
 export const fromPlain = writer(false)
 
 /** As `fromPlain`, and also throws for a count that is fractional, negative or too large. */

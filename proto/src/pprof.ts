@@ -8,7 +8,7 @@ import type { WireWriter } from './wire-writer.js'
 export interface Profile {
   /** Name, file and line of each function. An anonymous function has its column, too. */
   readonly frames: readonly (readonly [name: string, file: string, line: number, column?: number])[]
-  /** Frames from the innermost outwards, and microseconds. */
+  /** Each stack: its indexes into `frames` from the innermost outwards, and its time in microseconds. */
   readonly stacks: readonly (readonly [readonly number[], number])[]
   /** The number of samples in which the process was busy. */
   readonly samples: number
@@ -17,9 +17,9 @@ export interface Profile {
   readonly pauseMs: number
   /** All pauses together: start, stop and reading source maps. SDKs before 0.11.0 do not report it. */
   readonly pauseTotalMs?: number
-  /** `pauseMs` is 0 because a keeper before 0.11.0 did not keep it. */
+  /** Set if `pauseMs` is 0 only because a keeper before 0.11.0 did not store it. */
   readonly pauseUnknown?: true
-  /** The stacks have wall time, as V8 samples it: a function that waits synchronously counts, too. */
+  /** Set if the stacks have wall time, as V8 samples it. A function that waits synchronously then counts too. */
   readonly wall?: true
   /** CPU time of all threads during the capture. Absent: unknown. */
   readonly cpuMs?: number
@@ -27,9 +27,9 @@ export interface Profile {
   readonly externalBytes?: number
   /** The npm package of the program's main file, if that lies below node_modules. */
   readonly mainPackage?: string
-  /** The stacks have bytes in use in place of microseconds. */
+  /** Set if the stacks have bytes in use in place of microseconds. */
   readonly heap?: true
-  /** The stacks have numbers of goroutines, or microseconds of waiting for mutexes. */
+  /** Set if the stacks have numbers of goroutines, or microseconds of waiting for mutexes. */
   readonly kind?: 'goroutine' | 'mutex'
 }
 

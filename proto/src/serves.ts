@@ -1,7 +1,10 @@
-/** Bits of `Welcome.serves`; session.proto explains them. */
+/** The feature bits that a keeper announces in `Welcome.serves`. session.proto explains each. */
 export const Serves = { control: 1, telemetry: 2, receipts: 4, typed: 8 } as const
 
-/** The codes that have `Status.retryable`. Keepers before 0.8.0 send them without it. */
+/**
+ * The error codes after which a client may send the same request again. Keepers set `Status.retryable` for them.
+ * Keepers before 0.8.0 never set that flag, so a client checks this list too.
+ */
 export const retryableCodes: ReadonlySet<string> = new Set([
   'E_UNAVAILABLE',
   'E_NOT_LEADER',

@@ -68,7 +68,7 @@ function service(packageName: string, name: string): ServiceDefinition {
 
 const whole = once(() => load(descriptor))
 
-/** Every message, enum and service. Reading one loads all. */
+/** Every message, enum and service, by full name. The first access to any of them loads all. */
 export const definition: PackageDefinition = {}
 for (const packageName of ['keeper.v1', 'grpc.health.v1'])
   for (const name of Object.keys(partsOf(packageName)).map((part) => `${packageName}.${part}`))

@@ -12,7 +12,7 @@ export interface TokenSource {
 /** The prefix of every token from `keeper token create`. It lets secret scanners find a leaked token. */
 export const TOKEN_PREFIX = 'kpr_'
 
-/** Undefined without a token. Throws for an unreadable file or a malformed token; no error contains the token. */
+/** Returns the token, if one is set. Throws for an unreadable file or a malformed token; no error contains it. */
 export function readToken({ token, tokenFile }: TokenSource): string | undefined {
   if (tokenFile?.trim().startsWith(TOKEN_PREFIX)) throw new Error('expected the name of a file, got a token itself')
   const text = tokenFile === undefined ? token : textOf(readFileSync(tokenFile))
@@ -21,7 +21,7 @@ export function readToken({ token, tokenFile }: TokenSource): string | undefined
   throw new Error(`${tokenFile ?? 'it'} holds no token: expected one word, as \`keeper token create\` prints it`)
 }
 
-/** PowerShell's `>` writes UTF-16. */
+/** Decodes a token file. It accepts UTF-16, because PowerShell's `>` writes that. */
 const textOf = (bytes: Buffer): string => bytes.toString(bytes[0] === 0xff ? 'utf16le' : 'utf8')
 
 export const isLoopback = (host: string): boolean => /^(?:localhost|::1|(?:::ffff:)?127(?:\.\d{1,3}){3})$/i.test(host)

@@ -18,10 +18,10 @@ export function certificatesIn(pem = ''): X509Certificate[] {
 /** The expiry time, in milliseconds since the Unix epoch. */
 export const endOf = ({ validTo }: X509Certificate): number => Date.parse(validTo)
 
-/** `O=Acme, CN=issuing` */
+/** Returns the certificate's subject on one line, such as `O=Acme, CN=issuing`. */
 export const nameOf = ({ subject = '' }: X509Certificate): string => subject.replaceAll('\n', ', ')
 
-/** A CA that was renewed with its key, or signed by a second root, is the same CA. */
+/** True if both have the same subject and key, as a CA has after a renewal or after a second root signed it. */
 export const isSameAuthority = (one: X509Certificate, other: X509Certificate): boolean =>
   one.subject === other.subject && one.publicKey.equals(other.publicKey)
 
@@ -71,23 +71,26 @@ function trustedFor(one: X509Certificate, use: keyof typeof settings): string {
   return `-----BEGIN TRUSTED CERTIFICATE-----\n${text.replace(/.{1,64}/g, '$&\n')}-----END TRUSTED CERTIFICATE-----\n`
 }
 
-/** A trust setting overrides the CA's extended key usage, so it must repeat that usage. */
+/**
+ * Returns the trust setting that matches the CA's extended key usage. A trust setting overrides that usage, so it
+ * must not allow more.
+ */
 function useOf({ keyUsage = [SERVER_AUTH, CLIENT_AUTH] }: X509Certificate): keyof typeof settings {
   if (keyUsage.includes(SERVER_AUTH)) return keyUsage.includes(CLIENT_AUTH) ? 'both' : 'server'
   return keyUsage.includes(CLIENT_AUTH) ? 'client' : 'neither'
 }
 
 /**
- * The `ca` option of node:tls for a CA file. A chain may end at an issuing CA of the file whose own issuer is not
- * there. No chain may pass through one of `barred`.
+ * Builds the `ca` option of node:tls from the text of a CA file. An intermediate CA whose issuer is not in the file
+ * becomes a trust anchor. The CAs in `barred` are marked as rejected, so no chain may pass through them.
  */
 export function trustOf(ca: string, barred: readonly X509Certificate[], nowMs: number): string {
   const all = certificatesIn(ca)
-  // OpenSSL does not check the dates of such a CA.
+  // OpenSSL does not check the dates of an intermediate CA that is a trust anchor, so this code does.
   const isValid = (one: X509Certificate): boolean => Date.parse(one.validFrom) <= nowMs && nowMs < endOf(one)
-  const tops = all.filter((one) => one.subject !== one.issuer && isValid(one) && !issuerIn(all, one))
-  // Of two copies of a certificate, OpenSSL keeps the first. Settings that the file has itself must hold.
-  const own = ca.includes('BEGIN TRUSTED CERTIFICATE') ? [] : tops.map((one) => trustedFor(one, useOf(one)))
+  const anchors = all.filter((one) => one.subject !== one.issuer && isValid(one) && !issuerIn(all, one))
+  // Of two copies of a certificate, OpenSSL keeps the first. Add no copy if the file has trust settings of its own.
+  const own = ca.includes('BEGIN TRUSTED CERTIFICATE') ? [] : anchors.map((one) => trustedFor(one, useOf(one)))
   return [...own, ...barred.map((one) => trustedFor(one, 'neither')), ca].join('')
 }
 

@@ -130,12 +130,12 @@ export class FileCertificates implements Certificates {
     })
   }
 
-  /** Uses the system clock, as OpenSSL does. */
+  /** Loads the files, or returns `before` if nothing has changed. Validity follows the system clock, as in OpenSSL. */
   #read(before?: Loaded): Loaded {
     const pem = readPem(this.#files)
     const [clientsCa, nowMs] = [this.#clients?.ca, Date.now()]
     const texts = JSON.stringify([pem, clientsCa])
-    // A CA file may hold hundreds of certificates.
+    // Skip the parsing if possible, because a CA file may hold hundreds of certificates.
     if (texts === before?.texts && nowMs < before.staleMs) return before
     const { barred, shared } = authoritiesOf(clientsCa, pem)
     const dates = certificatesIn(pem.ca).flatMap((one) => [Date.parse(one.validFrom), endOf(one)])
@@ -149,14 +149,14 @@ export class FileCertificates implements Certificates {
     }
   }
 
-  /** Logs once a day, because the text contains the number of days left. */
+  /** Logs the expiry warning when its text changes. That is once a day, because the text has the days left. */
   #warn(): void {
     const ending = this.ending()
     if (ending !== undefined && ending !== this.#warned) this.#logger.warn({}, ending)
     this.#warned = ending
   }
 
-  /** Keeps the old certificates if the files are half written or invalid. */
+  /** Reloads the files and notifies the listeners. Keeps the old certificates if the files are invalid. */
   #reload(): void {
     try {
       const before = this.#loaded
@@ -176,7 +176,7 @@ export class FileCertificates implements Certificates {
   }
 }
 
-/** A CA that is there twice, before and after its renewal, counts with its later end. */
+/** Finds the certificate that expires first. If a file has a CA and its renewal, only the later expiry counts. */
 function firstExpiry(files: CertificateFiles, pem: Pem): FirstExpiry {
   const [own, ...above] = certificatesIn(pem.cert)
   const authorities = [

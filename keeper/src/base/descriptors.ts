@@ -10,8 +10,8 @@ export interface ConnectionShares {
 }
 
 /**
- * Shares `descriptors` between the ports, after what the disk and the other keepers need. Without that reserve, a
- * keeper with too many clients could not open its own files.
+ * Divides the file descriptor limit between the ports. It first sets some descriptors aside for files and peer
+ * connections. Otherwise a keeper with too many clients could not open its own files.
  */
 export function connectionShares(descriptors: number): ConnectionShares {
   const free = descriptors - Math.min(limits.descriptorsKept, Math.floor(descriptors / 2))

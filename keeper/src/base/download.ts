@@ -7,7 +7,7 @@ export interface Download {
 }
 
 export interface DownloadOptions extends Pick<RequestInit, 'method' | 'headers' | 'body'> {
-  /** For the whole answer, with its body. */
+  /** The timeout for the whole response, including its body. */
   readonly timeoutMs: number
   readonly bytesMax: number
   readonly signal?: AbortSignal

@@ -4,11 +4,11 @@ import { Profile } from 'pprof-format'
 import { limits } from './limits.js'
 import { isRuntime } from './profile/ranking.js'
 
-/** Is it in Go's standard library, gRPC or Keeper's SDK? */
+/** True if the frame is in Go's standard library, gRPC or Keeper's SDK. */
 const isPlumbing = ({ name, file, line }: Plain.StackFrame): boolean =>
   isRuntime([name, file, line]) || /^(?:(?:google\.)?golang\.org\/|\S*\/keeper[./])/.test(name)
 
-/** Goroutines in the program's own code come first, and among them those that run. */
+/** Returns a sort key: goroutines in the program's own code come first, and running ones before parked ones. */
 const rankOf = ({ frames }: Plain.StackThread): number =>
   (frames.every(isPlumbing) ? 2 : 0) + (frames[0]?.name === 'runtime.gopark' ? 1 : 0)
 

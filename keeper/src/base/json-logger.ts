@@ -38,8 +38,8 @@ interface LogLine {
 
 /** `14:03:07 warning · n2 is not reached at 10.0.0.2:7401: its certificate is not trusted`. */
 export function plainLine({ level, time, msg, error, err = error }: LogLine): string {
-  const word = level >= 50 ? 'error' : level >= 40 ? 'warning' : level >= 30 ? 'info' : 'debug'
+  const levelName = level >= 50 ? 'error' : level >= 40 ? 'warning' : level >= 30 ? 'info' : 'debug'
   const why = err?.message && !msg.includes(err.message) ? `: ${err.message}` : ''
   const text = safeLine(oneLine(`${msg}${why}`))
-  return `${new Date(time).toTimeString().slice(0, 8)} ${word} · ${text}`
+  return `${new Date(time).toTimeString().slice(0, 8)} ${levelName} · ${text}`
 }

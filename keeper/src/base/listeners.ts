@@ -3,6 +3,7 @@ export class Listeners<Args extends readonly unknown[]> {
   readonly #listeners = new Set<(...args: Args) => void>()
 
   add(listener: (...args: Args) => void): () => void {
+    // Wrap it, so that the same function can be registered twice.
     const own = (...args: Args) => listener(...args)
     this.#listeners.add(own)
     return () => void this.#listeners.delete(own)

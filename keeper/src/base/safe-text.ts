@@ -25,13 +25,13 @@ export const safeJson = (json: string): string =>
 const escapedBytes = (char: string): string =>
   [...new TextEncoder().encode(char)].map((byte) => `\\x${byte.toString(16).padStart(2, '0')}`).join('')
 
-/** One word of a shell command. It has no control character, because a terminal acts on those when they are pasted. */
+/** Quotes text as one shell word. Control characters are escaped, because a terminal acts on them when pasted. */
 export function shellWord(text: string): string {
   if (/^[\w./:@,-][\w./:@=,-]*$/.test(text)) return text
   return `'${text.replaceAll("'", "'\\''").replace(invisible, (char) => `'$'${escapedBytes(char)}''`)}'`
 }
 
-/** A changed value for a summary, which may go into the log of a build. The URL of an artefact loses its login. */
+/** Returns a changed value for a summary, with credentials in an artefact's URL masked. It may go into a CI log. */
 export const shownValue = (pointer: string, json: string): string =>
   /^(?:\/deploy(?:\/artefact(?:\/from)?)?)?$/.test(pointer)
     ? json.replace(/((?:^|"from":)"https:\/\/)[^/"]*@/, '$1***@')

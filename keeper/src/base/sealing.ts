@@ -73,7 +73,7 @@ export class SealingKeys {
   }
 }
 
-/** A hash of a random key reveals nothing about it. */
+/** Derives a key's public id. It is a hash, which reveals nothing about a random key. */
 const idOf = (key: Uint8Array): string =>
   createHash('sha256').update('keeper key ').update(key).digest('hex').slice(0, 16)
 

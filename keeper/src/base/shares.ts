@@ -1,11 +1,11 @@
 /**
  * Limits that one client cannot exhaust for the others. Any client may fill the limit, so a lone client gets all of
- * it. A reserve above the limit is kept for clients with low usage.
+ * it. Some extra capacity above the limit (the reserve) is open only to clients with low usage.
  */
 
 import { limits } from './limits.js'
 
-/** May the client take one more unit, if it uses `own()` and all clients together use `total`? */
+/** True if a client may take one more unit, given that it uses `own()` and all clients together use `total`. */
 export function hasRoom(max: number, total: number, own: () => number): boolean {
   if (total < max) return true
   const reserve = Math.max(limits.reserveMin, Math.ceil(max * limits.reserveShare))

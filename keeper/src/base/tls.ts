@@ -9,7 +9,7 @@ export interface Certificates {
   readonly ca?: string | undefined
   /** `ca` as node:tls needs it, where that differs: see `trustOf`. */
   readonly trust?: string | undefined
-  /** Must clients show a certificate that `ca` signed? */
+  /** True if clients must show a certificate that `ca` signed. */
   readonly mutual: boolean
   /** Calls `listener` after the certificates were reloaded. Returns the function that unsubscribes. */
   onRenewed(listener: () => void): () => void
@@ -37,7 +37,7 @@ export function certificateRejection(socket: TLSSocket): string | undefined {
   return socket.authorized ? undefined : String(socket.authorizationError)
 }
 
-/** Did a connection fail for its certificates or for TLS itself, and not for the network? */
+/** True if a connection failed because of its certificates or TLS itself, not the network. */
 export function isTlsTrouble(error: Error): boolean {
   const { code = '', syscall } = error as NodeJS.ErrnoException
   if (syscall !== undefined) return false

@@ -48,7 +48,7 @@ export function readings(member: Member, hub: SessionHub): readonly Reading[] {
   ]
 }
 
-/** The histograms of disk time have the names and buckets of etcd's. */
+/** Returns the latency histograms. Those for the disk have the names and buckets of etcd's. */
 export function timingReadings({ fsync, flush, commit, requests }: Timings): readonly HistogramReading[] {
   const plain = (name: string, help: string, durations: Durations): HistogramReading => ({
     name,
@@ -67,7 +67,7 @@ export function timingReadings({ fsync, flush, commit, requests }: Timings): rea
   ]
 }
 
-/** `failures`: failed rounds by the name of the controller. */
+/** Returns the counter of controller failures. `failures` has the failed rounds by the controller's name. */
 export const controllerReading = (failures: ReadonlyMap<string, number>): LabelledReading => ({
   name: 'keeper_controller_failures_total',
   help: 'Rounds of a controller that failed at this keeper.',

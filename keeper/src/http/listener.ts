@@ -84,7 +84,7 @@ export async function listenHttp(
   }
 }
 
-/** Also rewrites a request in absolute form, whose host replaces the header (RFC 9112, 3.2.2). */
+/** Returns the request's path. For an absolute URL it also rewrites `url` and the Host header (RFC 9112, 3.2.2). */
 function pathOf(request: IncomingMessage): string {
   const [, host, rest] = /^https?:\/\/([^/?]*)\/?(.*)$/is.exec(request.url ?? '') ?? []
   if (host !== undefined) {
@@ -186,9 +186,9 @@ class ConnectionLimiter {
   refusal(socket: Socket, principal: string): KeeperError | undefined {
     const own = (): number => (principal === ANONYMOUS ? this.#open : this.#shares.of(principal))
     // Half of the connections above the limit stay free for the refusals.
-    const isReserve =
+    const isSmallClient =
       this.#open <= this.#max + this.#spare / 2 && hasRoom(this.#max, Math.max(this.#max, this.#open - 1), own)
-    if (!this.#excess.has(socket) || isReserve) {
+    if (!this.#excess.has(socket) || isSmallClient) {
       if (!this.#counted.has(socket) && !socket.destroyed) socket.once('close', this.#shares.add(principal))
       this.#counted.add(socket)
       return undefined

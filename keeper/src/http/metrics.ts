@@ -66,7 +66,7 @@ export function createRegistry(readings: readonly (Reading | LabelledReading | H
   return registry
 }
 
-/** prom-client cannot take ready bucket counts. So this builds an object with the `get` method that it prints from. */
+/** Builds a metric that prom-client can print. Its own Histogram cannot take existing bucket counts. */
 function histogramOf({ name, help, histograms }: HistogramReading): Histogram {
   const values = (): object[] =>
     histograms().flatMap(({ labels, durations }) => {

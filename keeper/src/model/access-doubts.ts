@@ -22,7 +22,7 @@ const permissionsOn: Readonly<Record<NameKind | 'plain', readonly Permission[]>>
   strategy: ['command'],
 }
 
-/** `lines` need not fit the schema. */
+/** Returns the warnings for an access file. It skips lines that do not fit the schema. */
 export function doubtsOf(lines: readonly unknown[]): Doubt[] {
   const wide = lines.filter(isLine).filter(({ may, on }) => !on && may.includes('agent'))
   const warningsOf = (one: AccessLine): LineWarning[] =>
@@ -36,7 +36,7 @@ export function doubtsOf(lines: readonly unknown[]): Doubt[] {
   )
 }
 
-/** Does the value have the shape of an access line? */
+/** True if the value has the shape of an access line. */
 export function isLine(value: unknown): value is AccessLine {
   const { who, may, on = [], as = '' } = (value ?? {}) as Partial<AccessLine>
   return Array.isArray(may) && Array.isArray(on) && [who, as, ...on].every((one) => typeof one === 'string')
@@ -110,7 +110,7 @@ function checkOn({ may, on }: AccessLine): LineWarning[] {
   return names.length > 0 ? names : unused
 }
 
-/** `wide`: the lines that let a host run every role. */
+/** Warns if a host's `on` is void because one of the `wide` lines lets that host run every role. */
 function checkHostScope({ who, may, on }: AccessLine, wide: readonly AccessLine[]): LineWarning[] {
   const wider = on && may.includes('agent') ? wide.find((one) => fits(one.who, who)) : undefined
   return wider ? [['/on', `\`on\` does not limit this host: the line of ${wider.who} lets it run every role`]] : []

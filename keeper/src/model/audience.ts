@@ -4,7 +4,7 @@ import type { ConfigRecord, ConfigVariant, Selector } from './records/config.js'
 
 type Labels = Readonly<Record<string, string>>
 
-/** Does every label of `when` match? */
+/** True if every label of `when` matches. */
 export function matches(when: Selector['labels'], labels: Labels): boolean {
   for (const label of Object.keys(when)) {
     const [wanted, value = ''] = [when[label], labels[label]]
@@ -18,7 +18,7 @@ export function matches(when: Selector['labels'], labels: Labels): boolean {
 export const audienceLabels = ({ labels, nobody }: Selector): Record<string, string> =>
   Object.fromEntries(nobody ? [] : Object.entries(labels).map(([label, values]) => [label, [values].flat().join('|')]))
 
-/** Is the config meant for a process with these labels? */
+/** True if the config is meant for a process with these labels. */
 export const inAudience = (audience: Selector, labels: Readonly<Record<string, string>>): boolean =>
   !audience.nobody && matches(audience.labels, labels)
 

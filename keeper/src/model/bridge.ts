@@ -1,4 +1,4 @@
-/** The lines of `_keeper/zookeeper.yaml`, which connect configs and roles with nodes of ZooKeeper's tree. */
+/** The lines of `_keeper/zookeeper.yaml`. They configure the bridge, which mirrors configs and roles as znodes. */
 
 import { decodeText } from '../base/codec.js'
 import type { StoreReader } from '../store/types.js'
@@ -21,7 +21,7 @@ export interface ConfigLine {
   readonly config: string
   readonly to: string
   readonly format: ValueFormat
-  /** They choose the overlays. */
+  /** The labels that select the config's overlays. */
   readonly labels?: Readonly<Record<string, string>>
   /** Each is `scheme:id`. Default: the readers of the parent. */
   readonly readers?: readonly string[]
@@ -58,7 +58,7 @@ export function configOfLine({ config }: ConfigLine): { name: string; pointer: s
   return { name, pointer }
 }
 
-/** Empty for a file that is absent or removed. */
+/** Decodes the lines of the file. Returns none if the file is absent or removed. */
 export function decodeLines(
   file: { readonly variants: readonly Pick<ConfigRecord['variants'][number], 'hash'>[] } | undefined,
   blob: (hash: string) => Uint8Array | undefined,

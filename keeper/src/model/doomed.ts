@@ -1,7 +1,7 @@
 /**
  * The list of blobs about to be deleted. A blob deletion in the log is unconditional, so it takes two steps. First the
- * hash goes on this list. The publisher compares the list, so no change set can add a reference from then on. Then the
- * listed blobs that are still unreferenced are deleted, and the list with them.
+ * hash goes on this list. Every publish checks the list in its transaction, so no change set can add a reference from
+ * then on. Then the listed blobs that are still unreferenced are deleted, and the list with them.
  */
 
 import { decodeText, encodeText } from '../base/codec.js'

@@ -8,7 +8,7 @@ import { putOf, unchanged } from './writes.js'
 /** From this cluster version on, members respect the epoch floor, and a change of `slots` restarts every holder. */
 export const holdersSince = 7
 
-/** Holds the greatest epoch of the slots and locks that were deleted. */
+/** The key of the epoch floor: the greatest epoch of the slots and locks that were deleted. */
 const FLOOR_KEY: Uint8Array = encodeText('/_keeper/epoch/floor')
 
 function readFloor(store: StoreReader, writes: Writes): number {

@@ -24,15 +24,15 @@ export interface Health {
   readonly cause?: Cause
 }
 
-/** The program has neither the SDK nor `up`. */
+/** The reason for a program that has neither the SDK nor a health check (`up` in the role file). */
 export const NOT_CHECKED = 'not checked'
 
-/** The time of a health evaluation. Deadlines count only the time in which the cluster had a leader. */
+/** The time of a health evaluation. Deadlines count only the time in which the keepers had a leader. */
 export interface Moment {
   readonly nowMs: number
-  /** Unix time since which the cluster has had a leader without an outage; infinite during one. */
+  /** Unix time since which the keepers have had a leader without an outage; infinite during one. */
   readonly ledSinceMs: number
-  /** The epoch of the store, which each restore raises. Without it every placement counts. */
+  /** The store epoch, which each restore raises. If absent, placements from before a restore count as current. */
   readonly storeEpoch?: number
 }
 
@@ -51,7 +51,7 @@ const unhealthy = (cause: Cause, reason: string, sinceMs: number): Health => ({
   cause,
 })
 
-/** Time alone never ends `healthy`: `HealthCounts` relies on that. */
+/** Computes a process's health. Time alone never ends `healthy`, and `HealthCounts` relies on that. */
 export function healthOf(process: Process, context: Surroundings): Health {
   const { stopped, placement, live } = process
   if (stopped && !stopped.byAgent)
@@ -74,7 +74,7 @@ function sessionHealth(
   const probeFault = probeFaultOf({ life, run })
   if (probeFault) return unhealthy('probe', probeFault, run?.probeFaultWallMs ?? sinceMs)
   const failure = life?.reason ?? life?.lastReason
-  // A standby tries again only when a slot is free. Then its failure is recent.
+  // A standby retries its start only when a slot is free, so an old failure does not count against it.
   const isPast =
     role.slots !== undefined && life?.state === 'standby' && nowMs - (life.failedWallMs ?? nowMs) > limits.failedStartMs
   if (failure !== undefined && !isPast) return unhealthy('start-failed', failure, sinceMs)
@@ -179,11 +179,11 @@ function runningHealth(
   return unhealthy('hung', `pid ${run.pid} lives, but its session ran out`, endedMs)
 }
 
-/** After an outage of the keepers or of its host, a process needs time to connect again. */
+/** True shortly after an outage of the keepers or of the host, while a process may still be reconnecting. */
 const mayBeReturning = ({ nowMs, ledSinceMs, host }: Surroundings): boolean =>
   nowMs - Math.max(ledSinceMs, host?.sinceWallMs ?? 0) <= limits.sessionTtlMs + limits.hungAfterMs
 
-/** Does the process run the program of the newest role file, with no restart due? True for one that no agent runs. */
+/** True if the process runs the newest role file's program with no restart due, or if no agent runs it. */
 export function runsWantedProgram(process: Process, { deploy }: Pick<RoleSpec, 'deploy'>): boolean {
   const { placement, live } = process
   if (!deploy || isUnmanaged(process)) return true

@@ -7,14 +7,17 @@ import type { Attempts, JobFault, JobRunRecord, RunInProgress } from './records/
 
 type Job = Pick<Process, 'path' | 'run'> & { readonly placement: PlacementRecord }
 
-/** The current run. An older leader and a restore record no firing time; the generation, a wall time, replaces it. */
+/**
+ * Returns the current run. Its firing time is the time for which it was scheduled. An older leader and a restore record
+ * none, so the placement's generation, which is a wall time, replaces it.
+ */
 export const runOf = ({ job, generation, wallMs }: PlacementRecord): RunInProgress =>
   job?.run ?? { firingWallMs: Math.min(generation, wallMs) }
 
 /** The attempts of the run in progress, on all its hosts. */
-export function attemptsOf(name: Job): Attempts {
-  const { earlier } = runOf(name.placement)
-  const here = attemptsHere(name)
+export function attemptsOf(instance: Job): Attempts {
+  const { earlier } = runOf(instance.placement)
+  const here = attemptsHere(instance)
   if (!earlier || here.attempts === 0) return earlier ?? here
   return {
     ...here,
@@ -24,9 +27,9 @@ export function attemptsOf(name: Job): Attempts {
   }
 }
 
-/** The attempts on the present host. An agent before 0.6.0 counts only exits. */
-export function attemptsHere(name: Job): Attempts {
-  const report = currentRun(name)
+/** The attempts on the current host. For an agent before 0.6.0, they are derived from its count of exits. */
+export function attemptsHere(instance: Job): Attempts {
+  const report = currentRun(instance)
   if (!report || report.job) return report?.job ?? { attempts: 0, failures: 0, reason: '' }
   const { state, restarts, pid, exits, reason } = report
   const failures = restarts + Number(state === 'failed')
@@ -35,21 +38,21 @@ export function attemptsHere(name: Job): Attempts {
   return {
     attempts,
     failures,
-    startedWallMs: attempts > 0 ? name.placement.wallMs : undefined,
+    startedWallMs: attempts > 0 ? instance.placement.wallMs : undefined,
     reason: state === 'failed' ? reason : (exit?.reason ?? ''),
   }
 }
 
 /** The record of the run in progress, if it ends at `nowMs`. */
-export function endOf(name: Job, result: JobRunRecord['result'], reason: string, nowMs: number): JobRunRecord {
-  const { firingWallMs, cause, earlier } = runOf(name.placement)
-  const { attempts, startedWallMs, endedWallMs } = attemptsOf(name)
-  const isStillRunning = (currentRun(name)?.pid ?? 0) > 0
+export function endOf(instance: Job, result: JobRunRecord['result'], reason: string, nowMs: number): JobRunRecord {
+  const { firingWallMs, cause, earlier } = runOf(instance.placement)
+  const { attempts, startedWallMs, endedWallMs } = attemptsOf(instance)
+  const isStillRunning = (currentRun(instance)?.pid ?? 0) > 0
   return {
     v: 1,
     firingWallMs,
     cause,
-    host: name.placement.host || (earlier?.host ?? ''),
+    host: instance.placement.host || (earlier?.host ?? ''),
     attempts,
     startedWallMs,
     endedWallMs: (!isStillRunning && endedWallMs) || nowMs,
@@ -67,12 +70,12 @@ export function jobFaultOf(
   if (!placement?.job || (stopped && !stopped.byAgent)) return undefined
   const { isDue, fault } = placement.job
   if (!isDue || fault) return fault
-  const name = { ...rest, placement }
-  const { attempts, failures, reason, hasTimedOut } = attemptsOf(name)
+  const instance = { ...rest, placement }
+  const { attempts, failures, reason, hasTimedOut } = attemptsOf(instance)
   const sinceWallMs = runOf(placement).firingWallMs
   // A daily run that is retried until its next firing would otherwise fail unnoticed for a day.
   if (failures > 1 || (failures > 0 && hasTimedOut)) return { kind: 'job-failed', reason, sinceWallMs }
   if (attempts > 0 || (placement.host !== '' && nowMs - placement.wallMs <= startMs)) return undefined
-  const why = placement.host === '' ? 'no host takes it' : currentRun(name)?.reason || `waits for ${placement.host}`
+  const why = placement.host === '' ? 'no host takes it' : currentRun(instance)?.reason || `waits for ${placement.host}`
   return { kind: 'job-overdue', reason: `its run has not started: ${why}`, sinceWallMs }
 }

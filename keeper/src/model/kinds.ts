@@ -32,7 +32,7 @@ export interface Sweep<Value> {
 }
 
 export interface KindPolicy<Value> {
-  /** May it be written on a low disk or over the quota? Records for failover, stop, release, revoke and pause may. */
+  /** Whether it may be written on a low disk or over the quota. Failover, stop, release, revoke and pause need that. */
   readonly whenFull: 'allow' | 'refuse'
   /** The sweep rules, or a note on what else deletes the records or bounds their number. */
   readonly retention: string | readonly Sweep<Value>[]
@@ -40,10 +40,13 @@ export interface KindPolicy<Value> {
 
 const LEASE = 'It ends with its lease.'
 
-/** A replaced holder may work for a whole lease after its session has ended. */
+/** How long an unused slot record stays. A replaced holder may work for a whole lease after its session has ended. */
 const LONGEST_HOLD_MS = 2 * limits.sessionTtlMsMax
 
-/** A final state is in use while a rollout awaits its instance, the instance is placed, or `isShown` holds. */
+/**
+ * Builds the `unused` test for final states, the records of ended sessions. One is in use while a rollout awaits its
+ * instance, the instance is placed on a host, or `isShown` returns true.
+ */
 function finalStates(
   isShown: (record: FinalStateRecord, nowMs: number) => boolean,
 ): Required<Sweep<FinalStateRecord>>['unused'] {
@@ -54,7 +57,7 @@ function finalStates(
   }
 }
 
-/** `/sd` lists silent processes, and `instances` lists fenced ones. */
+/** True if a view still shows the ended process: `/sd` lists silent ones, and `instances` lists fenced ones. */
 const isListed = (record: FinalStateRecord, nowMs: number): boolean =>
   isFenced(record, nowMs) || (record.why === 'expired' && nowMs - record.endedWallMs < limits.silentTargetMs)
 
@@ -228,7 +231,7 @@ export const kinds: { readonly [Kind in RecordKind]: KindPolicy<RecordTypes[Kind
   profiling: { whenFull: 'allow', retention: 'One for the cluster, and one for each name in the access file.' },
 }
 
-/** May this key of the system keyspace be written when the store is full? Keys below `/_keeper/` are few and small. */
+/** True if this system key may be written when the store is full. Keys below `/_keeper/` may: they are small. */
 export function isWrittenWhenFull(key: Uint8Array): boolean {
   const { namespace, kind } = recordPath(key)
   return namespace === '_keeper' || (Object.hasOwn(kinds, kind) && kinds[kind as RecordKind].whenFull === 'allow')

@@ -1,6 +1,6 @@
 /** The startup settings that must be equal on all members. */
 export interface MemberSettings {
-  /** The ids of its sealing keys, which reveal no key material. The first one seals. */
+  /** The ids of its encryption keys for secrets, which reveal no key material. The first key encrypts. */
   readonly sealingKeys: readonly string[]
   readonly labels: Readonly<Record<string, string>>
   readonly heartbeatIntervalMs: number

@@ -2,12 +2,12 @@ import type { Permission } from './records/access.js'
 import { isOwnFile } from './sources.js'
 
 const ROLES = '_keeper/roles/'
-/** Names below `_keeper/` that stand for processes. All others are the cluster's own files. */
+/** Names below `_keeper/` that stand for processes. All others are the keeper cluster's own files. */
 const ownProcesses = /^_keeper\/(?:agent|strategies)(?:\/|$)/
 
 /**
  * Maps a request to the permission and name that an access line must grant. A role file counts as its role, and the
- * cluster's own files need `all`.
+ * keeper cluster's own files need `all`.
  */
 export function needed(permission: Permission, name: string): readonly [Permission, string] {
   if (!name.startsWith('_keeper/') || ownProcesses.test(name) || isOwnFile(name)) return [permission, name]

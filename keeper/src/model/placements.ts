@@ -13,7 +13,7 @@ export interface Placed {
   readonly instance: string
   /** The labels of its host, and `host`, `cluster`, `role` and `instance`. */
   readonly labels: Labels
-  /** The program that it was running at a restore, while it keeps that. */
+  /** Set while the instance still runs the program that it was running when the keepers were restored. */
   readonly kept?: Pick<PlacementRecord, 'program' | 'revision'>
 }
 
@@ -31,7 +31,10 @@ export const readPlaced = (store: StoreReader, ...role: [string] | []): Placed[]
     }
   })
 
-/** Does a process run a program newer than the restored snapshot? The snapshot's configs do not fit it then. */
+/**
+ * True if the process should keep its current configs after a restore, because it runs another program than the
+ * restored snapshot has. The snapshot's configs may not fit that program.
+ */
 export function keepsConfigs(store: StoreReader, storeEpoch: number, path: string, labels: Labels): boolean {
   const deployed = Number(labels[DEPLOYED_LABEL])
   if (storeEpoch === 1 || !deployed) return false

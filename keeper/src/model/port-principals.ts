@@ -7,7 +7,7 @@ export const AT_PORT = 'ip:'
 
 export const isPortPrincipal = (who: string): boolean => /^(?:anonymous$|digest:|sasl:|ip:)/.test(who)
 
-/** For logs and plans, because a password can be guessed from its hash. */
+/** Removes the password hash from a `digest:` principal, for logs and plans. The hash would allow guessing. */
 export const withoutHash = (principal: string): string => principal.replace(/^(digest:[^:]*):.*/s, '$1')
 
 /**

@@ -12,7 +12,7 @@ export interface Presence {
   readonly labels: Readonly<Record<string, string>>
   readonly addresses: Readonly<Record<string, string>>
   readonly state: LifeStateName
-  /** It is disconnected or unhealthy. Clients skip it, unless most instances of the role are so. */
+  /** True if the instance is disconnected or unhealthy. Clients skip it, unless most of the role's instances are. */
   readonly away: boolean
   /** 1 plus the load in steps of 5 %; 0 if it reports none. */
   readonly load: number
@@ -63,14 +63,15 @@ export function presenceOf(store: StoreReader, process: LiveProcess, moment: () 
   const { live, life, run } = process
   const { instance: name, labels, addresses } = live.identity
   const { number: slot = 0, epoch = 0 } = heldSlotOf(process) ?? {}
-  // A slot's holder stays listed, because no other process serves its keys. Known faults count without a quorum, too.
+  // A slot's holder is never marked unhealthy, because no other process serves its keys. `ledSinceMs: 0` makes known
+  // faults count even without a quorum.
   const isInDoubt = epoch === 0 && (probeFaultOf(process) !== undefined || (run?.restarts ?? 0) > 0)
   const isUnhealthy = isInDoubt && readHealth(store, process, { ...moment(), ledSinceMs: 0 }).state === 'unhealthy'
   const away = life?.away === true || isUnhealthy
   return { name, labels, addresses, state: lifeStateOf(process), away, load: 0, slot, epoch }
 }
 
-/** A process wins over a registration of the same address, unless it has not started or is disconnected. */
+/** True if the process hides a registration of the same address. It does unless it is not started or disconnected. */
 const outranksRegistration = (process: LiveProcess): boolean =>
   !process.life?.away &&
   (process.stopped !== undefined || ['active', 'draining', 'stopping'].includes(lifeStateOf(process)))
@@ -135,7 +136,7 @@ export class Roster {
     return [REGISTERED_PREFIX + address, ...this.processesAt(address).map(({ presence }) => presence.name)]
   }
 
-  /** Undefined for an instance that is not listed. */
+  /** Returns the discovery entry of an instance; undefined if it is not listed. */
   shown(name: string): Presence | undefined {
     const process = this.#processes.get(name)
     if (process)

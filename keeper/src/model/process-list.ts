@@ -22,7 +22,7 @@ export interface ProcessParts<Session, Life, Placement, Usage> {
   readonly health: null
 }
 
-/** A usage sample alone creates no entry, because it may belong to a process that has just ended. */
+/** Joins the lists by instance. A usage sample alone creates no entry, because its process may have just ended. */
 export function joinProcesses<
   Session extends Joined,
   Life extends Named,

@@ -58,7 +58,7 @@ export function readProcess(store: StoreReader, path: string): Process {
   }
 }
 
-/** As `Process.stopped`. */
+/** Reads the stop of an instance or of its role. An operator's stop takes precedence over an agent's. */
 export function readStop(store: StoreReader, path: string): StoppedRecord | undefined {
   const [own, ofRole] = [path, roleOf(path)].map((at) => readRecord(store, DEFAULT_NAMESPACE, 'stopped', at)?.record)
   return own?.byAgent ? (ofRole ?? own) : (own ?? ofRole)
@@ -74,15 +74,18 @@ export function readSession(store: StoreReader, path: string): Stored<SessionRec
   return live && readRecord(store, DEFAULT_NAMESPACE, 'session', live.session)
 }
 
-/** The agent's report, unless it is about an earlier generation. */
+/** Returns the agent's report, unless it is from before the placement's latest start or stop (its generation). */
 export const currentRun = ({ placement, run }: Process): RunRecord | undefined =>
   run?.generation === placement?.generation ? run : undefined
 
-/** Why `up` fails. The agent says so in its own session for the program, or else in its report. */
+/** Returns why the health check (`up`) fails. An agent reports that in the program's session or in its run report. */
 export const probeFaultOf = ({ life, run }: Pick<Process, 'life' | 'run'>): string | undefined =>
   life?.probeFault ?? run?.probeFault
 
-/** Has the agent applied changed `deploy` keys to the running process? Older agents omit `revision` and never do. */
+/**
+ * Returns how far the agent is in applying changed `deploy` keys that need no restart. `isPending` is true while it has
+ * not tried them on the running process. `fault` says why they failed. Older agents omit `revision` and never try.
+ */
 export function keysTrialOf(
   process: Process,
   wanted?: Program,
@@ -108,11 +111,11 @@ export function heldSlotOf({ life }: Process): { readonly number: number; readon
   return { number: life.slot ?? 0, epoch: life.epoch }
 }
 
-/** Does an agent hold this session on behalf of a program? Replacing such a session ends no process. */
+/** True if an agent keeps this session on behalf of a program. Replacing such a session ends no process. */
 export const isAgentsSession = ({ sdk, labels }: ProcessIdentity): boolean =>
   sdk?.includes(' +program') === true && labels[DEPLOYED_LABEL] !== undefined
 
-/** Is this the final state of a process that was replaced while it was connected, and so may still run? */
+/** True if this record is of a process that was replaced while it was connected, and so may still run. */
 export const isFenced = ({ why, wasConnected, endedWallMs, identity }: FinalStateRecord, nowMs: number): boolean =>
   why === 'replaced' &&
   wasConnected === true &&

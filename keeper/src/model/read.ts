@@ -52,7 +52,7 @@ export const readPaths = (store: StoreReader, namespace: string, kind: RecordKin
     .range('system', { ...everything, ...recordRange(namespace, kind, ...path), keysOnly: true })
     .kvs.map(({ key }) => recordPath(key).path)
 
-/** Is there such a record in the default namespace? */
+/** True if the record exists in the default namespace. */
 export const hasRecord = (store: StoreReader, kind: RecordKind, path: string): boolean =>
   store.get('system', recordKey(DEFAULT_NAMESPACE, kind, path)) !== undefined
 
@@ -63,12 +63,13 @@ export const countRecords = (store: StoreReader, namespace: string, kind: Record
 export const readMemberName = (store: StoreReader, id: number): string =>
   readRecord(store, DEFAULT_NAMESPACE, 'member', String(id))?.record.name || String(id)
 
-/** Has an operator run `keeper control pause`? */
+/** True if an operator has run `keeper control pause`. */
 export const isControlPaused = (store: StoreReader): boolean => hasRecord(store, 'paused', 'control')
 
 /** Every namespace that has records, in key order. */
 export function readNamespaces(store: StoreReader): string[] {
   const found: string[] = []
+  // Skip from one namespace to the next. `0` is the character after `/`, so `/a0` follows all keys below `/a/`.
   for (let key = encodeText('/'); ; key = encodeText(`/${found.at(-1)}0`)) {
     const { kvs } = store.range('system', { ...everything, key, rangeEnd: encodeText('0'), keysOnly: true, limit: 1 })
     const [next] = kvs
@@ -89,6 +90,6 @@ export const readOlderMembers = (store: StoreReader, since: number): string[] =>
     wanted !== 'removed' && version !== '' && format < since ? [name] : [],
   )
 
-/** The subtrees of ZooKeeper's tree that are closed or have moved. */
+/** The subtrees of ZooKeeper's tree that are closed for a migration, or have been migrated. */
 export const readMoves = (store: StoreReader): TreeMoveRecord[] =>
   readRecords(store, DEFAULT_NAMESPACE, 'tree-move').map(({ record }) => record)

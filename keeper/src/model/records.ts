@@ -78,7 +78,7 @@ export interface EventRecord {
 }
 
 /**
- * `/<ns>/member/<id>`, in the default namespace: one keeper of the cluster. `member add` writes it, and the member
+ * `/<ns>/member/<id>`, in the default namespace: one keeper. `member add` writes it, and the member
  * keeps it current. It stays after a removal, so that the removed member can be notified.
  */
 export interface MemberRecord {
@@ -182,7 +182,7 @@ export function decodeRecord<K extends RecordKind>(kind: K, bytes: Uint8Array): 
   return record
 }
 
-/** Was the member taken out of the cluster, or is it about to be? */
+/** True if the member was removed from the keeper cluster, or is about to be. */
 export function wasRemoved(store: Pick<StoreReader, 'get'>, id: number): boolean {
   const kv = store.get('system', recordKey(DEFAULT_NAMESPACE, 'member', String(id)))
   return kv !== undefined && decodeRecord('member', kv.value).wanted === 'removed'

@@ -49,7 +49,7 @@ export interface RoleSpec {
   /** Undefined: every instance is active. */
   readonly slots: number | undefined
   readonly whenCutOff: 'stop' | 'keep'
-  /** The time limits as written; 0 leaves one to the process. */
+  /** The timeouts as the file states them. 0 means that the process uses its own default. */
   readonly stated: { readonly startMs: number; readonly drainMs: number; readonly stopMs: number }
   readonly startMs: number
   readonly stopMs: number
@@ -57,7 +57,7 @@ export interface RoleSpec {
   readonly away: number
   /** Share of the processes that are profiled at a time; undefined: one process. */
   readonly profileShare: number | undefined
-  /** Does the file have `rollout`? Without it, only a new program is rolled out in steps. */
+  /** True if the file has `rollout`. Without it, only a new program is rolled out in steps. */
   readonly hasRollout: boolean
   readonly steps: readonly RolloutStep[]
   readonly watchMs: number
@@ -166,7 +166,7 @@ export const deployedPaths = (role: string, count: number): string[] =>
 export const readRoleNames = (store: StoreReader): string[] =>
   readPaths(store, DEFAULT_NAMESPACE, 'config', '_keeper', 'roles').flatMap((config) => roleOfFile(config) ?? [])
 
-/** These keys say that a program has no SDK, so its agent joins for it. */
+/** True if the agent opens the session for the program. The keys `up`, `render` and `pprof` mean that it has no SDK. */
 export const isProxied = (program: Program | undefined): boolean =>
   (program?.up ?? program?.render ?? program?.pprof) !== undefined
 

@@ -54,7 +54,7 @@ export function labelsOfPath(path: string): Labels {
   return { cluster, role, ...(instance.length > 0 && { instance: instance.join('/') }) }
 }
 
-/** `role=push/room` names the cluster, too, as a role does everywhere else. */
+/** Builds a selector from labels. A path as a value, such as `role=push/room`, also sets the cluster. */
 function byLabels(given: Labels): ProcessSelector {
   const values = Object.values(given)
   if (values.length === 0 || values.some((value) => typeof value !== 'string')) throw invalidTarget(given)

@@ -18,11 +18,11 @@ export interface SinceChange extends Moment {
   readonly reachedMs: number
   /** Unix time at which it applied the changed configs; 0 if it has not, or reads none. */
   readonly appliedMs: number
-  /** The process has not been restarted for the change yet. */
+  /** True if the process has not been restarted for the change yet. */
   readonly isOutdated: boolean
   /** The program of the role file, if the change includes that file. */
   readonly program?: Program | undefined
-  /** Its host has no agent that reports. */
+  /** True if the process's host has no agent that reports. */
   readonly isHostAway: boolean
 }
 
@@ -55,13 +55,19 @@ function whyUndecided(process: Process, { cause }: Health, { appliedMs }: SinceC
   return isUnproven ? 'it has the change, and has not stayed up long enough yet' : 'the change may still cure it'
 }
 
-/** With an agent that reports, `unknown` lasts only until the process is back or counts as hung. */
+/**
+ * True if waiting will not resolve the `unknown` health. That is so if the host has no agent that reports, or if the
+ * process should have reconnected or counted as hung by now.
+ */
 function staysUnknown({ sinceMs }: Health, { nowMs, ledSinceMs, isHostAway }: SinceChange): boolean {
   if (isHostAway) return nowMs >= ledSinceMs
   return sinceMs > 0 && nowMs - Math.max(sinceMs, ledSinceMs) > limits.sessionTtlMs + limits.hungAfterMs
 }
 
-/** The change may be the fix, so only evidence from after it counts. All times are by a keeper's clock. */
+/**
+ * True if an unhealthy process has also failed since it got the change. The change may be the fix, so only evidence
+ * from after it counts. All times are by a keeper's clock.
+ */
 function failsWithChange(process: Process, { cause }: Health, change: SinceChange): boolean {
   const { nowMs, reachedMs, isOutdated } = change
   const { placement, live } = process

@@ -9,14 +9,14 @@ import type { HistoryRecord, SourceRecord } from './records/config.js'
 /** The config that `_keeper/settings.yaml` becomes. */
 export const SETTINGS_CONFIG = '_keeper/settings'
 
-/** Members of an older cluster version would take a qualified name for a file of every source. */
+/** The cluster version for qualified names. An older member would treat one as a file of every source. */
 export const qualifiedNamesSince = 10
 
-/** Is it a source's settings or a config of its `_shared/`, by the plain or the qualified name? */
+/** True for a source's settings or a config of its `_shared/`, by the plain or the qualified name. */
 export const isOwnFile = (name: string): boolean =>
   name.startsWith('_shared/') || name === SETTINGS_CONFIG || name.startsWith(`${SETTINGS_CONFIG}@`)
 
-/** No file gives such a name, because `@` in a file name begins the label of an overlay. */
+/** Matches the source in a qualified name. No file yields such a name: there, `@` begins an overlay's label. */
 const QUALIFIER = /@([^@/]+)$/
 
 /** The name of a source as one segment of a name or a path. */

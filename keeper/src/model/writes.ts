@@ -8,7 +8,7 @@ import { encodeRecord, type RecordKind, type RecordTypes, recordKey, type Timeli
 type Put = Extract<Operation, { kind: 'put' }>
 type Delete = Extract<Operation, { kind: 'delete' }>
 
-/** Puts a key as it is given; bound to `lease` unless that is 0. */
+/** Returns a put operation for a raw key and value. The key is attached to `lease` unless that is 0. */
 export const putOf = (key: Uint8Array, value: Uint8Array, lease = 0n): Put => ({
   kind: 'put',
   key,
@@ -20,7 +20,7 @@ export const putOf = (key: Uint8Array, value: Uint8Array, lease = 0n): Put => ({
   ignoreLease: false,
 })
 
-/** Compares that a key is still as it was read; `undefined`: not there. */
+/** Returns a compare that succeeds if the key is unchanged since `read`. `undefined` means that it was absent. */
 export const unchanged = (key: Uint8Array, read: { readonly modRevision: number } | undefined): Compare => ({
   target: 'modRevision',
   key,
@@ -40,7 +40,7 @@ export class Writes {
     this.puts.push({ ...putOf(key, encodeRecord(kind, record)), revisionSuffix })
   }
 
-  /** Bound to a lease: the record goes with it. */
+  /** Puts a record that is deleted when `lease` ends. */
   putLeased<K extends RecordKind>(key: Uint8Array, kind: K, record: RecordTypes[K], lease: bigint): void {
     this.puts.push(putOf(key, encodeRecord(kind, record), lease))
   }

@@ -31,7 +31,7 @@ export interface MemberOptions {
   readonly messageBytesMax?: number
   readonly flush?: Partial<FlushPolicy>
   readonly compaction?: CompactionPolicy
-  /** Above it and its reserve, writes are refused with E_NO_SPACE; deletes and compaction are not. */
+  /** The store's size limit. Above it and a small margin, writes fail with E_NO_SPACE. Deletes still succeed. */
   readonly quotaBytes?: number
   /** Runs `run` in a later event loop iteration, after pending input. Default: setImmediate. */
   readonly nextTurn?: (run: () => void) => void

@@ -46,7 +46,7 @@ export interface MemberStatus {
   readonly fault?: KeeperError
   readonly logBytes: number
   readonly alarms: readonly Alarm[]
-  /** It needs a snapshot but has no disk space for it, so it cannot make progress. */
+  /** Set if the member needs a snapshot but has no disk space for it, so it cannot make progress. */
   readonly isStuck?: true
   /** Free space on the data folder's disk; infinite if it is not measured. */
   readonly freeBytes: number
@@ -57,7 +57,7 @@ export interface MemberStatus {
 /** A member of the configuration, as another one sees it. */
 export interface MemberEntry {
   readonly id: MemberId
-  /** Otherwise a learner. */
+  /** False for a learner. */
   readonly voter: boolean
   readonly leads: boolean
   /**
@@ -139,8 +139,8 @@ export interface StartedMember extends Member {
    * it.
    */
   readonly halted: Promise<void>
-  /** Gives leadership to another member if this one has it, and waits for that; it may get it back. */
+  /** Transfers leadership if this member has it, and waits for the new leader. This member may be elected again. */
   handOver(): Promise<void>
-  /** Why it halted. */
+  /** Returns the error that halted the member, if any. */
   failure(): KeeperError | undefined
 }

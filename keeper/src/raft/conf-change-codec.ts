@@ -2,7 +2,7 @@ import { ByteReader, ByteWriter } from '../base/codec.js'
 import { KeeperError } from '../base/errors.js'
 import type { ConfChange, ConfChangeSingle, ConfChangeTransition, ConfChangeType } from './types.js'
 
-/** Order is the encoding: append only. */
+/** The positions in these lists are stored in the log, so only append to them. */
 const types: readonly ConfChangeType[] = ['addNode', 'removeNode', 'updateNode', 'addLearnerNode']
 const transitions: readonly ConfChangeTransition[] = ['auto', 'jointImplicit', 'jointExplicit']
 const formatVersion = 1

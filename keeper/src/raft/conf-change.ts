@@ -88,7 +88,7 @@ const noJoiningMember: JoiningOptions = { lastIndex: 0, inflightMessagesMax: 0, 
 
 function newProgress(joining: JoiningOptions, isLearner: boolean): Progress {
   const inflights = new Inflights(joining.inflightMessagesMax, joining.inflightBytesMax)
-  // active, or a check of the quorum could depose the leader before the joining member had a chance to answer
+  // Start as active, or a quorum check could depose the leader before the new member had a chance to answer.
   return new Progress({ next: Math.max(joining.lastIndex, 1), inflights, isLearner, active: true })
 }
 

@@ -30,7 +30,7 @@ function runCampaign(raft: Raft, campaign: Campaign): void {
 /** A pre-vote asks about the term that a real election would begin. */
 const campaignTerm = (raft: Raft): number => (raft.role === 'preCandidate' ? raft.term + 1 : raft.term)
 
-/** A candidate's own vote counts only once it is durable, so it arrives as a response. */
+/** Queues the candidate's own vote as a response, because it counts only once it is durable. */
 function voteForSelf(raft: Raft, campaign: Campaign): void {
   const vote = raft.draft(campaign === 'preElection' ? 'MsgPreVoteResp' : 'MsgVoteResp', raft.id)
   vote.term = campaignTerm(raft)
@@ -46,13 +46,13 @@ function requestVote(raft: Raft, id: MemberId, campaign: Campaign): void {
   raft.send(request)
 }
 
-/** Should this vote request be ignored because a leader is still active? (Raft thesis §4.2.3) */
+/** True if a vote request must be ignored because a leader is still active (Raft thesis §4.2.3). */
 export const withinLease = (raft: Raft, request: Message): boolean => raft.inLease && !isTransfer(request.context)
 
 /** Answers a vote or pre-vote request of the own or a later term. */
 export function handleVoteRequest(raft: Raft, request: Message): void {
   if (outranks(raft, request)) {
-    // only once: this member may be unable to win, and the other may need its vote
+    // Ignore the rival only once: this member may be unable to win, and the rival may need its vote.
     raft.leaseLost = false
     return
   }
@@ -62,8 +62,8 @@ export function handleVoteRequest(raft: Raft, request: Message): void {
 }
 
 /**
- * Two members that lost the leader together may ask for pre-votes together. If each granted the other's, both would
- * stand and split the votes. With equal logs, the one with the lower id therefore does not answer.
+ * True if this member should ignore a rival's pre-vote request. Two members that lost the leader together may request
+ * pre-votes together. If each granted the other's, they would split the votes. With equal logs, the lower id wins.
  */
 function outranks(raft: Raft, { type, from, term, logTerm, index }: Message): boolean {
   const rivals = raft.leaseLost && raft.role === 'preCandidate' && type === 'MsgPreVote' && term === campaignTerm(raft)
@@ -97,7 +97,7 @@ export function refuseVote(raft: Raft, { type, from }: Message): void {
   raft.sendAfterAppend(response)
 }
 
-/** A committed index is committed in any term, so it may come from any member. */
+/** Adopts the commit index in a vote refusal. Any member may supply it, because a commit is final in every term. */
 export function learnCommit(raft: Raft, { logTerm, commit }: Message): void {
   if (commit === 0 || logTerm === 0 || !raft.log.maybeCommit(logTerm, commit)) return
   const isCampaigning = raft.role === 'candidate' || raft.role === 'preCandidate'
@@ -106,8 +106,8 @@ export function learnCommit(raft: Raft, { logTerm, commit }: Message): void {
 }
 
 /**
- * One vote per term (Raft §5.2), repeated if asked again. Learners vote, too: one that was promoted may be the last
- * to know, and its vote the one that is missing.
+ * True if this member may grant the vote: one per term (Raft §5.2), repeated if requested again. Learners vote too,
+ * because a learner may not know yet that it was promoted, and its vote may be needed.
  */
 function mayVoteFor(raft: Raft, request: Message): boolean {
   if (raft.vote === request.from) return true
@@ -134,7 +134,7 @@ function startLeading(raft: Raft): void {
   broadcastAppend(raft)
 }
 
-/** With a committed change still unapplied, this member does not know the current voters. */
+/** True if a committed membership change is not applied yet. This member then does not know the current voters. */
 function hasUnappliedConfChange(raft: Raft): boolean {
   const { log } = raft
   let low = log.applied + 1

@@ -7,7 +7,7 @@ import { type MemberId, type Message, NONE, type Snapshot, type StepOutcome } fr
 export function handleAppend(raft: Raft, message: Message): void {
   raft.heardFromLeader(message.from)
   const { log } = raft
-  // the committed part agrees anyway
+  // Committed entries always match the leader's, so acknowledge them without a check.
   const last = message.index < log.committed ? log.committed : appendFrom(raft, message)
   if (last === undefined) rejectAppend(raft, message)
   else acknowledge(raft, message.from, last)
@@ -36,7 +36,7 @@ function acknowledge(raft: Raft, to: MemberId, index: number): void {
   raft.sendAfterAppend(response)
 }
 
-/** The hint skips this log's entries of terms later than the leader's at that index: none of them can agree. */
+/** Rejects an append with a hint. The hint skips local entries whose term is too late to match the leader's log. */
 function rejectAppend(raft: Raft, message: Message): void {
   const start = Math.min(message.index, raft.log.lastIndex())
   const hint = raft.log.findConflictByTerm(message.logTerm, start)
@@ -76,7 +76,7 @@ export function forwardTransfer(raft: Raft, message: Message): void {
   if (raft.leader !== NONE) raft.send({ ...message, to: raft.leader, term: raft.term })
 }
 
-/** Does nothing with lease reads, because the leader relies on this follower not voting within the lease. */
+/** Forgets the leader, except with lease reads: the leader then relies on this follower not voting. */
 export function forgetLeader(raft: Raft): void {
   if (!raft.config.leaseReads) raft.leader = NONE
 }

@@ -17,7 +17,7 @@ export class Inflights {
     return this.#indexes.length - this.#head
   }
 
-  /** No further message may be sent. The byte limit may be passed by one message, so that a large one passes too. */
+  /** True if no further message may be sent. One message may exceed the byte limit, so a large one is never stuck. */
   get full(): boolean {
     return this.count >= this.#messagesMax || this.#bytes >= this.#bytesMax
   }

@@ -61,7 +61,7 @@ function mayChange(raft: Raft, entry: Entry): boolean {
 /** Handles a member's response to MsgApp or MsgSnap, or the local disk's acknowledgement. */
 export function handleAppendResponse(raft: Raft, response: Message): void {
   const progress = raft.tracker.progress.get(response.from)
-  // no follower has entries that this leader lacks: such an answer is wrong
+  // No follower has entries that this leader lacks, so such a response is invalid.
   if (!progress || response.index > raft.log.lastIndex()) return
   progress.recentActive = true
   if (response.reject) handleRejection(raft, progress, response)
@@ -69,8 +69,8 @@ export function handleAppendResponse(raft: Raft, response: Message): void {
 }
 
 /**
- * Raft §5.3: goes back to where the logs may agree. The hint is the member's (index, term) there; entries of ours
- * with a later term cannot match at or below it, so that each round skips a whole term.
+ * Raft §5.3: moves the member's next index back to where the logs may match. The hint is an index and term of the
+ * member's log. The leader's entries with a later term cannot match there, so each round skips a whole term.
  */
 function handleRejection(raft: Raft, progress: Progress, response: Message): void {
   const { logTerm, rejectHint } = response
@@ -109,19 +109,19 @@ export function handleHeartbeatResponse(raft: Raft, response: Message): void {
   if (!progress) return
   progress.recentActive = true
   progress.flowPaused = false
-  // also to a full window: an empty MsgApp finds out whether the window was lost
+  // Send even if the in-flight window is full: an empty MsgApp shows whether those messages were lost.
   if (progress.match < raft.log.lastIndex() || progress.state === 'probe') sendAppend(raft, response.from)
   handleReadConfirmation(raft, response.from, response.context)
 }
 
-/** How the transport of a snapshot ended (`reject`: it failed). */
+/** Handles the transport's report that a snapshot was sent. `reject` means that sending failed. */
 export function handleSnapshotStatus(raft: Raft, report: Message): void {
   const progress = raft.tracker.progress.get(report.from)
   if (progress?.state !== 'snapshot') return
-  // failed: probe from the match, not from a snapshot the member never got
+  // After a failure, probe from the match index, because the member never got the snapshot.
   if (report.reject) progress.pendingSnapshot = 0
   progress.becomeProbe()
-  // sent: wait for its answer; failed: for a heartbeat interval
+  // Pause until the member responds to the snapshot or, after a failure, to the next heartbeat.
   progress.flowPaused = true
 }
 
@@ -138,7 +138,7 @@ export function transferLeadership(raft: Raft, request: Message): void {
   if (!progress || progress.isLearner || raft.leadTransferee === transferee) return
   raft.leadTransferee = NONE
   if (transferee === raft.id) return
-  // it gets one election timeout; then this leader goes on
+  // The transfer gets one election timeout. After that, this leader accepts proposals again.
   raft.electionElapsed = 0
   raft.leadTransferee = transferee
   if (progress.match === raft.log.lastIndex()) sendTimeoutNow(raft, transferee)

@@ -47,8 +47,8 @@ export class RaftLog {
 
   /** Term of the entry at `index`; undefined when it is compacted or does not exist yet. */
   term(index: number): number | undefined {
-    const held = this.unstable.term(index)
-    if (held !== undefined) return held
+    const unstableTerm = this.unstable.term(index)
+    if (unstableTerm !== undefined) return unstableTerm
     if (index + 1 < this.firstIndex() || index > this.lastIndex()) return undefined
     return this.storage.term(index)
   }
@@ -147,7 +147,7 @@ export class RaftLog {
     this.applyingPaused = this.applyingBytes >= this.applyingBytesMax
   }
 
-  /** Throws E_LOST_TAIL when asked to commit what this log does not hold: an acknowledged tail is gone. */
+  /** Raises the commit index. Throws E_LOST_TAIL if the log ends before `index`: acknowledged entries were lost. */
   commitTo(index: number): void {
     if (index <= this.committed) return
     const last = this.lastIndex()

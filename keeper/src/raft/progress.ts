@@ -17,9 +17,9 @@ export class Progress {
   state: ProgressState = 'probe'
   /** Index of the snapshot in flight; 0 unless in `snapshot`. */
   pendingSnapshot = 0
-  /** Something came from the member since the last check of the quorum. Always true of the leader itself. */
+  /** True if the member has responded since the last quorum check. Always true for the leader itself. */
   recentActive: boolean
-  /** No MsgApp until something comes from the member: a probe is out, or the window is full. */
+  /** True while no MsgApp may be sent until the member responds: a probe is in flight, or the window is full. */
   flowPaused = false
   readonly inflights: Inflights
   isLearner: boolean
@@ -74,11 +74,11 @@ export class Progress {
       this.next += entries
       this.inflights.add(this.next - 1, bytes)
     }
-    // with a full window this message is the probe that finds out whether the window was lost
+    // With a full window this is an empty probe, which shows whether the messages in flight were lost.
     this.flowPaused = this.inflights.full
   }
 
-  /** Could sending `commit` now move the member's commit index? */
+  /** True if sending `commit` now could advance the member's commit index. */
   canBumpCommit(commit: number): boolean {
     return commit > this.sentCommit && this.sentCommit < this.next - 1
   }

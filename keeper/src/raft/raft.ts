@@ -44,7 +44,7 @@ export class Raft {
 
   /** The target of a leadership transfer. Proposals are dropped meanwhile. Only on a leader. */
   leadTransferee: MemberId = NONE
-  /** Some member was told to stand for election at once: it may be elected within the lease. Only on a leader. */
+  /** True once this leader has sent MsgTimeoutNow. Another member may then be elected within this leader's lease. */
   handedOver = false
   /** An upper bound on the index of the pending configuration change. Only one may be pending at a time. */
   pendingConfIndex = 0
@@ -54,12 +54,12 @@ export class Raft {
   /** Read requests that wait for the first commit of this leader's term. */
   waitingReads: Message[] = []
 
-  /** Ticks since the last election timeout began, or since the leader was last heard of. */
+  /** Ticks since the election timer was reset, for example by a message from the leader. */
   electionElapsed = 0
   heartbeatElapsed = 0
   /** In [electionTimeoutTicks, 2 × electionTimeoutTicks): drawn anew at each change of role or term. */
   electionTimeoutTicks = 0
-  /** The connection to the leader broke and nothing came from it since: the lease it had here is void. */
+  /** True if the connection to the leader broke and no message has come since. Its lease is then void here. */
   leaseLost = false
 
   constructor(config: RaftConfig) {
@@ -115,7 +115,7 @@ export class Raft {
     this.role = 'candidate'
   }
 
-  /** Takes office; the caller appends the empty entry that begins the term. */
+  /** Becomes leader. The caller appends the empty entry that begins the term. */
   becomeLeader(): void {
     this.#reset(this.term)
     this.leader = this.id
@@ -127,25 +127,25 @@ export class Raft {
     this.pendingConfIndex = this.log.lastIndex()
   }
 
-  /** Something came from the leader of this term. */
+  /** Records a message from the leader of this term, and resets the election timer. */
   heardFromLeader(leader: MemberId): void {
     this.electionElapsed = 0
     this.leader = leader
     this.leaseLost = false
   }
 
-  /** Is it the only voter? A leader that was removed and is still in office decides nothing alone. */
+  /** True if this member is the only voter. False for a removed leader, even if only one voter remains. */
   get decidesAlone(): boolean {
     return this.tracker.isSingleton && this.tracker.voters[0] === this.id
   }
 
-  /** May this member stand for election? */
+  /** True if this member may stand for election. */
   get promotable(): boolean {
     const own = this.tracker.progress.get(this.id)
     return own !== undefined && !own.isLearner && this.log.unstable.snapshot === undefined
   }
 
-  /** Raft thesis §6.4.1 and §4.2.3: a leader was heard of within the least election timeout. */
+  /** True if a message from the leader came within the minimum election timeout (Raft thesis §6.4.1, §4.2.3). */
   get inLease(): boolean {
     if (!this.config.checkQuorum || this.leader === NONE || this.leaseLost) return false
     return this.electionElapsed < this.config.electionTimeoutTicks
@@ -172,8 +172,8 @@ export class Raft {
   }
 
   /**
-   * The member's own match is its last index, even if that is not durable yet. This is safe: only entries of the
-   * leader's term commit by counting, and those count only once their append is acknowledged.
+   * Resets the progress of all members. The own match is the last index, even if that is not durable yet. This is
+   * safe: only entries of the leader's term commit by counting, and those count only once their append is acknowledged.
    */
   #resetProgress(): void {
     const last = this.log.lastIndex()

@@ -99,7 +99,7 @@ export class RawNode {
     this.#stepOwn('MsgHup')
   }
 
-  /** Proposes one entry; a follower passes it on. 'ok' promises nothing but that it was taken. */
+  /** Proposes one entry; a follower forwards it. 'ok' means that it was accepted, not that it will commit. */
   propose(data: Uint8Array): StepOutcome {
     return this.#proposeEntry('normal', data)
   }
@@ -148,7 +148,7 @@ export class RawNode {
     if (raft.role === 'follower' && raft.leader === id && !raft.config.leaseReads) raft.leaseLost = true
   }
 
-  /** Has nothing come from the leader since the connection to it broke? */
+  /** True if no message has come from the leader since the connection to it broke. */
   get leaderLost(): boolean {
     return this.#raft.leaseLost
   }
@@ -161,7 +161,7 @@ export class RawNode {
     return this.#raft.role === 'preCandidate' || this.votesSplit
   }
 
-  /** Was it refused a vote in the election for which it stands? */
+  /** True if this member is a candidate and has been refused a vote. */
   get votesSplit(): boolean {
     return this.#raft.role === 'candidate' && this.#raft.tracker.wasRefused
   }
@@ -181,9 +181,9 @@ export class RawNode {
   }
 
   /**
-   * A member that lost its hard state may have voted in this term, and must not vote for another: its vote goes to the
-   * elected leader. True when it has a vote, which must be durable before the member answers a candidate; false while
-   * no leader of the term is known. (Not in etcd.)
+   * Records this term's vote as cast for the elected leader, unless there is a vote already. A member that lost its
+   * hard state may have voted in this term, and must not vote for another. Returns false while it has no vote and knows
+   * no leader. The vote must be durable before the member answers a candidate. (Not in etcd.)
    */
   pledgeToLeader(): boolean {
     const raft = this.#raft

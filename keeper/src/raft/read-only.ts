@@ -19,7 +19,7 @@ export class ReadOnly {
     if (!this.#pending.has(key)) this.#pending.set(key, { request, index, acknowledged: new Set() })
   }
 
-  /** Notes that `id` answered the heartbeat with `context`. Gives the members that have, undefined for an unknown context. */
+  /** Records that `id` answered the heartbeat with `context`. Returns all that have; undefined if it is unknown. */
   acknowledge(id: MemberId, context: Uint8Array): ReadonlySet<MemberId> | undefined {
     const acknowledged = this.#pending.get(keyOf(context))?.acknowledged
     acknowledged?.add(id)

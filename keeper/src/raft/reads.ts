@@ -9,7 +9,7 @@ const contextOf = (request: Message): Uint8Array => request.entries[0]?.data ?? 
 export function leaderReadIndex(raft: Raft, request: Message): StepOutcome {
   if (raft.decidesAlone) answerRead(raft, request, raft.log.committed)
   else if (committedInTerm(raft)) confirmRead(raft, request)
-  // until then it does not know how far its predecessors committed (Raft §8)
+  // Until an entry of its term commits, the leader does not know the current commit index (Raft §8).
   else raft.waitingReads.push(request)
   return 'ok'
 }

@@ -32,8 +32,8 @@ const sameHardState = (raft: Raft, { term, vote, commit }: HardState): boolean =
   raft.log.committed === commit && raft.term === term && raft.vote === vote
 
 /**
- * May entries be applied that are committed but not durable here? In synchronous mode yes: a Ready's entries are
- * persisted before its committed ones are applied.
+ * True if committed entries may be handed out before they are durable here. Synchronous mode allows it, because a
+ * Ready's entries are persisted before its committed ones are applied.
  */
 const appliesUnstable = (raft: Raft): boolean => !raft.config.asyncStorageWrites
 
@@ -71,7 +71,7 @@ export function collectReady(raft: Raft, accepted: Accepted): Ready {
 const termOrVoteChanged = (raft: Raft, before: HardState): boolean =>
   raft.term !== before.term || raft.vote !== before.vote
 
-/** Synchronous mode: a Ready's messages leave after its persist anyway; those to this member wait for `advance`. */
+/** Synchronous mode: returns all outgoing messages, with those that wait for the write. Local ones await `advance`. */
 function withResponses(raft: Raft): readonly Message[] {
   if (raft.messagesAfterAppend.length === 0) return raft.messages
   const outward = raft.messagesAfterAppend.filter((message) => message.to !== raft.id)
@@ -94,7 +94,7 @@ function storageAppend(raft: Raft, { entries, hardState, snapshot }: Ready): Mes
   if (hardState) Object.assign(message, hardState)
   if (snapshot) message.snapshot = snapshot
   const stable = storageAppendResponse(raft)
-  // acknowledgements first: they still find the entries' terms in memory
+  // Put acknowledgements first, so that they still find the entries' terms in the unstable log.
   message.responses = stable ? [...raft.messagesAfterAppend, stable] : raft.messagesAfterAppend
   return message
 }

@@ -26,7 +26,10 @@ export function maybeSendAppend(raft: Raft, to: MemberId, evenIfEmpty: boolean):
   return true
 }
 
-/** While the window is full only empty messages go, so that a lost window is noticed. Undefined: compacted. */
+/**
+ * Returns the entries to send next, or undefined if they are compacted. While the window is full it returns none: the
+ * empty message shows whether the messages in flight were lost.
+ */
 function entriesFor(raft: Raft, progress: Progress): readonly Entry[] | undefined {
   if (progress.state === 'replicate' && progress.inflights.full) return noEntries
   return raft.log.entriesFrom(progress.next, raft.config.messageBytesMax)
@@ -64,7 +67,7 @@ export function broadcastHeartbeat(raft: Raft, context: Uint8Array | undefined):
   for (const [id, progress] of raft.tracker.progress) {
     if (id === raft.id) continue
     const message = raft.draft('MsgHeartbeat', id)
-    // never beyond the match: the member may hold other entries there
+    // Never exceed the match index, because the member may have other entries beyond it.
     message.commit = Math.min(progress.match, raft.log.committed)
     if (context) message.context = context
     raft.send(message)
@@ -92,7 +95,10 @@ export function appendEntries(raft: Raft, proposed: readonly Entry[]): boolean {
   return true
 }
 
-/** An empty payload always passes (a new term, leaving a joint configuration), and so does a first large one. */
+/**
+ * Adds `bytes` to the uncommitted total, or returns false if that would exceed the limit. An empty payload always
+ * passes, so that a term can begin and a joint configuration can end. So does any payload while the total is 0.
+ */
 function reserveUncommitted(raft: Raft, bytes: number): boolean {
   const before = raft.uncommittedBytes
   if (before > 0 && bytes > 0 && before + bytes > raft.config.uncommittedBytesMax) return false

@@ -52,7 +52,7 @@ const voteAnswers: ReadonlySet<MessageType> = new Set(['MsgVoteResp', 'MsgPreVot
 
 const fromLeader = (type: MessageType): boolean => type === 'MsgApp' || type === 'MsgHeartbeat' || type === 'MsgSnap'
 
-/** Follows into a later term (Raft §5.1); false: the message is to be ignored. */
+/** Handles a message of a later term, usually by becoming a follower (Raft §5.1). Returns false to ignore it. */
 function acceptHigherTerm(raft: Raft, message: Message): boolean {
   const { type } = message
   if ((type === 'MsgVote' || type === 'MsgPreVote') && withinLease(raft, message)) return false
@@ -100,7 +100,7 @@ function appliedTo(raft: Raft, index: number, bytes: number): void {
   if (autoLeave && raft.role === 'leader' && raft.log.applied >= raft.pendingConfIndex) proposeLeavingJoint(raft)
 }
 
-/** The proposal may be dropped during a leadership transfer. The next applied entry retries it. */
+/** Proposes to leave the joint configuration. If a leadership transfer drops that, the next applied entry retries. */
 function proposeLeavingJoint(raft: Raft): void {
   const entry: Entry = { term: 0, index: 0, type: 'confChangeV2', data: encodeConfChange(leaveJointChange) }
   const message = newMessage('MsgProp')

@@ -24,7 +24,7 @@ export class Tracker {
     this.voters = union(config)
   }
 
-  /** One voter decides alone. */
+  /** True if there is exactly one voter. */
   get isSingleton(): boolean {
     return this.config.voters.length === 1 && this.config.votersOutgoing.length === 0
   }
@@ -34,7 +34,7 @@ export class Tracker {
     return jointCommitted(this.config.voters, this.config.votersOutgoing, this.#matchOf)
   }
 
-  /** Has a quorum been heard from since the flags were last cleared? */
+  /** True if a quorum has responded since the `recentActive` flags were last cleared. */
   quorumActive(): boolean {
     return this.voteResult((id) => this.progress.get(id)?.recentActive ?? false) === 'won'
   }
@@ -48,7 +48,7 @@ export class Tracker {
     if (!this.#votes.has(id)) this.#votes.set(id, granted)
   }
 
-  /** Has anyone refused a vote in the current election? */
+  /** True if any member has refused a vote in the current election. */
   get wasRefused(): boolean {
     return [...this.#votes.values()].includes(false)
   }

@@ -27,7 +27,7 @@ export interface ProcessRow {
   readonly connected: boolean
   /** For a row derived from the log alone: the revision at which that member got the process. */
   readonly since?: number
-  /** The process reads by HTTP and has no stream. */
+  /** Set if the process reads by HTTP and has no stream. */
   readonly reader?: true
   readonly atUnixMs?: number
 }
@@ -160,7 +160,7 @@ function checkPage<T>(answer: unknown): Page<T> {
   throw new KeeperError('E_FRAME_GARBAGE', 'a member answered with something else than a page')
 }
 
-/** A process that reads by HTTP may ask another member each time: its newest report counts. */
+/** True if `row` is a newer report of the same HTTP reader. Such a process may poll another member each time. */
 const isLaterReport = (row: ProcessRow, known: ProcessRow): boolean =>
   row.reader === true && known.reader === true && (row.atUnixMs ?? 0) > (known.atUnixMs ?? 0)
 

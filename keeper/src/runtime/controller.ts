@@ -21,9 +21,9 @@ export interface Scope {
   readonly signal: AbortSignal
   /** Undefined for a controller that runs on every member. */
   readonly term: number | undefined
-  /** As `transact`, in this term and without a read barrier. */
+  /** Runs a transaction that commits only in this term. It skips the initial linearizable read. */
   transact<Result>(plan: (tx: Tx) => Result, namespace?: string): Promise<Result>
-  /** Asks for a round. */
+  /** Schedules a round, which is one call of `reconcile`. */
   wake(): void
 }
 
@@ -42,7 +42,7 @@ export interface Reconciler {
 export interface Controller {
   /** For the log, the metrics and `keeper status`. */
   readonly name: string
-  /** On the leader, a scope opens after a read barrier, so it sees all that earlier leaders wrote. */
+  /** On the leader, a scope opens after a linearizable read, so it sees all that earlier leaders wrote. */
   readonly runsOn: 'leader' | 'every-member'
   /** Kinds of records of the default namespace. */
   readonly watches?: readonly RecordKind[]
@@ -162,7 +162,7 @@ export class Controllers {
         transact(this.#options, { ...bySystem, namespace, term, skipsBarrier: true }, plan),
     }
     let reconciler: Reconciler | undefined
-    // After a failure the barrier also settles a write whose outcome is unknown.
+    // After a failure, the linearizable read also settles a write whose outcome is unknown.
     for (let failures = 0; !signal.aborted; ) {
       try {
         if (term !== undefined && (!reconciler || failures > 0)) await member.linearizableRead({ signal })

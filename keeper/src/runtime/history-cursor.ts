@@ -15,7 +15,7 @@ export interface HistoryBatch<Item> {
   readonly items: Item[]
   /** The last revision that was read. */
   readonly upTo: number
-  /** There are newer revisions. */
+  /** True if there are newer revisions. */
   readonly hasMore: boolean
   /** Revisions that were compacted before any leader read them. */
   readonly gaps: readonly { readonly from: number; readonly to: number }[]
@@ -38,7 +38,7 @@ export class HistoryCursor {
   readonly #actor: Actor
   readonly #scope: Scope
   readonly #key: Uint8Array
-  /** Read up to here; stored only with results, or once in `limits.eventCursorMs`. */
+  /** The last revision processed. It is stored only with results, or once in `limits.eventCursorMs`. */
   #seen = 0
   #savedAt: number
 

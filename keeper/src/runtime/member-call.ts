@@ -16,7 +16,7 @@ export interface AllAnswers<Answer> {
   readonly unreachable: string[]
 }
 
-/** The other members. Only the leader knows which of them are silent, so for any other member all are active. */
+/** Lists the other members. Only the leader knows which are unreachable, so a follower reports all as active. */
 export function otherMembers(member: Pick<Member, 'memberList' | 'status'>): { id: number; active: boolean }[] {
   const { role, identity } = member.status()
   return member
@@ -25,7 +25,7 @@ export function otherMembers(member: Pick<Member, 'memberList' | 'status'>): { i
     .map(({ id, active }) => ({ id, active: active || role !== 'leader' }))
 }
 
-/** Undefined encodes as no bytes. Bytes pass unchanged, because they are JSON already. */
+/** Encodes a value as JSON, and undefined as no bytes. Bytes pass unchanged, because they are JSON already. */
 const encode = (value: unknown): Uint8Array =>
   value instanceof Uint8Array ? value : encodeText(JSON.stringify(value) ?? '')
 
@@ -67,7 +67,7 @@ export class MemberCall<Request, Answer> {
     return decode(await this.#member.ask(id, this.#topic, body, { timeoutMs }))
   }
 
-  /** Rejects E_UNAVAILABLE while there is no leader, and as `at`. */
+  /** Asks the leader. Rejects with E_UNAVAILABLE while there is none, and otherwise like `at`. */
   async leader(request: Request, timeoutMs?: number): Promise<Answer> {
     const { leader } = this.#member.status()
     if (leader === 0) throw new KeeperError('E_UNAVAILABLE', 'there is no leader')

@@ -22,7 +22,7 @@ interface NamespacedChange {
   readonly change: RecordChange
 }
 
-/** Dozens of watches see each entry, so its keys are parsed once. */
+/** Caches the parsed keys of each applied entry, because dozens of watches see it. */
 const parsed = new WeakMap<readonly Event[], readonly NamespacedChange[]>()
 
 function changesOf(events: readonly Event[]): readonly NamespacedChange[] {

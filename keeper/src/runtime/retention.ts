@@ -27,7 +27,7 @@ interface Unused {
   readonly path: string
   readonly kv: KeyValue
   readonly record: never
-  /** When this leader first saw it unused, monotonic. A wrong wall clock cannot make it old. */
+  /** When this leader first saw the record unused. The time is monotonic, so a wrong wall clock cannot age it. */
   readonly sinceMs: number
 }
 
@@ -82,7 +82,7 @@ function sweeperOf({ member: { store }, clock }: Actor, { transact }: Scope, rul
 
   return async () => {
     const [nowMs, before] = [clock.monotonic(), seen]
-    let isLeft = false
+    let hasSurplusLeft = false
     seen = new Map()
     for (const namespace of readNamespaces(store)) {
       const count = countRecords(store, namespace, kind)
@@ -98,11 +98,11 @@ function sweeperOf({ member: { store }, clock }: Actor, { transact }: Scope, rul
       const surplus = unused
         .sort((a, b) => b.kv.modRevision - a.kv.modRevision)
         .filter(({ sinceMs }, at) => at >= keptMax || nowMs - sinceMs >= keptMs)
-      // A reader that waits for a record, such as the caller of a command, gets the time between two sweeps.
+      // Delete a record only in its second sweep, so that a waiting reader, such as a command's caller, can see it.
       const toDelete = surplus.filter(({ sinceMs }) => sinceMs < nowMs)
-      isLeft ||= toDelete.length < surplus.length
+      hasSurplusLeft ||= toDelete.length < surplus.length
       for (const batch of batchesOf(toDelete, limits.sweptPerTxnMax)) await remove(namespace, batch)
     }
-    return isLeft
+    return hasSurplusLeft
   }
 }

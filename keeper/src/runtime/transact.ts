@@ -26,17 +26,20 @@ export interface By {
   readonly principal: string
   /** Default: the default namespace. */
   readonly namespace?: string
-  /** The result is stored with the writes. A repeated request gets it again, and plans nothing. */
+  /** The client's request id. The result is stored with the writes, so a retry gets it without a second execution. */
   readonly request?: ClientRequest | undefined
   /** The transaction commits only in this term of Raft. */
   readonly term?: number | undefined
-  /** The caller has passed a read barrier, or its compares make a stale read harmless. */
+  /** Skips the initial linearizable read. Set it if the caller has done one, or if a stale read is harmless. */
   readonly skipsBarrier?: boolean
 }
 
 export const bySystem: By = { principal: 'system' }
 
-/** One attempt. It commits only if each record that it read or set is unchanged. Reads of `store` are not compared. */
+/**
+ * One attempt at an optimistic transaction. It commits only if each record that it read or set is unchanged. Direct
+ * reads of `store` are not checked.
+ */
 export class Tx extends Writes {
   readonly store: StoreReader
   readonly namespace: string
@@ -64,13 +67,13 @@ export class Tx extends Writes {
     return kv && decodeRecord(kind, kv.value)
   }
 
-  /** The records of a kind below `path`. None may be added or rewritten before the commit; one may be deleted. */
+  /** Lists a kind's records below `path`. The commit fails if one is added or rewritten, but not if one is deleted. */
   list<Kind extends RecordKind>(kind: Kind, ...path: string[]): { path: string; record: RecordTypes[Kind] }[] {
     this.expectUnwritten(recordRange(this.namespace, kind, ...path), this.store.revision('system'))
     return readRecords(this.store, this.namespace, kind, ...path)
   }
 
-  /** As `get`, without decoding. Gives the key. */
+  /** Makes the commit depend on the record being unchanged, like `get` without decoding. Returns the record's key. */
   dependOn(kind: RecordKind, path: string): Uint8Array {
     const key = recordKey(this.namespace, kind, path)
     if (!this.#compared.has(`${kind}/${path}`)) this.compares.push(unchanged(key, this.store.get('system', key)))
@@ -78,7 +81,7 @@ export class Tx extends Writes {
     return key
   }
 
-  /** Undefined deletes the record. With a `lease` the record ends when that does. */
+  /** Writes a record, or deletes it if `record` is undefined. With a `lease`, the record ends with that lease. */
   set<Kind extends RecordKind>(kind: Kind, path: string, record: RecordTypes[Kind] | undefined, lease = 0n): void {
     const key = this.dependOn(kind, path)
     if (record) this.putLeased(key, kind, record, lease)

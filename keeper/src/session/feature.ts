@@ -27,7 +27,7 @@ export interface SessionFeature {
   detached?(session: Session): void
   /** The session has ended, or a newer stream took it over, here or at another member. This is the last call. */
   ended?(session: Session): void
-  /** Which configs the process runs with. The session's final state keeps them. */
+  /** Returns the configs that the process runs with. They are stored when the session ends. */
   configs?(session: Session): readonly LedgerEntry[]
   /** The mask of a process's secrets. The hub applies it to frames and calls before any feature sees them. */
   maskOf?(namespace: string, labels: Session['labels']): Masking

@@ -16,7 +16,7 @@ interface Reader {
   readonly clock: Clock
 }
 
-/** Reads the final states (`lastword` records). It omits a process that died before its name was taken. */
+/** Lists fenced processes from the final states of ended sessions (`lastword` records). Dead ones are omitted. */
 export function fencedProcesses({ member: { store }, clock }: Reader, namespace: string): FinalStateRecord[] {
   return readRecords(store, namespace, 'lastword').flatMap(({ path, record }) => {
     if (!isFenced(record, clock.wall())) return []

@@ -15,7 +15,10 @@ export interface Rights {
   readonly principal: string
   /** All principals of the client, because a certificate has several names. `Gate.rightsOf` takes them. */
   readonly principals: readonly string[]
-  /** `name` is a config, a role, `cluster/role/instance`, or of a kind such as `kv:KEY`; '' stands for all names. */
+  /**
+   * True if the client has the permission on `name`. That is a config name, a role, `cluster/role/instance`, or a name
+   * with a prefix such as `kv:KEY`. '' stands for all names.
+   */
   may(permission: Permission, name: string): boolean
   /** The names on which the access file grants the permission. Each includes all names below it. */
   names(permission: Permission): readonly string[]
@@ -34,7 +37,7 @@ export interface Rights {
   ask(operation: string, request?: unknown): void
   /** Returns the response without the parts that the client may not read. */
   show<Response>(operation: string, response: Response): Response
-  /** Equal for clients that may read the same names, so that they can share an answer. */
+  /** Returns a key that is equal for clients that may read the same names, so that they can share a response. */
   readScope(): string
   /** Combines the author that the client states with its authenticated principal. */
   sign(author: string): string
@@ -45,7 +48,7 @@ export interface Rights {
 /** The credentials that a client presents. */
 export interface Proof {
   readonly socket: Socket
-  /** The port asks for client certificates. */
+  /** True if the port asks for client certificates. */
   readonly mutual: boolean
   readonly token?: string | undefined
   /** ZooKeeper port only: the client's `ip:`, `digest:` and `sasl:` principals. Their rights add to the others. */
@@ -54,11 +57,14 @@ export interface Proof {
 
 /** Authenticates clients and looks up their rights. */
 export interface Gate {
-  /** There is an access file, or the keeper was started with `--closed`. */
+  /** True if there is an access file, or the keeper was started with `--closed`. */
   readonly isEnforced: boolean
   /** Rejects E_TLS, E_UNAUTHENTICATED, E_TOO_MANY. */
   identify(proof: Proof): Promise<Rights>
-  /** The rights of principals that were authenticated earlier, perhaps by another member. `lines`: a planned file. */
+  /**
+   * Returns the rights of principals that were authenticated earlier, perhaps by another member. With `lines`, it
+   * evaluates that proposed access file instead of the live one.
+   */
   rightsOf(principals: readonly string[], lines?: readonly AccessLine[]): Rights
 }
 

@@ -50,7 +50,7 @@ export interface Subscribed {
   readonly refused: SubscribeFailure[]
   /** Configs that do not exist yet. */
   readonly absent: string[]
-  /** Configs of which the process holds the newest value already. */
+  /** Configs of which the process has the newest value already. */
   readonly current: string[]
   /** How many will be pushed. */
   pending: number
@@ -72,21 +72,21 @@ export interface LedgerEntry {
   readonly reason: string
   readonly atUnixMs: number
   readonly taken?: Taken
-  /** The process has applied the live value. */
+  /** True if the process has applied the live value. */
   readonly current: boolean
   readonly connected: boolean
   /**
    * Id of the member that has the process's newest stream. For a process at another member, this member has only a row
-   * of state `unknown`. A query of the whole cluster replaces it with the row of that member.
+   * of state `unknown`. A query of all members replaces it with the row of that member.
    */
   readonly member: number
-  /** The live value was not sent yet, so `state` describes the previous value. */
+  /** Set if the live value was not sent yet, so `state` describes the previous value. */
   readonly lacking?: true
   /** The scheduled time of a staggered delivery, in Unix milliseconds on this keeper's clock; 0 or absent if none. */
   readonly dueUnixMs?: number
   /** Only for a remote session: the revision at which it attached to `member`. */
   readonly since?: number
-  /** The process has no session and reads by HTTP. */
+  /** Set if the process has no session and reads by HTTP. */
   readonly reader?: true
 }
 
@@ -101,7 +101,7 @@ export interface LedgerQuery {
 export interface LedgerChange {
   /** Config names, of any namespace. */
   readonly names: ReadonlySet<string>
-  /** Processes joined or left, so any row may have changed. */
+  /** True if processes joined or left, so any row may have changed. */
   readonly all: boolean
 }
 
@@ -110,7 +110,7 @@ export interface InstanceEntry {
   readonly namespace: string
   readonly identity: ProcessIdentity
   readonly sessionId: bigint
-  /** Has a stream to this member. */
+  /** True if the process has a stream to this member. */
   readonly connected: boolean
   /** Id of the member with its newest stream. */
   readonly member: number
@@ -119,7 +119,7 @@ export interface InstanceEntry {
   readonly startedUnixMs: number
   /** Event-loop lag that its last heartbeat reported; 0 if none did. */
   readonly lagMs: number
-  /** Since its last frame was read; Infinity if none was since this keeper started. */
+  /** Time since the process's last frame; Infinity if none has arrived since this keeper started. */
   readonly silentMs: number
   readonly configs: number
   readonly configsCurrent: number

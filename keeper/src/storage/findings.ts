@@ -1,4 +1,7 @@
-/** Cross-checks the marks, the state and the log at startup, and decides which data can be trusted. */
+/**
+ * Cross-checks the state, the log and the marks at startup, and decides which data can be trusted. A mark is a separate
+ * record of where the log ends, usually with a copy of the newest append (see marks.ts).
+ */
 
 import type { HardState } from '../raft/types.js'
 import { emptyMark, type Mark, newestMark, type Redo, redoneEntries } from './marks.js'
@@ -68,7 +71,7 @@ function redoFor(log: FoundLog, state: FoundState, mark: Mark): { redo?: Redo; d
   return { damage: { reason: 'hole', detail: `entry ${before}, on which the newest append rests, is not in the log` } }
 }
 
-/** Does the log continue the state? Not if the state is damaged, or if the log follows a snapshot that was lost. */
+/** True if the log continues the state. False if the state is damaged, or the log follows a snapshot that was lost. */
 export const isLogUsable = ({ state, log, mark }: Findings): boolean =>
   !state.damage && Math.max(log.head?.epoch ?? 0, mark.head.epoch) <= state.manifest.logEpoch
 

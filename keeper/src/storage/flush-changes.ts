@@ -50,7 +50,7 @@ export interface ChangesParts {
 /** The operations of one flush. Use an instance only once. */
 export class FlushChanges {
   readonly #parts: ChangesParts
-  /** True on the first attempt. On a retry, a key marked `fresh` may already exist. */
+  /** True on the first attempt. On a retry, a key that the store marked as new (`fresh`) may already be on disk. */
   readonly #isFirstAttempt: boolean
   readonly #written: Written = new Map()
   /** The records of a slice. */
@@ -64,8 +64,8 @@ export class FlushChanges {
   }
 
   /**
-   * Overwritten records are subtracted from the totals, using cached or re-read checksums. The last operation on a
-   * key wins.
+   * Yields the flush's operations in slices, and returns `next` with updated totals. Overwritten records are subtracted
+   * from the totals, using cached or re-read checksums. The last operation on a key wins.
    */
   async *operations({ puts, deletes }: StateFlush, next: Manifest): Changes {
     this.#count = next.count
@@ -123,8 +123,8 @@ export class FlushChanges {
 
   /** Subtracts the key's current record from the totals, whether this flush or an earlier one wrote it. */
   #subtract(key: Buffer, before: number | undefined): void {
-    const earlier = this.#written.get(textOf(key))
-    const current = earlier ? earlier.sum : before
+    const writtenByThisFlush = this.#written.get(textOf(key))
+    const current = writtenByThisFlush ? writtenByThisFlush.sum : before
     if (current === undefined) return
     this.#sum = takeFromSum(this.#sum, current)
     this.#count--

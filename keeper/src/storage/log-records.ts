@@ -1,4 +1,4 @@
-/** Encodings shared by segments and marks: log entries, and the head that records where the log ends. */
+/** Encodes log entries and the head, which records where the log ends. Segment files and marks.ts share both. */
 
 import type { ByteReader, ByteWriter } from '../base/codec.js'
 import { KeeperError } from '../base/errors.js'
@@ -27,7 +27,7 @@ export function readEntry(reader: ByteReader): Entry {
 /** The end of the log and the hard state. `sequence` counts synced appends. */
 export interface LogHead {
   readonly sequence: number
-  /** Incremented when the whole log is replaced. Entries of another epoch count as deleted. */
+  /** The log epoch. It is incremented when the whole log is replaced. Entries of another one count as deleted. */
   readonly epoch: number
   readonly hardState: HardState
   readonly lastIndex: number

@@ -29,6 +29,7 @@ export class LogSegments {
   #current: RawSegment | undefined
   /** Offset of the next record; 0 in a segment without a header yet. */
   #at = 0
+  /** The checksum of the last record, which seeds the checksum of the next. */
   #link: number
   /** Segments with records, oldest first. */
   #used: UsedSegment[]
@@ -40,7 +41,7 @@ export class LogSegments {
   /** Segments are made, renumbered and removed one after another. */
   #housekeeping: Promise<unknown> = Promise.resolve()
   #making: Promise<void> | undefined
-  /** Two alternating buffers, because the mark still refers to the previous append's bytes. */
+  /** Two alternating buffers, because marks.ts still refers to the previous append's bytes. */
   #writers = [new ByteWriter(4096), new ByteWriter(4096)]
 
   constructor(raw: RawLog, { segments, end }: Pick<FoundLog, 'segments' | 'end'>) {
@@ -60,7 +61,7 @@ export class LogSegments {
     this.#link = end?.link ?? 0
   }
 
-  /** Do the entries fit into the current segment? */
+  /** True if the entries fit into the current segment. */
   fits(entries: NewRecord['entries']): boolean {
     return this.#current !== undefined && this.#at + recordBytesMax(entries) <= this.#current.bytes
   }
@@ -159,7 +160,7 @@ export class LogSegments {
     this.#ready = instead ? [made, ...this.#ready.filter((one) => one.number !== number)] : [...this.#ready, made]
   }
 
-  /** Segment sizes start small and double, so that an idle keeper uses little space. */
+  /** Returns the next segment's size. Sizes start small and double, so that an idle keeper uses little space. */
   #bytesNext(): number {
     const { min, max } = this.#raw.segmentBytes
     return Math.min(max, Math.max(min, (this.#current?.bytes ?? 0) * 2))

@@ -15,7 +15,7 @@ export interface LogBase {
 export interface Append {
   readonly entries: readonly Entry[]
   readonly hardState?: HardState
-  /** Write the head even if nothing in it must be durable. */
+  /** Write a record even if there are no entries and neither term nor vote has changed. */
   readonly force?: boolean
 }
 
@@ -24,11 +24,15 @@ interface Waiting extends Append {
   reject(reason: unknown): void
 }
 
-/** Appends to the log in groups. Appends that arrive during one synced write share the next. */
+/**
+ * Appends to the log in groups. Appends that arrive during one synced write share the next. Each write also updates the
+ * mark, a separate record of where the log ends (see marks.ts).
+ */
 export class LogWriter {
   readonly #segments: LogSegments
   readonly #marks: MarkWriter
   readonly #gate: WriteGate
+  /** The log epoch, which is incremented when the whole log is replaced. */
   #epoch: number
   #base: LogBase
   /** Checksums of the entries after the base. */
@@ -37,7 +41,7 @@ export class LogWriter {
   #hardState: HardState
   /** The last index including queued appends. */
   #submitted: number
-  /** The next append starts a new log in a fresh segment. */
+  /** True if the next append starts a new log in a fresh segment. */
   #startsNewLog = false
   #queue: Waiting[] = []
   #pump: Promise<void> | undefined
@@ -151,7 +155,7 @@ export class LogWriter {
     this.#submitted = last
   }
 
-  /** Starts the write synchronously, because the caller's next work would delay it. */
+  /** Writes until the queue is empty. It starts synchronously, because the caller's next work would delay it. */
   async #run(): Promise<void> {
     while (this.#queue.length > 0) await this.#writeGroup(takeGroup(this.#queue))
     this.#pump = undefined
@@ -200,7 +204,7 @@ export class LogWriter {
   }
 }
 
-/** The longest run from the front of the queue that stays below the limit, at least one. */
+/** Removes and returns the oldest appends that fit into `logGroupBytesMax`, at least one. */
 function takeGroup(queue: Waiting[]): Waiting[] {
   let bytes = 0
   const over = queue.findIndex(({ entries }, at) => {

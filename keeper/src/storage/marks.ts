@@ -69,7 +69,7 @@ const KEY_SUM = crc32(KEY)
 /** Bytes of a slot that entries may take; the rest is for everything else in a mark. */
 const REDO_BYTES_MAX = MARK_SLOT_BYTES - 8 * 1024
 
-/** Do the entries fit a slot? */
+/** True if the entries fit into a slot of the mark file. */
 export const fitsMark = (entries: readonly Entry[]): boolean =>
   entries.reduce((bytes, entry) => bytes + entry.data.length + ENTRY_HEADER_BYTES, 0) <= REDO_BYTES_MAX
 
@@ -155,7 +155,7 @@ export class MarkWriter {
     return this.#next
   }
 
-  /** Starts the write synchronously, because the caller's next work would delay it. */
+  /** Writes the current mark. The write starts synchronously, because the caller's next work would delay it. */
   #begin(): Promise<void> {
     const writing = this.#write()
     this.#current = writing
@@ -163,7 +163,7 @@ export class MarkWriter {
       () => {
         if (!this.#next) this.#current = undefined
       },
-      // nothing is written after a failure
+      // After a failure `#current` stays rejected, so no further mark is written.
       () => {},
     )
     return writing

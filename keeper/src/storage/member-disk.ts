@@ -24,12 +24,12 @@ export interface OpenOptions {
 
 /**
  * Opens a member's data folder and verifies every record in it. Rejects with E_DATA_LOCKED,
- * E_DATA_FOREIGN, E_DATA_VERSION, E_CORRUPT (the side file, or a database that does not open), E_NOT_FOUND (nothing
+ * E_DATA_FOREIGN, E_DATA_VERSION, E_CORRUPT (member.json, or a database that does not open), E_NOT_FOUND (nothing
  * there and not to be created), E_DISK, E_NO_SPACE.
  *
- * - A batch that is only in the newest mark is replayed (see marks.ts): `clean`.
+ * - An append that is missing from the log but has a copy in the mark file (see marks.ts) is replayed: `clean`.
  * - A lost flush whose entries are all still in the log is rebuilt from them: `clean`, with a note.
- * - Any other loss or checksum mismatch: `recovering`, written to the side file before this resolves. A damaged state
+ * - Any other loss or checksum mismatch: `recovering`, written to member.json before this resolves. A damaged state
  *   is returned as an empty one at index 0. Nothing on disk is deleted before the first write, so that a single
  *   voter's folder can still be examined.
  */
@@ -87,7 +87,7 @@ async function createFolder(raw: RawDisk, { log }: Stores, options: OpenOptions)
   await log.make(1, log.segmentBytes.min)
   const reason = condition === 'recovering' ? { reason: 'lost-disk' } : {}
   const side: Side = { identity: { clusterId, memberId, memberName, storeEpoch }, home, condition, ...reason }
-  // last: a folder with a side file is complete
+  // Write member.json last, because its presence means that the folder is complete.
   await raw.writeSide(encodeSide(side))
   return side
 }
@@ -98,7 +98,7 @@ async function isNew(raw: RawDisk): Promise<boolean> {
   return await isEmpty(await raw.state())
 }
 
-/** An interrupted creation may have left a segment of zeros. */
+/** True if the segment's header is all zeros, as an interrupted creation of the folder may leave it. */
 const isUnused = async (log: RawLog, { number }: RawSegment): Promise<boolean> =>
   (await log.read(number, 0, SEGMENT_HEADER_BYTES)).every((byte) => byte === 0)
 

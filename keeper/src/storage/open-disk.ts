@@ -35,8 +35,9 @@ export class OpenDisk implements MemberDisk {
   #repair: (() => Promise<void>) | undefined
   readonly #stateDamaged: boolean
   #kept: KeyAndValue[] | undefined
-  /** Serializes work on the state. Appends wait (`#blocked`) only while the log is replaced. */
+  /** The tail of the promise chain that serializes work on the state. */
   #stateWork: Promise<unknown> = Promise.resolve()
+  /** Set while the log is being replaced. Appends wait for it. */
   #blocked: Promise<unknown> | undefined
 
   constructor(raw: RawDisk, stores: Stores, findings: Findings, side: Side) {
@@ -68,8 +69,8 @@ export class OpenDisk implements MemberDisk {
   }
 
   /**
-   * Completes work that a crash interrupted: an append that reached only the mark or only the log, and pending
-   * deletions.
+   * Completes work that a crash interrupted. Each append goes to both the log and the mark file (see marks.ts), and may
+   * have reached only one of them. Deletions may also be pending.
    */
   async finishInterrupted({ redo, state, mark, log }: Findings, keepStaged: boolean): Promise<void> {
     if (state.manifest.number < mark.flush.number) await this.#state.mark()
@@ -85,6 +86,7 @@ export class OpenDisk implements MemberDisk {
   }
 
   async append(batch: Parameters<MemberDisk['append']>[0]): Promise<void> {
+    // `#onState` starts the pending repair, which blocks this append until it is done.
     if (this.#repair) this.#onState(async () => {})
     while (this.#blocked) await this.#blocked
     await this.#log.append(batch)

@@ -38,7 +38,10 @@ export interface LogEnd {
   readonly link: number
 }
 
-/** Reads what follows the flush; `mark` is the newest one. Rejects E_DATA_VERSION, E_DISK. */
+/**
+ * Reads the entries after the flush, and compares the log's end with `mark`, the newest record of where it should end
+ * (see marks.ts). Rejects with E_DATA_VERSION or E_DISK.
+ */
 export async function readLog(raw: RawLog, flush: Manifest, mark: Mark): Promise<FoundLog> {
   const segments = await readHeaders(raw)
   const used = segments.filter(({ header }) => header)
@@ -83,8 +86,8 @@ class Scan {
   chains: number[] = []
   end: LogEnd | undefined
   /** Checksum of the entry before the first of `entries`. */
-  #before = 0
-  /** There are non-zero bytes after the last valid record. */
+  #chainBefore = 0
+  /** True if there are non-zero bytes after the last valid record. */
   #hasTrailingBytes = false
 
   constructor(flush: Manifest) {
@@ -95,12 +98,12 @@ class Scan {
     for (const { number, bytes, header } of segments) {
       if (!header || (this.end && header.link !== this.end.link)) return
       const content = Buffer.from(await raw.read(number, 0, bytes))
-      if (!this.#take(number, content, header.link)) return
+      if (!this.#readSegment(number, content, header.link)) return
     }
   }
 
   /** Reads one segment. Returns false if none of its records continues the log. */
-  #take(number: number, content: Buffer, before: number): boolean {
+  #readSegment(number: number, content: Buffer, before: number): boolean {
     let at = SEGMENT_HEADER_BYTES
     let link = before
     for (;;) {
@@ -125,7 +128,7 @@ class Scan {
     this.entries.length = Math.min(this.entries.length, kept)
     this.chains.length = this.entries.length
     const skipped = Math.max(0, index + 1 - first)
-    if (this.entries.length === 0) this.#before = skipped === 0 ? chainBefore : (chains[skipped - 1] ?? 0)
+    if (this.entries.length === 0) this.#chainBefore = skipped === 0 ? chainBefore : (chains[skipped - 1] ?? 0)
     for (let at = skipped; at < entries.length; at++) {
       this.entries.push(entries[at] as Entry)
       this.chains.push(chains[at] as number)
@@ -138,7 +141,7 @@ class Scan {
     const first = this.entries[0]?.index
     if (first === undefined) return undefined
     if (first !== index + 1) return { reason: 'hole', detail: `entry ${index + 1} is missing before ${first}` }
-    if (this.#before === chain) return undefined
+    if (this.#chainBefore === chain) return undefined
     return { reason: 'hole', detail: `entry ${first} does not follow the flush before it` }
   }
 

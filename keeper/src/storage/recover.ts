@@ -47,7 +47,7 @@ export async function catchDamage(read: () => Promise<Damage | undefined>): Prom
   }
 }
 
-/** Is the record under this key of the store wanted in memory? */
+/** Returns true if the record with this store key should be kept in memory. */
 export type Keep = (key: Uint8Array) => boolean
 
 /** Reads the manifests and every record of the live generation. Rejects E_DATA_VERSION, E_DISK. */
@@ -115,7 +115,7 @@ async function verifyRecords(
 }
 
 /**
- * The newest manifest and its records out of one iterator, so that a flush meanwhile cannot come between them.
+ * Opens a view of the last flush. One iterator reads the manifest and its records, so a later flush cannot mix in.
  * Rejects E_CORRUPT.
  */
 export async function snapshotView(db: RawDb): Promise<SnapshotView> {
@@ -156,7 +156,7 @@ const nextOf = async (iterator: AsyncIterator<KeyAndValue>): Promise<KeyAndValue
   return done ? undefined : value
 }
 
-/** State records as the store knows them: without prefix and wrapping, each verified. */
+/** Verifies state records, and yields them without their key prefix and checksum envelope. */
 export async function* userRecords(records: AsyncIterable<KeyAndValue>): AsyncGenerator<KeyAndValue> {
   for await (const { key, value } of records) yield { key: userKey(key), value: unseal(key, value).body }
 }

@@ -20,13 +20,13 @@ interface PendingWrite {
 }
 
 /**
- * Like `openMemberDisk`, but the disk survives running out of space. It then deletes the ballast, reopens and verifies
- * the folder as after a crash, and retries the unacknowledged writes. Writes wait while there is no space at all.
- * Any other failed write halts the member.
+ * Like `openMemberDisk`, but the disk survives running out of space. It then deletes the ballast (a filler file),
+ * reopens and verifies the folder as after a crash, and retries the unacknowledged writes. Writes wait while there is
+ * no space at all. Any other failed write halts the member.
  *
  * A plain retry would be unsafe. After a failed write, LevelDB's write-ahead log may end in a partial record, and
  * later records would be lost. After a failed fsync, the kernel may have dropped pages that it still serves from cache.
- * Reopening rewrites that log as a synced table, and checks that every acknowledged append is in the log or the marks.
+ * Reopening rewrites that log as a synced table, and checks that every acknowledged append survived.
  */
 export async function openReopeningDisk(
   raw: RawDisk,
@@ -81,12 +81,12 @@ class ReopeningDisk implements MemberDisk {
     this.#options = rest
     this.#disk = disk
     this.#parts = parts
-    const now = () => this.#readingNow()
+    const currentReader = () => this.#readingNow()
     this.reader = {
       get generation() {
-        return now().generation
+        return currentReader().generation
       },
-      getSync: (key) => now().getSync(key),
+      getSync: (key) => currentReader().getSync(key),
       get: (key) => this.#reading((current) => current.reader.get(key)),
       iterate: (range) => this.#streaming((current) => current.reader.iterate(range)),
     }
@@ -125,7 +125,7 @@ class ReopeningDisk implements MemberDisk {
     this.#last = undefined
   }
 
-  /** Not retried, because the stream can be read only once. The sender resends after the error. */
+  /** Stages a snapshot. After a full disk the sender must resend it, because the stream can be read only once. */
   async stageSnapshot(records: RecordStream): Promise<StagedSnapshot> {
     await this.#reopening
     await this.#parts.guard.reserve(limits.stateLogBytesMax)
@@ -273,7 +273,7 @@ class ReopeningDisk implements MemberDisk {
   }
 
   /**
-   * Checks that the last acknowledged term and entry survived. The marks guarantee it; this is a cheap second check.
+   * Checks that the last acknowledged term and entry survived. Opening has checked it too; this is a cheap safeguard.
    */
   #verify({ damaged, reason, notes, entries, flush, hardState }: Recovered): void {
     const fault = (what: string) => new KeeperError('E_CORRUPT', `after the disk was full: ${what}`, { reason, notes })
@@ -298,7 +298,7 @@ class ReopeningDisk implements MemberDisk {
     }
   }
 
-  /** If the staged records cannot be deleted now, the next start deletes them. */
+  /** Deletes a staged snapshot. If that is not possible now, the next start deletes it. */
   async #discard(disk: MemberDisk, staged: StagedSnapshot): Promise<void> {
     await this.#reopening?.catch(() => {})
     if (disk !== this.#disk) return

@@ -1,7 +1,7 @@
 /**
  * The log's segments. A segment is a file of fixed size:
  *
- *     header (64 bytes): its number, epoch, where the log ended before it, and the link to the last record before it
+ *     header (64 bytes): its number, the log epoch, where the log ended before it, and the previous record's checksum
  *     records, one per append:
  *         total length (u32) · length of the entries (u32) · checksum (u32)
  *         entries
@@ -11,7 +11,7 @@
  * Segments are recycled, so a valid record of an earlier use may follow the last record. Two things expose it: each
  * record's checksum is seeded with the previous record's (the link), and the head's sequence number increases by one.
  * The record's checksum covers all but the entries. These have their own checksum chain, which ends in the head. So
- * each byte is checksummed once, and marks and flushes get a checksum per entry for free.
+ * each byte is checksummed once, and every entry has a checksum that marks.ts and flushes can refer to.
  */
 
 import { crc32 } from '../base/checksum.js'
@@ -31,7 +31,7 @@ const KEY = new TextEncoder().encode('segment')
 
 export interface SegmentHeader {
   readonly number: number
-  /** The epoch of all its records. */
+  /** The log epoch of all its records. It is incremented when the whole log is replaced. */
   readonly epoch: number
   /** The log's last index when this segment was started. */
   readonly lastIndex: number

@@ -21,8 +21,10 @@ export const spaceThresholds = (totalBytes: number) => {
 
 /**
  * Monitors free disk space: periodically, and sooner after heavy writing. Below the low threshold the store should
- * not grow. The remaining space, and then the ballast, is for essential writes: elections, deletes, compaction and
- * flushes.
+ * not grow. The remaining space is for essential writes: elections, deletes, compaction and flushes.
+ *
+ * It also maintains two filler files. The ballast is deleted when the disk is full, to make room for those writes. The
+ * reserve is deleted when LevelDB has no room to open its database.
  */
 export class SpaceGuard {
   readonly #parts: SpaceGuardParts
@@ -30,9 +32,9 @@ export class SpaceGuard {
   #thresholds = spaceThresholds(Number.POSITIVE_INFINITY)
   #written = 0
   #ballast = 0
-  /** The disk was full since the last check, so the `ample` threshold applies. */
+  /** True if the disk was full since the last check, so the `ample` threshold applies. */
   #wasFull = false
-  /** The reserve for opening the folder exists, as far as is known. */
+  /** True if the reserve file is known to be large enough. */
   #reserved = false
   #reserving: Promise<void> = Promise.resolve()
   #checking: Promise<void> | undefined
@@ -55,13 +57,13 @@ export class SpaceGuard {
     this.#arm()
   }
 
-  /** `bytes` are about to be written. */
+  /** Counts `bytes` that are about to be written, and measures free space early after many. */
   wrote(bytes: number): void {
     this.#written += bytes
     if (this.#written > this.#thresholds.room / 2) void this.check()
   }
 
-  /** Is there space for `bytes` more, plus the headroom? */
+  /** Resolves with true if there is space for `bytes` more, plus the headroom. */
   async hasRoom(bytes: number): Promise<boolean> {
     await this.check()
     return this.#space.freeBytes > bytes + this.#thresholds.room

@@ -115,7 +115,7 @@ export class StateWriter {
     await this.#switchTo({ ...manifest, generation, logEpoch: this.#log.epoch + 1 })
   }
 
-  /** Writes a mark for the current flush, in case the marks name a newer one that was lost. */
+  /** Records the current flush in the mark file (see marks.ts), in case that names a newer flush that was lost. */
   async mark(): Promise<void> {
     await this.#gate.run(() => this.#marks.update(this.#marked()))
   }
@@ -189,7 +189,10 @@ export class StateWriter {
     this.#numberMax = number
   }
 
-  /** Batches of about a megabyte, each synced: an unsynced one could be lost although the flip after it survives. */
+  /**
+   * Writes a snapshot's records in batches of about a megabyte. Each batch is synced, or it could be lost although the
+   * manifest that switches to this generation survives.
+   */
   async #writeGeneration(generation: number, records: Records): Promise<Totals> {
     let totals: Totals = { count: 0, sum: 0 }
     let operations: RawBatchOperation[] = []

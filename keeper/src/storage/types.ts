@@ -1,6 +1,9 @@
 /**
  * The two layers of storage. `RawDisk` is files and LevelDB, or the simulator's failing disk. `MemberDisk` is Keeper's
- * format on top of it: checksums, chained entries, linked flushes, the side file and recovery.
+ * format on top of it: checksums, chained entries, linked flushes and recovery.
+ *
+ * The side file, member.json, names the folder's owner and condition. The mark file records where the log ends, so
+ * that a lost tail can be detected (see marks.ts).
  */
 
 import type { ConfState, Entry, HardState } from '../raft/types.js'
@@ -145,7 +148,7 @@ export interface Recovered {
    */
   readonly condition: Condition
   readonly reason?: string
-  /** This open found damage. A member can still be `recovering` from earlier damage when this is false. */
+  /** True if this open found damage. A member can be `recovering` from earlier damage even when this is false. */
   readonly damaged: boolean
   /** Descriptions of the damage that was found or repaired, for logging. */
   readonly notes: readonly string[]
@@ -174,7 +177,7 @@ export interface StagedSnapshot {
 /** Free space on a member's disk. */
 export interface DiskSpace {
   readonly freeBytes: number
-  /** So little is free that writes that grow the store should be refused. */
+  /** True if so little is free that writes that grow the store should be refused. */
   readonly low: boolean
 }
 

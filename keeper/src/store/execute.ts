@@ -18,7 +18,7 @@ export interface EntryContext {
   readonly term: number
   readonly wallMs: number
   readonly nextId: () => bigint
-  /** The command is a large delete that has begun. */
+  /** True if the command continues a large delete; see stepped-deletes.ts. */
   readonly isContinuation?: boolean
 }
 
@@ -37,7 +37,7 @@ type Executors = {
 
 const done: Outcome = { succeeded: true, results: [] }
 
-/** The limits of a user's transaction. An entry must give the result that it gives at a member of that version. */
+/** Returns the limits of a user's transaction at a cluster version. Old and new members must get the same result. */
 function budgetFor(version: number): TxnBudget | undefined {
   if (version >= historyPartsSince) return new TxnBudget()
   return version === steppedDeletesVersion ? new SteppedBudget() : undefined
@@ -112,5 +112,5 @@ export function execute(
 /** The keyspace whose revision a command's result gives. */
 export const keyspaceOf = (body: CommandBody): Keyspace => ('keyspace' in body ? body.keyspace : 'system')
 
-/** Reads need no protection against a second execution. */
+/** True if the command may write. Only such commands are deduplicated. */
 export const isMutating = (body: CommandBody): boolean => body.kind !== 'txn' || mutates(body.txn)

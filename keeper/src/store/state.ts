@@ -29,7 +29,7 @@ import {
 import { Tree } from './tree/tree.js'
 import type { Keyspace, StatePut, StateReader } from './types.js'
 
-/** A cluster writes format 1 until its version allows the smaller state, see `smallStateSince`. */
+/** Formats of the meta record. Format 1 is written until the cluster version reaches `smallStateSince`. */
 const META_FORMATS = [1, 2]
 const META_KEY = Buffer.of(META)
 /** Number of the meta record in the hash; no table has it. */

@@ -55,7 +55,7 @@ class MvccStore implements Store {
   #appliedIndex = 0
   #appliedTerm = 0
   #halted: KeeperError | undefined
-  /** A snapshot is being loaded, so disk and memory hold different states. */
+  /** True while a snapshot is being loaded, so disk and memory have different states. */
   #loading = false
   /** Collected for the entry that is being applied. */
   #treeEvents: TreeEvent[] = []
@@ -223,7 +223,7 @@ class MvccStore implements Store {
     return this.#state.side(keyspace)
   }
 
-  /** Everything an entry holds is decoded before anything is executed. */
+  /** Decodes a whole entry, so that an unknown command halts the member before anything is executed. */
   #decode({ data }: { data: Uint8Array }): CommandBatch {
     if (data.length === 0) return { wallMs: 0, seed: 0n, commands: [] }
     return this.#orHalt(() => decodeBatch(data))

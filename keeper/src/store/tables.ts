@@ -42,7 +42,7 @@ const VALUE = 0x62
 /** First byte of the meta record's key; see state.ts. */
 export const META = 0x6d
 
-/** Only blob chunks are evicted from memory, because they hold all current and past values and files. */
+/** Creates the tables. Only blob chunks are evicted from memory, because they have all config values and files. */
 export const createTables = (hash: StateHash, journal: Journal, reader: StateReader): Tables =>
   Object.fromEntries(
     names.map((name) => {
@@ -124,7 +124,7 @@ function* tablePuts(taken: readonly TakenRecord[]): Generator<StatePut> {
 
 const newestKinds = [VALUE, META, PAGE]
 
-/** Is this record needed to load a store? All are but history, which stays on disk. */
+/** True if the record is needed to load a store. All are but history, which stays on disk. */
 export const isNewest = (key: Uint8Array): boolean => newestKinds.includes(key[0] as number)
 
 /** The records of a flush that a store is loaded from. */
@@ -146,7 +146,7 @@ export class TableLoader {
     this.#tables = tables
   }
 
-  /** Is it a table's record? Throws E_DATA_VERSION, E_CORRUPT. */
+  /** Loads a record, or returns false if it belongs to no table. Throws E_DATA_VERSION or E_CORRUPT. */
   add(key: Uint8Array, value: Uint8Array): boolean {
     if (key[0] !== PAGE && key[0] !== VALUE) return false
     this.#empty = false

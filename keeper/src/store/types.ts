@@ -26,13 +26,13 @@ export interface KeyValue {
 export interface RequestId {
   readonly session: bigint
   readonly sequence: number
-  /** Every sequence below it is answered and known to the client: its result may be forgotten. */
+  /** The client has the results of all lower sequence numbers, so the store may forget those. */
   readonly lowWater: number
 }
 
 export interface Command {
   readonly requestId?: RequestId
-  /** Who asks; `system` for the keeper itself. */
+  /** The client on whose behalf the command runs; `system` for the keeper itself. */
   readonly principal: string
   readonly body: CommandBody
 }
@@ -66,7 +66,7 @@ export type CommandBody =
   | { readonly kind: 'blobDelete'; readonly hashes: readonly string[] }
   /** Executes the command in blob `hash`, then deletes the blob. This makes a command larger than an entry atomic. */
   | { readonly kind: 'blobExecute'; readonly hash: string }
-  /** Gates new commands: the least version of all members. Only grows. */
+  /** Raises the cluster version, the highest version that all members understand. New kinds of commands need it. */
   | { readonly kind: 'clusterVersion'; readonly version: number }
   /** Changes ZooKeeper's tree or its sessions. It takes no request id, because its result is not remembered. */
   | { readonly kind: 'tree'; readonly action: TreeAction }
@@ -109,7 +109,7 @@ export type Compare =
     }
   /** True when the blob is whole. */
   | { readonly target: 'blob'; readonly hash: string }
-  /** True when the entry's Raft term is `term`: a controller of a deposed leader writes nothing. */
+  /** True when the entry's Raft term is `term`. It keeps a deposed leader's queued writes from taking effect. */
   | { readonly target: 'term'; readonly term: number }
 
 export type Operation =
@@ -159,7 +159,7 @@ export interface RangeRequest {
    * Size limit of the result, which has at least one key and sets `more` if cut. Not for sorted or filtered ranges.
    */
   readonly bytesMax?: number
-  /** `count` is 0, so that the past need not be read to the end of the range. Not for sorted or filtered ranges. */
+  /** Returns `count` as 0, so that a read of history can stop at the limit. Not for sorted or filtered ranges. */
   readonly withoutCount?: boolean
 }
 
@@ -176,7 +176,7 @@ export type OperationResult =
       readonly kind: 'delete'
       readonly deleted: number
       readonly prevKvs: readonly KeyValue[]
-      /** There are more keys to delete: the same command, proposed again, goes on. */
+      /** Set if there are more keys to delete. Proposing the same command again continues the delete. */
       readonly more?: true
     }
   | { readonly kind: 'range'; readonly result: RangeResult }
@@ -217,7 +217,7 @@ export interface AppliedEntry {
   readonly wallMs: number
   readonly results: readonly CommandResult[]
   readonly events: readonly Event[]
-  /** `events` lacks a large revision of the user keyspace. `eventsSince` gives it. */
+  /** Set if `events` omits a large revision of the user keyspace. Read it with `eventsSince`. */
   readonly hasLargeRevision?: true
   /** What happened to ZooKeeper's tree, in order. */
   readonly treeEvents?: readonly TreeEvent[]
@@ -234,7 +234,7 @@ export interface Lease {
 export interface StatePut {
   readonly key: Uint8Array
   readonly value: Uint8Array
-  /** No flush before this one put anything under the key. */
+  /** True if no earlier flush wrote this key. */
   readonly fresh?: boolean
 }
 
@@ -285,8 +285,8 @@ export interface StoreReader {
   /** As `range`, at any revision not compacted. Rejects E_COMPACTED, E_FUTURE_REVISION. */
   rangeAt(keyspace: Keyspace, request: RangeRequest): Promise<RangeResult>
   /**
-   * Events from revision `from` to the newest at the first step, for keys in the range, in order; yields whole
-   * revisions, but a large one of the user keyspace in parts. The compacted revision itself can still be read.
+   * Yields the events for keys in the range, in order, from revision `from` to the newest one when iteration begins.
+   * Revisions come whole, except that a large user revision comes in parts. The compacted revision can still be read.
    * Rejects E_COMPACTED.
    */
   eventsSince(

@@ -30,7 +30,7 @@ export class Connection {
   #isClosed = false
   #corked = false
   /** Frames that arrived before their handler. */
-  #held: Frame[] | undefined
+  #buffered: Frame[] | undefined
 
   constructor(socket: Socket, clock: Clock, handler: ConnectionHandler, frameBytesMax?: number) {
     this.#socket = socket
@@ -62,17 +62,17 @@ export class Connection {
   }
 
   /**
-   * Replaces the handler. The new one also gets the held frames, and `onClosed` if the connection has already closed.
+   * Replaces the handler. The new one also gets the buffered frames, and `onClosed` if the connection has closed.
    */
   handOver(handler: ConnectionHandler): void {
     this.#handler = handler
     // Deliver asynchronously, because the new handler is not ready yet.
-    if (this.#held || this.#isClosed) queueMicrotask(() => this.#dispatchHeld())
+    if (this.#buffered || this.#isClosed) queueMicrotask(() => this.#dispatchBuffered())
   }
 
   /** Buffers incoming frames until `handOver`. */
   hold(): void {
-    this.#held ??= []
+    this.#buffered ??= []
   }
 
   /** Raises the frame size limit after the peer has identified itself. */
@@ -142,16 +142,16 @@ export class Connection {
   #dispatch(found: Frame): void {
     if (found.kind === 'refusal') this.close(readRefusal(found.body))
     else if (found.kind === 'pulse') return
-    else if (this.#held) this.#held.push(found)
+    else if (this.#buffered) this.#buffered.push(found)
     else this.#handler.onFrame(found)
   }
 
-  #dispatchHeld(): void {
-    const held = this.#held ?? []
+  #dispatchBuffered(): void {
+    const buffered = this.#buffered ?? []
     const endedBefore = this.#isClosed
-    this.#held = undefined
+    this.#buffered = undefined
     try {
-      for (const found of held) if (this.#isClosed === endedBefore) this.#handler.onFrame(found)
+      for (const found of buffered) if (this.#isClosed === endedBefore) this.#handler.onFrame(found)
     } catch (thrown) {
       this.refuse(thrown)
     }

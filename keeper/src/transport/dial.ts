@@ -58,8 +58,8 @@ export function armConnectTimeout(
 }
 
 /**
- * A TLS port silently closes a plaintext connection, so this probes the port and returns E_TLS if that was the
- * cause.
+ * Returns E_TLS in place of `error` if the peer expects TLS. It probes the port, because a TLS port closes a plaintext
+ * connection without a message.
  */
 async function diagnoseTls({ address, tls }: DialOptions, error: KeeperError): Promise<KeeperError> {
   if (tls || error.code !== 'E_CONNECTION' || error.cause !== undefined) return error

@@ -54,7 +54,7 @@ export class FrameReader {
   /** Size limit of a frame's kind and body. */
   bytesMax: number
   #chunks: Buffer[] = []
-  #held = 0
+  #bufferedBytes = 0
   /** Total size of the next frame; 0 until its length has arrived. */
   #frameBytes = 0
 
@@ -65,19 +65,19 @@ export class FrameReader {
   /** Yields the frames that are now complete. After E_FRAME_GARBAGE or E_TOO_LARGE the stream is unusable. */
   *push(chunk: Buffer): Generator<Frame> {
     this.#chunks.push(chunk)
-    this.#held += chunk.length
+    this.#bufferedBytes += chunk.length
     for (let next = this.#next(); next; next = this.#next()) yield next
   }
 
   #next(): Frame | undefined {
     if (this.#frameBytes === 0) {
-      if (this.#held < 4) return undefined
+      if (this.#bufferedBytes < 4) return undefined
       this.#frameBytes = 8 + this.#join(4).readUInt32LE(0)
       if (this.#frameBytes < HEADER) throw new KeeperError('E_FRAME_GARBAGE', 'a frame without a kind')
       if (this.#frameBytes - 8 > this.bytesMax)
         throw new KeeperError('E_TOO_LARGE', `a frame of ${this.#frameBytes - 8} bytes; ${this.bytesMax} at most`)
     }
-    if (this.#held < this.#frameBytes) return undefined
+    if (this.#bufferedBytes < this.#frameBytes) return undefined
     const bytes = this.#take(this.#frameBytes)
     this.#frameBytes = 0
     return unsealed(bytes)
@@ -97,7 +97,7 @@ export class FrameReader {
     const rest = first.subarray(count)
     if (rest.length === 0) this.#chunks.shift()
     else this.#chunks[0] = rest
-    this.#held -= count
+    this.#bufferedBytes -= count
     return first.subarray(0, count)
   }
 }

@@ -35,7 +35,7 @@ export class Inbound {
     return this.#parts.hello.incarnation
   }
 
-  /** The stream had traffic within `peerAliveMs`. */
+  /** True if the stream had traffic within `peerAliveMs`. */
   get alive(): boolean {
     return this.#connection !== undefined && this.#connection.silentMs < limits.peerAliveMs
   }
@@ -46,14 +46,14 @@ export class Inbound {
 
   attach(connection: Connection): void {
     this.#connection = connection
-    connection.handOver({ onFrame: (found) => this.#take(found), onClosed: () => this.#parts.closed() })
+    connection.handOver({ onFrame: (found) => this.#onFrame(found), onClosed: () => this.#parts.closed() })
   }
 
   close(reason: KeeperError): void {
     this.#connection?.refuse(reason)
   }
 
-  #take({ kind, body }: Frame): void {
+  #onFrame({ kind, body }: Frame): void {
     if (kind !== 'messages') throw new KeeperError('E_FRAME_ORDER', `${kind} among a member's messages`)
     const messages = readPeerMessages(new ByteReader(body))
     for (const message of messages) if (message.kind === 'raft') this.#checkRaft(message.message)

@@ -32,9 +32,9 @@ export class Outbound {
   #state: 'idle' | 'dialling' | 'pausing' = 'idle'
   #waiting: Buffer[] = []
   #waitingBytes = 0
-  /** The backoff follows a failed dial, not a broken connection. */
+  /** True if the current backoff follows a failed dial, not a broken connection. */
   #dialFailed = false
-  /** The peer has connected to this member since the current dial began. */
+  /** True if the peer has connected to this member since the current dial began. */
   #peerDialledIn = false
   /** Consecutive dials that failed or whose connection closed quickly. */
   #failures = 0

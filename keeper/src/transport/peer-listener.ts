@@ -80,7 +80,7 @@ export class PeerListener {
     await closed
   }
 
-  /** The first frame, within a bounded time, is a hello or a question. */
+  /** Sends a challenge to a new connection, and waits with a timeout for its first frame: a hello or a question. */
   #greet(socket: Socket): void {
     const { clock, random } = this.#options
     const nonce = Buffer.from(random.bytes(16)).toString('hex')
@@ -108,7 +108,7 @@ export class PeerListener {
     else connection.send(challengeFrame({ protocol: peerProtocol, nonce }))
   }
 
-  /** Silent connections must not keep members out: the oldest of them is closed first. */
+  /** At the limit, closes the oldest connection without a hello, so that idle ones cannot keep members out. */
   #makeRoom(): void {
     const [oldest] = this.#greeting
     if (oldest && this.#greeting.size >= limits.peerGreetingsMax)
@@ -122,7 +122,8 @@ export class PeerListener {
     if (!this.#acceptor) throw new KeeperError('E_UNAVAILABLE', 'this keeper is starting or stopping')
     try {
       this.#acceptor(hello, connection)
-      // A chunk holds at least one record, and before cluster version 6 the history of a delete is one record.
+      // Allow large frames for a snapshot. A chunk has at least one record, and before cluster version 6 the whole
+      // history of a delete is one record.
       connection.admit(hello.purpose === 'snapshot' ? limits.snapshotBlockBytesMax : limits.peerFrameBytesMax)
     } catch (thrown) {
       this.#options.logger.warn({ from: hello.name, error: thrown }, 'a peer was refused')
@@ -130,7 +131,7 @@ export class PeerListener {
     }
   }
 
-  /** A connection that has asked its question is closed soon, as a silent one is. */
+  /** Answers a `question` frame. The handshake timeout keeps running, and closes the connection afterwards. */
   async #answer(connection: Connection, question: Uint8Array, cleanUp: () => void): Promise<void> {
     connection.handOver({ onFrame: () => {}, onClosed: cleanUp })
     try {
@@ -145,7 +146,7 @@ export class PeerListener {
   }
 }
 
-/** Both sides are members. A peer without a certificate gets the refusal over the connection itself. */
+/** Creates the mutual TLS server. A peer without a valid certificate is refused later, so that it gets a reason. */
 function secureServer(tls: Certificates, onSocket: (socket: Socket) => void): TlsServer {
   const handshakeTimeout = limits.peerGreetingTimeoutMs
   const server = createTlsServer({ ...serverTls(tls), requestCert: true, handshakeTimeout }, onSocket)

@@ -23,7 +23,7 @@ export class SnapshotReceiver {
   /** The number of the next chunk to arrive. */
   #next = 0
   /** The number of the next chunk for the disk writer. */
-  #taken = 1
+  #nextToWrite = 1
   #records = 0
   #sum = 0
   #ended = false
@@ -57,12 +57,12 @@ export class SnapshotReceiver {
     this.#connection?.close(new KeeperError('E_CONNECTION', 'the snapshot goes on over another connection'))
     this.#connection = connection
     connection.handOver({
-      onFrame: (found) => this.#take(found),
+      onFrame: (found) => this.#onFrame(found),
       onClosed: () => {
         if (this.#connection === connection) this.#wait()
       },
     })
-    if (this.#next > 0) connection.send(takenFrame(this.#taken, this.#isComplete))
+    if (this.#next > 0) connection.send(takenFrame(this.#nextToWrite, this.#isComplete))
   }
 
   /** Aborts the transfer with an error that the sender does not retry. */
@@ -81,7 +81,7 @@ export class SnapshotReceiver {
     )
   }
 
-  #take({ kind, body }: Frame): void {
+  #onFrame({ kind, body }: Frame): void {
     if (kind === 'snapshotBegin') this.#begin(body)
     else if (kind === 'snapshotChunk') this.#chunk(body)
     else if (kind === 'snapshotEnd') this.#end(body)
@@ -97,7 +97,7 @@ export class SnapshotReceiver {
     this.#receiver.receiveSnapshot(this.#from, message, this.#read()).then(
       () => {
         this.#isComplete = true
-        this.#connection?.send(takenFrame(this.#taken, true))
+        this.#connection?.send(takenFrame(this.#nextToWrite, true))
         // Keep the transfer for a while, in case the sender misses this acknowledgement and reconnects.
         this.#clock.setTimer(limits.snapshotResumeMs, () => this.#onDone())
       },
@@ -143,8 +143,8 @@ export class SnapshotReceiver {
       const records = this.#arrived.shift()
       if (records) {
         yield* records
-        this.#taken++
-        this.#connection?.send(takenFrame(this.#taken, false))
+        this.#nextToWrite++
+        this.#connection?.send(takenFrame(this.#nextToWrite, false))
         continue
       }
       if (this.#error) throw this.#error

@@ -147,7 +147,7 @@ export class SnapshotSender {
   }
 }
 
-/** Network errors are retried. A refusal by the receiver is final. */
+/** True for a network error, which is retried. A refusal by the receiver is final. */
 const isTransient = ({ code }: KeeperError): boolean => code === 'E_CONNECTION' || code === 'E_TIMEOUT'
 
 /** Records in groups of about `snapshotChunkBytes`. */

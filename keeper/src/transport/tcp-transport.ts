@@ -97,7 +97,7 @@ export class TcpTransport implements Transport {
     await new SnapshotSender({ clock, signal, dial: connect }).send(message, records)
   }
 
-  /** Is a stream to this member up? */
+  /** True if the outgoing stream to this member is connected. */
   connected(id: MemberId): boolean {
     return this.#outbound.get(id)?.connected ?? false
   }
@@ -223,7 +223,7 @@ export class TcpTransport implements Transport {
     }
   }
 
-  /** A member's newest stream replaces its previous one. */
+  /** Starts receiving a member's messages. The new stream replaces that member's previous one. */
   #acceptMessages(hello: Hello, connection: Connection): void {
     const { from } = hello
     const before = this.#inbound.get(from)

@@ -8,8 +8,9 @@ export const clientLimits = {
   pushChunksPerTurn: 16,
   deltaValueBytesMin: 16 * 1024,
   deltaBasesMax: 8,
-  /** The time slice for computing a delta, and the timeout after which a process gets the whole value. */
+  /** How long the computation of a delta runs before it yields to the event loop. */
   deltaSliceMs: 8,
+  /** If a delta is not ready after this time, the process gets the whole value. */
   deltaPatienceMs: 2_000,
   sessionsMax: 50_000, // processes connected to one keeper
   subscriptionsPerSessionMax: 1_024, // configs that a process subscribes to
@@ -56,9 +57,11 @@ export const clientLimits = {
   ledgerCoalesceMs: 20,
   /** How long the member that had an ended session may take to write its final state. */
   finalStateGraceMs: 3_000,
-  /** Ledger requests to other members: timeout, response size, and the duration of a long poll. */
+  /** Timeout of a ledger request to another member. */
   ledgerAskMs: 1_000,
+  /** Size of one response to such a request. */
   ledgerPageBytes: 1024 * 1024,
+  /** Duration of a long poll for another member's ledger. */
   ledgerPollMs: 5_000,
   ledgerPollPauseMs: 100,
   pushCacheBytesMax: 32 * 1024 * 1024,
@@ -99,7 +102,7 @@ export const clientLimits = {
   /** Timeout for validating a command's arguments against their schema. */
   argumentCheckMs: 5_000,
   argumentCheckHeapMegabytes: 64,
-  /** A named strategy answers within this time. */
+  /** Timeout for a process to answer a request to a named strategy. */
   strategyMs: 2_000,
   /** A process that missed that timeout is tried last for this time. */
   strategyLateMs: 10_000,
@@ -129,14 +132,16 @@ export const clientLimits = {
   /** Shortest interval between checks of schedules and handlers. */
   handlerTickMs: 500,
   cronCharsMax: 128,
-  /** Restart backoff of the user's module that runs beside a keeper. It doubles, and resets after a stable period. */
+  /** Restart backoff of the user's module that runs beside a keeper. It doubles from this value up to the next. */
   runPauseFirstMs: 1_000,
   runPauseMsMax: 60_000,
+  /** The backoff resets when the module has run for this time. */
   runCalmMs: 60_000,
   runStopMs: 5_000,
   runHeapMegabytes: 512,
-  /** Interval between liveness checks of that module, and the number of missed checks that stops it. */
+  /** Interval between liveness checks of that module. */
   runLookMs: 2_000,
+  /** The module is stopped after this number of missed checks. */
   runSilentLooksMax: 5,
   locksMax: 100_000, // locks in the cluster that are held or were just released
   /** Roles that one process follows. */
@@ -154,7 +159,7 @@ export const clientLimits = {
   deltaValueChars: 1_024,
   undoChangeSetsMax: 1_000, // newest change sets that `undo` searches
   explainValuesMax: 1_000, // values that one `explain` returns
-  /** Distinct steps from value to value that a plan lists of one config. */
+  /** Distinct pairs of old and new value that a plan lists for one config. */
   planOutcomesMax: 64,
   planInstancesMax: 1_000, // processes that a plan names
   planTypeChangesMax: 20,

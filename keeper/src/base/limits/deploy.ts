@@ -4,7 +4,7 @@ export const deployLimits = {
   hostsMax: 2_000, // hosts with an agent
   deployCountMax: 5_000, // processes of a role with `deploy`
   programCharsMax: 32 * 1024, // characters of the `deploy` of a role file, as JSON
-  /** Applies separately to placements and to trials. */
+  /** Bytes of programs in one transaction. It applies separately to placements and to trials (preflight checks). */
   programsPerTxnBytes: 384 * 1024,
   reportBytesMax: 16 * 1024,
   reportsPerCallMax: 1_000,
@@ -30,8 +30,8 @@ export const deployLimits = {
   /** How many of the newest change sets are searched for such a change. */
   curingChangesMax: 20,
   /**
-   * After a restore, a name that its host does not run starts there only when other hosts have had this time to claim
-   * it.
+   * After a restore, a host may claim an instance that it runs although the snapshot places it elsewhere. The
+   * snapshot's host waits this long for such a claim before it starts the instance.
    */
   claimMs: 15_000,
   /** A restart that a program requests within this time of its claim is attributed to the snapshot's configs. */
@@ -42,8 +42,8 @@ export const deployLimits = {
   dataFoldersPerPage: 2_000,
   hostFaultsShownMax: 3,
   /**
-   * A name without a process is placed on a host that has been fetching its artefact for this time. It shows as
-   * `fetching`.
+   * An instance without a process is placed on a host that has been fetching its artefact for this time, although the
+   * host's preflight check has not finished. The instance shows as `fetching`.
    */
   trialPatienceMs: 10_000,
   refusedMoveMs: 5_000, // time for which a process cannot start, before it leaves a host that fails its trial
@@ -56,9 +56,9 @@ export const deployLimits = {
   removedJobKeptMs: 7 * 86_400_000, // time for which the runs of a removed job are kept
   jobRetriesMax: 1_000, // `deploy.retries`
   jobReasonChars: 500,
-  /** How long a firing waits for the in-flight retry of a failed run. Then it is skipped. */
+  /** How long a due run of a job waits for the in-flight retry of a failed run. Then it is skipped. */
   jobGraceMs: 30_000,
-  /** Missed firings of one name that the scheduler counts per round. */
+  /** Missed scheduled runs of one instance that the scheduler counts per round. */
   firingsPerStep: 100,
   firingsKeptMax: 20_000,
   brakeWindowMs: 60_000,
@@ -66,7 +66,7 @@ export const deployLimits = {
   stackNameChars: 300,
   stackChars: 32 * 1024, // characters of the stacks of one Go process, after which further goroutines are only counted
   stackOffersMax: 10_000, // blocked processes that offer their stack to one keeper
-  /** How long a keeper holds a process's offer of its stack. */
+  /** How long a keeper keeps open the long poll by which a blocked process offers its stack. */
   stackOfferMs: 10_000,
   /** Timeout for a process to answer over its session, or to make an offer. */
   stackWaitMs: 3_000,

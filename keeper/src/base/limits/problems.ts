@@ -19,10 +19,11 @@ export const problemLimits = {
   problemProfilesMax: 3, // profiles that the cluster takes for problems at a time
   problemProfileRestMs: 30_000, // time between two such profiles of one role
   problemProfilePauseMsMax: 1_000, // pause by its last background profile above which a process gets none for a problem
-  /** From the first of three failed probes to the last. */
+  /** The time from the first of three failed health probes to the last. */
   probeFailuresMs: 10_000,
-  /** The leader's check interval while all is well, and otherwise. */
+  /** The leader's interval between checks for problems while all is well. */
   problemCalmLookMs: 2_000,
+  /** The same interval while something is wrong. */
   problemLookMs: 1_000,
   /** A problem closes when its condition has been gone for this time. */
   problemCuredMs: 2_000,

@@ -9,11 +9,9 @@ export const runtimeLimits = {
   unusedStopsKeptMax: 1_000, // stops of names and roles that have no process
   unservedRolesKeptMax: 100, // roles whose events wait while none of their processes is there
   commandsKeptMax: 1_000, // ended commands, with their answers
-  /**
-   * Sweep delay after a kind of record was written, and the sweep interval for all kinds. A record is deleted in its
-   * second sweep at the earliest.
-   */
+  /** Delay of the sweep that follows a write. A record is deleted in its second sweep at the earliest. */
   sweepSoonMs: 2_000,
+  /** Interval between sweeps of all kinds of records. */
   sweepAllMs: 60_000,
   sweptPerTxnMax: 500,
   rolesDecodedMax: 4_096,

@@ -124,7 +124,7 @@ export const storeLimits = {
   handOverPatienceMs: 500,
   /** A member counts for that quorum when it lacks at most this number of committed entries. */
   handOverLagEntriesMax: 100,
-  /** How long a removed voter runs on for members that do not know of its removal yet. */
+  /** How long a removed voter keeps running for members that do not know of its removal yet. */
   removalPatienceMs: 30_000,
   membersRetryMs: 50,
   membersIntervalMs: 500,
@@ -152,9 +152,10 @@ export const storeLimits = {
   ballastBytes: 8 * 1024 * 1024,
   ballastShare: 1 / 16,
   /**
-   * The reserve for opening a full disk grows by these steps. It holds this multiple of the state's write-ahead logs.
+   * The disk space that is set aside for starting on a full disk grows in steps of this size.
    */
   reserveStepBytes: 1024 * 1024,
+  /** That space is this multiple of the size of the state's write-ahead logs. */
   reserveOverhead: 9 / 8,
   /** Greatest size of the state's write-ahead logs: one is full and becomes a table, one is being written. */
   stateLogBytesMax: 20 * 1024 * 1024,

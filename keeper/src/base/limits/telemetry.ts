@@ -4,8 +4,9 @@ export const telemetryLimits = {
   sampleBytesMax: 64 * 1024,
   metricsMax: 20,
   bucketsMax: 200,
-  /** Samples are ignored during a process's warm-up. A process whose event loop lags more than `slowLagMs` is slow. */
+  /** Samples are ignored for this time after a process starts. */
   warmUpMs: 10_000,
+  /** A process whose event loop lags more than this is slow. */
   slowLagMs: 200,
   slowStallMs: 1_000, // stall of the event loop above which a process is slow
   /** Stalls up to this far apart keep a problem open, even if a sample between them is normal. */
@@ -14,8 +15,9 @@ export const telemetryLimits = {
   slowRepeatMs: 600_000,
   fencedShownMs: 86_400_000, // time for which `instances` and `ledger` list a fenced process
   silentTargetMs: 3_600_000, // time for which `/sd` lists a process that fell silent
-  /** Revisions of a config for which a member keeps totals, and processes listed per revision. */
+  /** Revisions of a config for which a member keeps totals. */
   revisionSumsMax: 50,
+  /** Processes that are listed per revision. */
   revisionProcessesMax: 1_000,
   revisionNamesMax: 20_000, // configs and roles whose figures by revision a member keeps
   seriesMs: 3_600_000, // time for which the samples and configs of a name are kept
@@ -24,8 +26,9 @@ export const telemetryLimits = {
   seriesLossesMax: 100,
   /** Samples without the charted metric after which another metric takes its place. */
   seriesMetricMissesMax: 6,
-  /** A member saves its samples this often, but writes no more than that on average. */
+  /** A member saves its samples this often. */
   samplesSaveMs: 15_000,
+  /** The average write rate that saving samples must not exceed. */
   samplesSaveBytesPerSecond: 256 * 1024,
   agentSampleMs: 10_000,
   /** Agents that a member asks for samples at a time. */

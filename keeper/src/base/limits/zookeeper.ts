@@ -41,10 +41,10 @@ export const zookeeperLimits = {
   bridgeChildBytesMax: 64 * 1024, // data of a child that the bridge reads
   bridgeConfigBytesMax: 4 * 1024 * 1024, // a config that the bridge reads, unless the largest request is larger
   bridgeYamlBytesMax: 64 * 1024, // a bridged value in YAML's block style; a larger one has JSON's syntax
-  /** A client's limit for an answer also covers its header and the node's stat. */
+  /** Bytes set aside for a response's header and the node's stat, which count towards a client's size limit. */
   bridgeReplyHeadBytes: 128,
   bridgeEditsPerTxn: 200,
-  /** Between two rounds a keeper does other work, and roles come first again. */
+  /** Configs that the bridge writes per round. Between rounds the keeper does other work, and updates roles first. */
   bridgeConfigsPerRound: 8,
   bridgeLookMs: 1_000,
   /** Poll interval of a request that waits for a node. */

@@ -21,14 +21,14 @@ export function unpackProfile(packed: Uint8Array): Profile {
   throw malformed()
 }
 
-/** Releases before 0.11.0 do not say what a profile measures. */
+/** Infers whether a profile measures CPU or wall time, because releases before 0.11.0 do not say. */
 function labelled(profile: Profile): Profile {
   if (profile.heap || profile.kind || profile.wall || profile.cpuMs !== undefined) return profile
   if (profile.frames.some(isGo)) return withSampledCpu(profile)
   return { ...profile, wall: true, ...(profile.pauseMs === 0 && { pauseUnknown: true }) }
 }
 
-/** For a profile whose stacks have true CPU time. */
+/** Sets `cpuMs` to the sum of the stacks. Use it only for a profile that samples CPU time, not wall time. */
 export const withSampledCpu = (profile: Profile): Profile => ({
   ...profile,
   cpuMs: profile.stacks.reduce((sum, [, us]) => sum + us, 0) / 1_000,

@@ -7,7 +7,7 @@ import { problemKinds } from '../records/problem.js'
 import type { Cause } from '../records/process.js'
 import { DEFAULT_NAMESPACE } from '../records.js'
 
-/** An older leader keeps no list, and an older member reports nothing for it. */
+/** The cluster version that the list needs. An older leader keeps none, and an older member reports nothing. */
 export const problemsSince = 8
 
 /** The kind of problem that an unhealthy process has. */
@@ -32,7 +32,7 @@ export const worstFirst = <One extends Pick<Problem, 'kind' | 'count'>>(problems
 export const readProblems = (store: StoreReader, namespace: string = DEFAULT_NAMESPACE): ProblemRecord[] =>
   worstFirst(readRecords(store, namespace, 'problem').flatMap(({ record }) => (record.endedMs ? [] : record)))
 
-/** A problem of no role. */
+/** Builds a problem that belongs to no role. */
 export const problemOf = (kind: Problem['kind'], subject: string, more: Partial<Problem> = {}): Problem => ({
   kind,
   subject,

@@ -36,7 +36,7 @@ const named = ({ processes, count }: Problem): Part => ({ processes, count })
 const verbatim = (text: string): Sentence => ['{0}', text]
 const withReason = (problem: Problem): Sentence => ['{0}: {1}', named(problem), `“${problem.reason}”`]
 
-/** {0} is the number of processes, {1} the first of them, {2} their role. */
+/** Builds a sentence about a role: {0} is the number of processes, {1} the first of them, {2} the role. */
 const roleSentence = (phrase: string, problem: Problem): Sentence => [
   phrase,
   problem.count,
@@ -44,7 +44,7 @@ const roleSentence = (phrase: string, problem: Problem): Sentence => [
   problem.subject,
 ]
 
-/** {0} of {1} processes; {2} is the config with its revision. */
+/** Builds a sentence about a config: {0} of {1} processes are affected; {2} is the config with its revision. */
 const configSentence = (phrase: string, { count, config, subject }: Problem): Sentence => [
   phrase,
   count,
@@ -328,7 +328,7 @@ const wordings: Readonly<Record<ProblemKind, (problem: Problem) => Wording>> = {
   }),
 }
 
-/** A console that stays open during an upgrade may get a kind that it does not know. */
+/** Returns a problem's wording. An unknown kind, which a console may get during an upgrade, is worded as `unread`. */
 export const wordingOf = (problem: Problem): Wording => (wordings[problem.kind] ?? wordings.unread)(problem)
 
 function textOf(part: Part): string {

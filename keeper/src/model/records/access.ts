@@ -52,7 +52,7 @@ export interface CredentialRecord {
   readonly process: string
 }
 
-/** The store keeps only this hash of a token. A token is random, so a slow hash would add nothing. */
+/** Returns the hash under which a token is stored. A token is random, so a slow hash would add nothing. */
 export const tokenHash = (token: string): string => createHash('sha256').update(token).digest('hex')
 
 /**
@@ -62,10 +62,10 @@ export const tokenHash = (token: string): string => createHash('sha256').update(
 export const principalOf = (author: string): string =>
   /(?:^| \()((?:token|cert|role):[^()]+)\)?$/.exec(author)?.[1] ?? ''
 
-/** Is `author` signed by this principal? All authors without a principal count as the same client. */
+/** True if `author` is signed by this principal. All authors without a principal count as the same client. */
 export const isBy = (author: string, principal: string): boolean => principalOf(author) === principalOf(principal)
 
-/** Does the principal fit `who`, where `*` stands for any text? */
+/** True if the principal matches the pattern `who`, where `*` stands for any text. */
 export function fits(who: string, principal: string): boolean {
   const [first = '', ...parts] = who.split('*')
   const last = parts.pop()

@@ -10,17 +10,17 @@ export interface Selector {
   readonly nobody?: boolean
 }
 
-/** What is laid over a base for the processes whose labels match. */
+/** An overlay: a patch of the config for the processes whose labels match `when`. */
 export interface ConfigOverlay {
   readonly file: string
   /** JSON pointer of the patch in its file; absent when it is the whole file. */
   readonly at?: string
   readonly when: Readonly<Record<string, string>>
-  /** The referenced config that the overlay belongs to. Here it only marks when the referenced value differs. */
+  /** Set if the overlay belongs to a config that this one references. It then only marks where that value differs. */
   readonly of?: string
 }
 
-/** A secret that a config names, and where: the values have its name there, never its bytes. */
+/** A secret that a config references, and where. The stored values have only its name, never its bytes. */
 export interface SecretUse {
   readonly name: string
   /** JSON pointers, sorted. */
@@ -65,7 +65,7 @@ export interface ConfigRecord {
   readonly spreadMs?: number
   /** Set for a rollout: the revision that processes keep until their step; 0 for a new config. */
   readonly stagedFrom?: number
-  /** The rollout, if it is not that of `changeSet`, because operating keys of a role file changed while it ran. */
+  /** The running rollout, if the role file was edited during it. It then differs from that of `changeSet`. */
   readonly stagedBy?: { readonly id: string; readonly revision: number }
   readonly changeSet: string
 }
@@ -121,7 +121,7 @@ export interface PublishedTree {
 export interface SourceRecord {
   readonly v: 1
   readonly published: Readonly<Record<string, string>>
-  /** Prefix (the first segment of names) → since when nobody else may publish below it. */
+  /** For each prefix (the first segment of config names) that the source owns: since when, and who claimed it. */
   readonly since?: Readonly<Record<string, { readonly wallMs: number; readonly author: string }>>
   /** Its recent publishes, newest first, at most limits.sourceTreesMax. A folder that equals an older one is stale. */
   readonly trees?: readonly PublishedTree[]
@@ -149,7 +149,7 @@ export interface HoldRecord {
 /** Why a change set waits: for a person, or for the end of a `rollout` or a `hold`. */
 export interface Guard {
   readonly kind: 'removes' | 'empties' | 'affects' | 'rollout' | 'hold'
-  /** The id of the rollout, or the held name. */
+  /** What it waits for: the id of the rollout, or the name of the held config. */
   readonly behind?: string
   readonly message: string
 }

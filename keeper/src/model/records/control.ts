@@ -9,7 +9,7 @@ export interface LifeRecord {
   readonly v: 1
   readonly session: string
   readonly state: LifeStateName
-  /** It is disconnected while its keeper is alive. */
+  /** Set if the process is disconnected while its keeper is alive. */
   readonly away?: true
   readonly needsSlot?: true
   /** The epoch of the slot that it holds; in `standby`, of the one that it last gave back. */
@@ -17,11 +17,11 @@ export interface LifeRecord {
   readonly slot?: number
   /** Why its start failed. */
   readonly reason?: string
-  /** While it starts again: why the start before failed. */
+  /** Why the previous start failed. Set while the process starts again. */
   readonly lastReason?: string
   /** When `reason` was reported. */
   readonly failedWallMs?: number
-  /** Why its `up` has failed three times in a row. */
+  /** Why its health check (`up`) has failed three times in a row. */
   readonly probeFault?: string
   /** When `away`, a failed start or a probe fault last began or ended. */
   readonly sinceWallMs?: number
@@ -39,7 +39,7 @@ export interface SlotRecord {
   readonly sinceWallMs: number
   /** The number of slots that the role had at this epoch. Absent in records from before cluster version 7. */
   readonly of?: number
-  /** The holder is unhealthy and a standby is there: it stops and gives the slot back. */
+  /** Set to make an unhealthy holder stop and release the slot, because a standby is available. */
   readonly handOver?: true
 }
 
@@ -49,9 +49,9 @@ export interface StoppedRecord {
   readonly author: string
   readonly reason: string
   readonly wallMs: number
-  /** Without draining. */
+  /** Set if the process stops without draining. */
   readonly atOnce?: true
-  /** An agent drains one process before it ends it. The record is bound to the lease of that process. */
+  /** Set if an agent, not an operator, drains the process before it ends it. The record has that process's lease. */
   readonly byAgent?: true
 }
 
@@ -63,7 +63,7 @@ export interface ProfilingRecord {
   readonly wallMs: number
 }
 
-/** `/<ns>/lock/<name>`: the holder of a lock. It stays after its release until the floor of epochs covers it. */
+/** `/<ns>/lock/<name>`: the holder of a lock. After a release it stays until `epoch.ts` has recorded its epoch. */
 export interface LockRecord {
   readonly v: 1
   readonly epoch: number
@@ -190,8 +190,8 @@ export const taskTitle = ({ event }: TaskRecord): string =>
   event.schedule ?? [event.kind, event.instance ?? event.configs?.[0] ?? event.problem?.kind ?? ''].join(' ').trim()
 
 /**
- * `/<ns>/paused/control`: an operator stopped all automation. `…/brake`: too many hosts are silent. `…/restore`:
- * processes keep the programs that a restore found running.
+ * A pause of automation. `/<ns>/paused/control`: an operator paused it. `…/brake`: so many hosts are silent that Keeper
+ * replaces no processes. `…/restore`: after a restore, processes keep the programs that they were running.
  */
 export interface PausedRecord {
   readonly v: 1

@@ -22,7 +22,7 @@ export const AGENT_ROLE = '_keeper/agent'
 /** An agent gives each process this label: the revision of the role file that it starts the process from. */
 export const DEPLOYED_LABEL = 'deployed'
 
-/** Does the JSON of a config ask for a value of the process that it is rendered for? */
+/** True if a config's JSON has a `${ref:process#…}` placeholder, which is filled in for each process. */
 export const hasProcessMark = (bytes: Uint8Array | undefined): bytes is Uint8Array =>
   bytes !== undefined && Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length).includes('${ref:process#')
 
@@ -38,7 +38,7 @@ export interface HostRecord {
   readonly sinceWallMs: number
   /** The principals that its last agent authenticated as. */
   readonly principals?: readonly string[]
-  /** Its silence has set the brake, and does not set it again. */
+  /** Set if this host's silence has already paused replacements (the brake), so that it does not pause them again. */
   readonly braked?: true
   readonly drained?: Verdict | undefined
 }
@@ -58,30 +58,30 @@ export interface PlacementRecord {
   readonly program: Program
   /** The revision of the role file that has this program. */
   readonly revision: number
-  /** It stops, and then leaves its host. */
+  /** Set while the instance stops in order to leave its host. */
   readonly leaving?: true | undefined
-  /** The host to which the instance moves, once that host has passed a trial of the program. */
+  /** The host to which the instance moves, once that host has passed a preflight check of the program. */
   readonly movesTo?: string | undefined
   /** The hosts that it has left because this program kept failing there, and when it left the last. */
   readonly failedOn?: { readonly hosts: readonly string[]; readonly wallMs: number } | undefined
   /** An operator asked for a restart that has not begun: who and why. */
   readonly restart?: string | undefined
   readonly job?: JobState | undefined
-  /** The generation before ended in a crash loop. */
+  /** Set if the previous generation ended in a crash loop. */
   readonly wasCrashing?: true | undefined
-  /** The epoch of the store that wrote it. Default: 1. */
+  /** The store epoch in which it was written. Default: 1. */
   readonly storeEpoch?: number
-  /** The `deployed` label of a process with another program than a restored snapshot. It keeps its configs. */
+  /** After a restore: the `deployed` label of a process whose program is not the snapshot's. It keeps its configs. */
   readonly keptRevision?: number | undefined
-  /** When its agent claimed it after a restore, if its program takes files by a restart. */
+  /** When its agent reported it running after a restore. Set only if its program needs a restart to read new files. */
   readonly claimedWallMs?: number | undefined
-  /** The snapshot's configs would restart it. That waits for `keeper control resume`. */
+  /** Set if the snapshot's configs would restart the process. The restart waits for `keeper control resume`. */
   readonly isRestartHeld?: true | undefined
-  /** The snapshot does not have this role on this host, so the agent's report earns the process no credential. */
+  /** Set if the restored snapshot does not have this role on this host. The process then gets no credential. */
   readonly stray?: true | undefined
 }
 
-/** A placement from a restored snapshot does not show what runs, until the agent reports it. */
+/** True if the placement comes from a restored snapshot. It may not match what runs until the agent reports it. */
 export const isFromBeforeRestore = (placement: PlacementRecord, storeEpoch: number): boolean =>
   (placement.storeEpoch ?? 1) !== storeEpoch
 

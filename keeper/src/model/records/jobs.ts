@@ -1,6 +1,6 @@
 /**
- * Records of jobs: the run in progress, which a placement holds, and the runs that have ended. Times are Unix
- * milliseconds.
+ * Records of jobs: the run in progress, which is part of a placement, and the runs that have ended. A firing is a time
+ * at which a run is due. Times are Unix milliseconds.
  */
 
 import type { JobResult } from '@keeper/agent'
@@ -41,7 +41,7 @@ export interface Attempts {
 export interface RunInProgress extends Pick<JobRunRecord, 'firingWallMs' | 'cause'> {
   /** The next firing, after which no retry begins. */
   readonly untilWallMs?: number | undefined
-  /** Its agent starts no further attempt, because the next firing has come or the run moves to another host. */
+  /** Set if the agent must start no further attempt: the next firing has come, or the run moves to another host. */
   readonly closing?: 'firing' | 'move' | undefined
   /** The attempts on earlier hosts. */
   readonly earlier?: (Attempts & { readonly host: string }) | undefined
@@ -61,7 +61,7 @@ export interface JobState {
    */
   readonly last?: JobRunRecord | undefined
   readonly skipped?: JobRunRecord | undefined
-  /** It stays until a run succeeds. */
+  /** The job's current fault. It stays until a run succeeds. */
   readonly fault?: JobFault | undefined
 }
 

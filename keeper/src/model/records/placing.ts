@@ -12,7 +12,10 @@ export interface AbilityRecord extends Ability {
   readonly storeEpoch: number
 }
 
-/** `/default/trial/<host>/<cluster>/<role>/<revision>`: asks an agent to test a program while an instance waits. */
+/**
+ * `/default/trial/<host>/<cluster>/<role>/<revision>`: requests a trial, which is an agent's preflight check of a
+ * program's user, ports, artefact and command. An instance waits for the result before it is placed.
+ */
 export interface TrialRecord {
   readonly v: 1
   /** When it was asked for. A result of an earlier trial with this path has another time in its id. */
@@ -33,6 +36,6 @@ export const trialId = (path: string, { wallMs }: TrialRecord): string => `${pat
 export interface PinRecord {
   readonly v: 1
   readonly host: string
-  /** The agent has reported the folder. From then on it refuses to start the instance without it. */
+  /** Set once the agent has reported the folder. From then on it refuses to start the instance without it. */
   readonly isMade?: true
 }

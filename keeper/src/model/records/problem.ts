@@ -108,7 +108,7 @@ export interface Problem extends ProblemFacts {
   readonly count: number
   /** Newest first. */
   readonly suspects: readonly Suspect[]
-  /** The first suspect, as `r12`, while an undo of it can work. No record has it. */
+  /** The revision of the first suspect, as `r12`, while it can be undone. It is computed on reading, never stored. */
   readonly undo?: string | undefined
   readonly profile?: ProblemProfile | undefined
 }
@@ -116,7 +116,7 @@ export interface Problem extends ProblemFacts {
 /** `/<ns>/problem/<kind>/<role or subject>`: it stays for a short time after its end, because it may come back. */
 export interface ProblemRecord extends Problem {
   readonly v: 1
-  /** Needed because revision numbers repeat after a restore. */
+  /** The store epoch of its revisions, because revision numbers repeat after a restore. */
   readonly storeEpoch: number
   /** The keeper that reports it about itself. */
   readonly member?: string | undefined

@@ -6,7 +6,7 @@ export interface SessionRecord {
   readonly identity: ProcessIdentity
   /** SHA-256 of the secret, hex. */
   readonly secretHash: string
-  /** Grows with each attached stream; an older one is fenced. */
+  /** Counts the session's streams. A stream with a lower number is fenced. */
   readonly attachment: number
   /** The process's number for the connection attempt that attached; absent if it does not count attempts. */
   readonly attempt?: number
@@ -32,7 +32,7 @@ export interface FinalStateRecord {
   readonly identity: ProcessIdentity
   readonly endedWallMs: number
   readonly why: 'left' | 'expired' | 'replaced'
-  /** It was replaced while it had a stream, so it probably runs on. */
+  /** Set if the process was replaced while it was connected, so it probably still runs. */
   readonly wasConnected?: true
   /** The reason that the process gave when it left. */
   readonly reason?: string
@@ -49,7 +49,10 @@ export function configsRead(final: FinalStateRecord | undefined): readonly strin
   return own.length > 0 ? own : (final?.configsBefore ?? [])
 }
 
-/** For a final state that is written without the session's keeper. `before` is the one that it replaces. */
+/**
+ * Returns the config fields for a final state whose writer does not know the process's configs. They carry over the
+ * config names from `before`, the record that it replaces.
+ */
 export const unknownConfigs = (
   before: FinalStateRecord | undefined,
 ): Pick<FinalStateRecord, 'applied' | 'configsBefore'> => ({ applied: {}, configsBefore: configsRead(before) })

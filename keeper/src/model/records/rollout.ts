@@ -21,7 +21,7 @@ export interface RoleRollout {
   readonly stepWallMs?: number
   /** The instances that were unhealthy before their step, and why. If they stay so, the change is not to blame. */
   readonly unhealthy?: Readonly<Record<string, Cause | undefined>>
-  /** The old program joined by itself, so a process of the new one that does not join counts as hung. */
+  /** Set if the old program opened its own session. A process of the new one that does not then counts as hung. */
   readonly mustJoin?: true
   readonly watchMs: number
   /** A process that takes longer to apply its configs is late. */
@@ -37,7 +37,7 @@ export interface RoleRollout {
     readonly restored?: readonly number[]
   }
   readonly paused?: Verdict
-  /** The number of silent processes that an operator has excused, so that they do not count for the brake. */
+  /** How many silent processes an operator has excused, so that they do not keep the next step from beginning. */
   readonly passedOver?: number
 }
 

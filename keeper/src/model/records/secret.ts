@@ -3,7 +3,7 @@
 import { limits } from '../../base/limits.js'
 import type { Sealed } from '../../base/sealing.js'
 
-/** `/<ns>/secret/<name>`: a sealed secret. Its plaintext is never stored. */
+/** `/<ns>/secret/<name>`: an encrypted secret. Its plaintext is never stored. */
 export interface SecretRecord {
   readonly v: 1
   readonly sealed: Sealed
@@ -24,7 +24,7 @@ export interface RetiredValue {
   readonly untilWallMs: number
 }
 
-/** `/<ns>/retired/<name>`: the last values that a secret has had, oldest first. They are masked, and sent to nobody. */
+/** `/<ns>/retired/<name>`: a secret's former values, oldest first. They are kept only to mask them in reported text. */
 export interface RetiredRecord {
   readonly v: 1
   readonly values: readonly RetiredValue[]
@@ -52,7 +52,7 @@ export interface SecretPlain {
 /** Matches `${secret:NAME}`. It is global, so use it only with `replace` or `matchAll`. */
 export const secretPlaceholder = /\$\{secret:([^{}]*)\}/g
 
-/** Is this a valid name for a secret? */
+/** True if this is a valid name for a secret. */
 export const isSecretName = (name: string): boolean => /^[a-z0-9](?:[a-z0-9._/-]{0,126}[a-z0-9])?$/i.test(name)
 
 /** The associated data for encrypting a secret. */

@@ -1,4 +1,4 @@
-/** Records of moves between ZooKeeper and Keeper. Times are Unix milliseconds. */
+/** Records of moves: migrations of subtrees between ZooKeeper and Keeper. Times are Unix milliseconds. */
 
 import { few } from '../../base/few.js'
 import { shellWord } from '../../base/safe-text.js'
@@ -18,7 +18,7 @@ export interface Closure {
   readonly excluded: readonly string[]
   readonly author: string
   readonly wallMs: number
-  /** An import has begun to write, so the subtree must not open as it is. */
+  /** True once an import has begun to write. The subtree is then incomplete, and must not be reopened as it is. */
   readonly isPartial: boolean
 }
 

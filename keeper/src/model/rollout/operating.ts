@@ -7,7 +7,7 @@ import type { ConfigRecord } from '../records/config.js'
 import { decodeRole, type RoleSpec, roleOfFile } from '../role.js'
 import type { Change, Draft, StagingView } from './staging.js'
 
-/** An older member would take such a change as the end of the rollout, and give every process the new program. */
+/** The cluster version for such changes. An older member would end the rollout, and restart every process. */
 export const operatingKeysSince = 9
 
 /** The part of a role file that needs a rollout, as text. */

@@ -36,15 +36,15 @@ export class Rollout implements Stored<RolloutRecord> {
     return this.#roles.get(role)?.part
   }
 
-  /** Has the rollout reached this instance? A role without steps gets the change at once. */
+  /** True if the rollout has reached this instance. A role without steps gets the change at once. */
   hasTurn(role: string, instance: string): boolean {
     const found = this.#roles.get(role)
     return !found || isAtLastStep(found.part) || found.reached.has(instance)
   }
 
   /**
-   * Is a process meant to have the change? Where the program changes, the configs follow the program that the process
-   * runs, also after the end. A reader that names no role gets the config `name` with the last step.
+   * True if a process with these labels should have the change. If the program changes, the configs follow the program
+   * that the process runs, even after the rollout ends. A reader without a role gets config `name` in the last step.
    */
   reaches(labels: Labels, name = ''): boolean {
     if (labels.cluster === undefined || labels.role === undefined)
@@ -54,7 +54,7 @@ export class Rollout implements Stored<RolloutRecord> {
     return this.isNewProgram(role, deployed) && this.hasTurn(role, labels.instance ?? '')
   }
 
-  /** Has this revision of the role file the program that the role has after the rollout? */
+  /** True if this revision of the role file has the program that the rollout deploys. */
   isNewProgram(role: string, revision: number): boolean {
     const { restarts } = this.part(role) ?? {}
     if (!restarts || revision === this.revision || restarts.sameAs.includes(revision)) return true
@@ -111,7 +111,7 @@ export interface Staged {
 /** The id of the rollout of a config that has `stagedFrom`. */
 export const rolloutIdOf = ({ stagedBy, changeSet }: ConfigRecord): string => stagedBy?.id ?? changeSet
 
-/** Undefined for a config that reached everybody at once. */
+/** Returns a config's rollout and its previous revision; undefined if the config reached all processes at once. */
 export function stagedOf(store: StoreReader, namespace: string, newest: ConfigRecord | undefined): Staged | undefined {
   if (newest?.stagedFrom === undefined) return undefined
   const rollout = readRollout(store, namespace, rolloutIdOf(newest))

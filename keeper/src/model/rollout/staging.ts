@@ -23,7 +23,7 @@ type Labels = Readonly<Record<string, string>>
 export interface Draft {
   readonly record: ConfigRecord
   readonly before: Stored<ConfigRecord> | undefined
-  /** Set by `markOperating`: the draft takes effect at once, and the file stays part of its running rollout. */
+  /** Set if only keys of a role file change that need no rollout, such as `count`. They take effect at once. */
   readonly operating?: Pick<ConfigRecord, 'stagedFrom' | 'stagedBy'>
 }
 
@@ -59,9 +59,12 @@ interface RoleChange {
 export interface Staging {
   /** The roles that get the change step by step. */
   readonly roles: readonly RoleRollout[]
-  /** It bypasses a running rollout and is done at once. Its record only keeps its configs from old programs. */
+  /**
+   * True if the change bypasses a running rollout and takes effect at once. Its rollout record then only keeps the new
+   * configs from processes that run an old program.
+   */
   readonly isAtOnce: boolean
-  /** A role has `rollout`, so programs that read by HTTP may be assigned to steps, too. */
+  /** True if a role has `rollout`, so programs that read by HTTP may be assigned to steps too. */
   readonly wantsReaders: boolean
   readonly guards: readonly Guard[]
   readonly problems: readonly KeeperError[]
@@ -147,11 +150,11 @@ function restartsOf({ before, after }: RoleChange): number {
     : Math.min(countOf(before), countOf(after))
 }
 
-/** The first publish of a role needs no rollout: its waiting processes have no earlier configs to keep. */
+/** True for a role's first publish. It needs no rollout, because its processes have no earlier configs to keep. */
 const isFirstOfRole = ({ role, drafts }: RoleChange): boolean =>
   drafts.every(({ before }) => !before) && drafts.some(({ record }) => record.name === roleFileName(role))
 
-/** Undefined if the role gets the change at once, or no process of it would notice. */
+/** Plans one role's rollout. Undefined if the role gets the change at once, or none of its processes would notice. */
 function rolloutOf(view: StagingView, change: RoleChange, live: readonly Labels[]): RoleRollout | undefined {
   const { role, drafts, before, after } = change
   const count = restartsOf(change)

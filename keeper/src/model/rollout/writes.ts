@@ -25,7 +25,7 @@ export function writeBeginning(
   }: Pick<RolloutRecord, 'source' | 'author' | 'reason' | 'wallMs'> & { readonly changeSet: string },
 ): void {
   const { namespace } = view
-  // The access file applies at once and is never reverted, or a process that refuses a config could open the cluster.
+  // The access file applies at once and is never reverted. Otherwise a process could undo a restriction by failing.
   const names = drafts.flatMap(({ record: { name }, operating }) => (operating || name === ACCESS_CONFIG ? [] : name))
   writes.expectUnwritten(recordRange(namespace, 'rollout'), view.revision)
   writes.put(recordKey(namespace, 'rollout', id), 'rollout', {
@@ -79,7 +79,7 @@ export function writeEnd(writes: Writes, rollout: Rollout, end: RolloutEnd, role
 export const findRollout = (view: Pick<StagingView, 'rollouts'>, which: string): Rollout | undefined =>
   view.rollouts().find(({ revision, record }) => which === `r${revision}` || which === record.id)
 
-/** Begins the last step in all roles, without a watch. Gives the rollout. Throws E_NOT_FOUND for one that has ended. */
+/** Begins the last step in all roles, with no observation time. Returns the rollout, or throws E_NOT_FOUND if ended. */
 export function writeLastStep(writes: Writes, view: StagingView, id: string, by: Verdict): Rollout {
   const rollout = findRollout(view, id)
   if (!rollout || rollout.record.ended) {

@@ -23,7 +23,7 @@ export interface TimelineFilter {
   readonly passes: (line: Line) => boolean
 }
 
-/** Both ends of the time are included. Throws E_INVALID_ARGUMENT, with `prefix` before the name of the parameter. */
+/** Parses the filter options. Both times are inclusive. Throws E_INVALID_ARGUMENT, naming `prefix` plus the option. */
 export function timelineFilter(
   { since, until, kind, search }: TimelineQuery,
   nowMs: number,

@@ -1,6 +1,6 @@
 /**
- * Folds each crash loop of the timeline into one line. It reads the lines' texts, because stored lines have no other
- * mark.
+ * Folds each crash loop of the timeline into one line. It parses the lines' texts, because stored lines have no field
+ * that says how a process ended.
  */
 
 import { limits } from '../../base/limits.js'
@@ -35,7 +35,7 @@ const badKinds = ['problem', 'refused', 'process-rejected', 'process-failed', 'g
 const verbOf = ({ kind, text }: Line): string | undefined =>
   kind === 'left' ? /^\S+ of \S+ (exited|ended on|fell silent|gave way|left)/.exec(text)?.[1] : undefined
 
-/** Does the line report a fault? An unrequested exit is one. */
+/** True if the line reports a fault, such as an exit that nobody requested. */
 export function isBad(line: Line): boolean {
   const [verb, reason = ''] = [verbOf(line), line.reason]
   if (verb === 'ended on') return !/^exit code 0\b/.test(reason)
@@ -44,7 +44,10 @@ export function isBad(line: Line): boolean {
   return verb === 'exited' || verb === 'fell silent' || badKinds.includes(line.kind)
 }
 
-/** A replacement counts as an exit, because a process may be restarted before its session expires. */
+/**
+ * True if the line reports a crash. A process that "gave way" to a newer one counts too, because a crashed process may
+ * be restarted before its session expires.
+ */
 const isExit = (line: Line): boolean => line.kind === 'left' && (isBad(line) || verbOf(line) === 'gave way')
 
 /** The paths of the processes whose start, work or end a line reports. */
@@ -72,43 +75,43 @@ const isSameExit = (first: Line, second: Line): boolean =>
 
 function withExit(before: ExitStreak | undefined, process: string, line: Line, at: number): ExitStreak {
   const continues = before && line.wallMs - before.last.wallMs <= limits.crashLoopMs
-  const run = continues ? before : { process, first: line, last: line, lastAt: at, exits: 0, reason: '' }
+  const streak = continues ? before : { process, first: line, last: line, lastAt: at, exits: 0, reason: '' }
   const verb = verbOf(line)
-  const isRepeated = run.unpaired !== undefined && isSameExit(run.unpaired, line)
-  if (!isRepeated) run.exits++
+  const isRepeated = streak.unpaired !== undefined && isSameExit(streak.unpaired, line)
+  if (!isRepeated) streak.exits++
   const reason = line.reason || (verb === 'gave way' ? 'gave way to a newer process' : verb)
-  return Object.assign(run, { last: line, lastAt: at, reason, unpaired: isRepeated ? undefined : line })
+  return Object.assign(streak, { last: line, lastAt: at, reason, unpaired: isRepeated ? undefined : line })
 }
 
-/** For each line, the latest run of each of its processes. */
+/** Returns, for each line, the latest exit streak of each process that the line names. */
 function streaksOf(lines: readonly Line[]): (ExitStreak | undefined)[][] {
   const latest = new Map<string, ExitStreak>()
   return lines.map((line, at) =>
     processesOf(line).map((process) => {
       if (isExit(line)) latest.set(process, withExit(latest.get(process), process, line, at))
-      const run = latest.get(process)
-      if (run && line.kind === 'joined') run.unpaired = undefined
-      return run
+      const streak = latest.get(process)
+      if (streak && line.kind === 'joined') streak.unpaired = undefined
+      return streak
     }),
   )
 }
 
 /**
- * Replaces the lines of each crash loop by one line at its last exit. Input and output are oldest first. All other
- * lines stay, also those that name a further process.
+ * Replaces the lines of each crash loop by one line at its last exit. Input and output are oldest first. A line stays
+ * if it also names a process that is not in a crash loop.
  */
 export function foldLoops<One extends Line>(lines: readonly One[]): Folded<One>[] {
-  const runs = streaksOf(lines)
+  const streaks = streaksOf(lines)
   return lines.flatMap((line, at) => {
-    const own = runs[at] ?? []
-    const loops = own.flatMap((run) => (run && run.exits >= EXITS_MIN && at <= run.lastAt ? [run] : []))
+    const own = streaks[at] ?? []
+    const loops = own.flatMap((streak) => (streak && streak.exits >= EXITS_MIN && at <= streak.lastAt ? [streak] : []))
     const isFolded = loops.length > 0 && loops.length === own.length && !hasMoreNames(line)
-    const ending = loops.filter(({ lastAt }) => lastAt === at).map((run) => loopLine(line, run))
+    const ending = loops.filter(({ lastAt }) => lastAt === at).map((streak) => loopLine(line, streak))
     return isFolded ? ending : [unfolded(line), ...ending]
   })
 }
 
-/** May the line's list of names be truncated? */
+/** True if the line's list of names is at its limit, and so may have been truncated. */
 export const hasMoreNames = ({ names = [] }: Pick<Line, 'names'>): boolean => names.length >= limits.eventNamesMax
 
 /** A line that is not folded, with its `bad` flag. */

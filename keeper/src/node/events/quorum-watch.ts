@@ -52,7 +52,10 @@ export class QuorumWatch {
     return this.#outage
   }
 
-  /** The time context for health checks. An election is not an outage; a start or a stall of this member is. */
+  /**
+   * Returns the times that health checks need: now, and since when this member has had a leader without an outage.
+   * A short election is not an outage. A start or a stall of this member counts as one.
+   */
   moment(): Moment {
     const nowMs = this.#clock.wall()
     const { storeEpoch } = this.#member.status().identity

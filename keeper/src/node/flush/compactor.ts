@@ -14,18 +14,18 @@ export interface CompactorParts {
 export class Compactor {
   readonly #parts: CompactorParts
   #since: MonotonicMs
-  #before: Record<Keyspace, number>
+  #revisionsAtStart: Record<Keyspace, number>
 
   constructor(parts: CompactorParts) {
     this.#parts = parts
     this.#since = parts.clock.monotonic()
-    this.#before = this.#revisions()
+    this.#revisionsAtStart = this.#revisions()
   }
 
   /** Starts a new interval. Called when this member becomes leader. */
   restart(): void {
     this.#since = this.#parts.clock.monotonic()
-    this.#before = this.#revisions()
+    this.#revisionsAtStart = this.#revisions()
   }
 
   /** To be called each tick while this member leads. */
@@ -34,7 +34,7 @@ export class Compactor {
     if (clock.monotonic() - this.#since < policy.intervalMs) return
     for (const keyspace of keyspaces) {
       const [revision, compacted] = [store.revision(keyspace), store.compactedRevision(keyspace)]
-      const target = compactionTarget(policy, { revision, compacted, revisionBefore: this.#before[keyspace] })
+      const target = compactionTarget(policy, { revision, compacted, revisionBefore: this.#revisionsAtStart[keyspace] })
       // If the proposal fails, the next interval covers it.
       if (target !== undefined) propose(keyspace, target).catch(() => {})
     }

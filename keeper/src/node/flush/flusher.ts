@@ -18,12 +18,19 @@ export interface FlushPolicy {
   readonly valueBytes: number
   /** Flush at this amount of applied log at the latest. `flush-stagger.ts` usually triggers earlier. */
   readonly logBytes: number
+  /** Flush at this number of applied entries. */
   readonly entries: number
+  /** Flush after this time, if anything was applied. */
   readonly intervalMs: number
-  /** Flush after only `restMs` once this amount of log is applied, because it is in memory twice until then. */
+  /**
+   * Flush early once `restBytes` of log are applied and `restMs` have passed since the last flush. This frees memory:
+   * until the flush, the data is both in the log and in the dirty state.
+   */
   readonly restBytes: number
   readonly restMs: number
+  /** The most entries that stay in the log after a flush, for followers that lag. */
   readonly tailEntries: number
+  /** The most bytes of such entries. */
   readonly tailBytes: number
 }
 
@@ -57,10 +64,10 @@ export const flushIsDue = (policy: FlushPolicy, since: SinceFlush): boolean =>
     since.ms >= policy.intervalMs ||
     (since.bytes >= policy.restBytes && since.ms >= policy.restMs))
 
-/**
- * Fractions of `logBytes`: the distance between staggered flush points, and the least new log for a point to count.
- */
-const [STAGGER_SHARE, STAGGER_SHARE_MIN] = [2 / 3, 1 / 3]
+/** The distance between staggered flush points, as a fraction of `logBytes`. */
+const STAGGER_SHARE = 2 / 3
+/** A flush point is skipped unless this fraction of `logBytes` was applied since the last flush. */
+const STAGGER_SHARE_MIN = 1 / 3
 
 export interface FlusherParts {
   readonly disk: MemberDisk
@@ -70,12 +77,12 @@ export interface FlusherParts {
   readonly logger: Logger
   readonly policy: FlushPolicy
   readonly durations?: Durations | undefined
-  /** As of the applied index. */
+  /** Returns the Raft configuration as of the applied index. */
   readonly confState: () => ConfState
   /** This member's stagger offset: 0 ≤ share < 1. */
   readonly share: () => number
   readonly fault: (error: unknown) => void
-  /** A flush ended and the log is shorter. */
+  /** Called when a flush has ended. The log may then have room for more entries. */
   readonly done: () => void
 }
 
@@ -90,10 +97,10 @@ export class Flusher {
   #flushedIndex: number
   #bytes = 0
   #entries = 0
-  #at: MonotonicMs
+  #lastFlushAt: MonotonicMs
   #running: Promise<void> | undefined
-  /** A snapshot is about to replace the state, and a flush must not overwrite it. */
-  #held = false
+  /** True while a snapshot is about to replace the state. A flush must not overwrite that snapshot. */
+  #isBlocked = false
   /** Payload of the entries in `log`. */
   #logBytes: number
   /** A flush that failed because the disk was full. It is retried before any other. */
@@ -103,7 +110,7 @@ export class Flusher {
     this.#parts = parts
     this.#stagger = new FlushStagger(parts.policy.logBytes * STAGGER_SHARE, parts.share)
     this.#flushedIndex = flushedIndex
-    this.#at = parts.clock.monotonic()
+    this.#lastFlushAt = parts.clock.monotonic()
     this.#logBytes = bytesOf(logEntries(parts.log, parts.log.firstIndex(), parts.log.lastIndex() + 1))
   }
 
@@ -134,9 +141,9 @@ export class Flusher {
 
   /** Starts a flush if one is due and none is running. */
   maybeFlush(): void {
-    if (this.#held || this.#running || (this.#entries === 0 && !this.#retry)) return
+    if (this.#isBlocked || this.#running || (this.#entries === 0 && !this.#retry)) return
     const { clock, policy } = this.#parts
-    const ms = clock.monotonic() - this.#at
+    const ms = clock.monotonic() - this.#lastFlushAt
     const due = this.#retry
       ? ms >= limits.diskCheckIntervalMs
       : this.#isAtFlushPoint || flushIsDue(policy, { ...this.#since(), ms })
@@ -150,7 +157,8 @@ export class Flusher {
   async flushNow(onCapture: () => void = () => {}): Promise<void> {
     // Another caller may start a flush first. Two at once could overwrite each other's `#retry`.
     while (this.#running) await this.settled()
-    if (this.#held) throw new KeeperError('E_UNAVAILABLE', "the state is being replaced by the leader's: ask again")
+    if (this.#isBlocked)
+      throw new KeeperError('E_UNAVAILABLE', "the state is being replaced by the leader's: ask again")
     onCapture()
     if (this.#entries === 0 && !this.#retry) return
     this.#begin()
@@ -164,13 +172,13 @@ export class Flusher {
 
   /** Blocks new flushes until `replaced`. Resolves when no flush is running. */
   async hold(): Promise<void> {
-    this.#held = true
+    this.#isBlocked = true
     await this.settled()
   }
 
-  /** All state was replaced by a snapshot's, durably. */
+  /** Resumes flushing after a snapshot at `index` has durably replaced all state. */
   replaced(index: number): void {
-    this.#held = false
+    this.#isBlocked = false
     this.#retry = undefined
     this.#flushedIndex = index
     this.#logBytes = 0
@@ -180,7 +188,7 @@ export class Flusher {
   #begin(): void {
     const { store, confState, fault } = this.#parts
     const pending = this.#retry ?? { flush: store.takeFlush(), confState: confState() }
-    if (this.#retry) this.#at = this.#parts.clock.monotonic()
+    if (this.#retry) this.#lastFlushAt = this.#parts.clock.monotonic()
     else this.#reset()
     this.#retry = undefined
     const done = this.#complete(pending.flush, pending.confState)
@@ -225,7 +233,7 @@ export class Flusher {
     this.#bytes = 0
     this.#entries = 0
     this.#isAtFlushPoint = false
-    this.#at = this.#parts.clock.monotonic()
+    this.#lastFlushAt = this.#parts.clock.monotonic()
   }
 }
 

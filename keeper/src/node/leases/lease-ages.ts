@@ -45,14 +45,14 @@ export class LeaseAges {
 
   tick(): void {
     const { leader, silenceMs, tickMs } = this.#parts
-    const now = this.#areReported() && this.#isVoter() ? leader() : undefined
-    if (now !== this.#leader) {
+    const currentLeader = this.#areReported() && this.#isVoter() ? leader() : undefined
+    if (currentLeader !== this.#leader) {
       // The previous leader may have been gone for up to `silenceMs` already.
       this.#servedMs -= Math.min(this.#leaderKnownMs, silenceMs)
       this.#leaderKnownMs = 0
-      this.#leader = now
+      this.#leader = currentLeader
     }
-    if (now === undefined) return
+    if (currentLeader === undefined) return
     this.#servedMs += tickMs
     this.#leaderKnownMs += tickMs
   }
@@ -62,6 +62,7 @@ export class LeaseAges {
     for (const result of entry.results) if (result.ok) for (const one of result.results) this.#noteGrant(one)
   }
 
+  /** Returns the lease's age in milliseconds, as this member knows it. */
   of(id: bigint): number {
     // The grant may be committed and not applied here yet.
     if (!this.#parts.exists(id)) return 0
@@ -81,7 +82,7 @@ export class LeaseAges {
   /** Resolves when a majority has recorded these renewals. Rejects with E_UNAVAILABLE otherwise. */
   async renewed(ids: readonly bigint[]): Promise<void> {
     if (!this.#areReported()) {
-      // A follower may have applied the new version first, and count already.
+      // Check the version again after catching up: a follower may have applied the new one, and count ages already.
       await this.#parts.confirmLeading()
       if (!this.#areReported()) return
     }

@@ -18,9 +18,9 @@ export interface LessorHost {
   noteRenewed(ids: readonly bigint[]): Promise<void>
   /** Each lease's time since its last renewal, as a majority agrees. Resolves within half an election timeout. */
   agesOf(ids: readonly bigint[]): Promise<ReadonlyMap<bigint, number>>
-  /** Has this member recently received a message from `member`? */
+  /** True if this member has recently received a message from `member`. */
   isAlive(member: MemberId): boolean
-  /** Takes effect only in this leader's term, because a later leader may have extended the lease. */
+  /** Proposes the revocation. It takes effect only in this term, because a later leader may extend the lease. */
   revoke(keyspace: Keyspace, id: bigint): Promise<unknown>
   /** Resolves in a later event loop iteration, after pending input has been read. */
   nextTurn(): Promise<void>
@@ -138,7 +138,10 @@ export class Lessor {
     this.#postponedUntil = this.#host.clock.monotonic() + ms
   }
 
-  /** Also answers for a revoked lease until its deadline, because its owner may rely on it until then. */
+  /**
+   * Returns the time until a lease expires, or undefined if that is unknown. A lease that was revoked early still
+   * reports its deadline, because its owner may rely on it until then.
+   */
   remainingMs(keyspace: Keyspace, id: bigint): number | undefined {
     if (this.#state === 'off') return undefined
     const due = this.#due[keyspace].dueAt(id)

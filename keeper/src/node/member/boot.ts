@@ -45,8 +45,9 @@ async function* toAsync<T>(all: Iterable<T>): AsyncGenerator<T> {
 }
 
 /**
- * A damaged single voter writes nothing, so it can be trusted again once an operator has restored the missing
- * files. Rejects like `loadEngine` while the folder is still damaged.
+ * Clears the `recovering` condition of a single voter whose folder is complete again, and returns true if it did.
+ * That is safe: a damaged single voter writes nothing, so restoring the missing files restores all its data. Rejects
+ * like `loadEngine` while the folder is still damaged.
  */
 async function isRepaired({ disk, logger }: MemberOptions, confState: ConfState): Promise<boolean> {
   const { recovered } = disk

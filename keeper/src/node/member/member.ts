@@ -62,7 +62,7 @@ class RunningMember implements StartedMember {
       leadershipChanged: (leading, term) => this.#noteLeadership(leading, term),
       campaign: () => this.#campaign(),
       propose: (body) => this.#parts.writePath.propose({ principal: 'system', body }),
-      confirm: () => this.#confirmed(),
+      confirm: () => this.#confirmRead(),
     })
     this.#parts.state.onApplied((entry) => this.#noteApplied(entry))
     this.#parts.state.onReplaced((index) => this.#noteReplaced(index))
@@ -96,7 +96,7 @@ class RunningMember implements StartedMember {
   async linearizableRead(options: { signal?: AbortSignal } = {}): Promise<void> {
     const closed = this.#closed()
     if (closed) throw closed
-    await this.#confirmed(options.signal)
+    await this.#confirmRead(options.signal)
   }
 
   onApplied(listener: (applied: AppliedEntry) => void): () => void {
@@ -214,7 +214,7 @@ class RunningMember implements StartedMember {
     this.#leadershipListeners.call(leading, term)
   }
 
-  /** A recovering, halted or stopping member does not stand for election. */
+  /** Starts an election, unless this member is recovering, halted or stopping. */
   #campaign(): void {
     if (this.#fault || this.#stopping || this.#parts.recovery.active) return
     try {
@@ -255,7 +255,9 @@ class RunningMember implements StartedMember {
     this.#armTick()
   }
 
-  #confirmed(signal?: AbortSignal): Promise<void> {
+  /** Resolves when a quorum has confirmed the current commit index, and that index is applied here. */
+  #confirmRead(signal?: AbortSignal): Promise<void> {
+    // The loop runs in a later event loop iteration, so it finds the read that is queued below.
     this.#parts.loop.wake()
     return this.#parts.reads.read(signal)
   }
@@ -267,7 +269,7 @@ class RunningMember implements StartedMember {
     return this.#stopping ? new KeeperError('E_STOPPED', 'this keeper stops') : undefined
   }
 
-  /** The member acknowledges nothing from here on. The process keeps running, so that it can report the fault. */
+  /** Halts the member, which then acknowledges nothing. The process keeps running, so that it can report the fault. */
   #halt(error: unknown): void {
     if (this.#fault) return
     const cause = asKeeperError(error)
@@ -291,6 +293,7 @@ class RunningMember implements StartedMember {
   }
 
   async #stop(): Promise<void> {
+    // Yield, so that `stop` has set `#stopping` and new requests are refused before the drain begins.
     await Promise.resolve()
     if (!this.#fault) await this.#parts.shutdown.drain()
     this.#cancelTick()

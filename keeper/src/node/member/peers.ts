@@ -108,7 +108,7 @@ export class Peers implements PeerReceiver {
     this.#parts.wake()
   }
 
-  /** Losing the connection to the leader starts an early election, because the others may have lost it too. */
+  /** Handles a broken connection. If `to` is the leader, an early election follows, because it may have died. */
   connectionLost(to: MemberId): void {
     if (this.#parts.halted()) return
     this.#parts.peerRequests.lost(to)
@@ -163,7 +163,7 @@ export class Peers implements PeerReceiver {
     if (incoming) raw.step(incoming)
   }
 
-  /** A member that missed its own removal would request votes for ever. */
+  /** True if `id` was removed. Such a member needs a notice, or it may request votes for ever. */
   #isRemoved(id: MemberId): boolean {
     return !this.#parts.state.takesPart(id) && wasRemoved(this.#parts.store, id)
   }

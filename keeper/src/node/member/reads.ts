@@ -171,7 +171,7 @@ export class ReadRounds {
   }
 }
 
-/** Another member may be able to serve the read, so the client may try there. */
+/** The error for a read whose index was not applied in time. It is retryable: another member may be up to date. */
 const behind = (index: number, applied: number): KeeperError =>
   new KeeperError(
     'E_UNAVAILABLE',

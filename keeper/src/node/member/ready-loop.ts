@@ -5,7 +5,7 @@ import type { Entry, HardState, Message, ReadState, Ready, Snapshot } from '../.
 export interface ReadyHost {
   /** Hands waiting proposals and reads to the core. */
   feed(): void
-  /** Durable when it resolves; `sync` is false when only the commit index moved. */
+  /** Writes to the log, and resolves when that is durable. `sync` is false when only the commit index moved. */
   persist(entries: readonly Entry[], hardState: HardState | undefined, sync: boolean): Promise<void> | undefined
   /** Called after `persist`, to update the in-memory log that Raft reads. */
   persisted(entries: readonly Entry[], hardState: HardState | undefined): void
@@ -15,7 +15,7 @@ export interface ReadyHost {
   readable(): Promise<void> | undefined
   apply(entries: readonly Entry[]): void
   answer(reads: readonly ReadState[]): void
-  /** Role, leader or term may have changed. */
+  /** Called after each round, because the role, leader or term may have changed. */
   checkLeadership(): void
   fault(error: unknown): void
   /** Runs `run` in a later event loop iteration. */
@@ -85,6 +85,7 @@ export class ReadyLoop {
     }
   }
 
+  /** Processes one Ready. Returns true if it waited for a disk write. */
   async #round(ready: Ready): Promise<boolean> {
     const { entries, hardState, committedEntries, messages, snapshot } = ready
     if (snapshot) await this.#host.install(snapshot)
@@ -93,16 +94,16 @@ export class ReadyLoop {
     const durable = this.#host.persist(entries, hardState, ready.mustSync)
     // If the code below throws, this rejection must not go unhandled.
     durable?.catch(() => {})
-    const fresh = entries[0]?.index ?? Number.POSITIVE_INFINITY
+    const firstNewIndex = entries[0]?.index ?? Number.POSITIVE_INFINITY
     const opening = this.#host.readable()
     if (opening) await opening
-    this.#host.apply(committedEntries.filter((entry) => entry.index < fresh))
+    this.#host.apply(committedEntries.filter((entry) => entry.index < firstNewIndex))
     if (durable) await durable
     this.#host.persisted(entries, hardState)
     this.#host.send(messages.filter((message) => message.type !== 'MsgApp'))
     const again = this.#host.readable()
     if (again) await again
-    this.#host.apply(committedEntries.filter((entry) => entry.index >= fresh))
+    this.#host.apply(committedEntries.filter((entry) => entry.index >= firstNewIndex))
     this.#raw.advance()
     this.#host.checkLeadership()
     this.#host.answer(ready.readStates)

@@ -40,8 +40,8 @@ const isAuthenticated = (principal: string): boolean => principal.includes(':') 
  * members with free space are not a majority. So one full disk of three costs redundancy, not writes.
  * A leader with a low disk transfers leadership if a majority has space.
  *
- * Stored data has no owner, so the client that filled the store is unknown. Instead, each principal gets a part of a
- * reserve above the quota.
+ * Stored data has no owner, so the client that filled the store is unknown. So that one client cannot block all
+ * others, there is a reserve: extra space above the quota, of which each authenticated principal may use a small part.
  */
 export class SpaceQuota {
   readonly #parts: SpaceQuotaParts
@@ -63,7 +63,7 @@ export class SpaceQuota {
     const { store, quotaBytes } = this.#parts
     if (this.#overQuota())
       return new KeeperError('E_NO_SPACE', `the store holds ${store.bytesInUse()} bytes; its quota is ${quotaBytes}`)
-    const reason = this.#disksFull()
+    const reason = this.#diskRefusal()
     return reason === '' ? undefined : new KeeperError('E_NO_SPACE', reason)
   }
 
@@ -71,7 +71,7 @@ export class SpaceQuota {
   useReserve(command: Command): boolean {
     const { store, quotaBytes } = this.#parts
     const { principal } = command
-    if (!isAuthenticated(principal) || !this.#overQuota() || this.#disksFull() !== '') return false
+    if (!isAuthenticated(principal) || !this.#overQuota() || this.#diskRefusal() !== '') return false
     const reserve = quotaBytes * limits.reserveShare
     const used = this.#reserveUsed.get(principal) ?? 0
     if (used >= reserve / limits.storeReserveClients || store.bytesInUse() >= quotaBytes + reserve) return false
@@ -83,14 +83,14 @@ export class SpaceQuota {
     const { low } = this.#parts.space()
     const alarms: Alarm[] = this.#overQuota() ? ['quota'] : []
     if (low) alarms.push('disk-low')
-    else if (this.#disksFull() !== '') alarms.push('cluster-disk-low')
+    else if (this.#diskRefusal() !== '') alarms.push('cluster-disk-low')
     return alarms
   }
 
   /** Records a follower's disk report. Responds with the reason to refuse writes, or with an empty text. */
   answer(body: Uint8Array, from: MemberId): Uint8Array {
     this.#reports.set(from, { isLow: body[0] === LOW[0], at: this.#parts.clock.monotonic() })
-    return encodeText(this.#parts.leader() === 'self' ? this.#disksFull() : '')
+    return encodeText(this.#parts.leader() === 'self' ? this.#diskRefusal() : '')
   }
 
   tick(): void {
@@ -119,7 +119,8 @@ export class SpaceQuota {
     return store.bytesInUse() > quotaBytes
   }
 
-  #disksFull(): string {
+  /** Returns why writes are refused for lack of disk space, or '' if they are allowed. */
+  #diskRefusal(): string {
     const { leader, space } = this.#parts
     const leads = leader()
     if (leads !== 'self')
@@ -138,7 +139,7 @@ export class SpaceQuota {
     return jointVote(config.voters, config.votersOutgoing, counts) === 'won'
   }
 
-  /** Undefined without a recent report, and for this member. */
+  /** Returns whether the member reported a low disk. Undefined without a recent report, and for this member. */
   #isLow(member: MemberId): boolean | undefined {
     const report = this.#reports.get(member)
     return report && this.#isFresh(report.at) ? report.isLow : undefined

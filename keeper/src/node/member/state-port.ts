@@ -19,13 +19,13 @@ export interface StatePortParts {
   readonly logger: Logger
   readonly confState: ConfState
   readonly flusher: () => Flusher
-  /** A membership change was applied, or refused by the configuration. */
+  /** Called when a membership change was applied. `refused` is set if the Raft configuration forbade it. */
   readonly decided: (index: number, refused?: KeeperError) => void
-  /** This leader is no longer a voter. `removal` is set if it left the cluster altogether. */
+  /** Called when this leader is no longer a voter. `removal` is set unless it stays as a learner. */
   readonly stepsDown: (removal: KeeperError | undefined) => void
-  /** This voter was removed, and other members may not know that yet. */
+  /** Called when this voter was removed while it did not lead. Other members may still need its vote. */
   readonly lingers: (removal: KeeperError) => void
-  /** These other members were removed. */
+  /** Called with the other members that a change removed. */
   readonly left: (ids: readonly MemberId[]) => void
   readonly fault: (error: unknown) => void
   readonly wake: () => void
@@ -58,12 +58,12 @@ export class StatePort {
     return this.#confState
   }
 
-  /** This member needs a snapshot but has no disk space for it, so it cannot make progress. */
+  /** True if this member needs a snapshot but has no disk space for it, so it cannot make progress. */
   get isStuck(): boolean {
     return this.#stuckAt === this.#parts.store.appliedIndex
   }
 
-  /** Is `id` a voter or a learner, as of the applied index? */
+  /** True if `id` is a voter or a learner, as of the applied index. */
   takesPart(id: MemberId): boolean {
     return takesPart(this.#confState, id)
   }
@@ -76,7 +76,7 @@ export class StatePort {
     return this.#replaced.add(listener)
   }
 
-  /** Throws E_HALTED for a command that this version does not know. */
+  /** Applies committed entries and notifies the listeners. Throws E_HALTED for an unknown command. */
   apply(entries: readonly Entry[]): void {
     const { store } = this.#parts
     const flusher = this.#parts.flusher()
@@ -90,7 +90,7 @@ export class StatePort {
     if (entries.length > 0) flusher.maybeFlush()
   }
 
-  /** A change that the configuration forbids changes nothing, on any member. */
+  /** Applies a membership change. If the Raft configuration forbids it, every member ignores it alike. */
   #changeMembership({ index, data }: Entry): void {
     const { raw, decided, logger } = this.#parts
     const before = this.#confState
@@ -179,7 +179,7 @@ export class StatePort {
     )
   }
 
-  /** A failure of the sender does not halt this member. A failure of the disk does. */
+  /** Writes incoming snapshot records to disk. A disk failure halts this member; a failure of the sender does not. */
   async #stage(records: AsyncIterable<StateRecord>): Promise<StagedSnapshot> {
     let broken: unknown
     const watched = async function* () {

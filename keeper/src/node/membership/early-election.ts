@@ -7,11 +7,11 @@ export interface EarlyElectionHost {
   readonly random: Random
   /** The known leader, if it is another member. */
   leader(): MemberId | undefined
-  /** Nothing came from the leader since its connection broke. */
+  /** True if no message has come from the leader since its connection broke. */
   leaderLost(): boolean
-  /** A pre-vote request is unanswered, or a member refused its vote. */
+  /** True if a pre-vote request is unanswered, or a member refused its vote. */
   campaignFailed(): boolean
-  /** Others voted, too, and not for this member: the votes were split. */
+  /** True if this member's election failed because others voted for another candidate. */
   votesSplit(): boolean
   /** Asks for pre-votes, unless this member may not. */
   campaign(): void

@@ -6,7 +6,7 @@ import type { MemberId } from '../../raft/types.js'
 export interface LeadershipParts {
   readonly raw: RawNode
   readonly halted: () => boolean
-  /** Did a message arrive from the member recently? */
+  /** True if a message arrived from the member recently. */
   readonly alive: (id: MemberId) => boolean
   /** Called when this member gains or loses leadership. */
   readonly changed: (leading: boolean, term: number) => void
@@ -62,7 +62,7 @@ export class Leadership {
     return leader === 'self' ? undefined : leader
   }
 
-  /** Is this member the only voter? */
+  /** True if this member is the only voter. */
   get alone(): boolean {
     const { id, config } = this.#parts.raw.status()
     return config.votersOutgoing.length === 0 && config.voters.length === 1 && config.voters[0] === id
@@ -81,8 +81,8 @@ export class Leadership {
   }
 
   /**
-   * Can the other voters commit without this member: are enough of them alive and caught up? Also true if they could
-   * never form a majority, because waiting would not help. Meaningful only on the leader.
+   * True if enough other voters are alive and caught up to commit without this member. Also true if they could never
+   * form a majority, because waiting would not help. Meaningful only on the leader.
    */
   get othersSuffice(): boolean {
     const { id, config, progress, commit } = this.#parts.raw.status()

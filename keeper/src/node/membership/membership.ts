@@ -73,8 +73,8 @@ export class Membership {
   }
 
   /**
-   * A removed member must run until a quorum of the rest knows of its removal: they may still ask the old members for
-   * votes.
+   * Waits until a quorum of the remaining members knows of a removal. The removed member must run until then, because
+   * they may still need its vote.
    */
   async #awaitRemovalKnown(): Promise<void> {
     await this.othersKnow().catch((cause) => {
@@ -129,20 +129,20 @@ export class Membership {
   }
 
   /**
-   * Did a message arrive from `id` recently? Raft's `recentActive` does not serve, because each quorum check resets
-   * it.
+   * True if a message arrived from `id` recently. Raft's `recentActive` is no substitute, because each quorum check
+   * resets it.
    */
   isActive(id: MemberId): boolean {
     const at = this.#heardAt.get(id)
     return at !== undefined && this.#parts.clock.monotonic() - at <= this.#parts.silenceMs
   }
 
-  /** The change in the entry at `index` was applied, or refused by the configuration. */
+  /** Records the outcome of the change at `index`. `refused` is set if the Raft configuration forbade it. */
   decided(index: number, refused?: KeeperError): void {
     this.#decided = refused ? { index, refused } : { index }
   }
 
-  /** After `decided`, for each entry. */
+  /** Settles the callers that wait for this entry. Call it for each applied entry, after `decided`. */
   applied(entry: Pick<AppliedEntry, 'index' | 'term'>): void {
     this.#entries.note(entry)
   }
@@ -154,7 +154,7 @@ export class Membership {
     return this.#decided.refused
   }
 
-  /** State jumped to `index` by a snapshot. */
+  /** Rejects the callers whose entries were skipped when a snapshot moved the state to `index`. */
   skippedTo(index: number): void {
     this.#entries.skippedTo(index)
   }

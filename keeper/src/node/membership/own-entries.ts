@@ -31,7 +31,7 @@ export class OwnEntries {
     })
   }
 
-  /** For each entry that is applied. */
+  /** Settles the callers that wait for this index. Call it for each applied entry. */
   note({ index, term }: Pick<AppliedEntry, 'index' | 'term'>): void {
     if (this.#waiting.length === 0) return
     for (const waiting of this.#take((one) => one.index === index)) {
@@ -41,14 +41,14 @@ export class OwnEntries {
     }
   }
 
-  /** State jumped to `index` by a snapshot. */
+  /** Rejects the callers whose entries were skipped when a snapshot moved the state to `index`. */
   skippedTo(index: number): void {
     const overtaken = this.#take((one) => one.index <= index)
     for (const { reject } of overtaken)
       reject(new KeeperError('E_UNCERTAIN', 'a snapshot overtook the change of the membership'))
   }
 
-  /** To be called each tick while this member does not lead. */
+  /** Times out the waiting callers. Call it on each tick while this member does not lead. */
   tick(): void {
     const timedOut = this.#take((one) => --one.ticksLeft <= 0)
     for (const { reject } of timedOut)

@@ -43,7 +43,7 @@ export class Recovery {
     return this.#active
   }
 
-  /** The leader has discarded this member's old acknowledgements and sent the index to reach. */
+  /** True once the leader has discarded this member's old acknowledgements and sent the index to reach. */
   get vouched(): boolean {
     return this.#target !== undefined
   }

@@ -7,7 +7,7 @@ export interface RemovalNoticesParts {
   readonly clock: Clock
   /** How long a removed member waits for the notice. */
   readonly timeoutMs: number
-  /** Does this member lead, and may it propose? */
+  /** True if this member leads and may propose. */
   readonly leads: () => boolean
   /** See Membership.othersKnow. */
   readonly othersKnow: () => Promise<void>
@@ -33,7 +33,7 @@ export class RemovalNotices {
     this.#parts = parts
   }
 
-  /** These members were removed. */
+  /** Schedules a notice to each of these removed members. */
   to(ids: readonly MemberId[]): void {
     const { clock, timeoutMs } = this.#parts
     const until = (clock.monotonic() + timeoutMs) as MonotonicMs
@@ -42,8 +42,8 @@ export class RemovalNotices {
   }
 
   /**
-   * A removed member sent a message. While others may still need its vote, only the leader sends the notice: a follower
-   * that knows of the removal may be the only one, and the leader gone.
+   * Handles a message from a removed member. While others may still need its vote, only the leader sends the notice.
+   * A follower cannot tell whether a quorum knows of the removal.
    */
   asked(id: MemberId): void {
     if (this.#parts.leads()) this.to([id])

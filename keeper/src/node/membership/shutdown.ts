@@ -18,7 +18,7 @@ export interface ShutdownParts {
 
 const pollMs = 5
 
-/** Graceful shutdown: clients notice no pause. */
+/** Shuts a member down gracefully, so that clients notice no pause. */
 export class Shutdown {
   readonly #parts: ShutdownParts
 

@@ -10,7 +10,7 @@ export interface StepDownParts {
   /** Longest wait for the members that stay. */
   readonly timeoutMs: number
   readonly closed: () => KeeperError | undefined
-  /** Was this member added again? */
+  /** True if this member was added again. */
   readonly isBack: () => boolean
   readonly fault: (error: KeeperError) => void
 }
@@ -29,14 +29,14 @@ export class StepDown {
     this.#parts = parts
   }
 
-  /** Afterwards the member halts with `removal`. Without one, it stays as a learner. */
+  /** Starts to step down. The member then halts with the error `removal`, or stays as a learner if there is none. */
   begin(removal: KeeperError | undefined): void {
     this.#leave().then(() => {
       if (removal && !this.#parts.closed()) this.#parts.fault(removal)
     }, this.#parts.fault)
   }
 
-  /** A removed voter that does not lead votes on until the removal notice comes, or for `patienceMs` without one. */
+  /** Keeps a removed follower voting. It halts when the leader's removal notice comes, or else after `timeoutMs`. */
   linger(removal: KeeperError): void {
     const { clock, timeoutMs, closed, isBack, fault } = this.#parts
     void delay(clock, timeoutMs).then(() => {
@@ -55,7 +55,10 @@ export class StepDown {
     }
   }
 
-  /** A leadership check carries the commit index, so a response shows that the follower has received it. */
+  /**
+   * Resolves with true if a quorum knows that the change is committed. A leadership check shows that, because it
+   * carries the commit index.
+   */
   #othersKnow(): Promise<boolean> {
     return this.#parts.leadership.confirmLeading().then(
       () => true,

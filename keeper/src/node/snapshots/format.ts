@@ -18,7 +18,7 @@ const magic = Buffer.from('KEEPSNAP', 'latin1')
 const blockKinds = { header: 1, records: 2, end: 3 } as const
 const headBytes = 5
 
-/** What a snapshot says of itself before its records. */
+/** The metadata at the start of a snapshot file. */
 export interface SnapshotHeader {
   readonly format: number
   readonly clusterId: string
@@ -101,30 +101,30 @@ async function* readRecords(blocks: AsyncGenerator<Block>): AsyncGenerator<State
 
 /** The blocks, each with its sum checked. */
 async function* readBlocks(pieces: AsyncIterable<Uint8Array>): AsyncGenerator<Block> {
-  let held = Buffer.alloc(0)
+  let buffered = Buffer.alloc(0)
   let begun = false
   let sum = 0
   for await (const piece of pieces) {
-    held = Buffer.concat([held, piece])
+    buffered = Buffer.concat([buffered, piece])
     if (!begun) {
-      if (held.length < magic.length) continue
-      if (!held.subarray(0, magic.length).equals(magic)) throw bad('it is no snapshot of a keeper')
-      held = held.subarray(magic.length)
+      if (buffered.length < magic.length) continue
+      if (!buffered.subarray(0, magic.length).equals(magic)) throw bad('it is no snapshot of a keeper')
+      buffered = buffered.subarray(magic.length)
       begun = true
     }
     for (;;) {
-      if (held.length < headBytes) break
-      const length = held.readUInt32LE(1)
+      if (buffered.length < headBytes) break
+      const length = buffered.readUInt32LE(1)
       if (length > limits.snapshotBlockBytesMax) throw bad(`a block of ${length} bytes`)
       const end = headBytes + length
-      if (held.length < end + 4) break
-      sum = crc32(held.subarray(0, end), sum)
-      if (held.readUInt32LE(end) !== sum) throw bad('a checksum does not fit')
-      yield { kind: held[0] ?? 0, body: held.subarray(headBytes, end) }
-      held = held.subarray(end + 4)
+      if (buffered.length < end + 4) break
+      sum = crc32(buffered.subarray(0, end), sum)
+      if (buffered.readUInt32LE(end) !== sum) throw bad('a checksum does not fit')
+      yield { kind: buffered[0] ?? 0, body: buffered.subarray(headBytes, end) }
+      buffered = buffered.subarray(end + 4)
     }
   }
-  if (!begun || held.length > 0) throw bad('it is cut off')
+  if (!begun || buffered.length > 0) throw bad('it is cut off')
 }
 
 class BlockEncoder {

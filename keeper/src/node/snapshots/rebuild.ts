@@ -16,8 +16,8 @@ export interface OldState {
 }
 
 /**
- * The epoch of a cluster restored from a snapshot. It must exceed every epoch that a client has seen, or the client
- * would ignore new data as stale. Throws E_INVALID_ARGUMENT.
+ * Returns the store epoch for a keeper cluster that is restored from a snapshot. It must exceed every store epoch that
+ * a client has seen, or the client would ignore new data as stale. Throws E_INVALID_ARGUMENT.
  */
 export function epochAfter({ storeEpoch }: Pick<SnapshotHeader, 'storeEpoch'>, wanted = storeEpoch + 1): number {
   if (Number.isSafeInteger(wanted) && wanted > storeEpoch) return wanted
@@ -27,12 +27,13 @@ export function epochAfter({ storeEpoch }: Pick<SnapshotHeader, 'storeEpoch'>, w
   )
 }
 
-/** An epoch is drawn at random from this number of values per second. */
+/** A store epoch is drawn at random from this number of values per second. */
 const EPOCHS_PER_SECOND = 4096
 
 /**
- * The epoch of a cluster recovered from a surviving member's folder: the time plus a random part. Two survivors
- * must not get the same epoch, or a watcher could resume on the wrong history.
+ * Returns the store epoch for a keeper cluster that is recovered from a surviving member's folder. It is the time plus
+ * a random part from `unit` (0 ≤ unit < 1). Two survivors must not get the same store epoch, or a watcher could resume
+ * on the wrong history.
  */
 export const mintEpoch = ({ storeEpoch }: { readonly storeEpoch: number }, wallMs: number, unit: number): number =>
   Math.max(storeEpoch + 1, Math.floor(wallMs / 1000) * EPOCHS_PER_SECOND + Math.floor(unit * EPOCHS_PER_SECOND))

@@ -21,7 +21,7 @@ export interface Blob {
 
 /** Yields the pieces of `bytes` in order. The result is cached per array. */
 export function* piecesIn(bytes: Uint8Array): Generator<Piece, void> {
-  const known = cut.get(bytes)
+  const known = piecesCache.get(bytes)
   if (known) return yield* known
   const pieces: Piece[] = []
   for (let from = 0; from < bytes.length; from += pieces.at(-1)?.length ?? 0) {
@@ -29,13 +29,13 @@ export function* piecesIn(bytes: Uint8Array): Generator<Piece, void> {
     pieces.push({ hash: createHash('sha256').update(piece).digest('hex'), length: piece.length, bytes: piece })
     yield pieces.at(-1) as Piece
   }
-  cut.set(bytes, pieces)
+  piecesCache.set(bytes, pieces)
 }
 
 /** `piecesIn` as an array. */
 export const piecesOf = (bytes: Uint8Array): readonly Piece[] => [...piecesIn(bytes)]
 
-const cut = new WeakMap<Uint8Array, readonly Piece[]>()
+const piecesCache = new WeakMap<Uint8Array, readonly Piece[]>()
 
 /** Size of the rolling hash's window. */
 const WINDOW_BYTES = 32

@@ -34,7 +34,7 @@ export class GroupCommit {
     this.#wake = wake
   }
 
-  /** Are more proposals expected to join the `waiting` ones soon? */
+  /** Returns true if the append should wait, because more proposals are expected to join the `waiting` ones. */
   waits(waiting: number): boolean {
     const now = this.#clock.monotonic()
     this.#since ??= now

@@ -8,7 +8,7 @@ import type { EntryPlace } from '../../transport/types.js'
 /** Commands that go into the same entry: one local proposal, or one message from a follower. */
 export interface Bundle {
   readonly commands: EncodedCommands
-  /** Forwarded by a follower. Refused unless this member leads. */
+  /** True if a follower forwarded the commands. They are refused unless this member leads. */
   readonly foreign: boolean
   /** Called when the leader has appended the commands. */
   placed(place: EntryPlace): void
@@ -16,7 +16,7 @@ export interface Bundle {
   refuse(error: KeeperError): void
 }
 
-/** Room for format, stamps and count in front of an entry's commands. */
+/** Bytes for an entry's header: format, timestamp, random seed and command count. */
 const batchHeaderBytes = 64
 /** The most that the commands of one entry may take. */
 export const commandsBytesMax = limits.entryBytesMax - batchHeaderBytes
@@ -41,7 +41,7 @@ export class ProposalQueue {
   readonly #timeoutTicks: number
   #commands = 0
 
-  /** A proposal fails after `patienceTicks` ticks without a leader. */
+  /** A proposal fails after `timeoutTicks` ticks without a leader. */
   constructor(timeoutTicks: number) {
     this.#timeoutTicks = timeoutTicks
   }
@@ -76,7 +76,7 @@ export class ProposalQueue {
     this.#commands -= group.count
   }
 
-  /** Call on each tick while there is no leader. */
+  /** Times out the waiting proposals. Call it on each tick while there is no leader. */
   tick(): void {
     const remaining = this.#waiting.filter((waiting) => --waiting.ticksLeft > 0)
     if (remaining.length === this.#waiting.length) return

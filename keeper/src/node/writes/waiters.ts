@@ -51,7 +51,10 @@ export class Waiters {
     else this.#add(index, placed)
   }
 
-  /** `placesUnknown`: the leader has not yet reported the log position of some forwarded commands. */
+  /**
+   * Settles the waiters of an applied entry. If `placesUnknown`, the leader has not yet reported the log position of
+   * some forwarded commands, so the entry's results are kept for them.
+   */
   applied(entry: AppliedEntry, placesUnknown: boolean): void {
     this.#applied = entry.index
     for (const placed of this.#take(entry.index)) settle(placed, entry)
@@ -68,7 +71,7 @@ export class Waiters {
     }
   }
 
-  /** To be called each tick while this member does not lead. */
+  /** Times out the waiters. Call it on each tick while this member does not lead. */
   tick(): void {
     for (const [index, list] of this.#placed) {
       const remaining = list.filter((placed) => --placed.ticksLeft > 0)
@@ -81,7 +84,7 @@ export class Waiters {
     }
   }
 
-  /** A normal stop leaves the outcome uncertain, because the log may be applied after a restart. */
+  /** Rejects all waiters. After a normal stop they get E_UNCERTAIN, because a restart may still apply their entries. */
   rejectAll(error: KeeperError): void {
     const reason = error.code === 'E_STOPPED' ? uncertain(`${error.message} while the proposal was under way`) : error
     for (const index of [...this.#placed.keys()]) for (const { waiter } of this.#take(index)) waiter.reject(reason)
@@ -121,7 +124,7 @@ const uncertain = (message: string) => new KeeperError('E_UNCERTAIN', message)
 
 const commandsOf = (list: readonly Placed[]): number => list.reduce((sum, { waiter }) => sum + waiter.count, 0)
 
-/** Avoids the copy when the entry holds only this proposal, as is usual under light load. */
+/** Returns one proposal's results. It avoids the copy if the entry has no others, as is usual under light load. */
 const outcomes = (results: readonly CommandResult[], from: number, count: number): readonly CommandResult[] =>
   from === 0 && count === results.length ? results : results.slice(from, from + count)
 

@@ -17,7 +17,7 @@ export interface WritesParts {
   readonly store: StoreReader
   /** The error for writes that grow the store; undefined if they are allowed. */
   readonly quotaRefusal: () => KeeperError | undefined
-  /** Returns true if the command may use the reserve above the quota. */
+  /** Returns true if the command may use the extra space that each principal gets above the quota. */
   readonly useReserve: (command: Command) => boolean
   /** Number of commands forwarded to the leader and not yet answered. */
   readonly forwarded: () => number
@@ -131,7 +131,7 @@ function abortable(
   }
 }
 
-/** Is the command refused when the store is full? `model/kinds.ts` says which records are written all the same. */
+/** True if the command is refused when the store is full. `model/kinds.ts` lists the records that are exempt. */
 export function countsForQuota(body: CommandBody): boolean {
   if (body.kind === 'tree') return growsTree(body.action)
   if (body.kind === 'treeTxn')

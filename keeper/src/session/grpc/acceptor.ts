@@ -38,8 +38,9 @@ export function createAcceptor(options: AcceptorOptions): Server {
 }
 
 /**
- * The kernel's backlog is FIFO, so an operator would wait there behind the whole burst. This queue drains the backlog,
- * which is cheap. Then it serves one connection per event-loop iteration: alternately the newest and the oldest.
+ * Queues accepted connections during a burst. The kernel's backlog is FIFO, so an operator would wait there behind the
+ * whole burst. This queue drains the backlog, which is cheap. Then it serves one connection per event-loop iteration:
+ * alternately the newest and the oldest.
  */
 class ConnectionQueue {
   readonly #options: AcceptorOptions
@@ -56,7 +57,7 @@ class ConnectionQueue {
   }
 
   add(socket: Socket): void {
-    this.#waiting.push(hold(socket))
+    this.#waiting.push(bufferInput(socket))
     this.#hasAccepted = true
     if (!this.isBusy) setImmediate(() => this.#tick())
     this.isBusy = true
@@ -91,7 +92,7 @@ interface QueuedConnection {
 }
 
 /** Buffers a queued connection's input. Reading detects a client that disconnects, which then costs no handshake. */
-function hold(socket: Socket): QueuedConnection {
+function bufferInput(socket: Socket): QueuedConnection {
   const chunks: Buffer[] = []
   const keep = (chunk: Buffer): void => {
     chunks.push(chunk)

@@ -46,7 +46,7 @@ export interface Sink<Response> {
 /** A handler wrapped in its permission check. */
 type Method<Request, Response> = (request: Request, sink: Sink<Response>, caller: Caller) => Promise<void>
 
-/** Metadata with the listener's number for a call, the key to its rights. It overwrites a value from the client. */
+/** The metadata key of a call's number, by which its rights are looked up. The listener overwrites a client's value. */
 export const CALL_NUMBER = 'keeper-call'
 
 /**
@@ -184,7 +184,7 @@ export const REQUEST_ID = 'keeper-request-id'
 
 const requestIdPattern = /^[\w.:-]{8,128}$/
 
-/** Throws E_INVALID_ARGUMENT for a malformed request id. */
+/** Builds the `Caller` of a call to the gRPC method at `path`. Throws E_INVALID_ARGUMENT for a malformed request id. */
 export function callerOf(rights: Rights, path: string, id: string | undefined, signal: AbortSignal): Caller {
   const { principal } = rights
   const caller = { principal, rights, operation: operationOf(path), signal }

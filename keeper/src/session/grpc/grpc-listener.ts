@@ -44,7 +44,7 @@ export interface GrpcListenerOptions {
 }
 
 interface ConnectionState {
-  /** Its last ping is still unanswered. */
+  /** True while the last ping on this connection is unanswered. */
   isPingPending: boolean
   /** The socket's `bytesRead` at the last liveness check. */
   bytesRead: number
@@ -54,8 +54,8 @@ interface ConnectionState {
 const ATTACH_PATH = '/keeper.v1.Sessions/Attach'
 
 /**
- * One port for everything gRPC. Session streams are read and written here, because grpc-js takes several times their
- * CPU and memory; grpc-js gets all other streams, one by one.
+ * Serves all gRPC calls on one port. It reads and writes session streams itself, because grpc-js would take several
+ * times the CPU and memory. It hands every other stream to grpc-js.
  */
 export class GrpcListener implements StreamHost {
   readonly #options: GrpcListenerOptions
@@ -137,7 +137,7 @@ export class GrpcListener implements StreamHost {
     this.#draining = true
   }
 
-  /** Undefined when the call is over. */
+  /** Returns the rights of a call's client, or undefined if the call has ended. */
   rightsOf(call: string): Rights | undefined {
     return this.#callers.get(call)
   }
@@ -178,7 +178,7 @@ export class GrpcListener implements StreamHost {
     })
   }
 
-  /** Keeps a client that leaks connections from locking others out. gRPC clients reconnect for their next call. */
+  /** Closes the longest idle connection, so that a client that leaks connections cannot lock others out. */
   #closeIdlest(): void {
     const [idlest] = this.#idle
     if (!idlest) return
@@ -292,7 +292,7 @@ function refuse(stream: ServerHttp2Stream, error: KeeperError): void {
   if (!stream.destroyed && !stream.headersSent) stream.respond(headers, { endStream: true })
 }
 
-/** A connection that has sent anything since the last time needs no ping. */
+/** Closes a connection whose last ping is unanswered. Otherwise pings it, unless it sent data since the last check. */
 function ping(session: ServerHttp2Session, state: ConnectionState): void {
   if (state.isPingPending || session.destroyed) {
     session.destroy()

@@ -46,19 +46,19 @@ export class PartialMessage {
 
 /**
  * Passes each complete message to `take`, until `take` returns false. A message that lies within `chunk` is not copied.
- * `held` is the incomplete message that the previous call returned. Throws E_UNSUPPORTED (compressed), E_FRAME_GARBAGE,
- * E_TOO_LARGE (limits.messageBytesMax).
+ * `partial` is the incomplete message that the previous call returned. Throws E_UNSUPPORTED (compressed),
+ * E_FRAME_GARBAGE or E_TOO_LARGE (limits.messageBytesMax).
  */
 export function readMessages(
-  held: PartialMessage | undefined,
+  partial: PartialMessage | undefined,
   chunk: Buffer,
   take: (message: Buffer) => boolean,
 ): PartialMessage | undefined {
   let at = 0
-  if (held) {
-    at = held.fill(chunk, 0)
-    const { message } = held
-    if (!message) return held
+  if (partial) {
+    at = partial.fill(chunk, 0)
+    const { message } = partial
+    if (!message) return partial
     if (!take(message)) return undefined
   }
   while (chunk.length - at >= PREFIX_BYTES) {

@@ -42,7 +42,7 @@ function onError(): void {
   // `close` follows.
 }
 
-/** One attached stream over HTTP/2. */
+/** The HTTP/2 stream of one `Sessions.Attach` call, which carries a process's session. */
 export class SessionStream implements Connection {
   readonly #host: StreamHost
   readonly #stream: OwnedStream
@@ -74,7 +74,7 @@ export class SessionStream implements Connection {
     stream.on('data', onData)
   }
 
-  /** Read from the socket at each call, because it is seldom needed and costs a system call. */
+  /** The client's address. It is read on demand, because it is seldom needed and costs a system call. */
   get remote(): string {
     return this.#stream.session?.socket.remoteAddress ?? ''
   }

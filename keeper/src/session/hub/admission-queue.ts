@@ -8,9 +8,9 @@ import type { SessionLimits } from '../wire/options.js'
 
 /** A client in the queue. */
 export interface Applicant {
-  /** The client resumes a session, which can expire while it waits. Such clients go first. */
+  /** True if the client resumes a session. Such clients go first, because a session can expire while it waits. */
   readonly isReturning: boolean
-  /** Set for a client with a fixed timeout: the queue refuses it after this wait. Others wait while it moves. */
+  /** Set for a client with a fixed timeout: it is refused after this wait. Others wait as long as the queue moves. */
   readonly maxWaitMs?: number
   hasGivenUp(): boolean
   /** Opens its session. Resolves with whether that succeeded, and never rejects. */

@@ -72,13 +72,13 @@ export class Admission {
     if (!namespaces(namespace)) throw new KeeperError('E_NOT_FOUND', `no namespace ${namespace} here`)
     stream.joinsAs(identity)
     const own = member.status().identity.clusterId
-    // A session of another cluster, or of this one before a restore, is unknown here. Its process may open a new one.
+    // A session of another keeper cluster, or from before a restore, is unknown here. Its process may open a new one.
     if (resume && clusterId !== '' && clusterId !== own)
       throw new KeeperError('E_SESSION_UNKNOWN', `the session is of cluster ${clusterId}, this is ${own}`)
     return hello
   }
 
-  /** A process must not be shown an older state than it has seen, so a member that lags behind catches up first. */
+  /** Waits until this member has every revision that the process has seen, so that it never sends older values. */
   async #catchUp({ held, clusterId }: CheckedHello): Promise<void> {
     const { member } = this.#options
     const { storeEpoch, clusterId: own } = member.status().identity

@@ -5,11 +5,11 @@ import type { InstanceEntry } from '../types.js'
 /** A process as JSON. */
 type WireInstance = Omit<InstanceEntry, 'sessionId' | 'silentMs'> & {
   readonly sessionId: string
-  /** null: no frame of it was read since that keeper started. */
+  /** Time since the process's last frame; null if none has arrived since its keeper started. */
   readonly silentMs: number | null
 }
 
-/** Gathers all live processes of the cluster, each from the member that has its stream. */
+/** Gathers all live processes, each from the member that has its stream. */
 export class ClusterInstances {
   readonly #rows: ClusterRows<WireInstance>
 

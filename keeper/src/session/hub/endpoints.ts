@@ -1,4 +1,4 @@
-/** The names and client addresses of the cluster's members, cached from their records in the store. */
+/** The names and client addresses of the keeper cluster's members, cached from their records in the store. */
 
 import { readRecords } from '../../model/read.js'
 import { DEFAULT_NAMESPACE, type MemberRecord } from '../../model/records.js'

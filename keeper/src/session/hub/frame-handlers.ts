@@ -55,7 +55,7 @@ export class FrameHandlers {
     if (handler && !own) this.#renewIfDue(session)
   }
 
-  /** A frame of a feature counts as a heartbeat, but renews the lease no more often than heartbeats would. */
+  /** Renews the session's lease after a feature's frame, which counts as a heartbeat. Renewals are rate-limited. */
   #renewIfDue(session: Session): void {
     const { limits } = this.#options.parts
     if (session.heardAt - session.renewedAt >= limits.heartbeatIntervalMs / 2) this.#renew(session)

@@ -1,4 +1,4 @@
-/** Validates the form of a hello. It does not verify the hello's claims. */
+/** Validates the form of a hello, the first frame of a session stream. It does not verify the hello's claims. */
 
 import { type HeldConfig__Output, type Hello__Output, toBigInt, toSafe } from '@keeper/proto'
 import { KeeperError } from '../../base/errors.js'
@@ -10,7 +10,7 @@ import { checkMap, checkNamespace, checkSegment, checkText, cutReason } from '..
 import type { SessionLimits } from '../wire/options.js'
 
 export const PROTOCOL = 1
-/** Feature bits that this keeper knows. */
+/** A feature bit of the hello: the process accepts a changed value as a delta. */
 export const TAKES_DELTAS = 1n
 /** The process accepts deltas in the brief form, which has a short checksum in place of the hashes. */
 export const TAKES_BRIEF = 2n
@@ -21,7 +21,7 @@ export const FEATURES = TAKES_DELTAS | TAKES_BRIEF | TAKES_QUEUED
 const LISTENS_FOR_BEACONS = 4n
 const SECRET_BYTES = 16
 
-/** The version of one config that a process holds, and the state that it last reported for it. */
+/** The version of one config that a process already has, and the state that it last reported for it. */
 export interface Held {
   readonly storeEpoch: number
   readonly revision: number
@@ -37,7 +37,7 @@ export interface CheckedHello {
   readonly namespace: string
   readonly identity: ProcessIdentity
   readonly features: bigint
-  /** The process has the SDK of Keeper 0.1.0, which ignores commands. */
+  /** True if the process has the SDK of Keeper 0.1.0, which ignores commands. */
   readonly predatesCommands: boolean
   /** The session to resume; absent for a new one. */
   readonly resume?: { readonly id: bigint; readonly secret: Uint8Array }
@@ -94,7 +94,7 @@ function checkSecret(secret: Uint8Array): Uint8Array {
   return secret
 }
 
-/** The configs that a process holds, by name. Throws E_TOO_MANY above the subscription limit. */
+/** Returns the configs that a process already has, by name. Throws E_TOO_MANY above the subscription limit. */
 export function readHeld(list: readonly HeldConfig__Output[], limits: SessionLimits): Map<string, Held> {
   if (list.length > limits.subscriptionsPerSessionMax)
     throw new KeeperError('E_TOO_MANY', `holds more than ${limits.subscriptionsPerSessionMax} configs`)

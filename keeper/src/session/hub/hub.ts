@@ -35,7 +35,7 @@ export interface HubStats {
   readonly streams: number
   /** Sessions with a stream here, or that had one and did not end. */
   readonly sessions: number
-  /** Sessions of the whole cluster, according to the store. */
+  /** Sessions at all members, according to the store. */
   readonly sessionsEverywhere: number
   /** Frames that arrived on an ended stream, since the start. */
   readonly lateFrames: number
@@ -114,7 +114,7 @@ export class SessionHub {
   /** Takes over a stream. `rights` are those of the client that the transport identified. */
   attach(connection: Connection, rights: Rights = allRights): Attached {
     const stream = new ClientStream(this.#host, connection, rights)
-    // The listener has already checked the share of an authenticated principal.
+    // The listener has already enforced the per-principal limit for authenticated clients, so they count as 0 here.
     const own = (): number => (rights.principal === ANONYMOUS ? this.#streams.size : 0)
     if (this.#draining) stream.goodbye(this.#stopped())
     else if (!hasRoom(this.#parts.limits.sessionsMax, this.#streams.size, own))
@@ -145,7 +145,7 @@ export class SessionHub {
     return [...this.#table.instances(), ...this.#parts.remote.instances()]
   }
 
-  /** All live processes of the cluster, each as the member with its stream knows it. */
+  /** Gathers all live processes, each from the member that has its stream. */
   clusterInstances(): Promise<Gathered<InstanceEntry>> {
     return this.#cluster.gather()
   }
@@ -251,7 +251,7 @@ export class SessionHub {
     }
   }
 
-  /** Notes the newest heartbeat of each session in a batch of renewals. The result marks these heartbeats as confirmed. */
+  /** Notes the newest heartbeat of each session in a batch of renewals. Returns a function that confirms them. */
   #markBeats(ids: readonly bigint[]): () => void {
     const marked = ids.flatMap((id) => {
       const session = this.#table.get(String(id))
@@ -271,7 +271,7 @@ export class SessionHub {
     return new KeeperError('E_STOPPED', `keeper ${this.#parts.memberName} stops`)
   }
 
-  /** A random time to stay away, so that processes do not come back together: within `withinMs` if other members are there. */
+  /** Returns a random reconnect delay, so that processes spread out. With other members it is at most `withinMs`. */
   #reconnectDelayMs(withinMs: number): number {
     const unit = this.#parts.random.unit()
     if (this.#parts.member.memberList().length > 1) return Math.round(unit * withinMs)

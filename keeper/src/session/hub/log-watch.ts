@@ -4,7 +4,11 @@ import { watchReturns } from '../liveness/returning-crowd.js'
 import type { HubComponents } from './parts.js'
 import type { SessionTable } from './session-table.js'
 
-/** Follows applied log entries. Session records fence or end sessions; member records invalidate the address book. */
+/**
+ * Follows applied log entries, and updates the hub. A deleted session record ends the session. A record's `attachment`
+ * counts the session's streams, so a higher number means that a newer stream took over, and the local one is fenced.
+ * A changed member record invalidates the address book.
+ */
 export class LogWatch {
   readonly #parts: HubComponents
   readonly #table: SessionTable
@@ -17,7 +21,7 @@ export class LogWatch {
     this.#table = table
     this.#onReconnect = watchReturns(parts.member, parts.clock, parts.limits)
     this.#stops = [
-      parts.member.onApplied((applied) => this.#take(applied)),
+      parts.member.onApplied((applied) => this.#onApplied(applied)),
       parts.member.onReplaced(() => this.#safely(() => this.#readAll())),
     ]
   }
@@ -51,7 +55,7 @@ export class LogWatch {
     for (const namespace of this.#namespaces) this.#load(namespace)
   }
 
-  #take({ events }: AppliedEntry): void {
+  #onApplied({ events }: AppliedEntry): void {
     for (const event of events) if (event.keyspace === 'system') this.#safely(() => this.#route(event))
   }
 
@@ -71,6 +75,7 @@ export class LogWatch {
       return
     }
     const record = decodeRecord('session', event.kv.value)
+    // Any stream but the session's first is a reconnect.
     if (record.attachment > 1) this.#onReconnect()
     if (!session) remote.put(namespace, id, record, event.kv.modRevision)
     else if (record.attachment > session.attachment) this.#table.fence(session, record, event.kv.modRevision)
@@ -81,6 +86,7 @@ export class LogWatch {
     try {
       act()
     } catch (err) {
+      // The message means that the hub could not process all of the entry's changes.
       this.#parts.logger.error({ err }, 'an applied entry could not be taken in full')
     }
   }

@@ -10,7 +10,7 @@ import type { HubComponents } from './parts.js'
 
 export class SessionTable {
   readonly #parts: HubComponents
-  /** By id as decimal text, as it ends the record's key. */
+  /** Keyed by the session id in decimal, the form that it has in the record's key. */
   readonly #sessions = new Map<string, Session>()
 
   constructor(parts: HubComponents) {
@@ -35,7 +35,7 @@ export class SessionTable {
     this.#parts.remote.delete(id)
   }
 
-  /** Drops the session's earlier attachment at this member, because a new stream replaces it. */
+  /** Drops the session's earlier stream at this member, because a new stream replaces it. */
   forget(id: bigint): void {
     const before = this.#sessions.get(String(id))
     if (before) this.#drop(before)
@@ -49,14 +49,14 @@ export class SessionTable {
     this.#parts.features.detached(session)
   }
 
-  /** Drops a session whose record has a newer attachment, here or at another member, since the revision `since`. */
+  /** Drops a session that a newer stream took over, here or at another member. `since` is that record's revision. */
   fence(session: Session, record: SessionRecord, since: number): void {
     session.stream?.goodbye(newerStream())
     this.#drop(session)
     this.#parts.remote.put(session.namespace, String(session.id), record, since)
   }
 
-  /** Handles a deleted session record: the session expired or left, or another incarnation took its name. */
+  /** Handles a deleted session record: the session expired or left, or a newer process took its instance name. */
   lost(session: Session): void {
     const holder = this.#parts.log.instance(session.namespace, session.identity)
     const replaced = holder !== undefined && holder.session !== String(session.id)
@@ -72,8 +72,9 @@ export class SessionTable {
   }
 
   /**
-   * Handles the end of another member's session. That member writes the final state. In case it is down, the leader
-   * writes a minimal one after a grace period, so that the process cannot take its name back from a newer process.
+   * Handles the end of another member's session. That member writes the final state: how the process ended, and its
+   * configs. In case it is down, the leader writes a minimal one after a grace period. That record keeps the process
+   * from taking its instance name back from a newer process.
    */
   lostElsewhere(namespace: string, { identity }: SessionRecord): void {
     const { member, clock, limits, log, logger } = this.#parts

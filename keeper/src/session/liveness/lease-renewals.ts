@@ -24,7 +24,7 @@ export class Renewals {
     this.#options = options
   }
 
-  /** Renews soon. A renewal that fails is not repeated, because the next heartbeat brings another. */
+  /** Queues a renewal for the next batch. A failed one is not retried, because the next heartbeat brings another. */
   add(id: bigint): void {
     if (this.#due.size === 0) this.#options.clock.setTimer(this.#options.batchMs, () => void this.#flush())
     this.#due.add(id)

@@ -4,7 +4,7 @@ import type { Clock } from '../../base/clock.js'
 import type { Member } from '../../node/types.js'
 import type { SessionLimits } from '../wire/options.js'
 
-/** Gives the function to call for each session that got a new stream, at any member. */
+/** Returns the function to call each time a session reconnects, at any member. */
 export function watchReturns(
   member: Pick<Member, 'postponeSessionExpiry'>,
   clock: Pick<Clock, 'monotonic'>,

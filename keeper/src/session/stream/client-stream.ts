@@ -132,7 +132,7 @@ export class ClientStream implements OutboundStream {
     this.#host.closed(this)
   }
 
-  /** Also drops the timer's closure, which is a good part of the memory of an idle stream. */
+  /** Cancels the hello timeout and drops its closure, which is a large part of an idle stream's memory. */
   #stopHelloTimer(): void {
     this.#cancelHelloTimer()
     this.#cancelHelloTimer = noop
@@ -177,7 +177,7 @@ export class ClientStream implements OutboundStream {
     this.#host.admit(this, frame.hello)
   }
 
-  /** An error that a frame causes ends this stream and no other. */
+  /** Runs `handle`, and turns an error into a goodbye, so that a bad frame ends only this stream. */
   #guard(handle: () => void): void {
     try {
       handle()

@@ -27,7 +27,7 @@ interface Pending {
 
 export class Requests {
   readonly #options: RequestsOptions
-  /** By stream: replies to an earlier stream are not sent on a later one, where the client repeats its requests. */
+  /** Kept per stream. After a reconnect the client repeats its requests, so the old stream's replies are dropped. */
   readonly #allPending = new WeakMap<OutboundStream, Pending>()
 
   constructor(options: RequestsOptions) {

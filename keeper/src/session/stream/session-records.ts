@@ -38,9 +38,9 @@ export interface JoiningSession {
   readonly principals: readonly string[]
   /** The process's own number for this connection attempt; 0 if it does not number them. */
   readonly attempt: number
-  /** The process has had a session in this cluster, so another holder of its name came later. */
+  /** True if the process has had a session before. Any other process with its instance name is then newer. */
   readonly hadSession: boolean
-  /** Is the stream still open? */
+  /** True while the stream is still open. */
   isWaiting(): boolean
 }
 
@@ -74,7 +74,7 @@ export class SessionLog {
   }
 
   /**
-   * A new session: lease, session record, instance record. A session that had the instance's name ends with it.
+   * Opens a session: writes its lease, session record and instance record. Any earlier session of the instance ends.
    * Rejects as `Member.propose`, or E_UNAVAILABLE when every attempt conflicts with another process of that name.
    */
   open(joining: JoiningSession, ttlSeconds: number): Promise<Opened> {
@@ -84,8 +84,9 @@ export class SessionLog {
   }
 
   /**
-   * The next attachment of an earlier session. Rejects E_SESSION_UNKNOWN, E_UNAUTHENTICATED (wrong secret, or
-   * another process' session), E_FENCED (a newer process has its name), and as `open`.
+   * Resumes a session on a new stream, and increments `attachment`, the count of its streams. Rejects with
+   * E_SESSION_UNKNOWN, E_UNAUTHENTICATED (wrong secret, or another process's session), E_FENCED (a newer process has
+   * its instance name), and like `open`.
    */
   async attach(joining: JoiningSession, id: bigint, secret: Uint8Array): Promise<Opened> {
     // A lagging member catches up first, so that it does not refuse a live session.
@@ -132,7 +133,7 @@ export class SessionLog {
     const { cluster, role, instance, incarnation } = finalState.identity
     const kv = this.#get(recordKey(namespace, 'lastword', cluster, role, instance))
     const stored = kv && decodeRecord('lastword', kv.value)
-    // An agent has said why the process ended. Only this member knows its configs.
+    // If an agent has stored why the process ended, keep that. Add the configs, which only this member knows.
     const state =
       stored?.reason && stored.identity.incarnation === incarnation
         ? { ...stored, applied: finalState.applied }
@@ -165,14 +166,14 @@ export class SessionLog {
       session: String(id),
       identity,
       startedWallMs: openedWallMs,
-      ...this.#proofOf(joining),
+      ...this.#principalsOf(joining),
     }
     return {
       compares: [unchanged(at.session, undefined), unchanged(at.instance, holder)],
       success: [
         { kind: 'leaseGrant', id, ttlSeconds },
         putOf(at.session, encodeRecord('session', record), id),
-        // Before the old lease is revoked: the name then belongs to the new lease, and stays.
+        // Put before the old lease is revoked. The record then belongs to the new lease, and survives the revocation.
         putOf(at.instance, encodeRecord('instance', instance), id),
         ...this.#revokeOf(holder),
       ],
@@ -180,7 +181,7 @@ export class SessionLog {
     }
   }
 
-  /** A process whose session ended, by expiry for example, does not take its name back from a newer process. */
+  /** Throws E_FENCED if a process whose session ended tries to take its instance name back from a newer process. */
   #refuseReturn({ namespace, identity, hadSession }: JoiningSession, holder: KeyValue | undefined): void {
     if (!holder || decodeRecord('instance', holder.value).identity.incarnation === identity.incarnation) return
     if (hadSession) throw newerHasName()
@@ -212,15 +213,18 @@ export class SessionLog {
     const member = this.#member.status().identity.memberId
     const counted = attempt > 0 ? { attempt } : {}
     const record: SessionRecord = { ...before, ...counted, identity, attachment: before.attachment + 1, member }
-    const renamed = this.#instanceChange(joining, id)
+    const instanceChange = this.#instanceChange(joining, id)
     return {
-      compares: [unchanged(key, kv), ...renamed.compares],
-      success: [putOf(key, encodeRecord('session', record), id), ...renamed.success],
+      compares: [unchanged(key, kv), ...instanceChange.compares],
+      success: [putOf(key, encodeRecord('session', record), id), ...instanceChange.success],
       outcome: { id, record },
     }
   }
 
-  /** A process that lost its name must not take it back by a new session, or the two would replace each other for ever. */
+  /**
+   * Returns the error for resuming an ended session. It is E_FENCED if a newer process has the instance name. Otherwise
+   * the old process would open a new session, and the two would replace each other for ever.
+   */
   #whyGone(namespace: string, identity: ProcessIdentity): KeeperError {
     const holder = this.instance(namespace, identity)
     return holder && holder.identity.incarnation !== identity.incarnation
@@ -228,8 +232,8 @@ export class SessionLog {
       : new KeeperError('E_SESSION_UNKNOWN', 'the session ended or never was')
   }
 
-  /** Stores an agent's principals. The scheduler uses them to look up which roles its host may run. */
-  #proofOf({ identity, principals }: JoiningSession): Pick<InstanceRecord, 'principals'> {
+  /** Returns an agent's principals for its instance record. The scheduler looks up by them what its host may run. */
+  #principalsOf({ identity, principals }: JoiningSession): Pick<InstanceRecord, 'principals'> {
     const isAgent = `${identity.cluster}/${identity.role}` === AGENT_ROLE
     return isAgent && this.#member.store.clusterVersion() >= hostRightsSince ? { principals } : {}
   }
@@ -240,7 +244,7 @@ export class SessionLog {
     const kv = this.#get(key)
     const known = kv && decodeRecord('instance', kv.value)
     if (!kv || known?.session !== String(id)) return { compares: [], success: [] }
-    const record: InstanceRecord = { ...known, identity: joining.identity, ...this.#proofOf(joining) }
+    const record: InstanceRecord = { ...known, identity: joining.identity, ...this.#principalsOf(joining) }
     if (JSON.stringify(record) === JSON.stringify(known)) return { compares: [], success: [] }
     return { compares: [unchanged(key, kv)], success: [putOf(key, encodeRecord('instance', record), id)] }
   }
@@ -259,8 +263,8 @@ export class SessionLog {
   }
 
   /**
-   * Undefined when leadership changed meanwhile. The command may have been applied all the same. The next plan starts from
-   * the store as it is then: at worst it adds an attachment, or ends a session that no process knows.
+   * Proposes a command. Returns undefined if leadership changed, although the command may have been applied. A retry is
+   * safe, because it plans from the current store. At worst it counts a stream twice, or ends an unused session.
    */
   async #propose(command: Command): Promise<CommandResult | undefined> {
     try {
@@ -310,7 +314,7 @@ function checkOwner(record: SessionRecord, identity: ProcessIdentity, secret: Ui
 
 const leadershipChanged = new Set(['E_PROPOSAL_DROPPED', 'E_UNCERTAIN', 'E_NOT_LEADER'])
 
-/** `by` tells the process that its own newer stream is the reason, not another process with its name. */
+/** The error for a replaced stream. `by` tells the process that its own newer stream is the cause. */
 export const newerStream = () =>
   new KeeperError('E_FENCED', 'a newer stream of this session took over', { by: 'attachment' })
 

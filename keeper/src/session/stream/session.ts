@@ -23,12 +23,12 @@ export interface SessionInit {
   readonly namespace: string
   readonly rights: Rights
   readonly identity: ProcessIdentity
-  /** Which stream of the session this is, counted over all members. */
+  /** The number of this stream among all streams that the session has had, at any member. It starts at 1. */
   readonly attachment: number
   readonly member: number
   readonly ttlMs: number
   readonly openedWallMs: number
-  /** When this attachment began. */
+  /** When this stream began. */
   readonly attachedAt: MonotonicMs
 }
 
@@ -46,12 +46,13 @@ export class Session {
   readonly attachedAt: MonotonicMs
   /** The stream, while there is one. */
   stream: OutboundStream | undefined
-  /** The stream is full. Nothing is pushed until it is writable again. */
+  /** True while the stream is full. Nothing is pushed until it is writable again. */
   slow = false
-  /** The process has asked to leave, so the deletion of its record is expected. */
+  /** True once the process has asked to leave, so the deletion of its record is expected. */
   leaving = false
-  /** The sequence numbers of the newest heartbeat received, and of the newest whose renewal a quorum confirmed. */
+  /** The sequence number of the newest heartbeat received. */
   beat = 0
+  /** The sequence number of the newest heartbeat whose lease renewal a quorum confirmed. */
   confirmedBeat = 0
   lagMs = 0
   heardAt = 0 as MonotonicMs
@@ -76,7 +77,7 @@ export class Session {
     return this.stream !== undefined
   }
 
-  /** Does the stream take a frame now? If not, `writable` of SessionFeature says when. */
+  /** True if the stream accepts a frame now. Otherwise `SessionFeature.writable` is called when it does. */
   get takesFrames(): boolean {
     return this.stream !== undefined && !this.slow
   }

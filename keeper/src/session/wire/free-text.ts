@@ -58,7 +58,7 @@ export function maskFreeText(message: unknown, maskingOf: () => Masking, depth =
     if (typeof value === 'string') {
       if (value !== '' && textFields.has(key)) fields[key] = maskedText(value, maskingOf())
     } else if (value instanceof Uint8Array) {
-      // A larger result is dropped.
+      // A result above the limit needs no masking, because it is dropped later.
       if (key === 'result' && value.length > 0 && value.length <= limits.commandBytesMax)
         fields[key] = Buffer.from(maskedJson(Buffer.from(value).toString(), maskingOf()))
     } else if (typeof value === 'object' && !dataFields.has(key)) maskFreeText(value, maskingOf, depth + 1)

@@ -28,8 +28,8 @@ const stateOptions: LevelDbOptions = {
  *
  *     segments/      the log; see segment-files.ts
  *     state/         a LevelDB database
- *     member.json    the side file: the folder's owner and condition
- *     marks          two fixed slots, overwritten in place
+ *     member.json    the folder's owner and condition; see side-file.ts
+ *     marks          where the log ends, in two slots that are overwritten in place; see marks.ts
  *     ballast        filler, deleted when the disk is full; see reopening-disk.ts
  *     reserve        filler, deleted when LevelDB has no space to open `state/`; see `open`
  *     holder         pid of the last process that opened it; only for messages, the lock is LevelDB's

@@ -31,7 +31,7 @@ export class InPlaceFile {
   }
 }
 
-/** Uses callbacks, because node:fs promises cost several times as much and every append makes two of these calls. */
+/** Writes and syncs. It uses callbacks, because node:fs promises cost several times as much on this hot path. */
 const writeSynced = (fd: number, at: number, bytes: Uint8Array): Promise<void> =>
   new Promise((resolve, reject) => {
     write(fd, bytes, 0, bytes.length, at, (error, written) => {

@@ -43,7 +43,7 @@ export class TableVerifier {
 class TableBuffer {
   #bytes = Buffer.alloc(0)
 
-  /** The result is valid until the next call. Undefined for a missing file, which LevelDB reports itself. */
+  /** Reads a table. The bytes are valid until the next call. Undefined for a missing file, which LevelDB reports. */
   read(path: string | undefined): Promise<Buffer | undefined> {
     const reading = path === undefined ? Promise.resolve(undefined) : guarded(`read ${path}`, () => this.#read(path))
     // The read may fail before the caller awaits it.
@@ -51,7 +51,7 @@ class TableBuffer {
     return reading
   }
 
-  /** Opens synchronously, so that the read runs on the thread pool while this thread computes checksums. */
+  /** Reads the file. It opens synchronously, so that the read starts before this thread computes checksums. */
   async #read(path: string): Promise<Buffer | undefined> {
     const file = openedSync(path)
     if (file === undefined) return undefined

@@ -267,15 +267,15 @@ interface Manifest {
   readonly chunks: number
   readonly received: number
   readonly bytes: number
-  /** All chunks are there and their sum was right. */
+  /** True if all chunks are there and their SHA-256 matched. */
   readonly whole: boolean
   /** Reference count: the number of blobs that contain it as a piece. */
   readonly users: number
-  /** It consists of pieces. */
+  /** True if the blob consists of pieces. */
   readonly composed: boolean
 }
 
-/** Omits the fields for pieces when they are unused, so that the bytes match those of older members. */
+/** Encodes a manifest. It omits the unused fields for pieces, so that the bytes match those of older members. */
 function encodeManifest({ chunks, received, bytes, whole, users, composed }: Manifest): Buffer {
   const to = new ByteWriter(32).uint(chunks).uint(received).uint(bytes).boolean(whole)
   if (users > 0 || composed) to.uint(users).boolean(composed)

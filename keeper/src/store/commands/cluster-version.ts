@@ -1,6 +1,6 @@
 /**
- * The cluster's version is the highest one that all members understand. An unknown command halts a member, so a
- * command is proposed only when every member understands it.
+ * The cluster version is the highest one that all members of the keeper cluster understand. It starts at 0. An unknown
+ * command halts a member, so a command is proposed only when every member understands it.
  */
 
 import { KeeperError } from '../../base/errors.js'
@@ -10,10 +10,9 @@ import type { CommandBody } from '../types.js'
 export const CLUSTER_VERSION = 12
 
 /**
- * A cluster begins at version 0 and stays there until every member has said that it understands more. From this version
- * on the state is smaller: one record holds the results of plain puts in a row, and history lacks the pointers that a
- * reader can do without. All members must change the form of the state at the same entry of the log, so a command does
- * it.
+ * From this version on the state is smaller. One record has the results of consecutive plain puts, and the history
+ * omits optional index records. All members must change the format at the same log entry, so the `clusterVersion`
+ * command makes the switch.
  */
 export const smallStateSince = 4
 
@@ -21,14 +20,15 @@ export const smallStateSince = 4
 export const steppedDeletesVersion = 5
 
 /**
- * From this version on the history keeps a large revision in parts, and only its answer bounds a user's transaction.
+ * From this version on the history stores a large revision in parts. Only the size of its response then limits a
+ * user's transaction.
  */
 export const historyPartsSince = 6
 
-/** From this version on a transaction can edit ZooKeeper's tree, which moves and the bridge need. */
+/** From this version on a transaction can edit ZooKeeper's tree. Migrations and the ZooKeeper bridge need that. */
 export const treeEditsSince = 11
 
-/** From which version of the cluster on a command may be proposed. A new kind gets the next number. */
+/** The cluster version from which each command may be proposed. A new kind gets the next number. */
 const since: Readonly<Record<CommandBody['kind'], number>> = {
   txn: 0,
   leaseGrant: 0,

@@ -8,7 +8,7 @@ import { limits } from '../../base/limits.js'
 export const unknown = (what: string, code: number | undefined): KeeperError =>
   new KeeperError('E_HALTED', `entry holds ${what} ${code}, which this version does not know`)
 
-/** Requests of foreign clients hold any 64-bit number; a negative count means the same as none. */
+/** Clamps a count to a non-negative integer. Third-party clients may send a negative one, which means 0. */
 export const natural = (value: number): number => Math.max(0, Math.trunc(value))
 
 /** Reads a list's length. Rejects a length that the remaining bytes cannot hold, before anything is allocated. */
@@ -25,7 +25,7 @@ export function readList<T>(from: ByteReader, read: (from: ByteReader) => T): T[
   return list
 }
 
-/** Guards recursion on both sides: an entry that overflows the stack would stop every member. */
+/** Throws E_TOO_LARGE for deep nesting. Encoder and decoder both call it: a stack overflow would halt every member. */
 export function expectDepth(depth: number): void {
   if (depth > limits.txnDepthMax)
     throw new KeeperError('E_TOO_LARGE', `transactions nest deeper than ${limits.txnDepthMax}`)

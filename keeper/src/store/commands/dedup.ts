@@ -1,6 +1,8 @@
 /**
  * Stores the results of each session's requests, so that a retry has no second effect. Three bounds apply: the
- * session's low-water mark, the results per session, and the total of sessions and bytes (LRU eviction).
+ * session's low-water mark, the results per session, and the total of sessions and bytes (LRU eviction). The client has
+ * received all results below its low-water mark. A plain put is a transaction whose only result is a put without a
+ * previous value.
  */
 
 import { ByteReader, ByteWriter } from '../../base/codec.js'

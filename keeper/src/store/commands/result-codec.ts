@@ -25,7 +25,7 @@ export function encodeResult(result: CommandResult): Buffer {
 export const encodeRun = ({ count, revision }: { readonly count: number; readonly revision: number }): Buffer =>
   new ByteWriter(24).byte(RUN_FORMAT).uint(count).uint(revision).finish()
 
-/** Can the result be part of a run? */
+/** True if the result is one successful put without a previous value. Only such results can be part of a run. */
 export function isPlainPut(result: CommandResult): boolean {
   if (!result.ok || !result.succeeded || result.results.length !== 1) return false
   const [only] = result.results

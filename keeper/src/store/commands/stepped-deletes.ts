@@ -62,7 +62,7 @@ type Delete = Extract<OperationResult, { kind: 'delete' }>
 const onlyDelete = (result: CommandResult): Delete | undefined =>
   result.ok && result.results[0]?.kind === 'delete' ? result.results[0] : undefined
 
-/** Is this a step of an unfinished delete? Proposing the same command again continues it. */
+/** True if the result is a step of an unfinished delete. Proposing the same command again continues it. */
 export const hasMore = (result: CommandResult): boolean => onlyDelete(result)?.more === true
 
 /** How many keys the steps up to this one deleted. */
@@ -77,8 +77,8 @@ export function withDeleted<Result extends CommandResult>(result: Result, before
 const keyOf = ({ session, sequence }: RequestId): Buffer => Buffer.concat([idBytes(session), numberBytes(sequence)])
 
 /**
- * How many keys each large delete has deleted so far, by its request: its answer counts all of them, even when another
- * member goes on with it.
+ * Stores how many keys each large delete has deleted so far, by request id. The final response counts all of them,
+ * even if the delete continues through another member.
  */
 export class DeletesInProgress {
   readonly #map: PagedMap
@@ -87,7 +87,7 @@ export class DeletesInProgress {
     this.#map = map
   }
 
-  /** 0: it has not begun, or has ended. */
+  /** Returns the keys deleted so far; 0 if the delete has not begun, or has ended. */
   deletedBy(id: RequestId): number {
     if (this.#map.size === 0) return 0
     const row = this.#map.get(keyOf(id))

@@ -23,12 +23,12 @@ export function checkTxn(txn: Txn, keyOf: KeyOf, keyspace: Keyspace): void {
   for (const branch of [txn.success, txn.failure]) if (canOverlap(branch)) checkOverlaps(branch, keyOf)
 }
 
-/** Does any branch write? */
+/** True if any branch writes. */
 export function mutates(txn: Txn): boolean {
   return txn.success.some(operationMutates) || txn.failure.some(operationMutates)
 }
 
-/** One operation alone writes nothing twice. */
+/** True if the branch could write a key twice, which a single plain operation cannot. */
 const canOverlap = (branch: readonly Operation[]): boolean => branch.length > 1 || branch[0]?.kind === 'txn'
 
 const operationMutates = (operation: Operation): boolean =>

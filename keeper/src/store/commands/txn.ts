@@ -14,7 +14,7 @@ export interface TxnContext {
   /** Raft term of the entry. */
   readonly term: number
   readonly hasBlob: (hash: string) => boolean
-  /** Absent where nothing bounds the transaction: Keeper's own, and those of a cluster before version 5. */
+  /** The size limits. Absent for Keeper's own transactions, and before cluster version 5. */
   readonly budget: TxnBudget | undefined
 }
 
@@ -23,7 +23,7 @@ export interface TxnOutcome {
   readonly results: readonly OperationResult[]
 }
 
-/** May throw a KeeperError midway. The caller rolls back. */
+/** Executes a transaction. It may throw a KeeperError midway, and the caller must then roll back. */
 export function executeTxn(txn: Txn, context: TxnContext): TxnOutcome {
   const put = onlyPut(txn)
   if (put) {
@@ -34,7 +34,7 @@ export function executeTxn(txn: Txn, context: TxnContext): TxnOutcome {
   return run(choose(txn, context), context)
 }
 
-/** Most transactions are one put and nothing else. */
+/** Returns the put if the transaction is one put and nothing else. Most are, and they take a fast path. */
 function onlyPut({ compares, success, failure }: Txn): PutOperation | undefined {
   const [first] = success
   return first?.kind === 'put' && success.length === 1 && compares.length === 0 && failure.length === 0
@@ -93,7 +93,7 @@ const executors: Executors = {
   },
   range: ({ range }, { keyspace, change, budget }) => {
     const now = change.events.length > 0 ? change.revision : keyspace.revision
-    if (range.revision > 0 && range.revision !== now) expectNow(range.revision, keyspace)
+    if (range.revision > 0 && range.revision !== now) refusePastRead(range.revision, keyspace)
     const result = keyspace.range(budget ? { ...range, bytesMax: budget.answerBytes } : range, now)
     budget?.answered(result.kvs)
     return { kind: 'range', result }
@@ -108,8 +108,8 @@ const executors: Executors = {
   },
 }
 
-/** Apply never waits for the disk, and history is there: inside the log only the newest versions can be read. */
-function expectNow(revision: number, keyspace: KeyspaceState): void {
+/** Throws for a read of a past revision inside a transaction. History is on disk, and apply never waits for it. */
+function refusePastRead(revision: number, keyspace: KeyspaceState): void {
   keyspace.expectReadable(revision)
   throw new KeeperError('E_UNSUPPORTED', `a transaction in the log reads the newest versions, not revision ${revision}`)
 }

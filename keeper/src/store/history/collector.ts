@@ -1,6 +1,9 @@
 /**
  * Deletes compacted history from disk, one batch per flush. It reads the records of a range of revisions in the
  * background, and hands their keys to the next flush. Reads never depend on its progress.
+ *
+ * A chunk has the events of consecutive revisions. A part has some events of one large revision. A pointer is an index
+ * record from a key to a revision that replaced or deleted it. See history-codec.ts.
  */
 
 import { after } from '../keys/key-range.js'
@@ -20,7 +23,7 @@ interface DeleteBatch {
 export class Collector {
   readonly #keyspace: Keyspace
   readonly #reader: StateReader
-  /** Chunks that end below it are gone from disk, and pointers up to it. */
+  /** The revision up to which pointers are deleted from disk. Chunks that end below it are deleted too. */
   #collected: number
   /** Parts before this key are deleted, or in a flush that the reader does not see yet. */
   #nextPart: Uint8Array
@@ -67,7 +70,7 @@ export class Collector {
     await this.#running
   }
 
-  /** Parts of large revisions go before their chunks. Undefined when none is left below `upTo`. */
+  /** Reads the next batch of parts, which are deleted before their chunks. Undefined if none is left below `upTo`. */
   async #readParts(upTo: number): Promise<DeleteBatch | undefined> {
     const keyspace = this.#keyspace
     const deletes: Uint8Array[] = []
@@ -116,7 +119,7 @@ export class Collector {
   }
 
   /**
-   * Was the chunk written with sparse pointers (see `pointedKeys`)? The disk does not record that. A chunk from
+   * True if the chunk was written with sparse pointers (see `pointedKeys`). The disk does not record that. A chunk from
    * before `smallStateSince` has all pointers, except for revisions already compacted when it was written. So this
    * probes for the first and the last optional pointer.
    */

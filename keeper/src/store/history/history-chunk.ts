@@ -1,4 +1,7 @@
-/** Packs the history records of consecutive revisions into one database record. */
+/**
+ * Packs the history records of consecutive revisions into one database record. A pointer is an index record from a key
+ * to a revision that replaced or deleted it (see history-codec.ts). A large revision is split into parts (parts.ts).
+ */
 
 import { ByteWriter } from '../../base/codec.js'
 import type { Event, Keyspace, StatePut } from '../types.js'

@@ -38,7 +38,7 @@ export const historyRevision = (key: Uint8Array): number => readNumber(Buffer.fr
 
 export const isHistory = (key: Uint8Array): boolean => key[0] === HISTORY || key[0] === POINTER
 
-/** Order-preserving and free of prefixes: a zero byte becomes 0 255, the end is 0 0. */
+/** Escapes a key so that order is preserved and no key is a prefix of another: 0 becomes 0 255, and 0 0 ends it. */
 function escapeKey(key: Uint8Array): Buffer {
   if (!key.includes(0)) return Buffer.concat([key, Buffer.of(0, 0)])
   const escaped: number[] = []
@@ -130,7 +130,7 @@ function onceEach(keys: Buffer[]): Buffer[] {
   return [...new Map(keys.map((key) => [keyText(key), key])).values()]
 }
 
-/** Do any of a revision's events end a version that needs a pointer? */
+/** True if any of a revision's events replaces or deletes a version that needs a pointer. */
 export const anyPointed = (events: readonly Event[]): boolean =>
   events.some(({ type, prevKv }) => prevKv !== undefined && (type === 'delete' || prevKv.version % POINTED_EVERY === 0))
 
@@ -150,7 +150,7 @@ function keysEnded(record: Uint8Array, sparse: boolean): Buffer[] {
   return keys
 }
 
-/** Gives the version's number. */
+/** Skips an encoded version of a key, and returns its version number. */
 function skipVersion(from: ByteReader): number {
   from.uint()
   const version = from.uint()

@@ -8,7 +8,7 @@ import { keyView } from '../pages/page.js'
 import type { PagedMap } from '../pages/paged-map.js'
 import type { Keyspace } from '../types.js'
 
-/** The running total of bytes: now, at the last compaction, and at the last stored mark. */
+/** Running totals of bytes: `total` now, `base` at the last compaction, `marked` when a total was last stored. */
 export interface Metered {
   readonly total: number
   readonly base: number

@@ -1,6 +1,7 @@
 /**
  * Reads at a past revision: it takes the newest versions from memory and undoes the later changes from the history.
- * Each step captures memory and the disk's view synchronously, so that no flush can come between them.
+ * Each step captures memory and the disk's view synchronously, so that no flush can come between them. A pointer is an
+ * index record from a key to a revision that replaced or deleted it (see history-codec.ts).
  */
 
 import { KeeperError } from '../../base/errors.js'

@@ -26,7 +26,7 @@ export class History {
   #taken = 0
   /** Bytes of large revisions and of records that begin with a delete, since the last flush. */
   #deletedBytes = 0
-  /** An index of pointers into these records, built on the first read of the past. */
+  /** Pointers from each key to the revisions here that replaced or deleted it. Built on the first read of the past. */
   #pointers: PagedMap | undefined
   #indexed = 0
   /** Parts of the revision after `#indexed` whose pointers are made. */

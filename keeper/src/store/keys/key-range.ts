@@ -40,7 +40,7 @@ export class Page {
   }
 }
 
-/** No `rangeEnd` (or an empty one): one key; a single zero byte: all from `key` on. */
+/** Converts etcd's notation. An absent or empty `rangeEnd` means one key; a single zero byte means no upper bound. */
 export function keyRange(request: { readonly key: Uint8Array; readonly rangeEnd?: Uint8Array }): KeyRange {
   const { key, rangeEnd } = request
   if (!rangeEnd || rangeEnd.length === 0) return { low: key, high: after(key) }
@@ -56,12 +56,12 @@ export const compareBytes = (left: Uint8Array, right: Uint8Array): number => Buf
 export const contains = (range: KeyRange, key: Uint8Array): boolean =>
   compareBytes(range.low, key) <= 0 && (range.high === undefined || compareBytes(key, range.high) < 0)
 
-/** Is there a key in both? */
+/** True if the ranges have a key in common. */
 export const overlap = (one: KeyRange, other: KeyRange): boolean =>
   (other.high === undefined || compareBytes(one.low, other.high) < 0) &&
   (one.high === undefined || compareBytes(other.low, one.high) < 0)
 
-/** Must the whole range be read, whatever the limit, because it is filtered or sorted afterwards? */
+/** True if the whole range must be read, whatever the limit, because it is filtered or sorted afterwards. */
 export function needsAll(request: RangeRequest): boolean {
   const { sortTarget, sortOrder } = request
   const sorted = (sortTarget !== undefined && sortTarget !== 'key') || sortOrder === 'descend'

@@ -32,7 +32,7 @@ export interface Change {
   readonly events: Event[]
   /** Bytes of the keys and values in `events`. */
   eventBytes: number
-  /** The earlier events of a large change. Undefined where all events must stay objects. */
+  /** The earlier events of a large change, encoded to save memory. Undefined if events must not be packed. */
   readonly packed: Part[] | undefined
   readonly treeEvents: TreeEvent[]
   /** Leases that the command has ended. */
@@ -83,7 +83,7 @@ export class KeyspaceState {
     return found.kvs
   }
 
-  /** Is the range within these limits? Stops scanning once it exceeds one. */
+  /** True if the range is within these limits. Stops scanning once it exceeds one. */
   fits(range: KeyRange, { keys, bytes }: Portion): boolean {
     const { kv } = this.tables
     let [keysLeft, bytesLeft] = [keys, bytes]
@@ -94,7 +94,7 @@ export class KeyspaceState {
     return keysLeft >= 0 && bytesLeft >= 0
   }
 
-  /** Throws E_LEASE_NOT_FOUND, E_INVALID_ARGUMENT, E_TOO_LARGE. Gives the version before. */
+  /** Writes a key and returns its previous version. Throws E_LEASE_NOT_FOUND, E_INVALID_ARGUMENT or E_TOO_LARGE. */
   put(key: Uint8Array, value: Uint8Array, lease: bigint, change: Change): KeyValue | undefined {
     expectKey(key)
     if (value.length > limits.valueBytesMax)

@@ -19,7 +19,7 @@ const largeBytes = (length: number): number => (length < LARGE_BYTES_MIN ? 0 : l
 export class OverflowValues {
   readonly #source: ValueSource | undefined
   #nextId = 1
-  readonly #held = new Map<number, Buffer>()
+  readonly #inMemory = new Map<number, Buffer>()
   /** Id → size, for values that are only on disk. */
   readonly #onDisk = new Map<number, number>()
   /** Not taken by a flush yet. */
@@ -41,7 +41,7 @@ export class OverflowValues {
     const id = this.#nextId++
     const { buffer, byteOffset, length } = value
     const kept = fixed && 2 * length >= buffer.byteLength ? Buffer.from(buffer, byteOffset, length) : Buffer.from(value)
-    this.#held.set(id, kept)
+    this.#inMemory.set(id, kept)
     this.#fresh.set(id, kept)
     this.#freshLargeBytes += largeBytes(kept.length)
     return id
@@ -49,21 +49,21 @@ export class OverflowValues {
 
   /** The caller must not modify the result. Throws like `ValueSource.read`. */
   get(id: number): Buffer {
-    return this.#held.get(id) ?? (this.#source as ValueSource).read(id)
+    return this.#inMemory.get(id) ?? (this.#source as ValueSource).read(id)
   }
 
   has(id: number): boolean {
-    return this.#held.has(id) || this.#onDisk.has(id)
+    return this.#inMemory.has(id) || this.#onDisk.has(id)
   }
 
   bytesOf(id: number): number {
-    return this.#held.get(id)?.length ?? this.#onDisk.get(id) ?? 0
+    return this.#inMemory.get(id)?.length ?? this.#onDisk.get(id) ?? 0
   }
 
   /** Bytes of the values in memory. */
   get heldBytes(): number {
     let bytes = 0
-    for (const { length } of this.#held.values()) bytes += length
+    for (const { length } of this.#inMemory.values()) bytes += length
     return bytes
   }
 
@@ -73,7 +73,7 @@ export class OverflowValues {
   }
 
   drop(id: number): void {
-    this.#held.delete(id)
+    this.#inMemory.delete(id)
     this.#onDisk.delete(id)
     this.#freshLargeBytes -= largeBytes(this.#fresh.get(id)?.length ?? 0)
     if (!this.#fresh.delete(id)) this.#freed.push(id)
@@ -98,21 +98,21 @@ export class OverflowValues {
 
   /** Adds a flushed value while loading. */
   restore(id: number, value: Buffer): void {
-    this.#held.set(id, value)
+    this.#inMemory.set(id, value)
     this.#nextId = Math.max(this.#nextId, id + 1)
   }
 
   /** Call when loading is complete. */
   restored(): void {
-    if (this.#source) this.#evict([...this.#held.keys()])
+    if (this.#source) this.#evict([...this.#inMemory.keys()])
   }
 
   #evict(ids: readonly number[]): void {
     if (ids.length > 0) this.#source?.begin()
     for (const id of ids) {
-      const value = this.#held.get(id)
+      const value = this.#inMemory.get(id)
       if (value) this.#onDisk.set(id, value.length)
-      this.#held.delete(id)
+      this.#inMemory.delete(id)
     }
   }
 }

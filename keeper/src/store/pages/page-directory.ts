@@ -54,7 +54,7 @@ export class PageDirectory {
     return { left: pages[page - 1], right: pages[page + 1] }
   }
 
-  /** The page before the one at `place`; undefined at the very first. */
+  /** The page before the one at this position; undefined at the very first. */
   before({ group, page }: PagePosition): Page | undefined {
     return page > 0 ? this.#groups[group]?.pages[page - 1] : this.#groups[group - 1]?.pages.at(-1)
   }

@@ -20,10 +20,10 @@ export interface Page {
   used: number
   /** Where each record begins, in key order. */
   offsets: number[]
-  /** A flush holds `bytes`: copy before the next edit. */
+  /** True if a flush or a loaded record shares `bytes`, so they must be copied before the next edit. */
   shared: boolean
   dirty: boolean
-  /** The page is on disk, so dropping it must delete its record. */
+  /** True if the page is on disk, so dropping it must delete its record. */
   stored: boolean
 }
 
@@ -166,7 +166,7 @@ export function middleOf(page: Page): number {
   return Math.min(Math.max(half, 1), page.offsets.length - 1)
 }
 
-/** Would the joined page still have room to grow? */
+/** True if the two pages, joined, would still have room to grow. */
 export const joinable = (left: Page, right: Page): boolean =>
   left.used + right.used < (PAGE_BYTES_MAX * 3) / 4 && left.offsets.length + right.offsets.length <= PAGE_RECORDS_MAX
 

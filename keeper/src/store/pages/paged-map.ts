@@ -135,7 +135,7 @@ export class PagedMap {
     return page.bytes.subarray(valueStart(page, slot), recordEnd(page, slot))
   }
 
-  /** Two hints avoid copies: `old` is the current value if already read, and `fixed` marks `value` as immutable. */
+  /** Sets a key. Two hints avoid copies: `old` is the current value, and `fixed` means that `value` is immutable. */
   put(key: Uint8Array, value: Uint8Array, old?: Buffer, fixed = false): void {
     const directory = this.#directory
     const at = directory.empty ? directory.begin(this.#nextPage++) : directory.locateAgain(key)
@@ -362,7 +362,7 @@ export class PagedMap {
     this.#dirty.add(page)
   }
 
-  /** An insert at the end splits off only the last record, to keep pages full. Otherwise it splits in the middle. */
+  /** Splits a full page in the middle. After an insert at the end it moves only that record, to keep pages full. */
   #split(at: PagePosition, slot: number): void {
     const page = this.#directory.at(at)
     const { length } = page.offsets

@@ -5,7 +5,7 @@ import { type Acl, type Identity, Permission } from './types.js'
 /** `world:anyone:cdrwa` */
 export const openAcl: Acl = [{ scheme: 'world', id: 'anyone', permissions: Permission.all }]
 
-/** Does the ACL give any of the `permissions` to any of the identities? */
+/** True if the ACL gives any of the `permissions` to any of the identities. */
 export const permits = (acl: Acl, permissions: number, identities: readonly Identity[]): boolean =>
   acl.some((entry) => (entry.permissions & permissions) !== 0 && covers(entry, identities)) ||
   identities.some(({ scheme }) => scheme === 'super')

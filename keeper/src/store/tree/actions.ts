@@ -1,4 +1,4 @@
-/** Executes the command `tree`. */
+/** Executes the command `tree`, which changes ZooKeeper's znodes and sessions. */
 
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
@@ -24,11 +24,12 @@ import {
   ZXIDS_PER_EPOCH,
 } from './types.js'
 
-/** The epoch of a store may jump by trillions, and a zxid must stay a safe integer. */
+/** Caps how far one restore raises the zxid. The store epoch may jump by trillions, and a zxid must stay below 2^53. */
 const EPOCH_STEP_MAX = 1_000
 
 /**
- * Throws E_SESSION_UNKNOWN, E_FENCED (the session has a newer connection), E_TREE_CLOSED, and E_CONFLICT for an import.
+ * Executes one action. Throws E_SESSION_UNKNOWN, E_FENCED (the session has a newer connection), E_TREE_CLOSED (the
+ * path is closed for a migration), and E_CONFLICT for an import.
  */
 export function executeTree(action: TreeAction, state: State, change: Change): TxnOutcome & { tree?: TreeResult } {
   const { tree } = state
@@ -75,7 +76,7 @@ export function executeTree(action: TreeAction, state: State, change: Change): T
   return { succeeded: true, results: [] }
 }
 
-/** All edits get one zxid. Throws E_CONFLICT for an import. */
+/** Applies Keeper's own edits to the tree, all under one zxid. Throws E_CONFLICT for an import. */
 export function editTree(edits: readonly TreeEdit[], tree: Tree, change: Change): void {
   if (tree.zxid === 0) throw new KeeperError('E_CONFLICT', 'the tree has not begun')
   const leastZxid = edits.reduce((most, edit) => Math.max(most, edit.kind === 'import' ? edit.zxid : 0), 0)
@@ -94,7 +95,7 @@ export function endTreeSession(session: bigint, tree: Tree, change: Change): voi
   })
 }
 
-/** May the action make the store larger? Sessions do not count, because a client needs one to delete nodes. */
+/** True if the action may make the store larger. Sessions do not count, because a client needs one to delete nodes. */
 export const growsTree = (action: TreeAction): boolean =>
   action.kind === 'import' ||
   (action.kind === 'write' && action.requests.flat().some((operation) => 'data' in operation || 'acl' in operation))
@@ -110,7 +111,10 @@ function expectAttached(tree: Tree, { session, attachment }: Attached): void {
     throw new KeeperError('E_FENCED', `ZooKeeper session 0x${session.toString(16)} has a newer connection`)
 }
 
-/** A create of an existing ancestor passes, because it fails with NodeExists, as recipes expect. */
+/**
+ * Throws E_TREE_CLOSED if the operation's path is closed for a migration. A create of an existing ancestor of an open
+ * subtree passes: it then fails with NodeExists, as ZooKeeper recipes expect.
+ */
 function expectOpen(tree: Tree, operation: TreeOperation): void {
   if (operation.kind === 'refused') return
   if (operation.kind === 'create' && operation.sequential) tree.expectOpen(parentOf(operation.path))

@@ -1,4 +1,7 @@
-/** Changes that imports and the bridge make to znodes. ACLs do not apply to them. */
+/**
+ * Changes that imports and the bridge make to znodes. The bridge mirrors Keeper's own data into the tree for ZooKeeper
+ * clients. ACLs do not apply to these changes.
+ */
 
 import { isDeepStrictEqual } from 'node:util'
 import { KeeperError } from '../../base/errors.js'
@@ -7,12 +10,13 @@ import { ancestorsOf, parentOf } from './tree.js'
 import { BRIDGE_OWNER, type BridgePut, EventType, type ImportedZnode, type TreeEdit, type Znode } from './types.js'
 
 /**
- * Does the edit count against the quota? The child of a process does not, because old clients must follow a failover.
+ * True if the edit counts against the quota. An ephemeral node of the bridge, which represents a process, does not:
+ * ZooKeeper clients must see a failover even when the store is full.
  */
 export const isGrowingEdit = (edit: TreeEdit): boolean =>
   (edit.kind === 'bridgePut' && !edit.ephemeral) || (edit.kind === 'import' && edit.nodes.length > 0)
 
-/** A session or the bridge owns it, so it takes no child and no import replaces it. */
+/** True if a session or the bridge owns the node. No edit may add a child to it, and no import replaces it. */
 const isOwned = ({ lifetime, origin }: Znode): boolean => lifetime === 'ephemeral' || origin === 'bridge'
 
 export function applyEdit(edit: TreeEdit, step: Step): void {
@@ -57,7 +61,7 @@ function createIn(parent: Znode, path: string, node: Znode, data: Uint8Array | n
   return node
 }
 
-/** A node that exists is overwritten, so that a repeated request does no harm. Throws E_CONFLICT. */
+/** Writes imported nodes. An existing node is overwritten, so that a retry does no harm. Throws E_CONFLICT. */
 export function importNodes(nodes: readonly ImportedZnode[], root: string, step: Step): void {
   const { tree } = step
   for (const { path, node, data } of nodes) {

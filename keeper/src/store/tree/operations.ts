@@ -63,7 +63,7 @@ export function setAcl(path: string, node: Znode, acl: Acl, step: Step): void {
 
 const matches = (wanted: number, version: number): boolean => wanted === -1 || wanted === version
 
-/** Skips −1, which means any version. */
+/** Increments a 32-bit version. It skips −1, which means any version. */
 const nextVersion = (version: number): number => (version === -2 ? 0 : (version + 1) | 0)
 
 /** Java's `%010d` of a 32-bit counter. */
@@ -153,7 +153,7 @@ export function deleteLeaf(path: string, step: Step): void {
   childrenChanged(parentOf(path), parent, step)
 }
 
-/** Is it a container that has lost its last child, or a childless TTL node that nobody changed in time? */
+/** True for a container that has lost its last child, and for a childless TTL node unchanged for its TTL. */
 export function isExpired(node: Znode | undefined, wallMs: number): boolean {
   if (!node || node.children > 0) return false
   return node.lifetime === 'container' ? node.creates > 0 : node.lifetime === 'ttl' && wallMs - node.mtime > node.ttlMs

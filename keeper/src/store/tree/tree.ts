@@ -17,7 +17,7 @@ export const parentOf = (path: string): string => path.slice(0, path.lastIndexOf
 /** The prefix of all paths below a node. */
 export const folderOf = (path: string): string => (path === '/' ? path : `${path}/`)
 
-/** Is `path` the node `root`, or below it? */
+/** True if `path` is the node `root`, or below it. */
 export const isWithin = (path: string, root: string): boolean =>
   root === '/' || path === root || path.startsWith(`${root}/`)
 
@@ -31,13 +31,13 @@ export function ancestorsOf(path: string): string[] {
   return ancestors.reverse()
 }
 
-/** `/a/b` has the key `/a/\0b`. So the children of a node are one range of keys, and so is its subtree. */
+/** Returns a node's key: `/a/\0b` for `/a/b`. So a node's children are one range of keys, and so is its subtree. */
 function keyOf(path: string): Buffer {
   const name = path.lastIndexOf('/') + 1
   return Buffer.from(path === '/' ? path : `${path.slice(0, name)}\0${path.slice(name)}`)
 }
 
-/** Containers and TTL nodes are listed under the owner 0. */
+/** Returns a node's key in the index by owning session. Containers and TTL nodes are listed under the owner 0. */
 const ownerKey = (owner: bigint, path: string): Buffer => Buffer.concat([idBytes(owner), Buffer.from(path)])
 
 const ownerRange = (session: bigint | undefined): [low: Buffer, high: Buffer | undefined] =>
@@ -89,7 +89,7 @@ export class Tree implements TreeReader {
     this.#tables.treeNodes.put(keyOf(path), writeZnode(this.#scratch.truncate(0), node).finish())
   }
 
-  /** Sets the `dataLength` of `node`, too. */
+  /** Writes a node and its data, and sets `node.dataLength`. */
   putWithData(path: string, node: Znode, data: Uint8Array | null): void {
     if (data?.length) this.#tables.treeData.put(keyOf(path), data)
     else if (node.dataLength > 0) this.#tables.treeData.delete(keyOf(path))
@@ -144,7 +144,7 @@ export class Tree implements TreeReader {
     return this.#tables.treeBridged.keys(EMPTY, undefined).map(String)
   }
 
-  /** Closes the subtree at `root`. Without `excluded` it opens it. */
+  /** Closes the subtree at `root` to clients during a migration. If `excluded` is undefined, it reopens the subtree. */
   setClosed(root: string, excluded: readonly string[] | undefined, byExport = false): void {
     const table = this.#tables.treeClosed
     const key = Buffer.from(`${Number(byExport)}${root}`)

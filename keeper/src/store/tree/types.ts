@@ -1,4 +1,7 @@
-/** ZooKeeper's tree as the store holds it. Names and numbers are ZooKeeper's own. */
+/**
+ * ZooKeeper's tree as the store has it. Names and numbers are ZooKeeper's own. The bridge mirrors Keeper's own data
+ * into the tree for ZooKeeper clients. A subtree is closed to clients while it is migrated.
+ */
 
 /** Error codes of `KeeperException.Code`. */
 export const Code = {
@@ -109,7 +112,7 @@ export interface ImportedZnode {
 
 /** What the command `tree` does. */
 export type TreeAction =
-  /** Makes the first nodes. In a restored cluster, it ends all sessions and raises the zxid. */
+  /** Creates the first nodes. After a restore from a snapshot, it ends all sessions and raises the zxid. */
   | { readonly kind: 'begin'; readonly storeEpoch: number }
   | {
       readonly kind: 'open'
@@ -142,13 +145,13 @@ export interface BridgePut {
   readonly path: string
   readonly data: Uint8Array
   readonly acl: Acl
-  /** Clients see an owner. The node's lifetime is `persistent` all the same, because no session ends it. */
+  /** If true, clients see the node as ephemeral. Its lifetime is still `persistent`, because no session ends it. */
   readonly ephemeral: boolean
-  /** The parent's counter is appended to the path. */
+  /** If true, the parent's counter is appended to the path. */
   readonly sequential: boolean
 }
 
-/** What Keeper itself does to the tree. An edit of the bridge is skipped at a foreign node and in a closed subtree. */
+/** Keeper's own edits of the tree. The bridge's are skipped at a node that it does not own, and in a closed subtree. */
 export type TreeEdit =
   | BridgePut
   /** `delete` spares a node with children, an ephemeral node and a node of the bridge. */
@@ -197,7 +200,7 @@ export interface TreeSession {
 export interface TreeReader {
   /** The zxid of the last change; 0 until the tree has begun. */
   readonly zxid: number
-  /** The epoch of the cluster at the last `begin`. */
+  /** The store epoch at the last `begin`. */
   readonly storeEpoch: number
   node(path: string): Znode | undefined
   data(path: string, node: Znode): Uint8Array | null
@@ -209,7 +212,7 @@ export interface TreeReader {
   below(root: string, after: string, limit: number): string[]
   /** Paths of the nodes of the bridge. */
   bridged(): string[]
-  /** Does the path lie in a subtree that is closed for a move? */
+  /** True if the path lies in a subtree that is closed for a migration. */
   isClosed(path: string): boolean
   isWhollyClosed(): boolean
   /**

@@ -1300,8 +1300,8 @@ type KvWatchRequest struct {
 	RangeEnd      []byte                 `protobuf:"bytes,2,opt,name=range_end,json=rangeEnd,proto3" json:"range_end,omitempty"`                 // as in RangeRequest
 	StartRevision uint64                 `protobuf:"varint,3,opt,name=start_revision,json=startRevision,proto3" json:"start_revision,omitempty"` // 0: from now on
 	PrevKv        bool                   `protobuf:"varint,4,opt,name=prev_kv,json=prevKv,proto3" json:"prev_kv,omitempty"`                      // include the previous value in each event
-	// To resume a watch: the epoch that it reported. The request is refused if the cluster was restored since. 0: no
-	// check.
+	// To resume a watch: the store epoch that it reported. The request is refused if the keepers were restored since.
+	// 0: no check.
 	StoreEpoch    uint64 `protobuf:"varint,5,opt,name=store_epoch,json=storeEpoch,proto3" json:"store_epoch,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache

@@ -559,9 +559,9 @@ type Hello struct {
 	SessionId     uint64   `protobuf:"fixed64,5,opt,name=session_id,json=sessionId,proto3" json:"session_id,omitempty"`
 	SessionSecret []byte   `protobuf:"bytes,6,opt,name=session_secret,json=sessionSecret,proto3" json:"session_secret,omitempty"` // 16 bytes
 	Subscriptions []string `protobuf:"bytes,7,rep,name=subscriptions,proto3" json:"subscriptions,omitempty"`                      // config names
-	// The configs that the process holds already. The keeper sends only what differs, and replays no history.
+	// The configs that the process has already. The keeper sends only what differs, and replays no history.
 	Held           []*HeldConfig `protobuf:"bytes,8,rep,name=held,proto3" json:"held,omitempty"`
-	ClusterId      string        `protobuf:"bytes,9,opt,name=cluster_id,json=clusterId,proto3" json:"cluster_id,omitempty"`                    // the cluster of the last welcome; empty at first
+	ClusterId      string        `protobuf:"bytes,9,opt,name=cluster_id,json=clusterId,proto3" json:"cluster_id,omitempty"`                    // the keeper cluster of the last welcome; empty at first
 	Namespace      string        `protobuf:"bytes,10,opt,name=namespace,proto3" json:"namespace,omitempty"`                                    // "" is "default"
 	RequestedTtlMs uint32        `protobuf:"varint,11,opt,name=requested_ttl_ms,json=requestedTtlMs,proto3" json:"requested_ttl_ms,omitempty"` // 0: the default; the keeper clamps it to its limits
 	// Grows with each connection attempt of the process, so that a delayed attempt cannot fence a newer one.
@@ -802,7 +802,7 @@ func (x *ProcessIdentity) GetVersion() string {
 	return ""
 }
 
-// The version of one config that a process holds.
+// The version of one config that a process has.
 type HeldConfig struct {
 	state      protoimpl.MessageState `protogen:"open.v1"`
 	Name       string                 `protobuf:"bytes,1,opt,name=name,proto3" json:"name,omitempty"`
@@ -1424,7 +1424,7 @@ type ConfigChange struct {
 	Removed         bool                   `protobuf:"varint,5,opt,name=removed,proto3" json:"removed,omitempty"`                                          // the config was removed: keep the last value, and flag it
 	CommittedUnixMs uint64                 `protobuf:"varint,6,opt,name=committed_unix_ms,json=committedUnixMs,proto3" json:"committed_unix_ms,omitempty"` // the leader's clock at that revision
 	Secret          bool                   `protobuf:"varint,7,opt,name=secret,proto3" json:"secret,omitempty"`                                            // the value holds secrets, so it must not be stored unencrypted
-	// With `delta` it replaces `value`. It is the hash of the base: the value that the process has reported to run with.
+	// Set with `delta`, in place of `value`: the hash of the base, which is the value that the process reported to run.
 	BaseHash string `protobuf:"bytes,8,opt,name=base_hash,json=baseHash,proto3" json:"base_hash,omitempty"`
 	// Instructions that build the new value from the base. Each begins with a varint n. If n is even, copy n/2 bytes of
 	// the base from the offset in the next varint. If n is odd, insert the (n-1)/2 bytes that follow.
