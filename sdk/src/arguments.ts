@@ -36,7 +36,10 @@ export function checkWait(options: { readonly timeoutMs?: unknown; readonly sign
     throw invalidArgument(`signal is ${shown(signal)}, not an AbortSignal`)
 }
 
-/** Refuses only null, because callers pass values such as `isFirst && { … }` or the index of `map` as options. */
+/**
+ * Throws if `options` is null. Other non-objects pass, because callers give values such as `isFirst && { … }` or the
+ * index of `map` as options.
+ */
 export function checkOptions(options: unknown): void {
   if (options === null) throw invalidArgument('options is null, not an object')
 }
@@ -102,7 +105,7 @@ export function bytesOf(what: string, bytes: unknown): Buffer {
   }
 }
 
-/** A whole number from 0 to `max`, converted by numberOf. */
+/** Converts `value` with `numberOf`. Throws unless the result is a whole number from 0 to `max`. */
 export function wholeOf(what: string, value: unknown, max: number = Number.MAX_SAFE_INTEGER): number {
   const number = numberOf(value)
   if (!Number.isInteger(number) || number < 0 || number > max)

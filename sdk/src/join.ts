@@ -93,7 +93,7 @@ export async function join(options: ResolvedOptions, parts: JoinParts): Promise<
     log,
     memory,
     goodChanged,
-    // The keepers store the `+` markers, and still have them after the session has ended.
+    // The `+` suffixes announce capabilities. The keepers store this text, so they know them after the session ends.
     sdk: `${sdk}${options.program ? ' +program' : ''}${parts.offersStacks ? ' +stacks' : ''}`,
     ...identityDeps(options, runtime),
   })

@@ -57,7 +57,7 @@ export class Keeper {
   readonly #parts: KeeperParts
   readonly #use: ClientUse
   #left: Promise<void> | undefined
-  /** `run` was called here, not by another `Keeper` of the same connection. */
+  /** True if `run` was called on this `Keeper`, and not on another one that shares the connection. */
   #runs = false
 
   /** Internal: use `Keeper.join`, or `createTestKeeper` in tests. */
@@ -245,7 +245,7 @@ export class Keeper {
   }
 
   /**
-   * Acquires a cluster-wide lock. It waits without a timeout; `signal` ends the wait, and rejects with its reason. The
+   * Acquires a distributed lock. It waits without a timeout; `signal` ends the wait, and rejects with its reason. The
    * lock is released at `release`, at `leave`, or when the session expires.
    */
   async lock(name: string, options: { readonly signal?: AbortSignal } = {}): Promise<Lock> {
@@ -293,7 +293,7 @@ export class Keeper {
   }
 
   /**
-   * Handles cluster events: `instance.active`, `.draining`, `.left` and `.lost`, `slot.taken` and `.free`,
+   * Handles the keepers' events: `instance.active`, `.draining`, `.left` and `.lost`, `slot.taken` and `.free`,
    * `config.published` and `.refused`, `rollout.done` and `.reverted`, `host.lost`, `problem.opened` and `.closed`. One
    * process of this role gets the events at a time. A handler that throws is retried with backoff. Returns a function
    * that removes it. Throws E_INVALID_ARGUMENT for an unknown kind.
@@ -344,11 +344,15 @@ export class Keeper {
     await this.#parts.end()
   }
 
-  #firstValue(entry: Entry, { timeoutMs, signal }: Wait, isDefault = false): Promise<void> {
+  /**
+   * Waits for a config's first value. With the default timeout and no last good value, time in a keeper's admission
+   * queue does not count.
+   */
+  #firstValue(entry: Entry, { timeoutMs, signal }: Wait, isDefaultTimeout = false): Promise<void> {
     const { state, error } = this.status
     if (state === 'fenced') throw error
     const { runtime, client } = this.#parts
-    const hint = runtime.setTimer(limits.configHintAfterMs, () => client.logWaiting(entry))
+    const cancelHintTimer = runtime.setTimer(limits.configHintAfterMs, () => client.logWaiting(entry))
     let cancel: CancelTimer = () => {}
     let onAbort = () => {}
     const waited = this.#waitFor(entry, (fail) => {
@@ -356,13 +360,13 @@ export class Keeper {
       signal?.addEventListener('abort', onAbort, { once: true })
       if (timeoutMs > limits.timerMsMax) return
       const expire = () => fail(this.#missing(entry, timeoutMs))
-      const mayQueue = isDefault && !entry.good
-      cancel = mayQueue
+      const excludesQueueTime = isDefaultTimeout && !entry.good
+      cancel = excludesQueueTime
         ? waitOutsideQueue(runtime, client.session, timeoutMs, expire)
         : runtime.setDeadline(timeoutMs, expire)
     })
     return waited.finally(() => {
-      hint()
+      cancelHintTimer()
       cancel()
       signal?.removeEventListener('abort', onAbort)
     })
@@ -375,7 +379,7 @@ export class Keeper {
     return new KeeperClientError('E_TIMEOUT', text)
   }
 
-  /** Resolves at the entry's first value, rejects when this process leaves; `arm` may end the wait otherwise. */
+  /** Resolves at the entry's first value, and rejects when this process leaves. `arm` gets a `fail` function. */
   #waitFor(entry: Entry, arm: (fail: (reason: unknown) => void) => void = () => {}): Promise<void> {
     let forget = () => {}
     const waited = new Promise<void>((resolve, reject) => {

@@ -17,7 +17,7 @@ export function watchKeys(calls: WatchCalls, range: KeyRange, options: WatchOpti
   const closed = new AbortController()
   const changes = changesOf(calls, range, options, closed.signal)
   const next = changes.next.bind(changes)
-  // This opens the watch, so that "watch, read, loop" misses nothing. The first iteration gets the result.
+  // Calling `next` opens the watch at once, so that a caller who watches and then reads misses no change.
   const first = [next()]
   first[0]?.catch(() => {})
   changes.next = () => first.pop() ?? next()
@@ -54,7 +54,7 @@ async function* changesOf(
     closed.onabort = () => pause.abort(paused)
     let wake = () => {}
     let failure: { readonly error: unknown } | undefined
-    // A large revision comes in several messages. It waits here for the last one, because a new stream repeats all of it.
+    // Buffers a revision that spans several messages until it is complete, because a new stream repeats all of it.
     let partial: KvChange[] = []
     const onPart = (part: KvWatchResponse): void => {
       // It was read from the wire, so every field is set.

@@ -56,7 +56,7 @@ type RangeFields = {
 
 const limitMax = 2 ** 32 - 1
 
-/** -1, NaN and Infinity mean no limit, which is 0 on the wire. */
+/** Converts a limit to its wire form. -1, NaN and Infinity mean no limit, which is 0 on the wire. */
 const limitOf = (limit: number): number => (limit > 0 && limit <= limitMax ? Math.floor(limit) : 0)
 
 export function wireRead(range: KeyRange, options: RangeFields, limit: number = options.limit ?? 0): RangeRequest {

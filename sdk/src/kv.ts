@@ -116,7 +116,7 @@ export class Kv {
 
 const ttlMax = 2 ** 32 - 1
 
-/** A negative TTL is the longest. For NaN and 0 the keeper grants its shortest. */
+/** Converts a TTL to whole seconds. A negative TTL gives the longest. For NaN and 0 the keeper grants its shortest. */
 const ttlOf = (seconds: number): number => (seconds <= -1 ? ttlMax : Math.min(Math.ceil(seconds) || 0, ttlMax))
 
 function rangeOfReply(reply: Reply__Output): RangeResponse__Output {

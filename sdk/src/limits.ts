@@ -22,7 +22,7 @@ export const limits = {
   saveAfterMs: 100,
   /** How many processes of one role on a host can get a numbered default name. */
   ownNamesMax: 10_000,
-  /** The default. Time in a keeper's queue does not count. */
+  /** The default timeout of `join`. Time in a keeper's admission queue does not count. */
   joinTimeoutMs: 5_000,
   configTimeoutMs: 10_000,
   /** A config that has no value after this time gets a hint in the log. */
@@ -36,8 +36,9 @@ export const limits = {
   connectTimeoutMsMax: 20_000,
   /** The first connect timeout if there are other endpoints, because a hung keeper's host still accepts TCP. */
   connectFirstTimeoutMs: 2_000,
-  /** An unaccepted connection counts as waiting in a keeper's queue between these two ages. */
+  /** A connection that is unaccepted for this long counts as waiting in a keeper's queue. */
   backlogAfterMs: 1_000,
+  /** The longest time for which such a connection counts as waiting. */
   backlogMsMax: 30_000,
   /** The longest wait for a handshake. A keeper on a slow host needs a minute for those of 10,000 processes. */
   handshakeMsMax: 120_000,
@@ -50,23 +51,26 @@ export const limits = {
   /** A stream that lasts this long resets the doubling of the heartbeat timeout. */
   calmAfterMs: 60_000,
   silenceDoublingsMax: 4,
-  /** The heartbeat timeout without a pending call, as a share of the TTL: with other keepers, and without. */
+  /** The heartbeat timeout without a pending call, as a share of the TTL, if there are other keepers to try. */
   idleSilenceShare: 1 / 5,
+  /** The same share if there is no other keeper. */
   lonelySilenceShare: 2 / 3,
   /** The shortest heartbeat timeout of a process that is about to lose a slot or a lock. */
   holderSilenceShareMin: 1 / 10,
   /** The heartbeat timeout is at least this multiple of the keeper's slowest recent response time. */
   slownessFactor: 4,
-  /** Heartbeats per TTL of a process that holds a slot or a lock, and of one whose last confirmation is old. */
+  /** Heartbeats per TTL of a process that holds a slot or a lock. */
   holderBeatsPerTtl: 6,
+  /** Heartbeats per TTL of such a holder when its last confirmed heartbeat is over half a TTL old. */
   lateBeatsPerTtl: 15,
   /** A request that is unanswered for this long triggers a heartbeat as a probe. */
   slowAfterMs: 250,
   /**
-   * The process leaves a keeper that cannot serve for this long: with pending requests, and without. An election takes
-   * less time, and a process that leaves just before its end loses time.
+   * With requests pending, the process leaves a keeper that cannot serve for this long. An election takes less time,
+   * and leaving just before its end would only add delay.
    */
   moveAfterMs: 1_250,
+  /** The same time without pending requests. */
   moveIdleAfterMs: 5_000,
   /** Heartbeats detect failures. Pings only keep middleboxes from dropping an idle connection. */
   keepaliveMs: 60_000,
@@ -79,8 +83,9 @@ export const limits = {
   ttlMsMax: 3_600_000,
   /** A process gives up slots and locks this share of the TTL early, because each clock may be 5 % off. */
   clockDriftShare: 0.1,
-  /** Shares of the TTL that `stop` of a cut-off holder gets before a successor may start. */
+  /** The share of the TTL that `stop` always gets in a holder that reaches no keeper, before a successor may start. */
   cutOffStopShareMin: 0.05,
+  /** Such a holder stops early enough for its whole stop timeout, if that is at most this share of the TTL. */
   cutOffStopShareMax: 0.25,
   /** The default limits on time without progress for the callbacks of `run`. A role file overrides them. */
   startTimeoutMs: 60_000,
@@ -135,9 +140,11 @@ export const limits = {
   /** The first and the largest mean of the jittered reconnect delay. A delay is at most twice its mean. */
   backoffFirstMs: 100,
   backoffMaxMs: 2_000,
+  /** The mean reconnect delay is also capped at this share of the TTL. */
   backoffTtlShare: 1 / 8,
   /** The largest mean while a call is pending, because the call has a deadline and a refused dial is cheap. */
   backoffAskingMaxMs: 400,
+  /** The longest reconnect delay that a keeper may request. */
   backoffServerMaxMs: 60_000,
   /** A stream that lasts this long resets the backoff. */
   stableAfterMs: 5_000,

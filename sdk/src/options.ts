@@ -146,7 +146,7 @@ const tokenOf = ({ token, tokenFile }: JoinOptions, env: NodeJS.ProcessEnv): Tok
     ? { token: env.KEEPER_TOKEN || undefined, tokenFile: env.KEEPER_TOKEN_FILE || undefined }
     : { token, tokenFile }
 
-/** The option replaces its variable. Under an agent the two are merged. */
+/** Returns the labels or addresses. The option replaces the environment variable; under an agent they are merged. */
 function mapOf(option: 'labels' | 'addresses', options: JoinOptions, env: NodeJS.ProcessEnv): Record<string, string> {
   const variable = `KEEPER_${option.toUpperCase()}`
   const inherited = options[option] && !env.KEEPER_PROCESS ? {} : pairs(variable, env[variable])
@@ -173,13 +173,13 @@ function tlsOf(given: TlsFiles | undefined): TlsFiles | undefined {
   return tls
 }
 
-/** node:fs also takes a file URL or a Buffer as a path. */
+/** Converts a file URL or a Buffer to a path, because node:fs also takes those. Other values pass unchanged. */
 function pathOf<Value>(value: Value): Value | string {
   if (value instanceof URL && value.protocol === 'file:') return fileURLToPath(value)
   return Buffer.isBuffer(value) ? value.toString() : value
 }
 
-/** A process can run without last good values, so a wrong folder does not stop it. */
+/** Resolves `stateDir`. A value that is no path gives false and a warning, because the folder is optional. */
 function stateDirOf(given: string | false | undefined, logger: Logger): string | false | undefined {
   const dir = pathOf(given)
   if (dir === undefined || typeof dir === 'string') return fileOf('stateDir', dir)
@@ -229,7 +229,7 @@ function lastGoodKey(given: string | undefined, env: NodeJS.ProcessEnv): Uint8Ar
 const list = (text: string | undefined): string[] =>
   (text ?? '').split(',').flatMap((part) => (part.trim() === '' ? [] : [part.trim()]))
 
-/** One text may hold several, separated by commas, as in the variable. */
+/** Returns the usable endpoints from a list or a comma-separated string. Warns of invalid ones, or throws. */
 function endpointsOf(given: readonly string[] | string | undefined, logger: Logger): readonly string[] {
   if (given !== undefined && typeof given !== 'string' && !Array.isArray(given))
     throw invalidArgument(`endpoints is ${shown(given)}, not a list of host:port`)
@@ -262,7 +262,7 @@ function pairs(variable: string, text: string | undefined): Record<string, strin
   return Object.fromEntries(entries)
 }
 
-/** A value too large for a timer means no limit. */
+/** Parses the join timeout. A value too large for a timer means no limit. */
 function joinTimeoutMs(value: number | string | undefined): number | undefined {
   if (value === undefined || value === '') return undefined
   const isLong = Number(value) > limits.timerMsMax

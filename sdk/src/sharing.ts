@@ -65,7 +65,7 @@ function keyOf(options: ResolvedOptions): string {
   return JSON.stringify([nameOf(options), ...sorted, tls, options.token, stateDir, seal, `${joinTimeoutMs}`, ttlMs])
 }
 
-/** What `promise` gives, or the signal's reason if that comes first. */
+/** Waits for `promise`. Rejects with the signal's reason if the signal aborts first. */
 function unlessAborted<T>(promise: Promise<T>, signal: AbortSignal | undefined): Promise<T> {
   if (!signal) return promise
   return new Promise((resolve, reject) => {

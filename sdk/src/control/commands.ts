@@ -24,7 +24,7 @@ interface Served {
 /** A received command, and its final answer once it has one. */
 interface CommandRun {
   readonly controller: AbortController
-  /** Identifies its name and arguments. The keepers forget old ids, so an id may be reused for another command. */
+  /** A digest of the command's name and arguments. Keepers forget old ids, so another command may reuse an id. */
   readonly digest: string
   /** `id/attempt` of the newest attempt, which gets the answer. */
   wireId: string
@@ -152,7 +152,7 @@ export class Commands {
     )
     const ending = outcome.kind === 'late' ? await outcome.ended : outcome
     running.isDone = ending.kind === 'done'
-    // The attempt that timed out ends as `unknown`. A later one gets this answer.
+    // The timed-out attempt gets no answer, so the keepers record `unknown`. The result is stored for a retry.
     if (outcome.kind === 'late' && running.wireId === id) running.ack = ackOf(ending)
     else finish(ackOf(ending))
   }

@@ -136,7 +136,10 @@ export class Control {
     return this.locks.areUsed || this.lifecycle.takesSlots
   }
 
-  /** As `Keeper.probed`. */
+  /**
+   * Records the result of a health probe, and reports it. `fault` is '' if the probe passed, the reason if it failed,
+   * and undefined to reset the count of passed probes.
+   */
   probed(fault: string | undefined): void {
     if (fault === '') this.#probes++
     if (fault === undefined) this.#probes = 0
@@ -149,7 +152,7 @@ export class Control {
     this.#sampler.beat()
   }
 
-  /** Called at each welcome, with the bits of `Welcome.serves`. */
+  /** Called when a keeper accepts the stream. `bits` is `Welcome.serves`: the features that the keeper supports. */
   welcomed(bits: string): void {
     const serves = Number(BigInt.asUintN(31, BigInt(bits)))
     this.#live = true
@@ -224,7 +227,10 @@ export class Control {
     this.lifecycle.sessionEnded()
   }
 
-  /** Shuts down, because another process took this name. Discovery lists get no updates, so `stop` empties them. */
+  /**
+   * Shuts down, because a newer process joined as the same instance. The discovery lists are emptied after `stop`,
+   * because they get no more updates.
+   */
   fenced(error: KeeperClientError): void {
     this.away()
     this.locks.loseAll('another process has the name of this one')

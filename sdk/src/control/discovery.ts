@@ -24,6 +24,7 @@ interface RoleSubscription {
   readonly id: number
   /** Resolves when the first complete list has arrived. */
   readonly first: Promise<void>
+  /** Resolves `first`. */
   readonly told: () => void
   hasList: boolean
 }
@@ -70,7 +71,7 @@ export class Discovery {
     followed.hasList = true
   }
 
-  /** Empties every list permanently, because a stale list would name processes that have left. */
+  /** Empties every list permanently after a newer process replaced this one, because the lists get no more updates. */
   fenced(error: KeeperClientError): void {
     this.#fenced = error
     for (const { list, told } of this.#followed.values()) {

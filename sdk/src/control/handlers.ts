@@ -31,7 +31,7 @@ interface Handler {
   readonly run: (event: WireEvent) => unknown
 }
 
-/** The newest attempt of a task that this process has received. */
+/** The newest received attempt of a task. A task is a keeper's request to run the handlers for an event. */
 interface Attempt {
   readonly attempt: number
   readonly id: string
@@ -55,13 +55,13 @@ export class Handlers {
   readonly #deps: HandlersDeps
   readonly #strategies = new Map<string, Strategy>()
   readonly #handlers = new Set<Handler>()
-  /** By task. */
+  /** The newest attempt, by task id. */
   readonly #running = new Map<string, Attempt>()
-  /** Each resolves when its handlers have ended and the keepers know it. */
+  /** One promise for each event in flight. It resolves when the handlers have ended and the result is reported. */
   readonly #inFlight = new Set<Promise<void>>()
   #refusal = ''
   #serving = new AbortController()
-  #isDue = false
+  #isUpdateScheduled = false
 
   constructor(deps: HandlersDeps) {
     this.#deps = deps
@@ -125,16 +125,17 @@ export class Handlers {
 
   /** Sends the handlers to the keepers, once for all changes in this tick. */
   #changed(): void {
-    if (this.#isDue) return
-    this.#isDue = true
+    if (this.#isUpdateScheduled) return
+    this.#isUpdateScheduled = true
     this.#deps.runtime.defer(() => {
-      this.#isDue = false
+      this.#isUpdateScheduled = false
       this.#serve()
     })
   }
 
+  /** Opens a long-lived call that registers the current handlers and receives their work. Cancels the previous call. */
   #serve(): void {
-    const before = this.#serving
+    const previousCall = this.#serving
     this.#serving = new AbortController()
     const { signal } = this.#serving
     const body = {
@@ -154,7 +155,7 @@ export class Handlers {
         `keeper: strategies and handlers of this process are not served: ${messageOf(error)}`,
       )
     })
-    before.abort(new KeeperClientError('E_STOPPED', 'this process serves others now'))
+    previousCall.abort(new KeeperClientError('E_STOPPED', 'this process serves others now'))
   }
 
   async #receive({ fault, ask, task }: Plain.HandlersWork): Promise<void> {
@@ -196,6 +197,7 @@ export class Handlers {
     if (reason === undefined && this.#running.get(task)?.done === done) this.#running.delete(task)
   }
 
+  /** Runs the matching handlers that have not completed `event`. Returns the first failure's reason, if any. */
   async #runDue(task: string, attempt: number, event: WireEvent, done: Set<Handler>): Promise<string | undefined> {
     const due = [...this.#handlers].filter((handler) => !done.has(handler) && isFor(handler, event))
     const failures = await Promise.all(due.map((handler) => this.#run(handler, task, attempt, event, done)))

@@ -16,14 +16,14 @@ export interface SessionLease {
 
 export interface HoldOptions {
   readonly runtime: Runtime
-  /** When the hold ends, by `runtime.monotonicMs`. Each confirmed heartbeat moves it. */
+  /** Returns when the slot or lock expires, by `runtime.monotonicMs`. Each confirmed heartbeat extends it. */
   readonly untilMs: () => number
   /** For messages: `slot 2`, `lock jobs`. */
   readonly what: string
   readonly code: 'E_SLOT_LOST' | 'E_LOCK_LOST'
-  /** If it returns true, the hold continues after `untilMs`. */
+  /** If it returns true, the process keeps the slot or lock after `untilMs`. */
   readonly outlivesLease?: () => boolean
-  /** Called once, when the hold has ended and its signals have aborted. */
+  /** Called once, when the slot or lock is lost or released, after its signals have aborted. */
   readonly onEnd?: () => void
 }
 
@@ -54,7 +54,7 @@ export class Hold implements Holding {
   check(epoch: number = this.epoch): void {
     if (!Number.isSafeInteger(epoch)) throw invalidArgument(`epoch: expected an integer, got ${String(epoch)}`)
     const { code, what } = this.#options
-    this.#readClock()
+    this.#loseIfExpired()
     // A confirmed holder has no successor, so a greater epoch belongs to another slot or lock.
     if (epoch > this.epoch && this.#leftMs <= 0) this.lose(`epoch ${epoch} holds it`)
     if (this.#ended) throw this.#ended
@@ -72,7 +72,10 @@ export class Hold implements Holding {
     onEnd?.()
   }
 
-  /** Aborts `controller` when this hold ends. Reading its signal checks the clock. Returns a function that unbinds. */
+  /**
+   * Aborts `controller` when the slot or lock is lost. Reading the controller's signal also checks for expiry. Returns
+   * a function that unbinds it.
+   */
   bind(controller: AbortController): () => void {
     const { signal } = controller
     if (this.#ended) controller.abort(this.#ended)
@@ -80,7 +83,7 @@ export class Hold implements Holding {
     for (const name of ['aborted', 'reason', 'throwIfAborted'])
       Object.defineProperty(signal, name, {
         get: (): unknown => {
-          this.#readClock()
+          this.#loseIfExpired()
           return Reflect.get(AbortSignal.prototype, name, signal)
         },
       })
@@ -91,7 +94,7 @@ export class Hold implements Holding {
     return this.#options.untilMs() - this.#options.runtime.monotonicMs()
   }
 
-  #readClock(): void {
+  #loseIfExpired(): void {
     if (this.#leftMs <= 0 && !this.#options.outlivesLease?.()) this.lose('no keeper confirmed it in time')
   }
 
@@ -99,7 +102,7 @@ export class Hold implements Holding {
     const leftMs = this.#leftMs
     const delayMs = leftMs > 0 ? Math.min(Math.ceil(leftMs), limits.timerMsMax) : limits.confirmEveryMs
     this.#cancel = this.#options.runtime.setTimer(delayMs, () => {
-      this.#readClock()
+      this.#loseIfExpired()
       if (!this.#ended) this.#watch()
     })
   }

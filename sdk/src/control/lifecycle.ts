@@ -44,7 +44,7 @@ type HeldSlot = Hold & Slot
 interface Active {
   readonly controller: AbortController
   readonly slot?: HeldSlot
-  /** Like `slot`, but it ends later: when the keepers may name a successor. `stop` must have finished by then. */
+  /** A second lease on the slot, which ends when the keepers may name a successor: the deadline for `stop`. */
   readonly exclusive?: Hold
 }
 
@@ -65,7 +65,7 @@ export class Lifecycle {
   #leaving = false
   #isFenced = false
   #warning = ''
-  /** Each of these has a `start` that resolved after its timeout, and still needs its `stop`. */
+  /** The callback sets whose `start` resolved after its timeout, and whose `stop` has not been called yet. */
   readonly #unstopped: (Life<StartTask> | undefined)[] = []
   /** From the call of `start` until it has failed or `stop` has ended. */
   #active: Active | undefined
@@ -163,7 +163,7 @@ export class Lifecycle {
     this.#takenOver('its session ended')
   }
 
-  /** Stops permanently, because another process took this name. */
+  /** Stops permanently, because a newer process joined as the same instance. */
   async fenced(): Promise<void> {
     this.#isFenced = true
     this.slot?.lose('another process has the name of this one')
@@ -225,7 +225,7 @@ export class Lifecycle {
     if (this.#assignment?.atOnce || this.slot?.isLost) this.#drain?.abort(this.#stopped())
   }
 
-  /** The abort reason for the signal of `start`. */
+  /** Returns the abort reason for the signal of `start`. */
   #stopped(): KeeperClientError {
     if (this.#isFenced) return new KeeperClientError('E_FENCED', 'another process has the name of this one')
     const { stopped, resized, hasSlots } = this.#assignment ?? {}
@@ -312,7 +312,7 @@ export class Lifecycle {
     if (outcome.kind === 'late') await this.#keepSlotUntil(outcome.ended)
   }
 
-  /** The next report frees the slot. */
+  /** Marks the process as inactive. The keepers free its slot when they get the next report. */
   #releaseSlot(): void {
     this.#active?.exclusive?.lose('it was given back')
     this.#active = undefined

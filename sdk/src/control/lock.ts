@@ -30,23 +30,23 @@ export class Locks {
 
   /** As `Keeper.lock`. */
   async acquire(name: string, signal: AbortSignal): Promise<Lock> {
-    const before = this.#queueTails.get(name)
+    const previousTail = this.#queueTails.get(name)
     let done = () => {}
     const own = new Promise<void>((resolve) => {
       done = resolve
     })
-    const tail = Promise.resolve(before).then(() => own)
+    const tail = Promise.resolve(previousTail).then(() => own)
     this.#queueTails.set(name, tail)
     void tail.then(() => this.#queueTails.get(name) === tail && this.#queueTails.delete(name))
     this.#deps.holdingChanged()
     let hasRequested = false
     try {
-      await unlessAborted(before, signal)
+      await unlessAborted(previousTail, signal)
       hasRequested = true
       const { calls, runtime, lease } = this.#deps
       for (;;) {
         const { epoch = 0 } = (await calls.call('lock.acquire', { name }, { signal })) ?? {}
-        // After an outage the lock counts only once a heartbeat is confirmed.
+        // After an outage the lease may have run out. The lock is valid only once a heartbeat has renewed it.
         if (runtime.monotonicMs() < lease.aliveUntilMs) return this.#hold(name, epoch, own, done)
         await new Promise<void>((resolve) => runtime.setTimer(limits.confirmEveryMs, resolve))
       }
@@ -83,13 +83,15 @@ export class Locks {
     return Object.assign(hold, { release, [Symbol.asyncDispose]: release })
   }
 
-  /** Retries until a keeper confirms. It fails only if this process leaves, and then the lock ends with the session. */
+  /**
+   * Releases a lock, and retries until a keeper confirms. If this process leaves first, the lock ends with the session.
+   */
   async #release(name: string, epoch: number): Promise<void> {
     await this.#deps.calls.call('lock.release', { name, epoch }, { insistent: true }).catch(() => {})
   }
 }
 
-/** Rejects with the signal's reason if that comes first. */
+/** Waits for `promise`. Rejects with the signal's reason if the signal aborts first. */
 function unlessAborted(promise: Promise<void> | undefined, signal: AbortSignal): Promise<void> {
   return new Promise((resolve, reject) => {
     if (signal.aborted) return reject(signal.reason)

@@ -26,7 +26,7 @@ export class PeerList {
   #staged: Map<number, Known> | undefined
   readonly #listeners = new Set<() => void>()
   #slots = 0
-  /** Lazy copies of `#known`. Callers may keep them, so a change drops them and never edits them. */
+  /** Lazily built arrays of `#known`. Callers may keep them, so a change replaces them and never edits them. */
   #all: readonly Instance[] | undefined
   #choosable: readonly Instance[] | undefined
 
@@ -58,6 +58,7 @@ export class PeerList {
     return this.#needsLoad ?? true
   }
 
+  /** Records a use of the list. After the first use that needs loads, the keepers always send them. */
   used(withLoad: boolean): void {
     const before = this.needsLoad
     this.#needsLoad ||= withLoad

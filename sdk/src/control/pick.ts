@@ -11,7 +11,10 @@ import type { Ask, Instance, Known, Labels, Strategy } from './types.js'
  */
 export const scattered: Strategy = (instances, ask) => scatteredAfter([], instances, ask)
 
-/** As `scattered`, but the holder of the key's slot comes first. If that slot is free, a count of 1 gives none. */
+/**
+ * Picks as `scattered` does, but the holder of the key's slot comes first. If that slot is free and `count` is 1, it
+ * returns no instance.
+ */
 export function chooseAmong(instances: readonly Instance[], ask: Ask, slots: number): readonly Instance[] {
   if (slots === 0 || ask.key === undefined) return scattered(instances, ask)
   const holder = holderOf(instances, slotOf(ask.key, slots))
@@ -54,7 +57,7 @@ export const holderOf = (instances: readonly Instance[], slot: number): Instance
 export const slotOf = (key: string, slots: number): number =>
   Math.floor((mix(hash(key) ^ 0x5bd1e995) / 2 ** 32) * slots)
 
-/** The first of `byKey`, without sorting them all. */
+/** Returns the instance that `byKey` would rank first, without sorting. */
 export function firstByKey(instances: readonly Instance[], key: string): Instance | undefined {
   const keyHash = hash(key)
   let best: Instance | undefined
@@ -80,7 +83,10 @@ function byKey(instances: readonly Instance[], key: string): readonly Instance[]
 const byLoad = (instances: readonly Instance[]): readonly Instance[] =>
   [...instances].sort((a, b) => a.load - b.load || (a.name < b.name ? -1 : 1))
 
-/** Extends `chosen` to `count`. Each step adds the instance that shares the fewest failure domains with them. */
+/**
+ * Extends `chosen` to `count` instances. Each step adds the one that shares the fewest failure domains with those
+ * already chosen.
+ */
 function scatter(ranked: readonly Instance[], count: number, chosen: readonly Instance[]): readonly Instance[] {
   const all = [...chosen]
   const domains = new Map<string, { taken: number }>()

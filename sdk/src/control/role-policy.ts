@@ -13,7 +13,7 @@ export const defaultPolicy: RolePolicy = {
   stopMs: limits.stopTimeoutMs,
 }
 
-/** A time limit of 0 means the default. */
+/** Copies the policy from an assignment, and replaces each timeout of 0 with its default. */
 export const policyOf = ({ hasSlots, keepWhenCutOff, startMs, drainMs, stopMs }: RolePolicy): RolePolicy => ({
   hasSlots,
   keepWhenCutOff,
@@ -22,13 +22,14 @@ export const policyOf = ({ hasSlots, keepWhenCutOff, startMs, drainMs, stopMs }:
   stopMs: stopMs || defaultPolicy.stopMs,
 })
 
-/** The deadline for `stop` in a slot holder that is cut off. After it the keepers may name a successor. */
+/** Returns the deadline for `stop` in a slot holder that reaches no keeper. The keepers may then name a successor. */
 export const stopEndsAtMs = ({ aliveUntilMs, ttlMs }: SessionLease): number =>
   aliveUntilMs + ttlMs * limits.cutOffStopShareMin
 
 /**
- * The time at which a holder that is cut off gives up its slot. With a short stop timeout that is early enough for
- * `stop` to get all of it. With a long one it is not, because every leader election would then stop the holder.
+ * Returns when a holder that reaches no keeper gives up its slot. If the stop timeout is short, that is early enough
+ * for `stop` to use the whole timeout. Otherwise it is the end of the lease, because an earlier time would stop the
+ * holder at every leader election.
  */
 export function slotEndsAtMs(lease: SessionLease, { keepWhenCutOff, stopMs }: RolePolicy): number {
   const fits = !keepWhenCutOff && stopMs <= lease.ttlMs * limits.cutOffStopShareMax

@@ -26,7 +26,7 @@ export function checkCron(cron: unknown): asserts cron is string {
       `cron ${shown(cron)}: expected 5 fields (minute hour day month weekday), got ${parts.length}; ${example}`,
     )
   const [, , days = [], months = []] = fields.map((field, at) => numbersOf(cron, parts[at] ?? '', field))
-  // With a weekday the expression fires on that weekday too, so any date is valid.
+  // If a weekday is given, the expression also fires on that weekday, so an impossible date is harmless.
   if (parts[4] === '*' && !months.some((month) => days.some((day) => day <= (daysOfMonth[month - 1] ?? 0))))
     throw invalidArgument(`cron ${shown(cron)}: this date never comes`)
 }

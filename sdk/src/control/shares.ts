@@ -20,7 +20,7 @@ export class Shares {
     this.#changed = changed
   }
 
-  /** The last values as metrics. The readers are not called again, because one may reset its counters. */
+  /** The last polled values, as metrics. It does not poll again, because a callback may reset its counters. */
   get readings(): Record<string, Reading> {
     return Object.fromEntries([...this.#values].map(([name, value]) => [name, { value }]))
   }

@@ -15,8 +15,8 @@ export interface Holding {
   /** Aborts when another process may be the holder. Reading `aborted` checks the clock, so it works in a busy loop. */
   readonly signal: AbortSignal
   /**
-   * Throws E_SLOT_LOST or E_LOCK_LOST unless this process is the holder, with the caller's `epoch` if that is given.
-   * A greater epoch also ends a hold that has outlived its TTL, as one with `whenCutOff: keep` may.
+   * Throws E_SLOT_LOST or E_LOCK_LOST unless this process is the holder, with the caller's `epoch` if that is given. If
+   * the TTL has passed, a greater epoch also makes this process give up a slot that `whenCutOff: keep` kept.
    */
   check(epoch?: number): void
 }
@@ -137,7 +137,7 @@ export interface AskedPeers extends Omit<Peers, 'pick' | 'pickMany'> {
   pickMany(count: number, ask?: Omit<Ask, 'count'>): Promise<readonly Instance[]>
 }
 
-/** A cluster event, as `onEvent` handlers get it. */
+/** An event from the keepers, as `onEvent` handlers get it. */
 export interface Event {
   /** Stays the same when the event is delivered again after a crash. Use it as an idempotency key. */
   readonly id: string

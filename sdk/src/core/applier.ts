@@ -10,7 +10,7 @@ import { type Held, isLater, type Position, type Reported, wireState, withinFram
 import type { Change, Done } from './listener.js'
 import { parseChecked, parseValue } from './values.js'
 
-/** One validated change of a subscribed config. `held` is undefined if the config was removed. */
+/** One validated change of a subscribed config. `held` is the new value, or undefined if the config was removed. */
 interface Prepared {
   readonly entry: Entry
   readonly held: Held | undefined
@@ -41,17 +41,17 @@ export class Applier {
   receive(push: Push__Output, clusterId: string): void {
     const position = { clusterId, storeEpoch: toSafe(push.storeEpoch), revision: toSafe(push.revision) }
     const wanted = push.changes.filter((change) => this.#deps.configs.entry(change.name))
-    const mine = wanted.map((change) => this.#expandDelta(change, push))
+    const subscribed = wanted.map((change) => this.#expandDelta(change, push))
     this.feed.enqueue(
-      mine.map(({ name }) => name),
-      () => this.#applyOrAckAgain(position, mine),
+      subscribed.map(({ name }) => name),
+      () => this.#applyOrAckAgain(position, subscribed),
     )
   }
 
-  #applyOrAckAgain(position: Position, mine: readonly ConfigChange__Output[]): void {
-    const fresh = mine.filter((change) => isLater(positionOf(change, position), this.#entryOf(change)?.held))
+  #applyOrAckAgain(position: Position, subscribed: readonly ConfigChange__Output[]): void {
+    const fresh = subscribed.filter((change) => isLater(positionOf(change, position), this.#entryOf(change)?.held))
     if (fresh.length > 0) this.#validateAndSwap(position, this.#withWithheld(fresh), new Set(fresh))
-    else if (mine.length > 0) this.#ackAgain(position, mine)
+    else if (subscribed.length > 0) this.#ackAgain(position, subscribed)
   }
 
   /** Drops withheld changes after a lost stream. The next hello makes the keeper send them again. */
@@ -71,7 +71,10 @@ export class Applier {
     this.#timers.clear()
   }
 
-  /** Tracks an `initial` callback, which has no push. `idle` waits for it. A failure is acked for the held values. */
+  /**
+   * Tracks an `initial` callback, which runs without a push, so that `idle` waits for it. Returns its completion
+   * callback, which acks the current values as failed if the `initial` callback failed.
+   */
   track(entries: readonly Entry[]): Done {
     const done = this.#begin()
     const swaps = entries.map((entry) => ({ entry, held: entry.held, late: false, goodBefore: entry.good }))
@@ -86,7 +89,7 @@ export class Applier {
   #expandDelta(change: ConfigChange__Output, push: Push__Output): ConfigChange__Output {
     if (change.delta.length === 0) return change
     const entry = this.#entryOf(change)
-    // The hello may have claimed a last good value that no call has adopted yet.
+    // The base may be a last good value that the hello reported, and that the process does not use yet.
     const held = entry?.held ?? entry?.good
     const whole = change.check.length > 0 ? ofBrief(change, held, push.revision) : ofDelta(change, held)
     this.#checked.add(whole)
@@ -97,6 +100,7 @@ export class Applier {
     return this.#deps.configs.entry(change.name)
   }
 
+  /** Returns `fresh` plus the withheld changes of every rejected push that shares a config with it. */
   #withWithheld(fresh: readonly ConfigChange__Output[]): ConfigChange__Output[] {
     const together = new Map<string, ConfigChange__Output>()
     const touches = (set: ReadonlyMap<string, unknown>) => fresh.some((change) => set.has(change.name))
@@ -138,13 +142,13 @@ export class Applier {
     const entries = changes.flatMap((change) => this.#entryOf(change) ?? [])
     this.#withheld.push(new Map(changes.map((change) => [change.name, change])))
     this.#deps.log.warn({ revision: position.revision, reason }, `config r${position.revision} rejected: ${reason}`)
-    const without = entries.filter((entry) => !this.#deps.configs.adoptGood(entry))
+    const withoutValue = entries.filter((entry) => !this.#deps.configs.adoptGood(entry))
     for (const entry of entries) {
       entry.report('rejected', cutReason(reason), nowMs)
       this.feed.rejected(entry)
     }
     this.#report(position, 'rejected', reason, entries)
-    for (const entry of without)
+    for (const entry of withoutValue)
       entry.fail(new KeeperClientError('E_REJECTED', reason, { revision: position.revision }))
   }
 
@@ -208,13 +212,13 @@ export class Applier {
     this.#deps.goodChanged()
   }
 
-  /** Acks again when the keeper resends values that are already held, because its ledger lacks the ack. */
+  /** Repeats the ack when the keeper resends values that the process already has, because the ledger lacks that ack. */
   #ackAgain(position: Position, changes: readonly ConfigChange__Output[]): void {
     const entries = changes.flatMap((change) => this.#entryOf(change) ?? [])
     const worst = entries.find((entry) => entry.reported !== 'applied') ?? entries[0]
     const pending = entries.filter((entry) => entry.onFed && entry.reported === 'received')
     for (const entry of pending) this.feed.repeated(entry, position)
-    // The keeper takes a config that an ack names as running, so pending ones are left out.
+    // The keeper records each config that an ack lists as running, so configs still being delivered are left out.
     const named = entries.filter((entry) => !pending.includes(entry))
     if (worst) this.#report(position, worst.reported, worst.reason, named)
   }
@@ -242,6 +246,7 @@ export class Applier {
 
 /** One config after its value was swapped in. */
 interface Swap extends Prepared {
+  /** The last good value before the swap. It is restored if a callback fails. */
   readonly goodBefore: Held | undefined
 }
 
@@ -259,7 +264,10 @@ function readValue(change: ConfigChange__Output, isChecked: boolean): unknown {
   }
 }
 
-/** The same bytes under a later revision are no new value: callbacks are not called. */
+/**
+ * Makes `held` the entry's current value. Returns the change for the listeners, or undefined if only the revision
+ * differs.
+ */
 function moveTo(entry: Entry, held: Held): Change | undefined {
   const before = entry.held
   const same = before?.hash === held.hash
@@ -279,7 +287,7 @@ function moveTo(entry: Entry, held: Held): Change | undefined {
   }
 }
 
-/** A removed config keeps its last value, flagged. */
+/** Marks a config as removed, and keeps its last value. Returns the change for the listeners, if there is one. */
 function removeFrom(entry: Entry, configs: ConfigSet): Change | undefined {
   entry.absent = true
   configs.adoptGood(entry)

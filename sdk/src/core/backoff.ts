@@ -19,7 +19,7 @@ export class Backoff {
     this.#unit = unit
   }
 
-  /** The mean of the first wait after a lost stream, as the keeper negotiated it; 0 is the default. */
+  /** Sets the mean of the first delay after a lost stream to the keeper's value. 0 restores the default. */
   setFirstMean(meanMs: number): void {
     this.#firstMeanMs = Math.min(meanMs, limits.backoffServerMaxMs) || limits.backoffFirstMs
   }

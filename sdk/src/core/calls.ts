@@ -25,9 +25,9 @@ export interface CallOptions<M extends Method> {
   readonly timeoutMs?: number
   /** The call stays open by design, so a missing answer is no sign of a hung keeper. */
   readonly standing?: boolean
-  /** The call must get through, so it is also retried when the keeper is full or busy. */
+  /** If true, the call is also retried when the keeper is full or busy. */
   readonly insistent?: boolean
-  /** Key/value requests wait for its first part. */
+  /** If true, key/value requests are not sent until this call has received its first part. */
   readonly barrier?: boolean
 }
 
@@ -49,7 +49,7 @@ interface Call extends Omit<CallOptions<Method>, 'onPart'> {
 
 type PendingCall = Pending<Call, Result__Output>
 
-const busy: ReadonlySet<string> = new Set(['E_NO_SPACE', 'E_TOO_MANY', 'E_TIMEOUT', 'E_CONFLICT', 'E_INTERNAL'])
+const busyCodes: ReadonlySet<string> = new Set(['E_NO_SPACE', 'E_TOO_MANY', 'E_TIMEOUT', 'E_CONFLICT', 'E_INTERNAL'])
 
 /** Calls to the keepers. Each is sent again on every new stream, so its method must be idempotent. */
 export class Calls {
@@ -81,7 +81,10 @@ export class Calls {
     return this.#barriers.size > 0
   }
 
-  /** Rejects with the keeper's error, the signal's reason, E_TIMEOUT, E_STOPPED, or E_UNSUPPORTED when the keeper is too old. */
+  /**
+   * Calls a method of the keepers. Rejects with the keeper's error, the signal's reason, E_TIMEOUT, E_STOPPED, or
+   * E_UNSUPPORTED when the keeper is too old.
+   */
   call<M extends Method>(
     method: M,
     request: RequestOf<M>,
@@ -124,7 +127,7 @@ export class Calls {
     const { id, error, more } = result
     const call = this.#open.pending.get(toSafe(id))
     if (!call) return
-    if (error && (retryableCodes.has(error.code) || (call.body.insistent && busy.has(error.code)))) {
+    if (error && (retryableCodes.has(error.code) || (call.body.insistent && busyCodes.has(error.code)))) {
       this.#open.startDeadline(call)
       this.#open.retry(call, error.code)
       return
@@ -162,7 +165,10 @@ export class Calls {
   }
 }
 
-/** A keeper ends the stream at a frame that is too large, and the call would be sent again for ever. */
+/**
+ * Throws E_TOO_LARGE if the call does not fit a frame. A keeper ends the stream at such a frame, so the call would be
+ * resent for ever.
+ */
 function checkSize(method: Method, write: () => object): void {
   let bytes: number
   try {

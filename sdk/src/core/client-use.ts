@@ -24,7 +24,7 @@ export class ClientUse {
     return this.#ended ?? this.client.connection
   }
 
-  /** Throws E_STOPPED after the end. */
+  /** Throws E_STOPPED if `end` was called. */
   check(): void {
     if (this.#ended) throw stopped()
   }
@@ -61,7 +61,7 @@ export class ClientUse {
     })
   }
 
-  /** Calls `stop` once: when the returned function is called, or at the end, with the reason. */
+  /** Registers a cleanup that runs once: when the returned function is called, or with an error when `end` is. */
   untilEnd(stop: (reason: KeeperClientError | undefined) => void): () => void {
     const end = (reason?: KeeperClientError) => {
       if (this.#ends.delete(end)) stop(reason)

@@ -100,7 +100,7 @@ export class Client {
   #isClaiming: boolean
   #error: KeeperClientError | undefined
   #clusterId: string
-  /** The store epoch, under an agent. Keepers let such a process keep pre-restore values that fit its program. */
+  /** The keepers' store epoch if an agent started this process, otherwise 0. See `ConfigSet.claims`. */
   #restoredEpoch = 0
   #goodEndpoint: string | undefined
   #failedAttempts = 0
@@ -178,7 +178,7 @@ export class Client {
     return this.#failedAttempts >= this.#endpoints.size
   }
 
-  /** True if a newer process took this name. The last-good file then belongs to that process. */
+  /** True if a newer process joined as the same instance. The last-good file then belongs to that process. */
   get fencedOut(): boolean {
     return this.#fencedOut
   }
@@ -295,7 +295,7 @@ export class Client {
   }
 
   #welcomed(welcome: Welcome__Output, endpoint: string): void {
-    // First, because the new lease must not cover what the old session held.
+    // This comes first, because the new session's lease must not extend the old session's slots and locks.
     if (!welcome.resumed && !this.#isClaiming) this.control.sessionEnded()
     this.#isClaiming = false
     this.#acks = []

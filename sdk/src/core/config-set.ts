@@ -17,7 +17,7 @@ export interface SubscribeOutcome {
 
 export interface ConfigSetDeps {
   readonly runtime: Runtime
-  /** What the last-good file held when the process started. */
+  /** The values from the last-good file, as read when the process started. */
   readonly good: ReadonlyMap<string, Held>
   readonly log: Logger
   subscriptionsChanged(): void
@@ -101,7 +101,11 @@ export class ConfigSet {
     return new Map([...this.#entries].map(([name, { subscription }]) => [name, subscription]))
   }
 
-  /** The `held` list of a hello or subscribe. It includes another cluster's values below the epoch `restoredEpoch`. */
+  /**
+   * Returns the versions that the process already has, for the `held` list of a hello or subscribe. A value from
+   * another keeper cluster is listed only if its store epoch is below `restoredEpoch`. That lets a process under an
+   * agent keep values from before a restore, which fit its program.
+   */
   claims(names: Iterable<string>, clusterId: string, restoredEpoch = 0): HeldConfig[] {
     const counts = (held: Held): boolean => held.clusterId === clusterId || held.storeEpoch < restoredEpoch
     const nowMs = this.#deps.runtime.wallMs()
@@ -138,7 +142,7 @@ export class ConfigSet {
     for (const name of current) this.#with(name, (entry) => this.#markCurrent(entry))
   }
 
-  /** Starts `entry` from its last good value if it has none yet. True when it holds a value then. */
+  /** Gives `entry` its last good value if it has no value yet. Returns true if it has a value afterwards. */
   adoptGood(entry: Entry): boolean {
     const good = entry.held ? undefined : entry.acceptableGood()
     if (!good) return entry.held !== undefined
@@ -184,7 +188,7 @@ export class ConfigSet {
     const { code } = error
     this.#deps.log.warn({ config: name, code }, `keeper refuses config ${name}: ${error.message}`)
     // If the keeper cannot decrypt or find a secret, the process uses its last good value, as without a keeper.
-    if (secretTrouble.has(code) && this.adoptGood(entry)) return
+    if (secretErrorCodes.has(code) && this.adoptGood(entry)) return
     entry.refusal = error
     entry.fail(error)
   }
@@ -211,9 +215,9 @@ export class ConfigSet {
   }
 }
 
-const secretTrouble: ReadonlySet<string> = new Set(['E_SECRET_KEY', 'E_SECRET_UNKNOWN'])
+const secretErrorCodes: ReadonlySet<string> = new Set(['E_SECRET_KEY', 'E_SECRET_UNKNOWN'])
 
-/** A round that presents the current values as new. */
+/** Builds the changes for an `initial` callback: every current value appears as new. */
 export function initialRound(entries: readonly Entry[]): Round {
   const held = entries.flatMap((entry) => entry.held ?? [])
   const changes = new Map(held.map((value) => [value.name, firstValue(value)]))
@@ -228,7 +232,7 @@ const firstValue = (held: Held) => ({
   valueChanged: true,
 })
 
-/** A change of the `removed` flag alone. */
+/** Builds a change that sets only the `removed` flag, and keeps the value. */
 export const flagOnly = (held: Held, removed: boolean) => ({
   next: held.value,
   previous: held.value,

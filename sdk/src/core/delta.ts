@@ -6,7 +6,7 @@ import { hashOf } from './values.js'
 
 const CHECK_BYTES_MIN = 8
 
-/** Expands a delta change to its full value. Throws E_FRAME_GARBAGE if the held value is not its base. */
+/** Expands a delta to the full value. `held` is the current value. Throws E_FRAME_GARBAGE if it is not the base. */
 export function ofDelta(change: ConfigChange__Output, held: Held | undefined): ConfigChange__Output {
   const { hash, baseHash, delta } = change
   if (held?.hash === hash) return withValue(change, held.bytes, hash)
@@ -14,7 +14,7 @@ export function ofDelta(change: ConfigChange__Output, held: Held | undefined): C
   return checked(change, value, hash)
 }
 
-/** As `ofDelta`, for the brief form: the base is the held value, and `check` is a prefix of the new hash. */
+/** As `ofDelta`, for the brief form, which omits the base's hash and has only a prefix of the new hash in `check`. */
 export function ofBrief(
   change: ConfigChange__Output,
   held: Held | undefined,

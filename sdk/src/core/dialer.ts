@@ -36,7 +36,7 @@ export class Dialer {
   #chosen: Dial | undefined
   #parallel: Dial[] = []
   #endpoint = ''
-  #isGreeting = false
+  #isConnecting = false
   #cancelWait = none
   #cancelDialMore = none
   /** Attempts that timed out since the last stable stream. */
@@ -67,24 +67,25 @@ export class Dialer {
   }
 
   /**
-   * The last time at which the process was waiting in a keeper's queue. An unanswered dial counts, because a full
-   * backlog drops dials. That lasts at most `backlogMsMax` for a dead host, and `handshakeMsMax` for a hung keeper.
+   * The last time at which the process was waiting for a keeper to admit it. An unanswered dial counts as waiting,
+   * because a full TCP backlog drops dials. The result is capped, so that a failure does not count for ever: by
+   * `backlogMsMax` for a dead host, and by `handshakeMsMax` for a hung keeper.
    */
   get inQueueAtMs(): number {
-    const stage = this.#isGreeting ? this.#chosen?.stage : undefined
+    const stage = this.#isConnecting ? this.#chosen?.stage : undefined
     const isUnanswered = stage !== undefined && this.#now() - this.#greetedAtMs >= limits.backlogAfterMs
     const atMs = isUnanswered || stage === 'queued' ? this.#now() : this.#leftQueueAtMs
     return Math.min(atMs, this.#progressAtMs + (this.#wasInBacklog ? limits.handshakeMsMax : limits.backlogMsMax))
   }
 
-  /** The current keeper was admitting a burst recently. A process that left it would have to queue again. */
+  /** True if the current keeper recently queued this process. After a reconnect it would have to queue again. */
   get wasQueuedLately(): boolean {
     return this.#chosen?.stage === 'queued' && this.#now() - this.#progressAtMs < limits.busyAfterQueueMs
   }
 
   /** Begins an attempt. */
   start(): void {
-    this.#isGreeting = true
+    this.#isConnecting = true
     this.#sendHello(this.#dial(this.#deps.endpoints.next()))
     if (this.#deps.isAsking()) this.#dialMoreSoon()
   }
@@ -100,7 +101,7 @@ export class Dialer {
   /** Ends the attempt, and keeps the chosen stream open. */
   stop(): void {
     this.#leftQueueAtMs = this.inQueueAtMs
-    this.#isGreeting = false
+    this.#isConnecting = false
     this.#cancelWait()
     this.#dropOthers()
   }
@@ -142,7 +143,7 @@ export class Dialer {
   }
 
   #reached(dial: Dial): void {
-    if (!this.#isGreeting || dial.stage === 'queued') return
+    if (!this.#isConnecting || dial.stage === 'queued') return
     this.#leftQueueAtMs = this.inQueueAtMs
     dial.stage = 'reached'
     if (dial === this.#chosen) this.#wait(this.#timeoutMs)
@@ -178,7 +179,10 @@ export class Dialer {
     }
   }
 
-  /** An endpoint that is not being dialled. If all are, a second connection still helps if a proxy lost the first. */
+  /**
+   * Returns an endpoint that is not being dialled. If all are, it returns one of them, because a second connection
+   * helps if a network proxy lost the first.
+   */
   #freeEndpoint(): string {
     const { endpoints } = this.#deps
     const isDialled = (endpoint: string): boolean =>

@@ -17,7 +17,7 @@ export class EndpointRing {
     this.#lastGood = lastGood !== undefined && this.#configured.includes(lastGood) ? lastGood : undefined
   }
 
-  /** How many there are to try. */
+  /** The number of known endpoints, configured or learned. */
   get size(): number {
     return this.#all().length
   }

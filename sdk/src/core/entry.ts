@@ -34,7 +34,7 @@ export class Entry {
   reportedAtMs = 0
   /** `written` or `signalled` if an agent delivered the value without a confirmation; otherwise empty. */
   taken = ''
-  /** Set while a `Feed` sends the acks for this config. It is called for each new value, with its push. */
+  /** Set while a `Feed` delivers this config to another program and acks for it. Called for each new value. */
   onFed: ((push?: Position) => void) | undefined
 
   constructor(name: string, good: Held | undefined) {
@@ -72,8 +72,8 @@ export class Entry {
   }
 
   /**
-   * The version to claim in a hello: the held value, or else an acceptable last good value. A value from another
-   * cluster is not claimed, because its revision means nothing here.
+   * Returns the version to report in a hello: the current value, or else an acceptable last good value. A value from
+   * another keeper cluster is not reported, because its revision means nothing to these keepers.
    */
   claim(nowMs: number, isOfThisCluster: (held: Held) => boolean): HeldConfig | undefined {
     if (this.held) return isOfThisCluster(this.held) ? this.asHeld() : undefined

@@ -13,7 +13,10 @@ export type FedConfigs = Readonly<
   Record<string, { readonly value: unknown; readonly isSecret: boolean; readonly bytes?: Uint8Array | undefined }>
 >
 
-/** How far delivery to the program is confirmed. Keepers count all three as applied, and show which it was. */
+/**
+ * How the program got its values: it confirmed them (`applied`), its files were `written`, or it was also `signalled`.
+ * Keepers count all three as applied, and show which it was.
+ */
 export type Taken = 'applied' | 'written' | 'signalled'
 
 /** Both callbacks get all configs of the feed, and only when each has a value. */
@@ -66,7 +69,7 @@ export class Feed {
     return this.#failure
   }
 
-  /** Replaces the names and the reader of an earlier call. */
+  /** Subscribes to `names` and delivers their values to `reader`. Replaces the names and reader of an earlier call. */
   follow(names: readonly string[], reader: ConfigReader): void {
     const { configs } = this.#deps
     const before = this.#entries
@@ -84,7 +87,10 @@ export class Feed {
     this.#applySoon()
   }
 
-  /** Runs `take` now, or after the check in progress. It drops queued pushes whose names are all in this one. */
+  /**
+   * Runs `take`, which processes a push of `names`, now or after the check in progress. Queued pushes are dropped if
+   * this one supersedes all their configs.
+   */
   enqueue(names: readonly string[], take: () => void): void {
     this.#queue = [...this.#queue.filter((one) => !one.names.every((name) => names.includes(name))), { names, take }]
     this.#takeQueued()
@@ -196,6 +202,7 @@ export class Feed {
     this.#deps.goodChanged()
   }
 
+  /** Acks every unapplied config with `state`, in one ack for each push. */
   #answer(state: Reported, reason: string, taken: string): void {
     const atUnixMs = this.#deps.runtime.wallMs()
     const byPush = new Map<Position, Entry[]>()
@@ -203,7 +210,8 @@ export class Feed {
       entry.report(state, reason, atUnixMs, taken)
       const position = entry.held && this.#pushes.get(entry.held)
       if (position) byPush.set(position, [...(byPush.get(position) ?? []), entry])
-      // Without a push it subscribes again, because an ack would be ignored for a value from before a restore.
+      // There is no push to ack, so the state is reported by subscribing again. The keeper would ignore an ack for a
+      // value from before a restore.
       else this.#deps.configs.restate(entry)
     }
     for (const [{ storeEpoch, revision }, entries] of byPush) {

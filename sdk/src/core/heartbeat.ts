@@ -31,7 +31,7 @@ export class Heartbeat {
   /** When that heartbeat times out, if the event loop is not blocked. */
   #timeoutAtMs = 0
   #sequence = 0
-  /** Sequence → when it was sent, of heartbeats whose renewal is not known to be confirmed. */
+  /** The send times, by sequence number, of the heartbeats that a quorum has not confirmed yet. */
   readonly #unconfirmed = new Map<number, number>()
   #heardAtMs = 0
   #sentAtMs = 0
@@ -61,8 +61,8 @@ export class Heartbeat {
   }
 
   /**
-   * Takes a response, which may change the interval. If it confirms a renewal for the first time, it returns the time
-   * at which that heartbeat was sent.
+   * Handles a heartbeat response, which may change the interval. If the response newly confirms a heartbeat, it returns
+   * the time at which that heartbeat was sent.
    */
   onReply(reply: HeartbeatReply__Output): number | undefined {
     if (toSafe(reply.sequence) > this.#sequence) return undefined

@@ -2,19 +2,19 @@ import type { AckState, HeldConfig } from '@keeper/proto/wire'
 import { cutReason } from '../errors.js'
 import { limits } from '../limits.js'
 
-/** One value of one config, as a process may run with it. */
+/** One version of a config that the process has received: its value, and its position in the keepers' history. */
 export interface Held {
   readonly name: string
-  /** The cluster that it came from. Revisions of different clusters are not comparable. */
+  /** The keeper cluster that sent the value. Revisions of different keeper clusters are not comparable. */
   readonly clusterId: string
   readonly storeEpoch: number
   readonly revision: number
   readonly hash: string
   /** Deeply frozen. */
   readonly value: unknown
-  /** Canonical JSON as it came, for the last-good file. */
+  /** The canonical JSON as the keeper sent it, for the last-good file. */
   readonly bytes: Buffer
-  /** It holds secrets, so it must not be stored unencrypted. */
+  /** True if the value contains secrets, and so must not be stored unencrypted. */
   readonly secret?: boolean
 }
 
@@ -28,12 +28,13 @@ export const wireState: Record<Reported, AckState> = {
   failed: 'ACK_STATE_FAILED',
 }
 
-/** A position in a cluster's history. */
+/** A position in a keeper cluster's history. */
 export type Position = Pick<Held, 'clusterId' | 'storeEpoch' | 'revision'>
 
 /**
- * Whether `place` is later than `held`. A newer epoch always is, and an older one never. Within an epoch the revision
- * decides. A value of another cluster always counts as later, because its revisions are not comparable.
+ * Returns true if `position` is later than `held`, the position of the current value. If the store epochs differ, the
+ * greater one is later. Otherwise a position from another keeper cluster counts as later, because revisions are then
+ * not comparable. Otherwise the greater revision is later.
  */
 export function isLater(position: Position, held: Position | undefined): boolean {
   if (held === undefined) return true
@@ -42,7 +43,7 @@ export function isLater(position: Position, held: Position | undefined): boolean
   return position.revision > held.revision
 }
 
-/** Builds the HeldConfig for a hello or an ack. A process without a value reports revision 0. */
+/** Builds the report of a config's version and state, for a hello or an ack. Without a value the revision is 0. */
 export function heldConfig(
   name: string,
   held: Held | undefined,

@@ -20,7 +20,7 @@ export interface Round {
 /** Called once with the outcome: the reason of a failure, or undefined on success. */
 export type Done = (failure: string | undefined) => void
 
-/** The signal is passed lazily, because Node creates it at the first read, which costs more than the call itself. */
+/** A config callback. The signal is wrapped, because Node creates it at the first read, which is costly. */
 export type Callback = (round: Round, abort: { readonly signal: AbortSignal }) => unknown
 
 /**
@@ -58,7 +58,7 @@ export class Listener {
     else this.drain()
   }
 
-  /** Leaves the round for a later `drain`. */
+  /** Queues `round` without running the callback. A later `drain` runs it. */
   enqueue(round: Round, done: Done): void {
     this.#pending = this.#pending
       ? { round: mergeRounds(this.#pending.round, round), done: [...this.#pending.done, done] }

@@ -9,7 +9,10 @@ export interface LeaseState {
   readonly isHolding: boolean
 }
 
-/** The time until the next heartbeat. It is shorter for a holder, and shorter still if its confirmation is old. */
+/**
+ * Returns the time until the next heartbeat. It is shorter for the holder of a slot or lock, and shorter still if the
+ * holder's last confirmed heartbeat is old.
+ */
 export function rhythmMs(intervalMs: number, { isHolding, ttlMs, sinceConfirmedMs }: LeaseState): number {
   if (!isHolding) return intervalMs
   if (sinceConfirmedMs >= aliveMs(ttlMs)) return limits.confirmEveryMs

@@ -73,7 +73,7 @@ export class Outstanding<Body, Answer> {
   /** One timer for all deadlines: when it is due, and how to stop it. */
   #sweepAtMs = Number.POSITIVE_INFINITY
   #cancelSweep: CancelTimer | undefined
-  /** Since when this stream's keeper has served nothing and refused something. */
+  /** When this stream's keeper first refused a request, if it has served none since. */
   #refusedSinceMs: number | undefined
 
   constructor(runtime: Runtime, host: RequestsHost, framing: Framing<Pending<Body, Answer>>) {
@@ -141,10 +141,10 @@ export class Outstanding<Body, Answer> {
   retry(request: Pending<Body, Answer>, code: string): void {
     request.refused = code
     const meanMs = Math.min(limits.repeatMaxMs, limits.repeatFirstMs * 2 ** Math.min(request.refusals++, 8))
-    const before = request.sentAtMs
+    const refusedSentAtMs = request.sentAtMs
     this.#runtime.setTimer(jittered(meanMs, this.#runtime.unit()), () => {
       // Skips the retry if another stream has sent the request meanwhile.
-      if (request.sentAtMs === before && request.sent) this.#framing.sendAgain(request)
+      if (request.sentAtMs === refusedSentAtMs && request.sent) this.#framing.sendAgain(request)
     })
     const now = this.#runtime.monotonicMs()
     if (!retryableCodes.has(code) || !request.isUrgent) return

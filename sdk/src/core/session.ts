@@ -291,6 +291,7 @@ export class Session implements SessionLease {
     this.#phase = 'waiting'
     this.#stopTimers()
     this.#dialer.dropStream()
+    // `by: 'attachment'` means that a newer stream of the same session replaced this one, so a retry is right.
     if (error.code === 'E_FENCED' && error.details.by !== 'attachment') {
       this.#phase = 'over'
       this.#deps.onFenced(error)
@@ -302,7 +303,7 @@ export class Session implements SessionLease {
     else this.#deps.onFailed(error)
   }
 
-  /** The delay before the next attempt. It is short after a stable stream. A short-lived stream counts as a failure. */
+  /** Returns the delay before the next attempt. A stable stream resets the backoff; a short-lived one does not. */
   #waitMs(wasLive: boolean, { code }: KeeperClientError): number {
     const { endpoints, runtime } = this.#deps
     const isAsking = this.#deps.isAsking()

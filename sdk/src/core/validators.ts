@@ -8,7 +8,10 @@ export type Validate = (value: unknown) => unknown
 
 const answeredFalse = 'validate answered false, which refuses the value; to accept a value, return true or nothing'
 
-/** Up to this many validators outlive their `Config`, because a service may request a config only to validate it. */
+/**
+ * While a config has at most this many validators, they stay active after their `Config` is garbage-collected, because
+ * a service may request a config only to validate it.
+ */
 const keptMax = 16
 
 /** Releases a validator when its `Config` is garbage-collected. */

@@ -28,7 +28,7 @@ export class WriteOrder {
     )
   }
 
-  /** The request is answered or has failed. True if puts may have waited for it. */
+  /** Forgets a request that was answered or has failed. Returns true if puts may have waited for it. */
   remove(write: Write): boolean {
     return this.#deletes.delete(write)
   }
@@ -48,7 +48,7 @@ export class WriteOrder {
   }
 }
 
-/** An empty `rangeEnd` means one key, and a zero byte means no upper bound. */
+/** Returns true if `range` includes `key`. An empty `rangeEnd` means one key; a zero byte means no upper bound. */
 function covers(range: DeleteRequest, key: Uint8Array): boolean {
   const order = Buffer.compare(key, range.key as Uint8Array)
   const end = range.rangeEnd as Uint8Array | undefined

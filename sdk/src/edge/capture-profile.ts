@@ -58,7 +58,7 @@ function refuseLongPause(): void {
 
 type Sampled = Omit<Profile, 'frames' | 'stacks' | 'pauseMs'> & { readonly stacks: Stacks }
 
-/** V8 samples wall time, so the result also has the CPU time of the same interval. */
+/** Takes a CPU profile. V8 samples wall time, so the result also has the CPU time of the same interval. */
 async function sampleTime(session: Session, pauses: Pauses, ms: number, signal: AbortSignal): Promise<Sampled> {
   await pauses.during(async () => {
     await session.post('Profiler.enable')
@@ -97,7 +97,7 @@ function busyStacks({ nodes, samples = [], timeDeltas = [] }: Profiler.Profile):
   return { stacks, samples: busy }
 }
 
-/** Memory that is allocated during the capture and is still in use at its end. Reading it takes a full collection. */
+/** Samples the memory that is allocated during the capture and still in use at its end. It costs a full GC. */
 async function sampleHeap(session: Session, pauses: Pauses, ms: number, signal: AbortSignal): Promise<Sampled> {
   await pauses.during(() => session.post('HeapProfiler.startSampling', { samplingInterval: HEAP_SAMPLE_BYTES }))
   const externalBefore = process.memoryUsage().external
@@ -120,7 +120,7 @@ async function sampleHeap(session: Session, pauses: Pauses, ms: number, signal: 
 class Pauses {
   readonly #ms: number[] = []
 
-  /** `work` must not wait for I/O. The inspector responds within the same iteration of the event loop. */
+  /** Runs `work`, and records its duration as a pause. `work` must not wait for I/O; inspector calls do not. */
   async during<T>(work: () => T | Promise<T>): Promise<T> {
     const began = performance.now()
     const result = await work()
@@ -190,14 +190,14 @@ function sourceFrameOf(
   return at(new URL(entry.originalSource, loaded.base).href, entry.originalLine, entry.originalColumn)
 }
 
-/** A file below the working directory is named relative to it. */
+/** Converts a script URL to a path, which is relative if the file is below the working directory. */
 function shorter(url: string): string {
   const file = url.startsWith('file:///') ? fileURLToPath(url) : url
   const path = isAbsolute(file) ? relative(process.cwd(), file) : file
   return path.startsWith('..') ? file : path
 }
 
-/** Undefined for code without a file, and for a file without a valid source map. */
+/** Loads a script's source map. Returns undefined if the script has no file or no valid map. */
 async function loadMap(url: string, pauses: Pauses): Promise<LoadedMap | undefined> {
   if (!url.startsWith('file:') && !isAbsolute(url)) return undefined
   try {

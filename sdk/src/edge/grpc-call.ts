@@ -35,7 +35,7 @@ export interface Outcome {
   readonly cause?: unknown
 }
 
-/** Never called from within the constructor or `send`; nothing comes after `onEnded`. */
+/** The events of a call. None fires from within the constructor or `send`, and none after `onEnded`. */
 export interface CallEvents {
   /** The TCP connection is established. */
   onConnected?(): void
@@ -226,7 +226,10 @@ function unescaped(message: string | string[] | undefined): string {
   }
 }
 
-/** When all addresses of a name fail, Node's AggregateError has no message, so this takes the first cause. */
+/**
+ * Returns the message of a connection error. If all addresses of a host fail, Node's AggregateError has no message, so
+ * its first cause is used.
+ */
 function messageOfConnection(error: Error | undefined): string {
   if (!error) return 'the connection was closed'
   if ('errors' in error && Array.isArray(error.errors) && error.errors.length > 0) return messageOf(error.errors[0])

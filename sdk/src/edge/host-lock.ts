@@ -25,8 +25,9 @@ export function takeHostLock(name: string, on: Platform = platform): Promise<Hos
 const addressBytes = 108
 
 /**
- * Node 20 pads an abstract address with zeros and later versions do not, so only a padded address is the same for all.
- * Keeper up to 0.2.0 holds the unpadded address on those later versions.
+ * Takes a lock by listening on Linux abstract sockets. Node 20 pads such an address with zeros and later versions do
+ * not, so the padded address is the one that all versions share. The unpadded address is taken too, because Keeper up
+ * to 0.2.0 uses it on the later Node versions.
  */
 async function takeAbstract(name: string): Promise<HostLock | undefined> {
   const padded = await listen(`\0${name}`.padEnd(addressBytes, '\0'))
@@ -44,7 +45,10 @@ async function takeAbstract(name: string): Promise<HostLock | undefined> {
   return undefined
 }
 
-/** Replaces a dead process's socket file. A guard folder keeps two processes from removing each other's socket. */
+/**
+ * Takes a lock by listening on a socket file, and replaces the file of a dead process. A temporary folder acts as a
+ * mutex, so that two processes do not remove each other's socket.
+ */
 async function takeFile(path: string): Promise<HostLock | undefined> {
   const guard = `${path}.taking`
   try {

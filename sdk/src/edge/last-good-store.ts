@@ -30,8 +30,8 @@ export interface FileIdentity {
 }
 
 /**
- * One file per process identity below `folder`, readable by its user alone. With a key it is sealed; without one, values
- * that hold secrets are left out, which is logged once.
+ * Returns a store with one file per instance below `folder`, readable only by its owner. With a key the file is
+ * encrypted. Without one, values that contain secrets are left out, with one warning for each config.
  */
 export function fileStore(folder: string, identity: FileIdentity, log: Logger, key?: LastGoodKey): LastGoodStore {
   const file = join(folder, fileName(identity))
@@ -57,7 +57,7 @@ function withoutSecrets(memory: Memory, log: Logger, warned: Set<string>): Memor
   return { ...memory, good: new Map([...memory.good].filter(([, { secret }]) => !secret)) }
 }
 
-/** Keeps nothing. */
+/** A store that saves nothing. */
 export const noStore: LastGoodStore = { load: async () => undefined, save: async () => {} }
 
 /** A readable file name. A hash keeps it unique when names have special characters. */
@@ -84,7 +84,7 @@ async function loadFile(file: string, log: Logger, key: LastGoodKey | undefined)
   }
 }
 
-/** A crash at any line leaves the old file or the new one. */
+/** Replaces the file atomically: a crash at any point leaves either the old file or the new one. */
 async function saveFile(file: string, text: string): Promise<void> {
   const folder = dirname(file)
   await mkdir(folder, { recursive: true, mode: 0o700 })
@@ -146,7 +146,7 @@ export async function defaultStateDir(env: NodeJS.ProcessEnv, homeFolder: () => 
   return fallback
 }
 
-/** Undefined if the user has no home folder, as in some containers. `homedir` throws then. */
+/** Returns the state folder below the home folder. Undefined if the user has none, as in some containers. */
 function stateBelow(homeFolder: () => string): string | undefined {
   try {
     return join(homeFolder(), '.local', 'state', 'keeper')

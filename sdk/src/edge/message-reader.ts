@@ -5,8 +5,8 @@ export const PREFIX_BYTES = 5
 export class MessageReader {
   readonly #bytesMax: number
   /** The chunks of an incomplete message. */
-  #held: Buffer[] = []
-  #heldBytes = 0
+  #buffered: Buffer[] = []
+  #bufferedBytes = 0
   /** How many bytes are needed before parsing can continue. */
   #wanted = PREFIX_BYTES
 
@@ -16,11 +16,11 @@ export class MessageReader {
 
   /** Calls `each` with a view of every message that this chunk completes. Throws MessageFault. */
   take(chunk: Buffer, each: (message: Buffer) => void): void {
-    if (this.#heldBytes + chunk.length < this.#wanted) {
-      this.#hold(chunk)
+    if (this.#bufferedBytes + chunk.length < this.#wanted) {
+      this.#buffer(chunk)
       return
     }
-    let rest = this.#heldBytes === 0 ? chunk : this.#joined(chunk)
+    let rest = this.#bufferedBytes === 0 ? chunk : this.#joined(chunk)
     while (rest.length >= PREFIX_BYTES) {
       const end = PREFIX_BYTES + this.#lengthOf(rest)
       if (rest.length < end) {
@@ -30,18 +30,18 @@ export class MessageReader {
       each(rest.subarray(PREFIX_BYTES, end))
       rest = rest.subarray(end)
     }
-    if (rest.length > 0) this.#hold(rest)
+    if (rest.length > 0) this.#buffer(rest)
   }
 
-  #hold(chunk: Buffer): void {
-    this.#held.push(chunk)
-    this.#heldBytes += chunk.length
+  #buffer(chunk: Buffer): void {
+    this.#buffered.push(chunk)
+    this.#bufferedBytes += chunk.length
   }
 
   #joined(chunk: Buffer): Buffer {
-    const whole = Buffer.concat([...this.#held, chunk])
-    this.#held = []
-    this.#heldBytes = 0
+    const whole = Buffer.concat([...this.#buffered, chunk])
+    this.#buffered = []
+    this.#bufferedBytes = 0
     this.#wanted = PREFIX_BYTES
     return whole
   }

@@ -12,8 +12,8 @@ const signals = ['SIGTERM', 'SIGINT'] as const
 /** The `Keeper`s that leave at a signal. */
 const keepers = new Set<Leavable>()
 
-/** Marks the SDK's listener, so that another copy of the SDK does not take it for the service's own handler. */
-const mark = Symbol.for('@keeper/sdk signal listener')
+/** Tags the SDK's listener, so that another copy of the SDK does not mistake it for the service's own handler. */
+const sdkListenerTag = Symbol.for('@keeper/sdk signal listener')
 
 /**
  * Leaves on SIGTERM and SIGINT. Then the process ends by the signal, unless it has a listener of its own.
@@ -38,7 +38,7 @@ const onSignal = Object.assign(
       if (isOurs && !othersListen(signal)) end(signal)
     })
   },
-  { [mark]: true },
+  { [sdkListenerTag]: true },
 )
 
 function stopListening(): void {
@@ -46,7 +46,7 @@ function stopListening(): void {
 }
 
 const othersListen = (signal: NodeJS.Signals): boolean =>
-  process.listeners(signal).some((listener) => !(mark in listener))
+  process.listeners(signal).some((listener) => !(sdkListenerTag in listener))
 
 /** Raises the signal again. PID 1 of a container exits instead, because the kernel ignores its unhandled signals. */
 function end(signal: NodeJS.Signals): void {

@@ -200,7 +200,7 @@ async function watch(load: Load, take: typeof capture, encode: typeof encodeOffe
     if (route && (answer || misses >= limits.missedBeats)) {
       const request = encode(data.process, { ...answer, blockedMs: Math.round(performance.now() - beatAtMs) })
       const id = await send(load, data, route, request).catch(() => undefined)
-      // A process that runs again answers over its session.
+      // If the main thread runs again, it answers the request itself, over its session.
       answer =
         id && misses >= limits.missedBeats && Atomics.load(beats, 0) === beat
           ? { id, ...(await take(load, data, beat).catch((error: Error) => ({ error: error.message }))) }
@@ -211,7 +211,10 @@ async function watch(load: Load, take: typeof capture, encode: typeof encodeOffe
   }
 }
 
-/** The thread's source. With `keepNames`, esbuild wraps inner functions in a helper; `sample` reveals its name. */
+/**
+ * Returns the thread's source code. With `keepNames`, esbuild wraps inner functions in a helper that the thread would
+ * lack. So the helper's name is read from the text of `sample`, and the source defines a stub for it.
+ */
 export function threadSource(): string {
   const sample = (): unknown => {
     const inner = (): void => {}

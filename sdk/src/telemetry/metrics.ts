@@ -60,7 +60,7 @@ export class Metrics {
     }
   }
 
-  /** Never rejects: a metric that fails is left out. */
+  /** Reads all metrics that are not suspended. It never rejects: a metric that fails is left out. */
   async read(): Promise<Record<string, Reading>> {
     const readings: Record<string, Reading> = {}
     for (const metric of this.#all.values()) {

@@ -67,7 +67,7 @@ export class Profiler {
     this.#running?.controller.abort(new KeeperClientError('E_STOPPED', 'the capture was cancelled'))
   }
 
-  /** Goroutines are read at once, so they need not wait for a running capture. */
+  /** Takes the requested profile. A goroutine profile is instant, so it does not wait for a running capture. */
   #take(command: Command__Output): Promise<Profile> {
     const goroutines = command.profile?.kind === 'PROFILE_KIND_GOROUTINE' && this.#deps.capture?.goroutines
     return goroutines ? goroutines(new AbortController().signal) : this.#shared(requestOf(command))

@@ -37,7 +37,7 @@ export class Deliveries {
     this.#open.get(`${sessionId} ${ack.id}`)?.(ack)
   }
 
-  /** Rejects E_UNSUPPORTED for a schema that the test keeper cannot check. */
+  /** Delivers a command, and resolves with the answer. Rejects E_UNSUPPORTED for a schema that it cannot check. */
   async ask(process: Process, delivery: Delivery): Promise<Answer> {
     const { instance } = process.identity
     if (process.ended) return { instance, state: 'refused', reason: 'it ended before it was asked' }

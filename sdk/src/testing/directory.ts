@@ -27,7 +27,10 @@ export function readConfigs(directory: string, labels: Labels): Promise<Director
   })
 }
 
-/** pnpm and Yarn 4 let a project reach only the second, because it does not depend on @keeper/server itself. */
+/**
+ * The compiler's module names. Under pnpm and Yarn 4 only the second resolves, because a project does not depend on
+ * @keeper/server directly.
+ */
 const compilers = ['@keeper/server/configs-for-test', 'keeper/keeper/dist/cli/run/configs-for-test.js']
 
 function compilerPath(directory: string): string {

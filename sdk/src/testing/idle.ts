@@ -10,7 +10,7 @@ export class Idle {
   readonly #work = new Set<Promise<unknown>>()
   #quietFor = 0
 
-  /** A frame has come. */
+  /** Restarts the count of quiet iterations. Call it for each frame. */
   interrupt(): void {
     this.#quietFor = 0
   }

@@ -45,7 +45,7 @@ export class KeySpace {
     return this.changes.at(-1)?.kv.modRevision ?? 1
   }
 
-  /** All that `write` changes gets one revision. If it throws, nothing has changed. */
+  /** Runs `write` as a transaction: all its changes get one revision. If it throws, they are undone. */
   transact<Result>(write: () => Result): Result {
     const before = this.changes.length
     try {
@@ -62,7 +62,7 @@ export class KeySpace {
     return this.#rows.get(idOf(key))
   }
 
-  /** In key order, as of `revision`; 0 stands for now. Throws E_FUTURE_REVISION. */
+  /** Returns the rows of `span` in key order, as of `revision`; 0 means the newest. Throws E_FUTURE_REVISION. */
   read(span: Span, revision = 0): Row[] {
     if (revision > this.revision)
       throw new KeeperClientError('E_FUTURE_REVISION', `revision ${revision}, newest ${this.revision}`)

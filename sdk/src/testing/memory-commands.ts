@@ -72,7 +72,7 @@ export class MemoryCommands {
     sendAnswers([...command.answers.values()])
   }
 
-  /** A command of the test itself, without a time limit and without the check of the schema. */
+  /** Sends a command from the test itself, without a timeout and without a schema check. */
   send(process: Process, name: string, given: unknown): Promise<Answer> {
     // No process can choose this id, because it has a space.
     const id = `test ${++this.#sent}/1`
@@ -116,7 +116,7 @@ export class MemoryCommands {
     await Promise.all(Array.from({ length: Math.min(atOnce, commandsAtOnceMax, queue.length) }, work))
   }
 
-  /** A token bucket that holds the commands of two seconds. */
+  /** Applies the rate limit, or throws E_TOO_MANY. It is a token bucket with a burst of two seconds. */
   #spend(process: Process): void {
     const perSecond = keeperLimits.commandsPerSecond
     const atMs = this.#deps.timers.nowMs()

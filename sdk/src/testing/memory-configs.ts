@@ -153,7 +153,7 @@ export class MemoryConfigs {
     this.#push(subscriber, lacking)
   }
 
-  /** An ack covers the configs whose newest push it answers. It names those whose state differs. */
+  /** Records an ack for each config whose newest push it answers. The ack lists the configs whose state differs. */
   onAck(process: Process, ack: Ack__Output): void {
     const subscriber = this.#subscribers.get(process)
     if (!subscriber) return

@@ -9,7 +9,7 @@ import type { Process, Processes } from './processes.js'
 import type { Served, Serving } from './serving.js'
 import type { Timers } from './timers.js'
 
-/** The event of one subject that one role has to handle. */
+/** An event that one role has to handle. A role has one task for each subject: a slot, an instance or a config. */
 interface Task {
   readonly path: string
   readonly role: string
@@ -108,7 +108,7 @@ export class MemoryEvents {
     return reason
   }
 
-  /** A newer event of a subject takes the place of one that waits. */
+  /** Creates a task for each role that handles the event. It replaces a waiting event of the same subject. */
   #add(subject: string, given: Omit<Event, 'id'>): void {
     for (const [role, events] of this.#handled) {
       if (!handles({ events }, given)) continue

@@ -25,7 +25,7 @@ export class MemoryKeeper {
   readonly idle = new Idle()
   readonly processes = new Processes(this.timers)
   readonly configs = new MemoryConfigs(this.processes)
-  // After a change, the parts below act in this order: a list and an event show the slots that were just given.
+  // These parts react to a change in this order, so that lists and events include the slots just assigned.
   readonly slots = new MemorySlots(this.processes, this.idle, (role) => this.configs.roleFile(role))
   readonly presence = new MemoryPresence(this.processes, this.slots)
   readonly #serving = new Serving()

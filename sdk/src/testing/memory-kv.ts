@@ -113,7 +113,7 @@ export class MemoryKv {
     return this.#renew(id)
   }
 
-  /** A TTL of 0 says that the lease has ended. */
+  /** Renews a lease. Returns a TTL of 0 if the lease has ended. */
   #renew(id: string): { id: string; ttlSeconds: number } {
     const lease = this.#leases.get(id)
     if (!lease) return { id, ttlSeconds: 0 }

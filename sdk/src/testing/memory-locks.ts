@@ -11,7 +11,7 @@ export class MemoryLocks {
     this.#processes = processes
   }
 
-  /** A holder gets its epoch again, because an answer may have been lost. */
+  /** Resolves when the process has the lock. A holder gets its epoch again, because an answer may have been lost. */
   acquire({ process, body: { name }, signal }: OpenCall<'lock.acquire'>): Promise<{ epoch: number }> {
     checkLockName(name)
     return this.#processes.until(() => {
@@ -25,7 +25,7 @@ export class MemoryLocks {
     })
   }
 
-  /** Epoch 0 stands for any hold of the process. */
+  /** Releases the lock if the process holds it with this epoch. Epoch 0 matches any epoch. */
   release({ process, body: { name, epoch } }: OpenCall<'lock.release'>): void {
     const holder = this.#holders.get(name)
     if (holder?.process === process && [0, holder.epoch].includes(epoch)) this.#holders.delete(name)

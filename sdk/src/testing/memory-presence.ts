@@ -16,7 +16,7 @@ export class MemoryPresence {
   readonly #processes: Processes
   readonly #slots: MemorySlots
   readonly #scripted = new Map<string, { readonly list: readonly TestInstance[]; readonly slots: number }>()
-  /** A list begins in the order of names, and later processes come last. */
+  /** The list order by role. A list starts sorted by name, and processes that join later are appended. */
   readonly #order = new Map<string, readonly Process[]>()
   /** The roles that a stream follows, each with the list that it got last, as JSON. */
   readonly #followed = new WeakMap<Peer, Map<string, string>>()
@@ -33,7 +33,7 @@ export class MemoryPresence {
     this.#processes.changed()
   }
 
-  /** A keeper sends no list for a role beyond the limit. */
+  /** Subscribes a stream to a role's list. Like a real keeper, it ignores roles beyond the limit. */
   follow(peer: Peer, role: string): void {
     const roles = this.#followed.get(peer) ?? new Map<string, string>()
     this.#followed.set(peer, roles)

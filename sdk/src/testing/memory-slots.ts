@@ -18,13 +18,13 @@ interface Held {
   readonly number: number
   readonly epoch: number
   readonly of: number
-  /** The test gave it. */
+  /** True if the test assigned the slot. */
   readonly isScripted?: boolean
-  /** The test took it away. It is free when the process has stopped. */
+  /** True if the test revoked the slot. It becomes free when the process has stopped. */
   readonly isTaken?: boolean
 }
 
-/** The newest hold of a slot. */
+/** The newest holder of a slot. */
 interface Newest {
   readonly incarnation: string
   readonly held: Held
@@ -32,7 +32,7 @@ interface Newest {
 
 /** Assigns the slots of roles to standbys, and sends each process its assignment. */
 export class MemorySlots {
-  /** Only the test gives slots, in every role. */
+  /** If true, only the test assigns slots, in every role. */
   isManual = false
   readonly #processes: Processes
   readonly #idle: Idle
@@ -94,7 +94,7 @@ export class MemorySlots {
     else this.#hold(process, { number, epoch: this.#processes.nextEpoch(epoch), of, isScripted: true })
   }
 
-  /** Lets a process run: in a free slot where the role file decides, else without one. */
+  /** Lets a process start: in a free slot if its role's slots are assigned automatically, otherwise without one. */
   admit(process: Process): void {
     if (this.#isAutomatic(process.role)) {
       this.#needsSlot.delete(process)
@@ -168,7 +168,7 @@ export class MemorySlots {
     return standbys.flatMap((one) => (free.get(one.role)?.splice(0, 1) ?? []).map((number) => [one, number] as const))
   }
 
-  /** After the number of slots has changed, none is free until all earlier holders are gone. */
+  /** Returns a role's free slot numbers. After a resize, none is free until all earlier holders are gone. */
   #freeSlots(role: string): number[] {
     const holders = this.#holdersOf(role)
     if (holders.some(([process, held]) => this.#isResized(process, held))) return []

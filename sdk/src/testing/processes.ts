@@ -73,7 +73,7 @@ export class Processes {
     this.#timers = timers
   }
 
-  /** Those with a session, ordered by path. */
+  /** Returns the processes that have a session, ordered by path. */
   all(): Process[] {
     return [...this.#byPath.values()].sort((a, b) => (a.path < b.path ? -1 : 1))
   }
@@ -131,7 +131,7 @@ export class Processes {
       this.#emitInstanceEvent(process, process.state)
   }
 
-  /** Its stream has ended; its session lasts for the TTL. */
+  /** Marks a process as disconnected. Its session lasts for one more TTL. */
   detach(process: Process): void {
     process.peer = undefined
     process.isAway = true

@@ -28,7 +28,7 @@ export class Serving {
     return [...this.#calls.values()].filter(({ process }) => !process.ended)
   }
 
-  /** Without a stream the message is lost. */
+  /** Sends an event or a strategy request to a process. Without a stream the message is lost. */
   send(process: Process, work: Plain.HandlersWork): void {
     this.#calls.get(process)?.send(work)
   }

@@ -201,7 +201,9 @@ class InMemoryTestKeeper implements TestKeeper {
     if (wanted === 'standby' && failures.length > 0) throw new KeeperClientError('E_REJECTED', failures.join('; '))
   }
 
-  /** Throws `code` unless the process is connected. */
+  /**
+   * Returns the process of `keeper`. Throws `code` if it is disconnected, and also throws if it has not called `run`.
+   */
   #runningProcess(keeper: Keeper, code: string): Process {
     const { instance } = this.#joinedAs(keeper)
     const process = this.#connectedProcess(keeper)
@@ -243,7 +245,7 @@ class InMemoryTestKeeper implements TestKeeper {
   }
 }
 
-/** The log is the only place where the SDK reports that `drain` or `stop` failed. */
+/** Wraps a logger to collect failures of `drain` and `stop`, which the SDK reports only in the log. */
 const notingFailures = (logger: Logger, failures: string[]): Logger => ({
   info: (fields, message) => logger.info(fields, message),
   warn(fields, message) {

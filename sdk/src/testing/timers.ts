@@ -11,7 +11,7 @@ export class Timers {
   readonly nowMs: () => number = now
   readonly #pending = new Set<CancelTimer>()
 
-  /** An awaited timer keeps the process running, because no socket does while a test waits for its effect. */
+  /** Sets a timer. With `isAwaited` it keeps Node alive, because no socket does while a test waits for its effect. */
   set(delayMs: number, fire: () => void, isAwaited = true): CancelTimer {
     const cancel = (): void => {
       clearTimeout(timer)

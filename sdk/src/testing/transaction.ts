@@ -21,7 +21,10 @@ const pageBytesMax = messageBytesMax - 64 * 1024
 
 const tooLarge = (text: string): KeeperClientError => new KeeperClientError('E_TOO_LARGE', text)
 
-/** Throws E_INVALID_ARGUMENT, E_TOO_LARGE, E_DUPLICATE_KEY and what `checkLease` throws; then nothing has changed. */
+/**
+ * Runs a transaction. Throws E_INVALID_ARGUMENT, E_TOO_LARGE, E_DUPLICATE_KEY or the error of `checkLease`, and then
+ * changes nothing.
+ */
 export function runTxn(space: KeySpace, txn: TxnRequest__Output, checkLease: (id: string) => void): TxnResponse {
   checkTxn(txn)
   const succeeded = txn.compares.every((compare) => holds(compare, space.get(compare.key)))
@@ -85,7 +88,7 @@ function encodedBytes({ key, value, createRevision, modRevision, version, lease 
   return bytes + fieldBytes(bytes)
 }
 
-/** Both branches are checked, whichever runs. */
+/** Checks the limits and keys of a transaction, in both branches, whichever of them runs. */
 function checkTxn({ compares, success, failure }: TxnRequest__Output): void {
   const parts = [...compares, ...[...success, ...failure].flatMap((one) => one.put ?? one.delete ?? one.range ?? [])]
   if (parts.length > txnOperationsMax) throw tooLarge(`more than ${txnOperationsMax} operations and compares`)
@@ -104,7 +107,7 @@ function checkTxn({ compares, success, failure }: TxnRequest__Output): void {
   }
 }
 
-/** A missing key has zeros, and fails every comparison of its value. */
+/** Evaluates a condition. For a missing key all numbers are 0, and every comparison of the value fails. */
 function holds(compare: Compare__Output, row: Row | undefined): boolean {
   if (compare.target === 'VALUE' && !row) return false
   const order = orderOf(compare, row)
