@@ -19,7 +19,7 @@ export function baseOf<File extends SourceFile>(name: string, files: readonly Fi
   return files.find(isBase) ?? files[0]
 }
 
-/** Keeps the line ends, and the byte order mark of UTF-8. Throws E_INVALID_ARGUMENT. */
+/** Decodes a file for an editor, with its line ends and UTF-8 byte order mark. Throws E_INVALID_ARGUMENT. */
 export function editableText({ path, bytes }: SourceFile): string {
   try {
     return new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(bytes)

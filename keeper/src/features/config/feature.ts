@@ -49,7 +49,7 @@ export interface ConfigFeatureOptions extends WatchedOptions, Pick<SweeperOption
   readonly surveyChange?: SurveyChange | undefined
   readonly unbridged?: ConfigContext['unbridged']
   readonly sealingKeys?: SealingKeys | undefined
-  /** Labels that every process of this cluster has, e.g. `env`. */
+  /** Labels that every process of this keeper cluster has, e.g. `env`. */
   readonly labels?: Readonly<Record<string, string>> | undefined
   /** Why this member publishes nothing; undefined when it may. */
   readonly refusedHere: () => KeeperError | undefined

@@ -30,7 +30,7 @@ export interface AffectedLimit {
   readonly atLeast: number
 }
 
-/** The owners of all prefixes at one moment. A takeover takes from these owners only. */
+/** Which source owns each prefix (first segment) of config names, at one moment. A takeover takes only from these. */
 export interface Owners {
   /** Prefix → source. */
   readonly prefixes: ReadonlyMap<string, string>
@@ -114,7 +114,7 @@ export interface PublishOptions {
   readonly seen?: Owners
   /** The approval, if the change set was parked. */
   readonly approved?: Verdict
-  /** It was approved while it waited for a rollout, so it reaches all processes at once while that rollout runs. */
+  /** True if it was approved while it waited for another rollout. It then reaches all processes at once. */
   readonly beside?: boolean
 }
 
@@ -150,7 +150,7 @@ export interface ChangeSetPlan {
   readonly intervention?: ParkedIntervention
   /** The roles that get it step by step. */
   readonly rollouts?: readonly RoleRollout[]
-  /** The plan would differ if the view had its `readers`. */
+  /** True if the plan needs the view's `readers` (HTTP clients), and must be made again with them. */
   readonly wantsReaders?: boolean
   /** The hashes of blobs to write before the transaction. */
   readonly blobsNeeded: readonly string[]
@@ -208,7 +208,7 @@ export interface RollbackRequest extends ChangeRequest {
   /** The revision to take the values of; or `stepsBack`, counted from the newest. */
   readonly toRevision?: number
   readonly stepsBack?: number
-  /** Without it, the configs that depend on an own file of a source stay as they are. */
+  /** Recompiles the dependents when settings or a `_shared/` file are rolled back. Without it they stay as they are. */
   readonly compile?: EditRequest['compile'] | undefined
 }
 

@@ -28,7 +28,7 @@ export function takeAcks(context: ConfigContext, rights: Rights, body: unknown):
     check(context, ack)
   }
   for (const { reader, report } of acks) {
-    // HTTP sends no secrets, but the process may have them by a session or a rendered file.
+    // HTTP responses contain no secrets, but the reason may: the process can get them by a session or a rendered file.
     maskFreeText(report, () => context.push.maskOf(reader.namespace, reader.labels))
     context.push.readers.onReport(reader, { ...report, reason: report.reason.slice(0, limits.reasonBytesMax) })
   }

@@ -139,7 +139,7 @@ export class ConfigsHttp implements Route {
           response,
         )
     if (!seen) return notModified(first)
-    // An own file may pass to another source during the wait.
+    // One of Keeper's own files may move to another source during the wait, so access is checked again.
     if (isOwnFile(question.name)) rights.ask('http config', question)
     if (reader && !('error' in seen)) push.readers.sent(reader, seen)
     return this.#answer(question.name, seen)
@@ -190,14 +190,14 @@ function changeTestFor(
   { member }: ConfigContext,
 ): (look: Lookup) => boolean {
   const { storeEpoch } = member.status().identity
-  // A revision above the newest, or a tag of another epoch, is from before a restore.
+  // A revision above the newest, or an ETag of another store epoch, is from before a restore.
   const isFromBeforeRestore =
     (after !== undefined && after > member.store.revision('system')) ||
     (tags.length > 0 && tags.every((tag) => revisionOfTag(tag) > 0 && !tag.startsWith(`"${storeEpoch}.`)))
   return (look) => {
     if ('error' in look || isFromBeforeRestore) return true
     if (tags.includes(look.etag) || tags.includes('*')) return false
-    // A restored cluster reuses the revisions of the lost history for other configs.
+    // After a restore, the keepers reuse the revisions of the lost history for other configs.
     return after === undefined || look.revision > after || (storeEpoch > 1 && look.revision < after)
   }
 }

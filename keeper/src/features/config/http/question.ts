@@ -33,13 +33,13 @@ export function readConfigQuery(path: string, query: URLSearchParams): ConfigQue
   }
 }
 
-/** Absent or empty: the default one. Throws E_BAD_NAME. */
+/** Validates a namespace parameter. Returns the default namespace if it is absent or empty. Throws E_BAD_NAME. */
 export function readNamespace(namespace: string | null): string {
   if (namespace) checkNamespace(namespace, limits)
   return namespace || DEFAULT_NAMESPACE
 }
 
-/** `room-7` or `cluster=push,role=room,zone=bj`. Throws E_INVALID_ARGUMENT. */
+/** Parses `as`: an instance (`room-7`) or labels (`cluster=push,role=room,zone=bj`). Throws E_INVALID_ARGUMENT. */
 export function readAs(as: string): { instance: string; labels: Readonly<Record<string, string>> } {
   if (!as.includes('=')) return { instance: as, labels: {} }
   return { instance: '', labels: parseLabels('as', as) }

@@ -59,7 +59,7 @@ function recordAck(subscription: Subscription, ack: PushAck): void {
   subscription.runRevision = subscription.revision
 }
 
-/** Writes a batch as decoded; returns how many of its acks were ignored. Throws RangeError for numbers past 2^53. */
+/** Records a batch of acks, and returns how many were ignored. Throws RangeError for numbers past 2^53. */
 export function applyAckBatch(
   outbox: Outbox,
   batch: AckBatch__Output,
@@ -70,28 +70,28 @@ export function applyAckBatch(
 ): number {
   let ignored = 0
   for (const ack of batch.acks) {
-    const answer: PushAck = {
+    const pushAck: PushAck = {
       revision: toSafe(ack.revision),
       state: stateOfAck(ack.state),
       reason: cutReason(ack.reason, reasonBytesMax),
       atUnixMs: toSafe(ack.atUnixMs) || nowUnixMs,
     }
     const isCurrentEpoch = toSafe(ack.storeEpoch) === storeEpoch
-    const isAnswer = isCurrentEpoch && applyAck(outbox, answer, onRefused)
+    const isAnswer = isCurrentEpoch && applyAck(outbox, pushAck, onRefused)
     const named = isCurrentEpoch
-      ? ack.configs.filter((held) => applyConfigReport(outbox, held, isAnswer, answer, reasonBytesMax))
+      ? ack.configs.filter((held) => applyConfigReport(outbox, held, isAnswer, pushAck, reasonBytesMax))
       : []
     // For a push that was refused as a whole, applyAck has called it already.
-    if (!isRefusal(answer.state)) for (const { name } of named) callIfRefused(outbox.find(name), onRefused)
+    if (!isRefusal(pushAck.state)) for (const { name } of named) callIfRefused(outbox.find(name), onRefused)
     if (!isAnswer && named.length === 0) ignored++
   }
   return ignored
 }
 
 /**
- * Records the value that a process reports it really runs for one config of an ack. The report counts in the ack of the
- * push that carried the config. A later report counts only for the value sent last: the process may apply a value late,
- * together with its set, or a callback may fail after the ack.
+ * Records which value a process runs for one config that an ack lists. Returns false if the report is ignored. It
+ * counts if the ack answers the push that carried the config, or if it names the value sent last. The second case
+ * arises when the process applies a withheld value later, or when a callback fails after the ack.
  */
 function applyConfigReport(
   outbox: Outbox,

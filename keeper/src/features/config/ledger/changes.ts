@@ -34,7 +34,7 @@ export class ChangePolls {
     this.#ledger = ledger
     this.#clock = clock
     this.#pollMs = pollMs
-    // Never a version that this member gave before a restart.
+    // The version starts at the wall time, so that it differs from every version before a restart.
     this.#version = Math.max(1, Math.floor(clock.wall()))
   }
 

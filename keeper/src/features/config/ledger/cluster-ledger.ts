@@ -1,4 +1,4 @@
-/** The ledger of the whole cluster. The rows of a member that does not respond have the state `unknown`. */
+/** Gathers the ledger from all members. The rows of a member that does not respond have the state `unknown`. */
 
 import { type Clock, delay } from '../../../base/clock.js'
 import { DEFAULT_NAMESPACE } from '../../../model/records.js'

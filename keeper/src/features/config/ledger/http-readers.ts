@@ -63,7 +63,10 @@ export class Readers {
     return this.#shares.total
   }
 
-  /** Records a read. `holding` is the revision that the process has, 0 for none. Above the limit it is not listed. */
+  /**
+   * Records a read. `holding` is the revision that the process has, 0 for none. A new reader above the limit is
+   * ignored.
+   */
   onRequest(reader: Reader, holding: number): void {
     const row = this.#find(reader)
     if (row) row.lastSeenAt = this.#options.clock.monotonic()
@@ -91,7 +94,7 @@ export class Readers {
     this.#set(reader, { ...report, hash })
   }
 
-  /** Ledger rows of a config, without processes that have a row by their session; `known` holds their `processKey`s. */
+  /** Returns a config's ledger rows. It skips the `processKey`s in `known`: processes that a session already lists. */
   entries(namespace: string, name: string, known: ReadonlySet<string>): LedgerEntry[] {
     const rows = this.#rows.get(configKey(namespace, name))
     if (!rows) return []
@@ -176,7 +179,7 @@ export class Readers {
     changed(reader.name)
   }
 
-  /** If the limit is reached, forgets silent processes first. */
+  /** True if one more reader fits. At the limit it first forgets the readers that have gone silent. */
   #hasCapacity({ labels: { cluster = '' } }: Reader): boolean {
     const { limits, clock } = this.#options
     if (this.#shares.hasRoom(cluster, limits.httpReadersMax)) return true

@@ -20,7 +20,7 @@ export interface LedgerOptions {
   readonly store: StoreReader
   readonly clock: Clock
   readonly index: InterestIndex<Subscription>
-  /** Sessions whose stream is not here. */
+  /** The sessions whose stream is not connected to this member. */
   readonly remote: () => Iterable<RemoteSession>
   readonly readers: () => Readers
   /** Least time between two calls of the listeners. */
@@ -49,7 +49,7 @@ export class Ledger {
     const namespace = DEFAULT_NAMESPACE
     const here = new Set<string>()
     if (readers().size > 0) for (const one of own) if (one.namespace === namespace) here.add(pathOf(one.identity))
-    // As in `query`, the row of a remote session hides that of the same process' reads by HTTP.
+    // As in `query`, a process with a session at another member gets no second row for its HTTP reads.
     const isHidden = (row: LedgerEntry): boolean => {
       const stored = here.has(pathOf(row)) ? undefined : readSession(store, pathOf(row))
       if (!stored) return false

@@ -17,7 +17,7 @@ export interface ValueSource {
   readonly stored: Pick<PublishView, 'blob'>
 }
 
-/** What replacing `before` by `after` does. */
+/** Describes the change from `before` to `after`: its kind, the changed paths, and how many processes it affects. */
 export function deltaOf(
   before: Stored<ConfigRecord> | undefined,
   after: ConfigRecord,
@@ -42,9 +42,7 @@ export interface Comparison {
   readonly types: (from: string, to: string) => readonly TypeChange[]
 }
 
-/**
- * Parses each value once and keeps it, so use one comparison per config: values of 10,000 configs do not fit in memory.
- */
+/** Creates a `Comparison` that caches parsed values. Use one per config: 10,000 configs do not fit in memory. */
 export function comparisonOf({ fresh, stored }: ValueSource): Comparison {
   const parsed = new Map<string, Json | undefined>()
   const read = (hash: string): Json | undefined => {

@@ -9,7 +9,7 @@ export function reach(names: Iterable<string>, next: (name: string) => readonly 
   return found
 }
 
-/** The names, and those of a source's configs that depend on them by references or by the settings. */
+/** Returns `names` plus every config of the source that depends on one of them, by a reference or by the settings. */
 export function withDependents(
   names: readonly string[],
   configs: readonly Pick<CompiledConfig, 'name' | 'refs'>[],

@@ -17,7 +17,7 @@ import { reach, withDependents } from './dependents.js'
 import { byPath, filesOf } from './edit.js'
 import { renamed } from './own-files.js'
 
-/** The live configs of one source, by their plain names. */
+/** The live configs of one source, by plain name: the name without the source qualifier that the store may add. */
 type Scope = ReadonlyMap<string, ConfigRecord>
 
 interface Edit extends Pick<EditRequest, 'name' | 'files' | 'compile'> {
@@ -27,9 +27,9 @@ interface Edit extends Pick<EditRequest, 'name' | 'files' | 'compile'> {
 }
 
 /**
- * Gives the configs that the edit may change, by their names in the store. A new reference to a config that the client
- * may not read is an error, like one to a config that does not exist. Throws E_INVALID_ARGUMENT for a file of no live
- * config of the source, E_PERMISSION for one that the client may not read.
+ * Compiles an edit. Returns the configs that it may change, by their names in the store. A new reference to a config
+ * that the client may not read is an error, like one to a config that does not exist. Throws E_INVALID_ARGUMENT for a
+ * file of no live config of the source, and E_PERMISSION for one that the client may not read.
  */
 export async function compileEdit(view: PublishView, request: Edit): Promise<CompileOutput> {
   const { files, rights, compile } = request
@@ -78,7 +78,7 @@ export function scopeOf(view: PublishView, edited: string): Scope {
   const own = view
     .configs()
     .flatMap(({ record }) => (!record.removed && sourceOf(record.name) === source ? record : []))
-  // A source may have a file under both names, after a rollback of the one that it removed. The edited one counts.
+  // After a rollback, a source may have a file under both its plain and its qualified name. The edited one wins.
   const ordered = [...own, ...own.filter(({ name }) => name === edited)]
   return new Map(ordered.map((record) => [plainName(record.name), record]))
 }
@@ -114,7 +114,7 @@ function visibleDiagnostics(
   mayRead: (name: string) => boolean,
 ): Diagnostic[] {
   const isReadable = ({ file }: Diagnostic): boolean => file === '' || mayRead(configOf(file) ?? '')
-  // The settings name configs that a part of the source lacks.
+  // Only part of the source is compiled, so warnings that the settings name missing configs are usually false.
   const relevant = all.filter(({ rule }) => rule !== 'settings/unused' || edited.has(SETTINGS_CONFIG))
   const readable = relevant.filter(isReadable)
   if (!relevant.some((one) => isError(one) && !isReadable(one))) return readable

@@ -26,9 +26,9 @@ export function guardsOf(
   return [...removals(drafts, processes), ...emptied(drafts), ...tooManyAffected(drafts, processes, limit, staged)]
 }
 
-/** Names that live processes lose: removed configs, and configs whose audience no longer has these processes. */
+/** Returns a guard if live processes would lose a config, because it is removed or its audience shrinks. */
 function removals(drafts: readonly Draft[], processes: readonly Labels[]): Guard[] {
-  const held = drafts
+  const lost = drafts
     .filter(({ record, before }) => record.removed || (before && !sameAudience(before.record, record)))
     .map(({ record, before }) => ({
       name: record.name,
@@ -36,8 +36,8 @@ function removals(drafts: readonly Draft[], processes: readonly Labels[]): Guard
         .length,
     }))
     .filter(({ holders }) => holders > 0)
-  if (held.length === 0) return []
-  const descriptions = held.map(
+  if (lost.length === 0) return []
+  const descriptions = lost.map(
     ({ name, holders }) => `${name} (${holders === 1 ? '1 process' : `${holders} processes`})`,
   )
   return [{ kind: 'removes', message: `removes what live processes hold: ${few(descriptions)}` }]
@@ -48,7 +48,7 @@ const afterRemoval: ReadonlyMap<string, string> = new Map([
   [BRIDGE_CONFIG, 'the bridge deletes all its nodes (a command line before 0.10.0 does not send this file)'],
 ])
 
-/** For change sets of a source, where a forgotten file must not open the cluster or end the bridge. */
+/** Returns a guard if a source removes the access file or the ZooKeeper bridge's file, which may be an oversight. */
 export const clusterFileGuards = (drafts: readonly Draft[]): Guard[] =>
   drafts
     .filter(({ record }) => record.removed && afterRemoval.has(record.name))
@@ -64,7 +64,7 @@ function emptied(drafts: readonly Draft[]): Guard[] {
 
 const nameOf = ({ record }: Draft): string => record.name
 
-/** True if a variant has no content. A new or removed config counts as empty before. */
+/** True if the record is missing or has a variant without content. False for a removed config. */
 const isEmpty = (record: ConfigRecord | undefined): boolean =>
   record === undefined ? true : !record.removed && record.variants.some(({ hash }) => emptyHashes.has(hash))
 

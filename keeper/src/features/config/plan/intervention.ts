@@ -1,5 +1,5 @@
 /**
- * Rollbacks, undos and edits: changes of live configs that do not come from their source. They have the same
+ * Plans interventions: rollbacks, undos and edits, which change live configs without their source. They have the same
  * writes, holds and guards whether they are published at once or approved later.
  */
 
@@ -22,9 +22,9 @@ import { removedRecord } from './plan.js'
 import { carryRevisions } from './variants.js'
 
 /**
- * The plan that writes `drafts` and sets the holds; empty without drafts. `blobs` has the values that the store
- * lacks. No guard stops the undo of a running rollout. Any other change of that rollout's configs is refused, except
- * of the operating keys of a role file.
+ * Returns the plan that writes `wanted`, the new config records, and sets the holds. `blobs` has the values that the
+ * store lacks. No guard stops the undo of a running rollout. Any other change of that rollout's configs is refused,
+ * unless it changes only operating keys: role file keys, such as `count`, that need no rollout.
  */
 export function planIntervention(
   view: PublishView,
@@ -81,7 +81,7 @@ function writeIntervention(
   }
 }
 
-/** Reported for a parked change of the same names, because it can no longer do what was shown. */
+/** Builds the timeline entry for a parked intervention that is dropped, because this one changes the same configs. */
 const supersededEntry = (record: PendingRecord, { action, author, changeSet }: PublishOptions): TimelineEntry => ({
   kind: 'superseded',
   text: `${titleOf(record)} gave way to the ${action} by ${author}`,
@@ -139,7 +139,10 @@ function writeRolloutRevert(
   writes.put(key, 'source', { ...source.record, published: Object.fromEntries(published) })
 }
 
-/** The plan of `keeper approve` for a rollout. No config is written, but the permission is checked for each. */
+/**
+ * Plans `keeper approve` for a running rollout, which jumps to its last step. It writes no config, but lists them as
+ * drafts, so that the permission is checked for each.
+ */
 export function planLastStep(view: PublishView, id: string, by: Verdict): ChangeSetPlan {
   const writes = new Writes()
   const configs = writeLastStep(writes, view, id, by).record.names.flatMap((name) => view.config(name) ?? [])

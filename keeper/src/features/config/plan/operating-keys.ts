@@ -1,4 +1,7 @@
-/** When a rollout is reverted, the role file keeps the operating keys changed meanwhile, such as a higher `count`. */
+/**
+ * Operating keys are the keys of a role file, such as `count`, that may change while its rollout runs. When the rollout
+ * is reverted, the role file keeps those changes.
+ */
 
 import { isDeepStrictEqual } from 'node:util'
 import { decodeText, encodeText } from '../../../base/codec.js'
@@ -20,8 +23,8 @@ export interface Revisions {
 }
 
 /**
- * `old` with the keys in which `live` differs from `rolledOut`. Its text has them too, because `keeper edit` compiles
- * the texts again. Adds the new value and text to `blobs`.
+ * Returns `old`, updated with the keys in which `live` differs from `rolledOut`. The source text is updated too,
+ * because `keeper edit` compiles it again. Adds the new value and text to `blobs`.
  */
 export function withOperatingKeys(
   view: Pick<PublishView, 'blob'>,

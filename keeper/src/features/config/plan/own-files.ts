@@ -1,4 +1,7 @@
-/** Gives a source's own files, its settings and `_shared/`, the names that they have in the store. */
+/**
+ * Names a source's own files (its settings and `_shared/`) in the store. Several sources may have the same such file,
+ * so it is stored under its plain name or under a qualified name, which includes the source.
+ */
 
 import { KeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
@@ -86,8 +89,8 @@ function newQualifiedName(view: PublishView, plain: string, { source, action }: 
 }
 
 /**
- * `names`: plain name → name in the store. References keep the plain names, which hold when a config changes its
- * source.
+ * Renames the configs by `names`, which maps plain names to names in the store. References keep the plain names, which
+ * stay valid when a config moves to another source.
  */
 export function renamed(output: CompileOutput, names: ReadonlyMap<string, string>): CompileOutput {
   const configs = output.configs.map((config) => {

@@ -62,7 +62,10 @@ export function planParking(
   return { id: record.id, writes, content }
 }
 
-/** True if the plan replaces the parked change set: one of the same source, or an intervention in the same names. */
+/**
+ * True if the plan replaces the parked change set. Both must have the same source. For an intervention (a rollback,
+ * undo or edit), both must also change the same configs.
+ */
 const isReplacedBy = (record: PendingRecord, plan: ChangeSetPlan, { source }: PublishOptions): boolean =>
   record.source === source &&
   (record.intervention !== undefined) === (plan.intervention !== undefined) &&
@@ -252,7 +255,7 @@ const movedSince = (view: PublishView, record: PendingRecord, plan: ChangeSetPla
   ...(record.intervention ? publishedSince(view, record.intervention) : []),
 ]
 
-/** Names that the plan would change differently than shown. */
+/** Returns the configs that `plan` would change differently from what was shown when the change set was parked. */
 export function moved({ changes }: PendingRecord, plan: ChangeSetPlan): string[] {
   const line = (one: { name: string; kind: string; fromRevision: number }) =>
     `${one.name} ${one.kind} ${one.fromRevision}`

@@ -29,10 +29,10 @@ import { carryRevisions } from './variants.js'
 
 /**
  * Plans the transaction for compiled files, without side effects. A source proposes what differs from its own last
- * publish, not from what is live, so an unchanged folder does not revert a rollback. A name that the source no
- * longer has becomes a removed record. Prefixes of other sources and stale folders are refused without `takeover`.
- * A held name stays as it is, also in the source's record, so its change comes after the release. Without a
- * difference the plan is empty.
+ * publish, not from what is live, so an unchanged folder does not revert a rollback. A config that the source no longer
+ * has becomes a removed record. Without `takeover`, it refuses a stale folder, and configs whose prefix (first name
+ * segment) another source owns. A held config stays as it is, also in the source's record, so its change is published
+ * after the release. Without a difference the plan is empty.
  */
 export function planChangeSet(
   view: PublishView,
@@ -61,7 +61,7 @@ export function planChangeSet(
   return checked(view, change, staging, writes, options)
 }
 
-/** Configs that the change set references must be unchanged, because their values are compiled into it. */
+/** Adds conditions that the referenced configs are unchanged, because their values are compiled into the change set. */
 function expectTargets(
   writes: Writes,
   view: PublishView,
@@ -126,7 +126,7 @@ function propose(
   const folder: Record<string, string> = Object.fromEntries(
     output.configs.map((config) => [config.name, digestOf(config)]),
   )
-  // An edit has also changed the configs that depend on the held one.
+  // Releasing an edited config also republishes the configs that depend on it, because the edit changed them too.
   const dependents = withDependents(options.release, output.configs)
   const isReleased = (name: string): boolean =>
     options.release.includes(name) || (dependents.has(name) && !view.hold(name))
@@ -171,7 +171,7 @@ function heldName(view: PublishView, name: string, { release }: PublishOptions):
   return [{ name, ...holdFields }]
 }
 
-/** Empty when live is the same. */
+/** Returns the draft (the new record and the one it replaces) of a config, or none if it equals the live config. */
 export function draftOf(view: PublishView, config: CompiledConfig, digest: string, options: PublishOptions): Draft[] {
   const before = view.config(config.name)
   if (before && !before.record.removed && digestOf(before.record) === digest) return []

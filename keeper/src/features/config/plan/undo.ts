@@ -118,8 +118,8 @@ function requireUnmoved(view: PublishView, target: Stored<ChangeSetRecord>, name
 }
 
 /**
- * True if live has the content that the change set wrote. A later change that was undone does not matter, and
- * neither do operating keys that changed during its rollout.
+ * True if the live config still has the content that the change set at `revision` wrote. A later change that was undone
+ * does not count. Nor does a change of a role file's keys, such as `count`, during that change set's rollout.
  */
 function isUnchangedSince(view: PublishView, revision: number, name: string): boolean {
   const live = view.config(name)
@@ -149,7 +149,10 @@ function draftOf(
   return [{ record, before: live }]
 }
 
-/** Undefined when the change set added the name. Throws E_NOT_FOUND if the history does not reach back that far. */
+/**
+ * Returns a config's record from before the change set, or undefined if the change set added the config. Throws
+ * E_NOT_FOUND if the history does not reach back that far.
+ */
 function recordBefore(view: PublishView, target: Stored<ChangeSetRecord>, name: string): ConfigRecord | undefined {
   const revisions = view.historyRevisions(name)
   const before = revisions.findLast((revision) => revision < target.modRevision)

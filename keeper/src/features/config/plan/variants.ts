@@ -18,11 +18,11 @@ export function carryRevisions(
   const before = live.record
   const same = sameOverlays(next, before)
   return next.variants.map((variant) => {
-    const held = same
+    const oldVariants = same
       ? before.variants.filter((old) => old.overlays.join() === variant.overlays.join())
       : before.variants.filter((old) => someProcessGetsBoth(next, variant.overlays, before, old.overlays))
-    const unchanged = held.length > 0 && held.every((old) => old.hash === variant.hash)
-    const revision = unchanged ? Math.max(...held.map((old) => old.revision || live.modRevision)) : 0
+    const unchanged = oldVariants.length > 0 && oldVariants.every((old) => old.hash === variant.hash)
+    const revision = unchanged ? Math.max(...oldVariants.map((old) => old.revision || live.modRevision)) : 0
     return { overlays: variant.overlays, hash: variant.hash, revision }
   })
 }

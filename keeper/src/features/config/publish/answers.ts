@@ -63,14 +63,14 @@ export async function publishAnswerOf(
 export const stepsOf = (rollouts: readonly RoleRollout[] = []): Pick<PublishResult, 'rollouts'> =>
   rollouts.length > 0 ? { rollouts } : {}
 
-/** Empty if the change set is no longer parked. */
+/** Returns what a parked change set would change. Empty if it is no longer parked. */
 function parkedDeltas(store: StoreReader, namespace: string, id: string): readonly ConfigDelta[] {
   const view = viewOf(store, namespace)
   const found = view.pending().find(({ record }) => record.id === id)
   return found ? pendingDeltas(view, found.record) : []
 }
 
-/** In the order of the first answer. */
+/** Rebuilds what the change set at `revision` changed, in the order of the original response. */
 async function publishedDeltas(
   store: StoreReader,
   namespace: string,

@@ -137,7 +137,9 @@ export class Publisher {
     return withWarnings(result, warnings)
   }
 
-  /** The owners of all prefixes. A takeover needs them from before its compile. */
+  /**
+   * Returns which source owns each prefix (first segment) of config names. A takeover reads this before it compiles.
+   */
   async owners(namespace = DEFAULT_NAMESPACE): Promise<Owners> {
     await this.#member.linearizableRead()
     return ownersOf(this.#view(namespace))
@@ -152,7 +154,7 @@ export class Publisher {
     const options = this.#options(request, { source: 'rollback', action: 'rollback' })
     let warnings: readonly Diagnostic[] = []
     const plan = async (view: PublishView) => {
-      // A member that must not compile still rolls back.
+      // If this member must not compile, it still rolls the config back, but without its dependents.
       const asked = { ...request, compile: this.refusedHere() ? undefined : request.compile }
       const found = await withRolledBackDependents(view, planRollback(view, request, options), asked, options)
       warnings = found.diagnostics
@@ -193,7 +195,7 @@ export class Publisher {
     return withWarnings(await this.#writer.write({ ...this.#interventionRequest(request, options), plan }), warnings)
   }
 
-  /** Releases a name. False when it was not held. */
+  /** Releases the hold on a config. Resolves with false if there was none. */
   async release(request: ReleaseRequest): Promise<boolean> {
     checkRelease(request)
     const { name, author, principal = 'system' } = request

@@ -38,7 +38,7 @@ function checkName(what: string, text: string): void {
   if (CONTROL.test(text)) throw new KeeperError('E_INVALID_ARGUMENT', `${what} has control characters`)
 }
 
-/** A reason may have several lines, like a commit message. */
+/** Checks the author and the reason. A reason may have several lines, like a commit message. */
 function checkText({ author, reason }: { author: string; reason: string }): void {
   if (author !== '') checkName('author', author)
   if (Buffer.byteLength(reason) > limits.reasonBytesMax) throw tooLong('reason', limits.reasonBytesMax)

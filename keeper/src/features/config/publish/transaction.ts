@@ -66,12 +66,12 @@ export class ChangeSetWriter {
     this.#options = options
   }
 
-  /** Runs after all earlier change sets, so that those of one member never conflict. */
-  write(step: WriteRequest): Promise<PublishResult> {
-    const run = this.#last.then(() => this.#run(step))
+  /** Writes a change set after all earlier ones, so that the change sets of one member never conflict. */
+  write(write: WriteRequest): Promise<PublishResult> {
+    const run = this.#last.then(() => this.#run(write))
     this.#last = run.then(
       ({ result, isRepeated }) => {
-        if (result.changed && !isRepeated) this.#options.onPublished({ result, by: step.by })
+        if (result.changed && !isRepeated) this.#options.onPublished({ result, by: write.by })
       },
       () => {},
     )
@@ -89,33 +89,33 @@ export class ChangeSetWriter {
     return (await proposeBody(this.#options.member, principal, { kind: 'txn', keyspace: 'system', txn })).succeeded
   }
 
-  async #run(step: WriteRequest): Promise<{ readonly result: PublishResult; readonly isRepeated?: boolean }> {
+  async #run(write: WriteRequest): Promise<{ readonly result: PublishResult; readonly isRepeated?: boolean }> {
     const { member } = this.#options
     let uncertain = false
     for (let attempt = 0; attempt < limits.publishAttemptsMax; attempt++) {
-      if (attempt > 0) await this.#backOff(step, attempt)
+      if (attempt > 0) await this.#backOff(write, attempt)
       await member.linearizableRead()
-      const answered = await publishAnswerOf(member.store, step.namespace, step.request)
+      const answered = await publishAnswerOf(member.store, write.namespace, write.request)
       if (answered) return { result: answered, isRepeated: !uncertain }
-      const before = uncertain ? this.#earlierAttempt(step) : undefined
+      const before = uncertain ? this.#earlierAttempt(write) : undefined
       if (before) return { result: before }
-      const done = await this.#attempt(step)
+      const done = await this.#attempt(write)
       if (typeof done === 'object') return { result: done }
       uncertain ||= done === 'uncertain'
     }
     throw new KeeperError('E_CONFLICT', `others changed the same configs ${limits.publishAttemptsMax} times meanwhile`)
   }
 
-  async #backOff(step: WriteRequest, attempt: number): Promise<void> {
+  async #backOff(write: WriteRequest, attempt: number): Promise<void> {
     const { clock, random } = this.#options
     await delay(clock, limits.publishBackoffMs * 2 ** attempt * (0.5 + random.unit()))
-    await step.beforeRetry?.()
+    await write.beforeRetry?.()
   }
 
   /** Plans and proposes once. Gives the result or the reason to plan again. */
-  async #attempt(step: WriteRequest): Promise<PublishResult | 'conflict' | 'uncertain'> {
+  async #attempt(write: WriteRequest): Promise<PublishResult | 'conflict' | 'uncertain'> {
     try {
-      return (await this.#planAndWrite(step)) ?? 'conflict'
+      return (await this.#planAndWrite(write)) ?? 'conflict'
     } catch (error) {
       if (error instanceof KeeperError && error.code === 'E_CONFLICT') return 'conflict'
       if (error instanceof KeeperError && leadershipChanged.has(error.code)) return 'uncertain'
@@ -123,15 +123,15 @@ export class ChangeSetWriter {
     }
   }
 
-  async #planAndWrite(step: WriteRequest): Promise<PublishResult | undefined> {
+  async #planAndWrite(write: WriteRequest): Promise<PublishResult | undefined> {
     const { member, clock } = this.#options
-    const view = viewOf(member.store, step.namespace, this.#labelsOf(step.namespace), clock.wall())
-    const first = await hidingSecrets(step, () => step.plan(view))
+    const view = viewOf(member.store, write.namespace, this.#labelsOf(write.namespace), clock.wall())
+    const first = await hidingSecrets(write, () => write.plan(view))
     const readers = first.wantsReaders ? await this.#options.readers() : []
-    const plan = readers.length > 0 ? await step.plan({ ...view, readers }) : first
+    const plan = readers.length > 0 ? await write.plan({ ...view, readers }) : first
     const [problem] = plan.problems
     const blob = (hash: string): Uint8Array | undefined =>
-      step.blobs().get(hash) ?? plan.blobs?.get(hash) ?? view.blob(hash)
+      write.blobs().get(hash) ?? plan.blobs?.get(hash) ?? view.blob(hash)
     const resized = slotWarnings(
       view,
       plan.drafts.map(({ record }) => record),
@@ -139,52 +139,52 @@ export class ChangeSetWriter {
     )
     const records = [...plan.drafts, ...(plan.heldDrafts ?? [])].map(({ record }) => record)
     const warnings = this.#options.checkChange({
-      rights: step.rights,
-      namespace: step.namespace,
-      waitedFor: step.waitedFor,
-      permission: step.permission,
-      isPlan: step.dryRun,
+      rights: write.rights,
+      namespace: write.namespace,
+      waitedFor: write.waitedFor,
+      permission: write.permission,
+      isPlan: write.dryRun,
       operations: [...plan.puts, ...plan.deletes],
       records,
       blob,
     })
     if (problem) throw problem
     const surveyed = await this.#options.surveyChange?.({ records, blob })
-    const result = await this.#execute(step, view, plan)
+    const result = await this.#execute(write, view, plan)
     return result && { ...result, diagnostics: [...accessWarnings(warnings), ...accessWarnings(surveyed), ...resized] }
   }
 
   #execute(
-    step: WriteRequest,
+    write: WriteRequest,
     view: PublishView,
     plan: ChangeSetPlan,
   ): PublishResult | Promise<PublishResult | undefined> {
-    if (plan.guards.length > 0) return this.#park(step, view, plan)
-    if (!step.dryRun && plan.puts.length + plan.deletes.length > 0) return this.#writePlan(step, plan)
+    if (plan.guards.length > 0) return this.#park(write, view, plan)
+    if (!write.dryRun && plan.puts.length + plan.deletes.length > 0) return this.#writePlan(write, plan)
     return unchanged(view, plan)
   }
 
-  /** Undefined when the store is no longer as the plan read it. */
-  async #park(step: WriteRequest, view: PublishView, plan: ChangeSetPlan): Promise<PublishResult | undefined> {
+  /** Parks a change set that a guard stopped. Resolves with undefined if the store changed since the plan read it. */
+  async #park(write: WriteRequest, view: PublishView, plan: ChangeSetPlan): Promise<PublishResult | undefined> {
     const { guards } = plan
-    if (step.dryRun || !step.park) return { ...unchanged(view, plan), parked: { id: '', guards } }
-    const { id, writes, content } = step.park(view, plan)
+    if (write.dryRun || !write.park) return { ...unchanged(view, plan), parked: { id: '', guards } }
+    const { id, writes, content } = write.park(view, plan)
     const result = { ...unchanged(view, plan), parked: { id, guards } }
     if (writes.puts.length > 0) {
-      storeResult(writes, step, result)
-      await this.#putBlobs(step, [...blobsOf(step, plan), content])
-      writes.compares.push(...(step.guardedBy ?? []))
-      if (!(await this.propose(step.principal, writes))) return undefined
+      storeResult(writes, write, result)
+      await this.#putBlobs(write, [...blobsOf(write, plan), content])
+      writes.compares.push(...(write.guardedBy ?? []))
+      if (!(await this.propose(write.principal, writes))) return undefined
     }
     return result
   }
 
-  /** Undefined when the store is no longer as the plan read it. */
-  async #writePlan(step: WriteRequest, plan: ChangeSetPlan): Promise<PublishResult | undefined> {
+  /** Writes the blobs and proposes the transaction. Resolves with undefined if the store changed since the plan. */
+  async #writePlan(write: WriteRequest, plan: ChangeSetPlan): Promise<PublishResult | undefined> {
     const { member } = this.#options
     const { puts, deletes, deltas, held } = plan
-    const blobs = blobsOf(step, plan)
-    const written = this.#putBlobs(step, blobs)
+    const blobs = blobsOf(write, plan)
+    const written = this.#putBlobs(write, blobs)
     // A few small blobs are proposed in the same tick as the transaction, just before it, so they share one log
     // entry. More or larger blobs are written first, because the transaction compares that they exist.
     if (!sharesEntry(plan, blobs)) await written
@@ -192,21 +192,21 @@ export class ChangeSetWriter {
     const changed = deltas.length > 0
     const result = {
       changed,
-      changeSet: changed ? step.changeSet : '',
+      changeSet: changed ? write.changeSet : '',
       deltas,
       diagnostics: [],
       held,
       ...stepsOf(plan.rollouts),
     }
     const answer = new Writes()
-    storeResult(answer, step, { ...result, revision: 0 })
+    storeResult(answer, write, { ...result, revision: 0 })
     const txn = {
-      compares: [...plan.compares, ...answer.compares, ...(step.guardedBy ?? [])],
+      compares: [...plan.compares, ...answer.compares, ...(write.guardedBy ?? [])],
       success: [...puts, ...deletes, ...answer.puts],
       failure: [],
     }
     const body = { kind: 'txn', keyspace: 'system', txn } as const
-    const [{ succeeded, revision }] = await Promise.all([proposeBody(member, step.principal, body), written])
+    const [{ succeeded, revision }] = await Promise.all([proposeBody(member, write.principal, body), written])
     return succeeded ? { ...result, revision } : undefined
   }
 
@@ -262,9 +262,9 @@ const sharesEntry = (plan: ChangeSetPlan, blobs: readonly Blob[]): boolean =>
   blobs.reduce((sum, { bytes }) => sum + bytes.length, 0) <= SHARED_ENTRY_BYTES &&
   plan.compares.some((compare) => compare.target === 'blob')
 
-const blobsOf = (step: WriteRequest, plan: ChangeSetPlan): Blob[] =>
+const blobsOf = (write: WriteRequest, plan: ChangeSetPlan): Blob[] =>
   plan.blobsNeeded.map((hash) => {
-    const bytes = step.blobs().get(hash) ?? plan.blobs?.get(hash)
+    const bytes = write.blobs().get(hash) ?? plan.blobs?.get(hash)
     if (!bytes) throw new KeeperError('E_INTERNAL', `the compile names ${hash} and does not give it`)
     return { hash, bytes }
   })

@@ -146,7 +146,7 @@ export class ConfigPush implements SessionFeature {
     this.#outboxes.set(session, outbox)
     this.#changes.updateKeepsConfigs(outbox)
     const { clusterId } = this.#parts.member.status().identity
-    // Revisions from another cluster's history are meaningless here, even if the bytes are equal.
+    // Revisions from another keeper cluster's history are meaningless here, even if the bytes are equal.
     const isKnown = hello.clusterId === '' || hello.clusterId === clusterId || outbox.keepsConfigs
     const held = new Map(isKnown ? hello.held : [])
     // An SDK before 0.5.0 names the values from before a restore only in its first hello after it.

@@ -123,7 +123,8 @@ export class DeltaJobs {
 }
 
 /**
- * The result of the job, if it is done. A value that cannot be read is sent as it is, and sending it reports the error.
+ * Runs one step of a job, and returns its result if it is done. If a value cannot be read, the result is the target
+ * without a delta, and sending that reports the error.
  */
 function stepOf({ steps, target }: Job): Target | undefined {
   try {

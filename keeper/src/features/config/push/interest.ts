@@ -57,7 +57,7 @@ export class Interest<S extends Subscriber> {
   #staged: Staged | undefined
   #modRevision = 0
   #wallMs = 0
-  /** Groups with an equal value share one target, and so the bytes made from it. */
+  /** Groups with an equal value share one `Target` (the value to send), and so share its encoded bytes. */
   #targets = new Map<string, Target>()
   /** Values with their secrets in place, by the hash of the value that names the secrets. */
   #filled = new Map<string, Filled>()

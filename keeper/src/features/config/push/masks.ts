@@ -41,7 +41,7 @@ export class Masks {
     this.#byNamespace.set(DEFAULT_NAMESPACE, new NamespaceMasks(deps, DEFAULT_NAMESPACE))
   }
 
-  /** For a process that has, or had, these labels. Undefined for one without secrets. */
+  /** Returns the mask for a process that has, or had, these labels. Undefined if it could receive no secret. */
   of(namespace: string, ...labels: readonly Labels[]): Masking {
     return this.#in(namespace)?.of(labels)
   }
@@ -55,7 +55,7 @@ export class Masks {
     for (const masks of this.#byNamespace.values()) masks.close()
   }
 
-  /** Undefined for a namespace without secrets. */
+  /** Returns the masks of a namespace, or undefined if it never had a secret. */
   #in(namespace: string): NamespaceMasks | undefined {
     const known = this.#byNamespace.get(namespace)
     if (known?.isUsed) return known
@@ -138,8 +138,8 @@ class NamespaceMasks {
   }
 
   /**
-   * Returns the error if a current value cannot be decrypted here, because another keeper may have sent it. A former
-   * value that cannot be decrypted is skipped, because its key may be gone for good.
+   * Builds the mask for these values. Returns an error if a current value cannot be decrypted here, because another
+   * keeper may have sent it. A former value that cannot be decrypted is skipped, because its key may be gone for good.
    */
   #maskOf(values: readonly SecretValue[]): Masking {
     const texts: string[] = []

@@ -25,12 +25,12 @@ export class Outbox {
   readonly session: Session
   /** Sorted by name, so that equal sets of changes reach the same node of the push cache. */
   readonly subscriptions: Subscription[] = []
-  /** The delivery time that it waits for; 0: none. */
+  /** When the next staggered push is due; 0 if none is waiting. */
   dueAt = 0 as MonotonicMs
   dueUnixMs = 0
-  /** When it began to wait for a delta; 0 if it does not wait. */
+  /** When the session began to wait for a delta to be computed; 0 if it does not wait. */
   waitsSince = 0 as MonotonicMs
-  /** Some chunks of a large push went out, and the next are for another turn of the event loop. */
+  /** True if a large push is partly sent, and continues in the next iteration of the event loop. */
   paused = false
   /** Set after a restore: the process keeps the values that it has. */
   keepsConfigs = false
@@ -141,7 +141,7 @@ export class Outbox {
     }
   }
 
-  /** True when the last chunk is out and the stream takes more. */
+  /** Sends the next chunks of a large push. Returns true if the last one is out and the stream can take more. */
   #sendChunks(): boolean {
     const { session } = this
     const end = (this.#chunks?.next ?? 0) + limits.pushChunksPerTurn

@@ -16,7 +16,7 @@ export interface Use {
   readonly secret: string
   readonly fromMs: number
   readonly untilMs: number
-  /** The login of its artefact, which only the agent gets. */
+  /** True if the secret is the login for the role's artefact URL, which only the agent gets. */
   readonly isLogin: boolean
 }
 
@@ -83,7 +83,7 @@ export class SecretUses {
     return names
   }
 
-  /** Processes get a replaced revision until the rollout of the next one ends. */
+  /** Returns when a period ends. Processes still get a replaced revision until the rollout of the next one ends. */
   #endOf({ next }: Period): number {
     const rollout = next && stagedOf(this.#store, this.#namespace, next.record)?.rollout.record
     return (rollout ? rollout.ended?.wallMs : next?.wallMs) ?? Number.POSITIVE_INFINITY

@@ -60,7 +60,7 @@ export class SecretValues {
     return text.replace(secretPlaceholder, (_all, name: string) => this.#decrypt(namespace, name).text)
   }
 
-  /** Throws E_SECRET_KEY, E_CORRUPT. No message quotes the secret. */
+  /** Decrypts a secret. Throws E_SECRET_KEY or E_CORRUPT, and no message quotes the secret. */
   unseal(namespace: string, name: string, sealed: Sealed): SecretPlain {
     if (!this.#keys) throw new KeeperError('E_SECRET_KEY', `this keeper has no key to open the secret ${name}`)
     return JSON.parse(decodeText(this.#keys.open(sealed, secretContext(namespace, name))))

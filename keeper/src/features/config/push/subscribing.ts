@@ -70,7 +70,7 @@ function add(options: SubscribingOptions, outbox: Outbox, name: string, held: He
   return subscription
 }
 
-/** Records the value that the process already has. An equal hash counts as current, whatever its epoch and revision. */
+/** Records the value that the process already has. An equal hash is current, whatever its store epoch and revision. */
 function recordHeld(subscription: Subscription, held: Held, storeEpoch: number): void {
   const { target } = subscription.group
   // Processes that hold the same value share one string.

@@ -18,8 +18,8 @@ export interface Target {
   /** The leader's clock at that revision; 0 if not known. */
   readonly committedUnixMs: number
   /**
-   * The same value under the record's own revision, where that is newer. A process whose overlays change may come from
-   * a newer variant to an older one, and gets this target, so that its revision never steps back.
+   * The same value under the record's own revision, if that is newer. A process that moves from a newer variant to an
+   * older one, because the overlays changed, gets this instead, so that its revision never decreases.
    */
   readonly late?: Target
   /** The JSON with its secrets filled in, sent instead of the blob of `hash`. */

@@ -23,7 +23,7 @@ export class ValueChanges {
   readonly #waiting = new Set<Outbox>()
   /** Processes whose push goes on in the next turn of the event loop. */
   #paused = new Set<Outbox>()
-  /** The processes that keep their configs, by path. */
+  /** The processes that keep their pre-restore configs, by path. See `updateKeepsConfigs`. */
   readonly #kept = new Map<string, Outbox>()
   #cancelPause: CancelTimer = () => {}
 
@@ -48,7 +48,10 @@ export class ValueChanges {
     this.#cancelPause()
   }
 
-  /** After a restore, a process keeps its configs while it runs another program than the snapshot has. */
+  /**
+   * Updates `outbox.keepsConfigs`. After a restore, a process keeps its configs for as long as it runs a different
+   * program from the one in the snapshot, because the restored configs may not fit it.
+   */
   updateKeepsConfigs(outbox: Outbox): void {
     const { member, storeEpoch } = this.#parts
     const { identity, labels } = outbox.session
@@ -133,7 +136,7 @@ export class ValueChanges {
     } else if (kind === 'session') ledger.changedAll()
   }
 
-  /** One push to each process for all that the entry changed for it. */
+  /** Sends each affected process one push with everything that the log entry changed for it. */
   #fanOut(changed: Changed, wallMs: number): void {
     this.#parts.cache.clear(new Set(Array.from(changed.keys(), ({ name }) => name)))
     const now = this.#parts.clock.monotonic()

@@ -22,7 +22,10 @@ export interface Rival {
   readonly prefixes: readonly string[]
   /** The requested names that it publishes; if there are none, its names below the prefix. */
   readonly names: readonly string[]
-  /** Its own files with qualified names, if it loses all its configs. The takeover removes them. */
+  /**
+   * Its own files (settings and `_shared/`) with qualified names, if it loses all its configs. The takeover removes
+   * them.
+   */
   readonly ownFiles: readonly string[]
 }
 
@@ -75,7 +78,10 @@ export function rivalsOf(view: PublishView, names: readonly string[], source: st
   })
 }
 
-/** E_NOT_OWNER without takeover. With it, E_TAKEN_OVER if the owner changed after the request came. */
+/**
+ * Returns the ownership errors: E_NOT_OWNER without `takeover`, or else E_TAKEN_OVER if an owner changed after the
+ * request arrived.
+ */
 export function ownerProblems(
   rivals: readonly Rival[],
   own: Stored<SourceRecord> | undefined,
@@ -179,7 +185,7 @@ export function staleProblems(
   return old ? [stale(last, `${old.name} is as in r${old.revision}`)] : []
 }
 
-/** Commits may be full or short, and end with `+` for uncommitted edits. */
+/** Compares two commit ids. Each may be full or abbreviated, and may end with `+` for uncommitted edits. */
 const isSameCommit = (a: string, b: string): boolean =>
   a !== '' && b !== '' && a.replace('+', '').slice(0, COMMIT_CHARS) === b.replace('+', '').slice(0, COMMIT_CHARS)
 

@@ -172,7 +172,10 @@ export function revisionsToKeep(view: RetainedView, newest: ConfigRecord | undef
   return revisionsThatFit(bytes, bytesOfOneMore(view, newest.name) ?? bytes)
 }
 
-/** `newest`: bytes of the live revision; `other`: bytes that one more revision adds. */
+/**
+ * Returns how many revisions fit the history's byte limit. `newest` is the size of the live revision, and `other` is
+ * what each further revision adds.
+ */
 export function revisionsThatFit(newest: number, other: number): number {
   const others = Math.floor((limits.historyBytesPerConfig - newest) / Math.max(1, other))
   return Math.min(limits.historyRevisionsPerConfig, 1 + Math.max(1, others))

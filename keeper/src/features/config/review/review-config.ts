@@ -26,10 +26,11 @@ export function reviewConfig(
   const live = before && !before.record.removed ? before.record : undefined
   const next = record.removed ? undefined : record
   const concerned = processes.of(live?.audience, next?.audience)
-  const steps = stepsOf(live, next, concerned)
-  steps[0]?.processes.push(...restarted)
-  for (const step of steps) if (isChange(step)) for (const process of step.processes) onAffected(process)
-  const outcomes = steps.map((step) => outcomeOf(step, comparison))
+  const transitions = transitionsOf(live, next, concerned)
+  transitions[0]?.processes.push(...restarted)
+  for (const transition of transitions)
+    if (isChange(transition)) for (const process of transition.processes) onAffected(process)
+  const outcomes = transitions.map((transition) => outcomeOf(transition, comparison))
   return {
     name: record.name,
     kind: kindOf(live, next),
@@ -38,10 +39,10 @@ export function reviewConfig(
     audience: record.audience,
     hasSchema: next?.schemaHash !== undefined,
     processes: concerned.length + restarted.length,
-    affected: steps.filter(isChange).reduce((sum, step) => sum + step.processes.length, 0),
+    affected: transitions.filter(isChange).reduce((sum, transition) => sum + transition.processes.length, 0),
     outcomes: outcomes.slice(0, limits.planOutcomesMax),
     outcomesTotal: outcomes.length,
-    types: next?.schemaHash === undefined ? typesOf(steps, comparison.types) : [],
+    types: next?.schemaHash === undefined ? typesOf(transitions, comparison.types) : [],
   }
 }
 
@@ -51,8 +52,8 @@ function kindOf(live: ConfigRecord | undefined, next: ConfigRecord | undefined):
   return digestOf(live) === digestOf(next) ? 'same' : 'changed'
 }
 
-/** A change from one value to another, with the overlays of both. An empty hash means no value. */
-interface Step {
+/** A transition from one value to another, and the processes that make it. An empty hash means no value. */
+interface Transition {
   readonly from: Value
   readonly to: Value
   readonly processes: LiveProcess[]
@@ -65,42 +66,46 @@ interface Value {
 
 const nothing: Value = { hash: '', overlays: [] }
 
-const isChange = ({ from, to }: Step): boolean => from.hash !== to.hash
+const isChange = ({ from, to }: Transition): boolean => from.hash !== to.hash
 
-/** The steps of the base value, of the live processes, and of changed values that no process has. */
-function stepsOf(
+/** Lists the transitions: the base value's, the live processes', and those of changed values that no process has. */
+function transitionsOf(
   live: ConfigRecord | undefined,
   next: ConfigRecord | undefined,
   concerned: readonly LiveProcess[],
-): Step[] {
-  const steps = new Map<string, Step>()
-  const step = (from: Value, to: Value): Step => {
+): Transition[] {
+  const transitions = new Map<string, Transition>()
+  const transition = (from: Value, to: Value): Transition => {
     const key = `${from.hash}>${to.hash} ${from.overlays.join()}>${to.overlays.join()}`
-    const known = steps.get(key) ?? { from, to, processes: [] }
-    steps.set(key, known)
+    const known = transitions.get(key) ?? { from, to, processes: [] }
+    transitions.set(key, known)
     return known
   }
-  step(baseOf(live), baseOf(next))
+  transition(baseOf(live), baseOf(next))
   for (const process of concerned)
-    step(valueFor(live, process.labels), valueFor(next, process.labels)).processes.push(process)
-  const [base, ...others] = [...steps.values()]
+    transition(valueFor(live, process.labels), valueFor(next, process.labels)).processes.push(process)
+  const [base, ...others] = [...transitions.values()]
   others.sort((a, b) => b.processes.length - a.processes.length)
-  return [...(base ? [base] : []), ...others, ...unreached(live, next, [...steps.values()])]
+  return [...(base ? [base] : []), ...others, ...unreached(live, next, [...transitions.values()])]
 }
 
 /** Changed values that no live process has, each pair once. */
-function unreached(live: ConfigRecord | undefined, next: ConfigRecord | undefined, reached: readonly Step[]): Step[] {
+function unreached(
+  live: ConfigRecord | undefined,
+  next: ConfigRecord | undefined,
+  reached: readonly Transition[],
+): Transition[] {
   const seen = new Set(reached.map(({ from, to }) => `${from.hash}>${to.hash}`))
-  return stepsOfAllVariants(live, next).filter((step) => {
-    const key = `${step.from.hash}>${step.to.hash}`
-    if (!isChange(step) || seen.has(key)) return false
+  return transitionsOfAllVariants(live, next).filter((transition) => {
+    const key = `${transition.from.hash}>${transition.to.hash}`
+    if (!isChange(transition) || seen.has(key)) return false
     seen.add(key)
     return true
   })
 }
 
-/** The steps of all combinations of overlays. */
-function stepsOfAllVariants(live: ConfigRecord | undefined, next: ConfigRecord | undefined): Step[] {
+/** Lists the transition for each combination of overlays. */
+function transitionsOfAllVariants(live: ConfigRecord | undefined, next: ConfigRecord | undefined): Transition[] {
   const shape = next ?? live
   if (!shape) return []
   return shape.variants.map((variant) => {
@@ -128,7 +133,7 @@ const variantValue = (record: ConfigRecord, variant: ConfigVariant | undefined):
     ? { hash: variant.hash, overlays: variant.overlays.flatMap((at) => record.overlays[at]?.file ?? []) }
     : nothing
 
-function outcomeOf({ from, to, processes }: Step, comparison: Comparison): Outcome {
+function outcomeOf({ from, to, processes }: Transition, comparison: Comparison): Outcome {
   const comparable = from.hash !== to.hash && from.hash !== '' && to.hash !== ''
   const { paths, total } = comparable ? comparison.paths(from.hash, to.hash) : { paths: [], total: 0 }
   const count = (state: LiveProcess['state']) => processes.filter((process) => process.state === state).length
@@ -151,13 +156,13 @@ function outcomeOf({ from, to, processes }: Step, comparison: Comparison): Outco
 export function typesChanged({ record, before }: Draft, between: Comparison['types']): ReviewedConfig['types'] {
   const live = before && !before.record.removed ? before.record : undefined
   const hasSchema = record.schemaHash !== undefined || builtInSchema(record.name) !== undefined
-  return record.removed || hasSchema ? [] : typesOf(stepsOf(live, record, []), between)
+  return record.removed || hasSchema ? [] : typesOf(transitionsOf(live, record, []), between)
 }
 
-/** Each path once, from the first value that has it. */
-function typesOf(steps: readonly Step[], between: Comparison['types']): ReviewedConfig['types'] {
+/** Lists the type changes. A path is listed once, for the first value in which its type changes. */
+function typesOf(transitions: readonly Transition[], between: Comparison['types']): ReviewedConfig['types'] {
   const found = new Map<string, ReviewedConfig['types'][number]>()
-  for (const { from, to } of steps) {
+  for (const { from, to } of transitions) {
     if (from.hash === '' || to.hash === '' || from.hash === to.hash) continue
     for (const change of between(from.hash, to.hash))
       if (!found.has(change.pointer)) found.set(change.pointer, { ...change, overlays: to.overlays })

@@ -16,7 +16,7 @@ export interface LiveProcess {
   readonly state: 'connected' | 'away' | 'unknown'
 }
 
-/** One distinct step from value to value, and the processes that take it. */
+/** One distinct transition from an old value to a new one, and the processes that make it. */
 export interface Outcome {
   /** Files laid over the base afterwards, and before. */
   readonly overlays: readonly string[]

@@ -77,7 +77,7 @@ async function gatheredAndPublished(
     throw new KeeperError('E_INVALID_ARGUMENT', `wait_share is a share between 0 and 1, not ${header.waitShare}`)
   }
   const namespace = header.namespace || DEFAULT_NAMESPACE
-  // Read before the compile, because a takeover is from the source that owned the prefix when the client asked.
+  // Read before the compile, because a takeover may take only from the sources that were owners at the request.
   const seen = header.takeover ? await context.publisher.owners(namespace) : undefined
   const output = await context.compiler.compile(tree)
   await context.member.linearizableRead({ signal: caller.signal })

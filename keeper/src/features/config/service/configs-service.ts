@@ -120,7 +120,7 @@ async function list(
     })
 }
 
-/** Newest first. */
+/** Returns a config's history, newest first. */
 async function history(
   context: ConfigContext,
   request: HistoryRequest__Output,
@@ -210,7 +210,8 @@ async function watchConfig(
   const which = { namespace, name: request.name, revision: 0, stepsBack: 0 }
   let sent = ''
   while (!signal.aborted) {
-    // An own file may pass to another source without a change of the access file.
+    // Checked each time, because a source's settings or `_shared/` file may move to another source, which changes who
+    // may read it.
     rights.require('read', request.name)
     const view = existing(() => effectiveView(member.store, which, viewer, member.status().identity.storeEpoch))
     const identity = view ? `${view.removed} ${view.hash}` : sent
@@ -221,7 +222,7 @@ async function watchConfig(
   }
 }
 
-/** Undefined while there is no such config. */
+/** Calls `view`, and returns undefined if the config does not exist. */
 function existing(view: () => ConfigView): ConfigView | undefined {
   try {
     return view()

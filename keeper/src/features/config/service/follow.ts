@@ -101,8 +101,9 @@ interface Row {
 
 /** The ledger rows of the followed configs, summarized by process. */
 interface LedgerSummary {
-  /** The worst state of each process over its configs. */
+  /** By process path: its worst standing (state, from `rejected` to `applied`) over the followed configs. */
   readonly worst: ReadonlyMap<string, Standing>
+  /** By process path: its least confirmed delivery of a rendered file, `written` or `signalled`. */
   readonly weakest: ReadonlyMap<string, Taken>
   readonly readers: Readers
   readonly missing: readonly Row[]
@@ -142,8 +143,8 @@ async function readLedger(context: ConfigContext, wanted: Goal, known: ProcessLa
     worst.set(key, worse(standing, worst.get(key) ?? standing))
     if (entry.taken && weakest.get(key) !== 'written') weakest.set(key, entry.taken)
     if (standing !== 'applied') missing.push({ entry, standing })
-    const tookMs = standing === 'applied' ? entry.atUnixMs : Number.POSITIVE_INFINITY
-    if (own) readers.set(key, Math.max(tookMs, readers.get(key) ?? 0))
+    const appliedAtMs = standing === 'applied' ? entry.atUnixMs : Number.POSITIVE_INFINITY
+    if (own) readers.set(key, Math.max(appliedAtMs, readers.get(key) ?? 0))
   }
   return { worst, weakest, readers, missing, unreachable, joining }
 }
@@ -184,7 +185,7 @@ function progressOf(
   )
   if (rollout?.record.ended?.as === 'reverted') return { ...seen, enough: false, hopeless: true }
   const { enough, hopeless } = verdict(wanted, processes, joining)
-  // The wait will fail, but only after the other roles have finished.
+  // With a role in an unknown state or a failed ZooKeeper node the wait fails, but only once the others finish.
   return unknownRoles.length > 0 || unbridged.some(({ failed }) => failed)
     ? { ...seen, enough: false, hopeless: enough || hopeless }
     : { ...seen, enough: enough && unbridged.length === 0, hopeless }
@@ -199,7 +200,10 @@ function rolesUnknown(unsettled: Progress['unsettled'], counted: ReadonlyMap<str
 
 const isRefusal = (standing: string): boolean => standing === 'rejected' || standing === 'failed'
 
-/** A share is never enough during a burst of joins: those processes have no rows yet, and may run old values. */
+/**
+ * Decides whether the goal is reached or out of reach. A share is never reached during a burst of joins, because those
+ * processes have no rows yet, and may run old values.
+ */
 function verdict(
   { share, count }: Goal,
   processes: Progress['processes'],
@@ -227,8 +231,8 @@ function awaitedRecord(
 }
 
 /**
- * Compares with what this member's store says is live, because the member of the process may be behind. A process
- * outside the audience, or of a removed config, counts as done.
+ * Returns a process's state with one config. It compares with this member's store, because the process's own member may
+ * lag. A process outside the audience, or of a removed config, counts as done.
  */
 function standingNow(
   entry: LedgerEntry,

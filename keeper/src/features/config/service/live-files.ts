@@ -73,8 +73,9 @@ interface LiveFile extends SourceFile {
 }
 
 /**
- * The files of live configs, by path. Where own files of several sources have one path, those with a qualified name lie
- * below `_sources/SOURCE/`, which the compiler ignores. Throws E_NOT_FOUND for a deleted file.
+ * Returns the files of live configs, by path. If several sources have settings or `_shared/` files with the same path,
+ * those stored under a source-qualified name go below `_sources/SOURCE/`, which the compiler ignores. Throws
+ * E_NOT_FOUND for a deleted file.
  */
 function liveFiles(view: PublishView, isWanted: (config: string, source: string) => boolean): LiveFile[] {
   const sourceOf = sourceFinder(view)

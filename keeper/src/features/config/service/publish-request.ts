@@ -45,7 +45,7 @@ export function publishRequest(header: ApplyHeader__Output, output: CompileOutpu
 export function requireDirectory({ rights }: Requester, header: ApplyHeader__Output, { configs }: CompileOutput): void {
   const { takeover, dryRun } = header
   const names = configs.map(({ name }) => name)
-  // The names of own files depend on the source.
+  // Settings and `_shared/` files are left out, because their names in the store depend on the source.
   rights.ask('compiled', { names: names.filter((name) => !isOwnFile(name)), takeover })
   const where = { namespace: header.namespace || DEFAULT_NAMESPACE, source: header.source || DEFAULT_SOURCE }
   rights.ask('source', { ...where, names, takeover, permission: dryRun ? 'read' : 'publish' })
@@ -63,7 +63,7 @@ export function spreadOf(spreadMs: number): number {
   throw new KeeperError('E_INVALID_ARGUMENT', `a spread is at most ${limits.spreadMsMax} ms, not ${spreadMs}`)
 }
 
-/** Throws E_MOVED when the plan was made for another cluster. */
+/** Throws E_MOVED if the plan was made for another keeper cluster. */
 export function checkCluster({ clusterId, asPlanned }: ApplyHeader__Output, own: string): void {
   if (asPlanned && clusterId !== '' && clusterId !== own)
     throw new KeeperError('E_MOVED', `the plan was made for cluster ${clusterId}, this is ${own}`, { own })

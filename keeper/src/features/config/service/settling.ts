@@ -126,7 +126,7 @@ function judgeOf(
   store: StoreReader,
   { names, revision }: Followed,
   moment: Moment,
-): (path: string, tookMs: number) => Judged | undefined {
+): (path: string, appliedAtMs: number) => Judged | undefined {
   const changedMs = availableAtMs(store, revision)
   const roles = new Map<string, RoleSpec>()
   // Do not wait for a program that a later change set deploys.
@@ -136,7 +136,7 @@ function judgeOf(
       return revision === 0 || newest <= revision ? (roleOfFile(name) ?? []) : []
     }),
   )
-  return (path, tookMs) => {
+  return (path, appliedAtMs) => {
     const name = roleOf(path)
     const role = roles.get(name) ?? readRole(store, name)
     roles.set(name, role)
@@ -147,8 +147,8 @@ function judgeOf(
     const settling = settlingOf(process, readHealth(store, process, moment, role), {
       ...moment,
       // A process that an agent has started got the change at its start.
-      reachedMs: placement && placement.wallMs >= changedMs ? changedMs : reachedAt(live, changedMs, tookMs),
-      appliedMs: Number.isFinite(tookMs) ? tookMs : 0,
+      reachedMs: placement && placement.wallMs >= changedMs ? changedMs : reachedAt(live, changedMs, appliedAtMs),
+      appliedMs: Number.isFinite(appliedAtMs) ? appliedAtMs : 0,
       isOutdated: deployedNow.has(name) ? !runsWantedProgram(process, role) : Boolean(currentRun(process)?.restartFor),
       program: deployedNow.has(name) ? role.deploy?.program : undefined,
       isHostAway:
@@ -158,9 +158,9 @@ function judgeOf(
   }
 }
 
-/** A process that joined after the change has had it from its join on. */
-const reachedAt = (live: { startedWallMs: number } | undefined, changedMs: number, tookMs: number): number =>
-  live && live.startedWallMs >= changedMs ? changedMs : Math.max(changedMs, tookMs)
+/** Returns when the change reached a process. One that joined after the change counts from the change itself. */
+const reachedAt = (live: { startedWallMs: number } | undefined, changedMs: number, appliedAtMs: number): number =>
+  live && live.startedWallMs >= changedMs ? changedMs : Math.max(changedMs, appliedAtMs)
 
 const isDeployedInstance = (path: string, { deploy }: RoleSpec): boolean =>
   Number(/-(\d+)$/.exec(path)?.[1]) < (deploy?.count ?? 0)

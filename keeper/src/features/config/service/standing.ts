@@ -1,12 +1,15 @@
 import type { LedgerEntry } from '../../../session/types.js'
 
-/** The state of a process with a config. From worst to best, so that a process with several configs shows the worst. */
+/**
+ * A standing is a process's state with one config. They are ordered from worst to best, so that a process with several
+ * configs can show its worst.
+ */
 export const standings = ['rejected', 'failed', 'unknown', 'away', 'not yet', 'waiting', 'applied'] as const
 export type Standing = (typeof standings)[number]
 
 /**
- * `current`: the process runs the live value; by default as its own member reports it. `silent`: members that do
- * not answer, so the state of their processes is unknown.
+ * Derives the standing from a ledger row. `silent` lists the members that do not answer; their processes are `unknown`.
+ * `current` says whether the process runs the live value, by default as its own member reports it.
  */
 export function standingOf(
   entry: LedgerEntry,

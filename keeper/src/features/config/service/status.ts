@@ -87,7 +87,7 @@ interface DriftView {
   readonly unowned: readonly string[]
 }
 
-/** Keeps the digests of unchanged configs, because there may be thousands. */
+/** Finds live configs that differ from their source's last publish. It caches digests: there may be thousands. */
 class Drift {
   #digests = new Map<string, { readonly modRevision: number; readonly digest: string }>()
 

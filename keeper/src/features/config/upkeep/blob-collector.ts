@@ -29,7 +29,7 @@ export const blobCollector = (options: ControllersOptions): Controller => ({
     const collector = new BlobCollector(options, scope)
     let dueAtMs = clock.monotonic() + limits.blobCollectIntervalMs
     return {
-      // A retry keeps to the interval, too: the time between two rounds is what protects a new blob.
+      // A retry also waits for the full interval, because the time between two rounds protects a new blob.
       async reconcile() {
         if (clock.monotonic() < dueAtMs) return dueAtMs - clock.monotonic()
         const deleted = await collector.round().finally(() => {
@@ -75,7 +75,7 @@ export class BlobCollector {
     return deleted
   }
 
-  /** Deletes go in small commands, because applying one reads what it deletes. */
+  /** Splits hashes into batches of limited size, because applying a delete reads the blobs that it deletes. */
   #batches(hashes: readonly string[]): string[][] {
     const batches: string[][] = []
     let bytes = Number.POSITIVE_INFINITY
@@ -102,7 +102,7 @@ export class BlobCollector {
     return hashes.length
   }
 
-  /** False if the list is no longer the one of `modRevision`. */
+  /** Writes or deletes the deletion list. Resolves with false if the list has changed since `modRevision`. */
   #replaceList(modRevision: number, hashes: readonly string[] | undefined): Promise<boolean> {
     return this.#scope.transact((tx) => {
       if (readDoomed(tx.store).modRevision !== modRevision) return false

@@ -24,7 +24,7 @@ export class Sweeper implements Controller {
   readonly name = 'sweeper'
   readonly runsOn = 'leader'
   readonly #options: SweeperOptions
-  /** Its readings outlive a term, because they are about this member's clock. */
+  /** Kept across Raft terms, because it tracks this member's clock and not its leadership. */
   readonly #time: ConservativeClock
 
   constructor(options: SweeperOptions) {

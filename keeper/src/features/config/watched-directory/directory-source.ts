@@ -72,7 +72,7 @@ export class DirectorySource {
   /** Whether `#tree` must be published. */
   #due = false
   #running: Promise<void> | undefined
-  /** Only until the first publish, or two sources would take names from each other for ever. */
+  /** Cleared after the first publish, because two sources would otherwise take configs from each other for ever. */
   #takeover: boolean
   /** The revision of the lease under which the directory was last read. */
   #readFor: number | undefined

@@ -114,7 +114,7 @@ export class PublisherLease {
     return this.#options.member.store.get('system', this.#key)
   }
 
-  /** True also after a restart of this member. */
+  /** True if this member holds the lease, even if it took it before a restart. */
   #isMine(kv: KeyValue): boolean {
     return decodeRecord('seat', kv.value).member === this.#options.member.status().identity.memberId
   }

@@ -7,13 +7,16 @@ import { at, child, isObject, type Json, steps } from '../text/json.js'
 import type { ReadFile, ReadOverlay } from './read-config.js'
 import type { ConfigResults } from './result.js'
 
-/** Turns the faults of one variant into findings in the files that caused them. */
+/**
+ * Turns the schema errors of one variant into findings in the files that caused them. A variant is the value for one
+ * combination of overlays; `set` holds their indices.
+ */
 export type Blame = (set: readonly number[], faults: readonly SchemaFault[]) => Finding[]
 
 /**
- * A fault belongs to the file that set the value last: the strongest overlay of the variant, the base, or, for a
- * default, the schema. A fault that many variants have is reported once. A fault of a whole object is reported for the
- * first variant that has it, because several files may have set members of the object.
+ * Returns a function that attributes each schema error to the file that set the value last: the variant's strongest
+ * overlay, the base, or the schema for a default. An error that many variants share is reported once. An error about a
+ * whole object is reported only for the first variant, because several files may have set its members.
  */
 export function blame(
   base: ReadFile,
@@ -57,7 +60,7 @@ export function blame(
   }
 }
 
-/** The nearest `default` above the keyword that failed. */
+/** Returns the pointer of the nearest `default` above the schema keyword that failed. */
 function defaultPointer(schema: Json, schemaPointer: string): string {
   const path = steps(schemaPointer)
   for (let depth = path.length; depth >= 0; depth--) {
@@ -74,7 +77,7 @@ function defaultPointer(schema: Json, schemaPointer: string): string {
  */
 export type Origin = (text: string, pointer: string, labels: Readonly<Record<string, string>>) => string | undefined
 
-/** Limit for each config, because every look-up parses files again. */
+/** The most look-ups for one config, because each look-up parses files again. */
 const lookUpsMax = 50
 
 export function originsIn(results: ConfigResults): Origin {

@@ -23,7 +23,7 @@ export interface CompileOptions {
   readonly onProgress?: (path: string) => void
 }
 
-/** By the names of their configs. */
+/** Saved compile results, by config name. */
 export type SavedUnits = ReadonlyMap<string, SavedUnit>
 
 /** Compiles a whole tree, or nothing when a config has an error. Pure, and without a deadline (see CompileWorker). */
@@ -58,7 +58,7 @@ export class IncrementalCompiler {
     return all
   }
 
-  /** A config that did not change is the same object as before. */
+  /** Compiles a tree. A config that did not change is the same object as in the previous result. */
   compile({ files, problems }: SourceTree): TreeResult {
     const file = files.find(({ path }) => path === settingsPath)
     if (!this.#settings || this.#settings.bytes !== file?.bytes) this.#settings = this.#readSettings(file)
@@ -103,7 +103,7 @@ export class IncrementalCompiler {
     const { env: _, ...others } = labels
     return {
       bytes: file?.bytes,
-      // Under a wrong environment, each overlay for another one would be an error, too.
+      // If the keeper's `env` is invalid, it is left out, so that it causes no follow-up errors in overlays.
       context: { settings, labels: problems.length > 0 ? others : labels, schemas: this.#schemas, onProgress },
       diagnostics: [...diagnostics, ...problems],
       config: file && settingsConfig(settings, file),
@@ -133,7 +133,7 @@ function settingsConfig({ value }: Settings, file: SourceFile): ConfigResult | u
   return { config, blobs, diagnostics: [] }
 }
 
-/** Where the settings list environments, the keeper must be in one of them, or no overlay for `env` would match. */
+/** Returns an error if the settings list environments and the keeper's `env` label is none of them. */
 function environmentProblems({ environments }: Settings, labels: CompileOptions['labels']): Diagnostic[] {
   if (labels === undefined || environments.length === 0 || environments.includes(labels.env ?? '')) return []
   const has = labels.env === undefined ? 'has none' : `says env=${labels.env}`
@@ -148,7 +148,7 @@ interface RefOrder {
   readonly circles: ReadonlyMap<string, readonly string[]>
 }
 
-/** Sorts without recursion, because a chain of references may be as long as the tree. */
+/** Sorts the configs topologically and finds cycles. It does not recurse, because a chain may be very long. */
 function orderByRefs(units: ReadonlyMap<string, ConfigUnit>): RefOrder {
   const order: ConfigUnit[] = []
   const circles = new Map<string, readonly string[]>()

@@ -61,7 +61,7 @@ interface VariantValue {
   readonly value: Json
 }
 
-/** Computes the values of a config, and adds their errors to `findings`. */
+/** Computes a config's variants: one value for each combination of overlays. Adds their errors to `findings`. */
 class Variants {
   readonly audience: Selector
   /** The config's own, then those of other configs that change a referenced value. */
@@ -108,7 +108,7 @@ class Variants {
     return sets.map((overlays) => ({ overlays, value: this.#valueFor(overlays) }))
   }
 
-  /** Where the settings list environments, every process is in one of them. */
+  /** Returns the labels that a reader may have: the audience's, with `env` limited to the declared environments. */
   #readers(): Pick<Selector, 'labels'> {
     const { settings, labels } = this.#context
     if (settings.environments.length === 0 || Object.hasOwn(labels, 'env')) return this.audience
@@ -122,8 +122,8 @@ class Variants {
       return overlay ? mergePatch(value, overlay.value) : value
     }, this.#base.value)
     if (refs.length === 0) return schema ? this.#checked(schema, copy(merged), set) : merged
-    // The schema comes first, because its defaults may have references, and again after, because it turns referenced
-    // values into its units.
+    // The schema runs twice. The first run fills in defaults, which may contain references. The second run converts the
+    // referenced values to the schema's units, and checks them.
     const filled = schema ? schema.check(copy(merged)).value : copy(merged)
     const resolved = this.#refs.resolve(filled, set)
     this.#findings.push(...this.#blame(set, resolved.faults.map(faultOfRef)))

@@ -33,7 +33,7 @@ interface ConfigTest {
 
 /**
  * Runs the tests of `_keeper/tests/*.yaml` against a tree that compiled. A test says which value, or which error, a
- * process with certain labels gets. `files`: the tests, with the paths that messages show.
+ * process with certain labels gets. `files` are the test files, with the paths that messages should show.
  */
 export function runConfigTests(files: readonly SourceFile[], tree: SourceTree, output: CompileOutput): TestReport {
   const runner = new TestRunner(tree, output)

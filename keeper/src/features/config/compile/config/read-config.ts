@@ -62,7 +62,7 @@ export class ConfigReader {
   readonly labels: ReadonlySet<string>
   readonly #context: ConfigContext
 
-  /** `schema`: the `schemaResult` of an earlier reader of the same group. */
+  /** Pass the `schemaResult` of an earlier reader of the same group as `schema` to skip compiling it again. */
   constructor(group: ConfigGroup, context: ConfigContext, schema?: SchemaResult) {
     this.group = group
     this.#context = context
@@ -89,7 +89,7 @@ export class ConfigReader {
     return found && decoded && 'text' in decoded ? { text: decoded.text, format: found.format } : undefined
   }
 
-  /** Undefined when there is none, or more than one. */
+  /** Parses the base file. Returns undefined unless there is exactly one and it parses. */
   #readBase(): ReadFile | undefined {
     const read = this.group.bases.flatMap(({ file, format }): ReadFile[] => {
       const value = this.#read({ file, format }, 'base', checkBase)
@@ -124,7 +124,7 @@ export class ConfigReader {
     })
   }
 
-  /** Undefined when it did not parse. */
+  /** Parses and checks one file, and records its findings. Returns undefined if it does not parse. */
   #read({ file, format }: GroupFile, kind: string, check: (value: Json) => Remark[]): Json | undefined {
     this.#context.onProgress(file.path)
     const cacheKind = `${kind} ${format} ${file.path.startsWith(rolesFolder)}`
@@ -141,19 +141,20 @@ export class ConfigReader {
   /** Does the schema ask for a text at this place of a file? */
   #isText(kind: string, value: Json, pointer: string): boolean {
     const patch = kind === 'overlays' ? /^\/\d+\/set/.exec(pointer)?.[0] : ''
-    // The rest of a list of overlays is labels.
+    // Outside `set`, a list of overlays has only labels, which are strings.
     if (patch === undefined) return true
     const schemas = schemasAt(this.schema?.source ?? {}, valueAt(value, patch) ?? null, pointer.slice(patch.length))
     return schemas.flatMap(typesOf).includes('string')
   }
 
-  /** Formats without types have only text, which gets the types that the schema asks for. */
+  /** Returns a file's value. For a format that has only strings, it converts them to the schema's types. */
   #typed({ file, value, format }: ReadFile, at: string): Json {
     if (!this.schema) return value
     this.findings.push(...inFile(file.path, letterCaseRemarks(this.schema.source, value, at)))
     return isTextFormat(format) ? typeText(this.schema.source, value) : value
   }
 
+  /** Checks an overlay's environment and top-level type. Reports an error and returns false if one is wrong. */
   #fits(overlay: ReadOverlay): boolean {
     const { file, at, when, value } = overlay
     const { environments } = this.#context.settings
@@ -172,9 +173,7 @@ export class ConfigReader {
     return report('overlay/type', 'the overlay and its base must both be objects, or both arrays', at)
   }
 
-  /**
-   * Reports overlays with the same condition. Two files cannot have the same, because their names would be the same.
-   */
+  /** Reports overlays with the same condition. One must be in a list, because such files would share a name. */
   #reportDuplicates(overlays: readonly ReadOverlay[]): void {
     const first = new Map<string, ReadOverlay>()
     for (const overlay of overlays) {
@@ -232,7 +231,7 @@ const refsIn = (value: Json, at: string, visit: (one: RefAt) => void): void =>
 
 const inDefaults = new WeakMap<ConfigSchema, readonly RefAt[]>()
 
-/** Searched once for each schema, because many configs may share it. */
+/** Returns the references in a schema's defaults. They are cached, because many configs may share the schema. */
 function refsOfDefaults(schema: ConfigSchema): readonly RefAt[] {
   const known = inDefaults.get(schema)
   if (known) return known
@@ -273,7 +272,7 @@ const parsedFiles = new WeakMap<
   { readonly kind: string; readonly json: Uint8Array; readonly remarks: readonly Remark[] }
 >()
 
-/** `kind` is part of the cache key: calls with the same bytes and kind must parse to the same result. */
+/** Calls `parse`, or returns the cached result. Calls with the same `bytes` and `kind` must parse alike. */
 function parseOnce(bytes: Uint8Array, kind: string, parse: () => Parsed): Parsed {
   const known = parsedFiles.get(bytes)
   if (known?.kind === kind) return { value: JSON.parse(decodeText(known.json)), remarks: known.remarks }

@@ -58,7 +58,7 @@ export function bindRefs(
   return { refs, isBlocked }
 }
 
-/** Also the error for a config of another source, and for one that the client may not read. */
+/** The error for a missing target. A config of another source, or one that the client may not read, gets it too. */
 const missing = (ref: Ref): Remark => ({
   rule: 'ref/missing',
   message: `there is no config ${ref.name} in this directory, and a reference reaches no other source`,
@@ -75,7 +75,7 @@ const inCircle = (circle: readonly string[]) => ({
 
 const isShared = (name: string): boolean => name.startsWith('_shared/')
 
-/** The error when a process may get the referencing config, but not the target. Every process here has `labels`. */
+/** Returns an error if some process may get the config `reader` but not the config `target` that it references. */
 function audienceError(reader: string, target: string, { settings, labels }: ConfigContext) {
   if (target === ACCESS_CONFIG) return { rule: 'ref/audience', message: 'no config may take from the access file' }
   if (isShared(target)) return undefined

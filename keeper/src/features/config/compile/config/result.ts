@@ -29,7 +29,7 @@ export interface ConfigWithBlobs {
   readonly blobs: ReadonlyMap<string, Uint8Array>
 }
 
-/** A single error in any config leaves the tree without a result. */
+/** Combines the results of all configs. If any diagnostic is an error, the result has no configs. */
 export function treeResult(results: readonly ConfigResult[], diagnostics: readonly Diagnostic[]): TreeResult {
   const ok = !diagnostics.some(({ severity }) => severity === 'error')
   const configs = ok ? results.filter((one): one is ConfigResult & ConfigWithBlobs => one.config !== undefined) : []
@@ -44,7 +44,7 @@ export function outputOf({ ok, configs, diagnostics }: TreeResult): CompileOutpu
 
 const severityRank = { error: 0, warning: 1, note: 2 } as const
 
-/** By severity, file and place; at most limits.diagnosticsMax. */
+/** Sorts diagnostics by severity, file and position, and keeps at most limits.diagnosticsMax. */
 function inOrder(diagnostics: readonly Diagnostic[]): Diagnostic[] {
   const sorted = [...diagnostics].sort(
     (a, b) =>

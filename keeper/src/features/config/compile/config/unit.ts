@@ -57,7 +57,7 @@ export class ConfigUnit {
     return new ConfigUnit(group, context, new ConfigReader(group, context))
   }
 
-  /** Undefined when files or settings differ from the saved ones. */
+  /** Rebuilds a unit from a saved result. Returns undefined if its files or settings have changed since. */
   static restore(group: ConfigGroup, context: ConfigContext, saved: SavedUnit | undefined): ConfigUnit | undefined {
     if (!saved || saved.files !== filesKey(group)) return undefined
     const unit = new ConfigUnit(group, context, saved)
@@ -68,7 +68,7 @@ export class ConfigUnit {
     return unit
   }
 
-  /** Undefined for a config with errors. */
+  /** Returns the result as plain data for the cache file, or undefined if the config has errors. */
   save(): SavedUnit | undefined {
     if (!this.#result?.config) return undefined
     const blobs = new Map(this.#result.blobs)
@@ -101,11 +101,14 @@ export class ConfigUnit {
     return true
   }
 
-  /** Configs that it references must be compiled before, unless they are in a circle with it. */
+  /**
+   * Compiles the config unless its result is still valid. The configs that it references must be compiled first, except
+   * those in `circle`, its reference cycle.
+   */
   compile(results: ConfigResults, circle: readonly string[] = []): void {
     const targets = this.#refs.map(({ ref }) => targetOf(ref, results))
     const names = [...circle, ...targets.map((target) => (typeof target === 'object' ? target.key : target))].join()
-    // An error names the line of a referenced value, which may have moved.
+    // A result with errors is never reused, because an error names the line of a referenced value, which may move.
     if (this.#targets === names && this.#result?.diagnostics.every(({ severity }) => severity !== 'error')) return
     // If compiling throws, no result of older targets may stay.
     this.#result = undefined

@@ -44,8 +44,8 @@ function compareItems(before: readonly Json[], after: readonly Json[], pointer: 
 function itemType(items: readonly Json[]): TypeName | undefined {
   const [first] = items
   if (first === undefined) return undefined
-  const word = typeName(first)
-  return items.every((item) => typeName(item) === word) ? word : undefined
+  const firstType = typeName(first)
+  return items.every((item) => typeName(item) === firstType) ? firstType : undefined
 }
 
 function typeName(value: Json): TypeName {

@@ -43,7 +43,7 @@ export function layoutOf(text: string): CsvLayout {
   return { separator: best.separator, start: line.length, remarks }
 }
 
-/** The name of the only column has another separator in it, as `allow|deny`. */
+/** True if the file has one column, and only its header contains another separator, as in `allow|deny`. */
 const isOneColumn = (best: Sample, byComma: Sample): boolean =>
   byComma.isTable &&
   !best.isTable &&
@@ -61,7 +61,7 @@ function sampleOf(text: string, separator: string, start: number): Sample {
   return { separator, rows: filled, width, isTable }
 }
 
-/** A title is never skipped, because it looks like a header that lacks names. */
+/** Reports a title line above the header. It is not skipped, because it could be a header that lacks names. */
 function titleRemarks(text: string, best: Sample, samples: readonly Sample[]): Remark[] {
   const [first, second, third] = best.rows.map((row) => row[0])
   if (!first || !second) return []
@@ -80,7 +80,7 @@ function titleRemarks(text: string, best: Sample, samples: readonly Sample[]): R
   return [warning('csv/title', first.offset, `${message}. For one column, write a first line sep=,`)]
 }
 
-/** The rows from a later one on, if that row looks like the header of all that follow. */
+/** Returns the rows from the real header on, if a later row looks like the header; otherwise undefined. */
 function tableBelowTitle({ rows }: Sample): Sample['rows'] | undefined {
   const counts = rows.map((row) => row.filter((cell) => !isEmpty(cell)).length)
   const at = counts.indexOf(Math.max(...counts))

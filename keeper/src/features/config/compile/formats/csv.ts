@@ -33,7 +33,7 @@ export function parseCsv(text: string, onPlace?: OnPlace): Parsed {
 
 const offsetOf = (row: readonly Cell[]): number => row[0]?.offset ?? 0
 
-/** '' for a column without a name. Spaces are a name if the column has values. */
+/** Returns the column names, with '' for an unnamed one. Whitespace counts as a name if the column has values. */
 function namesOf(header: readonly Cell[], scanner: CsvScanner): string[] {
   const names = header.map((cell) => (isEmpty(cell) ? '' : cell.text))
   const blank = new Map(header.flatMap((cell, at) => (isEmpty(cell) && cell.text !== '' ? [[cell.text, at]] : [])))
@@ -56,7 +56,8 @@ function headerProblems(header: readonly Cell[]): Remark[] {
 }
 
 /**
- * `names` has '' for a column without a name, and ends with the last named one. `width` counts all cells of the header.
+ * Checks one row against the header. `names` has '' for an unnamed column, and ends with the last named one. `width` is
+ * the number of cells in the header.
  */
 function rowProblem(names: readonly string[], width: number, row: readonly Cell[]): Remark | undefined {
   const offset = offsetOf(row)

@@ -59,7 +59,7 @@ function readQuoted(text: string, key: string, keyAt: number, open: number, tree
     return text.length
   }
   const written = text.slice(open + 1, close)
-  // The line breaks in a value are the editor's, if the assignment itself does not end with a plain line feed.
+  // If the assignment itself ends with CRLF, the value's CRLFs come from the editor, so they become line feeds.
   const content = text[nextLine(text, close) - 1] === '\n' ? written : written.replaceAll('\r\n', '\n')
   const value = isDouble ? content.replace(/\\([nrt"\\$`])/g, (_, char: string) => escapes[char] ?? char) : content
   if (isDouble && /^(?:[A-Za-z]:\\|\\\\)\w/.test(content) && value !== content)

@@ -46,7 +46,7 @@ const hasContent = ({ content }: Line): boolean => content !== ''
 
 const secondLine = (entry: Entry): Line | undefined => entry.slice(1).find(hasContent)
 
-/** A comma or backslash at the end announces that the value goes on. */
+/** True if an entry's indented second line may be meant as a key. A comma or backslash before it rules that out. */
 function mayBeTwoKeys(entry: Entry): boolean {
   const next = secondLine(entry)?.content ?? ''
   return !/[,\\]$/.test(entry[0].content) && (keyOrSection.test(next) || /^[\p{L}\w. -]+=(?!=)/u.test(next))
@@ -106,7 +106,7 @@ function member({ content, offset }: Line, more: readonly Line[], section: reado
   else tree.put([...section, name], value, offset, valueAt)
 }
 
-/** The value of several lines; undefined when it has one. */
+/** Joins the lines of a multi-line value. Returns undefined if the value has only one line. */
 function continued(start: string, more: readonly Line[], tree: TextTree): string | undefined {
   const next = more.find(hasContent)
   if (!next) return undefined
@@ -120,7 +120,7 @@ function continued(start: string, more: readonly Line[], tree: TextTree): string
   return [first, ...more.map(({ content }) => uncommented(content))].join('\n').trimEnd()
 }
 
-/** `#fff` and `#channel` are values. */
+/** Strips a comment. A leading `#` without a space, as in `#fff` or `#channel`, is part of the value. */
 const uncommented = (text: string): string =>
   /^(?:;|#+(?:\s|$))/.test(text) ? '' : text.replace(comment, '').trimEnd()
 

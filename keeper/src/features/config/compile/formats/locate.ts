@@ -75,5 +75,5 @@ function diagnostic(finding: Finding, position?: { line: number; column: number 
 
 const textMax = 500
 
-/** Keys and numbers in a message may be megabytes long. */
+/** Truncates a text, because keys and numbers in a message may be megabytes long. */
 const short = (text: string): string => (text.length <= textMax ? text : `${text.slice(0, textMax)}…`)

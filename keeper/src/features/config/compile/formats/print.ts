@@ -24,14 +24,14 @@ export const printFormatOf = (file: string): PrintFormat =>
   extensions.get(/\.([^./]+)$/.exec(file)?.[1]?.toLowerCase() ?? '') ?? 'text'
 
 /**
- * The result ends with a line feed, unless it is a string as text. Throws E_INVALID_ARGUMENT for a value that the
- * format cannot hold.
+ * Prints a value in `format`. The result ends with a line feed, except for a string printed as `text`. Throws
+ * E_INVALID_ARGUMENT for a value that the format cannot hold.
  */
 export function printValue(format: PrintFormat, value: Json): string {
   return printers[format](value)
 }
 
-/** Prints a value for a bridge node. Large YAML is printed in flow style, because the YAML printer would block. */
+/** Prints part of a value for a ZooKeeper node. Large YAML uses flow style, because the YAML library would block. */
 export const printPart: PrintPart = (format, bytes, pointer) => {
   const value = valueAt(JSON.parse(decodeText(bytes)), pointer)
   if (value === undefined) return undefined
@@ -41,7 +41,7 @@ export const printPart: PrintPart = (format, bytes, pointer) => {
   return printValue(format, value)
 }
 
-/** Readers of YAML 1.1 need a space after `:`, and a dot in a number with an exponent. */
+/** Converts JSON to flow-style YAML. YAML 1.1 needs a space after `:`, and a dot in a number with an exponent. */
 const flowYaml = (json: string): string =>
   json.replace(/"[^"\\]*(?:\\.[^"\\]*)*"|[\d.]+e|:/g, (token) => {
     if (token.startsWith('"')) return token.replace(unprintable, unicodeEscape)
@@ -77,7 +77,7 @@ const exponentTag: ScalarTag = {
       .replace(/^(-?\d)e/, '$1.0e'),
 }
 
-/** Readers of YAML 1.1 and of 1.2 get the same value. */
+/** Prints YAML that parsers of 1.1 and 1.2 read as the same value. */
 function printYaml(value: Json): string {
   const { Document, visit } = yaml()
   const document = new Document(value, { compat: 'yaml-1.1', customTags: (tags) => [exponentTag, ...tags] })
@@ -92,7 +92,7 @@ function printYaml(value: Json): string {
   return document.toString({ lineWidth: 0, doubleQuotedAsJSON: true }).replace(unprintable, unicodeEscape)
 }
 
-/** A key whose value is null is left out, as TOML means it. */
+/** Prints TOML. A key whose value is null is left out, because TOML has no null. */
 function printToml(value: Json): string {
   const table = objectFor('TOML', value)
   for (const [path, leaf] of leaves(table, []))
@@ -135,7 +135,7 @@ function* leaves(value: Json, path: Path): Generator<[Path, Json]> {
   else yield [path, value]
 }
 
-/** `redis.addrs[0]`, escaped as java.util.Properties reads it. */
+/** Returns the .properties key of a path, such as `redis.addrs[0]`, escaped for java.util.Properties. */
 function propertyName(path: Path): string {
   const key = path.map((part, at) => (typeof part === 'number' ? `[${part}]` : at === 0 ? part : `.${part}`)).join('')
   return escapeProperty(key).replace(/[ :=]|^[#!]/g, '\\$&')
@@ -151,11 +151,11 @@ const propertyEscapes: Readonly<Record<string, string>> = {
   '\f': '\\f',
 }
 
-/** ASCII alone, so that readers of ISO 8859-1 and of UTF-8 get the same. */
+/** Escapes a text to pure ASCII, so that it reads the same as ISO 8859-1 and as UTF-8. */
 const escapeProperty = (text: string): string =>
   text.replace(/\\|[^ -~]/g, (char) => propertyEscapes[char] ?? unicodeEscape(char))
 
-/** `REDIS_ADDRS_0`. */
+/** Returns the variable name of a path, such as `REDIS_ADDRS_0`. */
 const variableName = (path: Path): string => path.join('_').replace(/\W/g, '_').toUpperCase()
 
 /** Quoted so that a shell reads the same text. */

@@ -45,13 +45,13 @@ function literalsOf(text: string): Map<string, string> {
   return literals
 }
 
-/** A Date has milliseconds only, so a finer fraction comes from the literal. */
+/** Formats a date or time. A Date has only milliseconds, so a finer fraction is taken from the literal. */
 function timeText(time: Date, literal: string): string {
   const finer = /\.\d{3}0*[1-9]\d*/.exec(literal)?.[0]
   return time.toISOString().replace(/\.\d{3}/, (milliseconds) => finer ?? milliseconds)
 }
 
-/** The library turns 31 April into 1 May. */
+/** Reports dates that do not exist, because the library would silently turn 31 April into 1 May. */
 function impossibleDates(text: string): Remark[] {
   const found = new Map<number, Remark>()
   if (!/\d-(?:29|3[01])/.test(text)) return []

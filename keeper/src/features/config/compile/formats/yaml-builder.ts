@@ -134,7 +134,7 @@ export class YamlBuilder {
     }
   }
 
-  /** YAML defines the order within one `<<`, but not between two. */
+  /** Warns if two `<<` keys give one key different values, because YAML does not define which of them wins. */
   #checkMerges(merges: readonly Merge[], own: JsonObject, pointer: string): void {
     const first = new Map<string, Json>()
     for (const { node, sources } of merges)

@@ -22,5 +22,5 @@ export function textDoubt(text: string): string | undefined {
   return undefined
 }
 
-/** `port:80` is one text, not a key with its value. */
+/** True for a string like `port:80`, which was probably meant as a key and a value. */
 export const lacksSpace = (text: string): boolean => /^[A-Za-z_][\w-]*[:：](?!\/\/)[^ ]/.test(text)

@@ -56,12 +56,12 @@ const emptyFile: Parsed = {
   remarks: [{ rule: 'yaml/empty', message: 'empty file: write {} for a config without values' }],
 }
 
-/** No node at all; an explicit `null` or `~` is a scalar of its own. */
+/** True if the document has no content. An explicit `null` or `~` counts as content. */
 const isEmpty = (node: Node): boolean => yaml().isScalar(node) && node.value === null && !node.source
 
 type Documents = Document.Parsed[]
 
-/** Checks the depth between parsing and composing, because only the composer is recursive. */
+/** Parses the documents. It limits the depth before composing, because the library's composer is recursive. */
 function compose(text: string): { documents: Documents } | { remark: Remark } {
   const { Composer, Lexer, Parser } = yaml()
   const parser = new Parser()

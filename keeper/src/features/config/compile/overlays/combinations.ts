@@ -37,7 +37,10 @@ export function combinations(
   return [...sets.values()].sort(compareSets)
 }
 
-/** `wanted`: the value that each overlay asks for. `has`: the values that readers may have; undefined for any. */
+/**
+ * Splits a set of overlays by one label, into one set for each value that a reader can have. `wanted` is the value that
+ * each overlay requires. `has` lists the values that readers may have; undefined means any.
+ */
 function split(
   candidates: Candidates,
   wanted: readonly (string | undefined)[],

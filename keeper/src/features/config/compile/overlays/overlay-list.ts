@@ -60,7 +60,7 @@ function checkWhens(when: Json | undefined, pointer: string): Remark[] {
   return [...when.flatMap((one, at) => checkWhen(one, child(here, at))), ...tooMany(when, pointer)]
 }
 
-/** Counts before the lists are multiplied out, because a few short lists make many overlays. */
+/** Reports a `when` that expands to too many overlays. It only counts them, because short lists multiply quickly. */
 function tooMany(when: Json, pointer: string): Remark[] {
   const count = (isArray(when) ? when : [when]).reduce<number>(
     (sum, one) =>

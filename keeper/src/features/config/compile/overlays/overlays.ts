@@ -33,11 +33,11 @@ function labelsBy(order: readonly string[]): (a: string, b: string) => number {
   return (a, b) => rank(a) - rank(b) || compareText(a, b)
 }
 
-/** The labels from the weakest to the strongest. Two orders that rank them alike make the same values. */
+/** Returns a cache key: the labels from weakest to strongest. Orders with the same key compile to the same values. */
 export const rankOf = (labels: ReadonlySet<string>, order: readonly string[]): string =>
   labels.size < 2 ? '' : [...labels].sort(labelsBy(order)).join()
 
-/** Equal for equal labels, in any order. */
+/** Returns a key that is equal for conditions with the same labels, in any order. */
 export const whenKey = (when: When): string => JSON.stringify(Object.entries(when).sort())
 
 export const compareText = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0)

@@ -91,8 +91,8 @@ const processProblem = ({ text, pointer }: ProcessRef): string | undefined =>
     : `${text}: a process has /data, /instance and /ports/NAME, e.g. \${ref:process#/ports/http}`
 
 /**
- * Is this schema error certain? A secret or a process value is filled in later, so only a type error is certain for it.
- * Its type is string, or number for a port that is the whole value.
+ * True if a schema error holds whatever is filled into `value` later. For a secret or a process value, only a type
+ * error does. Its type will be string, or number for a port that is the whole value.
  */
 export function isCertain({ rule, message }: Pick<Remark, 'rule' | 'message'>, value: Json | undefined): boolean {
   const late = typeof value === 'string' ? placeholdersIn(value).find(({ kind }) => kind !== 'ref') : undefined

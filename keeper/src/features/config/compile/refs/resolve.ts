@@ -47,7 +47,7 @@ export class BoundRefs {
     return index
   }
 
-  /** Null when the reference is not bound, because its error is reported already. */
+  /** Looks up a reference's value. Returns null for an unbound reference, whose error is already reported. */
   #valueOf(ref: Ref, set: readonly number[]): { readonly value: Json | undefined } | null {
     const bound = this.#targets.get(keyOf(ref))
     if (!bound) return null

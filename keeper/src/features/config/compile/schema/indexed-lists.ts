@@ -55,7 +55,7 @@ function add<Key>(groups: Map<Key, Items>, key: Key, item: Item): void {
   else groups.set(key, [item])
 }
 
-/** A key that the schema names with its brackets is no item. */
+/** Groups keys like `hosts[0]` by list name. It skips a key that the schema declares with its brackets. */
 function itemsByName(schemas: readonly JsonObject[], object: JsonObject): Map<string, Items> {
   const groups = new Map<string, Items>()
   for (const [key, value] of Object.entries(object)) {
@@ -66,7 +66,7 @@ function itemsByName(schemas: readonly JsonObject[], object: JsonObject): Map<st
   return groups
 }
 
-/** `items` agree in their first `depth` indices. */
+/** Builds a list, or one item's value, from items that agree in their first `depth` indices. */
 function valueOfItems(items: Items, depth: number, report: Report): Json {
   const groups = new Map<number, Items>()
   for (const item of items) {

@@ -27,7 +27,7 @@ export function letterCaseRemarks(schema: Json, value: Json, at: string): Remark
   return [...found.values()].slice(0, limits.warningsPerFileMax)
 }
 
-/** Long lists are written by programs or have one header, so their first items show all keys. */
+/** Copies a value with each list cut to 100 items. That shows all keys, because long lists have uniform items. */
 function firstItems(value: Json): Json {
   if (isArray(value)) return value.slice(0, 100).map(firstItems)
   return isObject(value)

@@ -124,10 +124,7 @@ function decimalOf(value: number): { digits: bigint; exponent: number } {
 
 const anyText = (): boolean => true
 
-/**
- * JSON Schema lets a validator ignore a format that it does not know; Ajv refuses the schema. Returns a warning for
- * each.
- */
+/** Makes Ajv accept the unknown `format` values of a schema, as JSON Schema allows. Returns a warning for each. */
 function allowUnknownFormats(ajv: Ajv, schema: Json, pointer = ''): Remark[] {
   if (typeof schema !== 'object' || schema === null) return []
   return Object.entries(schema).flatMap(([key, value]): Remark[] => {

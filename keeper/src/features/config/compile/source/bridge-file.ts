@@ -1,4 +1,7 @@
-/** The schema and the checks of the bridge's file, `_keeper/zookeeper.yaml`. */
+/**
+ * The schema and checks of `_keeper/zookeeper.yaml`. That file configures the bridge, which mirrors configs and roles
+ * to and from ZooKeeper nodes.
+ */
 
 import { limits } from '../../../../base/limits.js'
 import {
@@ -62,7 +65,10 @@ const kinds: readonly LineKind[] = [
   { needs: ['from', 'role'], takes: ['address'], formats: instanceFormats },
 ]
 
-/** Is this a user's own file at the path of the bridge's? `value` is undefined if the text does not parse. */
+/**
+ * True if the file is an unrelated one that only has the bridge file's path. `value` is undefined if the text does not
+ * parse.
+ */
 export function isForeignToBridge(source: string, value: Json | undefined): boolean {
   if (value !== undefined && !isArray(value)) return true
   if (value?.length === 0) return false
@@ -80,13 +86,13 @@ export function bridgeProblems(value: Json): Remark[] {
     if (placeholdersIn(template).length > 0)
       remarks.push({ rule: 'bridge/placeholder', pointer, message: 'this file takes no ${ref:…} and no ${secret:…}' })
   })
-  const earlier = new Map<number, BridgeLine>()
+  const validLines = new Map<number, BridgeLine>()
   for (const [index, written] of value.entries()) {
     if (!isObject(written) || !isWellTyped(written)) continue
     const line = written as unknown as BridgeLine
-    const [at, message] = shapeFault(line) ?? nameFault(line) ?? pathFault(line) ?? collision(line, earlier) ?? []
+    const [at, message] = shapeFault(line) ?? nameFault(line) ?? pathFault(line) ?? collision(line, validLines) ?? []
     if (message) remarks.push({ rule: 'bridge/line', pointer: `/${index}${at}`, message })
-    else earlier.set(index, line)
+    else validLines.set(index, line)
   }
   return remarks
 }
@@ -137,8 +143,8 @@ function pathFault(line: BridgeLine): Fault {
   return isWithin(path, '/zookeeper') ? [pathKey(line), '/zookeeper belongs to the server'] : undefined
 }
 
-function collision(line: BridgeLine, earlier: ReadonlyMap<number, BridgeLine>): Fault {
-  for (const [index, other] of earlier) {
+function collision(line: BridgeLine, validLines: ReadonlyMap<number, BridgeLine>): Fault {
+  for (const [index, other] of validLines) {
     const why = whyColliding(line, other)
     if (why) return [pathKey(line), `collides with ${pathOfLine(other)} of entry ${index + 1}: ${why}`]
   }

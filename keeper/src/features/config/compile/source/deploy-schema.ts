@@ -301,8 +301,8 @@ function* loginFaults({ from = '', login }: Partial<Artefact> = {}): Iterable<Sc
 
 /** Finds placeholders that the agent will not fill in. Only warnings, because earlier releases accepted them. */
 function* placeholderWarnings({ command = [], env = {}, ports = {}, data }: Partial<Program>): Iterable<SchemaFault> {
-  for (const [key, words] of Object.entries({ command, env: Object.values(env) }))
-    for (const [text, plural, port] of words.join(' ').matchAll(/(?<!\$)\{(?:data|port(s?)\.(\w+))\}/g)) {
+  for (const [key, texts] of Object.entries({ command, env: Object.values(env) }))
+    for (const [text, plural, port] of texts.join(' ').matchAll(/(?<!\$)\{(?:data|port(s?)\.(\w+))\}/g)) {
       const message =
         port === undefined
           ? !data && '{data} stays plain text without deploy.data: true'
@@ -330,7 +330,7 @@ function* fileFaults({
     yield ['/signal', `onChange: ${onChange} sends no signal: remove one of the two`]
   for (const what of Object.keys(render).filter((one) => /^[^#]*#[^/]/.test(one)))
     yield ['/render', `expected NAME or NAME#/pointer, got ${what}`]
-  for (const [key, words] of Object.entries({ render: files, check: check ?? [] }))
-    for (const [, port = ''] of words.join(' ').matchAll(/(?<!\$)\{ports\.(\w+)\}/g))
+  for (const [key, texts] of Object.entries({ render: files, check: check ?? [] }))
+    for (const [, port = ''] of texts.join(' ').matchAll(/(?<!\$)\{ports\.(\w+)\}/g))
       if (!Object.hasOwn(ports, port)) yield [`/${key}`, `deploy.ports has no port named ${port}`]
 }

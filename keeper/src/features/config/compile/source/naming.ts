@@ -84,7 +84,10 @@ function nameOfKeeper(path: string, segment: string): Naming {
 
 const aboutAccess = /\.(?:md|rst|adoc|html|pdf|log|sh)$|\.(?:example|sample|template)(?:\.|$)/i
 
-/** A misspelled name is an error, because a cluster without this file is open to all. */
+/**
+ * Classifies a file named like the access file. A misspelled name is an error, because keepers without an access file
+ * are open to all.
+ */
 function nameOfAccess(path: string): Naming {
   const format = formatOf(path)
   if (format && path.slice(0, path.lastIndexOf('.')) === ACCESS_CONFIG)

@@ -78,7 +78,8 @@ const isLikeRoleKey = (key: string): boolean =>
   roleKeys.some((known) => key.length <= known.length + 1 && formsOf(key).some((form) => formsOf(known).includes(form)))
 
 /**
- * Is this a user's own file at the path of a role file? It has keys, and none is a role's key or a misspelling of one.
+ * True if the file is an unrelated one that only has a role file's path: it has keys, and none resembles a key of a
+ * role file.
  */
 export function isForeignToRoles(name: string, value: Json): boolean {
   if (!name.startsWith(rolesFolder)) return false

@@ -3,9 +3,10 @@ import { limits } from '../../../../base/limits.js'
 import type { SourceTree } from '../types.js'
 
 /** A file that may be half written. */
-interface Suspect {
-  /** -1 while it is gone. */
+interface UnfinishedFile {
+  /** The file's size; -1 while the file is missing. */
   readonly size: number
+  /** The monotonic time until which the file must stay unchanged. */
   readonly until: number
 }
 
@@ -16,7 +17,7 @@ interface Suspect {
 export class UnfinishedFiles {
   /** Files that were renamed into place and not written since. They are whole. */
   readonly #renamed = new Set<string>()
-  #suspects = new Map<string, Suspect>()
+  #unfinished = new Map<string, UnfinishedFile>()
   #since: MonotonicMs | undefined
 
   /** Takes each event of the file system for a config file. */
@@ -25,30 +26,40 @@ export class UnfinishedFiles {
     else this.#renamed.delete(path)
   }
 
-  /** How long to wait before the directory is read again; 0 when `tree` may follow `last`. */
+  /**
+   * Returns how long to wait before reading the directory again; 0 if no file changed since `last` looks half written.
+   */
   waitMs(last: SourceTree, tree: SourceTree, now: MonotonicMs): number {
-    const known = this.#suspects
-    this.#suspects = new Map()
+    const known = this.#unfinished
+    this.#unfinished = new Map()
     this.#since ??= now
     let until: number = now
     for (const [path, before, after] of differences(last, tree)) {
       if (after?.length && this.#renamed.has(path)) continue
-      const suspect = suspectOf(known.get(path), after?.length ?? -1, settleDelayMs(path, before, after), now)
-      if (!suspect) continue
-      this.#suspects.set(path, suspect)
-      until = Math.max(until, suspect.until)
+      const unfinished = unfinishedOf(known.get(path), after?.length ?? -1, settleDelayMs(path, before, after), now)
+      if (!unfinished) continue
+      this.#unfinished.set(path, unfinished)
+      until = Math.max(until, unfinished.until)
     }
     const waitMs = Math.min(until, this.#since + limits.settleUnfinishedMsMax) - now
     if (waitMs > 0) return waitMs
     this.#since = undefined
-    this.#suspects.clear()
+    this.#unfinished.clear()
     this.#renamed.clear()
     return 0
   }
 }
 
-/** A suspect that grew has a slow writer, so its delay restarts whatever its content. */
-function suspectOf(known: Suspect | undefined, size: number, waitMs: number, now: number): Suspect | undefined {
+/**
+ * Returns the wait state of a changed file, or undefined if it looks complete. If the file grew, its writer is slow, so
+ * the delay restarts whatever its content.
+ */
+function unfinishedOf(
+  known: UnfinishedFile | undefined,
+  size: number,
+  waitMs: number,
+  now: number,
+): UnfinishedFile | undefined {
   if (!known) return waitMs > 0 ? { size, until: now + waitMs } : undefined
   return size > known.size ? { size, until: now + Math.max(waitMs, limits.settleShortMs) } : known
 }
@@ -76,7 +87,7 @@ const blockBytes = 4_096
 /** How long the file must stay unchanged before it counts as complete. 0 if it does not look truncated. */
 function settleDelayMs(path: string, before: Content, after: Content): number {
   if (!after?.length) return limits.settleCutMs
-  // Half of a JSON file is an error.
+  // A truncated JSON file fails to parse, so it needs no delay.
   if (/\.jsonc?$/i.test(path)) return 0
   const lacksFinalNewline = after.at(-1) !== lineFeed
   if (after.length % blockBytes === 0 || (lacksFinalNewline && (!before || before.at(-1) === lineFeed)))

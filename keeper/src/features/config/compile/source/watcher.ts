@@ -52,7 +52,7 @@ const settleLongestMs = 10_000
 const settleRepeatedMs = 1_000
 /** Each new path extends that delay by this much, because a copy keeps touching new paths. */
 const settlePathMs = 50
-/** Git holds its lock for a checkout, but also while somebody writes a commit's message. */
+/** The longest wait for git's lock. Git holds it for a checkout, but also while somebody writes a commit message. */
 const gitWaitLongestMs = 2_000
 const rootCheckMsDefault = 500
 /** The pause between two rescans is at least this many times the duration of a scan. */
@@ -235,7 +235,7 @@ class TreeWatcher implements TreeWatch {
     } else if (event === 'rename') void this.#onIgnoredEntry(path, name)
   }
 
-  /** A created or deleted folder changes the tree; a temporary file does not. */
+  /** Handles a created or deleted entry that is no config. A folder triggers a full read; a temporary file does not. */
   async #onIgnoredEntry(path: string, name: string): Promise<void> {
     if (this.#folders.drop(path)) return this.#touch('')
     const stats = await lstat(join(this.#dir, path)).catch(() => undefined)

@@ -31,7 +31,7 @@ export function inOrder(value: Json): Json {
   return sorted
 }
 
-/** Most values are sorted, and JSON.stringify takes half the time of sortedText. */
+/** True if all keys are already sorted. Most values are, and JSON.stringify takes half the time of sortedText. */
 function isInOrder(value: Json): boolean {
   if (isArray(value)) return value.every(isInOrder)
   if (!isObject(value)) return true

@@ -37,7 +37,7 @@ export const tooManyValues = (offset: number): Remark => ({
   message: `more than ${limits.valuesPerFileMax} values in a file: split it into several configs`,
 })
 
-/** Keeps one remark more than limits.diagnosticsMax, because a bad file can have millions. */
+/** Turns remarks into findings of `file`. It keeps limits.diagnosticsMax + 1, because a bad file can have millions. */
 export const inFile = (file: string, remarks: readonly Remark[]): Finding[] =>
   remarks.slice(0, limits.diagnosticsMax + 1).map((remark) => ({ severity: 'error', ...remark, file }))
 

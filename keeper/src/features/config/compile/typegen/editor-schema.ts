@@ -120,7 +120,7 @@ function withText(schema: JsonObject, types: readonly string[]): JsonObject {
 
 const exact = ['enum', 'const', 'format', 'maxLength']
 
-/** A placeholder cannot satisfy the `exact` keywords, so they apply only to other values. */
+/** Lets a schema accept a placeholder: the `exact` keywords then apply only to other values. */
 function looser(schema: JsonObject): JsonObject {
   const strict = Object.entries(schema).filter(([keyword]) => exact.includes(keyword))
   if (strict.length === 0) return schema

@@ -13,9 +13,9 @@ export interface GoConfig {
 }
 
 /**
- * The declaration of each config's handle, by config. A handle has the name of its config without the cluster. If
- * another handle or a type wants that name, too, no handle gets it: so a new config never takes over the name in a
- * program's code.
+ * Returns the declaration of each config's handle, by config name. A handle is named after its config without the
+ * cluster. If that name collides with another handle or a type, each of those handles gets its long name. So a new
+ * config never takes over a name that a program already uses.
  */
 export function goHandles(
   configs: readonly GoConfig[],

@@ -211,7 +211,7 @@ export function pascal(text: string): string {
   return /^\p{Lu}/u.test(joined) ? joined : `X${joined}`
 }
 
-/** Names that are taken get a number. */
+/** Returns a function that makes names unique, by appending a number to a name that is taken. */
 export function distinctNames(): NameFor {
   const taken = new Set<string>()
   return (wanted) => {

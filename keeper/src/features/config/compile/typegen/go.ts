@@ -93,7 +93,7 @@ function aligned(fields: readonly GoField[], typeOf = realType, isForSdk = false
   })
 }
 
-/** The SDK rejects a value that lacks a required member. */
+/** Returns a field's struct tag. With `keeper:"required"`, the SDK rejects a value that lacks the member. */
 function tag({ key, isOptional }: GoField, isForSdk: boolean): string {
   const json = `json:"${key}${isOptional ? ',omitempty' : key === '-' ? ',' : ''}"`
   return `\`${json}${isForSdk && !isOptional ? ' keeper:"required"' : ''}\``

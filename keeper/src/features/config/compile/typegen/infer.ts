@@ -79,6 +79,6 @@ const readings: ReadonlyMap<string, boolean> = new Map([
   ['false', false],
 ])
 
-/** Text with leading zeros is no number, because codes and telephone numbers have them. */
+/** Parses a decimal number. Text with leading zeros does not count, because codes and phone numbers have them. */
 const numberIn = (text: string): number | undefined =>
   /^-?(?:0|[1-9]\d{0,14})(?:\.\d{1,9})?$/.test(text) ? Number(text) : undefined

@@ -35,7 +35,7 @@ export function typedConfigs(output: CompileOutput, tree: SourceTree): TypedConf
   })
 }
 
-/** No service reads the keeper's own settings. */
+/** False for Keeper's own configs, which no service reads. */
 const isData = ({ name }: CompiledConfig): boolean => !name.startsWith('_keeper/')
 
 /** The configs that a process can get. */

@@ -69,7 +69,7 @@ const membersType = (members: readonly string[]): string =>
 const arrayOf = (type: string): string =>
   /^\w+$/.test(type) || isOneObject(type) ? `readonly ${type}[]` : `readonly (${type})[]`
 
-/** Only the last line of a single object type closes at the margin. */
+/** True if `type` is a single object type: only its last line has an unindented `}`. */
 const isOneObject = (type: string): boolean => type.startsWith('{') && type.search(/^\}/m) === type.length - 1
 
 /** A key as an object type writes it: bare when it can be, else quoted. */

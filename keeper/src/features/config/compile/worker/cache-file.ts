@@ -38,7 +38,7 @@ export function writeCache(file: string, units: SavedUnits): void {
   }
 }
 
-/** Taken when the code is loaded, because an upgrade may replace it while this thread runs. */
+/** A fingerprint of the compiler's code. It is taken at load, because an upgrade may replace the files later. */
 const codeSum = ((): string => {
   const root = dirname(import.meta.dirname)
   const names = readdirSync(root, { recursive: true, encoding: 'utf8' }).filter((name) => name.endsWith('.js'))

@@ -28,7 +28,7 @@ const compiler = new IncrementalCompiler(
 /** The number of files begun when the cache was written. */
 let savedSteps = Atomics.load(current, 1)
 
-/** Saving takes time for every config, so it waits until many were compiled. */
+/** Writes the cache file, but only after many files were compiled, because each write serializes every config. */
 function saveIfWorth(): void {
   const steps = Atomics.load(current, 1)
   if (
