@@ -220,7 +220,7 @@ const groups: Readonly<Record<string, readonly Entry[]>> = {
   ],
 }
 
-/** Released commands that still work, but are absent from help, completion and the manual. */
+/** Commands of earlier releases that still work, but are absent from help, completion and the manual. */
 const hidden: readonly Entry[] = [
   ['instances', '', async () => (await import('./commands/instances.js')).instancesCommand()],
 ]

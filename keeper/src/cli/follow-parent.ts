@@ -10,7 +10,9 @@ export function followParent(pid: number, onEnd: () => void): () => void {
   return () => clearInterval(timer)
 }
 
-/** `npx` runs a command in a shell and kills only that shell. Without this, `keeper serve` would keep running. */
+/**
+ * Under `npx`, calls `stop` when the parent shell ends. `npx` kills only that shell, so `keeper serve` would run on.
+ */
 export function followShell(stop: () => void): () => void {
   return process.env.npm_lifecycle_event === 'npx' ? followParent(process.ppid, stop) : () => {}
 }

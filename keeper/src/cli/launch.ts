@@ -19,7 +19,8 @@ export async function launch(args: readonly string[]): Promise<number> {
 }
 
 /**
- * Node reads most flags only at startup. The new Node replaces this process if it can, and otherwise runs as a child.
+ * Restarts Node with `flags`, because Node reads most flags only at startup. The new Node replaces this process if it
+ * can, and otherwise runs as a child.
  */
 async function relaunch(flags: readonly string[]): Promise<number> {
   const argv = [process.execPath, ...process.execArgv, ...flags, ...process.argv.slice(1)]

@@ -92,13 +92,13 @@ export class KeeperClient {
     return (await this.#firstReady(this.#endpoints.filter((each) => !this.#failing.has(each)))) !== undefined
   }
 
-  async #tryEndpoints<Response>(ask: UnaryCall, reached: () => void): Promise<Response> {
+  async #tryEndpoints<Response>(unaryCall: UnaryCall, reached: () => void): Promise<Response> {
     const ready = await this.#firstReady()
     if (ready !== undefined) reached()
     let last = new KeeperError('E_CONNECTION', 'no endpoint given')
     for (const endpoint of ready === undefined ? this.#endpoints : inFront(ready, this.#endpoints)) {
       try {
-        const response = await this.#unary<Response>(endpoint, ask)
+        const response = await this.#unary<Response>(endpoint, unaryCall)
         this.#failing.clear()
         return response
       } catch (error) {
@@ -149,7 +149,7 @@ export class KeeperClient {
     return wrapStream(call, call, (error) => this.#markFailed(endpoint, error))
   }
 
-  /** Moves the endpoint to the end, because a hung or partitioned keeper still looks connected. */
+  /** After a keeper failure, moves its endpoint to the end, because a hung keeper still looks connected. */
   #markFailed(endpoint: string, error: KeeperError): void {
     if (!isKeeperFailure(error)) return
     this.#failing.add(endpoint)
@@ -299,7 +299,10 @@ export function fromGrpcError(error: grpc.ServiceError, endpoint: string): Keepe
   return new KeeperError('E_INTERNAL', error.details || error.message, { endpoint }, { cause: error })
 }
 
-/** A keeper answers every call with HTTP's 200, so another status comes from a proxy or from another server. */
+/**
+ * Converts an HTTP error status to a KeeperError. A keeper always answers 200, so it came from a proxy or another
+ * server. Returns undefined for other errors.
+ */
 function fromProxy(error: grpc.ServiceError, endpoint: string): KeeperError | undefined {
   const status = /^Received HTTP status code (\d+)/.exec(error.details ?? '')?.[1]
   if (status === undefined) return undefined

@@ -85,13 +85,13 @@ function globalsOf(command: Command): GlobalOptions {
   return root.opts<GlobalOptions>()
 }
 
-/** Refuses an empty namespace, which may come from an unset variable of a script. Throws E_BAD_NAME. */
+/** Returns the namespace. Throws E_BAD_NAME for an invalid one, such as '' from a script's unset variable. */
 function namespaceOf({ namespace }: GlobalOptions): string {
   checkNamespace(namespace, limits)
   return namespace
 }
 
-/** Undefined for plain connections. */
+/** Returns the TLS settings from the global options, or undefined for a connection without TLS. */
 export function tlsFiles({ cacert, cert, key, tls, tlsServerName }: GlobalOptions): TlsFiles | undefined {
   if ((cert === undefined) !== (key === undefined))
     throw new KeeperError('E_INVALID_ARGUMENT', '--cert and --key go together')

@@ -19,7 +19,7 @@ export async function listProcesses(context: Context, request: ListRequest): Pro
   return list
 }
 
-/** A keeper before 0.4.0 has no `List` call, so this joins the separate lists itself. */
+/** Builds the process list from separate calls, for a keeper before 0.4.0, which has no `List` call. */
 async function fromOlderKeeper(
   context: Context,
   { target, sessionsOnly }: ListRequest,

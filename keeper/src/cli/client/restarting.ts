@@ -43,7 +43,10 @@ export async function untilRestarted(
   return ExitCode.failed
 }
 
-/** A job that is `scheduled` again has finished its run, so this checks the result. An older keeper lists no runs. */
+/**
+ * Returns the exit code for restarted jobs: failed if the last run of one in `ended` did not succeed. An older keeper
+ * lists no runs, which counts as success.
+ */
 async function exitCodeOfJobs(
   { client, namespace, output }: Context,
   target: string,

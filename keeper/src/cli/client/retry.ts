@@ -3,7 +3,7 @@
 import { randomUUID } from 'node:crypto'
 import { asKeeperError, KeeperError } from '../../base/errors.js'
 
-/** Keepers deduplicate by this id, so a retried request is executed once. */
+/** Creates a request id. Keepers deduplicate by it, so a retried request is executed once. */
 export const newRequestId = (): string => randomUUID()
 
 /** The request or its response was lost, so a retry may succeed at the same keeper. */

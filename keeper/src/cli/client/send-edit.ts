@@ -23,7 +23,7 @@ async function sendOnce(
   requestId: string,
   reached: () => void,
 ): Promise<PublishResult__Output> {
-  // An older keeper would ignore the guard in Edit, but it refuses GuardedEdit.
+  // An older keeper would silently ignore `maxAffected` in Edit, but it refuses GuardedEdit.
   const method = header.maxAffected === undefined ? 'Edit' : 'GuardedEdit'
   const stream = await client.stream('changes', method, requestId)
   reached()

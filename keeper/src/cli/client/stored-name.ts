@@ -47,7 +47,7 @@ function spellingsOf({ name, source }: ConfigSummary__Output): string[] {
   return [name, plain, qualifiedName(plain, source), `${plain}@${source}`]
 }
 
-/** Empty for a client without the permission `read`. */
+/** Lists the readable configs whose name has this prefix. Empty for a client without the permission `read`. */
 async function readable(context: Context, prefix: string): Promise<ConfigSummary__Output[]> {
   const { client, namespace } = context
   try {

@@ -56,8 +56,8 @@ async function unappliedConfigs({ client, namespace }: Context, files: SourceTre
 }
 
 /**
- * `--wait 100%` waits for the end of the rollout, and a smaller goal until it is reached. Returns exit code 5 if the
- * rollout was reverted.
+ * Waits for a rollout, and returns the exit code: 5 if it was reverted. `--wait 100%` waits for its end. A smaller goal
+ * waits only until enough processes have the change.
  */
 export async function waitForRollout(context: Context, changed: Changed, wait: Wait): Promise<number> {
   const { output, namespace } = context

@@ -18,7 +18,7 @@ export interface WaitOptions {
   /** False after `--no-wait`. */
   wait?: string | false
   waitFor?: string
-  /** The released spelling of `waitFor`. */
+  /** An older name of `waitFor`, kept for compatibility. */
   selector?: string
   timeout?: string
   spread?: string
@@ -56,7 +56,7 @@ const ALL = '100%'
 /** A number, a percentage, or the blank of an unset shell variable. `parseWait` checks the range. */
 const waitValue = /^(?:-?\.?\d[\d.,]*%?|\s*)$/
 
-/** Commander gives `--wait` whatever follows it. This leaves `./config` in `apply --wait ./config` as an argument. */
+/** Lets `--wait` stand without a value. Commander would take `./config` in `apply --wait ./config` as its value. */
 function allowBareWait(command: Command): Command {
   const parseOptions = command.parseOptions.bind(command)
   command.parseOptions = (args) =>
@@ -66,7 +66,7 @@ function allowBareWait(command: Command): Command {
   return command
 }
 
-/** The goal of `--wait`: a share of 1 or a count of the processes that match `selector`. */
+/** The goal of `--wait`: a `share` (0 to 1) or, if above 0, a `count` of the processes that match `selector`. */
 export interface Wait {
   readonly share: number
   readonly count: number
@@ -76,7 +76,7 @@ export interface Wait {
   readonly hasDefaultTimeout?: boolean
 }
 
-/** Undefined without `--wait`. Throws E_INVALID_ARGUMENT. */
+/** Parses the waiting options. Returns undefined without `--wait`. Throws E_INVALID_ARGUMENT. */
 export function parseWait(options: WaitOptions, output: Pick<Output, 'error'>): Wait | undefined {
   const spreadMs = parseSpread(options)
   const timeoutMs = options.timeout === undefined ? spreadMs + 30_000 : parseDuration('--timeout', options.timeout)
@@ -93,7 +93,7 @@ export function parseWait(options: WaitOptions, output: Pick<Output, 'error'>): 
 export const parseSpread = ({ spread }: WaitOptions): number =>
   spread === undefined ? 0 : parseDuration('--spread', spread)
 
-/** `100%` and `0.5` are shares, `20` is a number of processes. */
+/** Parses the value of `--wait`: `100%` and `0.5` are shares, and `20` is a number of processes. */
 export function parseGoal(text: string): { share: number; count: number } {
   const match = /^(\d+(?:\.\d+)?)(%?)$/.exec(text)
   const number = match ? Number(match[1]) : Number.NaN
@@ -224,10 +224,10 @@ export function summary(view: Omit<FollowView__Output, 'missing' | 'unreachableM
     [notYet, 'not yet'],
     [view.settling?.skippedCount ?? 0, 'skipped'],
   ] as const
-  const words = rest.filter(([count]) => count > 0).map(([count, what]) => `, ${count} ${what}`)
+  const otherCounts = rest.filter(([count]) => count > 0).map(([count, what]) => `, ${count} ${what}`)
   const nodes = view.unbridged.length > 0 ? `, ${view.unbridged.length} not bridged` : ''
-  const crowd = view.joining > 0 ? `, at least ${view.joining} still joining` : ''
-  return `${deliverySummary(view)}${words.join('')}${crowd}${nodes}`
+  const stillJoining = view.joining > 0 ? `, at least ${view.joining} still joining` : ''
+  return `${deliverySummary(view)}${otherCounts.join('')}${stillJoining}${nodes}`
 }
 
 const missingShown = 50

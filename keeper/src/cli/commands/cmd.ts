@@ -74,7 +74,10 @@ async function run(
   return summary(context, last)
 }
 
-/** Reconnects if the keeper fails. The id and the attempt identify the same run at the next keeper. */
+/**
+ * Streams a command's updates, and yields each final answer once. If the keeper fails it reconnects, and the request's
+ * id and attempt identify the same run at the next keeper.
+ */
 async function* updates(context: Context, request: RunCommandRequest): AsyncGenerator<CommandUpdate__Output> {
   const printed = new Set<string>()
   const mayWait = (silentMs: number) => silentMs < RETRY_FOR_MS

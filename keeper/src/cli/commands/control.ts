@@ -17,7 +17,10 @@ Keeper brakes by itself in three cases:
 Examples:
   keeper control lift-brakes --reason "rack 7 is gone"`
 
-/** `keeper control`: pauses and resumes all automation, and lifts the safety brakes. */
+/**
+ * `keeper control`: pauses and resumes all automation, and lifts the safety brakes. A brake stops Keeper from replacing
+ * or restarting processes in the doubtful cases that `brakesHelp` lists.
+ */
 export const controlCommand = (): Command =>
   new Command('control')
     .description('Pause or resume automation (slots, events and schedules), or lift the safety brakes')
@@ -43,7 +46,7 @@ export const controlCommand = (): Command =>
         .action(withContext<Options, []>(liftBrakes)),
     )
 
-/** Keepers lift the brakes and end a pause in the same request, so this refuses while control is paused. */
+/** Lifts the brakes. It refuses while control is paused, because the same request would also end the pause. */
 async function liftBrakes({ client, namespace, output }: Context, _args: [], { reason }: Options): Promise<number> {
   const { pausedBy } = await client.call('operations', 'Automation', { namespace })
   if (pausedBy !== '')

@@ -88,7 +88,7 @@ async function dev(
   }
 }
 
-/** The keeper takes the command's `env` label, because no other process joins it. */
+/** Returns the temporary keeper's labels: the command's `env` label, because no other process joins it. */
 const environmentOf = (labels = ''): Record<string, string> => {
   const { env } = labels === '' ? {} : parseLabelOption('--as', labels)
   return env === undefined ? {} : { env }

@@ -22,13 +22,13 @@ interface Options {
   since?: string
   until?: string
   target?: string
-  /** The released spelling of `target`. */
+  /** An older name of `target`, kept for compatibility. */
   process?: string
   search?: string
   fold: boolean
 }
 
-/** `keeper events`: the cluster's timeline. */
+/** `keeper events`: prints the timeline. */
 export function eventsCommand(): Command {
   return new Command('events')
     .description('Show the timeline of changes, rejections, holds, approvals, processes, slots and keepers')

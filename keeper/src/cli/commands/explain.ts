@@ -68,11 +68,11 @@ function layerText(
 ): string {
   const place = line > 0 ? `${file}:${line}:${column}` : file
   const labels = Object.entries(when).map(([label, value]) => `${label}=${value}`)
-  const words = [
+  const notes = [
     kind === 'default' ? 'the default of the schema' : '',
     labels.length > 0 ? `overlay ${labels.join(',')}` : '',
     effect === 'merged' ? 'merged' : '',
     effect === 'deleted' ? '' : paint(output, 'dim', cut(valueJson)),
   ].filter(Boolean)
-  return `${place}${pointer === '' ? '' : ` ${pointer}`}${words.length > 0 ? `  ${words.join(' · ')}` : ''}`
+  return `${place}${pointer === '' ? '' : ` ${pointer}`}${notes.length > 0 ? `  ${notes.join(' · ')}` : ''}`
 }

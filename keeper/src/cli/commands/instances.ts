@@ -6,7 +6,7 @@ import { listProcesses } from '../client/processes.js'
 import { ago, table } from '../output/output.js'
 import { plain } from '../output/plain.js'
 
-/** A connected process that misses this many milliseconds of heartbeats has a blocked event loop. */
+/** A connected process that sends no heartbeat for this long counts as busy: its event loop is blocked. */
 const busyAfterMs = 2 * limits.heartbeatIntervalMs
 
 const stateOf = ({ fenced, connected, silentMs }: { fenced: boolean; connected: boolean; silentMs: string }): string =>
@@ -17,7 +17,7 @@ interface InstanceOptions {
   role?: string
 }
 
-/** `keeper instances`: a hidden command that keeps its released output. `keeper ps` replaces it. */
+/** `keeper instances`: a hidden command whose output stays as in earlier releases. `keeper ps` replaces it. */
 export function instancesCommand(): Command {
   return new Command('instances')
     .description('List the registered processes; `keeper ps` replaces this command')

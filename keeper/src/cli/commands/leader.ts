@@ -23,7 +23,8 @@ export function leaderCommand(): Command {
 }
 
 /**
- * The most up-to-date voter. The client chooses it, so that a retry names the same one. Empty lets the leader choose.
+ * Returns the most up-to-date voter, or '' to let the leader choose. The client chooses, so that a retry names the same
+ * member.
  */
 async function nextLeader(context: Context): Promise<string> {
   const { members } = await context.client.call('members', 'List', {})

@@ -77,8 +77,8 @@ function stateText(row: LedgerRow__Output, now: number): string {
   const { standing, taken, connected, dueUnixMs } = row
   if (standing === 'waiting') return `waiting (in ${Math.max(0, Math.ceil((Number(dueUnixMs) - now) / 1000))} s)`
   if (isUnconfirmed(row)) return 'not yet (received)'
-  const word = (standing === 'applied' && taken) || standing
-  return connected || ['away', 'unknown', 'fenced'].includes(standing) ? word : `${word} (away)`
+  const state = (standing === 'applied' && taken) || standing
+  return connected || ['away', 'unknown', 'fenced'].includes(standing) ? state : `${state} (away)`
 }
 
 function printLedger(output: Output, view: LedgerView__Output): void {

@@ -9,7 +9,7 @@ import { plain } from '../output/plain.js'
 import { warnIfStale } from '../output/stale.js'
 import { recoverQuorumCommand } from './recover-quorum.js'
 
-/** `keeper member …`: lists and changes the keepers of the cluster. */
+/** `keeper member …`: lists and changes the members of the keeper cluster. */
 export function memberCommand(): Command {
   return new Command('member')
     .description('List, add, promote or remove the keepers of the cluster')

@@ -37,7 +37,7 @@ function stateOf({ rejectedBy, stale, lacksSecrets }: PendingSet__Output): strin
   return lacksSecrets.length > 0 ? `lacks secret ${lacksSecrets.join(', ')}` : 'waits'
 }
 
-/** A rollback, an undo or an edit has its action as its source. */
+/** Returns a change set's title. A rollback, an undo or an edit has its action as its source, so that is shown once. */
 const titleOf = ({ id, action, source }: PendingSet__Output): string =>
   source === action ? `${action} ${id}` : `${id} of ${source}`
 
@@ -87,7 +87,7 @@ export function approveCommand(): Command {
           'Approve',
           await decisionRequest(context, id, options.reason),
         )
-        // Given the revision of a rollout, `approve` is the released spelling of `rollout promote`.
+        // `approve` with a rollout's revision is the older form of `rollout promote`, and changes no config.
         if (!result.changed) return reportPromotion(context, id, 'approved', wait)
         const code = printPublished(context.output, result)
         if (!context.output.json)

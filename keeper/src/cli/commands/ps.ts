@@ -21,7 +21,7 @@ const stateWord = ({ state }: ProcessView__Output): string => String(state).repl
 
 const isStopped = ({ stoppedBy }: ProcessView__Output): boolean => stoppedBy !== ''
 
-/** As `--output json` prints it. */
+/** Converts a process to the form that `--output json` prints. */
 const jsonOf = (one: ProcessView__Output) => ({
   instance: one.name,
   role: one.role,
@@ -55,7 +55,7 @@ interface Row {
   readonly health?: ProcessHealth__Output | undefined
 }
 
-/** Empty if the process does not measure stalls. */
+/** Returns the `stallMs` field for JSON output, or no field if the process does not measure stalls. */
 export const stallJson = ({ stallUs }: { stallUs: number }): object => (stallUs > 0 ? { stallMs: stallUs / 1_000 } : {})
 
 const healthJson = (health: ProcessHealth__Output | undefined): object | undefined =>
@@ -76,7 +76,7 @@ const usageJson = (used: ProcessUsage__Output | undefined) =>
     metrics: JSON.parse(used.metricsJson || '{}'),
   }
 
-/** A program without the SDK reports no event loop lag. */
+/** True if the process reports event loop lag. A program without the SDK does not. */
 const hasLag = ({ lagUs, stallUs }: ProcessUsage__Output): boolean => lagUs > 0 || stallUs > 0
 
 /** Formats CPU usage, given in thousandths of a core. */
@@ -84,7 +84,7 @@ export const percentOf = (thousandths: number): string => `${(thousandths / 10).
 export const megabytesOf = (bytes: string): string => `${Math.round(Number(bytes) / 1e6)} MB`
 export const lagOf = (us: number): string => `${us < 10_000 ? (us / 1_000).toFixed(1) : Math.round(us / 1_000)} ms`
 
-/** While a new placement waits for the old process to end, this is the old process's host. */
+/** Returns the HOST cell. While a new placement waits for the old process to end, it is the old process's host. */
 const hostOf = ({ session, live, placed }: Row): string =>
   live && placed?.state === 'placed' ? live.host : placed?.host || live?.host || session?.identity?.host || ''
 
@@ -96,7 +96,7 @@ const sessionJson = ({ configs, configsCurrent, connected, silentMs, member }: I
   member,
 })
 
-/** Only the session of a fenced process is known. */
+/** Returns the JSON of a fenced process, which a newer one has replaced. Only its session is known. */
 const fencedJson = ({ role, name }: Row, session: InstanceView__Output): object => ({
   instance: name,
   role,
@@ -154,7 +154,7 @@ function remark({ live, used, placed, health }: Row): string {
   return [reason, ...remarks.filter((text) => !reason.includes(text))].join(' · ')
 }
 
-/** The agent's figures are newer, and include the children of the process. */
+/** Returns CPU and memory use. It prefers the agent's figures, which are newer and include child processes. */
 const usageOf = ({ used, placed }: Row): { cpu: number; rssBytes: string } | undefined => placed?.usage ?? used
 
 const metricsOf = ({ used }: Row): Record<string, number> => JSON.parse(used?.metricsJson || '{}')
@@ -195,7 +195,10 @@ function cellsOf(row: Row, hasAgents: boolean, metrics: readonly string[], isWid
 
 const rounded = (value: number | undefined): number | undefined => value && Number(value.toPrecision(3))
 
-/** Metrics other than `errors` have columns only where all rows are of one role, because each role has its own. */
+/**
+ * Prints the process table. Custom metrics get columns only if all rows are of one role, because each role has its own.
+ * `errors` is shown in any case.
+ */
 function printProcesses({ output }: Context, rows: readonly Row[], empty: string, isWide: boolean): void {
   if (output.json) {
     for (const row of rows) output.value(rowJson(row))

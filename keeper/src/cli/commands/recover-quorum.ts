@@ -6,12 +6,12 @@ import { requireOut } from '../input/arguments.js'
 interface Flags {
   dataDir: string
   out?: string
-  /** The released spelling of `out`. */
+  /** An older name of `out`, kept for compatibility. */
   to?: string
   yes?: boolean
 }
 
-/** `keeper member recover-quorum`: makes a new cluster from one member when most members are lost. */
+/** `keeper member recover-quorum`: makes a new keeper cluster from one member when most members are lost. */
 export function recoverQuorumCommand(): Command {
   return new Command('recover-quorum')
     .description('Create a one-member cluster from a survivor’s data folder, after most members are permanently lost')

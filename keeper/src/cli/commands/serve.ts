@@ -284,7 +284,7 @@ function printReady({ name, addresses }: RunningKeeper, output: Output, narrator
   else output.line(`keeper ${name} ready · ${addresses.client}`)
 }
 
-/** Resolves at once when the signal came while the keeper was starting. */
+/** Resolves when `signal` aborts, or at once if it already has, as during the keeper's start. */
 const aborted = (signal: AbortSignal): Promise<void> =>
   new Promise((resolve) => {
     if (signal.aborted) resolve()
@@ -296,7 +296,7 @@ function checkedAddress(text: string): string {
   return text
 }
 
-/** Throws E_INVALID_ARGUMENT before a file or port is opened. */
+/** Validates the options before any file or port is opened. Throws E_INVALID_ARGUMENT. */
 function checked(options: Options): Options {
   for (const key of fileOptions) {
     const [value, expected] = [options[key], flags.includes(key) ? 'boolean' : 'string']

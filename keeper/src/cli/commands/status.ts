@@ -34,7 +34,7 @@ export function statusCommand(): Command {
     .action(withContext<StatusOptions, []>((context, _, options) => showStatus(context, options)))
 }
 
-/** Prints the keeper's own state also when it cannot list the configs, and then throws that error. */
+/** Prints the status. If the configs cannot be listed, it still prints the keeper's own state, and then throws. */
 async function showStatus(context: Context, { all = false, check = false }: StatusOptions): Promise<number> {
   const { client, output, namespace } = context
   const status = await client.call('cluster', 'Status', { namespace })
@@ -62,7 +62,10 @@ async function showStatus(context: Context, { all = false, check = false }: Stat
 /** The field `deploy` of the JSON has a line for each problem of these kinds. */
 const deployKinds: readonly ProblemKind[] = ['brake', 'not-running', 'crashing', 'host-silent']
 
-/** If the keeper cannot list problems, returns those in its own status, and one that says that the rest is unknown. */
+/**
+ * Lists the problems. If that call fails, it returns those in the keeper's own status, plus one that says that the rest
+ * is unknown.
+ */
 async function readProblems({ client, namespace }: Context, status: StatusResponse__Output): Promise<WordedProblem[]> {
   try {
     const { problems } = await client.call('problems', 'List', { namespace })
@@ -81,7 +84,10 @@ async function readProblems({ client, namespace }: Context, status: StatusRespon
   }
 }
 
-/** Leaves out each part that fails, because an older keeper does not know these calls. */
+/**
+ * Reads automation state, slow processes, drained hosts and rollouts. A part whose call fails is left out, because an
+ * older keeper does not know these calls.
+ */
 async function readActivity(context: Context): Promise<Activity> {
   const { client, namespace } = context
   const [control, usage, drained, rollouts] = await Promise.all([

@@ -72,7 +72,9 @@ async function resolveChangeSet(
   return set.id
 }
 
-/** Empty from an older keeper, which resolves the change set only when it executes the undo. */
+/**
+ * Asks the keeper which change set is meant. Returns `{}` for an older keeper, which resolves it only during the undo.
+ */
 async function findChangeSet(
   client: Context['client'],
   request: FindChangeSetRequest,
@@ -85,7 +87,7 @@ async function findChangeSet(
   }
 }
 
-/** The guard needs its own RPC, because an older keeper would ignore it in the plain one. */
+/** Sends the undo. `--max-affected` uses a separate RPC, because an older keeper would ignore it in the plain one. */
 async function sendUndo(
   { client, namespace }: Context,
   changeSet: string,

@@ -3,8 +3,8 @@ import { limits } from '../../base/limits.js'
 import type { Supervisor } from './supervisor.js'
 
 /**
- * Starts and stops the command as the keepers order. Resolves at the first start order, which in a role with slots
- * comes with a slot. The process is discoverable while the command runs. Rejects with the signal's reason, or E_FENCED.
+ * Starts and stops the command when the keepers say so. Resolves at the first start, which in a role with slots waits
+ * for a slot. The process is discoverable while the command runs. Rejects with the signal's reason, or E_FENCED.
  */
 export function runLifecycle(keeper: Keeper, signal: AbortSignal | undefined, supervisor: Supervisor): Promise<void> {
   return new Promise((resolve, reject) => {

@@ -3,7 +3,7 @@ import type { SupervisorOptions } from './supervisor.js'
 
 const usageError = (message: string): KeeperError => new KeeperError('E_INVALID_ARGUMENT', message)
 
-/** Throws E_INVALID_ARGUMENT. */
+/** Parses `--on-change`, which defaults to `signal` if a signal is given. Throws E_INVALID_ARGUMENT. */
 export function parseOnChange(given: string | undefined, hasSignal: boolean): SupervisorOptions['onChange'] {
   if (given === undefined) return hasSignal ? 'signal' : undefined
   if (given === 'restart')

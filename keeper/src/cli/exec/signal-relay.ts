@@ -4,7 +4,7 @@ import { setImmediate, setTimeout } from 'node:timers/promises'
 import { statOf } from '@keeper/agent/programs'
 import { limits } from '../../base/limits.js'
 
-/** Job control needs no relay, because it goes to the whole group. */
+/** The signals to forward. Job control signals are absent, because they already go to the whole process group. */
 const relayed = [
   'SIGTERM',
   'SIGINT',
@@ -102,5 +102,5 @@ export class SignalRelay {
   }
 }
 
-/** False for a process that made a group of its own, as `setsid` and `timeout` do. True where there is no /proc. */
+/** True if `pid` is in this process's group, or if there is no /proc. `setsid` and `timeout` start their own group. */
 export const sharesGroup = (pid: number): boolean => statOf(pid)?.group === statOf(process.pid)?.group

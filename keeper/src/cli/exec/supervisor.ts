@@ -105,7 +105,10 @@ export class Supervisor {
     this.#prober = new Prober(up, report)
   }
 
-  /** Stops the command, and kills it when `overdue` aborts. With `again`, `ended` waits for `activate`. */
+  /**
+   * Stops the command, and kills it when `overdue` aborts. With `again` it is to be restarted, so `ended` keeps
+   * waiting.
+   */
   async stop(again: boolean, overdue?: AbortSignal): Promise<void> {
     this.#prober?.stop()
     await this.started
@@ -157,6 +160,7 @@ export class Supervisor {
 
   /** True if the newest change failed. Call it after the command has exited. */
   async hasFailed(): Promise<boolean> {
+    // Lets a pending rejection of `apply` set the flag first.
     await nextTurn()
     return this.#hasFailed
   }

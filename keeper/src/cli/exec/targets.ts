@@ -22,7 +22,9 @@ export interface Target {
   readonly file: string
 }
 
-/** `push/room=/run/room.json` or `push/room#/redis=/run/redis.env`. Throws E_INVALID_ARGUMENT. */
+/**
+ * Parses `--render` values: `push/room=/run/room.json`, `push/room#/redis=/run/redis.env`. Throws E_INVALID_ARGUMENT.
+ */
 export function parseTargets(given: readonly string[]): Target[] {
   const targets = given.map(parseTarget)
   const twice = targets.find((one, at) => targets.findIndex(({ file }) => file === one.file) !== at)
@@ -159,7 +161,7 @@ async function prepare({ file, text, isSecret = false }: Rendering, newMode: num
   }
 }
 
-/** Returns false if this user may not change the owner. It then sets only the group, if that is allowed. */
+/** Gives a file the old file's owner and group. If that is not allowed, it tries the group alone and returns false. */
 async function copyOwner(handle: FileHandle, { uid, gid }: Stats): Promise<boolean> {
   try {
     await handle.chown(uid, gid)

@@ -3,7 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { type ProbeTarget, probe, programLimits } from '@keeper/agent/programs'
 import { KeeperError } from '../../base/errors.js'
 
-/** `8080`, `8080/healthz` or `http://127.0.0.1:8080/healthz`. Throws E_INVALID_ARGUMENT. */
+/** Parses `--up`: `8080`, `8080/healthz` or `http://127.0.0.1:8080/healthz`. Throws E_INVALID_ARGUMENT. */
 export function parseUp(name: string): ProbeTarget {
   const [, scheme, host = '127.0.0.1', digits, path] =
     /^(http:\/\/)?(?:(127(?:\.\d{1,3}){3}|localhost|\[::1\]):)?(\d{1,5})(\/[!-~]*)?$/.exec(name) ?? []

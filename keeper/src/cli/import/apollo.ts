@@ -19,7 +19,7 @@ interface Namespace {
   readonly extension: string
 }
 
-/** The cluster of Apollo that every app has. */
+/** The Apollo cluster (a deployment group, such as a data centre) that every app has. */
 const base = 'default'
 
 /**
@@ -75,8 +75,8 @@ async function* items(
 }
 
 /**
- * In Apollo a cluster's YAML or JSON replaces that of `default`, but an overlay is merged. So the overlay deletes the
- * keys that the cluster lacks.
+ * Builds the overlay for an Apollo cluster. In Apollo its YAML or JSON replaces that of `default`, but an overlay is
+ * merged, so the overlay deletes the keys that the Apollo cluster lacks.
  */
 function overlayOf(under: Item, item: Item): Item {
   const overlay = { ...item, isOverlay: true }
@@ -97,7 +97,7 @@ function withDeletes(before: Json | undefined, after: Json): Json {
 
 const orderOf = ({ app, name, cluster }: Namespace): string => [app, name, cluster === base ? '' : cluster].join('\0')
 
-/** A namespace that was exported alone may be named without app and cluster. */
+/** Parses a file's path as a namespace, or returns undefined. One that was exported alone may lack app and cluster. */
 function namespaceOf(file: ArchivedFile, isAlone: boolean): Namespace | undefined {
   const folders = file.path.split('/')
   const isBare = isAlone && /^[^/+]+\.(?:properties|ya?ml|json|xml|txt)$/.test(file.path)

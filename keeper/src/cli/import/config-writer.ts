@@ -73,7 +73,10 @@ export class ConfigWriter {
     this.#cluster = cluster
   }
 
-  /** Top-level values go into the folder `cluster`. Rejects E_DATA_EXISTS if `out` exists and is not empty. */
+  /**
+   * Creates a writer for `out`. Top-level values go into the folder `cluster`. Rejects E_DATA_EXISTS unless `out` is
+   * empty or missing.
+   */
   static async open(out: string, cluster: string, bounds: ImportBounds = limits): Promise<ConfigWriter> {
     const there = await readdir(out).catch((error: NodeJS.ErrnoException) => {
       if (error.code === 'ENOENT') return []
@@ -84,7 +87,7 @@ export class ConfigWriter {
     return new ConfigWriter(out, cluster, bounds, isNew)
   }
 
-  /** Every value ends up in a file or in the list of those left out. */
+  /** Writes one value to a file, or lists it as skipped with the reason. */
   async add({ path: given, bytes, extension = '', isOverlay = false }: Item): Promise<void> {
     this.counts.items++
     const path = given.length === 1 ? [this.#cluster, ...given] : given
@@ -108,7 +111,7 @@ export class ConfigWriter {
     if (this.#isNew) await rmdir(this.#out).catch(() => {})
   }
 
-  /** Called after the last value. */
+  /** Writes the collected scalar values and the settings. Call it after the last value. */
   async finish(): Promise<void> {
     for (const [folder, { values }] of this.#plain) await this.#writePlain(folder, values)
     if (this.#flat.size > 0) {
@@ -120,7 +123,7 @@ export class ConfigWriter {
     await once(this.#skippedStream, 'close')
   }
 
-  /** Returns the reason when the value is left out, as do the methods below. */
+  /** Adds a classified value. Like the methods below, it returns the reason if the value is skipped. */
   async #addContent(
     path: readonly string[],
     content: Content,
@@ -141,7 +144,7 @@ export class ConfigWriter {
     return reason
   }
 
-  /** The name of a plain value becomes a key, so it need not be a file name. */
+  /** Collects a scalar value for its folder's file. Its name becomes a key, so it need not be a valid file name. */
   #addPlain(path: readonly string[], value: Json, valueBytes: number): string | undefined {
     const [above, key = ''] = [path.slice(0, -1), path.at(-1)]
     const reason = pathProblem([...above, 'values']) ?? keyProblem(key)

@@ -84,7 +84,7 @@ async function* folder(
   }
 }
 
-/** Undefined when there is no such key. */
+/** Reads a key from Consul. Resolves with undefined if there is no such key. */
 const read = (servers: HttpServers, key: string, query: string): Promise<HttpAnswer | undefined> =>
   servers
     .request(`/v1/kv/${encoded(key)}?${query}`)

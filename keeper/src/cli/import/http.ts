@@ -14,7 +14,7 @@ export interface HttpAnswer {
   readonly headers: Headers
 }
 
-/** The servers of one cluster. A request goes to the server that answered last, and to the next when that one fails. */
+/** An HTTP client for the source's servers. It tries the one that answered last, and the next when that one fails. */
 export class HttpServers {
   /** Sent with each request. */
   readonly headers: Record<string, string> = {}
@@ -26,7 +26,10 @@ export class HttpServers {
     this.#howToLogIn = howToLogIn
   }
 
-  /** `body` makes it a POST. Rejects E_CONNECTION, E_NOT_FOUND, E_PERMISSION, E_INVALID_ARGUMENT, E_TOO_LARGE. */
+  /**
+   * Sends a GET, or a POST with `body`. Rejects E_CONNECTION, E_NOT_FOUND, E_PERMISSION, E_INVALID_ARGUMENT,
+   * E_TOO_LARGE.
+   */
   async request(path: string, body?: object): Promise<HttpAnswer> {
     const failures: string[] = []
     for (const origin of this.#origins) {
@@ -69,7 +72,7 @@ export class HttpServers {
   }
 }
 
-/** Throws E_INVALID_ARGUMENT. */
+/** Parses a response as JSON. Throws E_INVALID_ARGUMENT. */
 export function jsonOf({ bytes }: HttpAnswer): unknown {
   try {
     return JSON.parse(bytes.toString('utf8'))

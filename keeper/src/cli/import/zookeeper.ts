@@ -69,7 +69,7 @@ class Walk {
     }
   }
 
-  /** Sorted by bytes, so that two imports of the same tree are the same. */
+  /** Lists a node's children, sorted by bytes, so that two imports of the same tree give the same result. */
   async #names(path: readonly string[]): Promise<Buffer[] | { path: string; reason: string }> {
     try {
       const names = await this.#client.getChildren(absolute(path))

@@ -28,7 +28,7 @@ const newKeys = (): Promise<webcrypto.CryptoKeyPair> => subtle.generateKey(algor
 const keyText = (key: webcrypto.CryptoKey): string =>
   KeyObject.from(key).export({ type: 'pkcs8', format: 'pem' }).toString()
 const certText = (certificate: x509.X509Certificate): string => `${certificate.toString('pem')}\n`
-/** The hosts' clocks may be behind. */
+/** The start of a certificate's validity. It is backdated, because the hosts' clocks may be behind. */
 const notBefore = (): Date => new Date(Date.now() - limits.initBackdateMs)
 
 /** A self-signed CA with a P-256 key. */

@@ -10,7 +10,7 @@ import { exists, type Files, readFile, writeFiles } from './folder.js'
 import { ADMIN, checkHosts, type Host, type HostOptions, keepersOf, usageError, withHosts } from './hosts.js'
 import { accessHead, accessLine, agentUnit, environment, installScript, keeperOptions, keeperUnit } from './texts.js'
 
-/** `admin/cluster.json`: the hosts of the cluster, for a later `add` or `renew`. */
+/** `admin/cluster.json`: the hosts of the keeper cluster, for a later `add` or `renew`. */
 interface Inventory {
   readonly v: 1
   readonly id: string
@@ -181,7 +181,7 @@ async function certificates({ clients, peers, days }: Cluster, hosts: readonly H
     if (address === undefined) await sign(clientFile(host), clients, ['clientAuth'])
     if (agent) await sign('agent', clients, ['clientAuth'])
     if (!keeper || address === undefined) continue
-    // Loopback is for port forwards.
+    // The loopback names let clients connect through a port forward.
     await sign('clients', clients, ['serverAuth'], address, ...keeper.aliases, 'localhost', '127.0.0.1')
     await sign('peers', peers, ['serverAuth', 'clientAuth'], address, ...keeper.aliases)
     files[`${name}/peers-ca.pem`] = peers.pair.cert
@@ -189,7 +189,7 @@ async function certificates({ clients, peers, days }: Cluster, hosts: readonly H
   return files
 }
 
-/** All files that a renewal leaves alone. */
+/** Builds the options, units and scripts: all files that `renew` does not replace. */
 function settings({ folder, id, hosts: all }: Cluster, hosts: readonly Host[], secretKey: () => string): Files {
   const linesOf = (values: readonly string[]): string => values.map((value) => `${value}\n`).join('')
   const filesOf = (host: Host): Files => ({

@@ -1,4 +1,4 @@
-/** The hosts and clients of a cluster, as the options of `keeper init` name them. Pure. */
+/** The hosts and clients of a keeper cluster, as the options of `keeper init` name them. It does no I/O. */
 
 import { isIP } from 'node:net'
 import { hostPortOf, isAnyAddress, parseHostPort } from '../../base/address.js'

@@ -1,4 +1,4 @@
-/** The options, units and scripts that `keeper init` writes. Pure. */
+/** The options, units and scripts that `keeper init` writes. It does no I/O. */
 
 import { isIP } from 'node:net'
 import { stringify } from 'yaml'
@@ -106,7 +106,7 @@ TasksMax=infinity`,
   )
 }
 
-/** The script installs whichever units are next to it, so it fits every host, also after `keeper init add`. */
+/** Builds `install.sh`. It installs the units next to it, so it fits every host, also after `keeper init add`. */
 export const installScript = (clusterId: string): string => `#!/bin/sh
 # Installs this folder on its host and starts the units. Run it as root, and again after \`keeper init renew\`.
 #   sh install.sh [--replace] [PACKAGE]
@@ -164,8 +164,8 @@ systemctl enable --now $units
 `
 
 /**
- * A shell file that points the command line and the SDK at the cluster. `folder` is absolute, because a sourced file
- * cannot find its own path.
+ * Builds a shell file that points the command line and the SDK at the keepers. `folder` is absolute, because a sourced
+ * file cannot find its own path.
  */
 export function environment(folder: string, file: string, hosts: readonly Host[]): string {
   const variables = {

@@ -51,7 +51,7 @@ export function parseShare(option: string, text: string): number {
   return share
 }
 
-/** `room-7` or `cluster=push,role=room,zone=bj`. */
+/** Parses `--as`: an instance (`room-7`) or labels (`cluster=push,role=room,zone=bj`). */
 export function parseAs(text: string | undefined): { asInstance?: string; asLabels?: Record<string, string> } {
   if (text === undefined) return {}
   if (text === '')
@@ -74,7 +74,7 @@ export function requireOut(out: string | undefined, kind: 'FILE' | 'DIR'): strin
   return out
 }
 
-/** `7` or `~1`. */
+/** Parses a revision (`7`, `r7`) or a number of steps back (`~1`). */
 export function parseRevision(text: string | undefined): { revision?: number; stepsBack?: number } {
   if (text === undefined) return {}
   const match = /^(~?)(?:r)?(\d{1,15})$/.exec(text)

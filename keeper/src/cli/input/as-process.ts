@@ -9,7 +9,7 @@ export interface ProcessIdentity {
   readonly labels?: Readonly<Record<string, string>>
 }
 
-/** Throws E_INVALID_ARGUMENT if `--as` is only an instance name. */
+/** Parses `--as` into a process identity. Throws E_INVALID_ARGUMENT if it is only an instance name. */
 export function processIdentity(as: string | undefined): ProcessIdentity {
   const { asInstance, asLabels = {} } = parseAs(as)
   if (asInstance !== undefined)

@@ -5,7 +5,7 @@ export interface GuardOptions {
   maxAffected?: string
 }
 
-/** Adds `--max-affected`, the guard that parks a large change for approval. */
+/** Adds `--max-affected`. A change that affects more processes is parked: it waits for approval. */
 export const guardOption = (command: Command): Command =>
   command.option(
     '--max-affected <share>',

@@ -1,4 +1,4 @@
-/** The users of ZooKeeper's JAAS file. No message quotes the file, because any part of it may be a password. */
+/** Reads the users of ZooKeeper's JAAS file. No message quotes the file, because any part may be a password. */
 
 import { readFile } from 'node:fs/promises'
 import { KeeperError } from '../../base/errors.js'
@@ -66,7 +66,7 @@ export function parseJaasUsers(source: string): Map<string, string> {
   return users
 }
 
-/** Rejects E_INVALID_ARGUMENT. */
+/** Reads the passwords from a JAAS file, by user name. Rejects E_INVALID_ARGUMENT. */
 export async function readJaasUsers(file: string): Promise<Map<string, string>> {
   try {
     const decoded = decodeSource(await readFile(file))

@@ -21,7 +21,7 @@ const DAY_MS = 24 * 3600 * 1000
 
 const usage = (message: string): KeeperError => new KeeperError('E_INVALID_ARGUMENT', message)
 
-/** Undefined when the port is off. Rejects E_INVALID_ARGUMENT. */
+/** Parses the ZooKeeper options. Returns undefined without `--listen-zookeeper`. Rejects E_INVALID_ARGUMENT. */
 export async function zooKeeperOptions(flags: ZooKeeperFlags): Promise<ZooKeeperOptions | undefined> {
   const { listenZookeeper: listen, zookeeperMaxTimeout: timeout, zookeeperSuperDigest: superDigest } = flags
   if (listen === undefined) {
@@ -46,7 +46,7 @@ export async function zooKeeperOptions(flags: ZooKeeperFlags): Promise<ZooKeeper
   return { listen: parseHostPort(listen), tlsMode, requestBytesMax, timeoutMsMax, superDigest, users, superUsers }
 }
 
-/** Teams write `jute.maxbuffer` in decimal or hexadecimal. */
+/** Parses `--zookeeper-max-request`. It also accepts hexadecimal, because `jute.maxbuffer` is often written so. */
 function requestBytes(text: string): number {
   const [, number, unit = ''] = /^(0x[\da-f]+|\d+) ?(?:([km])(?:i?b)?)?$/.exec(text.trim().toLowerCase()) ?? []
   const bytes = Number(number) * 1024 ** ['', 'k', 'm'].indexOf(unit)

@@ -14,8 +14,8 @@ interface Counts {
 /** `3/3 applied`, `3/3 written`, `1/3 applied, 2 signalled`. */
 export function deliverySummary({ applied, processes, written, signalled }: Counts): string {
   const counts = Object.entries({ applied: applied - written - signalled, signalled, written })
-  const [[word, count] = ['applied', 0], ...rest] = counts.filter(([, each]) => each > 0)
-  return [`${count}/${processes} ${word}`, ...rest.map((pair) => pair.reverse().join(' '))].join(', ')
+  const [[state, count] = ['applied', 0], ...rest] = counts.filter(([, each]) => each > 0)
+  return [`${count}/${processes} ${state}`, ...rest.map((pair) => pair.reverse().join(' '))].join(', ')
 }
 
 export const deliveryAdvice = ({ written, signalled }: Pick<Counts, 'written' | 'signalled'>): string[] => [

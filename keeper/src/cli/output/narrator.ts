@@ -26,7 +26,7 @@ export class Narrator {
   readonly #keeper: Narrated
   readonly #output: Output
   readonly #stops: (() => void)[] = []
-  /** The last outcome was a refusal. */
+  /** True if the config directory's last publish was refused. */
   #refusing = false
   #isReady = false
   /** The last standby message that was printed; empty while this keeper publishes the directory. */
@@ -113,7 +113,7 @@ export class Narrator {
     )
   }
 
-  /** The ledger rows of a config, once every connected process has responded or the wait has timed out. */
+  /** Returns a config's state in each process, once every connected process has responded or the wait times out. */
   #settled(name: string, revision: number): Promise<readonly LedgerEntry[]> {
     const concerned = () => this.#keeper.ledger(name).filter((row) => row.connected && row.wantedRevision >= revision)
     const pending = () => concerned().some((row) => !row.current && row.state !== 'rejected' && row.state !== 'failed')

@@ -3,7 +3,7 @@
 import { randomUUID } from 'node:crypto'
 import { safeJson, safeLine, safeLines } from '../../base/safe-text.js'
 
-/** Each string is printed as one line with control characters escaped, because it may contain untrusted text. */
+/** Text to print. Each string is one line. Control characters are escaped, because the text may be untrusted. */
 export type Lines = string | readonly string[]
 
 export interface Output {

@@ -88,10 +88,8 @@ function outcomeLines(
   const shown = outcome.paths.slice(0, pathsShown).map((path) => `    ${pathChange(path)}`)
   const more = outcome.pathsTotal - shown.length
   if (more > 0) shown.push(`    and ${more} more`)
-  const words = withAudience
-    ? `${head}${effectOf(kind, outcome)}${affectedProcesses(outcome)}`
-    : head.replace(/: $/, '')
-  const summary = words === '' ? [] : [`    ${paint(output, 'dim', words)}`]
+  const text = withAudience ? `${head}${effectOf(kind, outcome)}${affectedProcesses(outcome)}` : head.replace(/: $/, '')
+  const summary = text === '' ? [] : [`    ${paint(output, 'dim', text)}`]
   return isBase ? [...shown, ...summary] : [...summary, ...shown.map((line) => `  ${line}`)]
 }
 

@@ -31,7 +31,7 @@ export function stepsSummary({ steps, restarts, restartsAtOnce, estimateMs }: Pl
 
 const NAMES_SHOWN = 20
 
-/** The names of each step, for `keeper plan`. */
+/** Lists the processes of each step, for `keeper plan`. */
 export const plannedLines = (output: Output, planned: PlannedRollout__Output): string[] => [
   `${paint(output, 'bold', `rollout of ${planned.role}`)}: ${stepsSummary(planned)}`,
   ...planned.steps.map(({ instances }, at) => {

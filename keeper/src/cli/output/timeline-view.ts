@@ -7,9 +7,7 @@ import { plain } from './plain.js'
 
 export type EventLine = Omit<EventView__Output, 'revision' | 'wallMs'> & { revision: number; wallMs: number }
 
-/**
- * A printed line cannot be updated, so further exits of a crash loop are buffered this long and folded into one line.
- */
+/** How long further exits of a crash loop are buffered and folded into one line. A printed line cannot be updated. */
 const LOOP_WAIT_MS = 30_000
 
 const yellow = new Set(['held', 'parked', 'takeover', 'rejected', 'expired', 'left'])

@@ -18,10 +18,10 @@ export const logText = (text: string): string =>
  */
 export function logPages(): (page?: Buffer) => string {
   const decoder = new StringDecoder()
-  let held = ''
+  let tail = ''
   return (page) => {
-    const text = held + (page ? decoder.write(page) : decoder.end())
-    held = (page && unfinished.exec(text)?.[0]) ?? ''
-    return logText(text.slice(0, text.length - held.length))
+    const text = tail + (page ? decoder.write(page) : decoder.end())
+    tail = (page && unfinished.exec(text)?.[0]) ?? ''
+    return logText(text.slice(0, text.length - tail.length))
   }
 }

@@ -11,7 +11,7 @@ import { logText } from './log-text.js'
 /** The timeout for taking stacks. The keeper may wait for a quorum, then the process, then its agent. */
 const STACK_TIMEOUT_MS = 25_000
 
-/** From a keeper, or from the agent of this host. */
+/** A stack from a keeper, or from the agent of this host. */
 type Stack = ProcessStack__Output | Plain.ProcessStack
 type Exit = KeptExit__Output | Plain.KeptExit
 

@@ -14,7 +14,7 @@ export class RevisionUsage {
   readonly #answer: RevisionsResponse__Output
   readonly #byRevision: ReadonlyMap<string, Usage>
   readonly #histograms: ReadonlySet<string>
-  /** Older SDKs and keepers report no stalls. */
+  /** False if no row has stalls, as with older SDKs and keepers. */
   readonly #hasStalls: boolean
   /** The metrics that differ most between the rows. */
   readonly #metrics: readonly string[]
@@ -35,7 +35,7 @@ export class RevisionUsage {
       .slice(0, METRICS_SHOWN)
   }
 
-  /** Empty if the keeper is too old to report usage. Warns about members that did not respond. */
+  /** Fetches a config's usage, which is empty from an older keeper. Warns about keepers that did not respond. */
   static async of({ client, namespace, output }: Context, name: string): Promise<RevisionUsage> {
     try {
       const answer = await client.call('telemetry', 'Revisions', { name, namespace })
@@ -48,7 +48,7 @@ export class RevisionUsage {
     }
   }
 
-  /** No columns when no revision has samples. */
+  /** The column titles. Empty when no revision has samples. */
   get head(): string[] {
     return this.#byRevision.size === 0 ? [] : this.#titles()
   }

@@ -3,8 +3,8 @@ import { KeeperError } from '../../base/errors.js'
 import type { Masking } from '../../session/wire/free-text.js'
 
 /**
- * Forwards a process's output with its secrets masked. A chunk's tail that may be the start of a secret is held until
- * the next chunk.
+ * Forwards a process's output with its secrets masked. A chunk's tail that may be the start of a secret is buffered
+ * until the next chunk.
  */
 export function passMasked(output: Readable, maskingOf: () => Masking, write: (bytes: Buffer | string) => void): void {
   let held: Buffer = Buffer.alloc(0)

@@ -100,7 +100,8 @@ async function closeAndWait(context: Context, { root, timeoutMs }: ExportOptions
 const missing = (root: string): KeeperError => new KeeperError('E_NOT_FOUND', `Keeper's tree has no node ${root}`)
 
 /**
- * A bridge node is read-only in Keeper. In the export, its readers get the permissions that they have on its parent.
+ * Builds the exported ACL of a bridge node, which mirrors a config or process and is read-only in Keeper. Its readers
+ * get the permissions that they have on its parent.
  */
 const editableAcl = (node: Znode, parent: Znode): Acl =>
   node.acl.map((entry) => {

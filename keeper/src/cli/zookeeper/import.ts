@@ -25,7 +25,7 @@ import { abortMove, Target } from './target.js'
 export interface TreeImportOptions {
   /** `user:password` for the source. */
   readonly auth?: string | undefined
-  /** A move, not a rehearsal. */
+  /** True for the final move, false for a rehearsal. */
   readonly replace?: boolean
   readonly force?: boolean
   readonly dryRun?: boolean
@@ -44,7 +44,7 @@ interface Setup {
   /** The subtrees that are left out because they have moved. */
   readonly moved: readonly TreeMove__Output[]
   readonly timeoutMs: number
-  /** Undefined for keepers that cannot close a subtree. */
+  /** The keepers' state of this root. Undefined for keepers that cannot close a subtree. */
   readonly inspected: Inspected | undefined
   /** The state of this root before the command. */
   readonly before: TreeMove__Output | undefined
@@ -148,8 +148,8 @@ async function checkedPlanOf(setup: Setup, copy: Copy): Promise<Plan> {
 }
 
 /**
- * Also looks for clients that still write to subtrees that moved earlier. This may run after a finished move, so it
- * must not fail the command.
+ * Collects the findings, including late writes to subtrees that moved earlier. This may run after a finished move, so
+ * it must not fail the command.
  */
 async function allFindings(
   { context, source, moved, findings }: Setup,
@@ -243,7 +243,7 @@ async function copyClosed(setup: Setup, first: Copy): Promise<Outcome> {
   }
 }
 
-/** For keepers before 0.10.0, which cannot close a subtree. */
+/** Writes the copy while the subtree stays open. Keepers before 0.10.0 cannot close a subtree. */
 async function copyWithoutClosing(setup: Setup, first: Copy): Promise<Outcome> {
   const { replace = false, force = false } = setup.options
   const copy = replace ? await readUnused(setup, first) : first

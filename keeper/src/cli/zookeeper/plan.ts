@@ -41,35 +41,37 @@ export interface Plan {
 
 const pathsOf = (nodes: readonly { readonly path: string }[]): string[] => nodes.map(({ path }) => path)
 
-/** `listed` are Keeper's nodes at and below the root, parents first. */
+/** Plans the writes and deletes of an import. `listed` are Keeper's nodes at and below the root, parents first. */
 export function planImport(copy: Copy, listed: readonly Listed[], options: PlanOptions): Plan {
   const { subtree, force } = options
-  const theirs = new Map(copy.nodes.map((node) => [node.path, node]))
-  const ours = new Map(listed.map((node) => [node.path, node]))
-  const isBridged = (path: string): boolean => ours.get(path)?.origin === 'bridge'
+  const sourceNodes = new Map(copy.nodes.map((node) => [node.path, node]))
+  const keeperNodes = new Map(listed.map((node) => [node.path, node]))
+  const isBridged = (path: string): boolean => keeperNodes.get(path)?.origin === 'bridge'
   // The nodes of the bridge and of excluded subtrees stay, and need their ancestors.
-  const staying = [...pathsOf(listed).filter(isBridged), ...subtree.excluded.filter((path) => ours.has(path))]
+  const staying = [...pathsOf(listed).filter(isBridged), ...subtree.excluded.filter((path) => keeperNodes.has(path))]
   const needed = new Set(staying.flatMap(ancestorsOf))
   const replaced = listed.filter(
-    ({ path }) => isInSubtree(path, subtree) && !isBridged(path) && (theirs.has(path) || !needed.has(path)),
+    ({ path }) => isInSubtree(path, subtree) && !isBridged(path) && (sourceNodes.has(path) || !needed.has(path)),
   )
   const lasting = replaced.filter(({ ephemeral }) => !ephemeral)
-  const written = new Set(pathsOf(lasting.filter((node) => isWritten(node, theirs.get(node.path), options.isAhead))))
-  const deletes = pathsOf(lasting).filter((path) => !theirs.has(path) && path !== '/')
+  const written = new Set(
+    pathsOf(lasting.filter((node) => isWritten(node, sourceNodes.get(node.path), options.isAhead))),
+  )
+  const deletes = pathsOf(lasting).filter((path) => !sourceNodes.has(path) && path !== '/')
   const occupants = lasting.filter(({ path, origin }) => path !== '/' && origin !== 'ancestor' && !needed.has(path))
 
   const writes = copy.nodes
     .filter(({ path }) => !isBridged(path))
     .map((node) => {
       // Released locks leave no node behind, but their sequence numbers must not be reused.
-      const used = force && !needed.has(node.path) ? 0 : (ours.get(node.path)?.creates ?? 0)
+      const used = force && !needed.has(node.path) ? 0 : (keeperNodes.get(node.path)?.creates ?? 0)
       const creates = Math.max(createsOf(node.stat), used)
-      return { ...node, creates, isCopied: isCopyOf(ours.get(node.path), node, creates) }
+      return { ...node, creates, isCopied: isCopyOf(keeperNodes.get(node.path), node, creates) }
     })
   const bridged = copy.nodes.filter(({ path }) => isBridged(path))
   const where = (test: (node: SourceNode) => boolean): string[] => pathsOf(writes.filter(test))
   const findings = findingsOf({
-    absent: copy.absent.filter((path) => options.exclude.includes(path) && !ours.has(path)),
+    absent: copy.absent.filter((path) => options.exclude.includes(path) && !keeperNodes.has(path)),
     'has-moved':
       options.hasMoved && !force && (options.replaces ? written.size : occupants.length) > 0 ? [subtree.root] : [],
     hidden: copy.hidden,
@@ -80,7 +82,9 @@ export function planImport(copy: Copy, listed: readonly Listed[], options: PlanO
     'below-bridge': where(({ path }) => isBridged(parentOf(path))),
     deleted: copy.hidden.length > 0 ? [] : deletes.filter((path) => !written.has(path)),
     bridged: pathsOf(bridged),
-    'bridged-acl': pathsOf(bridged.filter(({ path, acl }) => !isDeepStrictEqual(acl, theirs.get(parentOf(path))?.acl))),
+    'bridged-acl': pathsOf(
+      bridged.filter(({ path, acl }) => !isDeepStrictEqual(acl, sourceNodes.get(parentOf(path))?.acl)),
+    ),
     ephemeral: pathsOf(copy.ephemerals),
     'foreign-acl': where(({ acl }) => !acl.every(isKnownIdentity)),
     'sasl-acl': where(({ acl }) => acl.some(({ scheme }) => scheme === 'sasl')),
@@ -114,6 +118,7 @@ function isWritten(node: Listed, source: SourceNode | undefined, isAhead: boolea
   const { czxid, ctime, aversion, mzxid, pzxid } = source.stat
   const isSameNode = Number(node.czxid) === czxid && Number(node.ctime) === ctime && node.aversion === aversion
   if (!isSameNode || (isAhead && node.origin === 'edited')) return true
-  const lacks = (own: string, theirs: number): boolean => (isAhead ? Number(own) > theirs : Number(own) !== theirs)
+  const lacks = (own: string, inSource: number): boolean =>
+    isAhead ? Number(own) > inSource : Number(own) !== inSource
   return lacks(node.mzxid, mzxid) || (!isRoot && lacks(node.pzxid, pzxid))
 }

@@ -58,14 +58,14 @@ export class ZooKeeperReader {
     this.#connect()
   }
 
-  /** Rejects NodeError, or E_CONNECTION when no server answers any more. */
+  /** Reads a node's data and stat. Rejects NodeError, or E_CONNECTION when no server answers any more. */
   async getData(path: string): Promise<{ data: Buffer; stat: Stat }> {
     const reader = await this.ask(Op.getData, path)
     const data = reader.buffer() ?? Buffer.alloc(0)
     return { data, stat: reader.stat() }
   }
 
-  /** Names as bytes, because they need not be UTF-8. */
+  /** Lists a node's children. The names are bytes, because they need not be UTF-8. */
   async getChildren(path: string): Promise<Buffer[]> {
     const body = await this.ask(Op.getChildren, path)
     return body.list(() => body.buffer() ?? Buffer.alloc(0))

@@ -41,8 +41,8 @@ export const bytesOf = ({ path, data, acl }: SourceNode): number =>
 export const createsOf = ({ cversion, children }: Stat): number => (cversion + children) >>> 1
 
 /**
- * Ignores deleted children: an expired ephemeral node is not a change, and other deletes are detected at their own
- * path.
+ * True if a node's data and ACL are unchanged and it has no new child. It ignores deleted children: an expired
+ * ephemeral node is not a change, and other deletes are detected at their own path.
  */
 export const isUnchanged = (before: Stat, now: Stat | undefined): boolean =>
   now?.mzxid === before.mzxid && now.aversion === before.aversion && createsOf(now) === createsOf(before)
@@ -63,7 +63,7 @@ export class Source {
     return this.#reader.zxid
   }
 
-  /** Rejects E_NOT_FOUND, E_TOO_LARGE, E_CONNECTION, E_STOPPED. */
+  /** Reads the whole subtree. Rejects E_NOT_FOUND, E_TOO_LARGE, E_CONNECTION, E_INTERRUPTED. */
   async read(): Promise<Copy> {
     const { root } = this.#subtree
     await this.#ask(Op.sync, '/')
@@ -145,7 +145,7 @@ export class Source {
     return (await this.#ask(Op.exists, path))?.stat()
   }
 
-  /** Undefined for a node that is ephemeral, hidden or has just been deleted. */
+  /** Reads a node into `copy` and returns its stat. Returns undefined if it is ephemeral, hidden or just deleted. */
   async #addNode(copy: Copy, path: string): Promise<Stat | undefined> {
     if (!isValidPath(path)) throw new KeeperError('E_INVALID_ARGUMENT', `${path.slice(0, 200)} is no valid path`)
     // The stat is read before the ACL and the children, so it also shows a change between these requests.

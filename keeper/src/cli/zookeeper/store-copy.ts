@@ -25,7 +25,7 @@ export function downloadStore({ client, output, signal }: Context): Promise<Stor
   return withRetries((reached) => loadStore(pieces(reached)), { client, signal })
 }
 
-/** A store reads only blobs and history from its disk, and the tree needs neither. */
+/** An empty disk. A store reads only blobs and history from its disk, and the tree needs neither. */
 const noDisk: StateReader = { generation: 0, get: async () => undefined, getSync: () => undefined, async *iterate() {} }
 
 /** Reads the bytes of a snapshot file. Rejects E_BAD_SNAPSHOT, E_DATA_VERSION. */
