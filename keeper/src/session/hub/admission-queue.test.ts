@@ -98,7 +98,7 @@ test('nothing is done for a client that has given up', async () => {
 test('a returning client goes before one that gives up soon, and that before the rest', async () => {
   const { come, tick } = made()
   come(batchMax)
-  const groups = [come(batchMax), come(batchMax, { patienceMs: 500 }), come(batchMax, { isReturning: true })]
+  const groups = [come(batchMax), come(batchMax, { maxWaitMs: 500 }), come(batchMax, { isReturning: true })]
   const entered = () => groups.map((group) => group.filter(({ enteredAt }) => enteredAt).length)
   await tick()
   expect(entered()).toEqual([0, 0, batchMax])
@@ -121,7 +121,7 @@ test('a waiting client hears that the queue moves, and hears nothing of a keeper
 
 test('clients that would give up are sent away, each with a time of its own', async () => {
   const { come, tick } = made()
-  const clients = come(1_000, { patienceMs: 500 })
+  const clients = come(1_000, { maxWaitMs: 500 })
   await tick(500)
   const times = clients.flatMap(({ comeBackMs }) => comeBackMs ?? [])
   expect([times.length, new Set(times).size]).toEqual([616, 616])
