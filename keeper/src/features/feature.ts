@@ -31,7 +31,7 @@ export interface Platform {
   readonly userEvents: UserEvents
   /** Runs background work. A feature lists its own in `Feature.controllers`. */
   readonly controllers: Controllers
-  /** Reads that may give old values while there is no quorum. */
+  /** Tracks whether there is a quorum, and allows stale reads while there is none. */
   readonly quorum: QuorumWatch
 }
 
@@ -51,6 +51,6 @@ export interface Feature {
   start?(): void
   /** Ends its work in the background. Requests are still served. */
   stop?(): Promise<void> | void
-  /** Releases the rest. The ports are closed by then. */
+  /** Releases its remaining resources. The ports are closed by then. */
   close?(): Promise<void> | void
 }

@@ -15,10 +15,10 @@ import type { StoreReader } from '../../store/types.js'
 import { settingsFor } from './sources.js'
 import type { Change } from './types.js'
 
-/** A config has an effect on the processes under a cluster or role name. */
+/** An effect of a config on the processes of a cluster or role (`name`). `effect` describes it for the error. */
 type AudienceEffect = readonly [config: string, name: string, effect: string]
 
-/** Throws E_PERMISSION. */
+/** Throws E_PERMISSION if a config of the change set starts a rollout in, or sends a secret to, a foreign cluster. */
 export function requireAudiences(
   store: StoreReader,
   gate: Pick<Gate, 'rightsOf'>,

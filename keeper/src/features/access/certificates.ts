@@ -9,7 +9,7 @@ import { revocationIdOf } from './revocation-lists.js'
 export interface ClientCertificate {
   /** `cert:NAME` for its common name, then for each DNS name, URI and e-mail address. */
   readonly principals: readonly string[]
-  /** Issuer and serial number of the certificate and of those that signed it. Undefined when its chain hides them. */
+  /** Issuer and serial number of each certificate in the chain. Undefined if the chain reaches no trusted CA. */
   readonly ids: readonly string[] | undefined
   /** The earliest expiry in its chain. */
   readonly endsMs: number

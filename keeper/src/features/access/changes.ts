@@ -15,16 +15,16 @@ import { foreignSecrets, requireSecrets } from './secret-use.js'
 import type { Tokens } from './tokens.js'
 import type { Change } from './types.js'
 
-/** Members of an older cluster version would let every client in. */
+/** The cluster version that introduced the access file. Older members would ignore it and admit every client. */
 const ACCESS_SINCE = 5
-/** Older members would shut out the clients that such lines admit, and admit those that they shut out. */
+/** The cluster version that introduced lines for ZooKeeper clients. Older members would ignore those lines. */
 const PORT_PRINCIPALS_SINCE = 11
 
 export interface ChangeContext {
   readonly store: StoreReader
   readonly gate: Pick<Gate, 'rightsOf'>
   readonly tokens: Pick<Tokens, 'valid'>
-  /** The client port asks for certificates. */
+  /** True if the client port requests client certificates. */
   readonly mutual: boolean
 }
 
@@ -65,7 +65,7 @@ function requireRights({ store, gate }: ChangeContext, rights: Rights, change: C
   if (permission === 'publish') requireAudiences(store, gate, rights, change)
 }
 
-/** False for a reviewer: a client that has the permission on no name at all. */
+/** Whether the client has the permission on at least one name. A client that has not may still review a plan. */
 const mayAct = (rights: Rights, permission: Permission): boolean =>
   rights.mayBelow(permission, '') || (permission === 'publish' && rights.mayBelow('deploy', ''))
 
@@ -80,13 +80,14 @@ function requireEffect(rights: Rights, permission: Permission, { names, anyOf, o
   throw rights.refused(new KeeperError('E_PERMISSION', message))
 }
 
-/** A secret may have gone to another team while the change set waited. */
+/** Checks the secrets of a parked change set again: one may have gone to another team while it was parked. */
 function recheckSecrets({ store, gate }: ChangeContext, author: string, { records, namespace }: Change): void {
   const rights = gate.rightsOf([principalOf(author)])
   const own = records.filter(({ name }) => rights.may('publish', name))
   requireSecrets(store, rights, 'publish', { records: own, namespace })
 }
 
+/** Throws unless all members support the cluster version `since`. `what` names the feature in the error. */
 function requireKnownToAll(store: StoreReader, since: number, what: string): void {
   if (store.clusterVersion() >= since) return
   const older = readOlderMembers(store, since)
@@ -94,6 +95,7 @@ function requireKnownToAll(store: StoreReader, since: number, what: string): voi
   throw new KeeperError('E_UNAVAILABLE', `${ACCESS_CONFIG} waits until every member has said that it knows this file`)
 }
 
+/** Whether some client could still authenticate as an administrator under these lines. */
 function hasAdmin({ tokens, mutual }: ChangeContext, lines: readonly AccessLine[]): boolean {
   const isAdmin = (principal: string): boolean => new Grants(lines, [principal]).isAdmin
   const named = lines.filter(({ who, may }) => may.includes('all') && isAdmin(who)).map(({ who }) => who)

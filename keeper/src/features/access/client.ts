@@ -15,11 +15,12 @@ export interface Authority {
   /** Grows whenever the permissions of any client may have changed. */
   readonly generation: number
   onChange(listener: () => void): () => void
+  /** Whether a line of the access file lists the name in `on`. */
   isReserved(name: string): boolean
   refused(principal: string, error: KeeperError): void
 }
 
-/** An operation that the table does not know is for administrators. */
+/** The rule for an operation that table.ts does not list: only administrators may call it. */
 const unlisted: Rule = { needs: ['all'] }
 
 /** The rights of one client. */
@@ -109,7 +110,7 @@ export class Client implements Rights, Requester {
   }
 
   sign(author: string): string {
-    // An open cluster keeps authors as they are stated, unless one looks proven.
+    // Without access control, the stated author is kept, unless it imitates the form of an authenticated one.
     if (!this.#authority.isEnforced && principalOf(author) === '') return author
     return author === '' ? this.principal : `${author} (${this.principal})`
   }

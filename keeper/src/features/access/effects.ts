@@ -4,7 +4,7 @@ import { readRecord } from '../../model/read.js'
 import { decodeRecord, type RecordKind, type RecordTypes, recordPath } from '../../model/records.js'
 import type { Operation, StoreReader } from '../../store/types.js'
 
-/** The client needs its permission on each of the names, or with `anyOf` on one. */
+/** The client needs its permission on each of the names. With `anyOf`, the permission on one of them suffices. */
 export interface Effect {
   readonly names: readonly string[]
   readonly anyOf?: true
@@ -22,6 +22,7 @@ type Effects = {
   ) => Effect | undefined
 }
 
+/** Writes of these records need no permission of their own. */
 const bookkeeping = (): undefined => undefined
 
 const effects: Effects = {
@@ -55,6 +56,7 @@ const effects: Effects = {
 /** A write of any other kind is for administrators. */
 const unlisted: Effect = { names: ['_keeper/store'], what: 'the cluster' }
 
+/** Returns the names on which an operation needs a permission; undefined if it needs none. */
 export function effectOf(store: StoreReader, operation: Operation): Effect | undefined {
   if (operation.kind !== 'put' && operation.kind !== 'delete') return unlisted
   const { namespace, path, ...named } = recordPath(operation.key)

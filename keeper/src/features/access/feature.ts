@@ -35,11 +35,11 @@ export interface AccessFeature extends Feature {
   readonly gate: Gate
   readonly checkChange: CheckChange
   readonly hostRule: HostRule
-  /** The lines in force after a change. Undefined if it leaves the access file alone, or opens the cluster. */
+  /** Returns the access lines after a change. Undefined if it does not touch the file, or disables access control. */
   linesAfter(change: Pick<Change, 'records' | 'blob'>): readonly AccessLine[] | undefined
   /** Warnings for `keeper status`. Each is also logged once. */
   warnings(): readonly string[]
-  /** The parts of the live access file that have no effect. */
+  /** Returns warnings about parts of the live access file that have no effect. */
   doubts(): readonly string[]
   /** Creates a token for a process that this keeper starts, `cluster/role/instance`. It is valid once committed. */
   credentialFor(process: string): string
@@ -159,7 +159,7 @@ function peerWarnings({ peerTls }: AccessOptions): string[] {
   ]
 }
 
-/** Warnings for agent certificates near their expiry. A host whose certificate expired long ago is gone. */
+/** Returns warnings for agent certificates near their expiry. Long-expired ones are skipped: their host is gone. */
 function expiringHosts({ hostCertificates }: AccessGate, nowMs: number): string[] {
   const lines = [...hostCertificates]
     .filter(({ endsMs }) => Math.abs(endsMs - nowMs) <= limits.certificateWarnMs)

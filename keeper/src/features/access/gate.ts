@@ -24,7 +24,7 @@ import type { RevocationLists } from './revocation-lists.js'
 export interface GateOptions {
   readonly member: Pick<Member, 'store' | 'status' | 'onApplied' | 'onReplaced' | 'linearizableRead'>
   readonly clock: Pick<Clock, 'wall'>
-  /** Without an access file nobody is let in. */
+  /** If true, the keeper refuses all clients while there is no access file. */
   readonly closed: boolean
   readonly revocations?: RevocationLists | undefined
   readonly onRefused?: (principal: string, error: KeeperError) => void
@@ -39,7 +39,7 @@ const NOT_VALID = 'the token is not valid: it is unknown, revoked or has ended'
 
 export class AccessGate implements Gate, Authority {
   generation = 0
-  /** The parts of the lines that have no effect. */
+  /** Warnings about parts of the access file that have no effect. */
   doubts: readonly string[] = []
   readonly #options: GateOptions
   readonly #listeners = new Listeners<[]>()
@@ -76,7 +76,7 @@ export class AccessGate implements Gate, Authority {
     return this.#options.member.store
   }
 
-  /** Undefined without an access file. */
+  /** The lines of the access file; undefined if there is none. */
   get lines(): readonly AccessLine[] | undefined {
     return this.#lines
   }
@@ -136,13 +136,16 @@ export class AccessGate implements Gate, Authority {
     const hash = tokenHash(token)
     const client = isPrivate ? this.#byToken(hash, certificate, atPort) : undefined
     if (client) return client
-    // A proxy in front of an open cluster may send a header of its own.
+    // An HTTP proxy may add a token of its own, so an unknown token is ignored while access control is off.
     if (!this.isEnforced) return this.#withoutToken(certificate, socket, atPort)
     if (!isPrivate) throw unproven('a token counts only over TLS or loopback; others could read this one: revoke it')
     return this.#afterCatchUp(from, () => this.#byToken(hash, certificate, atPort))
   }
 
-  /** The token may be newer than this member's state. Each catch-up is a round trip to the leader: limit the rate. */
+  /**
+   * Catches up with the leader and looks for the token again, because it may be newer than this member's state.
+   * Each catch-up is a round trip to the leader, so their rate is limited for each client address.
+   */
   async #afterCatchUp(from: string | undefined, find: () => Client | undefined): Promise<Client> {
     const wrong = (this.#wrongTokens.get(from) ?? 0) + 1
     this.#wrongTokens.set(from, wrong)
@@ -158,7 +161,7 @@ export class AccessGate implements Gate, Authority {
     throw new KeeperError('E_UNAVAILABLE', 'this keeper does not know the token, and has no quorum to ask')
   }
 
-  /** A member that has just started may lack the access file only because it is behind. Rejects E_UNAVAILABLE. */
+  /** Catches up once after the start, because a lagging member may lack the access file. Rejects E_UNAVAILABLE. */
   async #catchUpAfterStart(): Promise<void> {
     const isEmpty = this.store.clusterVersion() === 0
     // Without a leader a member answers from its local state, so that `keeper status` can report the fault.
@@ -192,6 +195,7 @@ export class AccessGate implements Gate, Authority {
     return this.isEnforced && this.#hasExpired(certificate) ? certificateRefusal('CERT_HAS_EXPIRED') : undefined
   }
 
+  /** Returns the client for a request without a token. `atPort` has the principals proved at the ZooKeeper port. */
   #withoutToken(certificate: ClientCertificate | undefined, socket: Socket, atPort: readonly string[]): Client {
     if (!certificate)
       return atPort.length === 0 ? this.#anonymous : new Client(atPort, this, () => this.#grantsOf(atPort))
@@ -201,7 +205,10 @@ export class AccessGate implements Gate, Authority {
     return new Client(principals, this, () => this.#refusalOf(certificate) ?? this.#grantsOf(principals))
   }
 
-  /** An agent that has left may show a renewed certificate to another keeper. */
+  /**
+   * Tracks an agent's certificate for expiry warnings. An unexpired one is dropped when the agent disconnects, because
+   * the agent may present a renewed certificate to another keeper.
+   */
   #noteHost(certificate: ClientCertificate, socket: Socket): void {
     const all = this.hostCertificates
     if (all.has(certificate) || socket.destroyed) return
@@ -211,7 +218,7 @@ export class AccessGate implements Gate, Authority {
     socket.once('close', () => hasExpired(certificate) || all.delete(certificate))
   }
 
-  /** Undefined for a token that is not valid. */
+  /** Returns the client that owns the token with this hash; undefined if the token is not valid. */
   #byToken(hash: string, certificate: ClientCertificate | undefined, atPort: readonly string[]): Client | undefined {
     const principal = this.#holderOf(hash)?.principal
     if (principal === undefined) return undefined
@@ -234,7 +241,7 @@ export class AccessGate implements Gate, Authority {
     return { principal, grants: token.init ? everything : this.#grantsOf([principal, ...atPort]) }
   }
 
-  /** Also records a future expiry in `#nextExpiryMs`. */
+  /** Whether a token or certificate has expired. If not, it records the expiry in `#nextExpiryMs`. */
   #hasExpired({ endsMs }: { readonly endsMs: number }): boolean {
     if (endsMs <= this.#options.clock.wall()) return true
     this.#nextExpiryMs = Math.min(this.#nextExpiryMs, endsMs)
@@ -262,7 +269,7 @@ export class AccessGate implements Gate, Authority {
   #changed(): void {
     const generation = ++this.generation
     this.#nextExpiryMs = Number.POSITIVE_INFINITY
-    // Once for all changes of an entry, and outside of its apply.
+    // Notify the listeners once for all changes of a log entry, and only after the entry is applied.
     queueMicrotask(() => generation === this.generation && this.#listeners.call())
   }
 }

@@ -1,4 +1,4 @@
-/** The roles that a host may run: `on` of the lines that let its agent in. */
+/** Decides which roles a host may run. The `on` field of the access lines that admit its agent lists them. */
 
 import { limits } from '../../base/limits.js'
 import { type AccessLine, fits } from '../../model/records/access.js'
@@ -22,10 +22,13 @@ const lineFor = (own: readonly AccessLine[], role: string): AccessLine | undefin
 export const lineForHost = (lines: readonly AccessLine[], who: string, role: string): AccessLine | undefined =>
   lineFor(agentLines(lines, hostOf(who), [who]), role)
 
-/** The principals that have the host's name. */
+/** Returns the token principal and the certificate principal that are named after the host. */
 const principalsNamed = (host: string): string[] => [`token:${host}`, `cert:${host}`]
 
-/** If no line matches the host's last agent, the lines for principals with the host's name limit it. */
+/**
+ * Computes a host's rights from the principals that its latest agent proved. If no line matches those, the host gets
+ * no new processes, and the lines for `principalsNamed(host)` decide which roles may stay.
+ */
 function rightsBy(lines: readonly AccessLine[], host: string, principals: readonly string[]): HostRights {
   const proven = agentLines(lines, host, principals)
   const isLetIn = proven.length > 0 && !new Grants(lines, principals).shutOutBy
@@ -41,7 +44,7 @@ function rightsBy(lines: readonly AccessLine[], host: string, principals: readon
   return { on, bars, mayRun: (role) => isLetIn && !bars(role) }
 }
 
-/** A host of which no principals are known counts as the token and the certificate with its name. */
+/** Returns a cached look-up of host rights. If a host's principals are unknown, it uses `principalsNamed(host)`. */
 export function hostRule(gate: AccessGate): HostRule {
   let known = { generation: gate.generation, hosts: new Map<string, HostRights>() }
   return (host, principals = principalsNamed(host), accessFile = undefined) => {

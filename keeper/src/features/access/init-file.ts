@@ -1,4 +1,4 @@
-/** The file by which `keeper access init` hands a keeper the hash of a token that may do all. */
+/** The file through which `keeper access init` gives a keeper the hash of an administrator token. */
 
 import { randomBytes } from 'node:crypto'
 import { chownSync, lstatSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs'
@@ -11,7 +11,7 @@ export const newToken = (): string => `${TOKEN_PREFIX}${randomBytes(32).toString
 
 export const initFile = (dataDir: string): string => join(dataDir, 'access-init')
 
-/** The file gets the owner of the folder, because root may run the command for a keeper of another user. */
+/** Writes the file atomically. It gets the folder's owner, because root may run the command for another user. */
 export function writeInitFile(dataDir: string, hash: string): void {
   const draft = `${initFile(dataDir)}.${hash.slice(0, 8)}`
   writeFileSync(draft, hash, { mode: 0o600, flag: 'wx' })

@@ -1,4 +1,4 @@
-/** What the lines of an access file allow. Pure. */
+/** Computes the permissions that the lines of an access file grant. It does no I/O. */
 
 import { needed } from '../../model/needed-permission.js'
 import { AT_PORT, networkBits } from '../../model/port-principals.js'
@@ -6,14 +6,14 @@ import { type AccessLine, fits, kindOf, type Permission, permissions } from '../
 
 /** The permissions of one client. A look-up takes one step for each part of the name, however many lines there are. */
 export class Grants {
-  /** The line that shuts the client out. */
+  /** The first matching line with an empty `may`. Such a line denies the client everything. */
   readonly shutOutBy: AccessLine | undefined
-  /** It may do everything on every name. */
+  /** True if the client has the permission `all` on every name. */
   readonly isAdmin: boolean
   /** Permission → name ('' for all) → the first line that gives it. */
   readonly #lines = new Map<Permission, Map<string, AccessLine>>()
 
-  /** `principals`: all names of the client. A certificate has several. */
+  /** `principals` lists all identities of the client. A certificate may prove several. */
   constructor(lines: readonly AccessLine[], principals: readonly string[]) {
     const own = linesFor(lines, principals)
     this.shutOutBy = own.find(({ may }) => may.length === 0)
@@ -24,14 +24,14 @@ export class Grants {
     this.isAdmin = this.lineFor('all', '') !== undefined
   }
 
-  /** The line that gives the permission on this name or one above it. */
+  /** Returns the line that grants the permission on this name or on a parent of it; undefined if none does. */
   lineFor(asked: Permission, askedName: string): AccessLine | undefined {
     const [permission, name] = needed(asked, askedName)
     const lines = this.#lines.get(permission)
     if (!lines) return undefined
     // A line without `on` does not cover secrets: a writer of all keys must not replace passwords.
     const everywhere = name.startsWith('secret:') && !this.isAdmin ? undefined : lines.get('')
-    return everywhere ?? covering(lines, name)
+    return everywhere ?? coveringLine(lines, name)
   }
 
   /** Whether the client has the permission on at least one name. */
@@ -39,22 +39,25 @@ export class Grants {
     return permission === 'all' ? this.isAdmin : this.#lines.has(permission)
   }
 
-  /** The names that have the permission, sorted. */
+  /** Returns the names on which the client has the permission, sorted. '' means all names. */
   names(permission: Permission): string[] {
     return [...(this.#lines.get(permission)?.keys() ?? [])].sort()
   }
 
   #give(permission: Permission, names: readonly string[], line: AccessLine): void {
     const lines = this.#lines.get(permission) ?? new Map<string, AccessLine>()
-    index(lines, names, line)
+    addByName(lines, names, line)
     if (lines.size > 0) this.#lines.set(permission, lines)
   }
 }
 
-/** Each `ip:` line is parsed once, because every client of the port is compared with it. */
+/** Caches the parsed network of each `ip:` line, because every ZooKeeper client is compared with it. */
 const networks = new WeakMap<AccessLine, string | undefined>()
 
-/** `anonymous` is for all clients of the ZooKeeper port, and not for the principal `anonymous` of the other ports. */
+/**
+ * Returns the lines whose `who` matches one of the principals. Only clients of the ZooKeeper port have an `ip:`
+ * principal (`AT_PORT`). A line for `anonymous` matches all of those clients, and no client of another port.
+ */
 function linesFor(lines: readonly AccessLine[], principals: readonly string[]): AccessLine[] {
   const address = principals.find((one) => one.startsWith(AT_PORT))?.slice(AT_PORT.length)
   const bits = networkBits(address ?? '')
@@ -71,14 +74,17 @@ function linesFor(lines: readonly AccessLine[], principals: readonly string[]): 
 /** Name → the first line that has it. */
 type ByName = Map<string, AccessLine>
 
-/** `push/room` covers `push/room/limits`, but not `push/roomy`. */
-function index(lines: ByName, names: readonly string[], line: AccessLine): void {
+/**
+ * Adds the line to the map under each name, unless an earlier line has that name. Each name is also added with a
+ * trailing slash, so that `push/room` covers `push/room/limits` but not `push/roomy`.
+ */
+function addByName(lines: ByName, names: readonly string[], line: AccessLine): void {
   for (const name of names.flatMap((one) => (one.endsWith('/') ? [one] : [one, `${one}/`])))
     if (!lines.has(name)) lines.set(name, line)
 }
 
-/** The line with this name, with a name above it, or with its whole kind. */
-function covering(lines: ByName, name: string): AccessLine | undefined {
+/** Returns the line that covers the name: by the name itself, by its kind (such as `kv:`), or by a parent folder. */
+function coveringLine(lines: ByName, name: string): AccessLine | undefined {
   const kind = kindOf(name)
   let line = lines.get(name) ?? (kind && lines.get(`${kind}:`))
   for (let at = name.indexOf('/'); !line && at >= 0; at = name.indexOf('/', at + 1))
@@ -86,25 +92,28 @@ function covering(lines: ByName, name: string): AccessLine | undefined {
   return line
 }
 
-/** Tells whether any line has a name in `on`. */
+/** Returns a test of whether a name is reserved, which means that the `on` field of some line covers it. */
 export function reservedBy(lines: readonly AccessLine[]): (name: string) => boolean {
   const named: ByName = new Map()
-  for (const line of lines) index(named, line.on ?? [], line)
-  return (name) => covering(named, name) !== undefined
+  for (const line of lines) addByName(named, line.on ?? [], line)
+  return (name) => coveringLine(named, name) !== undefined
 }
 
-/** `join` is for the role of its line, and `agent` for the host that the principal names. */
+/**
+ * Returns the names on which a line grants the permission: the `as` role for `join`, the principal's host for `agent`,
+ * otherwise `on`. '' means all names.
+ */
 function namesOf(permission: Permission, line: AccessLine, principals: readonly string[]): readonly string[] {
   if (permission === 'join') return line.as === undefined ? [] : [line.as]
   if (permission !== 'agent') return line.on ?? ['']
   return principals.filter((one) => fits(line.who, one)).map(hostOf)
 }
 
-/** The host whose agent a principal may be: `h7` of `cert:h7`, and of `cert:spiffe://corp/hosts/h7`. */
+/** Returns the host name in a principal: `h7` for both `cert:h7` and `cert:spiffe://corp/hosts/h7`. */
 export const hostOf = (principal: string): string =>
   /^cert:spiffe:\/\/.*\/([^/]+)$/.exec(principal)?.[1] ?? principal.slice(principal.indexOf(':') + 1)
 
-/** The lines of the file's value. What the schema would refuse gives no permission. */
+/** Parses the stored JSON of an access file. It skips malformed lines, so they grant nothing. */
 export function linesOf(bytes: Uint8Array | undefined): readonly AccessLine[] {
   const value: unknown = bytes && JSON.parse(Buffer.from(bytes).toString())
   return Array.isArray(value) ? value.filter((line) => typeof line?.who === 'string' && Array.isArray(line.may)) : []

@@ -7,7 +7,7 @@ import { principalOf } from '../../model/records/access.js'
 import type { TimelineEntry } from '../../model/records.js'
 import type { Platform } from '../feature.js'
 
-/** Stands for the clients above `limits.refusedClientsMax`. */
+/** The shared key for all clients beyond `limits.refusedClientsMax`. */
 const OTHERS = 'other clients'
 
 export class Refusals {
@@ -17,7 +17,7 @@ export class Refusals {
     ['E_UNAUTHENTICATED', 0],
   ])
   readonly #platform: Pick<Platform, 'clock' | 'logger'>
-  /** By client, since `#sinceMs`. */
+  /** The number of refusals of each client since `#sinceMs`. */
   readonly #recent = new Map<string, number>()
   #sinceMs = 0
   #entries: TimelineEntry[] = []
@@ -26,7 +26,7 @@ export class Refusals {
     this.#platform = platform
   }
 
-  /** `client` is a principal, or an address that proved none. */
+  /** Counts a refusal, and logs it within the rate limit. `client` is a principal, or an unauthenticated address. */
   note(client: string, { code, message }: KeeperError): void {
     this.counts.set(code, (this.counts.get(code) ?? 0) + 1)
     if (this.#recent.size === 0) this.#sinceMs = this.#platform.clock.monotonic()

@@ -14,18 +14,18 @@ export class RevocationLists {
   #stamp = ''
   #revoked: ReadonlySet<string> = new Set()
 
-  /** Throws as `refresh`. */
+  /** Reads the file. Throws E_INVALID_ARGUMENT if it cannot. */
   constructor(file: string) {
     this.#file = file
     this.refresh()
   }
 
-  /** A certificate whose CAs are not known counts as revoked. */
+  /** Whether a certificate or one of its CAs is revoked. An incomplete chain (no `ids`) counts as revoked. */
   revokes({ ids }: { readonly ids: readonly string[] | undefined }): boolean {
     return ids?.some((id) => this.#revoked.has(id)) ?? true
   }
 
-  /** Rereads a changed file and returns true. Throws E_INVALID_ARGUMENT, and then keeps the last good lists. */
+  /** Rereads the file if it has changed, and returns whether it had. On E_INVALID_ARGUMENT the old lists stay. */
   refresh(): boolean {
     try {
       const { ctimeMs, size, ino } = statSync(this.#file)
@@ -50,7 +50,7 @@ const SEQUENCE = 0x30
 const VERSION = 0xa0
 const TIMES: readonly (number | null)[] = [0x17, 0x18]
 
-/** How a list names a certificate, which is given in DER: by issuer and serial number. */
+/** Returns the id by which a revocation list names a DER certificate: its issuer and serial number. */
 export function revocationIdOf(certificate: Buffer): string {
   const fields = signedPartOf(certificate)
   if (fields.peek() === VERSION) take(fields, VERSION)

@@ -1,4 +1,4 @@
-/** The checks that the table of operations is made of. */
+/** The permission checks that table.ts assigns to operations. */
 
 import type { Operation__Output, Request__Output, TxnRequest__Output } from '@keeper/proto'
 import { KeeperError } from '../../base/errors.js'
@@ -22,7 +22,7 @@ export interface Requester extends Pick<Rights, 'principal' | 'may' | 'mayBelow'
 
 /** The permission rule of one operation. */
 export interface Rule {
-  /** One of these permissions, on any name. */
+  /** The client needs at least one of these permissions, on at least one name. */
   readonly needs: readonly [Permission, ...Permission[]] | 'nothing'
   /** Throws unless the client has the permission on the names of the request. It runs before anything is looked up. */
   readonly check?: (request: never, asker: Requester) => void
@@ -32,7 +32,7 @@ export interface Rule {
 
 type Labels = Readonly<Record<string, string>>
 
-/** Logs and counts the refusal. It names only what the client itself has named. */
+/** Builds the E_PERMISSION error, and logs and counts it. Pass only a `name` that the client may know. */
 export function lacks(
   client: Pick<Rights, 'principal' | 'refused'>,
   permission: Permission,
@@ -56,7 +56,7 @@ export function requireTarget(asker: Requester, permission: Permission, target: 
     throw lacks(asker, permission, typeof target === 'string' ? target : labelText(target))
 }
 
-/** Each of these on `secret:NAME` lists the secret. */
+/** A client with any of these permissions on `secret:NAME` sees that secret in listings. */
 export const secretPermissions = ['read', 'publish', 'write'] as const
 
 export function requireSomeSecret(_request: unknown, asker: Requester): void {
@@ -78,7 +78,7 @@ export interface ConfigRequest {
   readonly labels: Labels
 }
 
-/** A process learns nothing of the configs of other roles, not even whether they exist. */
+/** Throws unless a process may get the config. The error does not reveal whether a foreign config exists. */
 export function requireAudience({ namespace, name, labels }: ConfigRequest, asker: Requester): void {
   const [cluster, role] = name.split('/')
   if (cluster === labels.cluster && (role === labels.role || role === 'common')) return
@@ -91,7 +91,7 @@ export interface Keys {
   readonly rangeEnd?: Buffer
 }
 
-/** `kv:KEY` for one key. For a range, the longest prefix that ends with a slash and holds all of it. */
+/** Returns the name to check: `kv:KEY` for one key, or for a range `kv:` and the deepest folder that contains it. */
 export function nameOfKeys({ key, rangeEnd }: Keys): string {
   if (!rangeEnd?.length) return `kv:${key.toString()}`
   let shared = 0
@@ -105,7 +105,7 @@ const SLASH = 0x2f
 
 export const requireRead = (keys: Keys, asker: Requester): void => asker.require('read', nameOfKeys(keys))
 
-/** Both branches count, whichever is taken. */
+/** Checks the compares and both branches of a transaction, whichever branch will run. */
 export function requireTxn({ compares, success, failure }: TxnRequest__Output, asker: Requester): void {
   for (const compare of compares) requireRead(compare, asker)
   for (const operation of success) requireOperation(operation, asker)
@@ -132,7 +132,7 @@ function requireLeaseKeys(id: string, asker: Requester, count?: number): void {
     throw lacks(asker, 'write', 'the keys of this lease')
 }
 
-/** A request on the session stream. A foreign client may send several bodies in one, so each is checked. */
+/** Checks a request on the session stream. A third-party client may set several bodies, so each is checked. */
 export function requireRequest(request: Request__Output, asker: Requester): void {
   if (request.txn) requireTxn(request.txn, asker)
   if (request.range) requireRead(request.range, asker)

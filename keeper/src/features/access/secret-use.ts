@@ -14,7 +14,7 @@ import type { StoreReader } from '../../store/types.js'
 import { Grants, reservedBy } from './policy.js'
 import { lacks } from './rules.js'
 
-/** Throws E_PERMISSION. Otherwise a client could send the secret of another team to a process of its own. */
+/** Throws E_PERMISSION if a config references another team's secret, which the client's processes would then get. */
 export function requireSecrets(
   store: StoreReader,
   rights: Rights,
@@ -41,7 +41,10 @@ export function requireSecrets(
 const referencesSecret = (store: StoreReader, namespace: string, config: string, secret: string): boolean =>
   readRecord(store, namespace, 'config', config)?.record.secrets?.some(({ name }) => name === secret) === true
 
-/** The configs of each secret. Parked change sets count if no live config has it: they may publish automatically. */
+/**
+ * Maps each secret to the configs that reference it. If no live config does, the configs of parked change sets count,
+ * because those may be published automatically.
+ */
 function usersOf(store: StoreReader, namespace: string): ReadonlyMap<string, readonly string[]> {
   const parked = new Map<string, string[]>()
   for (const { record } of readRecords(store, namespace, 'pending'))
@@ -50,7 +53,7 @@ function usersOf(store: StoreReader, namespace: string): ReadonlyMap<string, rea
   return new Map([...parked, ...secretUses(store, namespace)])
 }
 
-/** Warnings for the live configs that keep a secret which these lines give only to others. */
+/** Returns a warning for each live config that references a secret which these lines grant only to other teams. */
 export function foreignSecrets(store: StoreReader, lines: readonly AccessLine[]): string[] {
   const isReserved = reservedBy(lines)
   const holders = lines.filter(({ on = [] }) => on.some((name) => name.startsWith('secret:')))

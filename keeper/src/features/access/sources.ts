@@ -18,7 +18,7 @@ const SOURCE = 'source:'
 export interface SourceRequester {
   readonly store: StoreReader
   readonly principal: string
-  /** Does any line have the name in `on`? */
+  /** Whether a line of the access file lists the name in `on`. */
   isReserved(name: string): boolean
 }
 
@@ -26,22 +26,22 @@ export interface SourceRequester {
 export interface SourceUse {
   readonly namespace: string
   readonly source: string
-  /** Its configs, by their plain names. */
+  /** The names of its configs, without a source qualifier. */
   readonly names: readonly string[]
   readonly takeover: boolean
-  /** `read`: a plan or a dry run. */
+  /** `publish` for an apply; `read` for a plan or a dry run. */
   readonly permission: 'publish' | 'read'
 }
 
-/** Is it `source:NAME` or a source's own file? Then `mayOnSource` answers for it. */
+/** Whether the name is `source:NAME` or a source's own file. `mayOnSource` checks permissions on such names. */
 export const isOfSource = (name: string): boolean => name.startsWith(SOURCE) || isOwnFile(name)
 
-/** Implements `Rights.may` for such names. The answer must hold in each namespace that has the name. */
+/** Implements `Rights.may` for names that pass `isOfSource`. It must allow it in each namespace that has the name. */
 export function mayOnSource(asker: SourceRequester, grants: Grants, permission: Permission, name: string): boolean {
   if (grants.lineFor(permission, '')) return true
   const named = name.startsWith(SOURCE) ? name.slice(SOURCE.length) : qualifierOf(name)
   if (named !== undefined) return mayOnWholeSource(asker, grants, permission, named)
-  // `on: [_shared/]` is about the plain names only.
+  // `on: [_shared/]` covers only names without a source qualifier.
   if (byLine(grants, permission, name)) return true
   const sources = catalogOf(asker.store).sourcesOf(name)
   return sources.length > 0 && sources.every((source) => mayOnWholeSource(asker, grants, permission, source))
@@ -68,7 +68,7 @@ export function settingsFor(store: StoreReader, namespace: string, config: strin
   return contents.find((one) => one.namespace === namespace)?.ownFiles.find((name) => name.startsWith(SETTINGS_CONFIG))
 }
 
-/** The permission on the source as a whole, and so on its own files. */
+/** Whether the client has the permission on the whole source, which includes the source's own files. */
 function mayOnWholeSource(asker: SourceRequester, grants: Grants, permission: Permission, source: string): boolean {
   if (asker.isReserved(`${SOURCE}${source}`)) return grants.lineFor(permission, `${SOURCE}${source}`) !== undefined
   const catalog = catalogOf(asker.store)
@@ -83,7 +83,7 @@ function mayOnWholeSource(asker: SourceRequester, grants: Grants, permission: Pe
 
 const isFilled = ({ prefixes }: Content): boolean => prefixes.size > 0
 
-/** Teams may share one repository, so the permission on one of its configs is enough to publish as the source. */
+/** Whether the client may use the source. Teams may share a repository, so a permission on one config suffices. */
 function mayPublishAs(asker: SourceRequester, grants: Grants, permission: Permission, use: SourceUse): boolean {
   if (grants.lineFor(permission, '')) return true
   const catalog = catalogOf(asker.store)
@@ -100,25 +100,25 @@ function mayPublishAs(asker: SourceRequester, grants: Grants, permission: Permis
   return mayCreateSource(asker, grants, permission, use.source)
 }
 
-/** A new source may have any name but that of another team's cluster. */
+/** Whether the client may create the source. Any name is allowed, except that of another team's cluster. */
 function mayCreateSource(asker: SourceRequester, grants: Grants, permission: Permission, source: string): boolean {
   const cluster = `${source}/`
   if (!asker.isReserved(cluster)) return grants.hasSome(permission)
   return grants.names(permission).some((name) => name.startsWith(cluster) || cluster.startsWith(name))
 }
 
-/** The permission on a plain name itself. No `on` covers the settings. */
+/** Whether a line grants the permission on the name itself. Always false for the settings, which no `on` covers. */
 const byLine = (grants: Grants, permission: Permission, name: string): boolean =>
   name !== SETTINGS_CONFIG && grants.lineFor(permission, name) !== undefined
 
-/** A role file counts as its role, so a publisher needs no `deploy` for the own files beside it. */
+/** Like `byLine`, but checks a role file by its role's name. So a publisher needs no `deploy` to use own files. */
 const covers = (grants: Grants, permission: Permission, name: string): boolean =>
   byLine(grants, permission, roleOfFile(name) ?? name)
 
-/** What one source has in one namespace. */
+/** The files of one source in one namespace. */
 class Content {
   readonly namespace: string
-  /** Without its own files. */
+  /** The names of its configs, except for the source's own files. */
   readonly configs: readonly string[]
   readonly ownFiles: readonly string[]
   readonly prefixes: ReadonlySet<string>
@@ -161,7 +161,7 @@ class Catalog {
   readonly #namespaces: readonly string[]
   readonly #entries: readonly Entry[]
 
-  /** Takes the sources that have not changed from `before`, because their records may have megabytes. */
+  /** Reuses the unchanged sources of the previous catalog `before`, because their records may have megabytes. */
   constructor(store: StoreReader, before: Catalog | undefined) {
     this.revision = store.revision('system')
     this.#store = store
@@ -180,7 +180,7 @@ class Catalog {
     )
   }
 
-  /** A source whose first change set is parked has the configs of that change set. */
+  /** Returns a source's files in each namespace. If it has published none yet, its parked change sets count. */
   contentsOf(source: string): Content[] {
     const published = this.#entries.flatMap((one) => (one.source === source ? one.content : []))
     if (published.some(isFilled)) return published
@@ -204,7 +204,7 @@ class Catalog {
     return this.#namespaces.flatMap((namespace) => this.#sourceIn(namespace, name) ?? [])
   }
 
-  /** Removed ones count, because they have a history. */
+  /** Whether the source has settings or shared files. Removed files count, because their history is still readable. */
   hasOwnFiles(source: string): boolean {
     return this.#namespaces.some((namespace) =>
       ['_shared', '_keeper']

@@ -1,6 +1,7 @@
 /**
- * The permission of every operation: gRPC methods, frames and calls of the session stream, HTTP paths. `table.test.ts` fails
- * for an operation without a row. What a change set touches is known only from its plan: `changes.ts` checks that.
+ * The permission rule of every operation: gRPC methods, frames and calls of the session stream, and HTTP paths.
+ * `table.test.ts` fails for an operation without a row. Only the plan of a change set shows which names it touches,
+ * so `changes.ts` checks those.
  */
 
 import type * as Wire from '@keeper/proto'
@@ -32,25 +33,25 @@ const reader: Rule = { needs: ['read'] }
 /** Operations of a process on its own session. Its hello frame has passed `requireJoin`. */
 const joined: Rule = { needs: ['join', 'agent'] }
 
-/** The permission on the name in a field of the request. */
+/** Requires the permission on the name in a field of the request. */
 const on = (permission: Permission, field = 'name'): Rule => ({
   needs: [permission],
   check: (request: Body, asker) => asker.require(permission, String(request[field])),
 })
 
-/** The permission without `on`. */
+/** Requires the permission on all names, which only an access line without `on` grants. */
 const everywhere = (permission: Permission): Rule => ({
   needs: [permission],
   check: (_request, asker) => asker.require(permission, ''),
 })
 
-/** The permission on every process that `target` names. */
+/** Requires the permission on every process that the request's `target` matches. */
 const onTarget = (permission: Permission): Rule => ({
   needs: [permission],
   check: ({ target }: { target: string }, asker) => requireTarget(asker, permission, target),
 })
 
-/** Like `onTarget`. Only the handler finds exited instances, and it omits those without the permission. */
+/** Like `onTarget`, but the target may match only exited instances. The handler finds those and filters them. */
 const onEndedTarget = (permission: Permission): Rule => ({
   needs: [permission],
   check({ target }: { target: string }, asker) {
@@ -60,7 +61,7 @@ const onEndedTarget = (permission: Permission): Rule => ({
   },
 })
 
-/** Answers with those rows of `list` whose `field` the client may read. */
+/** Filters the response's array `list`: it keeps the rows whose `field` the client may read. */
 const listing = (list: string, field: string): Rule => ({
   needs: ['read'],
   show: (response: Record<string, Record<string, string>[]>, asker) => ({
@@ -94,7 +95,7 @@ const releasing = (needs: Rule['needs'], permission: Permission): Rule => ({
   },
 })
 
-/** A client may also read the state of names that it may change. */
+/** Throws unless the client may read, publish or undo each name. */
 function requireKnown(names: readonly string[], asker: Requester): void {
   for (const name of names) if (!asker.may('publish', name) && !asker.may('undo', name)) asker.require('read', name)
 }
@@ -134,7 +135,7 @@ export const table: Readonly<Record<string, Rule>> = {
     needs: ['read', 'publish', 'deploy'],
     check({ names, takeover }: { names: readonly string[]; takeover: boolean }, asker) {
       for (const name of names) {
-        // A takeover is of a whole prefix. Without one, a directory may hold files that the client leaves as they are.
+        // A takeover claims a whole prefix. Otherwise the directory may contain configs that the client may only read.
         if (takeover) asker.require('publish', `${name.replace(/^_keeper\/roles\//, '').split('/')[0]}/`)
         else if (!name.startsWith('_') && !asker.may('read', name)) asker.require('publish', name)
       }
@@ -223,7 +224,7 @@ export const table: Readonly<Record<string, Rule>> = {
   'Operations.List': { needs: ['read'], show: views.processes },
   'Operations.Processes': listing('processes', 'role'),
   'Operations.Discover': discovery(({ role }: Wire.DiscoverRequest__Output) => role),
-  // Its handler leaves out the hidden commands before it cuts the list.
+  // Its handler removes the commands that the client may not see before it truncates the list.
   'Operations.Commands': { needs: ['read'], show: views.commands },
   'Operations.Run': onTarget('command'),
   'Operations.Cancel': { needs: ['command'] },
@@ -233,7 +234,7 @@ export const table: Readonly<Record<string, Rule>> = {
   'Deploy.Hosts': reader,
   'Deploy.ChangeHost': everywhere('command'),
   'Deploy.DataFolders': reader,
-  // Its handler finds the role of the name, and asks for that.
+  // Its handler finds the instance's role, and checks the permission on that role.
   'Deploy.ChangeData': { needs: ['deploy'] },
   'Deploy.Placements': reader,
   'Deploy.Runs': reader,
@@ -286,7 +287,7 @@ export const table: Readonly<Record<string, Rule>> = {
     needs: ['command'],
     check: ({ target, labels }: Plain.CommandRun, asker) => requireTarget(asker, 'command', target ?? labels),
   },
-  // Each event and each question is checked when it is handed out, so one forbidden handler stops no other.
+  // Each event and strategy request is checked on delivery, so one forbidden handler does not block the others.
   'call handlers.serve': joined,
   'call handlers.done': joined,
   'call strategy.answer': joined,

@@ -36,7 +36,10 @@ export class Tokens {
     return endsMs > this.#platform.clock.wall() ? 'valid' : 'ended'
   }
 
-  /** The same hash again gives the same token. Rejects E_INVALID_ARGUMENT, E_TOO_MANY, E_CONFLICT for a name in use. */
+  /**
+   * Stores a token. A retry with the same hash returns the existing record.
+   * Rejects E_INVALID_ARGUMENT, E_TOO_MANY, or E_CONFLICT if the name is in use.
+   */
   async create({ hash, ttlMs, ...token }: NewToken): Promise<TokenRecord> {
     const { name, author, init } = token
     if (!/^[\p{L}\p{N}][\p{L}\p{N}_.@-]{0,127}$/u.test(name))

@@ -9,21 +9,21 @@ export interface Change {
   readonly namespace: string
   /** The author of a parked change set that the keeper publishes after its delay. */
   readonly waitedFor?: string | undefined
-  /** What the client does. `read`: it only compares. */
+  /** The permission that the client's action needs. It is `read` for a mere comparison. */
   readonly permission: 'publish' | 'undo' | 'approve' | 'read'
-  /** A plan or a dry run. It gets the answer of the change itself, unless the client may only read. */
+  /** True for a plan or a dry run. It is checked like the real change, unless the client may only read. */
   readonly isPlan?: boolean
   /** The operations of its transaction. */
   readonly operations: readonly Operation[]
   /** The new record of every config that it changes. */
   readonly records: readonly ConfigRecord[]
-  /** A value of these records, new or stored. */
+  /** Returns a config value of these records by its hash, whether the value is new or already stored. */
   blob(hash: string): Uint8Array | undefined
 }
 
 /**
  * Throws E_PERMISSION for a name that the client may not change, and refuses an access file that locks everybody out.
- * Gives warnings for the client.
+ * Returns warnings for the client.
  */
 export type CheckChange = (change: Change) => readonly string[]
 
@@ -32,13 +32,16 @@ export type SurveyChange = (change: Pick<Change, 'records' | 'blob'>) => Promise
 
 /** What the access file says of one host. */
 export interface HostRights {
-  /** The names that limit its roles; undefined if none do. */
+  /** The names that cover the roles which the host may run; undefined if it may run all. */
   readonly on: readonly string[] | undefined
-  /** May it be given this role, or anything of it? */
+  /** Whether the host may get processes or any data of this role. */
   mayRun(role: string): boolean
-  /** Must the role leave it? A host that no line lets in keeps its processes, and gets no new ones. */
+  /** Whether the role must leave the host. A host that no line admits keeps its processes, but gets no new ones. */
   bars(role: string): boolean
 }
 
-/** `principals` are those that the agent of the host has proven. With `accessFile` it answers for that value of the file. */
+/**
+ * Returns a host's rights. `principals` are those that its agent has proved. With `accessFile`, it uses that content
+ * instead of the live access file.
+ */
 export type HostRule = (host: string, principals: readonly string[] | undefined, accessFile?: Uint8Array) => HostRights

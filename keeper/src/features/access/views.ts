@@ -27,7 +27,7 @@ export function ledger(view: Wire.LedgerView, asker: Requester): Wire.LedgerView
   }
 }
 
-/** The reason of a process may quote its output. It is for those who may read the role, or change its file. */
+/** Hides each process's reason, which may quote its output, unless the client may read the role or change its file. */
 export function followed({ settling }: Wire.FollowView, asker: Requester): Wire.FollowView {
   if (!settling) return {}
   const shown = (all: readonly Wire.UnsettledProcess[] = []): Wire.UnsettledProcess[] =>
@@ -116,7 +116,10 @@ export const secrets = (view: { secrets?: Wire.SecretSummary[] }, asker: Request
     .map((one) => ({ ...one, ...secret(one, asker) })),
 })
 
-/** A hidden config loses its value, too: after a rollback it differs from the one in the config that refers to it. */
+/**
+ * Hides the origin and the value of each referenced config that the client may not read. The value is hidden too,
+ * because after a rollback it may differ from the copy in the referring config.
+ */
 export const explanation = (one: Wire.Explanation, asker: Requester): Wire.Explanation =>
   asker.may('read', one.name ?? '')
     ? { ...one, refs: (one.refs ?? []).map((ref) => ({ ...ref, from: explanation(ref.from ?? {}, asker) })) }

@@ -1,4 +1,4 @@
-/** The part of `types.ts` that is about changes from the page. */
+/** The JSON types of the console's actions: the changes that a user makes from the web page. */
 
 import type { Problem } from '../../model/records/problem.js'
 import type { StackTrace } from './evidence-types.js'
@@ -71,9 +71,9 @@ export interface Diagnostic {
   readonly message: string
 }
 
-/** What a change would do. */
+/** The predicted effect of a change. */
 export interface Plan {
-  /** Why it would be refused; empty if it would not. */
+  /** Why the change would be refused; empty if it would be accepted. */
   readonly refusal: string
   readonly diagnostics: readonly Diagnostic[]
   readonly total: number
@@ -84,7 +84,7 @@ export interface Plan {
     readonly paths: readonly PathChange[]
     readonly reaches?: number
   }[]
-  /** Why it would wait for an approval. */
+  /** The messages of the guards that would park the change. */
   readonly guards: readonly string[]
 }
 
@@ -99,18 +99,18 @@ export interface LiveFile {
 
 /** The progress of a change set, by the criteria of `--wait`. */
 export interface Arrival {
-  /** As in the history: `edit`, `undo`, … */
+  /** The kind of change, as the history names it: `edit`, `undo`, … */
   readonly action: string
   readonly processes: number
-  /** They have it, and no health check fails. */
+  /** The number of processes that have applied the change and pass their health checks. */
   readonly applied: number
   readonly failed: number
   /** Applied processes whose file was written, without evidence that the program uses it. */
   readonly unconfirmed: number
-  /** Stopped or unknown. They are not among the processes. */
+  /** The number of processes that are stopped or whose state is unknown. `processes` does not count them. */
   readonly skipped: number
   readonly done: boolean
-  /** Open problems of the roles that get it. */
+  /** The open problems of the roles that get the change. */
   readonly problems: readonly Problem[]
   /** The first processes that lack the change. `hangs`: the process applies none until its agent restarts it. */
   readonly missing: readonly {
@@ -119,6 +119,6 @@ export interface Arrival {
     readonly reason: string
     readonly hangs: boolean
   }[]
-  /** A later change set of the same configs. The counts say nothing about the earlier one then. */
+  /** A later change set of the same configs. If it is set, the counts may reflect that later change set. */
   readonly replacedBy?: { readonly revision: number; readonly author: string; readonly reason: string }
 }

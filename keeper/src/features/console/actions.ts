@@ -24,7 +24,7 @@ export interface Action {
 
 type NamesOf = (target: string, context: RequestContext) => readonly string[] | Promise<readonly string[]>
 
-/** One of the permissions on each name. */
+/** Builds a check that the caller has at least one of the permissions on each name that `namesOf` returns. */
 const on =
   (namesOf: NamesOf, ...permissions: [Permission, ...Permission[]]): Permits =>
   async (context, target) => {
@@ -50,7 +50,7 @@ const changeSet: NamesOf = (changeSet, { client }) =>
     .call('changes', 'FindChangeSet', { changeSet })
     .then(({ set }) => (set ? [...set.names, ...set.removed] : []), hidden)
 
-/** A rollout has a revision, a parked change set has only an id. */
+/** Returns the configs of a rollout (given by revision, such as `r44`) or of a parked change set (given by id). */
 const waitingSet: NamesOf = (id, context) =>
   /^r\d+$/.test(id)
     ? changeSet(id, context)
@@ -202,7 +202,7 @@ function taken({ profiles: [first] }: ProfileResponse__Output, target: string): 
   return { profile: first.id }
 }
 
-/** Throws E_INVALID_ARGUMENT. */
+/** Parses and validates the JSON body of an action. Throws E_INVALID_ARGUMENT. */
 export function readActionRequest(body: unknown, action: Action): ActionRequest {
   const given = (name: keyof ActionRequest): unknown => {
     const value = (body as Record<string, unknown> | null)?.[name] ?? ''

@@ -25,7 +25,7 @@ export class Client {
     this.namespace = namespace
   }
 
-  /** The first answer. Rejects with the handler's KeeperError. */
+  /** Calls a method and returns its first response. Rejects with the handler's KeeperError. */
   call<
     Service extends ServiceName,
     Method extends MethodOf<Service, 'unary' | 'serverStream'>,
@@ -42,7 +42,7 @@ export class Client {
     })
   }
 
-  /** All answers of a stream that ends by itself. */
+  /** Calls a streaming method that ends by itself, and returns all its responses. */
   async all<
     Service extends ServiceName,
     Method extends MethodOf<Service, 'serverStream'> & MethodOf<Service, 'unary' | 'serverStream'>,
@@ -80,7 +80,7 @@ export class Client {
   }
 }
 
-/** The wire has 64-bit numbers as text. */
+/** Converts `revision` and `wallMs` to numbers, because the gRPC decoder gives 64-bit integers as strings. */
 export const withNumbers = <T extends { revision: string; wallMs: string }>(
   message: T,
 ): Omit<T, 'revision' | 'wallMs'> & { revision: number; wallMs: number } => ({

@@ -1,4 +1,4 @@
-/** `/v1/console/…`: live views by long poll, details, and actions. */
+/** Serves the console's JSON at `/v1/console/…`: live views (long polls), details (plain GETs) and actions (POSTs). */
 
 import { createHash } from 'node:crypto'
 import type { IncomingMessage, ServerResponse } from 'node:http'
@@ -179,12 +179,15 @@ export class DataRoute implements Route {
     }
   }
 
-  /** Empty without a login. */
+  /** Returns the caller's principal; empty if the caller has not logged in. */
   #loginOf({ principal }: Rights): string {
     return this.#platform.access.isEnforced && principal !== ANONYMOUS ? principal : ''
   }
 
-  /** Callers that may read the same names share a reading, so it outlives the request that started it. */
+  /**
+   * Returns a cached overview of the keeper cluster. Callers that may read the same names share one read, so it has
+   * its own timeout and is not cancelled with the request that started it.
+   */
   #overview({ rights, namespace }: Exchange, depth: Depth = 'whole'): Promise<Overview> {
     const { clock } = this.#platform
     const read = async (): Promise<Overview> => {

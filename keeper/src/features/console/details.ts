@@ -80,7 +80,7 @@ async function history({ client, query }: RequestContext<'history'>): Promise<De
   return { entries: entries.map(withNumbers) }
 }
 
-/** Without `to`, the newest revision; without `from`, the one before `to`. */
+/** Compares two revisions of a config. `to` defaults to the newest revision, and `from` to the one before `to`. */
 async function diff(context: RequestContext<'diff'>): Promise<Details['diff']> {
   const { client, query } = context
   const revisions = (await history(context)).entries.map(({ revision }) => revision)
@@ -106,7 +106,7 @@ async function events({ client, query, nowMs, overview }: RequestContext<'events
   const until = wholeNumber(query, 'until') || Number.POSITIVE_INFINITY
   const { passes } = timelineFilter({ since: query.from, until: query.to, kind: query.kind, search: query.q }, nowMs)
   const { process = '' } = query
-  // A selector would read such a name as labels.
+  // The keeper would parse a name with `=` as labels, so such a name is filtered here instead.
   const oddName = process.includes('=') ? process.split('/').at(-1) : undefined
   const ofProcess = process && !oddName ? processRequest(process, (await overview()).facts.ledger) : undefined
   const fold = oneOf(query, 'fold', ['loops', 'none'])
@@ -119,7 +119,7 @@ async function events({ client, query, nowMs, overview }: RequestContext<'events
   }
   const size = limits.consoleEventsPerPage
   let found = await read(size * 2)
-  // A loop may have begun before the lines that were read.
+  // Read the whole timeline if the page is not full, or if a crash loop may have begun before these lines.
   if (after === 0 && (found.length <= size || found.some(({ loop }) => loop))) found = await read(0)
   // A page ends with a whole revision, because the next page begins before that revision.
   const end = found[size - 1]?.revision ?? 0

@@ -12,10 +12,10 @@ import { oneOf, required, wholeNumber } from './query.js'
 import type { RequestContext } from './question.js'
 import type { ActionRequest, Arrival, LiveFile, Plan } from './types.js'
 
-/** The keeper records the proven principal beside it. */
+/** The author of all changes from the page. The keeper adds the caller's authenticated principal to it. */
 export const author = 'console'
 
-/** Without `path`, the base file. */
+/** Reads one source file of a live config. Without `path` it reads the base file, not an overlay. */
 async function readFile(
   { client, editing }: RequestContext,
   name: string,
@@ -90,6 +90,7 @@ async function dryRunOf(context: RequestContext<'preview'>): Promise<Planned> {
   return { deltas: (await client.call('control', 'Pending', { id: target })).sets[0]?.deltas ?? [] }
 }
 
+/** Reports how many processes have applied the change set with the requested revision, and which have not. */
 export async function arrival({ client, query, overview }: RequestContext<'arrival'>): Promise<Arrival> {
   const revision = wholeNumber(query, 'revision')
   const { set } = await client.call('changes', 'FindChangeSet', { changeSet: `r${revision}` })

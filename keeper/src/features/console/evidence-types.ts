@@ -1,4 +1,4 @@
-/** The part of `types.ts` that is about samples, profiles, stacks and exits. */
+/** The console's JSON types for resource samples, profiles, stacks and exits. */
 
 import type { Sampled } from '../../base/profile/ranking.js'
 
@@ -10,19 +10,19 @@ export interface SeriesPoint {
   /** 0: not measured. */
   readonly stallMs: number
   readonly metric: number
-  /** `metric` was not read. */
+  /** True if this point has no value for `metric`. */
   readonly noMetric: boolean
-  /** The point before it is of an earlier process. */
+  /** True if this is the first point after a restart. */
   readonly first: boolean
 }
 
-/** The last hour of one name: see SeriesResponse in telemetry.proto. */
+/** The samples of one instance in the last hour: see SeriesResponse in telemetry.proto. */
 export interface Series {
   readonly points: readonly SeriesPoint[]
   readonly metric: string
   readonly lagMeasured: boolean
   readonly startsMs: readonly number[]
-  /** As they were at `configsMs`. */
+  /** The configs of the process at the time `configsMs`. */
   readonly configs: readonly {
     readonly name: string
     readonly revision: number
@@ -65,7 +65,7 @@ export interface Stacks extends Sampled {
   readonly externalBytes?: number
 }
 
-/** Where a process is at one moment: see ProcessStack in agent.proto. */
+/** The call stacks of a process at one moment: see ProcessStack in agent.proto. */
 export interface StackTrace {
   readonly kind: string
   readonly error: string

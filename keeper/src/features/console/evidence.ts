@@ -1,4 +1,4 @@
-/** The details about what processes did: samples, logs, exits and profiles. */
+/** Serves the console's routes for resource samples, logs, exits and profiles of processes. */
 
 import type { ProcessStack__Output, SeriesPoint__Output } from '@keeper/proto'
 import { KeeperError } from '../../base/errors.js'
@@ -10,7 +10,7 @@ import { oneOf, required, wholeNumber } from './query.js'
 import type { RequestContext } from './question.js'
 import type { Change, Details, SeriesPoint, StackTrace } from './types.js'
 
-/** `configs` lists the configs of an exited process, which has no ledger rows. */
+/** Returns the recent change sets for a process. Pass `configs` for an exited process, which has no ledger rows. */
 const changesOfProcess = async (
   { overview }: RequestContext,
   path: string,

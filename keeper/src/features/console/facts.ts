@@ -42,7 +42,7 @@ export interface Facts {
 /** `brief` leaves out the processes and the ledger, which are most of the work. */
 export type Depth = 'brief' | 'whole'
 
-/** Reads as much as can be read: the page matters most when a part of the cluster is down. */
+/** Collects the facts. It tolerates failed requests, because the page matters most when some keepers are down. */
 export async function readFacts(client: Client, nowMs: number, depth: Depth): Promise<Facts> {
   const status = await client.call('cluster', 'Status', {})
   const unread: string[] = []

@@ -13,10 +13,10 @@ interface Fleet {
   readonly processes: readonly Process[]
 }
 
-/** `room-2` comes before `room-10`. */
+/** Compares names in natural order: `room-2` comes before `room-10`. */
 export const { compare } = new Intl.Collator('en', { numeric: true })
 
-/** A process with unknown health counts as healthy here. */
+/** Whether a role lacks healthy processes or slot holders. A process with unknown health counts as healthy. */
 const isShort = ({ wanted = 0, healthy, counts, slots, slotsHeld }: RoleRow): boolean =>
   healthy + counts.unknown < wanted || slotsHeld < slots
 

@@ -1,4 +1,4 @@
-/** The views that follow the cluster. Each is a pure function of one overview and the query. */
+/** The console's live views, which the page long-polls. Each is a pure function of one overview and the query. */
 
 import type { HeldName__Output, LedgerRow__Output } from '@keeper/proto'
 import { limits } from '../../base/limits.js'
@@ -24,10 +24,10 @@ import type {
   Summary,
 } from './types.js'
 
-/** The facts, and what several views derive from them. */
+/** The state of the keeper cluster (`facts`), and the lists that several views derive from it. */
 export interface Overview {
   readonly facts: Facts
-  /** By name, as are `rows`. */
+  /** Sorted by path, as are `rows`. */
   readonly processes: readonly Process[]
   readonly rows: readonly ProcessRow[]
   /** Agents appear in the list of hosts. They count as processes only for a query that names them. */
@@ -48,6 +48,7 @@ export function overviewOf(facts: Facts): Overview {
   }
 }
 
+/** Prepares a problem for the page. Its suspects are the change sets that may have caused it, likeliest first. */
 function shown({ changeSets }: Facts, problem: Facts['problems'][number]): Problem {
   const [before] = problem.suspects
   const later =
@@ -62,7 +63,7 @@ function shown({ changeSets }: Facts, problem: Facts['problems'][number]): Probl
   }
 }
 
-/** A problem names only its first processes. The others have it as their condition. */
+/** Returns a process's problems. A problem lists only its first processes, so this also matches by condition. */
 const problemsOfProcess = (facts: Facts, { row }: Process): Problem[] =>
   facts.problems
     .filter(
@@ -126,6 +127,7 @@ function problemList({ facts, problems }: Overview): LiveViews['problems'] {
 const keepersOf = ({ members, unreachable }: Facts): KeeperRow[] =>
   members.map(({ name, role, active }) => ({ name, role, active: active && !unreachable.has(name) }))
 
+/** Lists everything that a person or a guard has halted: pauses, parked change sets, stops, drains and holds. */
 function standstillsOf({ status, automation, fleet }: Facts): Standstill[] {
   const of = (kind: Standstill['kind'], all: readonly Omit<HeldName__Output, 'action'>[]): Standstill[] =>
     all.map(({ name, author, reason, wallMs }) => ({ kind, name, author, reason, wallMs: Number(wallMs) }))
@@ -165,7 +167,7 @@ const orders: Readonly<Record<string, Order>> = {
   since: greatestFirst((row) => row.startedUnixMs),
 }
 
-/** `-` is the zone of a process without that label. */
+/** Returns the process's `zone` label, or `-` if it has none. */
 const zoneOf = ({ labels }: ProcessRow): string => labels.zone || '-'
 
 const isInZone = (row: ProcessRow, zone: string): boolean => zone === '*' || zoneOf(row) === zone
@@ -238,6 +240,7 @@ function ledgerRow(row: LedgerRow__Output): LedgerRow {
   }
 }
 
+/** `standing` is the status of a ledger row, such as `applied`, `rejected` or `unknown`. */
 const isApplied = ({ standing }: { readonly standing: string }): boolean => standing === 'applied'
 
 function progressOf(name: string, rows: readonly LedgerRow__Output[]): ConfigProgress {
@@ -253,7 +256,7 @@ const unfinishedOf = ({ ledger }: Facts): ConfigProgress[] =>
     .slice(0, limits.consoleNamesMax)
     .map(([name, rows]) => progressOf(name, rows))
 
-/** Without a name: a config with a problem, or else the one that changed last. */
+/** The view of one config. If the query names none, it picks one with a problem, or else the last changed one. */
 function oneConfig({ facts, problems }: Overview, query: Query<'config'>): LiveViews['config'] {
   const name = query.name ?? problems.find(({ config }) => config)?.subject ?? facts.changeSets[0]?.names.at(-1) ?? ''
   const rows = facts.ledger.filter((row) => row.name === name)

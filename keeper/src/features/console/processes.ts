@@ -9,7 +9,10 @@ import type { ProblemKind } from '../../model/records/problem.js'
 import type { Facts } from './facts.js'
 import type { Counts, Health, ProcessRow } from './types.js'
 
-/** A program that reads by HTTP has only `ledger`; a process that has not joined yet has only `placement`. */
+/**
+ * All that is known about one process. A program that reads by HTTP has only `ledger`. A process that has not joined
+ * yet has only `placement`.
+ */
 interface Reports extends Partial<Pick<ProcessEntry__Output, 'session' | 'life' | 'placement' | 'usage' | 'health'>> {
   readonly ledger: LedgerRow__Output[]
   /** The kind of an open problem that names it, and that its health does not show. */
@@ -27,7 +30,7 @@ export function processesOf(facts: Facts): Process[] {
   const all = new Map<string, Reports>()
   for (const entry of facts.processes)
     if (entry.session || entry.life || entry.placement) all.set(`${entry.role}/${entry.name}`, { ...entry, ledger: [] })
-  // The rows of a fenced process say nothing about the process that has its name.
+  // Skip the rows of a fenced process: a newer process has replaced it under the same path.
   for (const row of facts.ledger.filter(({ standing }) => standing !== 'fenced')) {
     const reports = all.get(pathOf(row)) ?? { ledger: [] }
     all.set(pathOf(row), reports)
@@ -41,6 +44,7 @@ export function processesOf(facts: Facts): Process[] {
 const stateOf = ({ life, placement }: Reports): string =>
   life ? String(life.state).replace('LIFE_STATE_', '').toLowerCase() : (placement?.state ?? 'joined')
 
+/** Builds a test of whether any ledger row of a process has this status (`standing`). */
 const hasStanding =
   (standing: string) =>
   ({ ledger }: Reports): boolean =>

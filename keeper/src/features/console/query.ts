@@ -4,7 +4,7 @@ import { limits } from '../../base/limits.js'
 import { invalid } from '../../http/query.js'
 import type { Paged, ParameterOf, RouteName } from './types.js'
 
-/** Has no empty values. */
+/** The query parameters of a route. Parameters with empty values are left out. */
 export type Query<Route extends RouteName = RouteName> = Values<ParameterOf<Route>>
 
 type Values<Name extends string> = Readonly<Partial<Record<Name, string>>>
@@ -15,7 +15,7 @@ export function required<Name extends string>(query: Values<Name>, name: NoInfer
   return value
 }
 
-/** `12` or `r12`; 0 when it is absent. */
+/** Reads a parameter such as `12` or `r12` as a number. Returns 0 if it is absent. */
 export function wholeNumber<Name extends string>(query: Values<Name>, name: NoInfer<Name>): number {
   const text = query[name] ?? '0'
   if (!/^r?\d{1,15}$/.test(text)) throw invalid(`${name}: expected a whole number, got "${text}"`)

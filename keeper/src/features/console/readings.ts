@@ -1,4 +1,4 @@
-/** Caches readings of the cluster's state, and refreshes them within a budget of rows a second. */
+/** Caches readings (snapshots of the keepers' state for the console). A rows-per-second budget limits refreshes. */
 
 import type { Clock } from '../../base/clock.js'
 import { KeeperError } from '../../base/errors.js'
@@ -21,7 +21,7 @@ interface Reading<Value> {
   usedAt: number
   /** Absent while it is in flight. */
   doneAt?: number
-  /** Its rows divided by the budget's rate. */
+  /** The time that the budget needs to recover from this reading: its rows divided by the budget's rate. */
   costMs: number
 }
 
@@ -37,7 +37,7 @@ export class Readings<Value> {
     this.#options = options
   }
 
-  /** Calls `read` if there is no reading or it is due. Throws E_TOO_MANY. */
+  /** Returns the cached value for the key. Calls `read` if there is none or it is stale. Throws E_TOO_MANY. */
   get(key: string, read: () => Promise<Value>, principal = ''): Promise<Value> {
     const now = this.#options.clock.monotonic()
     const known = this.#all.get(key)
@@ -64,10 +64,10 @@ export class Readings<Value> {
     if (doneAt === undefined) return false
     const ageMs = now - doneAt
     if (ageMs < limits.consoleAgeMsMin) return false
-    // A quiet cluster uses half of the budget, so that a change finds some left.
+    // Periodic refreshes use at most half of the budget, so that the rest is available after a change.
     if (ageMs >= Math.max(limits.consoleAgeMsMax, 2 * costMs * this.#all.size)) return true
     if (this.#paidAt - now > limits.consoleBurstMs) return false
-    // Acks follow a change and have no revision, so readings follow it at doubling intervals.
+    // Acks arrive after a change without raising the revision, so refresh at doubling intervals after each change.
     return revision !== this.#options.revision() || ageMs >= doneAt - changedAt
   }
 

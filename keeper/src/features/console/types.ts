@@ -16,7 +16,7 @@ export type Counts = Record<Health, number>
 export interface Summary {
   readonly keeper: string
   readonly cluster: string
-  /** The keeper has had no quorum since then, so all may be old. 0: it has one. */
+  /** The time since which the keeper has had no quorum, so that its data may be stale. 0 if it has a quorum. */
   readonly oldSinceMs: number
   readonly version: string
   readonly problems: number
@@ -28,7 +28,7 @@ export interface Summary {
   readonly lastChange: number
 }
 
-/** Fields that `keeper ps --output json` has too mean the same. */
+/** One process. Fields that also appear in `keeper ps --output json` have the same meaning there. */
 export interface ProcessRow {
   /** `cluster/role/instance` */
   readonly path: string
@@ -46,14 +46,14 @@ export interface ProcessRow {
   readonly startedUnixMs: number
   readonly configs: number
   readonly configsCurrent: number
-  /** An agent runs it. */
+  /** True if an agent runs the process. */
   readonly deployed: boolean
   readonly slot?: { readonly number: number; readonly epoch: number }
   readonly cpu?: number
   readonly rssBytes?: number
   readonly lagMs?: number
   readonly version?: string
-  /** A restart or a move has not ended yet. */
+  /** True while a restart or a move to another host is pending. */
   readonly restartDue?: true
   readonly pid?: number
 }
@@ -85,7 +85,7 @@ export interface TimelineEvent extends Authored {
   readonly text: string
   readonly source: string
   readonly names: readonly string[]
-  /** It reports a fault. Only a request with `fold` gets this mark. */
+  /** True if the event reports a fault. It is set only if the request has the parameter `fold`. */
   readonly bad?: boolean
   /** Set if the line summarises a crash loop. The line has the time and reason of the last exit. */
   readonly loop?: { readonly process: string; readonly exits: number; readonly firstWallMs: number }
@@ -93,11 +93,11 @@ export interface TimelineEvent extends Authored {
 
 /** A problem as the page shows it, with at most three processes. */
 export interface Problem extends Listed {
-  /** The first of its suspects. */
+  /** The change set that most likely caused the problem: the first of `suspects`. */
   readonly before?: Change | undefined
-  /** The newest change of the first suspect's config that came after it. */
+  /** The newest later change to the config of `before`. */
   readonly changedSince?: Change | undefined
-  /** The first 20 processes that hang. They take a change only by a restart. */
+  /** The first 20 processes that hang. They apply a change only after a restart. */
   readonly hung?: readonly string[]
 }
 
@@ -168,7 +168,7 @@ export interface Paged<Row> {
 
 export interface RoleRow {
   readonly role: string
-  /** Absent for a job, and where no role file says it. */
+  /** The desired number of processes. Absent for a job, or if no role file states it. */
   readonly wanted?: number
   readonly healthy: number
   readonly counts: Counts
@@ -179,7 +179,7 @@ export interface RoleRow {
   readonly file: string
   readonly deployed: boolean
   readonly job: boolean
-  /** Its role file is held. */
+  /** True if its role file has a hold. */
   readonly held: boolean
 }
 
@@ -200,10 +200,10 @@ export interface HostRow {
   readonly rssBytes?: number
 }
 
-/** Routes that take long polls. */
+/** The responses of the routes that support long polls. */
 export interface LiveViews {
   readonly summary: object
-  /** `now` without what needs the list of processes, so it comes soon in a large cluster. */
+  /** The view `now` without the fields that need the process list. It loads faster with many processes. */
   readonly problems: Omit<LiveViews['now'], 'counts' | 'keepers'>
   readonly now: {
     readonly problems: readonly Problem[]
@@ -220,14 +220,14 @@ export interface LiveViews {
   readonly processes: Paged<ProcessRow> & {
     readonly counts: Counts
     readonly keepers: readonly KeeperRow[]
-    /** `*` alone stands for all zones. */
+    /** The zones of the map's columns. It is `['*']`, one column for all, if there are too many. */
     readonly zones: readonly string[]
     readonly map: readonly { readonly role: string; readonly cells: readonly MapCell[] }[]
     /** Counts the processes that pass all filters except `health`. */
     readonly matching: Counts
   }
   readonly process: {
-    /** Several where roles share the name of an instance. */
+    /** The processes with the requested name. There are several if roles use the same instance name. */
     readonly matches: readonly ProcessRow[]
     readonly problems: readonly Problem[]
     readonly configs: readonly LedgerRow[]
@@ -235,7 +235,7 @@ export interface LiveViews {
   readonly config: {
     readonly progress: ConfigProgress
     readonly exceptions: readonly LedgerRow[]
-    /** Problems whose first suspect is this config, except those in `exceptions`. */
+    /** The problems that a change of this config most likely caused, except those in `exceptions`. */
     readonly problems: readonly Problem[]
     readonly hold: Standstill | undefined
     /** All configs that some process does not run yet. */
@@ -292,7 +292,7 @@ export interface Details {
     readonly kinds: readonly string[]
   }
   readonly series: Series & { readonly changes: readonly Change[] }
-  /** One page of a log. `more`: the next one is there already. */
+  /** One page of a log. `more` is true if the next page is already available. */
   readonly logs: { readonly base64: string; readonly cursor: string; readonly more: boolean }
   /** Newest first. `missing` says which part is missing and why. */
   readonly exits: { readonly instance: string; readonly exits: readonly Exit[]; readonly missing: readonly string[] }

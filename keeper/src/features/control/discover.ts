@@ -64,6 +64,7 @@ const peerOf = (role: string, { name, state, labels, addresses, slot, epoch }: P
   state,
   labels,
   addresses,
+  // A reported load is 1 plus the load in steps of 1/20. 0 means that none was reported.
   load: Math.max(0, (loads[name] ?? 0) - 1) / 20,
   ...(epoch > 0 && { slot: { number: slot, epoch } }),
 })

@@ -18,11 +18,14 @@ interface Row {
 
 interface Follower {
   readonly withLoad: boolean
-  /** The follower missed a change. It gets the whole list when its stream is writable again. */
+  /** True if the follower missed a change. It gets the whole list when its stream is writable again. */
   behind: boolean
 }
 
-/** The list of one role and the sessions that follow it. Each frame is encoded once, however many follow. */
+/**
+ * The discovery list of one role, and its followers: the sessions that subscribe to the list. Each frame is encoded
+ * once for all followers.
+ */
 export class FollowedRole {
   readonly name: string
   readonly #rows = new Map<string, Row>()
@@ -124,7 +127,7 @@ export class FollowedRole {
     const slots = this.#areSlotsUnsent ? this.#slots + 1 : 0
     this.#unsent.clear()
     this.#areSlotsUnsent = false
-    // The number of slots comes first: a new holder must not be found by the old number.
+    // Send the slot count in the first frame, so that no client maps a key to a new holder by the old count.
     const frames = inFrames(peers).map((some, at) =>
       encodeFrame({ presence: { role: this.name, peers: some, slots: at === 0 ? slots : 0 } }),
     )

@@ -9,7 +9,7 @@ import type { Actor } from '../../runtime/transact.js'
 /** The fields of a slot or lock record that identify its holder. */
 export type Holder = Pick<SlotRecord & LockRecord, 'session' | 'incarnation' | 'ttlMs' | 'epoch'>
 
-/** Is this the holder's process? It may have come back with another session. */
+/** Whether the session or incarnation belongs to the holder's process, which may have rejoined with a new session. */
 export const isProcessOf = (holder: Holder, session: string, incarnation: string): boolean =>
   holder.session === session || (incarnation !== '' && holder.incarnation === incarnation)
 

@@ -25,9 +25,9 @@ export interface LocalLife {
   life: Life__Output
   /** The commands that the process serves. */
   commands: readonly CommandInfo__Output[]
-  /** The newest assignment that it was sent, as JSON. */
+  /** The last assignment (its slot, stop flag and timeouts) that the process was sent, as JSON. */
   assigned: string
-  /** Its stream has ended. */
+  /** True if the process's stream has ended. */
   isDisconnected: boolean
   /** When its probe succeeded last, by the monotonic clock. */
   probedAt?: number
@@ -37,7 +37,8 @@ const recordedKeys = ['state', 'epoch', 'needsSlot', 'reason', 'probeFault'] as 
 
 /**
  * Tracks the lifecycle of this member's processes. It stores their latest reports as `life` records, and sends each
- * process its assignment. Both are full states, so neither needs a queue, and the next write repairs a failed one.
+ * process its assignment (slot, stop flag and timeouts). Both are full states, so neither needs a queue, and the next
+ * write repairs a failed one.
  */
 export class LifecycleTracker implements Controller {
   readonly name = 'lives'
@@ -77,6 +78,7 @@ export class LifecycleTracker implements Controller {
     return this.#local.get(path)
   }
 
+  /** Returns the process's error rate from 0 to 1. It is reported as 1 plus ten-thousandths; 0 means no report. */
   errorsOf(session: Session): number | undefined {
     const step = this.#of(session)?.life.errors
     return step ? Math.min(1, (step - 1) / 10_000) : undefined
@@ -160,7 +162,7 @@ export class LifecycleTracker implements Controller {
     })
   }
 
-  /** The slots that the process was given, by number, and what it reports. */
+  /** Returns the process's reported state, and the slots assigned to it as `[number, record]` pairs. */
   #slotsOf({ session, path, life }: LocalLife) {
     const reported = { session: String(session.id), state: stateOf(life.state), epoch: toSafe(life.epoch) }
     const all = [...(this.#slots.get(path) ?? [])]
@@ -181,7 +183,7 @@ export class LifecycleTracker implements Controller {
     const stopped = readStop(store, local.path)
     const { reported, slots } = this.#slotsOf(local)
     const [number = 0, slot] = slots.find(([, { epoch }]) => !hasGivenBack(reported, epoch)) ?? []
-    // The holder drains and stands by. While control is paused nobody would get a new slot, so it keeps this one.
+    // A holder gives up a resized or handed-over slot, except while control is paused: nobody would get it then.
     const resized =
       slot !== undefined &&
       role.slots !== undefined &&
@@ -239,8 +241,9 @@ export class LifecycleTracker implements Controller {
   }
 
   /**
-   * Writes only while this is the session's newest stream. A member that resumes after a pause sees broken streams,
-   * and would otherwise mark processes disconnected that have moved to another member.
+   * Writes a process's `life` record, but only if its stream here is the session's newest (`attachment` identifies it).
+   * A member that resumes after a pause sees broken streams, and would otherwise mark processes as disconnected that
+   * have moved to another member.
    */
   #plan(tx: Tx, local: LocalLife): void {
     const { session, path } = local
@@ -270,6 +273,6 @@ function withTimes(record: LifeRecord, stored: LifeRecord | undefined, nowMs: nu
 const stateOf = (state: Life__Output['state']): LifeStateName =>
   String(state).replace('LIFE_STATE_', '').toLowerCase() as LifeStateName
 
-/** A state as the wire has it. */
+/** Converts a lifecycle state to its protobuf enum name. */
 export const wireStateOf = (state: LifeStateName): `LIFE_STATE_${Uppercase<LifeStateName>}` =>
   `LIFE_STATE_${state.toUpperCase() as Uppercase<LifeStateName>}`

@@ -87,7 +87,7 @@ export class Locks {
   }
 }
 
-/** The locks below the names that the client may write. */
+/** Counts the locks in the folders that the client may write. It is infinite for a client that may write all keys. */
 function ownLocks({ store }: Tx, rights: Rights): number {
   if (rights.may('write', 'kv:')) return Number.POSITIVE_INFINITY
   const folders = rights.names('write').flatMap((name) => /^kv:(.+)\/$/s.exec(name)?.[1] ?? [])

@@ -8,12 +8,12 @@ import type { Platform } from '../feature.js'
 
 const namespace = DEFAULT_NAMESPACE
 
-/** Stops all automation until it is resumed: slots stay with their holders, events and firings wait. */
+/** Pauses or resumes all automation. During a pause, slots stay with their holders, and events and schedules wait. */
 export function setPaused(
   tx: Tx,
   { paused, author, reason }: { readonly paused: boolean; readonly author: string; readonly reason: string },
 ): true {
-  // Resuming also releases the brake that stops deployments, and the processes that a restore keeps.
+  // Resuming also clears two automatic pauses: `brake` (many hosts are silent) and `restore` (after a restore).
   const before = (paused ? ['control'] : ['control', 'brake', 'restore']).filter((path) => tx.get('paused', path))
   const wasPaused = before.length > 0
   if (paused === wasPaused) return true

@@ -33,7 +33,7 @@ export class PresenceBatches implements Controller {
     this.#wake()
   }
 
-  /** Resolves when all changes so far are sent. It shortens a long pause, because a draining process waits briefly. */
+  /** Resolves when all changes so far are sent. It cuts a long pause short, because a draining process waits for it. */
   async sent(): Promise<void> {
     this.#sendDue()
     if (this.#waiting.size === 0) return

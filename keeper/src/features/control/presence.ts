@@ -27,7 +27,7 @@ export class PresenceFeed implements Controller {
   readonly #lives: LifecycleTracker
   readonly #loads: MemberCall<string, Loads>
   readonly #roles = new Map<string, FollowedRole>()
-  /** The rosters of the followed roles that accept ZooKeeper registrations. */
+  /** For each followed role that accepts ZooKeeper registrations: its roster, which merges those with its processes. */
   readonly #rosters = new WeakMap<FollowedRole, Roster>()
   readonly #sources: RosterSources
   #numbers = 0
@@ -72,7 +72,7 @@ export class PresenceFeed implements Controller {
     return this.#listOf(role, this.#rosterOf(role))
   }
 
-  /** The listed instances that came through ZooKeeper's protocol, of one role or of all. */
+  /** Returns the listed instances that registered by ZooKeeper's protocol: of the role `only`, or of all roles. */
   registrations(only: string | undefined): (Registration & { role: string })[] {
     const roles = only === undefined ? [...this.#sources.registry.roles()] : [only]
     return roles.flatMap((role) => (this.#rosterOf(role)?.registrations() ?? []).map((one) => ({ ...one, role })))
@@ -141,7 +141,7 @@ export class PresenceFeed implements Controller {
     this.#update(role, new Set([...role.list.map(({ name }) => name), ...listed.keys()]), (name) => listed.get(name))
   }
 
-  /** A record of an instance was written or deleted. */
+  /** Updates the list after a record of the instance was written or deleted. */
   #refreshInstance(path: string): void {
     const [role, name] = [this.#roles.get(roleOf(path)), instanceOf(path)]
     if (!role) return
@@ -155,7 +155,7 @@ export class PresenceFeed implements Controller {
     }
   }
 
-  /** A stopped process hides the registration of its address. */
+  /** Updates the list after a stop or start, because a stopped process hides the ZooKeeper entry with its address. */
   #refreshStop(path: string): void {
     const role = this.#roles.get(roleOf(path))
     if (!role || !this.#rosters.has(role)) return
@@ -180,7 +180,7 @@ export class PresenceFeed implements Controller {
     this.batches.note(role)
   }
 
-  /** Loads of the processes with a stream here. */
+  /** Returns the loads of the role's processes that are connected to this member. */
   #ownLoads(role: string): Loads {
     const loads: Record<string, number> = {}
     for (const { path, life } of this.#lives.all()) if (roleOf(path) === role) loads[instanceOf(path)] = life.load

@@ -22,7 +22,7 @@ import { automationView, setPaused } from './pause.js'
 import type { PresenceFeed } from './presence.js'
 
 export interface OperationsContext extends Platform {
-  /** Lifts the brakes of other features. */
+  /** Called when control resumes, so that other features can clear their automatic pauses. */
   readonly onResume?: ((author: string, reason: string) => Promise<void>) | undefined
   readonly progressOf: (id: string) => Promise<readonly Progress[]>
   /** Commands that the processes of all members serve. */
@@ -35,7 +35,7 @@ export interface OperationsContext extends Platform {
 export interface DiscoverQuery {
   readonly role: string
   readonly key?: string
-  /** 0: all. */
+  /** The number of instances to return; 0 for all. */
   readonly count: number
   readonly strategy?: string
   readonly near?: Readonly<Record<string, string>>
@@ -206,8 +206,8 @@ interface StopRequest {
 }
 
 /**
- * Stopping a role or an instance also stops its future processes. A label selector stops only the instances that
- * match now.
+ * Stops or starts a target, and returns the matching processes. Stopping a role or an instance also stops its future
+ * processes. A label selector stops only the instances that match now.
  */
 function setStopped(
   tx: Tx,
@@ -237,8 +237,8 @@ function setStopped(
 }
 
 /**
- * The stops that starting a target lifts, also of processes that have ended since. Throws E_CONFLICT when a process would stay
- * stopped with its role.
+ * Returns the stop records to delete when a target is started, including those of processes that have ended.
+ * Throws E_CONFLICT if a process would stay stopped because its whole role is.
  */
 function stopsOf(store: StoreReader, target: string, found: readonly string[]): string[] {
   const all = readPaths(store, namespace, 'stopped')

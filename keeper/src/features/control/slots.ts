@@ -18,22 +18,22 @@ import { isProcessOf } from './holders.js'
 /** The lifecycle state that a process reported. */
 type Reported = Pick<LifeRecord, 'session' | 'state' | 'epoch'>
 
-/** Has a process given back the slot that it got with `epoch`? Each slot that a process gets has a greater epoch. */
+/** Whether a process has released the slot that it got with `epoch`. Each slot that it gets has a greater epoch. */
 export const hasGivenBack = ({ state, epoch: reportedEpoch = 0 }: Reported, epoch: number): boolean =>
   reportedEpoch > epoch || (reportedEpoch === epoch && (state === 'standby' || state === 'joined'))
 
-/** Does the report refer to this slot? A report from a later session does only if it has the slot's epoch. */
+/** Whether a report refers to this slot. One from a later session does only if it has at least the slot's epoch. */
 export const isAbout = (slot: SlotRecord, life: Reported, incarnation: string): boolean =>
   slot.session === life.session || (isProcessOf(slot, life.session, incarnation) && (life.epoch ?? 0) >= slot.epoch)
 
-/** Was the slot assigned under another slot count? Clients then route other keys to it than it holds. */
+/** Whether the slot was assigned under another slot count. If so, clients route other keys to it than it owns. */
 export const isResized = (slot: SlotRecord, slots: number): boolean => (slot.of ?? slots) !== slots
 
 interface Slot {
   readonly path: string
   readonly number: number
   readonly record: SlotRecord
-  /** The report of its holder, while that has a session. */
+  /** The holder's lifecycle report; undefined if the holder has no session. */
   readonly life: LifeRecord | undefined
 }
 
@@ -119,8 +119,8 @@ function planSlots(tx: Tx, role: string, ends: SessionEnds): number {
       .slice(0, Math.max(0, spare))
       .map(({ number }) => number),
   )
-  const earlier = [...all.map(({ record }) => record.epoch), ...next.map(({ life }) => life.epoch ?? 0)]
-  const epoch = nextEpoch(store, tx, tx.wallMs, earlier)
+  const usedEpochs = [...all.map(({ record }) => record.epoch), ...next.map(({ life }) => life.epoch ?? 0)]
+  const epoch = nextEpoch(store, tx, tx.wallMs, usedEpochs)
   for (const [at, { path, live, life }] of next.entries()) {
     tx.dependOn('life', path)
     tx.set('slot', `${role}/${free[at]}`, {
@@ -136,7 +136,7 @@ function planSlots(tx: Tx, role: string, ends: SessionEnds): number {
   }
   const given = new Set(free.slice(0, next.length))
   for (const { path, number, record, life, waitMs } of all) {
-    // The next leader has not seen how the holder ended, so the record keeps the proof.
+    // Clear `session` once the holder has provably ended, because the next leader will not have seen that end.
     const session = waitMs === 0 ? '' : (life?.session ?? record.session)
     const handOver = handingOver.has(number)
     const isCurrent = session === record.session && record.of !== undefined && !handOver

@@ -12,11 +12,12 @@ export interface Disruption {
   readonly next: PlacementRecord
 }
 
+/** Why the next step of an instance cannot happen yet. */
 export interface Wait {
   readonly why: string
   /** `why` without the reason for the step itself. */
   readonly cause?: string
-  /** Waiting alone will not resolve it. */
+  /** True if waiting alone will not resolve it. */
   readonly isBlocked?: boolean
   /** Why no host can run the instance's new program. This reverts a rollout. */
   readonly fault?: string
@@ -48,7 +49,7 @@ export function spendBudget(
   const standbys = instances.filter((instance) => !holdsSlot(instance) && !missing.has(instance) && !due.has(instance))
   let spare = standbys.length - [...missing].filter(holdsSlot).length
 
-  /** Names a stuck process before a starting one, because it is the root cause. */
+  /** Describes a wait for the `awaited` instances. It names a stuck one first, because that is the root cause. */
   const waitFor = (awaited: ReadonlySet<DeployedInstance>, needed: number): Wait => {
     const stuck = [...awaited].filter((instance) => !starting.has(instance))
     const [first] = stuck.length > 0 ? stuck : awaited
@@ -61,7 +62,7 @@ export function spendBudget(
   const waitOf = (instance: DeployedInstance): Wait | undefined => {
     if (isUnmanaged(instance) || !isServing(instance) || (missing.has(instance) && missing.size <= away))
       return undefined
-    // It is missing already, but it may still serve.
+    // An unhealthy process counts as missing already, but may still serve. So only the starting ones limit its restart.
     if (is(instance, 'unhealthy')) return starting.size < away ? undefined : waitFor(starting, away)
     if (missing.size >= away) return waitFor(missing, away)
     if (holdsSlot(instance) && spare <= 0 && missing.size > 0) return waitFor(missing, missing.size)

@@ -1,4 +1,7 @@
-/** Checks whether a host can run an instance: by its agent's allow-lists, by free ports, and by a trial. Pure. */
+/**
+ * Checks whether a host can run an instance: by its agent's allow-lists, by free ports, and by a trial (the agent's
+ * preflight check of user, ports, artefact and command). It does no I/O.
+ */
 
 import type { Program } from '@keeper/agent'
 import { bindingFault, shareOf } from '@keeper/agent/programs'
@@ -12,7 +15,7 @@ import type { Release } from './roles.js'
 export type Verdict =
   | { readonly state: 'able' }
   | { readonly state: 'pending'; readonly askedWallMs: number }
-  /** `isCommand`: only the command is missing. */
+  /** `isCommand` is true if the only fault is a missing command. */
   | { readonly state: 'unable'; readonly why: string; readonly isCommand?: boolean }
 
 export const TOO_OLD = 'its agent or a keeper is older than 0.6.0'
@@ -26,9 +29,9 @@ function userFault(ability: AbilityRecord, role: string, program: Program): stri
     : `user ${user} is not allowed: its agent has --allow-user ${users.join(', ')}`
 }
 
-/** Valid for one plan only. */
+/** Runs the checks for one scheduling round. It keeps state, so create a new one for each plan. */
 export class HostChecks {
-  /** The trials (dry runs of a program by an agent) that this plan needs, by their path. */
+  /** The trials that this plan needs, by their record path. */
   readonly neededTrials: Map<string, Program> = new Map()
   readonly ports: PortBook
   readonly #fleet: Fleet
@@ -38,19 +41,19 @@ export class HostChecks {
     this.ports = new PortBook(fleet)
   }
 
-  /** Why the host's agent would refuse a program. An older agent reports no abilities, and passes. */
+  /** Returns why the host's agent would refuse a program. An older agent reports no allow-lists, and passes. */
   refusal(host: string, role: string, program: Program): string | undefined {
     const ability = this.#fleet.abilities?.get(host)
     if (program.data && !ability?.features.includes('data')) return `${TOO_OLD}, and knows no deploy.data`
     return ability && (bindingFault(ability, role, program) ?? userFault(ability, role, program))
   }
 
-  /** A reason against the host that is known without a trial. */
+  /** Returns why the host cannot run the program, as far as that is known without a trial. */
   knownFault(host: string, { path }: DeployedInstance, program: Program): string | undefined {
     return this.refusal(host, roleOf(path), program) ?? this.ports.whyNoPorts(host, path, program)
   }
 
-  /** Asks for a trial, unless a fault is known already. */
+  /** Decides whether the host can run the release. It requests a trial, unless a fault is known already. */
   verdict(host: string, instance: DeployedInstance, { program, revision }: Release): Verdict {
     const { abilities, trials, hosts, nowMs } = this.#fleet
     const known = this.knownFault(host, instance, program)

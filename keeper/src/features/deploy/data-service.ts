@@ -37,7 +37,10 @@ const conflict = (message: string): KeeperError => new KeeperError('E_CONFLICT',
 const instanceAt = ({ instances }: Fleet, path: string): DeployedInstance | undefined =>
   instances.get(roleOf(path))?.find((instance) => instance.path === path)
 
-/** Every pin, and every folder that an agent has reported for a role that its host may run. */
+/**
+ * Lists the data folders: one for each pin (the record that ties an instance to the host with its data), and every
+ * other folder that an agent has reported for a role that its host may run.
+ */
 function foldersOf({ member }: Platform, fleet: Fleet): Folder[] {
   const pins = readAll(member.store, 'pin')
   const reported = new Map([...(fleet.abilities ?? [])].map(([host, { data }]) => [host, new Set(data)]))
@@ -71,7 +74,10 @@ export function listData(platform: Deploying, after: string, rights: Rights): Da
   return { folders: page.map(viewOf), next: page.length < all.length ? (last ?? '') : '' }
 }
 
-/** Rejects E_PERMISSION, E_NOT_FOUND, E_INVALID_ARGUMENT, E_CONFLICT, E_HOST_SILENT, E_UNSUPPORTED. */
+/**
+ * Moves an instance to another data folder, or deletes a folder.
+ * Rejects E_PERMISSION, E_NOT_FOUND, E_INVALID_ARGUMENT, E_CONFLICT, E_HOST_SILENT, E_UNSUPPORTED.
+ */
 export async function changeData(context: Context, given: Request, caller: Caller): Promise<ChangeDataResponse> {
   const { member, questions } = context
   if (member.store.clusterVersion() < placingSince) throw versionTooLow(member.store.clusterVersion(), placingSince)
@@ -82,7 +88,7 @@ export async function changeData(context: Context, given: Request, caller: Calle
     author: given.author || caller.principal,
     reason: given.reason.slice(0, limits.reasonBytesMax),
   }
-  // The operator may have copied the folder a moment ago.
+  // Request a fresh report from the agent, because the operator may have copied the folder a moment ago.
   if (request.host) await questions.ask(request.host, { kind: 'report' }).catch(() => {})
   await member.linearizableRead({ signal: caller.signal })
   const read = (): Fleet => readFleet(context)
@@ -159,7 +165,7 @@ function move(tx: Tx, fleet: Fleet, path: string, request: Request): ChangeDataR
   if (refusal) throw conflict(`${host} cannot run ${instance}: ${refusal}`)
   if (!dryRun) {
     tx.set('pin', path, { v: 1, host, ...(!empty && { isMade: true }) })
-    // Its agent may wait in a long backoff for the folder that it had.
+    // Restart the instance, because its agent may be in a long backoff over the missing old folder.
     if (empty && placement?.host === host && !placement.job)
       tx.set('placement', path, { ...placement, restart: `empty data folder by ${request.author}` })
     note(tx, request, path, `moves ${instance} to ${empty ? 'an empty' : 'the'} data folder on ${host}`)

@@ -1,4 +1,4 @@
-/** Whether a process that keeps failing may do so because of its host. Pure. */
+/** Judges whether a process keeps failing because of its host, so that a move could help. It does no I/O. */
 
 import { limits } from '../../base/limits.js'
 import type { Health } from '../../model/health.js'
@@ -8,13 +8,13 @@ import { type DeployedInstance, isUp, type Placed } from './fleet.js'
 export interface Failure {
   readonly reason: string
   readonly sinceMs: number
-  /** No process was launched, so a trial on its host may find the cause. */
+  /** True if no process was launched. The agent's preflight check may then find the cause. */
   readonly isAtStart: boolean
-  /** It has failed often and long enough for a try on another host. */
+  /** True if the process has failed often and long enough to try another host. */
   readonly isLasting: boolean
 }
 
-/** Undefined for a working process, and for a failure that only a restart can fix. */
+/** Describes an instance's failure. Undefined for a working process, and for a failure that needs only a restart. */
 export function failureOf(
   instance: DeployedInstance,
   { cause, reason, sinceMs }: Health,
@@ -52,7 +52,7 @@ export class Evidence {
     return this.#failing.has(host) && !this.#working.has(host)
   }
 
-  /** Why another host would not help; undefined if it may. */
+  /** Returns why another host would not help; undefined if it may. `left` lists the hosts that it already failed on. */
   whyStay(host: string, left: readonly string[]): string | undefined {
     if (left.length >= limits.failingMovesMax)
       return `it stays, because it failed on ${[...new Set(left)].join(' and ')}, too`

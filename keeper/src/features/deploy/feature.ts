@@ -29,7 +29,7 @@ export interface DeployFeature extends Feature {
   readonly agents: Agents
   /** The resource usage of a host's processes, by path. Rejects like `agents.ask`. */
   usageAt(host: string): Promise<Record<string, Used>>
-  /** Throws for a role that some member would run wrongly. Gives warnings for the client. */
+  /** Throws for a role file that some member is too old to run correctly. Returns warnings for the client. */
   checkChange(change: Change): readonly string[]
   /** The deployed instances of a target that the client may read. `withUsage` queries their agents. */
   placements(target: string, rights: Rights, withUsage: boolean): Promise<PlacementView[]>
@@ -41,7 +41,7 @@ export function deployFeature(base: Platform, options: DeployOptions): DeployFea
   const { member, hostRule } = platform
   const questions = new Questions(platform)
   const scheduler = new Leading('scheduler', Scheduler.watches, (scope) => new Scheduler(platform, scope))
-  /** The session's hello frame has already passed the permission check for this host. */
+  /** Returns the agent behind a session. Its hello frame has already passed the permission check for this host. */
   const agentOf = ({ identity, namespace, rights }: Session): Agent => {
     if (`${identity.cluster}/${identity.role}` !== AGENT_ROLE || namespace !== DEFAULT_NAMESPACE)
       throw new KeeperError('E_PERMISSION', `only a process that joined as ${AGENT_ROLE} may call this`)

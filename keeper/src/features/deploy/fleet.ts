@@ -21,17 +21,19 @@ import type { Deploying } from './types.js'
 
 /** One instance of a deployed role. It exists with or without a running process. */
 export interface DeployedInstance extends Process {
+  /** The live session of the instance, if a process has joined under its path. */
   readonly holder?: Holder | undefined
   /** Set if an operator stopped it. */
   readonly stopped?: StoppedRecord | undefined
+  /** Ties the instance to the host that has its data folder. */
   readonly pin?: PinRecord | undefined
-  /** How its last session ended, while it has none. */
+  /** How the instance's last session ended. Set only while it has no session. */
   readonly ended?: FinalStateRecord | undefined
 }
 
 export type Placed = DeployedInstance & { readonly placement: PlacementRecord }
 
-/** Has the agent reported that no process of the instance's generation runs or will run? */
+/** Whether the agent has reported that the current placement has no process and will start none. */
 export const hasEnded = (instance: DeployedInstance): boolean =>
   ['stopped', 'done'].includes(currentRun(instance)?.state ?? '')
 
@@ -41,8 +43,9 @@ export interface LiveAgent extends ProcessIdentity {
 
 export interface Fleet extends Moment {
   readonly hosts: ReadonlyMap<string, HostRecord>
-  /** By host. */
+  /** What each host's agent supports and allows, by host. */
   readonly abilities?: ReadonlyMap<string, AbilityRecord>
+  /** The preflight checks of programs that agents were asked for, by record path. */
   readonly trials?: ReadonlyMap<string, TrialRecord>
   /** The live agents, by host. */
   readonly agents: ReadonlyMap<string, LiveAgent>
@@ -51,17 +54,18 @@ export interface Fleet extends Moment {
   readonly roles: ReadonlyMap<string, Role>
   /** By role: its wanted instances in order, then surplus instances that are still placed. */
   readonly instances: ReadonlyMap<string, readonly DeployedInstance[]>
+  /** Set while so many hosts are silent that the scheduler replaces no processes. */
   readonly brake: PausedRecord | undefined
-  /** By `keeper control pause`. */
+  /** True after `keeper control pause`. */
   readonly isPaused: boolean
-  /** Set from a restore that found other programs running, until `keeper control resume`. */
+  /** Set if a restore found other programs running than the snapshot wants. `keeper control resume` clears it. */
   readonly restore: PausedRecord | undefined
 }
 
 export const mayRun = (fleet: Pick<Fleet, 'rightsOf'>, host: string, role: string): boolean =>
   fleet.rightsOf?.(host).mayRun(role) ?? true
 
-/** Does `on` of its agent's line keep the role off the host? */
+/** Whether the access file keeps the role off the host: `on` in the line of its agent does not cover the role. */
 export const isBarred = (fleet: Pick<Fleet, 'rightsOf'>, host: string, role: string): boolean =>
   host !== '' && fleet.rightsOf?.(host).bars(role) === true
 
@@ -195,7 +199,7 @@ export function readInstance(store: StoreReader, path: string, role: Role | unde
   }
 }
 
-/** The slot of a proxied program. An agent that has lost its own record of the slot resumes from this one. */
+/** Returns the slot of a program without the SDK. An agent that has lost its own slot record resumes from this. */
 function slotOf({ live, life, placement }: Process, role: Role | undefined): Pick<Holder, 'slot'> {
   if (!live || life?.slot === undefined || life.state === 'standby' || !isProxied(placement?.program)) return {}
   const { incarnation } = live.identity

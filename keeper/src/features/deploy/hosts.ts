@@ -1,4 +1,7 @@
-/** Detects silent hosts, and the brake, which stops replacements when many hosts fail at once. Pure. */
+/**
+ * Detects silent hosts and computes the brake. The brake is a circuit breaker: it stops the replacement of processes
+ * when many hosts fail at once. This file does no I/O.
+ */
 
 import { isDeepStrictEqual } from 'node:util'
 import { limits } from '../../base/limits.js'
@@ -8,7 +11,7 @@ import { isSilent } from '../../model/records/deploy.js'
 import { ANONYMOUS } from '../../session/rights.js'
 import type { Fleet } from './fleet.js'
 
-/** The hosts whose records must change. A host is silent when its agent and all its processes are. */
+/** Returns the host records that must change. A host is silent if its agent and all its processes lack a session. */
 export function changedHosts(
   { hosts, agents, instances, nowMs }: Fleet,
   keepsPrincipals = true,
@@ -39,16 +42,16 @@ export function changedHosts(
 }
 
 export interface Brake {
-  /** Undefined: it is off. */
+  /** Why the brake is on; undefined if it is off. */
   readonly reason: string | undefined
-  /** The silent hosts that are not marked `braked` yet. */
+  /** The silent hosts whose records lack `braked`, the flag that says they have already triggered the brake. */
   readonly hosts: readonly string[]
 }
 
 /** The brake goes on when more than a fifth of the hosts, and at least three, fall silent within a minute. */
 export function brakeOf({ hosts, instances, brake }: Pick<Fleet, 'hosts' | 'instances' | 'brake'>): Brake {
   const occupied = new Set([...instances.values()].flat().map(({ placement }) => placement?.host))
-  // A silent host without processes has nothing to replace. Machines that were scaled away look like that.
+  // Ignore silent hosts without processes: they have nothing to replace, and may have been decommissioned.
   const inUse = [...hosts].filter(
     ([name, host]) => !host.drained && host.state !== 'lost' && (!isSilent(host) || occupied.has(name)),
   )

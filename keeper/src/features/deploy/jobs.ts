@@ -13,11 +13,11 @@ import type { Role } from './roles.js'
 
 /** What the role's planner provides for one job instance. */
 export interface JobContext {
-  /** Its current host can still run it. */
+  /** True if the job's current host can still run it. */
   readonly fitsHost: boolean
-  /** Has its host been silent for `hostLost`? */
+  /** Whether the job's host has been silent for the role's `hostLost` time. */
   isLost(): boolean
-  /** Why no host takes it. */
+  /** Returns why no host can run the job. */
   whyNoHost(): string
   nextGeneration(why: string): PlacementRecord
 }
@@ -88,8 +88,9 @@ class JobPlanner {
       const run = job.run && { ...job.run, untilWallMs: undefined }
       return { next: this.#with({ at, afterWallMs: nowMs, run }) }
     }
-    const isHeld = restore !== undefined && isKept(placement) && job.isDue
-    if (isNewFile && !isHeld) return { next: { ...placement, ...release, keptRevision: undefined, stray: undefined } }
+    const isFrozenByRestore = restore !== undefined && isKept(placement) && job.isDue
+    if (isNewFile && !isFrozenByRestore)
+      return { next: { ...placement, ...release, keptRevision: undefined, stray: undefined } }
     return job.isDue ? { next: this.#duringRun(), wait: this.#waitOfRun() } : this.#betweenRuns()
   }
 
@@ -115,7 +116,7 @@ class JobPlanner {
     return { next: { ...this.#context.nextGeneration(run.cause ?? 'its time has come'), job } }
   }
 
-  /** Only `keeper stop`, `keeper restart` and the timeout interrupt an attempt. */
+  /** Returns the next placement during a run. Only `keeper stop`, `keeper restart` and the timeout interrupt it. */
   #duringRun(): PlacementRecord | undefined {
     const instance = this.#instance
     const { placement, stopped } = instance
@@ -150,7 +151,7 @@ class JobPlanner {
       : undefined
   }
 
-  /** When the run ended, by the keepers' clock. Its report may arrive much later. */
+  /** Returns when the run ended by the keepers' clock, or now if it has not. Its report may arrive much later. */
   #busyUntilMs(): number {
     const { nowMs } = this.#fleet
     const { startedWallMs, endedWallMs } = attemptsHere(this.#instance)
@@ -165,7 +166,7 @@ class JobPlanner {
     return this.#end('failed', attemptsOf(this.#instance).reason || `it could not start: ${this.#context.whyNoHost()}`)
   }
 
-  /** The agent has reported that no further attempt begins. */
+  /** Returns the next placement after the agent has reported that it starts no further attempt. */
   #ended(): PlacementRecord {
     const instance = this.#instance
     const { placement } = instance
@@ -179,7 +180,7 @@ class JobPlanner {
     return this.#end(attempts.hasTimedOut ? 'timed-out' : 'failed', (run.closing && attempts.reason) || reason)
   }
 
-  /** The run continues on another host, with its remaining retries. */
+  /** Returns a placement without a host, so that the run continues elsewhere with its remaining retries. */
   #moved(): PlacementRecord {
     const { placement } = this.#instance
     const earlier = { ...attemptsOf(this.#instance), host: placement.host }
@@ -211,7 +212,7 @@ class JobPlanner {
     return this.#skip(firings, reason, { kind: 'job-overdue', reason: `firings are skipped: ${reason}`, sinceWallMs })
   }
 
-  /** Consecutive skips with one reason share a record, so that they do not evict real runs from the history. */
+  /** Records skipped firings. Consecutive skips with one reason share a record, so as not to evict real runs. */
   #skip(firings: readonly number[], reason: string, fault = this.#job.fault): PlacementRecord {
     const [first = 0, last = first] = [firings[0], firings.at(-1)]
     const before = this.#job.skipped?.reason === reason ? this.#job.skipped : undefined
@@ -247,7 +248,7 @@ class JobPlanner {
 /** A cache: each round needs the same next firing for every instance of a job. */
 const firings = new Map<string, number | string>()
 
-/** The time, or why there is none. */
+/** Returns the time of the next firing, or a string that says why there is none. */
 function nextFiring(schedule: Schedule, afterWallMs: number): number | string {
   const key = `${textOf(schedule)} ${afterWallMs}`
   const known = firings.get(key) ?? computeFiring(schedule, afterWallMs)

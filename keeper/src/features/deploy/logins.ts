@@ -8,7 +8,10 @@ import { DEFAULT_NAMESPACE as namespace } from '../../model/records.js'
 import { fits, readDeployedRoles } from './roles.js'
 import type { Agent, Deploying } from './types.js'
 
-/** Trusts only role files. After a restore a placement may come from the agent itself, and could name any secret. */
+/**
+ * Returns the credentials, if a role that may run on the agent's host names them. It checks role files and not
+ * placements, because after a restore a placement may come from the agent itself and could name any secret.
+ */
 export async function loginFor(
   { member, fillSecrets }: Pick<Deploying, 'member' | 'fillSecrets'>,
   { host: name, mayRun }: Agent,

@@ -15,7 +15,7 @@ export interface LogSource {
   readonly host: string
   readonly path: string
   readonly keys: SealingKeys | undefined
-  /** Asks the agent. The mask is at least as new as the page. */
+  /** Fetches a page from the agent, with a mask that covers all secrets up to the time of that page. */
   read(cursor: string): Promise<{ readonly page: LogPage; readonly masking: Masking }>
 }
 
@@ -28,7 +28,7 @@ interface LogPosition {
 
 const start: LogPosition = { cursor: '', held: '' }
 
-/** The cursor of another host means nothing here: the process has moved. */
+/** Decodes a client's cursor. One that is invalid, or from the process's previous host, starts at the last lines. */
 function decodeCursor({ host, path, keys }: LogSource, cursor: string): LogPosition {
   if (!keys) return cursor.startsWith(`${host}/`) ? { cursor: cursor.slice(host.length + 1), held: '' } : start
   const [key = '', nonce = '', bytes = ''] = cursor.split('~')
@@ -45,7 +45,7 @@ function encodeCursor({ host, path, keys }: LogSource, position: LogPosition): s
   return [key, nonce, bytes].join('~')
 }
 
-/** Rejects as `source.read`, and E_SECRET_KEY when this keeper cannot open a secret of the process. */
+/** Reads one masked page. Rejects as `source.read` does, or E_SECRET_KEY if a secret cannot be decrypted here. */
 export async function readLogPage(source: LogSource, given: string): Promise<LogsResponse> {
   const position = decodeCursor(source, given)
   const { page, masking } = await source.read(position.cursor)
@@ -55,14 +55,17 @@ export async function readLogPage(source: LogSource, given: string): Promise<Log
       `the log may hold a secret: ${masking.message}. Run keeper agent logs on ${source.host}`,
     )
   const bytes = joined(Buffer.from(position.held, 'base64'), Buffer.from(String(page.base64), 'base64'))
-  // The file before this one may be deleted, with the start of a secret.
+  // After a change of file, the page may begin in the middle of a secret whose start was in a deleted file.
   const isOtherFile = position.cursor.split(':')[0] !== String(page.cursor).split(':')[0]
   const { shown, held } = masking?.page(bytes, isOtherFile) ?? { shown: bytes, held: Buffer.alloc(0) }
   const cursor = encodeCursor(source, { cursor: String(page.cursor), held: held.toString('base64') })
   return { text: shown, cursor, more: page.more === true }
 }
 
-/** The agent may have overwritten the secret in its file after the start of that secret was read. */
+/**
+ * Joins the withheld bytes and the next page. If the agent has meanwhile overwritten the secret in its file, the page
+ * begins with the rest of that mask, and the withheld start of the secret is masked too.
+ */
 function joined(held: Buffer, page: Buffer): Buffer {
   const [rest = ''] = new RegExp(`^\\*{0,2}${String.fromCharCode(FILLER)}`).exec(page.toString('latin1', 0, 3)) ?? []
   if (held.length === 0 || rest === '') return Buffer.concat([held, page])

@@ -18,7 +18,7 @@ export const labelsOn = (store: StoreReader, host: string, path: string): Readon
   ...labelsOfPath(path),
 })
 
-/** A program with the SDK may have joined with further labels. */
+/** Returns the mask for an instance's secrets. It also covers further labels that the program joined with. */
 export const maskOfInstance = (store: StoreReader, masks: ProcessSecrets, host: string, path: string): Masking =>
   masks.of(namespace, labelsOn(store, host, path), ...readJoinedLabels(store, path))
 
@@ -49,7 +49,7 @@ export function maskedReport(
   return own
 }
 
-/** Keepers before 0.7.0 do not tell an agent whose artefact it fetches. */
+/** Returns the roles that use a fetched artefact. The report lacks the role if a keeper before 0.7.0 ordered it. */
 const rolesOf = (store: StoreReader, { artefact }: Fetched): string[] =>
   artefact.role !== undefined
     ? [String(artefact.role)]

@@ -1,4 +1,7 @@
-/** Decides where the instances of one role go, and when one must leave its host. Pure. */
+/**
+ * Decides where the instances of one role go, and when one must leave its host. It does no I/O. A *pin* ties an
+ * instance to the host with its data folder. A *trial* is an agent's preflight check of a program.
+ */
 
 import { isDeepStrictEqual } from 'node:util'
 import type { Program } from '@keeper/agent'
@@ -18,7 +21,7 @@ export type Rescue =
   | ({ readonly why: string } & Pick<PlacementRecord, 'movesTo' | 'failedOn'>)
   | { readonly wait: string | undefined }
 
-/** The keys of a program that a host may refuse. */
+/** Returns the settings of a program that a host may be unable to satisfy. */
 const needsOf = ({ user, artefact, ports, data }: Program): unknown[] => [user, artefact, ports, data]
 
 export class Moves {
@@ -67,6 +70,7 @@ export class Moves {
     return this.#spread.choose({ instance, release, mayFail: !release.program.data })
   }
 
+  /** Whether agents are still joining, so that placing now would crowd the first hosts. */
   #isSettling(): boolean {
     const isRecent = (wallMs: number, times = 1): boolean =>
       Math.abs(this.#fleet.nowMs - wallMs) < times * limits.hostSettleMs
@@ -115,7 +119,7 @@ export class Moves {
     return verdict
   }
 
-  /** May the next run of a job be on its host? One with data runs there also when the host is drained. */
+  /** Whether a job's next run may be on its current host. A job with data runs there even if the host is drained. */
   mayRunJob(instance: Placed): boolean {
     if (this.#checks.refusal(instance.placement.host, this.#role.name, this.#releaseOf(instance).program) !== undefined)
       return false
@@ -124,7 +128,7 @@ export class Moves {
     )
   }
 
-  /** A failing job leaves its host only for a known cause, because most failures are in the job itself. */
+  /** Whether a failing job should move. Only a failed trial is a reason, because most failures are the job's own. */
   #isJobBetterElsewhere(instance: Placed): boolean {
     const { host, job } = instance.placement
     const hasFailed =
@@ -142,7 +146,7 @@ export class Moves {
     return this.#spread.candidates.some(([host]) => host !== placement.host)
   }
 
-  /** Undefined for an instance that is not failing, or that cannot move at all. */
+  /** Decides whether a failing instance moves to another host. Undefined if it is not failing or cannot move. */
   rescue(instance: Placed, healths: ReadonlyMap<DeployedInstance, Health>): Rescue | undefined {
     const { nowMs } = this.#fleet
     const { path, placement } = instance
@@ -160,7 +164,7 @@ export class Moves {
       if ('why' in choice) return { wait: choice.why }
       return { why: `${host} cannot run it: ${own.why}`, movesTo: choice.host }
     }
-    // A rollout also compares with the processes that do not have its change.
+    // Move nothing during a rollout, which compares its new processes with those that lack its change.
     if (!failure.isLasting || this.#role.isRollingOut) return { wait: undefined }
     this.#evidence ??= new Evidence(healths, nowMs)
     const evidence = this.#evidence

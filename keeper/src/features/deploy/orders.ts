@@ -1,4 +1,4 @@
-/** `agent.follow`: streams a host's orders to its agent, first in full and then on each change. */
+/** `agent.follow`: streams a host's orders (the desired state of each instance) to its agent, then each change. */
 
 import type { Following, Inventory, Message, Order, Program } from '@keeper/agent'
 import { limits } from '../../base/limits.js'
@@ -38,7 +38,7 @@ const watched = [
 const namesSecrets = ({ kind, kv }: RecordChange): boolean =>
   kind === 'secret' || (kind === 'config' && kv !== undefined && Buffer.from(kv.value).includes('"secrets"'))
 
-/** Sends until the stream ends. Only the newest order of an instance counts, so a slow agent needs no queue. */
+/** Sends orders until the stream ends. Only an instance's newest order counts, so a slow agent needs no queue. */
 export async function sendOrders(
   actor: Actor & Pick<DeployOptions, 'masks'>,
   claimant: Agent,
@@ -52,7 +52,7 @@ export async function sendOrders(
   await actor.member.linearizableRead({ signal })
   const knowsData = features.includes('data')
   const masks = features.includes('secrets') ? actor.masks : undefined
-  // An older agent has taken the place of a newer one.
+  // The agent was downgraded, so delete the abilities that its newer version reported.
   if (!knowsData && hasRecord(store, 'ability', host))
     await transact(actor, bySystem, (tx) => tx.set('ability', host, undefined))
   await adopt(actor, claimant, follows)
@@ -75,7 +75,7 @@ export async function sendOrders(
     paths ??= new Set(
       readRecords(store, namespace, 'placement').flatMap(({ path, record }) => (record.host === host ? [path] : [])),
     )
-    // An unclaimed instance may have moved since the snapshot. Give its new host time to report that.
+    // After a restore, an instance that no agent has claimed may have moved. Give its new host time to report that.
     const unconfirmed = unclaimed(actor, paths)
     const leftMs = claimsEndMs - actor.clock.monotonic()
     if (unconfirmed.length > 0 && leftMs > 0) againIn(leftMs)
@@ -91,14 +91,14 @@ export async function sendOrders(
   }
 }
 
-/** The secrets to mask in logs. Only for an instance with a credential, by which its agent could read them anyway. */
+/** Returns the secrets to mask in an instance's log, but only if its credential lets the agent read them anyway. */
 function secretsFor(store: StoreReader, masks: ProcessSecrets, host: string, path: string): Message[] {
   const values = masks.present(namespace, labelsOn(store, host, path))
   if (values.length === 0 || readRecord(store, namespace, 'placement', path)?.record.stray) return []
   return [{ secrets: { path, values } }]
 }
 
-/** An older agent would start the program with the text `{data}` in the place of its folder. */
+/** Tells an older agent not to start a program with `data`: it would pass on the placeholder `{data}` unfilled. */
 const withoutData = ({ order, ...rest }: Message): Message =>
   order?.program.data && order.want === 'run'
     ? { order: { ...order, want: 'leave', why: 'its agent is older than 0.6.0, and knows no deploy.data' } }
@@ -153,7 +153,7 @@ function orderOf(
   }
 }
 
-/** A change of `logs` applies at once, also to a process that waits for its step of a rollout. */
+/** Returns the program with the role's newest `logs` setting, which applies at once, even ahead of a rollout step. */
 function withLogsOf({ program: { logs } }: Role, program: Program): Program {
   const { logs: _own, ...rest } = program
   return logs ? { ...program, logs } : rest

@@ -1,4 +1,4 @@
-/** A data folder pins its instance to a host. Pure. */
+/** Handles pins. A pin ties an instance to the host that has its data folder. This file does no I/O. */
 
 import type { Program } from '@keeper/agent'
 import { few } from '../../base/few.js'

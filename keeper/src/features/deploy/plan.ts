@@ -24,13 +24,13 @@ export interface Plan {
   readonly waits: Map<string, Wait>
   /** Roles to plan again on a timer, although none of their instances waits. */
   readonly watched: Set<string>
-  /** Silent hosts whose processes this plan replaces. */
+  /** The silent hosts whose processes this plan replaces. */
   readonly lost: Set<string>
-  /** The trials that instances wait for, by their path. */
+  /** The trials (an agent's preflight checks of a program) that instances wait for, by record path. */
   readonly trials: ReadonlyMap<string, Program>
 }
 
-/** Plans all roles, or `only` some. `leaderForMs` is how long this leader has led, and hosts could reach it. */
+/** Plans all roles, or those in `only`. `leaderForMs` is how long this leader has led: agents need time to reach it. */
 export function plan(fleet: Fleet, leaderForMs = Number.POSITIVE_INFINITY, only?: ReadonlySet<string>): Plan {
   const [loads, checks] = [loadsOf(fleet), new HostChecks(fleet)]
   const result: Plan = {
@@ -108,7 +108,7 @@ class RolePlanner {
   readonly #disruptions: Disruption[] = []
   /** The health of the role's wanted instances. */
   readonly #healths = new Map<DeployedInstance, Health>()
-  /** Restarts do not help then, because the cause is external, such as a database that is down. */
+  /** If true, nothing restarts for ill health: the cause is likely external, such as a database that is down. */
   #areMostUnhealthy = false
 
   constructor(fleet: Fleet, role: Role, { loads, checks }: Shared, result: Plan, leaderForMs: number) {
@@ -160,7 +160,7 @@ class RolePlanner {
   }
 
   /** After a restore an instance is frozen until its agent has reported, and then until an operator releases it. */
-  #isHeld(instance: Placed, what: string): boolean {
+  #isFrozenByRestore(instance: Placed, what: string): boolean {
     const { storeEpoch = 1, restore } = this.#fleet
     const isKnown = !isFromBeforeRestore(instance.placement, storeEpoch)
     const isHeld = !isKnown || (restore !== undefined && isKept(instance.placement) && !hasEnded(instance))
@@ -184,7 +184,7 @@ class RolePlanner {
       this.#plan.steps.set(path, undefined)
     else if (
       !placement.leaving &&
-      !this.#isHeld(instance, `the restored snapshot does not know it: keeper stop ${instanceOf(path)}, or`)
+      !this.#isFrozenByRestore(instance, `the restored snapshot does not know it: keeper stop ${instanceOf(path)}, or`)
     )
       this.#plan.steps.set(path, {
         ...this.#next(instance, 'the count is smaller'),
@@ -264,7 +264,7 @@ class RolePlanner {
     else if (host?.state !== 'up' || placement.leaving) return
     else if (
       !this.#hasWantedProgram(instance) &&
-      this.#isHeld(instance, 'it keeps the program that the restore found:')
+      this.#isFrozenByRestore(instance, 'it keeps the program that the restore found:')
     )
       return
     else if (this.#role.schedule && placement.job) return
@@ -284,7 +284,7 @@ class RolePlanner {
     this.#disruptions.push({ instance, next: { ...this.#next(instance, why), ...more, leaving: true } })
   }
 
-  /** Stops a process for `next` only if its host can start that, or another host can. */
+  /** Schedules a restart with `next` if the host can run it, or else a move. If no host can, nothing stops. */
   #replace(instance: Placed, next: PlacementRecord): void {
     const { path, placement } = instance
     const verdict = this.#moves.check(instance, next)
@@ -365,12 +365,12 @@ class RolePlanner {
     if (health.state !== 'unhealthy' || health.cause === 'crashing' || run.pid === 0) return undefined
     const beganMs = Math.max(health.sinceMs + (health.cause === 'late' ? this.#role.startMs : 0), run.sinceWallMs)
     // A restart would erase the failure that the rollout needs to see in order to revert.
-    const trialMs = this.#role.isReachedByRollout(instanceOf(instance.path))
+    const rolloutGraceMs = this.#role.isReachedByRollout(instanceOf(instance.path))
       ? Math.max(this.#role.startMs, limits.launchMsMin) + limits.rolloutAlikeMs
       : 0
     // Wait for the probes of the other processes, which may be about to fail too.
     const othersMs = health.cause === 'probe' && this.#role.count >= 3 ? limits.rolloutAlikeMs : 0
-    const leftMs = beganMs + Math.max(restartAfterMs, trialMs, othersMs) - nowMs
+    const leftMs = beganMs + Math.max(restartAfterMs, rolloutGraceMs, othersMs) - nowMs
     if (this.#areMostUnhealthy)
       this.#wait(instance, 'most of the role is unhealthy or unknown, so restartAfter restarts none')
     else if (leftMs > 0) this.#wait(instance, `restarts in ${Math.ceil(leftMs / 1_000)} s`)

@@ -1,4 +1,4 @@
-/** The ports that placed instances have or will take, by host. Pure. */
+/** Tracks the ports that placed instances use or will use, by host. It does no I/O. */
 
 import type { Program } from '@keeper/agent'
 import { rangeOf } from '@keeper/agent/programs'
@@ -28,14 +28,14 @@ type InstancesByHost = ReadonlyMap<string, readonly DeployedInstance[]>
 export class PortBook {
   readonly #fleet: Fleet
   #placed: { readonly here: InstancesByHost; readonly coming: InstancesByHost } | undefined
-  /** Host → port → the path that has it. */
-  readonly #books = new Map<string, Map<number, string>>()
+  /** Host → port → the path of the instance that uses it. */
+  readonly #portOwners = new Map<string, Map<number, string>>()
 
   constructor(fleet: Fleet) {
     this.#fleet = fleet
   }
 
-  /** Why a host has no ports for an instance. `listening` are ports that its agent found taken. */
+  /** Returns why a host lacks free ports for an instance, if it does. `listening` has the ports found in use there. */
   whyNoPorts(
     host: string,
     path: string,
@@ -43,36 +43,36 @@ export class PortBook {
     listening: ReadonlySet<number> = new Set(),
   ): string | undefined {
     if (!program.ports) return undefined
-    const name = choose(program, (port) => listening.has(port) || (this.#bookOf(host).get(port) ?? path) !== path)
+    const name = choose(program, (port) => listening.has(port) || (this.#portOwnersOf(host).get(port) ?? path) !== path)
     if (typeof name !== 'string') return undefined
     const range = program.ports[name] ?? ''
     const [first, last] = rangeOf(range)
-    const holder = (first === last && this.#bookOf(host).get(first)) || path
+    const holder = (first === last && this.#portOwnersOf(host).get(first)) || path
     return `ports.${name}: every port of ${range} is taken${holder === path ? '' : `, by ${instanceOf(holder)}`}`
   }
 
   /** Reserves the ports that an instance will take. */
   take(host: string, path: string, program: Program): void {
     if (!program.ports) return
-    const book = this.#bookOf(host)
-    const chosen = choose(program, (port) => (book.get(port) ?? path) !== path)
-    if (typeof chosen !== 'string') for (const port of chosen) book.set(port, path)
+    const owners = this.#portOwnersOf(host)
+    const chosen = choose(program, (port) => (owners.get(port) ?? path) !== path)
+    if (typeof chosen !== 'string') for (const port of chosen) owners.set(port, path)
   }
 
-  #bookOf(host: string): Map<number, string> {
-    const known = this.#books.get(host)
+  #portOwnersOf(host: string): Map<number, string> {
+    const known = this.#portOwners.get(host)
     if (known) return known
-    const book = new Map<number, string>()
-    this.#books.set(host, book)
+    const owners = new Map<number, string>()
+    this.#portOwners.set(host, owners)
     if (!this.#placed) {
       const all = [...this.#fleet.instances.values()].flat()
       const by = (key: 'host' | 'movesTo'): InstancesByHost => groupBy(all, ({ placement }) => placement?.[key] ?? '')
       this.#placed = { here: by('host'), coming: by('movesTo') }
     }
     const [here = [], coming = []] = [this.#placed.here.get(host), this.#placed.coming.get(host)]
-    for (const instance of here) for (const port of portsOf(instance)) book.set(port, instance.path)
+    for (const instance of here) for (const port of portsOf(instance)) owners.set(port, instance.path)
     for (const { path, placement } of [...here.filter((instance) => !currentRun(instance)?.pid), ...coming])
       if (placement) this.take(host, path, placement.program)
-    return book
+    return owners
   }
 }

@@ -1,8 +1,8 @@
-/** Records with programs differ a thousandfold in size, and a transaction must fit into one entry of the log. */
+/** Limits a batch by bytes: records with programs vary a thousandfold, and a transaction must fit one log entry. */
 
 import { limits } from '../../base/limits.js'
 
-/** The first items, at most `countMax` and about `programsPerTxnBytes`; at least one, if there is any. */
+/** Returns the first items, up to `countMax` and `limits.programsPerTxnBytes`. It always includes the first item. */
 export function firstOf<Item>(items: readonly Item[], countMax: number): Item[] {
   let bytes = 0
   return items.slice(0, countMax).filter((item, at) => {

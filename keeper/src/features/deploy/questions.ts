@@ -24,7 +24,7 @@ export class Questions {
   readonly #fallbackStreams = new Map<string, Stream>()
   /** By `host/id`. */
   readonly #waiting = new Map<string, (reply: Reply) => void>()
-  /** By host, so that one agent that hangs leaves room for the questions to others. */
+  /** Limits the pending requests of each host, so that one hung agent cannot use up the limit for all. */
   readonly #shares = new Shares()
   readonly #call: MemberCall<{ readonly host: string; readonly question: Question }, Reply>
 
@@ -44,7 +44,7 @@ export class Questions {
     this.#waiting.get(`${host}/${id}`)?.(error === undefined ? { answer: page ?? usage ?? exits ?? true } : { error })
   }
 
-  /** Rejects E_HOST_SILENT, E_TOO_MANY, and E_NOT_FOUND with the agent's message. */
+  /** Sends a request to a host's agent. Rejects E_HOST_SILENT, E_TOO_MANY, or E_NOT_FOUND with the agent's message. */
   async ask<Answer>(host: string, question: Question): Promise<Answer> {
     const isLeaderless = this.#platform.member.status().leader === 0
     const fallback =

@@ -26,7 +26,10 @@ import type { Agent, DeployOptions } from './types.js'
 const isPlacedOn = (store: StoreReader, host: string, path: string): boolean =>
   readRecord(store, namespace, 'placement', path)?.record.host === host
 
-/** Rejects E_INVALID_ARGUMENT, E_CONNECTION. Ignores an instance that is not on the host: it may just have moved. */
+/**
+ * Stores an agent's report. It ignores an instance that is not on the host, because that may just have moved.
+ * Rejects E_INVALID_ARGUMENT, or E_CONNECTION if the agent has a newer stream (`attachment` identifies a stream).
+ */
 export async function takeReports(
   actor: Actor & Pick<DeployOptions, 'masks'>,
   agent: Agent,
@@ -63,7 +66,7 @@ export function writePlacement(tx: Tx, path: string, next: PlacementRecord | und
   const before = tx.get('placement', path)
   const credential = readRecord(tx.store, namespace, 'run', path)?.record.credential
   tx.set('placement', path, next)
-  // A hung process has no session whose end would report its restart.
+  // Log the restart here, because a hung process has no session whose end would log it.
   if (next?.why.startsWith(UNHEALTHY_FOR) && next.generation !== before?.generation) {
     const [name, role] = [instanceOf(path), roleOf(path)]
     tx.note({ kind: 'draining', text: `${name} of ${role} is restarted`, reason: next.why, names: [name], about: role })

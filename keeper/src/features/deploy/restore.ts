@@ -1,4 +1,7 @@
-/** After a restore the store is out of date. Agents report the orders that they run, which become the placements. */
+/**
+ * Reconciles placements after a restore, when the store is out of date. Each agent claims the orders (the desired
+ * states of instances) that it last got, and those become the placements.
+ */
 
 import type { Order } from '@keeper/agent'
 import { limits } from '../../base/limits.js'
@@ -65,6 +68,7 @@ function placementOf(tx: Tx, { host, labels }: Agent, order: Order, role: Role |
   return { ...found, ...(isWanted ? wanted : { program, revision, keptRevision: revision }) }
 }
 
+/** Sets the pause `restore`, which keeps running processes unchanged until an operator resumes. */
 export function hold(tx: Tx): void {
   if (tx.get('paused', 'restore')) return
   const reason = 'processes run other programs or files than the restored snapshot wants: `keeper ps` names them'

@@ -24,17 +24,18 @@ export interface Role extends DeploySpec, Pick<RoleSpec, 'away' | 'slots' | 'sta
   /** `cluster/role` */
   readonly name: string
   readonly hasSlots: boolean
-  /** An operator paused its rollout: no further process stops for it. */
+  /** True if an operator paused the role's rollout. No further process is then stopped for it. */
   readonly isRolloutPaused: boolean
   readonly isRollingOut?: boolean
-  /** During a rollout: the new artefact, and the old one, which a revert needs. */
+  /** The new artefact. Set only during a rollout. */
   readonly newArtefact: WantedArtefact | undefined
+  /** The previous artefact, which a revert needs. Set only during a rollout. */
   readonly oldArtefact: WantedArtefact | undefined
-  /** What the rollout wants an instance to run. */
+  /** Returns the program that an instance should run: during a rollout the old one, until a step reaches it. */
   releaseFor(instance: string): Release
   /** Has a running rollout reached this instance? */
   isReachedByRollout(instance: string): boolean
-  /** The old program of its rollout joins by itself, so the new one is not up before it has joined. */
+  /** True if the rollout's old program joins with the SDK. The new one then counts as up only after it has joined. */
   readonly mustJoin: boolean
   /** Has a change of the role's configs reached an instance after this time? */
   isChangedSince(instance: string, wallMs: number): boolean
@@ -42,7 +43,7 @@ export interface Role extends DeploySpec, Pick<RoleSpec, 'away' | 'slots' | 'sta
   asksForProcess?(program: Program): boolean
 }
 
-/** Undefined for a role without `deploy`. */
+/** Reads a role from the store. Returns undefined if it has no `deploy`. */
 export function readDeployedRole(store: StoreReader, name: string): Role | undefined {
   const files = readRoleFiles(store, name)
   const specOf = (file: Stored<ConfigRecord> | undefined): RoleSpec =>
@@ -50,8 +51,9 @@ export function readDeployedRole(store: StoreReader, name: string): Role | undef
   const { deploy, away, slots, startMs, stopMs } = specOf(files.newest)
   if (!deploy || !files.newest) return undefined
   const newest = { program: deploy.program, revision: files.newest.modRevision }
-  const earlier = specOf(files.before).deploy
-  const before = earlier && files.before && { program: earlier.program, revision: files.before.modRevision }
+  const previousDeploy = specOf(files.before).deploy
+  const previousRelease = previousDeploy &&
+    files.before && { program: previousDeploy.program, revision: files.before.modRevision }
   const running = readRunningRollout(store, name)
   return {
     ...deploy,
@@ -64,9 +66,10 @@ export function readDeployedRole(store: StoreReader, name: string): Role | undef
     isRolloutPaused: running?.part.paused !== undefined,
     isRollingOut: running !== undefined,
     asksForProcess: (program) => asksForProcess(store, program),
-    newArtefact: before && wantedBy(newest.program, name),
-    oldArtefact: before && wantedBy(before.program, name),
-    releaseFor: (instance) => (before && files.meantFor(instance)?.modRevision === before.revision ? before : newest),
+    newArtefact: previousRelease && wantedBy(newest.program, name),
+    oldArtefact: previousRelease && wantedBy(previousRelease.program, name),
+    releaseFor: (instance) =>
+      previousRelease && files.meantFor(instance)?.modRevision === previousRelease.revision ? previousRelease : newest,
     isReachedByRollout: (instance) => running?.rollout.hasTurn(name, instance) === true,
     mustJoin: running?.part.mustJoin === true,
     isChangedSince: (instance, wallMs) =>
@@ -106,6 +109,6 @@ export function readDeployedRoles(store: StoreReader): Map<string, Role> {
 export const labelOf = (name: string, host: Pick<HostRecord, 'labels'>, label: string): string | undefined =>
   label === 'host' ? name : host.labels[label]
 
-/** Does the role want this host? The access file may still keep it off. */
+/** Whether the host has the role's host labels and is not drained. The access file may still keep the role off it. */
 export const fits = (role: Pick<Role, 'hosts'>, name: string, host: Pick<HostRecord, 'labels' | 'drained'>): boolean =>
   !host.drained && Object.entries(role.hosts).every(([label, value]) => labelOf(name, host, label) === String(value))

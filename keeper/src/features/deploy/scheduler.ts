@@ -40,7 +40,7 @@ export class Scheduler implements Reconciler {
   readonly #scope: Scope
   readonly #electedMs: number
   readonly #cache: FleetCache
-  /** Undefined: all roles. */
+  /** The roles to plan in the next round; undefined means all. */
   #due: Set<string> | undefined
 
   constructor(platform: Pick<Deploying, 'member' | 'clock' | 'quorum' | 'hostRule'>, scope: Scope) {
@@ -69,7 +69,10 @@ export class Scheduler implements Reconciler {
     return this.#due?.size === 0 ? undefined : limits.scheduleEveryMs
   }
 
-  /** Hosts, then the brake, then placements: each is decided from what the one before has committed. */
+  /**
+   * Writes one of three things: host states, the brake (which stops replacements while many hosts are silent), or
+   * placements. Each is decided only after the ones before it are committed.
+   */
   #decide(tx: Tx): void {
     const { clock, quorum } = this.#platform
     const fleet = this.#cache.read(quorum.moment())
@@ -82,7 +85,7 @@ export class Scheduler implements Reconciler {
     writePlan(tx, fleet, next)
     writeRestore(tx, fleet)
     writeTrials(tx, fleet, next.trials, this.#due)
-    // A write may fail, and may hold only a part of the steps.
+    // After a write the roles stay due, because the write may fail or contain only some of the steps.
     if (tx.isEmpty) this.#due = new Set([...Array.from(next.waits.keys(), roleOf), ...next.watched])
   }
 }
@@ -135,13 +138,14 @@ function noteMove(tx: Tx, path: string, what: string, reason: string): void {
   tx.note({ kind: 'host', code: 'move', text, reason, names: [instanceOf(path)], about: roleOf(path) })
 }
 
-/** Lifts the hold after a restore when no process depends on it any more. */
+/** Clears the pause `restore` once no process still runs a program or files that differ from the snapshot. */
 function writeRestore(tx: Tx, { restore, instances }: Fleet): void {
   const isNeeded = (): boolean =>
     [...instances.values()]
       .flat()
       .some(({ placement, run }) => placement && (isKept(placement) || (placement.isRestartHeld && run?.restartFor)))
   if (!restore || !tx.isEmpty || isNeeded()) return
+  // This read makes the transaction conflict with any concurrent change of a placement.
   tx.list('placement')
   tx.set('paused', 'restore', undefined)
 }

@@ -39,7 +39,7 @@ interface Context extends Deploying {
   readonly questions: Questions
 }
 
-/** keeper.v1.Deploy. */
+/** keeper.v1.Deploy: lists and changes hosts, placements and data folders, and serves logs and job runs. */
 export function deployService(context: Context, all: Calls): DeployHandlers {
   const calls = all.inDefaultNamespace()
   const { member } = context
@@ -165,7 +165,7 @@ async function logs(
   if (!host) throw new KeeperError('E_NOT_FOUND', `${target} has no host: \`keeper ps ${target}\` says why`)
   const read: LogSource['read'] = async (from) => {
     const page = await questions.ask<LogPage>(host, { kind: 'logs', path, lines, cursor: from })
-    // The process may have printed a secret that is newer than the request.
+    // Catch up again before masking, because the process may have printed a secret that is newer than the request.
     oldSinceMs ||= await quorum.read({ orOld, signal })
     return { page, masking: maskOfInstance(member.store, masks, host, path) }
   }

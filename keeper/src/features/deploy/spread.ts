@@ -6,6 +6,8 @@ import { type HostChecks, TOO_OLD } from './checks.js'
 import { type DeployedInstance, type Fleet, mayRun } from './fleet.js'
 import { fits, labelOf, type Release, type Role } from './roles.js'
 
+// A *trial* is an agent's preflight check of a program: its user, ports, artefact and command.
+
 /** The load that the instances of all roles put on a host. */
 export interface Load {
   readonly processes: number
@@ -25,37 +27,39 @@ export function loadsOf({ instances }: Fleet): Map<string, Load> {
   return loads
 }
 
+/** A request to find a host for an instance. */
 export interface Search {
   readonly instance: DeployedInstance
   readonly release: Release
-  /** Default: every candidate. */
+  /** Restricts the search to the hosts for which it returns true. By default all candidates are searched. */
   readonly among?: (host: string) => boolean
-  /** It has no process to lose and no data, so a start that fails costs nothing. */
+  /** True if the instance has no running process and no data, so a failed start is harmless. */
   readonly mayFail?: boolean
-  /** Only what is known without a trial counts. */
+  /** If true, no trial is requested: a host qualifies unless a fault is already known. */
   readonly skipsTrial?: boolean
 }
 
-/** A host, or why there is none. `isPending`: an agent has not answered yet. */
+/** A host, or why there is none. `isPending` is true if a later round may find one, such as after a trial. */
 export type Choice = { readonly host: string } | { readonly host: ''; readonly why: string; readonly isPending?: true }
 
 /** Chooses hosts for one role. It spreads by the labels of `place.apart`, then prefers the emptiest host. */
 export class Spread {
-  /** The hosts that are up and fit the role. */
+  /** The hosts that are up, have the role's host labels, and may run the role. */
   readonly candidates: readonly (readonly [string, HostRecord])[]
   readonly #fleet: Fleet
   readonly #role: Role
   readonly #loads: Map<string, Load>
   readonly #checks: HostChecks
-  /** For each label of `apart`: value → processes of the role. */
+  /** For each label of `place.apart`: the number of the role's instances on hosts with each value of the label. */
   readonly #counts: readonly { readonly label: string; readonly byValue: Map<string | undefined, number> }[]
   /** Caches `asksForProcess` by program revision, because it reads whole configs. */
   readonly #usesProcessValues = new Map<number, boolean>()
+  /** True if the access file excludes a host that would otherwise be a candidate. */
   readonly #isAnyBarred: boolean
   #searches = 0
   #lastWhy = ''
 
-  /** `choose` adds to `loads`. */
+  /** All roles of a plan share `loads`. `choose` adds each instance that it places to that map. */
   constructor(fleet: Fleet, role: Role, loads: Map<string, Load>, checks: HostChecks) {
     this.#fleet = fleet
     this.#role = role
@@ -65,7 +69,7 @@ export class Spread {
     const fitting = [...fleet.hosts].filter(([name, host]) => host.state === 'up' && fits(role, name, host))
     this.candidates = fitting.filter(([name]) => mayRun(fleet, name, role.name))
     this.#isAnyBarred = fitting.length > this.candidates.length
-    for (const instance of fleet.instances.get(role.name) ?? []) this.#count(hostOf(instance), 1)
+    for (const instance of fleet.instances.get(role.name) ?? []) this.#addToCounts(hostOf(instance), 1)
   }
 
   /** Why there are no candidates. */
@@ -88,9 +92,9 @@ export class Spread {
     // Each search scans every host. Bound the work of one round, so that it does not block the leader.
     if (hosts.length > 1 && this.#searches++ >= limits.placementsPerTxn)
       return { host: '', why: this.#lastWhy || 'waits for the names before it', isPending: true }
-    this.#count(hostOf(instance), -1)
-    const { host, ...rest } = this.#firstAble(search, this.#ranked(search, hosts))
-    this.#count(host || hostOf(instance), 1)
+    this.#addToCounts(hostOf(instance), -1)
+    const { host, ...rest } = this.#firstAbleHost(search, this.#rankHosts(search, hosts))
+    this.#addToCounts(host || hostOf(instance), 1)
     this.#lastWhy = host === '' ? (rest.why ?? '') : ''
     if (host === '') return { host, why: this.#lastWhy }
     addLoad(this.#loads, host, search.release)
@@ -98,8 +102,11 @@ export class Spread {
     return rest.why === undefined ? { host } : { host: '', why: rest.why, isPending: true }
   }
 
-  /** The first host that can run the instance. With `why`, its trial is pending, or `host` is '' and none can. */
-  #firstAble(
+  /**
+   * Finds the first of `hosts` that can run the instance. Returns `{host}` on success, `{host, why}` while that host's
+   * trial is pending, or `{host: '', why}` if no host can run it.
+   */
+  #firstAbleHost(
     { instance, release, mayFail, skipsTrial }: Search,
     hosts: readonly string[],
   ): { host: string; why?: string } {
@@ -112,7 +119,7 @@ export class Spread {
       const known = isTooOld
         ? `${TOO_OLD}, and fills no values of the process into configs`
         : this.#checks.knownFault(host, instance, program)
-      // The start on the only host is its own trial.
+      // With only one host and nothing to lose, skip the trial: the real start shows the same faults.
       if (!known && (skipsTrial || (mayFail && hosts.length === 1))) return { host }
       const verdict = known ? ({ state: 'unable', why: known } as const) : this.#checks.verdict(host, instance, release)
       if (verdict.state === 'able') return { host }
@@ -132,33 +139,38 @@ export class Spread {
     return { host: '', why: `no host can run it: ${reasons.slice(0, limits.hostFaultsShownMax).join('; ')}` }
   }
 
+  /** Whether the program's rendered configs reference `${ref:process#…}`, which older agents cannot fill in. */
   #asksForProcess({ program, revision }: Release): boolean {
     const asks = this.#usesProcessValues.get(revision) ?? this.#role.asksForProcess?.(program) === true
     this.#usesProcessValues.set(revision, asks)
     return asks
   }
 
-  /** Memory only ranks: few programs use their whole limit. */
-  #ranked({ instance, release }: Search, hosts: Spread['candidates']): string[] {
+  /**
+   * Sorts hosts, best first, by the entries of `costs` in order. Memory affects the order but excludes no host, because
+   * few programs use their whole limit.
+   */
+  #rankHosts({ instance, release }: Search, hosts: Spread['candidates']): string[] {
     const wantedBytes = release.program.limits?.memory ?? 0
     const machine = instance.placement?.host ? undefined : instance.holder?.machine
     return hosts
       .map(([host, record]) => {
         const { processes = 0, memoryBytes = 0 } = this.#loads.get(host) ?? {}
-        const hasBytes = this.#fleet.abilities?.get(host)?.memoryBytes || Number.POSITIVE_INFINITY
+        const hostMemoryBytes = this.#fleet.abilities?.get(host)?.memoryBytes || Number.POSITIVE_INFINITY
         const crowding = this.#counts.map(({ label, byValue }) => byValue.get(labelOf(host, record, label)) ?? 0)
-        const overbooking = Math.max(1, (memoryBytes + wantedBytes) / hasBytes)
-        const isTooSmall = wantedBytes > hasBytes
+        const overbooking = Math.max(1, (memoryBytes + wantedBytes) / hostMemoryBytes)
+        const isTooSmall = wantedBytes > hostMemoryBytes
         return {
           host,
           costs: [Number(record.machine !== machine), Number(isTooSmall), ...crowding, overbooking, processes],
         }
       })
-      .sort((a, b) => compare(a.costs, b.costs))
+      .sort((a, b) => compareCosts(a.costs, b.costs))
       .map(({ host }) => host)
   }
 
-  #count(name: string, by: number): void {
+  /** Adds `by` to the role's instance count for each `place.apart` label value of the named host. */
+  #addToCounts(name: string, by: number): void {
     const host = this.#fleet.hosts.get(name)
     if (!host) return
     for (const { label, byValue } of this.#counts) {
@@ -168,10 +180,10 @@ export class Spread {
   }
 }
 
-/** An instance that moves counts on its next host. */
+/** Returns the host that an instance counts against: the target of its move, or else its current host. */
 const hostOf = ({ placement }: DeployedInstance): string => placement?.movesTo ?? placement?.host ?? ''
 
-function compare(a: readonly number[], b: readonly number[]): number {
+function compareCosts(a: readonly number[], b: readonly number[]): number {
   const at = a.findIndex((cost, index) => cost !== b[index])
   return (a[at] ?? 0) - (b[at] ?? 0)
 }

@@ -14,7 +14,7 @@ import type { Fleet } from './fleet.js'
 import { firstOf } from './portions.js'
 import type { Agent } from './types.js'
 
-/** Begins the trials that a plan needs, and ends the others of the roles that it has `planned`. Default: all roles. */
+/** Creates the trial records that a plan needs, and deletes the other trials of the `planned` roles (default: all). */
 export function writeTrials(
   tx: Tx,
   { trials = new Map() }: Fleet,
@@ -36,7 +36,7 @@ export const trialsOf = (store: StoreReader, { host, mayRun }: Agent): Trial[] =
       program: record.program,
     }))
 
-/** A result of a trial that has ended, or of another host, is dropped. */
+/** Stores an agent's trial results. It drops a result for a trial that has ended or belongs to another host. */
 export function writeResults(tx: Tx, host: string, results: readonly TrialResult[]): void {
   for (const { id, ...result } of results) {
     const path = id.slice(0, id.lastIndexOf('@'))
@@ -46,6 +46,7 @@ export function writeResults(tx: Tx, host: string, results: readonly TrialResult
   }
 }
 
+/** Stores what an agent supports and allows, and records which pinned data folders it has created. */
 export function writeAbility(tx: Tx, { host, mayRun }: Agent, ability: Ability, storeEpoch: number): void {
   const { features, users, defaultUser, folders, memoryBytes, data } = ability
   const known = { features, users, ...(defaultUser !== undefined && { defaultUser }), folders, memoryBytes, data }

@@ -11,13 +11,14 @@ type Labels = Readonly<Record<string, string>>
 
 /** The secrets of processes, by their labels. */
 export interface ProcessSecrets {
+  /** Returns a mask for the secrets of the processes with any of these label sets. */
   of(namespace: string, ...labels: readonly Labels[]): Masking
-  /** The values that their configs have at present. */
+  /** Returns the secret values that the configs of a process with these labels currently contain. */
   present(namespace: string, labels: Labels): readonly string[]
 }
 
 export interface DeployOptions {
-  /** Puts the secrets into a text. Throws E_SECRET_UNKNOWN, E_SECRET_KEY, E_CORRUPT. */
+  /** Replaces the secret references in a text with their values. Throws E_SECRET_UNKNOWN, E_SECRET_KEY, E_CORRUPT. */
   fillSecrets(text: string): string
   readonly masks: ProcessSecrets
   readonly hostRule: HostRule
@@ -29,7 +30,7 @@ export type Deploying = Platform & DeployOptions
 /** An authenticated agent. */
 export interface Agent {
   readonly host: string
-  /** Self-declared, not verified. */
+  /** The labels that the agent declared. They are not verified. */
   readonly labels: Labels
   /** Whether the current access file lets the host run the role. */
   mayRun(role: string): boolean
@@ -37,9 +38,9 @@ export interface Agent {
 
 /** How other features reach agents. */
 export interface Agents {
-  /** Throws E_PERMISSION for the session of another process. */
+  /** Returns the agent behind a session. Throws E_PERMISSION if the session is not an agent's. */
   agentOf(session: Session): Agent
-  /** Rejects E_HOST_SILENT, E_TOO_MANY, E_NOT_FOUND. */
+  /** Sends a request to a host's agent. Rejects E_HOST_SILENT, E_TOO_MANY, E_NOT_FOUND. */
   ask<Answer>(host: string, question: Question): Promise<Answer>
   /** The mask for the secrets of an instance on a host. */
   maskOf(host: string, path: string): Masking

@@ -1,4 +1,4 @@
-/** The fleet as the command line and rollouts see it. */
+/** Builds the views of hosts and deployed instances for the command line and for rollouts. */
 
 import { isOutcomeFor } from '@keeper/agent/wanted'
 import type { HostsResponse, PlacementView } from '@keeper/proto'
@@ -25,7 +25,10 @@ import {
 import { pinOf } from './pins.js'
 import { type Role, readDeployedRole } from './roles.js'
 
-/** Omits the hosts, users and folders that serve only roles hidden from the client. Counts only readable instances. */
+/**
+ * Lists the hosts. It omits the hosts, users and folders that serve only roles which the client may not read, and
+ * counts only the instances that the client may read.
+ */
 export function hostsView(fleet: Fleet, rights: Rights): HostsResponse {
   const { instances, brake, abilities } = fleet
   const isShown = (on: readonly string[] | undefined): boolean =>
@@ -60,7 +63,7 @@ export function hostsView(fleet: Fleet, rights: Rights): HostsResponse {
   }
 }
 
-/** `wait` says why the scheduler does not take the next step. */
+/** Builds the view of one instance. `wait` says why the scheduler cannot take its next step. */
 export function placementView(instance: DeployedInstance, fleet: Fleet, wait: string | undefined): PlacementView {
   const { hosts, nowMs } = fleet
   const { path, placement, run } = instance
@@ -93,7 +96,7 @@ function stateOf({ placement, run, holder, stopped }: DeployedInstance, hosts: F
   if (!host) return 'unplaced'
   if (isSilent(host) || (host.state === 'no agent' && !holder)) return 'unknown'
   if (placement?.job?.isDue === false && !stopped) return 'scheduled'
-  // A job is scheduled again when the end of its run is on record.
+  // A finished job shows as `stopping` until the scheduler has recorded the end of its run.
   if (run?.state === 'done') return placement?.job?.isDue ? 'stopping' : 'scheduled'
   return run?.state ?? 'placed'
 }

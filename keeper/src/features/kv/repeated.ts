@@ -82,7 +82,7 @@ async function keysBefore(
   return (await store.rangeAt('user', { ...everything, ...range, revision: revision - 1 })).kvs
 }
 
-/** The revision at which the range is as this operation saw it. */
+/** Returns the revision at which the range has the contents that this operation read. */
 function revisionRead({ at, operations, revision }: OperationInTxn, range: RangeRequest): number {
   if (range.revision > 0) return range.revision
   const touches = (operation: Operation): boolean =>

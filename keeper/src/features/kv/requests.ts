@@ -48,12 +48,12 @@ export class KvRequests {
     return rangeToWire(await this.#member.store.rangeAt('user', range))
   }
 
-  /** The newest state, as this member has it now. */
+  /** Reads a range from this member's current state, without a linearizable-read barrier. */
   rangeNow(request: RangeRequest__Output): RangeResponse {
     return rangeToWire(this.#member.store.range('user', rangeFromWire(request)))
   }
 
-  /** Transactions that only read go through the log too: they are rare, and their place among the writes is exact. */
+  /** Runs a transaction. Read-only ones also go through the log: they are rare, and are thus ordered among writes. */
   async txn(request: TxnRequest__Output, requester: Requester): Promise<{ txn: TxnResponse; revision: number }> {
     const txn = txnFromWire(request)
     const body: CommandBody = { kind: 'txn', keyspace: 'user', txn }
@@ -66,7 +66,7 @@ export class KvRequests {
     return this.#answer(txn, done)
   }
 
-  /** Undefined if a large delete needs further steps, which happens only at cluster version 5. */
+  /** Runs one step of a transaction. Undefined if a large delete needs more steps (only at cluster version 5). */
   async txnStep(request: TxnRequest__Output, requester: Requester): Promise<Reply | undefined> {
     const txn = txnFromWire(request)
     const done = await this.#propose({ kind: 'txn', keyspace: 'user', txn }, requester)
@@ -97,7 +97,7 @@ export class KvRequests {
     return done.revision
   }
 
-  /** A `ttlSeconds` of 0 means that the lease has expired. */
+  /** Renews a lease. A `ttlSeconds` of 0 in the response means that it has expired. */
   async leaseKeepAlive(id: string): Promise<LeaseKeepAliveResponse> {
     const lease = id64('id', id)
     const unknown = await this.#member.renewLeases('user', [lease])
@@ -256,7 +256,7 @@ type LatestRead = Request__Output & { readonly range: RangeRequest__Output }
 const isLatestRead = (request: Request__Output): request is LatestRead =>
   request.range !== undefined && request.range !== null && request.range.revision === '0'
 
-/** An invalid low-water mark counts as 0, so that no stored result is dropped. */
+/** Returns the sequence below which the client needs no stored results. An invalid one counts as 0: none is dropped. */
 function lowWaterOf(batch: RequestBatch__Output): number {
   const mark = Number(batch.lowWater)
   return Number.isSafeInteger(mark) && mark >= 0 ? mark : 0

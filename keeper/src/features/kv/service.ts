@@ -40,8 +40,8 @@ export function kvService(context: Platform, calls: Calls): KvHandlers {
 }
 
 /**
- * Hashes a unary caller's ids apart from those of sessions. The caller proves no session, so it could otherwise guess
- * the number of a session's next request and take its place.
+ * Derives the request id of a unary transaction, by a hash that cannot collide with the ids of real sessions. The
+ * caller does not prove its session, so it could otherwise guess the id of a session's next request and pre-empt it.
  */
 function requestIdOf(request: KvTxnRequest__Output, { principal }: Caller): { requestId?: RequestId } {
   const given = id64('session_id', request.sessionId)

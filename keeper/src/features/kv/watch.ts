@@ -62,7 +62,7 @@ class Watch {
     this.#sink = sink
   }
 
-  /** Events as they are applied: sent at once, or left to the history when the client is slow. */
+  /** Sends newly applied events. If the client is slow, the watch falls back to reading the history. */
   onEvents(events: readonly Event[], changes: Changes): void {
     if (!this.#synced) return
     const [first] = events
@@ -77,19 +77,19 @@ class Watch {
     while (this.next <= store.revision('user')) {
       const upTo = store.revision('user')
       // Only the next batch shows whether a revision is complete.
-      let held: readonly Event[] = []
+      let previousBatch: readonly Event[] = []
       for await (const events of store.eventsSince('user', this.next, this.#span)) {
-        const hasMore = events[0]?.kv.modRevision === held[0]?.kv.modRevision
-        if (!this.#deliver(held, hasMore)) await this.#sink.writable()
-        held = events
+        const hasMore = events[0]?.kv.modRevision === previousBatch[0]?.kv.modRevision
+        if (!this.#deliver(previousBatch, hasMore)) await this.#sink.writable()
+        previousBatch = events
       }
-      if (!this.#deliver(held)) await this.#sink.writable()
+      if (!this.#deliver(previousBatch)) await this.#sink.writable()
       this.next = Math.max(this.next, upTo + 1)
     }
     this.#synced = true
   }
 
-  /** Sends messages of bounded size. `hasMore`: the last revision has further events. False if the client is slow. */
+  /** Sends events in bounded messages. `hasMore` means the last revision has more. Returns false on backpressure. */
   #deliver(events: readonly Event[], hasMore = false): boolean {
     const last = events.at(-1)?.kv.modRevision
     if (last === undefined) return true

@@ -23,7 +23,7 @@ import type {
   Txn,
 } from '../../store/types.js'
 
-/** As etcd: no end means one key. */
+/** As in etcd, an empty `rangeEnd` selects a single key. */
 const endOf = (rangeEnd: Uint8Array) => (rangeEnd.length > 0 ? { rangeEnd } : {})
 
 const comparisons = { EQUAL: 'equal', GREATER: 'greater', LESS: 'less', NOT_EQUAL: 'notEqual' } as const
@@ -59,8 +59,8 @@ function compareFromWire(wire: Compare__Output): Compare {
   return { target, key, comparison, operand: uint('number', wire.number) }
 }
 
-const unknownEnum = (what: string, word: unknown): KeeperError =>
-  new KeeperError('E_INVALID_ARGUMENT', `no such ${what}: ${String(word)}`)
+const unknownEnum = (what: string, value: unknown): KeeperError =>
+  new KeeperError('E_INVALID_ARGUMENT', `no such ${what}: ${String(value)}`)
 
 function operationFromWire(wire: Operation__Output): Operation {
   if (wire.put) {
@@ -75,7 +75,7 @@ function operationFromWire(wire: Operation__Output): Operation {
   throw new KeeperError('E_INVALID_ARGUMENT', 'an operation is neither put, delete nor range')
 }
 
-/** Copies the value, because the store returns a view of memory that it reuses. */
+/** Converts a key-value for the wire. It copies the value, because the store returns a view of reused memory. */
 export const keyValueToWire = (kv: KeyValue): WireKeyValue => ({
   key: Buffer.isBuffer(kv.key) ? kv.key : Buffer.from(kv.key),
   value: Buffer.from(kv.value),
@@ -85,7 +85,7 @@ export const keyValueToWire = (kv: KeyValue): WireKeyValue => ({
   lease: kv.lease === 0n ? 0 : kv.lease.toString(),
 })
 
-/** A range that would be too large for one message is cut, and says `more`. */
+/** Converts a range result. If it is too large for one message, it is truncated and `more` is set. */
 export function rangeToWire(result: RangeResult): RangeResponse {
   const { kvs, cut } = fitting(result.kvs)
   return { kvs: kvs.map(keyValueToWire), more: result.more || cut, count: result.count, revision: result.revision }

@@ -56,7 +56,7 @@ export class Agreement {
     throw new KeeperError('E_SECRET_KEY', text, { key, members: without })
   }
 
-  /** The error that stops this member from publishing if its labels are not those of most members. */
+  /** Returns an error unless this member's labels are the most common ones. Such a member must not publish. */
   labelMismatch(): KeeperError | undefined {
     const { labels } = this.settings
     const members = this.#members()
@@ -71,7 +71,7 @@ export class Agreement {
     return new KeeperError('E_SETTINGS_DIFFER', `${why}; ${remedy}`)
   }
 
-  /** The error that makes this member not ready: stored secrets need a key that only other members have. */
+  /** Returns an error if stored secrets need a key that only other members have. This member is then not ready. */
   notReady(): KeeperError | undefined {
     const others = new Map(
       this.#members().flatMap(({ name, settings }) => settings.sealingKeys.map((key) => [key, name])),

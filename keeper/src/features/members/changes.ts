@@ -39,7 +39,7 @@ export class MemberChanges {
     return viewMembers(this.#member, this.#founders)
   }
 
-  /** Gives the new member's id. Rejects E_MEMBER_EXISTS, E_QUORUM_AT_RISK, and what Member.changeMembership does. */
+  /** Adds a member and returns its id. Rejects E_MEMBER_EXISTS, E_QUORUM_AT_RISK, and as `changeMembership` does. */
   add(addition: MemberAddition, request?: ClientRequest): Promise<number> {
     return this.#serialized(async (term) => {
       const known = await this.#finishRetried(request)
@@ -70,7 +70,8 @@ export class MemberChanges {
   }
 
   /**
-   * Rejects E_NOT_FOUND, E_QUORUM_AT_RISK unless forced; E_NOT_LEADER when it was this member: it handed over first.
+   * Removes a member and returns its id. Rejects E_NOT_FOUND, and E_QUORUM_AT_RISK unless forced. To remove the leader
+   * itself, it transfers leadership and rejects E_NOT_LEADER, so that the caller retries at the new leader.
    */
   remove(name: string, force: boolean, request?: ClientRequest): Promise<number> {
     return this.#serialized(async (term) => {
@@ -92,7 +93,7 @@ export class MemberChanges {
     })
   }
 
-  /** Resolves with the id of the new leader. */
+  /** Transfers leadership to the named member, or to the best one for ''. Resolves with the id of the new leader. */
   transfer(name: string): Promise<number> {
     return this.#serialized(async () => {
       if (name === '') return await this.#member.transferLeadership()
@@ -176,7 +177,7 @@ function nextStep(members: readonly MemberView[], one: MemberView): ChangeType |
 
 const takesPart = (member: Member, id: number): boolean => member.memberList().some((entry) => entry.id === id)
 
-/** Throws E_NOT_FOUND. */
+/** Finds a member by name. Throws E_NOT_FOUND. */
 export function memberNamed(members: readonly MemberView[], name: string): MemberView {
   const found = members.find((one) => one.name === name)
   if (found) return found
@@ -211,7 +212,7 @@ const votersOf = (members: readonly MemberEntry[]) => {
 
 const atRisk = (message: string) => new KeeperError('E_QUORUM_AT_RISK', message)
 
-/** The active voters must reach the larger quorum without the new member. Throws E_QUORUM_AT_RISK. */
+/** Throws E_QUORUM_AT_RISK unless the active voters reach the larger quorum without the new member. */
 export function expectSafeToAdd(members: readonly MemberEntry[]): void {
   const { count, active } = votersOf(members)
   const needed = quorumOf(count + 1)
@@ -240,7 +241,7 @@ function lagOf({ active, state, match = 0, lag = 0 }: MemberEntry, name: string)
   return `${name} is at entry ${match} of ${match + lag}: ${lag} behind, ${limits.promoteLagEntriesMax} are allowed`
 }
 
-/** The remaining active voters must form a quorum. Throws E_QUORUM_AT_RISK. */
+/** Throws E_QUORUM_AT_RISK unless the remaining active voters form a quorum. */
 export function expectSafeToRemove(members: readonly MemberEntry[], leaving: MemberEntry, name: string): void {
   if (!leaving.voter) return
   const { count, active } = votersOf(members)

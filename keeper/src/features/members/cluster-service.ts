@@ -83,6 +83,6 @@ function status(
   }
 }
 
-/** A stream whose hello is still queued does not count as a process. */
+/** Counts the processes connected to this member. A stream whose hello frame is still queued does not count. */
 const connectedHere = ({ streams, hellosWaiting, sessions }: HubStats): number =>
   Math.min(streams - hellosWaiting, sessions)

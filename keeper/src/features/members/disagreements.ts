@@ -34,7 +34,7 @@ export const disagreements = (members: readonly Announced[]): Disagreement[] => 
 export const lacking = (members: readonly Announced[], key: string): string[] =>
   members.filter(({ settings }) => !settings.sealingKeys.includes(key)).map(({ name }) => name)
 
-/** Labels as a command line has them; `none` where there are none. */
+/** Formats labels as `a=1,b=2`, or as `none` if there are none. */
 export const labelText = (labels: MemberSettings['labels']): string =>
   Object.entries(labels)
     .map(([label, value]) => `${label}=${value}`)
@@ -59,7 +59,10 @@ export function isCommon(labels: MemberSettings['labels'], members: readonly Ann
   return [...groups].every(([text, names]) => text === labelText(labels) || names.length < mine)
 }
 
-/** A member seals with its first key. In a rotation, all members must have the new key before any puts it first. */
+/**
+ * Finds members that cannot decrypt what another member encrypts. A member encrypts with its first key, so in a key
+ * rotation all members must have the new key before any puts it first.
+ */
 function sealing(members: readonly Announced[]): Disagreement[] {
   const sealers = grouped(members, ({ settings }) => settings.sealingKeys[0] ?? '')
   return [...sealers].flatMap(([key, names]) => {

@@ -52,8 +52,9 @@ export class Members {
   readonly #changes: MemberChanges
   readonly #stop = new AbortController()
   readonly #call: MemberCall<MembersRequest, MembersAnswer>
-  /** The fingerprint of the last round that left nothing to do, and how many rounds were skipped since. */
+  /** The fingerprint of the last round that left nothing to do. */
   #settled = ''
+  /** The number of rounds that were skipped since that round. */
   #skippedRounds = 0
   #pause: Promise<void> | undefined
 
@@ -74,7 +75,7 @@ export class Members {
     return (await this.#callLeader({ op: 'list' }, timeoutMs)).members
   }
 
-  /** As this member sees them, leader or not. */
+  /** Lists the members from this member's own state, without asking the leader. */
   known(): readonly MemberView[] {
     return this.#changes.list()
   }
@@ -89,7 +90,7 @@ export class Members {
     return this.#callLeader({ op: 'promote', name })
   }
 
-  /** Takes a member out; one that leads hands over first. Rejects E_NOT_FOUND, E_QUORUM_AT_RISK. */
+  /** Removes a member. A leader transfers leadership first. Rejects E_NOT_FOUND, E_QUORUM_AT_RISK. */
   remove(name: string, force: boolean, request?: ClientRequest): Promise<MembersAnswer> {
     return this.#callLeader({ op: 'remove', name, force, ...(request && { request }) })
   }
@@ -200,7 +201,7 @@ export class Members {
     await this.#raiseVersion()
   }
 
-  /** Keeps the own record current. */
+  /** Updates this member's own record if it is out of date. */
   async #announce(): Promise<void> {
     const { member, own, founders } = this.#options
     const { identity } = member.status()

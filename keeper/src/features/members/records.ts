@@ -12,7 +12,7 @@ export const readMembers = (store: StoreReader): MemberRecord[] =>
 export const readMember = (store: StoreReader, id: number): Stored<MemberRecord> | undefined =>
   readRecord(store, DEFAULT_NAMESPACE, 'member', String(id))
 
-/** The record of a founder that has not announced itself. */
+/** Builds the default record of a founding member that has not written its own record yet. */
 export const foundingRecord = ({ id, name, peer, folder }: FoundingMember): MemberRecord => ({
   v: 1,
   id,

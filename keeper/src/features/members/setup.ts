@@ -25,9 +25,9 @@ import type { JoinAnswer, JoinRequest } from './types.js'
 export interface ClusterOptions {
   readonly name: string
   readonly dataDir: string
-  /** Port 0 takes a free one. */
+  /** The address of the peer port. Port 0 selects a free port. */
   readonly listenPeer: HostPort
-  /** Where the others reach this one, if that is not where it listens. */
+  /** The address at which the other members reach this one, if it differs from `listenPeer`. */
   readonly advertisePeer?: string
   /** The members of a new cluster and their peer addresses, including this one. Ignored once there is data. */
   readonly initialCluster?: readonly { readonly name: string; readonly peer: string }[]
@@ -41,7 +41,7 @@ export interface ClusterOptions {
   readonly logger: Logger
   /** Called while a new cluster waits for members, with their names. */
   readonly onWaiting?: (names: readonly string[]) => void
-  /** Ends the wait for the others. */
+  /** Aborts the wait for the other members. */
   readonly signal?: AbortSignal | undefined
 }
 
@@ -50,9 +50,9 @@ export interface MemberSetup {
   readonly disk: MemberDisk
   readonly transport: TcpTransport
   readonly book: PeerBook
-  /** Where the others reach this one; empty when it does not know. */
+  /** The address at which the other members reach this one; empty if it is unknown. */
   readonly peerAddress: string
-  /** Voters of the cluster as it began. */
+  /** The ids of the voters that founded the keeper cluster. */
   readonly voters: readonly number[]
   /** Sets the handler for keepers that start with --join. */
   answerJoins(join: (request: JoinRequest) => Promise<JoinAnswer>): void
@@ -86,7 +86,7 @@ export async function setUpMember(options: ClusterOptions): Promise<MemberSetup>
   }
 }
 
-/** Undefined without --join, and once there is data. */
+/** Gets this member's identity from the --join address. Undefined without --join, or if the folder has data. */
 async function joinedBy(
   { join, name, clock, logger, tls, signal, electionTimeoutMs }: ClusterOptions,
   { folder, identity }: Awaited<ReturnType<typeof claimFolder>>,
@@ -131,7 +131,7 @@ async function openDisk(
   return await openReopeningDisk(disk, { identity: own, home, condition }, parts)
 }
 
-/** Undefined for a cluster of one. */
+/** Waits for the other founding members, and forms the keeper cluster with them. Undefined for a cluster of one. */
 async function findOthers(
   { name, initialCluster = [], clock, logger, tls, signal, electionTimeoutMs, onWaiting }: ClusterOptions,
   own: Founder & { folder: string },

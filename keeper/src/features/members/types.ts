@@ -22,9 +22,9 @@ export interface MemberView extends MemberEntry {
   readonly peer: string
   readonly clients: readonly string[]
   readonly version: string
-  /** It is in the Raft configuration. */
+  /** True if the member is in the Raft configuration. */
   readonly takesPart: boolean
-  /** A keeper has started under its name. */
+  /** True once a keeper has started under the member's name. */
   readonly joined: boolean
   /** Its desired state; empty if no change was ever requested. */
   readonly wanted: NonNullable<MemberRecord['wanted']> | ''
@@ -33,7 +33,7 @@ export interface MemberView extends MemberEntry {
 export interface MemberAddition {
   readonly name: string
   readonly peer: string
-  /** Stays a learner; otherwise it is made a voter once it has caught up. */
+  /** If true, the member stays a learner. Otherwise it becomes a voter once it has caught up. */
   readonly learner: boolean
 }
 
@@ -54,19 +54,19 @@ export interface MembersAnswer {
 /** The request of a keeper that starts with --join. */
 export interface JoinRequest {
   readonly name: string
-  /** Random name of its data folder. */
+  /** The random id of its data folder. */
   readonly folder: string
   /** The newest cluster version that it understands. */
   readonly format: number
 }
 
-/** All that a member needs to begin. */
+/** The identity and peers that a joining member needs to start. */
 export interface JoinAnswer {
   readonly clusterId: string
   readonly storeEpoch: number
   readonly id: number
   readonly learner: boolean
-  /** Another data folder had this name before. The member has lost what it acknowledged, and must recover. */
+  /** True if the member had another data folder before. It has lost what it acknowledged, and must recover. */
   readonly lostDisk: boolean
   /** The configuration with which the log begins. */
   readonly founders: readonly FoundingMember[]

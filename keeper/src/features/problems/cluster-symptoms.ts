@@ -1,4 +1,7 @@
-/** The symptoms of keepers, hosts, rollouts, handlers and pauses that the leader sees. */
+/**
+ * Finds the symptoms of keepers, hosts, rollouts, handlers and pauses on the leader. A symptom is one observed fault.
+ * It opens a problem if it lasts.
+ */
 
 import { limits } from '../../base/limits.js'
 import { groupBy } from '../../base/lists.js'
@@ -27,10 +30,11 @@ const ofAccessFile = { kind: 'warning', subject: ACCESS_CONFIG, role: '' } as co
 export class ClusterSymptoms {
   readonly #actor: Actor
   readonly #sources: Pick<ProblemSources, 'rollouts' | 'accessDoubts' | 'bridgeFaults'>
-  /** The hosts that are not up, and the tasks that failed or cannot be handled. */
+  /** The hosts that are not up. */
   readonly #hosts = new Map<string, HostRecord>()
+  /** The handler tasks that failed or that no process can handle. */
   readonly #tasks = new Map<string, TaskRecord>()
-  /** Undefined after a change, until they are read again. */
+  /** Caches the symptoms of reverted rollouts; undefined after a change. */
   #reverted: Symptom[] | undefined
 
   constructor(actor: Actor, sources: Pick<ProblemSources, 'rollouts' | 'accessDoubts' | 'bridgeFaults'>) {
@@ -52,7 +56,7 @@ export class ClusterSymptoms {
     } else if (kind === 'rollout' || kind === 'hold') this.#reverted = undefined
   }
 
-  /** `isUsed` returns whether instances are placed on a host. */
+  /** Returns the current symptoms. `isUsed` tells whether instances are placed on a host. */
   symptoms(isUsed: (host: string) => boolean): Symptom[] {
     this.#reverted ??= this.#ofReverted()
     return [
@@ -68,7 +72,7 @@ export class ClusterSymptoms {
     ]
   }
 
-  /** The subject is the path as the access file names it. */
+  /** Returns the faults of the ZooKeeper bridge. Each subject is `zk:PATH`, as in the access file. */
   #ofBridge(): Symptom[] {
     const byPath = groupBy(this.#sources.bridgeFaults(), ({ path }) => `zk:${path}`)
     return Array.from(byPath, ([subject, all]) => ({
@@ -80,7 +84,7 @@ export class ClusterSymptoms {
     }))
   }
 
-  /** A path that has gone back to ZooKeeper is meant to stay closed. */
+  /** Returns the ZooKeeper subtrees that are closed for an import. One closed for an export is meant to stay so. */
   #ofImports(): Symptom[] {
     return readMoves(this.#actor.member.store).flatMap(({ root, closure }): Symptom[] => {
       if (!closure || closure.purpose === 'export') return []
@@ -116,7 +120,7 @@ export class ClusterSymptoms {
     })
   }
 
-  /** A drained host without processes may be silent: it is being repaired. */
+  /** Returns the hosts that are not up, except for drained hosts without processes, which are under maintenance. */
   #ofHosts(isUsed: (host: string) => boolean): Symptom[] {
     return [...this.#hosts]
       .filter(([name, { drained }]) => !drained || isUsed(name))
@@ -149,7 +153,7 @@ export class ClusterSymptoms {
     })
   }
 
-  /** An automatically reverted rollout is a problem until the holds on its configs are released. */
+  /** Returns the automatically reverted rollouts. Each is a problem until the holds on its configs are released. */
   #ofReverted(): Symptom[] {
     const { store } = this.#actor.member
     return readRollouts(store, namespace).flatMap(({ revision, record: { ended, names, roles } }) => {

@@ -1,4 +1,7 @@
-/** Opens and closes problems during one term of the leader. */
+/**
+ * Opens and closes problems during one term of the leader. A *symptom* is one observed fault, and a *finding* groups
+ * the symptoms of one problem. A *suspect* is a change that may have caused the problem.
+ */
 
 import { isDeepStrictEqual } from 'node:util'
 import { delay } from '../../base/clock.js'
@@ -41,7 +44,7 @@ interface StoredProblem {
   readonly record: ProblemRecord
 }
 
-/** An undefined `after` deletes the record. */
+/** A change of one problem record. An undefined `after` deletes the record. */
 interface Write {
   readonly namespace: string
   readonly before: ProblemRecord | undefined
@@ -58,11 +61,13 @@ class Problems implements Reconciler {
   readonly #findings = new Findings()
   /** The records by `keyOf`; undefined after a write whose outcome is unknown. */
   #stored: Map<string, StoredProblem> | undefined
-  /** By `keyOf`: when a record was last written, and when its symptoms disappeared. */
+  /** By `keyOf`: when each record was last written. */
   readonly #writtenAt = new Map<string, number>()
+  /** By `keyOf`: when the symptoms of each open problem disappeared. */
   readonly #gone = new Map<string, Now>()
   /** By `keyOf` of a `slow` problem: the streams of its processes, and when one of them last changed. */
   readonly #streams = new Map<string, { readonly ids: readonly string[]; readonly newAt: number }>()
+  /** The configs whose readers the members must count in the next round. */
   #counted: readonly string[] = []
 
   constructor(options: ControllerOptions, scope: Scope) {
@@ -129,13 +134,13 @@ class Problems implements Reconciler {
     return this.#stored
   }
 
-  /** The record that a finding continues: an open one, or one that has just ended. A restore continues none. */
+  /** Returns the open or recently ended record for a finding. A record from before a restore does not count. */
   #continued(key: string): ProblemRecord | undefined {
     const record = this.#records().get(key)?.record
     return record?.storeEpoch === this.#storeEpoch ? record : undefined
   }
 
-  /** The problems that open, come back, or are about another rollout than their record says. */
+  /** Returns the writes for problems that open, recur, or concern another rollout than their record says. */
   async #openings(found: ReadonlyMap<string, Finding>): Promise<Write[]> {
     const { platform, reports } = this.#options
     const opening = [...found].flatMap(([key, { namespace, problem, hasLasted }]) => {
@@ -177,7 +182,10 @@ class Problems implements Reconciler {
     return writes
   }
 
-  /** A recurring problem is new if its suspect's config was fixed before it ended, and has changed again since. */
+  /**
+   * Returns a fresh record if a recurring problem is really new: its suspect's config was fixed before the problem
+   * ended, and there has been another change since. Otherwise it returns undefined.
+   */
   #afterRepair(finder: Suspects, before: ProblemRecord, problem: Finding['problem']): ProblemRecord | undefined {
     const {
       endedMs = 0,
@@ -200,7 +208,7 @@ class Problems implements Reconciler {
     return !suspect || !this.#options.sources.canUndo(namespace, suspect.revision)
   }
 
-  /** Only processes of the default namespace can be profiled. */
+  /** Returns the record with its current `profile` field. Only processes of the default namespace get a profile. */
   #withProfile(namespace: string, record: ProblemRecord, before: ProblemRecord | undefined): ProblemRecord {
     const profile = namespace === DEFAULT_NAMESPACE && this.#profiles.of({ ...record, profile: before?.profile })
     const { profile: _earlier, ...bare } = record
@@ -237,7 +245,7 @@ class Problems implements Reconciler {
     })
   }
 
-  /** A keeper needs some samples of a process that has moved to it or restarted, before it can find that process slow. */
+  /** Whether a process recently reconnected or restarted. Its keeper then lacks the samples to tell if it is slow. */
   #hasNewStream(key: string, { processes }: ProblemRecord, isFound: boolean, now: Now): boolean {
     const ids = processes.flatMap((path) => {
       const session = readSession(this.#options.platform.member.store, path)
@@ -267,7 +275,7 @@ class Problems implements Reconciler {
     })
   }
 
-  /** Nothing can be written without a quorum, so the leader that ends an outage records it. */
+  /** Returns the write that records a past loss of quorum. Nothing can be written during it, so the new leader does. */
   #outage(reports: readonly Report[], now: Now): Write[] {
     // Each member notices the new leader at its next quorum check.
     const ageMs = now.at - this.#opened.at
@@ -303,7 +311,10 @@ class Problems implements Reconciler {
   }
 }
 
-/** Keeps the worst `problemsMax` findings and reports the cut. A member's low disk replaces the cluster's alarm. */
+/**
+ * Keeps the worst `problemsMax` findings, and adds one that reports the truncation. If a specific member is low on
+ * disk, it drops the general low-disk alarm.
+ */
 function bounded(found: Map<string, Finding>, now: Now): Map<string, Finding> {
   if ([...found.values()].some(({ problem }) => problem.kind === 'disk-low' && problem.subject !== ''))
     found.delete(keyOf(DEFAULT_NAMESPACE, problemOf('disk-low', '')))

@@ -8,7 +8,7 @@ import type { TimelineEntry } from '../../model/records.js'
 
 const timeOf = (wallMs: number): string => `${new Date(wallMs).toISOString().slice(0, 19)}Z`
 
-/** For one write of a record. An undefined `after` deletes it. */
+/** Returns the timeline entries for one write of a problem record. An undefined `after` means a deletion. */
 export function entriesOf(before: ProblemRecord | undefined, after: ProblemRecord | undefined): TimelineEntry[] {
   const wasOpen = before !== undefined && !before.endedMs
   const isSame = before?.sinceMs === after?.sinceMs
@@ -32,7 +32,7 @@ function entryOf(problem: ProblemRecord, kind: TimelineEntry['kind'], when: stri
     code: problem.kind,
     text: `${plainWords(problem).title}${silent} · ${when}`,
     names: [subject, ...(role === '' ? [] : processes.map(instanceOf))].filter((name) => name !== ''),
-    // The errors of a source may quote any of its files, and a refusal may quote its config.
+    // `about` limits who may read the entry: a source's errors may quote its files, and a refusal its config.
     ...((role !== '' || problem.kind === 'source-refused') && { about: role }),
     ...((subject === ACCESS_CONFIG || subject.startsWith('zk:/')) && { about: subject }),
     ...(kind === 'problem' && reason !== '' && !config && { reason }),

@@ -41,7 +41,7 @@ const problemsService = (
     const namespace = request.namespace || DEFAULT_NAMESPACE
     const [lostSince, failing] = await Promise.all([quorum.read({ orOld: true, signal }), controllers.warnings()])
     const problems = shownProblems(platform, here.own(lostSince), namespace)
-    // The controller that keeps the list may be among those that fail.
+    // Add failing controllers directly, because the controller that maintains the list may be one of them.
     const unlisted = failing.filter((line) => !problems.some(({ reason }) => reason.includes(line)))
     const leader = readMemberName(member.store, member.status().leader)
     const withUndo = (problem: Problem): Problem => {
@@ -58,7 +58,7 @@ const problemsService = (
   }),
 })
 
-/** An undo does not reach a process without a connection. */
+/** Whether an undo could fix the problem. It cannot reach a process that is disconnected. */
 const canUndoReach = ({ kind }: Problem): boolean => kind !== 'lost' && kind !== 'away' && kind !== 'unknown'
 
 const viewOf = (problem: Problem): ProblemView => ({

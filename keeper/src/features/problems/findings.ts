@@ -1,4 +1,4 @@
-/** Groups symptoms into problems, and debounces brief ones. It does no I/O and reads no clock. */
+/** Groups symptoms (single observed faults) into problems, and debounces brief ones. It does no I/O. */
 
 import { limits } from '../../base/limits.js'
 import { groupBy } from '../../base/lists.js'
@@ -11,7 +11,7 @@ import type { Symptom } from './types.js'
 export interface Finding {
   readonly namespace: string
   readonly problem: Omit<ProblemRecord, 'v' | 'storeEpoch' | 'suspects'>
-  /** One of its symptoms has lasted long enough to open a problem. */
+  /** True if one of its symptoms has lasted long enough to open a problem. */
   readonly hasLasted: boolean
 }
 
@@ -34,7 +34,10 @@ const delays: Partial<Record<ProblemKind, number>> = {
 
 export const delayOf = (kind: ProblemKind): number => delays[kind] ?? limits.problemFlickerMs
 
-/** How long an absent symptom is remembered. A stall shows in single samples, and a hang alternates with `unknown`. */
+/**
+ * How long a symptom may be absent before its timer resets. A stall shows only in some samples, and a hung process
+ * alternates between `blocked` and `unknown`.
+ */
 const gaps: Partial<Record<ProblemKind, number>> = {
   slow: limits.problemRelapseMs,
   blocked: 2 * limits.hungAfterMs,
@@ -51,7 +54,7 @@ interface Seen {
   /** When it was first and last observed, by the monotonic clock. */
   readonly firstAt: number
   readonly lastAt: number
-  /** The `seenMs` of its first evidence. */
+  /** The `seenMs` that the symptom had when it was first observed. */
   readonly firstSeenMs: number
 }
 
@@ -65,7 +68,7 @@ export interface Now {
 export class Findings {
   readonly #seen = new Map<string, Seen>()
 
-  /** By `keyOf`. Of two symptoms of one kind and process, the first counts. */
+  /** Returns the current findings by `keyOf`. Of two symptoms with the same kind and process, the first counts. */
   of(symptoms: readonly Symptom[], now: Now): Map<string, Finding> {
     const present = new Map<string, Seen>()
     for (const symptom of symptoms) {

@@ -1,4 +1,4 @@
-/** What one member reports to the leader: the symptoms that are not in the log. */
+/** Builds a member's report to the leader: the symptoms (observed faults) that the leader cannot see in the store. */
 
 import { limits } from '../../base/limits.js'
 import { groupBy } from '../../base/lists.js'
@@ -16,9 +16,9 @@ import type { Platform } from '../feature.js'
 import type { MemberSources, Symptom } from './types.js'
 
 export interface ReportRequest {
-  /** Configs whose readers shall be counted, as `namespace name`. */
+  /** The configs whose readers the member must count, each as `namespace name`. */
   readonly counted: readonly string[]
-  /** Processes whose configs shall be named. */
+  /** The processes whose configs the member must list. */
   readonly processes: readonly string[]
 }
 
@@ -34,6 +34,7 @@ export interface Report {
   readonly outage: Outage | undefined
 }
 
+/** Maps the status (`standing`) of a ledger row to a kind of problem. */
 const kindsByStanding: Readonly<Record<string, ProblemKind>> = {
   rejected: 'rejected',
   failed: 'failed',
@@ -120,7 +121,7 @@ export class MemberReports implements SessionFeature {
     }
   }
 
-  /** One symptom for each process and kind, about the newest revision. */
+  /** Returns the symptoms of unapplied configs: one for each process and kind, about the newest revision. */
   #ofConfigs(): Iterable<Symptom> {
     const found = new Map<string, Symptom>()
     for (const { namespace, row, standing } of this.#sources.unapplied()) {
@@ -177,7 +178,7 @@ function symptomOf({ namespace, identity }: Session, kind: ProblemKind, more: Pa
   return { kind, namespace, subject: roleOf(process), role: roleOf(process), process, reason: '', ...more }
 }
 
-/** A blocked process applies nothing, so that is no second problem. */
+/** Drops the `behind` symptoms of blocked processes. They cannot apply configs, so that is not a second problem. */
 function withoutBehindOfBlocked(symptoms: readonly Symptom[]): Symptom[] {
   const processOf = ({ namespace, process }: Symptom): string => `${namespace} ${process}`
   const blocked = new Set(symptoms.filter(({ kind }) => kind === 'blocked').map(processOf))

@@ -1,4 +1,4 @@
-/** Finds the symptoms of processes and slots in the store. A round reads only changed and unhealthy processes. */
+/** Finds symptoms (observed faults) of processes and slots. A round reads only changed and unhealthy processes. */
 
 import { limits } from '../../base/limits.js'
 import type { Health, Moment } from '../../model/health.js'
@@ -47,11 +47,11 @@ export class ProcessSymptoms {
   readonly #lost = new Map<string, number>()
   /** Sessions that have ended. A keeper that dies writes no final state for its processes. */
   readonly #ended = new Map<string, Ended>()
-  /** Processes whose agent tried the keys of a new role file, and kept the old ones. */
+  /** Processes whose agent tested the settings of a new role file, rejected them, and kept the old ones. */
   readonly #refusals = new Map<string, Symptom>()
-  /** Jobs with a run in progress, or whose last run was not good. */
+  /** Jobs with a run in progress, or whose last run failed or was overdue. */
   readonly #jobs = new Map<string, Process>()
-  /** Processes that were killed for their memory. A leak may be too slow for a crash loop. */
+  /** Processes that were killed for their memory use. A slow leak may not show up as a crash loop. */
   readonly #memoryKills = new Map<string, MemoryKill>()
   readonly #vacant = new Map<string, readonly number[]>()
   #health = new Map<string, Health>()
@@ -81,7 +81,7 @@ export class ProcessSymptoms {
       this.#ended.set(path, { identity: decodeRecord('instance', prevKv.value).identity, endedWallMs: 0 })
   }
 
-  /** Reads a part of what changed. True if more is left. */
+  /** Reads a bounded batch of the changed processes. Returns true if more are left. */
   readSome(moment: Moment): boolean {
     const store = this.#store
     for (const role of this.#dueRoles) {
@@ -99,7 +99,7 @@ export class ProcessSymptoms {
     for (const path of this.#duePaths) {
       if (reads++ >= limits.problemReadsMax) return true
       this.#duePaths.delete(path)
-      // Agents have problems as hosts.
+      // Skip agents: their faults are reported as host problems.
       if (roleOf(path) !== AGENT_ROLE) this.#read(path, roleAt(path), moment)
     }
     return false
@@ -188,7 +188,7 @@ export class ProcessSymptoms {
     return last.endedWallMs || (this.#lost.get(path) ?? nowMs)
   }
 
-  /** A slot is not vacant while a process that can take it is starting, or while its whole role is stopped. */
+  /** Returns the vacant slots, except while a process that can take one is starting or the whole role is stopped. */
   #ofSlots(roleAt: (path: string) => RoleSpec): Symptom[] {
     for (const role of this.#dueSlots) {
       const isStopped = readRecord(this.#store, namespace, 'stopped', role) !== undefined
@@ -213,7 +213,7 @@ export class ProcessSymptoms {
   }
 }
 
-/** Gives the role of a path, and reads each role file once. */
+/** Returns a cached look-up from a process path to the settings of its role. */
 function rolesOf(store: StoreReader): (path: string) => RoleSpec {
   const roles = new Map<string, RoleSpec>()
   return (path) => {
@@ -254,7 +254,7 @@ function refusalOf(process: Process, { deploy }: RoleSpec): Symptom | undefined 
   return { kind: 'rejected', subject: roleFileName(role), role, process: path, reason, facts: { config } }
 }
 
-/** A kill for memory is a symptom until the next process has clearly outlived the killed one. */
+/** Returns the symptom of a recent out-of-memory kill. It lasts until the next process clearly outlives the last. */
 function memoryKillOf(process: Process): MemoryKill | undefined {
   const { path, placement, stopped } = process
   const run = currentRun(process)
@@ -283,19 +283,19 @@ export function isRecoveryUnproven(
   nowMs: number,
 ): boolean {
   const lifeSeconds = kind === 'crashing' && /^killed for its memory.*? after ([\d.]+) s/.exec(reason)?.[1]
-  const trialMs =
+  const probationMs =
     kind === 'blocked' ? limits.problemRestartedMs : Math.min(1_500 * Number(lifeSeconds || 0), limits.crashLoopMs)
-  const run = trialMs > 0 ? readRecord(store, namespace, 'run', path)?.record : undefined
-  return run?.state === 'running' && run.sinceWallMs > sinceMs && nowMs - run.sinceWallMs < trialMs
+  const run = probationMs > 0 ? readRecord(store, namespace, 'run', path)?.record : undefined
+  return run?.state === 'running' && run.sinceWallMs > sinceMs && nowMs - run.sinceWallMs < probationMs
 }
 
-/** A single exit long before a series of quick ones is not the beginning of that series. */
+/** Estimates when a crash loop began. It leaves out a single exit long before a series of quick ones. */
 function loopSince(process: Process, failingSinceMs: number): number {
   const run = currentRun(process)
   if (!run || run.restarts > run.exits.length) return failingSinceMs
   const [first, second, third] = run.exits.slice(-run.restarts).map(({ wallMs }) => wallMs)
   if (first === undefined || second === undefined || third === undefined) return failingSinceMs
-  // The exits have the agent's clock, so only their distance counts.
+  // The exit times are by the agent's clock, so only the intervals between them are used.
   const gapMs = second - first
   return gapMs > 3 * (third - second) && gapMs <= limits.crashLoopMs ? failingSinceMs + gapMs : failingSinceMs
 }

@@ -28,10 +28,13 @@ interface Attempts {
 
 type Choice = Pick<ProblemCapture, 'instance' | 'seconds'> & { readonly session: string }
 
-/** The agent's limit, the kernel's SIGKILL, and V8's abort at its heap limit; the last two also as a shell reports them. */
+/**
+ * Matches the exit reasons that suggest a lack of memory: the agent's limit, the kernel's SIGKILL, and V8's abort at
+ * its heap limit. A shell reports the last two as the exit codes 137 and 134.
+ */
 const memoryExit = /^(?:killed for its memory|killed by SIG(?:KILL|ABRT)|exit code 13[47]\b)/
 
-/** Undefined for a problem that gets no profile. */
+/** Returns the kind of profile to capture for a problem; undefined if it gets none. */
 export function profileKindOf({
   kind,
   reason,
@@ -90,7 +93,10 @@ export class ProblemProfiles {
     }
   }
 
-  /** The worst process whose capture has not failed. A string says why there is none; undefined means retry later. */
+  /**
+   * Chooses the process to profile: the worst one, preferring those without a failed capture. Returns a string that
+   * says why there is none, or undefined to retry later.
+   */
   #choose({ processes, kind, sinceMs }: ProblemRecord, { profile, failed }: Attempts): Choice | string | undefined {
     const { store, clock, profiler } = this.#options
     const refusals = processes.map((path) => profiler.refusal(path))
@@ -116,7 +122,7 @@ export class ProblemProfiles {
     return isStarting ? undefined : { instance: process.path, session, seconds: Math.max(1, Math.floor(seconds)) }
   }
 
-  /** Never rejects. */
+  /** Captures a profile and records the outcome in `attempts`. Never rejects. */
   async #take(record: ProblemRecord, attempts: Attempts, { session, ...choice }: Choice): Promise<void> {
     const { clock, profiler, scope } = this.#options
     const { kind } = attempts.profile
@@ -142,6 +148,7 @@ export class ProblemProfiles {
     scope.wake()
   }
 
+  /** Finds a baseline: a stored profile from before the suspect, the change that most likely caused the problem. */
   async #comparison({ role, suspects }: ProblemRecord): Promise<Pick<ProblemProfile, 'beforeRevision' | 'reason'>> {
     const [suspect] = suspects
     if (!suspect) return { beforeRevision: 0, reason: 'the problem has no suspect' }

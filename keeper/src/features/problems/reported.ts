@@ -1,4 +1,4 @@
-/** Merges the reports of the members. */
+/** Merges the members' reports into one list of symptoms (observed faults). */
 
 import { limits } from '../../base/limits.js'
 import type { Health } from '../../model/health.js'
@@ -39,7 +39,7 @@ export function reportedSymptoms(
   return { symptoms, counted: [...counted] }
 }
 
-/** It waits for its restart, or keeps its configs after a restore. */
+/** Whether a process keeps its old configs on purpose: until its scheduled restart, or after a restore. */
 function isHeldBack(store: StoreReader, namespace: string, path: string): boolean {
   const placement = readRecord(store, namespace, 'placement', path)?.record
   const isRestored = placement !== undefined && isKept(placement)

@@ -9,7 +9,7 @@ import type { Rights } from '../../session/rights.js'
 import type { StoreReader } from '../../store/types.js'
 import type { Platform } from '../feature.js'
 
-/** `own`: the problems of this keeper. They need neither a leader nor a delay. */
+/** Returns the problems, worst first. `own` has this keeper's own, which show at once and without a leader. */
 export function shownProblems({ member, memberName }: Platform, own: readonly Problem[], namespace: string): Problem[] {
   const { store } = member
   const { leader, identity } = member.status()
@@ -18,7 +18,7 @@ export function shownProblems({ member, memberName }: Platform, own: readonly Pr
     .filter(({ format, wanted }) => format > 0 && format < problemsSince && wanted !== 'removed')
   const ofCluster = readProblems(store).filter(({ role }) => role === '' || namespace === DEFAULT_NAMESPACE)
   const records = [...ofCluster, ...(namespace === DEFAULT_NAMESPACE ? [] : readProblems(store, namespace))]
-  // Nobody keeps the records current while an older keeper leads.
+  // Ignore the records while an older keeper leads, because it does not update them.
   const current = older.some(({ id }) => id === leader)
     ? []
     : records.filter((one) => one.storeEpoch === identity.storeEpoch)
@@ -27,7 +27,7 @@ export function shownProblems({ member, memberName }: Platform, own: readonly Pr
   for (const one of own)
     all.set(problemPath(one), { ...one, sinceMs: recorded.get(problemPath(one))?.sinceMs ?? one.sinceMs })
   if ([...all.values()].some(({ kind, subject }) => kind === 'disk-low' && subject !== '')) all.delete('disk-low/')
-  // Without a quorum, no silent keeper can be spared.
+  // `spare` is how many more keepers may fail. Without a quorum it is negative.
   for (const [path, one] of all.has('no-leader/') ? all : [])
     if (one.keeper) all.set(path, { ...one, keeper: { ...one.keeper, spare: -1 } })
   const names = older
@@ -54,7 +54,7 @@ export function shownTo(rights: Rights, store: StoreReader, problem: Problem): P
     if (clusters.length === 0 || !clusters.every((prefix) => mayRead(`${prefix}/`))) return []
   }
   const suspects = problem.suspects.filter(({ action, name }) => mayRead(action === 'secret' ? `secret:${name}` : name))
-  // The undo is of the first suspect.
+  // `undo` reverts the first suspect (the likeliest cause), so hide it if that change is hidden.
   const undo = suspects[0] === problem.suspects[0] ? problem.undo : undefined
   const profile = !problem.profile?.instance || mayRead(problem.profile.instance) ? problem.profile : undefined
   return [{ ...problem, processes: problem.processes.filter(mayRead), suspects, undo, profile }]

@@ -1,4 +1,4 @@
-/** Finds the changes that reached the processes of a problem shortly before it began. */
+/** Finds a problem's suspects: the changes that reached its processes shortly before it began. */
 
 import { limits } from '../../base/limits.js'
 import { hashFor } from '../../model/audience.js'
@@ -44,7 +44,7 @@ export class Suspects {
     this.#configsOf = configsOf
   }
 
-  /** Newest first. A problem with a revision or a rollout has that one as its suspect. */
+  /** Returns the suspects, newest first. If the problem names a revision or a rollout, that is its only suspect. */
   of(problem: ProblemScope): Suspect[] {
     if (problem.role === '') return []
     // A process that is behind may hang on an earlier revision than the wanted one.
@@ -66,7 +66,7 @@ export class Suspects {
     return suspectOf({ revision, record }, name ?? record.names[0] ?? '', record.wallMs)
   }
 
-  /** A problem without processes, such as a vacant slot, affects those that the role has or had. */
+  /** Returns the problem's processes. If it names none, as for a vacant slot, it returns those of the whole role. */
   #affected({ role, processes }: ProblemScope): Affected[] {
     const [store, namespace] = [this.#store, this.#namespace]
     const ofRole = (): string[] =>
@@ -123,7 +123,7 @@ export class Suspects {
     })
   }
 
-  /** A config as a revision wrote it, and as it was before. */
+  /** Returns a config as the revision wrote it, followed by its previous version. */
   #versionsAt(name: string, revision: number): readonly (ConfigRecord | undefined)[] {
     const known = this.#versions.get(`${revision} ${name}`)
     if (known) return known
@@ -132,7 +132,7 @@ export class Suspects {
     const versions = this.#store
       .range('system', { ...everything, key, rangeEnd, limit: 2, sortTarget: 'key', sortOrder: 'descend' })
       .kvs.map(({ value }) => decodeRecord('history', value).config)
-      // The history of `a/b/1` lies within that of `a/b`.
+      // The key range of the config `a/b` also contains the history of `a/b/1`.
       .filter((config) => config.name === name)
     this.#versions.set(`${revision} ${name}`, versions)
     return versions

@@ -17,9 +17,9 @@ export interface Symptom extends Pick<Problem, 'kind' | 'subject' | 'role' | 're
   readonly item?: string
   /** The number of symptoms that it represents. Default: 1. */
   readonly count?: number
-  /** When it began, where the evidence says so. */
+  /** When the fault began, if that is known. */
   readonly sinceMs?: number
-  /** The time of the evidence, if it is not the present. */
+  /** When the fault was observed. Absent if it was observed just now. */
   readonly seenMs?: number
   readonly facts?: ProblemFacts
   /** Set if a keeper reports the symptom about itself. */
@@ -28,19 +28,20 @@ export interface Symptom extends Pick<Problem, 'kind' | 'subject' | 'role' | 're
   readonly processes?: readonly string[]
 }
 
-/** A row of the ledger that is not applied. */
+/** A ledger row whose process has not applied the wanted revision. `standing` is the row's status. */
 export interface Unapplied {
   readonly namespace: string
   readonly row: LedgerEntry
   readonly standing: string
 }
 
-/** What only this member knows. */
+/** The inputs to the problem list that only this member knows. */
 export interface MemberSources {
   keeperState(): Pick<KeeperState, 'disagreements' | 'warnings' | 'sources'>
   unapplied(): Iterable<Unapplied>
-  /** The readers of a config at this member: by a session, and by HTTP. */
+  /** The sessions at this member that read a config. */
   sessionsOf(namespace: string, name: string): readonly Session[]
+  /** The ledger rows of the programs that read a config from this member by HTTP. */
   readerRows(namespace: string, name: string): readonly LedgerEntry[]
   configsOf(session: Session): readonly LedgerEntry[]
   errorsOf(session: Session): number | undefined
@@ -50,7 +51,7 @@ export interface MemberSources {
 
 export interface ProblemSources extends MemberSources {
   readonly profiles: ProblemProfiler
-  /** The parts of the live access file that have no effect. */
+  /** Warnings about parts of the live access file that have no effect. */
   accessDoubts(): readonly string[]
   /** On the leader: the faults of the ZooKeeper bridge. */
   bridgeFaults(): readonly BridgeFault[]

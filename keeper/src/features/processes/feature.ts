@@ -114,7 +114,7 @@ function healthView(store: StoreReader, path: string, life: ProcessView | null, 
   return { ...readHealth(store, process, moment, role), wantedProgram: runsWantedProgram(process, role) }
 }
 
-/** The sessions as the member with each stream knows them, then the fenced processes. */
+/** Lists the sessions from all members, followed by the fenced processes: those that a newer process replaced. */
 async function sessions(
   platform: Platform,
   { hub }: ProcessSources,
@@ -136,7 +136,7 @@ async function sessions(
   }
 }
 
-/** An agent holds the session of a program without the SDK, and joins before that program has a pid. */
+/** Replaces the agent's pid by the program's, in a session that an agent keeps for a program without the SDK. */
 function withProgramPid(store: StoreReader, entry: InstanceEntry): InstanceEntry {
   const { identity, namespace } = entry
   const { host, deployed } = identity.labels

@@ -9,7 +9,7 @@ import type { StoreReader } from '../../store/types.js'
 
 /** The paths of a role that have a session or a placement. Each is in one of the sets. */
 interface Paths {
-  /** They were healthy when last judged, and none of their records has changed since. */
+  /** The paths that were healthy at the last count, and whose records have not changed since. */
   readonly healthy: Set<string>
   readonly others: Set<string>
 }
@@ -52,6 +52,7 @@ export class HealthCounts implements Controller {
     const store = this.#store
     const role = readRole(store, name)
     const { healthy, others } = this.#read().get(name) ?? noPaths()
+    // Without a quorum `ledSinceMs` lies in the future, and no earlier result can be trusted.
     if (moment.ledSinceMs > moment.nowMs) {
       for (const path of healthy) others.add(path)
       healthy.clear()

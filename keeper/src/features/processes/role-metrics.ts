@@ -51,7 +51,7 @@ export const roleSummaries = (store: StoreReader): (RoleSummary & { role: string
 const wantedCounts = (store: StoreReader): (readonly [role: string, count: number])[] =>
   roleSummaries(store).flatMap(({ role, wanted }) => (wanted === undefined ? [] : [[role, wanted] as const]))
 
-/** The roles that shall have processes, or have some. */
+/** Returns the roles that have processes or should have some, except the agents' role. */
 function rolesOf(store: StoreReader, counts: HealthCounts): string[] {
   const roles = new Set([...wantedCounts(store).map(([role]) => role), ...counts.roles()])
   return [...roles].filter((role) => role !== AGENT_ROLE)

@@ -33,7 +33,10 @@ interface Watched {
 
 const namespace = DEFAULT_NAMESPACE
 
-/** The role's record after a step. If no process ran the change, a stand-in gets an extra step as the canary. */
+/**
+ * Returns the role's record after a step. `turns` lists the instances of each step. If no process ran the change, the
+ * instance `standIn` gets an extra step as the canary.
+ */
 function afterStep(
   part: RoleRollout,
   { standIn, unhealthy, added, progress: { silent, processes } }: Judgement,
@@ -70,14 +73,14 @@ export class RolloutSteps implements Reconciler {
     this.#scope = scope
   }
 
-  /** By `id role`. */
+  /** Returns the progress of each role in each running rollout, keyed by `ROLLOUT_ID ROLE`. */
   progress(): Record<string, Progress | undefined> {
     return Object.fromEntries(
       [...this.#watched].flatMap(([id, roles]) => [...roles].map(([role, one]) => [`${id} ${role}`, one.progress])),
     )
   }
 
-  /** Joins are taken from the log, because a process may come and go between two rounds. */
+  /** Records each join from the log, because a process may start and exit between two rounds. */
   changed({ kind, path, kv }: RecordChange): boolean {
     if (kind !== 'instance') return true
     if (!kv || this.#watched.size === 0) return false
@@ -106,7 +109,7 @@ export class RolloutSteps implements Reconciler {
     const refused = reported.reports.find(({ refusal }) => refusal)
     const fault = refused ? `${refused.instance} ${refused.refusal}` : judged.find((one) => one.fault)?.fault
     if (fault !== undefined) {
-      await configs.revert(rollout.record.id, fault.slice(0, limits.eventTextChars), inTerm(this.#scope))
+      await configs.revert(rollout.record.id, fault.slice(0, limits.eventTextChars), termCondition(this.#scope))
       return pauseMs
     }
     const over = judged
@@ -180,7 +183,7 @@ function advance(tx: Tx, rollout: Rollout, over: readonly RoleRollout[], swapped
   } else if (over.length === rollout.record.roles.length) writeEnd(tx, rollout, { ...by, as: 'done' }, over)
 }
 
-const inTerm = ({ term = 0 }: Scope): Compare[] => [{ target: 'term', term }]
+const termCondition = ({ term = 0 }: Scope): Compare[] => [{ target: 'term', term }]
 
 /** Publishes the parked change sets whose wait is over, oldest first. */
 export const waitingChanges = ({ member: { store }, configs }: ControllerOptions): Controller => ({
@@ -199,7 +202,7 @@ export const waitingChanges = ({ member: { store }, configs }: ControllerOptions
         .sort((a, b) => a.kv.createRevision - b.kv.createRevision)
         .find(({ record }) => !record.rejected && record.guards.every(isOver))
       if (!next || isControlPaused(store)) return undefined
-      await configs.resume(next.record.id, inTerm(scope))
+      await configs.resume(next.record.id, termCondition(scope))
       return limits.rolloutLookMs
     },
   }),

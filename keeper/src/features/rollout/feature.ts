@@ -17,9 +17,9 @@ export interface RolloutOptions extends Pick<ReportsOptions, 'configsOf' | 'erro
 }
 
 export interface RolloutFeature extends Feature {
-  /** For `keeper control lift-brakes`. */
+  /** Continues the rollouts that halted because too many processes are silent (`keeper control lift-brakes`). */
   liftBrakes(author: string, reason: string): Promise<void>
-  /** By `id role`; empty on a follower. */
+  /** Returns the progress of running rollouts, keyed by `ROLLOUT_ID ROLE`. It is empty on a follower. */
   progress(): ReturnType<RolloutSteps['progress']>
 }
 

@@ -17,15 +17,18 @@ export interface Report extends ProcessRow {
   /** `cluster/role` */
   readonly role: string
   readonly instance: string
-  /** `old`: not reached yet. `spread`: `--spread` delays its delivery. `due`: it has not acknowledged the change. */
+  /**
+   * `old`: no step has reached the process. `spread`: `--spread` delays its delivery. `due`: it has not acknowledged
+   * the change. `has`: it has applied the change. `refused`: it has rejected the change or failed on it.
+   */
   readonly state: 'old' | 'spread' | 'due' | 'has' | 'refused'
   /** What it refused, and why. */
   readonly refusal?: string
-  /** Of `due`: how long it has been silent. Absent for a program that reads by HTTP, which is never late. */
+  /** In the state `due`: the time since its last frame. Absent for a program that reads by HTTP. */
   readonly silentMs?: number
   /** The age of its last good probe, or else heartbeat. Absent for an HTTP reader, and from an older member. */
   readonly provenAgoMs?: number
-  /** It reads no value that the change set changes. */
+  /** True if the process reads no value that the change set changes. */
   readonly isUnchanged?: true
   /** The latest error rate from `keeper.errors`. */
   readonly errors?: number | undefined
@@ -33,7 +36,7 @@ export interface Report extends ProcessRow {
 
 export interface Reported {
   readonly reports: readonly Report[]
-  /** Every active member has answered, and knew the newest step. */
+  /** True if every active member has answered and knew the newest step. */
   readonly isComplete: boolean
 }
 
@@ -87,7 +90,7 @@ export class Reports implements SessionFeature {
     // A placeholder row for each other member. It remains if that member does not answer, or is behind.
     const placeholder = { role: '', state: 'old', connected: false, since: rollout.modRevision } as const
     const others = otherMembers(member).filter(({ active }) => active)
-    // A role without steps matters only when it refuses. The heartbeat of an agent proves that its reports still hold.
+    // Keep the roles with steps, any refusal, and the agents, whose heartbeats prove that their reports are current.
     const own = [...this.#ofReaders(rollout), ...this.#ofSessions(rollout)].filter(
       ({ role, state }) => state === 'refused' || role === AGENT_ROLE || rollout.part(role),
     )
@@ -133,7 +136,7 @@ export class Reports implements SessionFeature {
   }
 }
 
-/** `rows` are the ledger rows of the change set's configs; undefined until a step reaches the process. */
+/** Derives a process's state from its ledger `rows` for the changed configs (undefined until a step reaches it). */
 function standingOf(
   { revision }: Rollout,
   rows: readonly LedgerEntry[] | undefined,
@@ -157,7 +160,7 @@ function standingOf(
 
 const isSent = (row: LedgerEntry): boolean => (row.reader ? row.revision >= row.wantedRevision : !row.lacking)
 
-/** A session that runs the wanted value and reports `rejected` has rejected an earlier value. */
+/** Whether the process refused the wanted value. If it runs that value, a `rejected` refers to an earlier one. */
 const isRefused = (row: LedgerEntry): boolean =>
   isSent(row) &&
   (row.state === 'failed' ||

@@ -1,4 +1,7 @@
-/** Evaluates a rollout in one role: is the step over, blocked or failed? It does no I/O and reads no clock. */
+/**
+ * Evaluates a rollout in one role: is the step over, blocked or failed? It does no I/O and reads no clock. A `Standing`
+ * is the state of one process in the rollout. The *brake* halts a rollout while too many processes are silent.
+ */
 
 import { few } from '../../base/few.js'
 import { limits } from '../../base/limits.js'
@@ -8,11 +11,13 @@ import { type Observed, type Standing, Standings, stillRuns } from './standings.
 
 /** The fields of `RolloutView` that only the leader knows. */
 export interface Progress {
-  /** The step that it is about. */
+  /** The step that these figures describe. */
   readonly step: number
+  /** The number of processes that are healthy with the change. */
   readonly have: number
   readonly processes: number
   readonly silent: number
+  /** How long the step has been healthy. */
   readonly goodMs: number
   readonly waitsFor: string
   readonly blockedMs: number
@@ -32,7 +37,7 @@ export interface Judgement {
   readonly unhealthy: NonNullable<RoleRollout['unhealthy']>
   /** Pairs of a process of this step that cannot restart, and an unhealthy one that takes its place. */
   readonly swaps: readonly (readonly [string, string])[]
-  /** The processes outside all steps that have the change or are silent, such as those of a higher `count`. */
+  /** The number of processes outside all steps that have the change or are silent, as after a raised `count`. */
   readonly added: number
   readonly progress: Progress
 }
@@ -44,8 +49,10 @@ interface WaitReason {
   readonly isBlocked?: boolean | undefined
 }
 
+/** The change is worse if its error rate exceeds the old one times `ERRORS_FACTOR`, plus `ERRORS_MARGIN`. */
 const ERRORS_FACTOR = 2
 const ERRORS_MARGIN = 0.005
+/** The brake goes on if more than this share of the processes is silent, and at least `BRAKE_SILENT_MIN`. */
 const BRAKE_SHARE = 1 / 5
 const BRAKE_SILENT_MIN = 3
 /** In a role without a healthy process, revert once this many processes stay unhealthy with the change. */
@@ -54,7 +61,7 @@ const UNCURED_MAX = 2
 const counted = (some: readonly Standing[]): number =>
   some.filter(({ state, isSilent }) => state === 'has' || isSilent).length
 
-/** Lives on the leader only. A new leader watches the step from its beginning, because it has not seen the exits. */
+/** Watches one role on the leader. A new leader restarts the step's watch period, because it missed the exits. */
 export class RoleWatch {
   #step = 0
   #goodSinceMs: number | undefined
@@ -71,7 +78,7 @@ export class RoleWatch {
     const { nowMs } = observed
     const all = this.standings.of(rollout, part, observed)
     const named = all.slice(0, part.processes)
-    const [have, others] = [among(all, 'has'), among(all, 'old')]
+    const [have, others] = [inState(all, 'has'), inState(all, 'old')]
     const [errors, errorsOfOthers] = [meanErrors(have), meanErrors(others)]
     const isWorse = errorsOfOthers >= 0 && errors > ERRORS_FACTOR * errorsOfOthers + ERRORS_MARGIN
     this.#worseSinceMs = isWorse ? (this.#worseSinceMs ?? nowMs) : undefined
@@ -148,12 +155,12 @@ export class RoleWatch {
   }
 }
 
-const among = (all: readonly Standing[], state: Standing['state']): Standing[] =>
+const inState = (all: readonly Standing[], state: Standing['state']): Standing[] =>
   all.filter((one) => one.state === state)
 
 const namesOf = (some: readonly Standing[]): string => few(some.map(({ instance }) => instance))
 
-/** Set while most of the unchanged processes have failed since the rollout began, as when their database is down. */
+/** Returns a reason to wait if most processes without the change fail too, as when their database is down. */
 function commonFailure({ record }: Rollout, { step }: RoleRollout, all: readonly Standing[]): WaitReason | undefined {
   const isRecent = ({ unhealthy }: Standing): boolean => (unhealthy?.sinceMs ?? 0) > record.wallMs
   const unchanged = all.filter((one) => one.isUnchanged && (!one.unhealthy || isRecent(one)))
@@ -168,10 +175,10 @@ function commonFailure({ record }: Rollout, { step }: RoleRollout, all: readonly
   }
 }
 
-/** A fault if no process of the role runs, with the change or without. A revert makes room for the next attempt. */
+/** Returns a fault if no process of the role runs, with the change or without. The revert allows another attempt. */
 function curesNothing(all: readonly Standing[]): string | undefined {
   const present = all.filter(({ state }) => state !== 'absent')
-  const uncured = among(all, 'uncured').filter(({ unhealthy }) => unhealthy?.cause !== 'start-failed')
+  const uncured = inState(all, 'uncured').filter(({ unhealthy }) => unhealthy?.cause !== 'start-failed')
   const isHopeless = present.every((one) => one.unhealthy && !stillRuns(one.unhealthy?.cause))
   const [first] = uncured
   if (!first || !isHopeless || uncured.length < Math.min(UNCURED_MAX, present.length)) return undefined
@@ -188,7 +195,7 @@ function awaitedOf(
   if (!isComplete) return { why: 'waits for the reports of keepers and agents' }
   if (part.step === 0 && fetching.missing.length > 0)
     return { why: `waits for the artefact on ${few(fetching.missing)}` }
-  const [due, uncured] = [among(all, 'due'), among(all, 'uncured')]
+  const [due, uncured] = [inState(all, 'due'), inState(all, 'uncured')]
   const asBefore =
     uncured[0] &&
     `${namesOf(uncured)} as unhealthy with the change as before: ${uncured[0].unhealthy?.reason} · keeper undo r${revision} makes way for another change`
@@ -196,8 +203,8 @@ function awaitedOf(
   if (cause?.isBlocked) return { why: [cause.why, asBefore].filter(Boolean).join(' · '), isBlocked: true }
   if (due.length > 0) return { why: `waits for ${namesOf(due)}${cause ? ` · ${cause.why}` : ''}` }
   // Block if the change has fixed nothing, and every remaining process may still be serving.
-  const next = among(all, 'old')
-  const mayGoOn = among(all, 'has').length > 0 || next.some((one) => !stillRuns(one.unhealthy?.cause))
+  const next = inState(all, 'old')
+  const mayGoOn = inState(all, 'has').length > 0 || next.some((one) => !stillRuns(one.unhealthy?.cause))
   return asBefore && !mayGoOn ? { why: asBefore, isBlocked: true } : undefined
 }
 
@@ -210,10 +217,10 @@ function causeOf({ instance, run, unhealthy, isUnchanged }: Standing): WaitReaso
   return { why: `${instance} is ${health.state}: ${health.reason}`, isBlocked: true }
 }
 
-/** An unhealthy process that uses up the restart budget gets the change first, in place of one that it blocks. */
+/** Pairs each unhealthy process that uses up the restart budget with a process that it blocks, to swap steps. */
 function swapsOf(all: readonly Standing[]): [string, string][] {
-  const waiting = among(all, 'due').filter(({ isUnchanged, run }) => isUnchanged && run?.up && run.wait?.isBlocked)
-  const unhealthy = among(all, 'old').filter(({ unhealthy, run }) => unhealthy && run)
+  const waiting = inState(all, 'due').filter(({ isUnchanged, run }) => isUnchanged && run?.up && run.wait?.isBlocked)
+  const unhealthy = inState(all, 'old').filter(({ unhealthy, run }) => unhealthy && run)
   return unhealthy.flatMap(({ instance }, at) => {
     const other = waiting.at(-1 - at)
     return other ? [[other.instance, instance] as [string, string]] : []
@@ -229,7 +236,10 @@ function standInOf({ turns, step }: RoleRollout, waiting: readonly Standing[]): 
   return isAlone ? undefined : (named ?? waiting[0])?.instance
 }
 
-/** Halts a role's rollout if too many processes are silent. A deployed role, with its hosts' brake, only if all are. */
+/**
+ * Returns why the brake is on, or undefined if it is off. For a role that agents run, it is on only if all processes
+ * are silent, because the scheduler has a brake of its own for silent hosts.
+ */
 function brakeOf(
   { passedOver = 0 }: RoleRollout,
   standings: readonly Standing[],
@@ -244,7 +254,7 @@ function brakeOf(
   return `${silent.length} of ${all.length} processes are silent${isDeployed ? ' or stopped' : ''} (${few(silent)})`
 }
 
-/** -1 if no process reports its errors. */
+/** Returns the mean error rate of the processes; -1 if none reports one. */
 function meanErrors(processes: readonly Standing[]): number {
   const rates = processes.map(({ errors }) => errors).filter((rate) => rate !== undefined)
   return rates.length === 0 ? -1 : rates.reduce((sum, rate) => sum + rate, 0) / rates.length

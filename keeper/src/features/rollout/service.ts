@@ -20,11 +20,11 @@ import type { StoreReader } from '../../store/types.js'
 import type { Progress } from './role-watch.js'
 
 export interface ServiceContext extends Actor {
-  /** The leader's view of the progress, by `id role`; empty if it does not answer. */
+  /** Returns the leader's view of the progress, keyed by `ROLLOUT_ID ROLE`; empty if it does not answer. */
   progress(): Promise<Record<string, Progress | undefined>>
 }
 
-/** keeper.v1.Rollouts */
+/** keeper.v1.Rollouts: lists, watches, pauses and resumes rollouts. */
 export const rolloutsService = (context: ServiceContext, calls: Calls): RolloutsHandlers => ({
   List: calls.unary((request, caller) => list(context, request, caller)),
   Watch: calls.serverStream(async (request, sink, caller) => {
@@ -110,9 +110,12 @@ function viewOf(
   return { ...view, ...progress, step, goodMs, waitsFor, blockedMs, waiting }
 }
 
-/** Lets every braked rollout skip its silent processes. Rejects E_UNAVAILABLE if the leader does not report them. */
+/**
+ * Lets every braked rollout (one that halted because too many processes are silent) skip those processes.
+ * Rejects E_UNAVAILABLE if the leader does not report them.
+ */
 export async function liftBrakes(context: ServiceContext, author: string, reason: string): Promise<void> {
-  // A new leader has not judged the rollouts yet.
+  // Retry, because a new leader may not have evaluated the rollouts yet.
   for (let attempt = 0; attempt < limits.publishAttemptsMax; attempt++) {
     if (attempt > 0) await delay(context.clock, limits.rolloutLookMs)
     const progress = await context.progress()

@@ -19,14 +19,14 @@ export interface Observed {
   readonly reports: readonly Report[]
   /** The reports of the agents, by host. */
   readonly agents: ReadonlyMap<string, Report>
-  /** Empty for a role without agents. */
+  /** The instances that agents run; empty for a role without `deploy`. */
   readonly deployed: readonly DeployedProcess[]
-  /** By instance. */
+  /** The health of each unhealthy instance. */
   readonly unhealthy: ReadonlyMap<string, Health>
   /** False while keepers or agents that should report have not. */
   readonly isComplete: boolean
   readonly fetching: Fetching
-  /** Why the brake of the agents is on. */
+  /** Set while the scheduler has halted because too many hosts are silent. It holds the reason. */
   readonly brake: string | undefined
   /** The stored state of a process without a stream: its session is alive, it left cleanly, or it was lost. */
   fateOf(instance: string): Fate
@@ -34,6 +34,7 @@ export interface Observed {
 
 type Fate = 'alive' | 'left' | 'lost'
 
+/** The state of one process in a rollout. */
 export interface Standing {
   readonly instance: string
   /**
@@ -41,7 +42,7 @@ export interface Standing {
    * as unhealthy with the change as before. `absent`: it is skipped.
    */
   readonly state: 'old' | 'due' | 'has' | 'uncured' | 'absent'
-  /** It runs without the change, whether a step has reached it or not. */
+  /** True if the process runs without the change, whether a step has reached it or not. */
   readonly isUnchanged: boolean
   readonly isSilent: boolean
   readonly unhealthy: Health | undefined
@@ -49,14 +50,15 @@ export interface Standing {
   /** The time of its last good probe or heartbeat, by the leader's monotonic clock. */
   readonly provenMs: number
   readonly exits: number
-  /** The failure that the change caused in it. */
+  /** The failure that the change caused in this process. */
   readonly fault: string | undefined
   readonly errors: number | undefined
 }
 
+/** The number of exits that a process may have with the change before the rollout is reverted. */
 const EXITS_MAX = 1
 
-/** A process that is unhealthy for such a cause was up once, and may still serve. */
+/** Whether a process that is unhealthy for this cause was up once, and may still serve. */
 export const stillRuns = (cause: Cause | undefined): boolean => cause === 'probe' || cause === 'hung'
 
 /**
@@ -91,7 +93,7 @@ export class Standings {
     for (const { instance, run } of all) if (run) this.#exitsBefore.set(instance, run.exits)
   }
 
-  /** The instances listed in the steps come first. */
+  /** Classifies all processes of the role. The instances listed in the steps come first. */
   of(rollout: Rollout, part: RoleRollout, observed: Observed): Standing[] {
     const reports = new Map(observed.reports.filter((one) => one.connected).map((one) => [one.instance, one]))
     const deployed = new Map(observed.deployed.map((one) => [one.instance, one]))
@@ -148,7 +150,7 @@ export class Standings {
     })
   }
 
-  /** Exits since the change. If a new program is up despite many exits, an earlier leader has excused them. */
+  /** Counts the exits since the change. If a new program is up despite many, an earlier leader has excused them. */
   #exitsOf(instance: string, run: DeployedProcess | undefined, isProgram: boolean): number {
     if (!run) return (this.#incarnations.get(instance)?.size ?? 1) - 1
     if (!run.reachable) return 0
@@ -158,7 +160,10 @@ export class Standings {
     return run.exits - before
   }
 
-  /** `agentMs`: the agent's last heartbeat. The report of an agent that has died since proves nothing. */
+  /**
+   * Returns the reason once a process has been unhealthy long enough to revert the rollout. `agentMs` is the agent's
+   * last heartbeat: the report of an agent that has died since proves nothing.
+   */
   #healthFault(
     instance: string,
     health: Health | undefined,
@@ -183,7 +188,7 @@ export class Standings {
     return nowMs - sinceMs >= limits.rolloutAlikeMs && agentMs >= sinceMs ? reason : undefined
   }
 
-  /** Silence is no fault, so a process is late only if it sent a heartbeat after its deadline. */
+  /** Returns a fault if a process sent a heartbeat after its deadline without applying the change. Silence is none. */
   #lateness(instance: string, report: Report | undefined, { startMs }: RoleRollout, nowMs: number): string | undefined {
     if (report?.silentMs === undefined) {
       this.#dueSinceMs.delete(instance)
@@ -198,7 +203,7 @@ export class Standings {
   }
 }
 
-/** An instance without a host has no process that could be silent. */
+/** Decides whether a process is skipped, and whether it counts as silent. An instance without a host does not. */
 function presenceOf(
   report: Report | undefined,
   run: DeployedProcess | undefined,
@@ -210,7 +215,7 @@ function presenceOf(
   return { isAbsent: fate !== 'alive', isSilent: fate !== 'left' }
 }
 
-/** An HTTP reader has no heartbeat, and an older member reports none. Both always count as proven. */
+/** Returns the time of the last sign of life. It is infinite for an HTTP reader, or if an older member reports. */
 function provenMsOf(report: Report | undefined, { askedMs }: Observed): number {
   if (!report) return Number.NEGATIVE_INFINITY
   return report.provenAgoMs === undefined ? Number.POSITIVE_INFINITY : askedMs - report.provenAgoMs

@@ -5,7 +5,7 @@ import type { Health } from '../../model/health.js'
 /** One instance of a role with `deploy`. */
 export interface DeployedProcess {
   readonly instance: string
-  /** Empty while no host takes it. */
+  /** Empty while the instance has no host. */
   readonly host: string
   /** False while its host is silent, it has no host, or an operator stopped it. A rollout skips it. */
   readonly reachable: boolean
@@ -17,9 +17,9 @@ export interface DeployedProcess {
   readonly exits: number
   /** How it exited last, as `exit code 1`. */
   readonly lastExit?: string
-  /** It takes a changed file only by a restart, which has not begun. */
+  /** True if the process needs a restart to apply a changed file, and that restart has not begun. */
   readonly awaitsRestart: boolean
-  /** The state of its agent's trial of changed role file keys. Absent if there is none. */
+  /** The state of the agent's test of changed role file settings. Absent if there is no such test. */
   readonly keys?: { readonly isPending: boolean; readonly fault: string | undefined }
   /** Why the scheduler does not take its next step. `isBlocked`: waiting alone will not resolve it. */
   readonly wait?: {
@@ -44,6 +44,6 @@ export interface Deployments {
   /** Empty for a role without `deploy`. Undefined while a new leader waits for the reports of the agents. */
   processes(role: string): readonly DeployedProcess[] | undefined
   fetching(role: string): Fetching
-  /** Why the brake is on; undefined while it is off. */
+  /** Returns why the scheduler has halted (too many hosts are silent); undefined if it has not. */
   brake(): string | undefined
 }

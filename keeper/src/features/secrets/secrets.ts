@@ -21,7 +21,7 @@ export interface SecretsOptions {
   readonly clock: Clock
   /** Must be cryptographically secure. */
   readonly random: Random
-  /** Absent: secrets can be listed and removed only. */
+  /** The encryption keys. Without them, secrets can only be listed and removed. */
   readonly keys?: SealingKeys
   /** Throws E_SECRET_KEY if another member could not decrypt what this one seals. */
   readonly requireOpenable?: () => void
@@ -41,13 +41,13 @@ export interface SecretView {
   readonly name: string
   readonly record: SecretRecord
   readonly revision: number
-  /** This keeper has the key that seals it. */
+  /** True if this keeper can decrypt the secret. */
   readonly opens: boolean
   readonly usedBy: readonly string[]
 }
 
 /**
- * Stores secrets. Each is sealed before it is proposed, so neither the log nor a snapshot has its plaintext. The config
+ * Stores secrets. Each is sealed (encrypted) before it is proposed, so no log or snapshot has its plaintext. The config
  * push delivers a new value to every process whose config names the secret.
  */
 export class Secrets {
@@ -57,7 +57,7 @@ export class Secrets {
     this.#options = options
   }
 
-  /** Id of the key that seals; undefined where there is none. */
+  /** The id of the key that encrypts new values; undefined if there is no key. */
   get sealsWith(): string | undefined {
     return this.#options.keys?.sealsWith
   }
@@ -113,7 +113,7 @@ export class Secrets {
     }))
   }
 
-  /** Rejects E_SECRET_UNKNOWN, and E_SECRET_IN_USE while a live config names it. */
+  /** Removes a secret. Rejects E_SECRET_UNKNOWN, or E_SECRET_IN_USE while a live config references it. */
   async remove(name: string, by: Requester, mayRead: (config: string) => boolean = () => true): Promise<number> {
     const { revision } = await commit(this.#options, by, (tx) => {
       if (!tx.get('secret', name)) throw new KeeperError('E_SECRET_UNKNOWN', `there is no secret ${name}`)
@@ -145,7 +145,7 @@ export class Secrets {
     })
   }
 
-  /** Throws E_SECRET_KEY if this keeper has no key, or if another member lacks it. */
+  /** Returns the encryption keys. Throws E_SECRET_KEY if this keeper has none, or another member lacks the key. */
   #keys(): SealingKeys {
     const { keys } = this.#options
     if (!keys) throw new KeeperError('E_SECRET_KEY', 'this keeper has no key to seal secrets with')

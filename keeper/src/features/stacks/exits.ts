@@ -19,7 +19,7 @@ interface ExitList {
   readonly missing: string[]
 }
 
-const bare = { ageMs: 0, pid: 0, version: '', planned: false, log: '', omittedBefore: 0 }
+const emptyExit = { ageMs: 0, pid: 0, version: '', planned: false, log: '', omittedBefore: 0 }
 
 /** A target's instances whose session has ended. With `isSilent`, only expired ones, which may be hung. */
 export function selectEnded(store: StoreReader, target: string, isSilent = false): string[] {
@@ -29,7 +29,7 @@ export function selectEnded(store: StoreReader, target: string, isSilent = false
   )
 }
 
-/** Newest first. Rejects E_NOT_FOUND, and E_INVALID_ARGUMENT for a target of several instances. */
+/** Returns an instance's exits, newest first. Rejects E_NOT_FOUND, or E_INVALID_ARGUMENT if several match. */
 export async function readExits(
   context: StacksContext,
   target: string,
@@ -74,7 +74,7 @@ async function atHost(
   const reported = (why: string): ExitList => {
     const { placement, run } = readProcess(store, path)
     if (placement?.host !== host) return { exits: [], missing: [`${why}: the exits on that host are missing`] }
-    const exits = (run?.exits ?? []).map((exit) => ({ ...bare, ...exit, ageMs: exit.ageMs ?? 0, host }))
+    const exits = (run?.exits ?? []).map((exit) => ({ ...emptyExit, ...exit, ageMs: exit.ageMs ?? 0, host }))
     return { exits, missing: [`${why}: log lines, stacks, planned stops and older exits are missing`] }
   }
   if (store.clusterVersion() < stacksSince) return reported('a keeper is older than 0.11.0')
@@ -84,10 +84,12 @@ async function atHost(
     const exits = await ask<Plain.KeptExitList>(host, { kind: 'exits', path })
     const masking = maskOf(host, path)
     // An older agent stored no exit records, but its successor still reports those exits.
-    const earlier = reported('').exits.filter(({ wallMs }) => wallMs < (exits[0]?.wallMs ?? Number.POSITIVE_INFINITY))
+    const olderExits = reported('').exits.filter(
+      ({ wallMs }) => wallMs < (exits[0]?.wallMs ?? Number.POSITIVE_INFINITY),
+    )
     return {
-      exits: [...earlier, ...exits.map((exit) => shownExit({ ...exit, host }, masking))],
-      missing: earlier.length > 0 ? [`${host} has no log lines of its oldest exits`] : [],
+      exits: [...olderExits, ...exits.map((exit) => shownExit({ ...exit, host }, masking))],
+      missing: olderExits.length > 0 ? [`${host} has no log lines of its oldest exits`] : [],
     }
   } catch (thrown) {
     return reported(asKeeperError(thrown).message)
@@ -103,7 +105,7 @@ function lastEnd(store: StoreReader, path: string): ExitList {
     last.reason ||
     { left: 'it left', expired: 'its session expired', replaced: 'another process took its name' }[last.why]
   return {
-    exits: [{ ...bare, wallMs: last.endedWallMs, reason, host, pid, version, planned: last.why === 'left' }],
+    exits: [{ ...emptyExit, wallMs: last.endedWallMs, reason, host, pid, version, planned: last.why === 'left' }],
     missing,
   }
 }

@@ -11,7 +11,7 @@ export interface StackRequest {
   readonly holder?: { readonly host: string; readonly pid: number } | undefined
 }
 
-/** What a blocked process has sent. */
+/** The stack that a blocked process has sent. */
 export interface Offered {
   readonly frames: readonly Plain.StackFrame[]
   readonly blockedMs: number
@@ -34,11 +34,14 @@ interface Capture extends StackRequest {
 const isFrom = ({ path, holder }: StackRequest, { instance, host, pid }: OfferStackRequest__Output): boolean =>
   instance === path && (!holder || (holder.host === host && holder.pid === pid))
 
-/** Holds the `Stacks.Offer` long polls of blocked processes, which cannot be reached through their sessions. */
+/**
+ * Tracks offers. A process with a blocked event loop cannot be reached through its session, so it keeps a
+ * `Stacks.Offer` long poll open. Answering that poll requests its stack, which arrives in the next poll.
+ */
 export class Offers {
   readonly #platform: Pick<Platform, 'clock' | 'random'>
   readonly #open = new Set<Offer>()
-  /** By role, so that one role leaves room for the others. */
+  /** Limits the open offers of each role, so that one role cannot use up the limit for all. */
   readonly #shares = new Shares()
   /** By path. Concurrent callers share one capture. */
   readonly #captures = new Map<string, Capture>()
@@ -77,7 +80,7 @@ export class Offers {
     })
   }
 
-  /** Undefined when the process makes no offer here in time, or sends nothing. */
+  /** Requests a process's stack. Resolves undefined if it makes no offer at this member in time, or sends nothing. */
   take(wanted: StackRequest): Promise<Offered | undefined> {
     const running = this.#captures.get(wanted.path)
     if (running) {

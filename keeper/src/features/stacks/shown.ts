@@ -1,4 +1,4 @@
-/** Stacks and exits as clients get them: masked, then bounded. */
+/** Prepares stacks and exits for clients: it masks secrets, then truncates. */
 
 import type { Plain } from '@keeper/proto'
 import { KeeperError } from '../../base/errors.js'
@@ -29,7 +29,7 @@ export function shownStack(stack: Plain.ProcessStack, masking: Masking): Plain.P
 export const shownExit = (exit: Plain.KeptExit, masking: Masking): Plain.KeptExit => ({
   ...exit,
   reason: maskedText(exit.reason, masking),
-  // The agent may have cut any line.
+  // Mask line by line, because the agent may have truncated any line in the middle of a secret.
   log:
     masking instanceof KeeperError
       ? maskedText('', masking)

@@ -20,7 +20,10 @@ const OLDER_SDK = 'its SDK gives no stacks: they need @keeper/sdk 0.11.0 or late
 const isNode = (sdk: string): boolean => sdk.startsWith('@keeper/sdk ')
 const isOlderNode = (sdk: string): boolean => /^@keeper\/sdk 0\.(?:\d|10)\./.test(sdk)
 
-/** Gets the stack of a process through its session or its offer at any member, whichever answers first. */
+/**
+ * Gets the stack of a process through its session or through its offer, whichever answers first. An offer is a long
+ * poll that a process with a blocked event loop keeps open at some member.
+ */
 export class Stacks {
   readonly #context: StacksContext
   readonly #offers: Offers
@@ -40,7 +43,7 @@ export class Stacks {
     return new Set((await this.#call.all(undefined)).answers.flatMap(({ paths = [] }) => paths))
   }
 
-  /** `error` says why there is no stack. */
+  /** Captures the masked stack of a process. If there is none, `error` in the result says why. */
   async take(path: string): Promise<Plain.ProcessStack> {
     const { member, clock, switchedOff, maskOf } = this.#context
     const process = readProcess(member.store, path)
@@ -57,7 +60,7 @@ export class Stacks {
     if (placement && !live && !run?.pid) return { error: `it does not run: keeper logs ${instanceOf(path)} --exits` }
     const sdk = (live ?? readRecord(member.store, namespace, 'lastword', path)?.record)?.identity.sdk ?? ''
     const { up, render, pprof, env } = placement?.program ?? {}
-    // A program with these keys may join by itself. The sessions of older agents do not say `+program`.
+    // With these settings the agent may keep the session for the program. Older agents do not mark it `+program`.
     const mayBeAgent = (up ?? render ?? pprof) !== undefined && (sdk === '' || isOlderNode(sdk))
     const isProxied = mayBeAgent || sdk.includes(' +program')
     // A process may hang before its first session.
@@ -91,7 +94,7 @@ export class Stacks {
     }
   }
 
-  /** Go answers with its goroutines. The Node SDK refuses the order, which proves that its event loop runs. */
+  /** Requests a goroutine profile. Go sends one. The Node SDK refuses, which proves that its event loop runs. */
   async #bySession(path: string, sdk: string, isProxied: boolean): Promise<Found | undefined> {
     const { error, pprof } = await this.#context.goroutines(path)
     if (!error) return { kind: 'goroutines', threads: readGoroutines(Buffer.from(pprof ?? '')) }
@@ -100,7 +103,7 @@ export class Stacks {
     return isOlderNode(sdk) ? { error: `its session answers, but ${OLDER_SDK}` } : { kind: 'responsive' }
   }
 
-  /** The first answer counts, so a member that hangs delays none. */
+  /** Requests the stack through an offer at any member. The first answer wins, so a hung member causes no delay. */
   #byOffer({ path, live }: Process): Promise<Found | undefined> {
     const wanted = { path, holder: live && { host: live.identity.host, pid: live.identity.pid } }
     return new Promise((resolve) => {

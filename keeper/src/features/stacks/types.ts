@@ -8,7 +8,7 @@ import type { Platform } from '../feature.js'
 export interface StacksOptions extends Agents {
   /** Requests a goroutine profile through the process's session. Never rejects. */
   goroutines(path: string): Promise<ProcessProfile>
-  /** The refusal while `keeper profile off` holds for a process. */
+  /** Returns an error if `keeper profile off` applies to the process. */
   switchedOff(path: string): KeeperError | undefined
 }
 

@@ -19,10 +19,10 @@ export interface AgentSampling {
   readonly usageAt: (host: string) => Promise<Readonly<Record<string, { cores: number; rssBytes: number }>>>
 }
 
-/** An agent may send any number. */
+/** Rounds and clamps a value, because an agent may send any number. */
 const whole = (value: number, max: number): number => Math.min(max, Math.max(0, Math.round(value) || 0))
 
-/** Asks each agent with a stream here that runs a process without a session. Never rejects. */
+/** Samples the running processes that lack a session, through the agents connected here. Never rejects. */
 export async function sampleByAgents({ store, hour, isHere, usageAt }: AgentSampling): Promise<void> {
   const silent = readPaths(store, DEFAULT_NAMESPACE, 'placement').flatMap((path) => {
     if (hasRecord(store, 'instance', path)) return []

@@ -40,16 +40,16 @@ export interface CaptureRequest {
   /** `cluster/role/instance` */
   readonly instance: string
   readonly seconds: number
-  /** Without this and `kind`: a CPU profile. */
+  /** Requests a heap profile. Without `heap` and `kind`, the request is for a CPU profile. */
   readonly heap?: { readonly allowLongPause: boolean }
   readonly kind?: 'goroutine' | 'mutex'
-  /** Also give the profile as its process sent it. */
+  /** If true, the result also includes the original pprof bytes. */
   readonly withPprof?: boolean
-  /** No client asked for it. `problem` is the key of the problem that it is for. */
+  /** Set if the keeper itself requests the profile. `problem` is the key of the problem that it is for, if any. */
   readonly background?: { readonly problem?: string }
 }
 
-/** A process runs one capture at a time: a client's comes before a problem's, and that before a routine one. */
+/** Returns a capture's priority: a client's, then a problem's, then a routine one. A process runs one at a time. */
 const rankOf = ({ background }: CaptureRequest): number => (background ? (background.problem ? 1 : 0) : 2)
 
 const busyError = (): KeeperError => new KeeperError('E_REJECTED', 'another profile is running')
@@ -93,7 +93,7 @@ export class Captures {
     return this.#sessions
   }
 
-  /** Rejects E_SWITCHED_OFF, E_TIMEOUT, E_REJECTED, E_TOO_LARGE, E_CONNECTION. */
+  /** Captures one profile. Rejects E_SWITCHED_OFF, E_TIMEOUT, E_REJECTED, E_TOO_LARGE, E_CONNECTION. */
   async take(request: CaptureRequest): Promise<Captured> {
     const { instance, seconds, heap, kind } = request
     const rank = rankOf(request)

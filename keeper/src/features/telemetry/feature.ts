@@ -32,7 +32,7 @@ export interface TelemetryOptions extends Pick<AgentSampling, 'usageAt'> {
   readonly profilesFolder: string
   /** Which configs a process runs with. */
   readonly configsOf: (session: Session) => readonly LedgerEntry[]
-  /** The secrets of a process. */
+  /** Returns the mask that hides the secrets of a process. */
   readonly maskOf: (path: string) => Masking
 }
 

@@ -1,4 +1,4 @@
-/** Persists a member's sums and its last hour of samples across restarts. */
+/** Persists a member's resource totals by revision (`sums`) and its last hour of samples across restarts. */
 
 import { rm, writeFile } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
@@ -11,7 +11,7 @@ import type { RevisionSums } from './revisions.js'
 export class TelemetryFiles implements Controller {
   readonly name = 'telemetry files'
   readonly runsOn = 'every-member'
-  /** Never rejects. */
+  /** Resolves when both files are loaded. Never rejects. */
   readonly loaded: Promise<void>
   readonly #platform: Platform
   readonly #sums: RevisionSums
@@ -21,7 +21,7 @@ export class TelemetryFiles implements Controller {
   /** Each write waits for the one before it. */
   #work: Promise<unknown>
 
-  /** The last hour lies beside `sumsFile`. */
+  /** The samples of the last hour are stored in the same folder as `sumsFile`. */
   constructor(platform: Platform, sumsFile: string, sums: RevisionSums, hour: LastHour) {
     this.#platform = platform
     this.#sums = sums
@@ -31,7 +31,7 @@ export class TelemetryFiles implements Controller {
     this.#work = this.loaded = this.#load()
   }
 
-  /** Large files are written less often, to leave disk bandwidth for the Raft log. */
+  /** Saves periodically. Large files are written less often, to leave disk bandwidth for the Raft log. */
   open(): Reconciler {
     return {
       reconcile: async () =>
@@ -39,7 +39,7 @@ export class TelemetryFiles implements Controller {
     }
   }
 
-  /** Resolves with the length of what it wrote. Never rejects. */
+  /** Saves both files, and resolves with the length written. `isFinal` means that the keeper stops. Never rejects. */
   save(isFinal: boolean): Promise<number> {
     const saved = this.#work.then(() => this.#save(isFinal))
     this.#work = saved

@@ -12,7 +12,7 @@ export interface KeptProfile {
   readonly revision: number
   readonly wallMs: number
   readonly bytes: number
-  /** Absent: CPU. */
+  /** Absent for a CPU profile. */
   readonly kind?: 'heap' | 'goroutine' | 'mutex' | undefined
   /** The key of the problem that it was taken for. */
   readonly problem?: string | undefined
@@ -56,7 +56,7 @@ export class KeptProfiles {
     return readFile(join(this.#folder, fileOf(id)))
   }
 
-  /** Resolves with the new id. Rejects when the disk fails, or needed profiles leave no room; earlier profiles stay then. */
+  /** Stores a profile and resolves with its id. Rejects if the disk fails, or if needed profiles leave no room. */
   async add(about: Omit<KeptProfile, 'id' | 'bytes'>, pprof: Buffer): Promise<string> {
     const added = { ...about, id: randomBytes(8).toString('hex'), bytes: pprof.length }
     const before = this.#all

@@ -16,7 +16,7 @@ export interface LastHourOptions {
   readonly configsOf: (session: Session) => readonly LedgerEntry[]
 }
 
-/** Times are by the monotonic clock. */
+/** When an instance was last seen, and with which configs. Times are by the monotonic clock. */
 interface Seen {
   /** The configs of the last process that read any. */
   configs: readonly KnownConfig[]
@@ -34,8 +34,9 @@ interface Header {
   readonly v: 1
   readonly wallMs: number
   readonly at: number
+  /** The number of instances in the file. */
   readonly names: number
-  /** The keeper stopped, and took no sample afterwards. */
+  /** True if the keeper saved the file at shutdown, so that no later sample is missing. */
   readonly isFinal: boolean
   readonly losses: readonly Loss[]
 }
@@ -44,7 +45,7 @@ type SavedHistory = Seen & SavedSeries & { readonly path: string }
 
 const WRITE_CHARS = 256 * 1024
 
-/** An estimate of its memory. */
+/** Estimates the memory that a history uses. */
 const bytesOf = ({ series, configs }: InstanceHistory): number =>
   configs.reduce(
     (sum, { reason }) => sum + 100 + reason.length,
@@ -72,14 +73,14 @@ export class LastHour {
     })
   }
 
-  /** Call it before the session's ledger rows are dropped. */
+  /** Records the end of a session. Call it before the session's ledger rows are dropped. */
   ended(session: Session): void {
     const path = pathOf(session.identity)
     if (this.#histories.get(path)?.session === session)
       this.#change(path, (history) => Object.assign(history, this.#seen(history), { session: undefined }))
   }
 
-  /** `start` identifies a process that has no session, with the Unix time of its start. */
+  /** Adds a sample. For a process without a session, `start` gives its id and the Unix time of its start. */
   add(path: string, sample: Sample, start?: Start): void {
     this.#change(path, (history) => {
       history.seenAt = this.#options.clock.monotonic()
@@ -138,7 +139,7 @@ export class LastHour {
     return true
   }
 
-  /** Resolves with the file's length. Rejects when the disk fails; the old file stays then. */
+  /** Saves the samples, and resolves with the file's length. If the disk fails, it rejects and the old file stays. */
   async save(file: string, isFinal: boolean): Promise<number> {
     const { clock } = this.#options
     // Save in eviction order.
@@ -204,7 +205,7 @@ export class LastHour {
     return this.#losses.filter(({ untilMs }) => this.#options.clock.wall() - untilMs < limits.seriesMs)
   }
 
-  /** The ledger has the configs of a live process, so they are copied only when it ends. */
+  /** Returns an instance's configs: from the ledger while it has a session, otherwise from the stored copy. */
   #seen({ session, configs, configsAt, seenAt }: InstanceHistory): Seen {
     if (!session) return { configs, configsAt, seenAt }
     const now = Math.round(this.#options.clock.monotonic())
@@ -238,7 +239,7 @@ export class LastHour {
     if (this.#idleBytes > limits.endedSeriesBytesMax) this.#evict()
   }
 
-  /** Frees a tenth at once, so that a steady churn rarely comes here. */
+  /** Evicts idle instances down to 90 % of the limit, so that steady churn rarely triggers an eviction. */
   #evict(): void {
     let until = -Infinity
     for (const path of this.#idle.keys()) {

@@ -1,4 +1,4 @@
-/** Merges the members' parts of an instance's last hour. */
+/** Merges the samples that the members have of an instance's last hour. */
 
 import type { SeriesResponse } from '@keeper/proto'
 import { limits } from '../../base/limits.js'
@@ -13,7 +13,7 @@ export interface LastConfigs {
 
 export interface HourSources {
   readonly parts: readonly HourPart[]
-  /** The names of the members that gave them. */
+  /** The names of the other members that answered. */
   readonly members: readonly string[]
   /** How the instance's last session ended. It is replicated, so it outlives the keeper that had the session. */
   readonly final: FinalStateRecord | undefined
@@ -22,7 +22,7 @@ export interface HourSources {
 
 /** Two points of an unbroken series are never further apart than this. */
 const GAP_MS = 90_000
-/** A final state and a keeper's copy within this time describe the same exit. The copy has more detail. */
+/** A final state and a member's copy of the configs describe the same exit if they are this close in time. */
 const SAME_END_MS = 5_000
 
 export function mergeHour(sources: HourSources): Omit<SeriesResponse, keyof LastConfigs> & LastConfigs {
@@ -65,7 +65,7 @@ function lastConfigs({ parts, final }: HourSources): LastConfigs {
     : { configs, configsMs }
 }
 
-/** Omits the losses during which the instance was sampled throughout. */
+/** Returns the periods in which a member lost samples, except those that other samples fully cover. */
 function lossesOf({ parts, members, nowMs }: HourSources): Loss[] {
   const oldestMs = nowMs - limits.seriesMs
   const ofOlder = members

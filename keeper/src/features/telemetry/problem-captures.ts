@@ -51,7 +51,7 @@ export class ProblemCaptures implements ProblemProfiler {
   }
 
   async take(capture: ProblemCapture, signal: AbortSignal): Promise<TakenProfile> {
-    // An earlier leader may have asked for it.
+    // Reuse or await a capture that an earlier leader requested.
     for (; ; await delay(this.#options.clock, limits.problemLookMs, signal)) {
       const { answers } = await this.#find.all(capture.key)
       const taken = answers.find((one) => one.taken)?.taken
@@ -92,7 +92,7 @@ export class ProblemCaptures implements ProblemProfiler {
   }
 }
 
-/** The ids of the profiles that problems link to, or compare with. `all`: newest first. */
+/** Returns the ids of the profiles that problems link to or use as baselines. `all` is sorted newest first. */
 export function neededProfiles(store: StoreReader, all: readonly KeptProfile[]): Set<string> {
   const baselines = groupBy(all.filter(isBaseline), ({ instance }) => roleOf(instance))
   return new Set(

@@ -28,14 +28,14 @@ interface ProfileFilter {
   readonly target: string
   /** The principals of a client that may not read all names. */
   readonly reader?: readonly string[]
-  /** Without it: CPU profiles only. */
+  /** If false or absent, only CPU profiles match. */
   readonly allKinds?: boolean
 }
 
-/** In base64. Members before 0.11.0 give no `pprof`. */
+/** A stored profile with its data in base64. Members before 0.11.0 send no `pprof`. */
 type LoadedProfile = KeptProfile & { readonly profile: string; readonly pprof?: string }
 
-/** The `beforeRevision` of a search that is for no comparison. */
+/** The `beforeRevision` of a plain listing, as opposed to a search for baselines. */
 const ANY_REVISION = Number.MAX_SAFE_INTEGER
 
 export const readerOf = (rights: Rights): Pick<ProfileFilter, 'reader'> =>
@@ -53,7 +53,7 @@ interface Search extends ProfileFilter {
   readonly beforeRevision: number
 }
 
-/** Takes profiles and finds kept ones, at whichever member has the process or the file. */
+/** Captures profiles and finds stored ones, at whichever member has the process or the file. */
 export class Profiles {
   readonly #platform: Platform
   readonly #captures: Captures
@@ -74,7 +74,7 @@ export class Profiles {
     this.#read = new MemberCall(member, 'telemetry.read', (ids) => this.#readHere(ids))
   }
 
-  /** Never rejects: `error` says why there is no profile. */
+  /** Captures a profile at the process's member. Never rejects: `error` in the result says why there is none. */
   take(request: CaptureRequest): Promise<ProcessProfile> {
     const { instance, seconds, kind } = request
     // An older SDK or keeper does not know `kind`, and takes a CPU profile.
@@ -131,7 +131,10 @@ export class Profiles {
     }
   }
 
-  /** A kept profile; one of CPU comes with those of its role from before a revision. Rejects E_NOT_FOUND, E_PERMISSION. */
+  /**
+   * Returns a stored profile. For a CPU profile it adds baselines: its role's profiles before `beforeRevision`.
+   * Rejects E_NOT_FOUND, E_PERMISSION.
+   */
   async get(id: string, beforeRevision: number, withPprof: boolean, rights: Rights): Promise<KeptProfileResponse> {
     const { answers, unreachable } = await this.#read.all([id])
     const [found] = answers.flat()
@@ -150,7 +153,7 @@ export class Profiles {
     }
   }
 
-  /** The id; empty when it is not kept. */
+  /** Stores a profile, and returns its id; empty if it could not be stored. */
   async #keep(about: Pick<KeptProfile, 'instance' | 'kind' | 'problem'>, pprof: Buffer): Promise<string> {
     const { member, clock, logger } = this.#platform
     if (member.status().alarms.length > 0 || (about.kind && member.store.clusterVersion() < evidenceSince)) return ''
@@ -178,7 +181,7 @@ export class Profiles {
     return found.filter(mayKnow).slice(0, limits.listedProfilesMax)
   }
 
-  /** Leaves out files that are gone or damaged. A single profile comes with its file. */
+  /** Loads stored profiles, and skips missing or damaged files. For a single id it includes the pprof bytes. */
   async #readHere(ids: readonly string[]): Promise<LoadedProfile[]> {
     const found = (await this.#kept.list()).filter(({ id }) => ids.includes(id))
     const read = found.map((one) =>
@@ -197,7 +200,7 @@ export class Profiles {
   }
 }
 
-/** Generated code may have a secret in the name of a function or a file. */
+/** Masks secrets in a profile's frames, because generated code may have one in a function or file name. */
 function masked(read: { profile: Profile; pprof: Buffer }, masking: Masking): { profile: Profile; pprof: Buffer } {
   if (!masking || masking instanceof KeeperError) return read
   const frames = read.profile.frames.map(

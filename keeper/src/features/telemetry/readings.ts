@@ -7,7 +7,7 @@ export function readReadings({ readings, metrics }: Pick<Sample__Output, 'readin
   const given = readings.length > 0 ? readings.slice(0, limits.metricsMax).map(entryOf) : entriesOfJson(metrics)
   const valid = given.flatMap(([name, reading]): [string, Reading][] => {
     const read = readOne(reading)
-    // Sums are plain objects, in which a name such as `constructor` is taken.
+    // Skip names such as `constructor`, because the sums are plain objects.
     return read && name.length <= 128 && !(name in Object.prototype) ? [[name, read]] : []
   })
   return Object.fromEntries(valid.slice(0, limits.metricsMax))
@@ -21,7 +21,7 @@ function entryOf({ name, value, rate, histogram }: MetricReading__Output): [stri
   return [name, { value, rate, buckets }]
 }
 
-/** SDKs before 0.8.0 send JSON. */
+/** Parses the metrics of SDKs before 0.8.0, which send JSON. */
 function entriesOfJson(bytes: Buffer): [string, unknown][] {
   try {
     return bytes.length > 0 && bytes.length <= limits.sampleBytesMax ? Object.entries(JSON.parse(bytes.toString())) : []
@@ -80,7 +80,7 @@ export function mergeSums(into: Record<string, MetricSum>, from: Readonly<Record
 
 export const isHistogram = ({ buckets }: MetricSum): boolean => Object.keys(buckets).length > 0
 
-/** `shownMetrics` of one sample. */
+/** Reduces each metric of one sample to one number, as `shownMetrics` does. */
 export function shownReadings(readings: Readings): Record<string, number> {
   const sums: Record<string, MetricSum> = {}
   for (const [name, reading] of Object.entries(readings)) addReading(sums, name, reading)

@@ -9,9 +9,9 @@ interface Sum<Processes> {
   cpu: number
   rssBytes: number
   lagUs: number
-  /** The longest, not a sum. Older members have none. */
+  /** The longest stall, not a sum. Older members do not send it. */
   stallUs?: number
-  /** The sum of the differences between consecutive samples. Older members have none. */
+  /** The sum of the RSS differences between consecutive samples. Older members do not send it. */
   rssGrowthBytes?: number
   /** `cluster/role/instance` of the first processes. */
   readonly processes: Processes

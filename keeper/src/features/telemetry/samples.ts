@@ -20,7 +20,7 @@ import type { HourPart, Sample } from './types.js'
 interface Process {
   readonly session: Session
   newest: Sample
-  /** When the newest came, by the monotonic clock. */
+  /** When the newest sample arrived, by the monotonic clock. */
   at: number
   /** The end of its last long stall, and the time since the end of the one before. */
   stall?: { readonly at: number; readonly intervalMs: number }
@@ -61,7 +61,7 @@ export class Samples {
     )
   }
 
-  /** `configs`: the configs that the process runs with. */
+  /** Records a sample. `configs` are the configs that the process runs with. */
   take(session: Session, sample: Sample, configs: readonly LedgerEntry[]): void {
     const { clock } = this.#platform
     const path = pathOf(session.identity)
@@ -80,7 +80,7 @@ export class Samples {
     }
     const before = known.revisions
     known.revisions = revisions
-    // Starting costs CPU whatever the configs say. The session may have opened by the clock of another member.
+    // Skip start-up, which costs CPU under any config. `Math.abs` allows for the clock of another member.
     const wasStarting = (agoMs: number): boolean =>
       Math.abs(clock.wall() - agoMs - session.openedWallMs) < limits.warmUpMs
     known.earlierStallUs = wasStarting(clock.monotonic() - known.at) ? 0 : known.newest.stallUs

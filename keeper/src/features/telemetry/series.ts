@@ -18,7 +18,7 @@ export interface Start {
   readonly at: number
 }
 
-/** As JSON, in which NaN becomes null. */
+/** The JSON form of a `Series`. NaN is stored as null. */
 export interface SavedSeries {
   readonly columns: Readonly<Record<Field, readonly (number | null)[]>>
   readonly minutes: number
@@ -45,7 +45,7 @@ export class Series {
     return this.#columns.at.length
   }
 
-  /** Does nothing for a process that it knows. */
+  /** Records the start of a process, unless it is recorded already. */
   started(id: string, at: number): void {
     if (this.starts.some((one) => one.id === id)) return
     const recent = this.starts.filter((one) => at - one.at <= limits.seriesMs)

@@ -106,10 +106,10 @@ export class KnownProcesses {
   }
 }
 
-/** Clocks may differ: an end in the future is recent, too. */
+/** Whether a process ended recently. An end in the future counts too, because clocks may differ. */
 const isRecent = (wallMs: number, nowMs: number): boolean => Math.abs(nowMs - wallMs) < limits.silentTargetMs
 
-/** Undefined for a process without a usable `addresses.metrics`. */
+/** Returns the Prometheus target of a process; undefined if it has no usable `addresses.metrics`. */
 export function targetOf({
   cluster,
   role,
@@ -126,7 +126,7 @@ export function targetOf({
     ) ?? []
   const port = given ?? (scheme && { http: '80', https: '443' }[scheme])
   if (host === undefined || port === undefined) return undefined
-  // Prometheus takes one value for each parameter. Before version 3 it refuses the whole list for another kind of name.
+  // Prometheus keeps one value per parameter. Before version 3, one name outside `\w+` fails the whole list.
   const parameters = [...new URLSearchParams(query)].filter(([name]) => /^\w+$/.test(name)).reverse()
   const { zone, ...others } = labels
   const meta = Object.entries({ ...others, ...(version && { version }) }).map(([name, value]) => [

@@ -8,7 +8,7 @@ import type { Sample } from './types.js'
 
 type Delays = Pick<Sample, 'lagUs' | 'stallUs'>
 
-/** A sample covers ten seconds: its lag is the p99 of that time, which leaves out a single long stall. */
+/** Whether a sample is slow. It also checks the longest stall, because the lag is a p99 over ten seconds. */
 export const isSlow = ({ lagUs, stallUs }: Delays): boolean =>
   lagUs > limits.slowLagMs * 1_000 || stallUs > limits.slowStallMs * 1_000
 

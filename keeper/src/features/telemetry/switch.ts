@@ -1,4 +1,4 @@
-/** `keeper profile off` and `on`. A client switches the processes that it may command. */
+/** Implements `keeper profile off` and `on`. They apply to the processes on which the client has `command`. */
 
 import { KeeperError } from '../../base/errors.js'
 import { readRecords } from '../../model/read.js'
@@ -9,9 +9,10 @@ import type { Tx } from '../../runtime/transact.js'
 import type { Rights } from '../../session/rights.js'
 import type { StoreReader } from '../../store/types.js'
 
+/** A stored record that turns profiling off for some processes. */
 interface Switch {
   readonly path: string
-  /** `push/`, `push/room/`; '' for all processes. */
+  /** The path prefix that it applies to, such as `push/` or `push/room/`; '' for all processes. */
   readonly below: string
   readonly record: ProfilingRecord
 }
@@ -23,7 +24,7 @@ const readSwitches = (store: StoreReader): Switch[] =>
     record,
   }))
 
-/** The error for a capture of this process while profiles are off. For '': while they are off for all. */
+/** Returns an error if profiling is off for the process. With '', only if it is off for all processes. */
 export function switchedOff(store: StoreReader, process: string): KeeperError | undefined {
   const off = readSwitches(store).find(({ below }) => `${process}/`.startsWith(below))?.record
   if (!off) return undefined
@@ -38,12 +39,13 @@ export function switchedOff(store: StoreReader, process: string): KeeperError | 
 export const offFor = (store: StoreReader, rights: Rights): ProfilingRecord | undefined =>
   readSwitches(store).find(({ below }) => rights.may('read', below) || rights.mayBelow('read', below))?.record
 
-/** Throws E_PERMISSION if profiles would stay off for a process of the client. */
+/** Turns profiling off or on. Throws E_PERMISSION if a wider switch of another client would keep it off. */
 export function setProfiling(
   tx: Tx,
   rights: Rights,
   { off, author, reason }: { readonly off: boolean; readonly author: string; readonly reason: string },
 ): void {
+  // This read makes the transaction conflict with a concurrent switch.
   tx.list('profiling')
   const switches = readSwitches(tx.store)
   const names = rights.may('command', '') ? [''] : rights.names('command').filter(isOfProcesses)

@@ -13,9 +13,9 @@ export interface Sample {
   readonly rssBytes: number
   /** The p99 of the event loop's delays. */
   readonly lagUs: number
-  /** The longest of them; 0 from a process that does not measure it. */
+  /** The longest delay of the event loop; 0 if the process does not measure it. */
   readonly stallUs: number
-  /** From the end of that stall to the sample. */
+  /** The time from the end of that stall to the sample. */
   readonly stallAgoMs?: number
   readonly metrics: Readings
 }
@@ -47,7 +47,7 @@ export interface HourPoint extends Omit<Sample, 'metrics'> {
 export interface HourPart {
   readonly points: readonly HourPoint[]
   readonly metric: string
-  /** Members before 0.11.0 lack it: they have only the samples of a live session. */
+  /** Absent from members before 0.11.0, which have only the samples of a live session. */
   readonly kept?: {
     readonly member: string
     readonly starts: readonly { readonly id: string; readonly wallMs: number }[]
@@ -59,12 +59,12 @@ export interface HourPart {
 
 /** A request for the profile of a problem. */
 export interface ProblemCapture {
-  /** Names the problem. No second profile is taken under one key. */
+  /** Identifies the problem. No second profile is taken under one key. */
   readonly key: string
   /** `cluster/role/instance` */
   readonly instance: string
   readonly kind: 'cpu' | 'heap'
-  /** The minimum. A process that stalls at longer intervals is profiled for one interval. */
+  /** The minimum duration. A process that stalls at longer intervals is profiled for one whole interval. */
   readonly seconds: number
 }
 
@@ -81,6 +81,6 @@ export interface ProblemProfiler {
   refusal(instance: string): string | undefined
   /** Resolves with a kept profile, which is of another process if the key had one already. Rejects with the reason. */
   take(capture: ProblemCapture, signal: AbortSignal): Promise<TakenProfile>
-  /** Is a CPU profile of the role from before the revision kept? A silent keeper may have one. */
+  /** Whether a CPU profile of the role from before the revision may exist. True if any keeper does not answer. */
   mayHaveBefore(role: string, revision: number): Promise<boolean>
 }

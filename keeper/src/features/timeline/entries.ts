@@ -28,7 +28,7 @@ type EntryMaker = (event: Event, path: string) => Omit<NewEntry, 'namespace'> | 
 
 /** The entries for the changes of one revision of the system keyspace. */
 export function entriesOf(events: readonly Event[]): NewEntry[] {
-  // A process that leaves or is replaced writes that in the same revision, so its deleted records are no loss.
+  // A clean leave or a replacement writes a record in the same revision. Its deletions must not be logged as a loss.
   const ended = new Set(
     events.flatMap(({ type, kv }) => {
       const { kind, path } = recordPath(kv.key)
@@ -75,7 +75,7 @@ function left({ kv, prevKv }: Event): Omit<NewEntry, 'namespace'> | undefined {
 
 const verbs = { active: 'became active', draining: 'drains' } as const
 
-/** A process begins or ends its work, or is lost during it. */
+/** Returns the entry for a process that becomes active, begins to drain, or is lost while it works. */
 function lifeChange({ type, kv, prevKv }: Event, path: string): Omit<NewEntry, 'namespace'> | undefined {
   const before = prevKv && decodeRecord('life', prevKv.value)
   if (type === 'delete')

@@ -17,8 +17,8 @@ export type EntryFilter = (entry: TimelineEntry, revision: number) => boolean
 const configKinds: readonly TimelineKind[] = ['published', 'parked', 'held', 'released', 'superseded', 'takeover']
 
 /**
- * Passes the entries about a process or role, and the changes of its configs and their secrets. `live` has the configs of
- * running processes, which the store does not know. Throws E_INVALID_ARGUMENT.
+ * Returns a filter for the entries about a process or role, and for the changes of its configs and their secrets.
+ * `configs` lists the configs of running processes, which the store does not know. Throws E_INVALID_ARGUMENT.
  */
 export function processFilter(
   store: StoreReader,
@@ -68,7 +68,7 @@ export function processFilter(
   }
 }
 
-/** If no process has reported its configs, every config whose audience includes it counts. */
+/** Returns the configs that the processes read. If none reported any, it returns all in whose audience they are. */
 function configsOf(store: StoreReader, namespace: string, paths: readonly string[], live: readonly string[]): string[] {
   const ended = paths.flatMap((path) => configsRead(readRecord(store, namespace, 'lastword', path)?.record))
   if (live.length + ended.length > 0) return [...live, ...ended]

@@ -8,7 +8,7 @@ import type { NewEntry } from './entries.js'
 import { entriesOf, mergeEntries, recordedKinds } from './entries.js'
 import { surplusEvents } from './timeline.js'
 
-/** For one batch and namespace. A merged group counts as one entry. */
+/** The most entries for one batch and namespace. A merged group counts as one entry. */
 const ENTRIES_MAX = 1_000
 
 /**

@@ -9,7 +9,7 @@ export interface ProcessRefusal {
   readonly namespace: string
   readonly name: string
   readonly revision: number
-  /** `rejected`: it applied nothing of the push. `failed`: a callback failed on the new value. */
+  /** `rejected`: the process applied none of the pushed configs. `failed`: a callback failed on the new value. */
   readonly state: 'rejected' | 'failed'
   readonly instance: string
   readonly reason: string

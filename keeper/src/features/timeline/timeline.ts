@@ -61,7 +61,7 @@ export function oldestEvent(store: StoreReader, namespace: string): number {
   return kvs[0] ? Number(recordPath(kvs[0].key).path) : 0
 }
 
-/** Keys of the oldest records that are too many, or too old at `agreedMs`, a few at a time. */
+/** Returns one batch of keys to trim: the oldest records beyond the count limit, or too old at time `agreedMs`. */
 export function surplusEvents(store: StoreReader, namespace: string, agreedMs = 0): Uint8Array[] {
   const range = recordRange(namespace, 'event')
   const { count } = store.range('system', { ...everything, ...range, countOnly: true })

@@ -18,13 +18,14 @@ import { knownCode, readWrite, type WriteRequest, writeAnswer, writeTypes } from
 
 /** What the connections of a port share. */
 export interface ConnectionHost extends HandshakeContext, CredentialsOptions {
-  /** The port asks for client certificates. */
+  /** True if the port requests client certificates. */
   readonly mutual: boolean
   readonly requestBytesMax: number
   readonly watches: Watches
   readonly renewals: Renewals
   readonly bySession: Map<bigint, Connection>
   readonly traffic: Traffic
+  /** Answers a four-letter command such as `ruok`. */
   answerWord(word: string, client: Credentials): string
   /** Logs why a connection is closed, because the protocol cannot send the reason to the client. */
   report(error: KeeperError, socket: Socket): void
@@ -35,7 +36,7 @@ type Session = Attached & Lease
 /** A request begins with its length, xid and type. */
 const HEADER_BYTES = 8
 const TYPE_OFFSET = 8
-/** Types of requests; undefined while the type has not arrived. */
+/** The request types that need no permission check. `undefined` means that the type has not arrived yet. */
 const needNoRights: ReadonlySet<number | undefined> = new Set([Op.auth, Op.sasl, Op.closeSession, undefined])
 const TIME_SLICE_MS = 8
 const TLS_HANDSHAKE = 0x1603
@@ -51,7 +52,7 @@ export class Connection implements Watcher {
   #session: Session | undefined
   /** From this time on, the next request first checks that the client may still write its ephemeral nodes. */
   #checkOwnedAt: number | undefined
-  /** A request waits for the cluster, or the connection has yielded to the event loop. */
+  /** True while a request waits for the keepers, or the connection has yielded to the event loop. */
   #isWaiting = false
   /** `closeSession` is in flight. */
   #isLeaving = false
@@ -88,7 +89,7 @@ export class Connection implements Watcher {
       this.#fail(new KeeperError('E_TOO_LARGE', `the client has ${limits.zkUnreadBytesMax} bytes unread`))
   }
 
-  /** The session has ended, or has a newer connection. */
+  /** Closes the connection because its session has ended or has a newer connection. */
   detach(): void {
     if (!this.#isLeaving) this.close()
   }
@@ -109,7 +110,7 @@ export class Connection implements Watcher {
       renewals.forget(this.#session)
       if (bySession.get(this.#session.session) === this) bySession.delete(this.#session.session)
     }
-    // Unread bytes would turn the end into a reset, which discards the last answer at the client.
+    // Drain the input: unread bytes would cause a TCP reset, which discards the last answer at the client.
     this.socket.resume().end()
     clock.setTimer(limits.zkLingerMs, () => this.socket.destroy())
   }
@@ -155,7 +156,7 @@ export class Connection implements Watcher {
     if (this.#output.length > 0 && this.socket.writable) this.socket.write(this.#output.take())
   }
 
-  /** Serves nothing else until `work` is done. A failure closes the connection: no code means "outcome unknown". */
+  /** Blocks the connection until `work` is done. A failure closes it: the protocol has no "outcome unknown" code. */
   #waitFor(work: Promise<void>): void {
     this.#isWaiting = true
     work.then(
@@ -220,9 +221,10 @@ export class Connection implements Watcher {
 
   #hasRequest(): boolean {
     if (this.#isClosed) return false
-    const [bytes, most] = [this.#input.peekInt(0) ?? 0, this.#host.requestBytesMax]
-    if (bytes > most) throw new Malformed(`a request of ${bytes} bytes, limit ${most}: raise --zookeeper-max-request`)
-    return this.#input.hasFrame(HEADER_BYTES, most + 1)
+    const [bytes, bytesMax] = [this.#input.peekInt(0) ?? 0, this.#host.requestBytesMax]
+    if (bytes > bytesMax)
+      throw new Malformed(`a request of ${bytes} bytes, limit ${bytesMax}: raise --zookeeper-max-request`)
+    return this.#input.hasFrame(HEADER_BYTES, bytesMax + 1)
   }
 
   #takeRequest(): JuteReader {
@@ -236,7 +238,7 @@ export class Connection implements Watcher {
     this.#meter.answered(this.#host.clock.monotonic(), this.#host.member.store.tree.zxid)
   }
 
-  /** While the whole tree is closed for a move, no lease is renewed, and a client can only end its session. */
+  /** Serves a client while a migration has closed the whole tree. No lease is renewed, and only closing is allowed. */
   #serveClosed(session: Session): void {
     if (this.#isWaiting || !this.#hasRequest()) return
     if (this.#input.peekInt(TYPE_OFFSET) !== Op.closeSession) this.#host.member.store.tree.expectOpen('/')
@@ -328,7 +330,7 @@ export class Connection implements Watcher {
     await this.#afterLogin(isAccepted)
   }
 
-  /** Java's client reads a token whatever the code, and reports AuthFailed for a null token. */
+  /** Serves one SASL step. It always sends a token field: Java's client reports AuthFailed for a null one. */
   async #sasl(xid: number, token: Buffer): Promise<void> {
     const answer = await this.client.sasl(token)
     const code = answer ? Code.ok : Code.authFailed

@@ -29,7 +29,7 @@ const schemes = new Map<string, (id: string) => boolean>([
   ['x509', (id) => id.includes('=')],
 ])
 
-/** Could any client of a keeper match it? */
+/** Whether the identity has a supported scheme and a well-formed id. */
 export const isKnownIdentity = ({ scheme, id }: Identity): boolean => schemes.get(scheme)?.(id) ?? false
 
 const sha1 = (bytes: Uint8Array | string): Buffer => createHash('sha1').update(bytes).digest()
@@ -38,14 +38,14 @@ const charsOf = (list: readonly Identity[]): number =>
   list.reduce((sum, { scheme, id }) => sum + scheme.length + id.length, 0)
 
 export class Credentials {
-  /** What ACLs are compared with. */
+  /** The identities to match against the ACLs of nodes. */
   readonly identities: Identity[]
   readonly #options: CredentialsOptions
   readonly #onChange: () => void
   readonly #sasl: SaslLogin
-  /** The last path below each top-level node. */
+  /** The last path that the client used below each top-level node. */
   readonly #used = { read: new Map<string, string>(), write: new Map<string, string>() }
-  /** The last different paths. A scan replaces them all, so they do not suffice alone. */
+  /** The most recently used distinct paths. They do not suffice alone, because one scan replaces them all. */
   readonly #recent = { read: new Set<string>(), write: new Set<string>() }
   #proof: Proof
   /** Undefined until `identify` has resolved. */
@@ -68,13 +68,13 @@ export class Credentials {
     }
   }
 
-  /** The principal in Raft commands. Clients without a token or certificate share one part of the store's reserve. */
+  /** The principal for Raft commands. Clients without credentials share `anonymous`, and thus its storage quota. */
   get principal(): string {
     const principal = this.#rights?.principal ?? ANONYMOUS
     return principal.startsWith(AT_PORT) ? ANONYMOUS : principal
   }
 
-  /** The principals to match against an access file. None if the client has an invalid token in an open cluster. */
+  /** The principals to match against a planned access file. Empty if the client's token is invalid but tolerated. */
   get principals(): readonly string[] {
     const hasBadToken = this.#proof.token !== undefined && !/^(?:token|role):/.test(this.principal)
     return hasBadToken ? [] : (this.#rights?.principals ?? [])
@@ -90,12 +90,12 @@ export class Credentials {
     return rights?.may(permission, `zk:${path}`) || (permission === 'read' && path === '/zookeeper/config')
   }
 
-  /** Has it a permission on any node? */
+  /** Whether the client has a permission on at least one node. */
   mayAnything(rights = this.#rights): boolean {
     return (['read', 'write'] as const).some((one) => rights?.may(one, 'zk:/') || rights?.mayBelow(one, 'zk:'))
   }
 
-  /** Remembers a request, so that a plan can tell what the client needs. */
+  /** Records a path that the client used, so that `keeper plan` can warn if a new access file would deny it. */
   noteUse(permission: 'read' | 'write', path: string): void {
     if (path.length > limits.nameBytesMax) return
     const [used, end] = [this.#used[permission], path.indexOf('/', 1)]
@@ -118,7 +118,7 @@ export class Credentials {
     return Code.noAuth
   }
 
-  /** Is it an ancestor of a path that the client may read? The recipes of clients ask whether each ancestor exists. */
+  /** Whether the client may read something below the path. Client libraries check that each ancestor exists. */
   isAncestorOfReadable(path: string): boolean {
     return this.#rights?.mayBelow('read', `zk:${folderOf(path)}`) ?? false
   }
@@ -181,7 +181,7 @@ export class Credentials {
     return this.identities.filter(({ scheme }) => scheme === 'digest' || scheme === 'sasl' || scheme === 'x509')
   }
 
-  /** Any password is accepted, as in ZooKeeper. `digest:USER` is granted only for the password in the JAAS file. */
+  /** Adds a digest identity. As in ZooKeeper any password is accepted, but only the JAAS one gives `digest:USER`. */
   #addDigest(secret: Buffer): Promise<boolean> {
     const { users, superDigest = '' } = this.#options
     const [user = ''] = secret.toString().split(':', 1)
@@ -191,7 +191,7 @@ export class Credentials {
     return this.#addIdentity({ scheme: 'digest', id }, isSuper, isUser ? [`digest:${user}`] : [])
   }
 
-  /** False beyond the limit. */
+  /** Adds an identity and updates the rights. Resolves false if the client's identities would exceed the limit. */
   async #addIdentity({ scheme, id }: Identity, isSuper: boolean, aliases: readonly string[] = []): Promise<boolean> {
     if (this.identities.some((identity) => identity.scheme === scheme && identity.id === id)) return true
     if (charsOf(this.identities) + id.length > limits.zkIdentitiesChars) return false

@@ -22,7 +22,7 @@ export interface ZooKeeperFeature extends Feature {
   shutOutBy(lines: readonly AccessLine[]): Promise<string[]>
 }
 
-/** ZooKeeper's protocol. A member without the port still takes imports, and reaps nodes while it leads. */
+/** Serves ZooKeeper's protocol. A member without the port still accepts imports, and expires nodes as leader. */
 export function zooKeeperFeature(platform: Platform, options: PortOptions | undefined): ZooKeeperFeature {
   const port = options && new ZooKeeperPort(platform, options)
   const survey = new ShutOutSurvey(platform, port)

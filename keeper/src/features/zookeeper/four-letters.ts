@@ -13,7 +13,7 @@ export interface ConnectionFigures {
   readonly socket: Socket
   readonly meter: Meter
   readonly session: Lease | undefined
-  /** Monotonic. */
+  /** When the connection opened, by the monotonic clock. */
   readonly openedAt: number
   /** Requests that have arrived and have no answer yet. */
   readonly queued: number
@@ -35,7 +35,7 @@ export function wordOf(length: number): string | undefined {
   return /^[a-z]{4}$/.test(word) ? word : undefined
 }
 
-/** Clients choose their features by the number, and some parse the date. */
+/** Returns a version in ZooKeeper's format. Clients choose their features by the number, and some parse the date. */
 const versionOf = ({ version }: WordContext): string => `3.8.0-keeper-${version}, built on 01/01/1970 00:00 UTC`
 
 function modeOf({ member }: WordContext): string {
@@ -69,7 +69,7 @@ const summary = (context: WordContext, connections = context.connections()): str
 
 const assignments = (values: object): string[] => Object.entries(values).map(([name, value]) => `${name}=${value}`)
 
-/** The number in brackets is 1 while the keeper reads from the socket. */
+/** Formats one client for `stat` and `cons`. The number in brackets is 1 while the keeper reads from the socket. */
 function clientLine({ socket, meter: { own }, queued }: ConnectionFigures, more: object = {}): string {
   const values = assignments({ queued, recved: own.received, sent: own.sent, ...more })
   return ` /${socket.remoteAddress ?? '0.0.0.0'}:${socket.remotePort ?? 0}[${socket.isPaused() ? 0 : 1}](${values.join()})`
@@ -100,7 +100,7 @@ function sessionFigures(
   }
 }
 
-/** Only the leader knows them. `followers` includes learners, because Solr compares it with all other servers. */
+/** Counts the followers, on the leader. `followers` includes learners: Solr compares it with all other servers. */
 function followers({ member }: WordContext): object {
   const others = member.memberList().filter(({ leads, active }) => active && !leads)
   const synced = others.filter(({ state }) => state === 'replicate')
@@ -165,7 +165,7 @@ const reports: Readonly<Record<string, (context: WordContext) => string[]>> = {
 /** Monitoring needs `read` on this path, which has no data of applications. */
 const MONITORED = '/zookeeper'
 
-/** Probes and client libraries send `ruok`, `isro` and `envi` without credentials. */
+/** Answers a four-letter word. `ruok`, `isro` and `envi` need no permission, because probes send no credentials. */
 export function answerWord(word: string, context: WordContext, client: Credentials): string {
   const serves = context.member.status().leader !== 0
   if (word === 'ruok') return 'imok'

@@ -15,10 +15,10 @@ const PASSWORD_BYTES = 16
 export interface ConnectRequest {
   readonly lastZxid: number
   readonly timeoutMs: number
-  /** 0n asks for a new one. */
+  /** The session to resume; 0n requests a new one. */
   readonly session: bigint
   readonly password: Uint8Array
-  /** Some clients send this flag, and the others refuse an answer that has it. */
+  /** True if the request has the read-only flag. Clients that omit it refuse an answer that has it. */
   readonly hasReadOnly: boolean
 }
 
@@ -47,7 +47,7 @@ export function readConnect(from: JuteReader): ConnectRequest {
   }
 }
 
-/** Without `granted`, the answer says that the session has expired. */
+/** Writes the connect response. Without `granted`, it says that the session has expired. */
 export function writeConnected(to: JuteWriter, request: ConnectRequest, granted: Granted | undefined): void {
   const { timeoutMs = 0, session = 0n, password = new Uint8Array(PASSWORD_BYTES) } = granted ?? {}
   to.begin().int(0).int(timeoutMs).id(session).buffer(password)
@@ -79,8 +79,8 @@ export function admit(
 }
 
 /**
- * Resolves undefined when the session has ended or the password is wrong. Rejects when the client should try another
- * server: E_FUTURE_REVISION, E_TOO_MANY, E_TREE_CLOSED, and as a proposal does.
+ * Opens or resumes a session. Resolves undefined if the session has ended or the password is wrong. Rejects if the
+ * client should try another server: E_FUTURE_REVISION, E_TOO_MANY, E_TREE_CLOSED, or the error of a proposal.
  */
 async function grantSession(context: HandshakeContext, request: ConnectRequest): Promise<Granted | undefined> {
   const { member } = context

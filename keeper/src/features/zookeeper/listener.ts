@@ -8,7 +8,10 @@ import { limits } from '../../base/limits.js'
 import { type Certificates, isTlsTrouble, serverTls } from '../../base/tls.js'
 import type { ZooKeeperOptions } from './types.js'
 
-/** Throws E_INVALID_ARGUMENT for a mode without its files, and E_INSECURE_LISTEN for an implicitly plain port. */
+/**
+ * Checks the port's TLS options. Throws E_INVALID_ARGUMENT for a mode without its certificate files, and
+ * E_INSECURE_LISTEN for a plain port beyond loopback that was not requested explicitly.
+ */
 export function checkPortTls(
   { listen: { host }, tlsMode }: ZooKeeperOptions,
   tls: Certificates | undefined,
@@ -26,7 +29,7 @@ export function checkPortTls(
 export interface ListenerOptions {
   /** Undefined for a plain port. */
   readonly tls: Certificates | undefined
-  /** The port asks for client certificates, whatever the gRPC port does. */
+  /** True if the port requests client certificates. It is independent of the gRPC port's setting. */
   readonly mutual: boolean
   accept(socket: Socket): void
   report(error: KeeperError, socket: Socket): void

@@ -1,8 +1,8 @@
-/** Rules for paths. They are checked before the log, so that a later version may change them. */
+/** Rules for ZooKeeper paths. They are checked before a write is proposed, so a later version may change them. */
 
 import { limits } from '../../base/limits.js'
 
-/** Empty names, `.` and `..`, and all characters but those that ZooKeeper allows. It looks at UTF-16 units. */
+/** Matches empty segments, `.`, `..`, and any UTF-16 unit that ZooKeeper does not allow. */
 const forbidden = /\/\.{0,2}(?:\/|$)|[^\u0020-\u007e\u00a0-\ud7ff\uf900-\uffef]/
 
 export const isValidPath = (path: string): boolean =>

@@ -95,7 +95,7 @@ export class ZooKeeperPort {
     return this.#options.users?.has(name) ?? false
   }
 
-  /** Rejects E_ADDRESS_IN_USE, E_INVALID_ARGUMENT. */
+  /** Starts listening. Rejects E_ADDRESS_IN_USE, E_INVALID_ARGUMENT. */
   async open(): Promise<void> {
     const { logger } = this.#platform
     const { host, port } = this.#options.listen
@@ -118,7 +118,7 @@ export class ZooKeeperPort {
     this.#sweep()
   }
 
-  /** The sessions live on, so that their clients can resume them at another member. */
+  /** Closes the port and its connections. The sessions live on, so that clients can resume them at another member. */
   async close(): Promise<void> {
     this.#cancelSweep()
     for (const stop of this.#stops) stop()

@@ -6,7 +6,7 @@ import type { Platform } from '../feature.js'
 
 type Proposer = Pick<Platform, 'member' | 'clock'>
 
-/** Safe to retry, because nothing entered the log. A new cluster briefly lacks the version for this command. */
+/** These errors are safe to retry: nothing entered the log. New keepers briefly answer E_UNSUPPORTED at start. */
 const retryableCodes: readonly ErrorCode[] = ['E_PROPOSAL_DROPPED', 'E_UNSUPPORTED']
 const ATTEMPTS_MAX = 60
 const RETRY_MS = 50

@@ -39,7 +39,7 @@ const reads = new Map<number, Read>([
   [Op.setWatches2, (from, context) => setWatches(from, context, [...oneShotLists, ...persistentLists])],
 ])
 
-/** Answers any type. Throws Malformed or a KeeperError before it has begun the answer. */
+/** Writes the response to a read; an unknown type gets `unimplemented`. If it throws, it has written nothing. */
 export function answerRead(xid: number, type: number, from: JuteReader, to: JuteWriter, context: ReadContext): void {
   const answer = reads.get(type)?.(from, context) ?? Code.unimplemented
   if (typeof answer === 'number') to.reply(xid, context.tree.zxid, answer)
@@ -54,7 +54,7 @@ const probes = /^\/keeper(?:\/(?:api_version|feature_flags|availability_zone|con
 const refusal = (path: string, { tree, client }: ReadContext): number =>
   probes.test(path) && !tree.node(path) ? Code.noNode : client.refuse('read', path)
 
-/** The node, or why the client does not get it. Sets a watch of the kind `watch`, unless that is 0. */
+/** Returns the node, or a ZooKeeper error code. Sets a watch of the kind `watch`, unless that is 0. */
 function find(path: string, context: ReadContext, watch: number, needed: number = Permission.read): Znode | number {
   const { tree, client, watches, watcher } = context
   if (!client.may('read', path)) return refusal(path, context)
@@ -114,7 +114,7 @@ function multiRead(from: JuteReader, context: ReadContext): Answer {
 
 const userOf = (digest: string): string => digest.slice(0, digest.indexOf(':'))
 
-/** Only an admin of the node sees the hashes of passwords. */
+/** Returns a node's ACL. Only an admin of the node sees the password hashes. */
 function getAcl(from: JuteReader, context: ReadContext): Answer {
   const node = find(from.text(), context, 0, Permission.read | Permission.admin)
   if (typeof node === 'number') return node
@@ -150,7 +150,7 @@ function addWatch(from: JuteReader, { tree, client, watches, watcher }: ReadCont
   return watches.add(watcher, path, kind) ? (to) => to.int(Code.ok) : Code.badArguments
 }
 
-/** By ZooKeeper's `WatcherType`. */
+/** The watch kinds, indexed by ZooKeeper's `WatcherType`. */
 const watcherTypes = [undefined, Watch.children, Watch.data, Watch.any, Watch.persistent, Watch.recursive]
 
 function findWatches(from: JuteReader, { watches, watcher }: ReadContext, removes: boolean): Answer {

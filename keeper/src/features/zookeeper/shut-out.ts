@@ -21,7 +21,7 @@ interface SurveyedPort {
   hasUser(name: string): boolean
 }
 
-/** The lines without the names that mean nothing at the port. */
+/** Reduces access lines to the `zk:` names, which are the only ones that matter at the ZooKeeper port. */
 const forPort = (lines: readonly AccessLine[]): AccessLine[] =>
   lines.flatMap((line) => {
     if (line.may.length === 0 || !line.on) return line
@@ -29,7 +29,7 @@ const forPort = (lines: readonly AccessLine[]): AccessLine[] =>
     return on.length > 0 ? { ...line, on } : []
   })
 
-/** The user of a line that only the JAAS file can prove. */
+/** Returns the user that a line names, if only the JAAS file can authenticate that user. */
 const userOf = ({ who, may }: AccessLine): string | undefined =>
   may.length > 0 ? /^(?:sasl|digest):([^:*]+)$/.exec(who)?.[1] : undefined
 
@@ -44,7 +44,7 @@ export class ShutOutSurvey {
     )
   }
 
-  /** Asks all members. */
+  /** Collects the warnings of all members for the planned access lines. */
   async warnings(planned: readonly AccessLine[]): Promise<string[]> {
     const lines = forPort(planned)
     if (this.#platform.member.store.tree.size().sessions === 0 && !lines.some(userOf)) return []

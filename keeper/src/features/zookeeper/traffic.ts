@@ -3,7 +3,7 @@
 /** The counters of one connection, or of the port since its start. */
 export class Traffic {
   received = 0
-  /** Answers and events. */
+  /** The number of responses and watch events sent. */
   sent = 0
   readonly latency = { min: 0, avg: 0, max: 0, last: 0 }
   #answers = 0
@@ -43,7 +43,7 @@ export class Meter {
     this.#chunks.push({ end: this.#bytes, at })
   }
 
-  /** A request is taken from the input, where `bytesLeft` still wait. */
+  /** Records that a request was read from the input buffer, in which `bytesLeft` bytes remain. */
   taken(xid: number, type: number, bytesLeft: number): void {
     const passed = this.#chunks.findIndex(({ end }) => end >= this.#bytes - bytesLeft)
     if (passed > 0) this.#chunks.splice(0, passed)
@@ -54,7 +54,7 @@ export class Meter {
     if (xid > 0) this.last.xid = xid
   }
 
-  /** All requests in flight have their answers. */
+  /** Records that all requests in flight have been answered. */
   answered(now: number, zxid: number): void {
     for (const at of this.#arrivals) {
       this.own.countAnswer(now - at)

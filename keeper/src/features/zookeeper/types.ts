@@ -5,7 +5,10 @@ export { isValidPath } from './paths.js'
 /** How a keeper serves ZooKeeper's clients. */
 export interface ZooKeeperOptions {
   readonly listen: HostPort
-  /** `mutual` also asks for client certificates. Default: as the gRPC port. An explicit `off` is allowed beyond loopback. */
+  /**
+   * `mutual` also requests client certificates. The default is the gRPC port's mode. A plain port beyond loopback
+   * needs an explicit `off`.
+   */
   readonly tlsMode?: 'off' | 'on' | 'mutual' | undefined
   /** The largest request, as `jute.maxbuffer`. Default: one byte below `limits.zkFrameBytesMax`. */
   readonly requestBytesMax?: number | undefined

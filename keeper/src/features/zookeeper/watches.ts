@@ -19,7 +19,7 @@ const firedBy = {
 }
 
 export interface Watcher {
-  /** May it read the node? Checked for persistent watches, because they also cover nodes created later. */
+  /** Whether the client may read the node. Checked for persistent watches, which also cover nodes created later. */
   maySee(event: NodeEvent): boolean
   notify(frame: Buffer): void
 }
@@ -40,7 +40,7 @@ export class Watches {
     this.#limits = bounds
   }
 
-  /** Pairs of a path and a connection. */
+  /** Counts the pairs of a watched path and a connection. */
   count(): number {
     return [...this.#byWatcher.values()].reduce((sum, { paths }) => sum + paths.size, 0)
   }
@@ -53,7 +53,7 @@ export class Watches {
     return this.#byPath.get(path)?.get(watcher) ?? 0
   }
 
-  /** False beyond a limit. */
+  /** Adds a watch. Returns false if it would exceed a memory limit. */
   add(watcher: Watcher, path: string, kind: number): boolean {
     const kinds = this.kindsOf(watcher, path)
     if (kinds === 0) {

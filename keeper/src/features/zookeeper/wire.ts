@@ -50,7 +50,7 @@ export class Malformed extends Error {}
 export class Frames {
   #head: Buffer = EMPTY
   #at = 0
-  /** Joined with the head only when a frame is whole, so that a large frame is copied once. */
+  /** Later chunks. They are joined with the head only when a frame is complete, so a large frame is copied once. */
   #tail: Buffer[] = []
   #bytes = 0
 
@@ -65,7 +65,7 @@ export class Frames {
     this.#bytes += chunk.length
   }
 
-  /** The integer at an offset of the waiting bytes, once it has come. */
+  /** Reads the integer at an offset of the buffered bytes without consuming it; undefined if it has not arrived. */
   peekInt(offset: number): number | undefined {
     return this.#gather(offset + 4) ? this.#head.readInt32BE(this.#at + offset) : undefined
   }
@@ -79,7 +79,7 @@ export class Frames {
     return this.#gather(4 + length)
   }
 
-  /** How many whole frames wait. */
+  /** Counts the complete frames in the buffer. */
   count(): number {
     for (let count = 0, at = 0; ; count++) {
       const length = this.peekInt(at) ?? -1
@@ -131,7 +131,7 @@ export class JuteReader {
     return this.#bytes.readInt32BE(this.#take(4))
   }
 
-  /** Rounded above 2^53. */
+  /** Reads a 64-bit integer. It loses precision above 2^53. */
   long(): number {
     return this.int() * HIGH + (this.int() >>> 0)
   }
@@ -144,7 +144,7 @@ export class JuteReader {
     return this.#bytes[this.#take(1)] !== 0
   }
 
-  /** A view, not a copy. */
+  /** Reads a byte string as a view, not a copy. */
   buffer(): Buffer | null {
     const length = this.int()
     return length === -1 ? null : this.#bytes.subarray(this.#take(length), this.#at)

@@ -1,4 +1,4 @@
-/** Requests that go through the log: from their bytes to operations of the store, and from outcomes to answers. */
+/** Decodes ZooKeeper write requests into operations of the store, and encodes their outcomes as responses. */
 
 import { Code, type Lifetime, type RequestOutcome, type TreeOperation, type Written } from '../../store/tree/types.js'
 import type { Credentials } from './credentials.js'
@@ -17,7 +17,7 @@ const creates: readonly number[] = [Op.create, Op.create2, Op.createContainer, O
 const inMulti: readonly number[] = [...creates, Op.delete, Op.setData, Op.check]
 export const writeTypes: ReadonlySet<number | undefined> = new Set([...inMulti, Op.setAcl, Op.multi])
 
-/** By the flags of a create. */
+/** The kinds of node, indexed by the flags of a create request. */
 const modes: readonly (readonly [Lifetime, sequential: boolean])[] = [
   ['persistent', false],
   ['ephemeral', false],
@@ -92,14 +92,14 @@ function readChange(type: number, path: string, from: JuteReader, client: Creden
   return acl ? { kind: 'setAcl', path, version, acl } : refused(Code.invalidAcl)
 }
 
-/** The code of a request that needs no log: it is empty, or refused from its first operation on. */
+/** Returns the result code of a request that need not be proposed: it is empty, or its first operation is refused. */
 export function knownCode({ operations: [first] }: WriteRequest): number | undefined {
   if (!first) return Code.ok
   return first.kind === 'refused' ? first.code : undefined
 }
 
 export function writeAnswer(to: JuteWriter, { xid, isMulti, types }: WriteRequest, outcome: RequestOutcome): void {
-  // The results of a multi say how it failed, its header does not.
+  // The header of a multi always says ok. Its per-operation results carry any failure.
   to.reply(xid, outcome.zxid, isMulti ? Code.ok : outcome.code)
   if (isMulti) writeMulti(to, types, outcome)
   else if (outcome.code === Code.ok) writeResult(to, types[0] as number, outcome.written[0] as Written)

@@ -57,7 +57,7 @@ export class CommandDelivery implements Controller {
     if (this.#tooOld.get(pathOf(session.identity)) === session) this.#tooOld.delete(pathOf(session.identity))
   }
 
-  /** Gives the paths of the processes that cannot take it yet. */
+  /** Sends a command to its local targets. Returns the paths of the processes that cannot receive it yet. */
   async deliver(delivery: Delivery): Promise<string[]> {
     const missed: string[] = []
     for (const { path, incarnation } of delivery.targets) {

@@ -3,7 +3,7 @@
 import { limits } from '../../../base/limits.js'
 import type { AnswerEntry, CommandTarget } from '../../../model/records/control.js'
 
-/** From the leader to the member with the streams of these processes. */
+/** A command that the leader sends to the member to which the target processes are connected. */
 export interface Delivery {
   readonly id: string
   readonly attempt: number
@@ -12,7 +12,7 @@ export interface Delivery {
   readonly timeoutMs: number
   readonly targets: readonly CommandTarget[]
   readonly cancel?: boolean
-  /** With `cancel`: the leader waits for no answer any more. */
+  /** Set only with `cancel`. True if the command has timed out, so the leader expects no answer. */
   readonly expired?: boolean
 }
 
@@ -23,7 +23,7 @@ export interface Progress {
   readonly text: string
 }
 
-/** From a member to the leader. */
+/** The answers and progress of processes, which a member forwards to the leader. */
 export interface Answers {
   readonly id: string
   readonly attempt: number

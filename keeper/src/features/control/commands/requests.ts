@@ -16,17 +16,17 @@ import type { StoreReader } from '../../../store/types.js'
 import type { Progress } from './messages.js'
 
 export interface CommandRequest {
-  /** The same id is the same command. */
+  /** The idempotency key: requests with the same id refer to the same command. */
   readonly id: string
   /** The id of this call. A retried call starts no new attempt. */
   readonly call: string
   readonly target: string | Readonly<Record<string, string>>
   readonly name: string
-  /** JSON; empty: none. */
+  /** The arguments as JSON; empty if there are none. */
   readonly args: string
-  /** 0: all. */
+  /** How many processes run the command at a time; 0 for all. */
   readonly atOnce: number
-  /** 0: the default. */
+  /** 0 selects the default timeout. */
   readonly timeoutMs: number
   readonly author: string
   /** The client's rights. It needs `command` for the role of each target. */
@@ -58,7 +58,7 @@ export async function beginCommand(actor: Actor, request: CommandRequest): Promi
     const done = new Set(answers.flatMap(({ path, state }) => (state === 'done' ? [path] : [])))
     const isRunning = before !== undefined && before.endedWallMs === undefined
     if (before && before.name !== name) throw idTaken(id, `the command ${before.name}`)
-    // Other arguments may correct a command that failed somewhere. Otherwise the caller would get the old results for them.
+    // The arguments may change only to correct a failed command. After a success the caller would get the old results.
     const hasFailed = done.size === 0 || answers.some(({ path }) => !done.has(path))
     if (before && (isRunning || !hasFailed) && !isDeepStrictEqual(parsed(before.args), parsed(args)))
       throw idTaken(id, `${name} with other arguments`)
@@ -143,7 +143,7 @@ export function newestAnswers(
   return [...newest.values()]
 }
 
-/** `id` may be a prefix. Rejects E_NOT_FOUND, or E_INVALID_ARGUMENT when it matches several running commands. */
+/** Cancels a command by its id or an id prefix. Rejects E_NOT_FOUND, or E_INVALID_ARGUMENT if several match. */
 export async function cancelCommand(actor: Actor, id: string, author: string, caller: Caller): Promise<CommandRecord> {
   const wholeId = await transact(actor, caller, (tx) => {
     const found = readRecords(tx.store, namespace, 'command').filter(

@@ -30,7 +30,7 @@ interface InFlight {
 /** A command that runs. */
 interface Run {
   record: CommandRecord
-  /** An earlier leader started it, and may have sent it to any target. */
+  /** True if an earlier leader started the command, and so may have sent it to any target. */
   readonly isInherited: boolean
   readonly answered: Set<string>
   readonly asked: Map<string, InFlight>
@@ -142,13 +142,13 @@ export class CommandRunner implements Reconciler {
     if (needsWrite(run)) this.#scope.wake()
   }
 
-  /** Undefined when the process is gone. Each new stream rewrites the record. */
+  /** Returns the target's session record; undefined if the process is gone. Each new stream rewrites the record. */
   #sessionOf({ path, incarnation }: CommandTarget): Stored<SessionRecord> | undefined {
     const session = readSession(this.#options.member.store, path)
     return session?.record.identity.incarnation === incarnation ? session : undefined
   }
 
-  /** Hands the command to processes, or its cancellation. */
+  /** Sends the command to the targets. If it is cancelled or `expired`, sends its cancellation instead. */
   #dispatch(run: Run, targets: readonly CommandTarget[], expired = false): void {
     const byMember = new Map<number, CommandTarget[]>()
     for (const target of targets) {
@@ -200,7 +200,7 @@ export class CommandRunner implements Reconciler {
       else if (now >= asked.until) late.push(target)
       else if (session.modRevision !== asked.stream) moved.push(target)
     }
-    // A process that has not called `run` would otherwise run the command long after its end.
+    // Cancel on timeout. A process that has not called `run` yet would otherwise run the command much later.
     this.#dispatch(run, late, true)
     for (const target of late) this.#settle(run, unknown(target, `no answer within ${run.record.timeoutMs} ms`))
     this.#dispatch(run, moved)

@@ -16,7 +16,7 @@ const minuteMs = 60_000
 /** A process that has handlers or schedules. */
 export interface Server {
   readonly record: ServesRecord
-  /** What it handles, as `HandlingRecord` names it. */
+  /** The keys of the events and schedules that it handles: see `eventKey` and `scheduleKey`. */
   readonly keys: ReadonlySet<string>
   readonly isStopped: boolean
   readonly rights: Rights
@@ -25,11 +25,11 @@ export interface Server {
 export const eventKey = ({ kind, role }: Pick<HandlerEvent, 'kind' | 'role'>): string =>
   role === undefined ? kind : `${kind} ${role}`
 
-/** The keys under which a handler may ask for an event. */
+/** Returns the keys under which a handler may have registered for the event. */
 export const keysOf = (event: HandlerEvent): string[] =>
   event.schedule === undefined ? [event.kind, eventKey(event)] : [event.schedule]
 
-/** A process that never calls `run` stays `joined`, and works all the same. */
+/** Lifecycle states, most preferred first. `joined` ranks high, because a process need not call `run` to work. */
 const preference: readonly LifeStateName[] = ['active', 'joined', 'starting', 'standby', 'draining', 'stopping']
 
 /** The servers of a role, the best first: connected, then active, then the one that has served longest. */
@@ -100,7 +100,7 @@ export function assign(tx: Tx, tasks: Map<string, TaskRecord>, servers: readonly
   }
 }
 
-/** The part of `recent` that still counts. */
+/** Returns `recent` without the subjects that had no assignment in the last minute. */
 export const stillRecent = (recent: Recent, now: number): Recent =>
   new Map([...recent].filter(([, times]) => now - (times.at(-1) ?? 0) < minuteMs))
 

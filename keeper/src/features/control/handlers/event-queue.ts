@@ -27,7 +27,7 @@ export const eventQueue = (options: Options): Controller => ({
   open: (scope) => new EventQueue(options, scope),
 })
 
-/** By path. */
+/** Tasks by record path. A task is an event that waits for a handler or is being handled. */
 type Tasks = Map<string, TaskRecord>
 
 /** The leader's in-memory state of a role with handlers. */
@@ -36,7 +36,7 @@ interface Role {
   handling: HandlingRecord
   /** A mirror of the stored tasks. */
   readonly tasks: Tasks
-  /** Undefined after a change, until they are read again. */
+  /** The role's processes with handlers. This cache is undefined after a change, until they are read again. */
   servers?: readonly Server[] | undefined
   /** Key of `handling` → since when no process has served it, monotonic. */
   unservedSince: Map<string, number>
@@ -96,7 +96,7 @@ class EventQueue implements Reconciler {
     return Math.max(limits.handlerTickMs, dueAt - clock.wall())
   }
 
-  /** Writes the next state of a role's tasks. Gives the time of its next firing or retry. */
+  /** Writes the next state of a role's tasks. Returns the time of its next schedule firing or retry. */
   #plan(tx: Tx, role: Role, happened: readonly RevisionEvent[], recent: Recent): number {
     const { storeEpoch } = this.#options.member.status().identity
     role.servers ??= readServers(tx.store, this.#options.access, role.name)
@@ -123,7 +123,10 @@ class EventQueue implements Reconciler {
     return Math.min(dueAt, ...retries)
   }
 
-  /** Drops the keys that no process has served for long, and their tasks. A role that is down gets more time. */
+  /**
+   * Returns the role's registered event and schedule keys, without those that no process has served for a while. It
+   * also deletes their tasks. The grace period is longer if the role has no process with handlers at all.
+   */
   #withoutUnserved(tx: Tx, role: Role, servers: readonly Server[], tasks: Tasks): HandlingRecord {
     const now = this.#options.clock.monotonic()
     const keptMs = servers.length > 0 ? limits.handlersSettleMs : limits.handlingKeptMs
@@ -152,7 +155,7 @@ class EventQueue implements Reconciler {
     return handling
   }
 
-  /** A newer event of a subject takes the place of one that waits. */
+  /** Adds a task for an event. It replaces a waiting event of the same subject, or queues behind a running one. */
   #add(tasks: Tasks, path: string, given: HandlerEvent, history = ''): void {
     const before = tasks.get(path)
     // Handlers use the id for commands, so it must differ between roles, and between subjects of one revision.
@@ -167,7 +170,7 @@ class EventQueue implements Reconciler {
       )
   }
 
-  /** Adds the newest firing of each schedule that is due. Gives their times, and the time of the next firing. */
+  /** Adds a task for the newest firing of each due schedule. Returns their times, and the time of the next firing. */
   #fire(tx: Tx, role: Role, handling: HandlingRecord, tasks: Tasks): { fired: Record<string, number>; dueAt: number } {
     const servers = isControlPaused(tx.store) ? [] : (role.servers ?? []).filter(({ isStopped }) => !isStopped)
     const schedules = new Map(servers.flatMap(({ record }) => record.schedules).map((one) => [scheduleKey(one), one]))

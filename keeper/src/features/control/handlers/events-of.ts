@@ -31,7 +31,7 @@ const finders: Readonly<Record<string, Finder>> = {
   'put problem': problem,
 }
 
-/** An outage is recorded after its end, so it yields only `problem.closed`. */
+/** Returns the event for a problem that opens or closes. An outage is recorded after its end, so it only closes. */
 function problem({ kv, prevKv }: Event, path: string): SubjectEvent[] {
   const now = decodeRecord('problem', kv.value)
   const before = prevKv && decodeRecord('problem', prevKv.value)
@@ -60,8 +60,9 @@ function lifeEvents({ kv, prevKv }: Event, path: string, store: StoreReader): Su
 }
 
 /**
- * A process that leaves writes its final state in the revision that deletes its instance. The final state of a lost
- * process comes later, or never if its keeper dies, so the event cannot wait for it.
+ * Returns the events for a process that has ended. A clean leave writes its final state (`lastword`) in the revision
+ * that deletes its instance. The final state of a lost process comes later, or never if its keeper dies, so the event
+ * cannot wait for it.
  */
 function exitEvents({ kv, prevKv }: Event, path: string, store: StoreReader, batch: readonly Event[]): SubjectEvent[] {
   if (!prevKv) return []
@@ -86,7 +87,7 @@ function slot({ kv, prevKv }: Event, path: string, store: StoreReader): SubjectE
   return [slotEvent('slot.taken', role, instance, { number, epoch }, kv.modRevision, labels)]
 }
 
-/** The slots that a process had, unless another has them already. */
+/** Returns a `slot.free` event for each slot of the process that has not passed to a new holder yet. */
 function freedSlotEvents(
   path: string,
   revision: number,

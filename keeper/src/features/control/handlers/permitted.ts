@@ -7,14 +7,14 @@ import { allRights, type Gate, type Rights } from '../../../session/rights.js'
 
 export type RightsOf = Pick<Gate, 'rightsOf'>
 
-/** A record without principals comes from an older keeper, which has checked the process itself. */
+/** Returns a process's rights. A record without principals gets all: an older keeper wrote it after its own check. */
 export const rightsIn = (access: RightsOf, { principals }: Pick<ServesRecord, 'principals'>): Rights =>
   principals ? access.rightsOf(principals) : allRights
 
 const mayServe = (rights: Rights, strategy: string): boolean =>
   !rights.isReserved(`strategy:${strategy}`) || rights.may('command', `strategy:${strategy}`)
 
-/** A strategy needs `command` on the role, because it steers the role's traffic and sees the callers' keys. */
+/** Whether a process may serve a discovery strategy for a role. It needs `command`: it steers traffic and sees keys. */
 export const mayAnswer = (rights: Rights, strategy: string, role: string): boolean =>
   rights.may('command', role) && mayServe(rights, strategy)
 
@@ -33,7 +33,7 @@ export function eventFor(rights: Rights, event: HandlerEvent): HandlerEvent | un
   if (problem?.subject === ACCESS_CONFIG) return undefined
   if (problem?.subject.startsWith('zk:/')) return mayRead(problem.subject) ? shown : undefined
   if (problem?.kind === 'source-refused') return mayRead(`source:${problem.subject}`) ? shown : undefined
-  // Hosts and keepers are for every reader.
+  // Any client that may read something may see events about hosts and keepers.
   return rights.mayBelow('read', '') ? shown : undefined
 }
 

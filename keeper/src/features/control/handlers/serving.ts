@@ -72,7 +72,7 @@ export class Serving implements Controller {
     return stream !== undefined
   }
 
-  /** `handlers.done`: a handler has ended. The report of one that was replaced is ignored. */
+  /** `handlers.done`: completes or retries a task. It ignores the report if the task was reassigned meanwhile. */
   async done(session: Session, { task: path, attempt, event, reason }: Plain.HandlersDone): Promise<void> {
     await transact(this.#platform, bySystem, (tx) => {
       const record = tx.get('task', path)

@@ -10,11 +10,11 @@ import { DEFAULT_NAMESPACE, type RecordKind, type RecordTypes } from '../../../m
 export interface TestServer {
   readonly http: string
   readonly client: string
-  /** `role` is of the cluster `push`, unless it names another. */
+  /** Joins a process. `role` is `cluster/role`, or a bare role of the cluster `push`. */
   join(role: string, instance: string, options?: object): Promise<Keeper>
   /** Saves a file of the watched directory. */
   write(path: string, text: string): void
-  /** Gives another directory, which has only this file. */
+  /** Creates another config directory with only this file, and returns its path. */
   directoryWith(path: string, text: string): string
   /** A record of the keeper's store, for tests that wait until something is committed. */
   record<K extends RecordKind>(kind: K, path: string): RecordTypes[K] | undefined

@@ -28,7 +28,7 @@ export interface RestoreOptions {
   readonly name: string
   /** All members of the new cluster; the same on each. Default: this one alone. */
   readonly founders?: readonly Founder[]
-  /** The new store epoch, equal on all members. Default: the snapshot's plus one, right for a file's first restore. */
+  /** The new store epoch, equal on all members. The default (the snapshot's plus one) suits a file's first restore. */
   readonly epoch?: number
   readonly onProgress?: (records: number, total: number) => void
 }

@@ -30,7 +30,7 @@ export async function* savedState(
     yield { ...piece, recordsTotal: piece.records === 0 ? count : 0 }
 }
 
-/** keeper.v1.Snapshots: all that the cluster has acknowledged, as a file. Any member can make one. */
+/** keeper.v1.Snapshots: streams a snapshot file with all acknowledged writes. Any member can serve it. */
 export function snapshotService(context: Platform, calls: Calls): SnapshotsHandlers {
   return {
     Save: calls.serverStream(async (_request, sink, { signal }) => {

@@ -1,4 +1,7 @@
-/** The warnings of `plan` and `apply` for a change set that affects the bridge. */
+/**
+ * Computes the warnings of `plan` and `apply` for a change set that affects the bridge. The bridge mirrors configs and
+ * roles to ZooKeeper nodes and back. Each line of its file is one such mapping.
+ */
 
 import { KeeperError } from '../../../base/errors.js'
 import { few } from '../../../base/few.js'
@@ -22,7 +25,7 @@ import { obstacleAt } from './nodes.js'
 import { RoleNodes } from './role-nodes.js'
 import type { WriterOptions } from './writer.js'
 
-/** Gives warnings. Throws for a file that would have no effect. */
+/** Returns the warnings. Throws for a bridge file that would have no effect. */
 export function checkChange(parts: WriterOptions, { namespace, records, blob }: Change): string[] {
   const { platform, registry, configs } = parts
   const { store } = platform.member

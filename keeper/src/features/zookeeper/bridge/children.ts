@@ -1,11 +1,14 @@
-/** The children of one bridged path, indexed by the address that each registers. */
+/**
+ * Indexes the child nodes of one ZooKeeper path by the address that each registers. The bridge mirrors such children
+ * to a role (a `from` line in the bridge file), or a role to such children.
+ */
 
 import { limits } from '../../../base/limits.js'
 import type { InstanceFormat } from '../../../model/bridge.js'
 import type { TreeReader } from '../../../store/tree/types.js'
 import { childFormats, type ParsedChild, parseChild } from './formats.js'
 
-/** The address of the bridge's own children that have another format. */
+/** The index key for children that the bridge wrote in another format. */
 const NO_ADDRESS = ''
 
 export interface Child extends ParsedChild {
@@ -17,7 +20,7 @@ export interface Child extends ParsedChild {
 export class Children {
   readonly path: string
   readonly format: InstanceFormat
-  /** By path: why a `from` line leaves a child out. */
+  /** By path: why a child is not imported as an instance. */
   readonly faults = new Map<string, string>()
   /** The paths of clients' children that are not in the format. */
   readonly others = new Set<string>()
@@ -36,12 +39,12 @@ export class Children {
     return [...this.#byAddress.keys()]
   }
 
-  /** By path, so that all members agree on the first. */
+  /** Returns the children with this address, sorted by path so that all members agree on the first. */
   at(address: string): Child[] {
     return [...(this.#byAddress.get(address) ?? [])].sort((a, b) => (a.path < b.path ? -1 : 1))
   }
 
-  /** Reads a child again. Gives the addresses that it had or has. */
+  /** Reads a child again. Returns its old and new address. */
   read(tree: TreeReader, path: string): string[] {
     this.faults.delete(path)
     this.others.delete(path)

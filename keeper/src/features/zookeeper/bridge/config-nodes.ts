@@ -1,4 +1,4 @@
-/** Computes the wanted content of the node of a `config` line in the bridge file. */
+/** Computes the content of a ZooKeeper node that mirrors a config, for a `config` line in the bridge file. */
 
 import { encodeText } from '../../../base/codec.js'
 import { asKeeperError } from '../../../base/errors.js'
@@ -18,7 +18,7 @@ type Blobs = (hash: string) => Uint8Array | undefined
 /** The data of a node, or the reason why there is none. */
 type Rendered = Uint8Array | string
 
-/** Empty if the node is up to date. */
+/** The write that a node needs, and any fault. Both are absent if the node is up to date. */
 export interface NodePlan {
   readonly put?: BridgePut
   readonly fault?: string
@@ -68,7 +68,7 @@ export class ConfigNodes {
     return result
   }
 
-  /** Undefined while a rollout brings the first value. */
+  /** Renders the value that the node should have. Undefined while the config's first value is being rolled out. */
   #wanted(line: ConfigLine): Rendered | undefined {
     const store = this.#store
     const { name } = configOfLine(line)

@@ -15,13 +15,13 @@ import { BridgeWriter, type WriterOptions, writerWatches } from './writer.js'
 export interface BridgeFeature extends Feature {
   readonly registry: Registry
   readonly checkChange: CheckChange
-  /** Complete on the leader only. */
+  /** Returns the bridge's faults. Only the leader knows those of its writes. */
   faults(): BridgeFault[]
   /** The nodes that lack the value of one of these configs. The name of the bridge file selects all nodes. */
   unbridged(namespace: string, names: readonly string[]): Unbridged[]
 }
 
-/** Connects configs and roles with nodes of ZooKeeper's tree. It also runs on a member without the port. */
+/** The bridge mirrors configs and roles to ZooKeeper nodes, and nodes to roles. It needs no ZooKeeper port. */
 export function bridgeFeature(
   platform: Platform,
   print: PrintPart,

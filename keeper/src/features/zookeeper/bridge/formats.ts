@@ -7,21 +7,21 @@ import { limits } from '../../../base/limits.js'
 import type { InstanceFormat, RoleLine } from '../../../model/bridge.js'
 import { plainAddress, type RosterProcess } from '../../../model/presence.js'
 
-/** The name of a child's address, unless its line names another. */
+/** The key of a child's address in an instance's `addresses`, unless its line in the bridge file names another. */
 export const DEFAULT_ADDRESS = 'tcp'
 
 export interface ParsedChild {
   readonly address: string
   /** Further addresses, by name. */
   readonly others?: Readonly<Record<string, string>>
-  /** The child says that it takes no requests. */
+  /** True if the child declares that it accepts no requests. */
   readonly isDisabled?: boolean
 }
 
 interface ChildFormat {
-  /** For the message about a child that is not in the format. */
+  /** Describes the format, for the message about a child that does not match it. */
   readonly expected: string
-  /** The parent's counter ends the name. */
+  /** True if children are sequential nodes, whose names end with a counter. */
   readonly sequential: boolean
   parse(name: string, data: string): ParsedChild | undefined
   print(address: string, process: RosterProcess, line: RoleLine): { name: string; data: string }
@@ -45,7 +45,7 @@ function addressOf(endpoint: unknown): string | undefined {
   return plainAddress(hostPortOf(host.replace(/^\[(.*)\]$/, '$1'), Number(port)))
 }
 
-/** Without the prefix of Curator's protected mode, and without the counter of a sequential node. */
+/** Strips the prefix of Curator's protected mode and the counter of a sequential node from a name. */
 const bareName = (name: string): string => percentDecoded(name).replace(/^_c_[\da-f-]{36}-|[-_#]?\d{10}$/g, '')
 
 const address: ChildFormat = {
@@ -71,7 +71,7 @@ const curator: ChildFormat = {
     const [address, ssl] = [addressOf({ host, port: port ?? sslPort }), addressOf({ host, port: sslPort })]
     return address === undefined ? undefined : { address, isDisabled: enabled === false, others: ssl ? { ssl } : {} }
   },
-  // It has no `enabled`, because older readers refuse a field that they do not know.
+  // Omits `enabled`, because older Curator clients refuse unknown fields.
   print(address, { startedMs }, { to, payload = null }) {
     const { host, port } = parseHostPort(address)
     const hash = createHash('sha256').update(`${to}/${address}`).digest('hex')
@@ -107,6 +107,6 @@ const serverset: ChildFormat = {
 
 export const childFormats: Readonly<Record<InstanceFormat, ChildFormat>> = { address, curator, serverset }
 
-/** Undefined for a child that is not in the format. */
+/** Parses a child's address. Returns undefined if the child does not match the format. */
 export const parseChild = (format: InstanceFormat, name: string, data: Uint8Array | null): ParsedChild | undefined =>
   childFormats[format].parse(name, data ? Buffer.from(data).toString().trim() : '')

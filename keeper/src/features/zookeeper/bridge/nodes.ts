@@ -1,10 +1,10 @@
-/** Checks where the bridge may write, and computes the ACLs of its nodes. */
+/** Checks where the bridge (which mirrors configs and roles to ZooKeeper nodes) may write, and computes its ACLs. */
 
 import { isDeepStrictEqual } from 'node:util'
 import { ancestorsOf } from '../../../store/tree/tree.js'
 import { type Acl, type BridgePut, Permission, type TreeReader } from '../../../store/tree/types.js'
 
-/** Lets `readers` read a node, or else the readers of its nearest ancestor that exists. */
+/** Returns a read-only ACL for `readers`. Without them it copies the read rights of the nearest existing ancestor. */
 export function aclFor(tree: TreeReader, path: string, readers: readonly string[] | undefined): Acl {
   if (readers)
     return readers.map((reader) => {
@@ -18,7 +18,7 @@ export function aclFor(tree: TreeReader, path: string, readers: readonly string[
   return (nearest?.acl ?? []).map((entry) => ({ ...entry, permissions: entry.permissions & Permission.read }))
 }
 
-/** Why no node of the bridge can be at the path. */
+/** Returns why the bridge cannot write a node at the path; undefined if it can. */
 export function obstacleAt(tree: TreeReader, path: string): string | undefined {
   const node = tree.node(path)
   if (node && node.origin !== 'bridge')
@@ -27,11 +27,11 @@ export function obstacleAt(tree: TreeReader, path: string): string | undefined {
   return ephemeral && `${ephemeral} is ephemeral, so it takes no child: delete that node, or choose another path`
 }
 
-/** Does a move keep the bridge from the path, or from an ancestor that it would have to make? */
+/** Whether a migration has closed the path for writes, or an ancestor that the bridge would have to create. */
 export const isClosedAt = (tree: TreeReader, path: string): boolean =>
   tree.isClosed(path) || ancestorsOf(path).some((above) => tree.isClosed(above) && !tree.node(above))
 
-/** Would the edit change nothing? */
+/** Whether the node already has this data and ACL. */
 export function isWritten(tree: TreeReader, { path, data, acl }: BridgePut): boolean {
   const node = tree.node(path)
   if (node?.origin !== 'bridge' || node.dataLength !== data.length || !isDeepStrictEqual(node.acl, acl)) return false

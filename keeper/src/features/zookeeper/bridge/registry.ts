@@ -1,4 +1,7 @@
-/** On every member: the lines of the bridge, and the children at their paths. */
+/**
+ * Tracks the lines of the bridge file on every member, and the child nodes at their paths. Each line maps a config or
+ * role to a ZooKeeper path. A `from` line turns the children of a path into instances of a role.
+ */
 
 import { isDeepStrictEqual } from 'node:util'
 import { parseHostPort } from '../../../base/address.js'
@@ -30,7 +33,7 @@ export class BridgeRegistry implements Controller, Registry {
     this.#store = store
   }
 
-  /** It works inside apply, so a linearizable read sees each registration that was acknowledged. */
+  /** Updates the registry during apply, so that a linearizable read sees each acknowledged registration. */
   open(): Reconciler {
     this.#paths.clear()
     this.#readFile()

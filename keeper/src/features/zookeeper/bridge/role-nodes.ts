@@ -15,15 +15,17 @@ import { aclFor, isClosedAt, isWritten, obstacleAt } from './nodes.js'
 export class RoleNodes {
   readonly line: RoleLine
   readonly #roster: Roster
-  /** Processes to read again, and addresses whose child may be wrong. */
+  /** The instances to read again. */
   readonly #names = new Set<string>()
+  /** The addresses whose child may be out of date. */
   readonly #addresses = new Set<string>()
   /** Addresses to plan again at the next recheck: their edit may have failed, or a foreign node is in the way. */
   readonly #unsettled = new Map<string, string | undefined>()
-  /** Active processes that are disconnected or unhealthy, and those without a usable address. */
+  /** The active processes that are disconnected or unhealthy. */
   readonly #excluded = new Set<string>()
+  /** The active processes without a usable address. */
   readonly #unreachable = new Set<string>()
-  /** Most of the role is disconnected or unhealthy, so discovery returns all of it. */
+  /** True if most of the role is disconnected or unhealthy, so that discovery returns the excluded ones too. */
   #picksExcluded = false
   #acl: Acl | undefined
 
@@ -33,7 +35,7 @@ export class RoleNodes {
     for (const name of this.#roster.processes.keys()) this.#classify(name)
   }
 
-  /** Without a name, every process may have changed. */
+  /** Marks an instance to be read again. Without a name it marks all. */
   processChanged(name?: string): void {
     for (const one of name === undefined ? this.#roster.processes.keys() : [name]) this.#names.add(one)
   }
@@ -55,7 +57,7 @@ export class RoleNodes {
     return [...new Set([...this.#unsettled.values()].flatMap((fault) => fault ?? [])), ...unreachable]
   }
 
-  /** The edits for what has changed. With `hasMore` the next round goes on. */
+  /** Returns the next batch of edits. `hasMore` is true if another round is needed. */
   plan(tree: TreeReader, children: Children): { edits: TreeEdit[]; hasMore: boolean } {
     const anyChild = `${this.line.to}/-`
     const acl = aclFor(tree, anyChild, this.line.readers)

@@ -1,4 +1,7 @@
-/** The leader's controller: it writes the nodes of `config` and `role` lines, and deletes those of removed lines. */
+/**
+ * Mirrors configs and roles to ZooKeeper nodes, on the leader. It writes the nodes for the `config` and `role` lines of
+ * the bridge file, and deletes those of removed lines.
+ */
 
 import { isDeepStrictEqual } from 'node:util'
 import { asKeeperError } from '../../../base/errors.js'
@@ -40,7 +43,7 @@ export class BridgeWriter implements Reconciler {
   readonly #unsettled = new Map<ConfigLine, string | undefined>()
   /** By the path of a line: why the store refused its last write. */
   readonly #refusals = new Map<string, string>()
-  /** Nodes of the bridge that no line has. */
+  /** The nodes that the bridge wrote for lines that no longer exist. */
   #orphans: readonly string[] = []
   #nextRecheckAt = 0
 
@@ -144,7 +147,7 @@ export class BridgeWriter implements Reconciler {
     )
   }
 
-  /** One after the other, because printing takes time. */
+  /** Writes the nodes one at a time, because rendering a config takes time. */
   async #writeConfigs(lines: readonly ConfigLine[]): Promise<void> {
     for (const line of lines) this.#unsettled.set(line, this.#unsettled.get(line))
     for (const line of lines) await this.#writeConfig(line)
@@ -168,7 +171,7 @@ export class BridgeWriter implements Reconciler {
     await this.#commit(edits)
   }
 
-  /** A full store refuses the node of a config. */
+  /** Commits the edits. If the store is full or the node is too large, it records a fault and does not throw. */
   async #write(path: string, edits: readonly TreeEdit[]): Promise<void> {
     try {
       await this.#commit(edits)

@@ -1,4 +1,8 @@
-/** Closes, imports and reopens a subtree during a move. Each function plans one atomic transaction. */
+/**
+ * Closes, imports and reopens a subtree during a move: a migration between ZooKeeper and Keeper. A closed subtree
+ * refuses clients. A run is one execution of the import or export command, and a rehearsal is a test import.
+ * Each function plans one atomic transaction.
+ */
 
 import { createHash } from 'node:crypto'
 import { KeeperError } from '../../../base/errors.js'
@@ -30,7 +34,7 @@ interface Opening extends Run {
   readonly sourceZxid: number
 }
 
-/** A path may be longer than a key. */
+/** Returns the record key of a move. It hashes the root, because a path may be longer than a key. */
 const keyOf = (root: string, purpose: MovePurpose): string =>
   `${purpose === 'export' ? 'export' : 'import'}/${createHash('sha256').update(root).digest('hex').slice(0, 32)}`
 
@@ -67,19 +71,19 @@ export function closeSubtree(tx: Tx, root: string, closing: Closing): TreeMoveRe
   return record
 }
 
-/** A rehearsal must not open what a move has closed, and no run may open half an import by excluding it. */
+/** Whether a run may replace another. A rehearsal may not replace a move, and none may exclude a partial import. */
 const mayTakeOver = (old: Closure, { purpose, excluded }: Closing): boolean =>
   (purpose === old.purpose || purpose === 'move') &&
   (!old.isPartial || excluded.every((path) => old.excluded.some((other) => isWithin(path, other))))
 
-/** Exports write nothing, so they may overlap. A move may bring back an exported subtree, or a part of it. */
+/** Whether two closed subtrees conflict. Exports may overlap each other, and a move may lie inside an export. */
 function collides(otherRoot: string, other: Closure, root: string, own: Closing): boolean {
   const isInside = isInSubtree(root, { ...other, root: otherRoot })
   if (other.purpose === 'export' && (own.purpose === 'export' || (own.purpose === 'move' && isInside))) return false
   return isInside || isInSubtree(otherRoot, { ...own, root })
 }
 
-/** Throws E_CONFLICT when the run is over, E_INVALID_ARGUMENT, E_TOO_LARGE. */
+/** Writes one batch of imported nodes. Throws E_CONFLICT if the run is over, E_INVALID_ARGUMENT, E_TOO_LARGE. */
 export function importStep(tx: Tx, { root, run, step, zxid, nodes, deletes }: ImportStep): void {
   const [record, closure] = runOf(tx, { root, run })
   if (step === 0 || closure.purpose === 'export')
@@ -100,15 +104,15 @@ export function importStep(tx: Tx, { root, run, step, zxid, nodes, deletes }: Im
   tx.treeEdits.push({ kind: 'import', root, zxid, nodes: marked })
 }
 
-/** Throws E_CONFLICT when the run is over. */
+/** Ends a run and reopens its subtree. Throws E_CONFLICT if the run is already over. */
 export function openSubtree(tx: Tx, { root, run, aborted, nodes, discarded, sourceZxid }: Opening): void {
   const [record, closure] = runOf(tx, { root, run })
   const { purpose, source, excluded, isPartial } = closure
   const isUndone = aborted || purpose === 'export'
   const hasMoved = !isUndone && purpose === 'move'
   if (hasMoved) endExports(tx, { root, excluded })
-  const earlier = isPartial ? undefined : record.moved
-  save(tx, purpose, { v: 1, root, moved: hasMoved ? { sourceZxid, excluded } : earlier })
+  const previousMove = isPartial ? undefined : record.moved
+  save(tx, purpose, { v: 1, root, moved: hasMoved ? { sourceZxid, excluded } : previousMove })
   const facts = isUndone
     ? [`has had its ${purpose} aborted`, isPartial && 'its nodes were deleted']
     : [

@@ -21,7 +21,7 @@ import { closeSubtree, importStep, isExportedBy, openSubtree } from './closure.j
 /** The greatest imported zxid or time. It leaves room for increments below `Number.MAX_SAFE_INTEGER`. */
 const NUMBER_MAX = 2 ** 52
 
-/** Every method is idempotent. */
+/** Serves moves: migrations of a subtree between ZooKeeper and Keeper. Every method is idempotent. */
 export function moveService(platform: Platform, calls: Calls, port: ZooKeeperOptions | undefined): ZooKeeperHandlers {
   const { member } = platform
   const { store } = member
@@ -128,7 +128,7 @@ export const listNodes = (tree: TreeReader, root: string, after: string, limit: 
     return { path, origin, ephemeral: lifetime === 'ephemeral', ctime: String(node.ctime), aversion, creates, ...zxids }
   })
 
-/** An import without a run checks nothing, so it must stay away from moves and from the bridge. */
+/** Throws if `root` overlaps a move or a bridged node. Older clients import without a run, and check neither. */
 function expectNoMove(store: StoreReader, root: string): void {
   const taken = [...readMoves(store).map((move) => move.root), ...store.tree.bridged()]
   const found = taken.find((path) => isWithin(path, root) || isWithin(root, path))
