@@ -74,7 +74,7 @@ export async function runAgent(options: AgentOptions, signal: AbortSignal): Prom
   await Promise.race([agent.run(), ended]).finally(() => agent.close())
 }
 
-/** Passes the keepers' orders to one supervisor per instance name, and sends their reports to the keepers. */
+/** Passes each order (an instance's desired state) from the keepers to its supervisor, and sends the reports back. */
 export class Agent {
   readonly #host: Host
   readonly #link: Link
@@ -197,7 +197,7 @@ export class Agent {
     return supervisor.log.read(question)
   }
 
-  /** Reads the stored exits, also of a name that is no longer placed here. */
+  /** Reads an instance's stored exits, even if it is no longer placed here. */
   #readExits(name: string): LocalExits {
     const { exits, machine } = this.#host
     const path = pathNamed(this.#host.name, name, [...this.#supervisors.keys(), ...exits.paths(machine.wallMs())])
@@ -240,7 +240,7 @@ export class Agent {
     return supervisor
   }
 
-  /** Forgets a name that has left. Its log stays for a while, so the last output is masked first. */
+  /** Forgets an instance that has left this host. Its log stays for a while, so the last output is masked first. */
   async #release({ saved, log }: Supervisor): Promise<void> {
     const { secrets, machine } = this.#host
     const mask = secrets.maskOf(saved.order.path)
@@ -381,7 +381,7 @@ export class Agent {
     for (const supervisor of this.#supervisors.values()) supervisor.wake()
   }
 
-  /** Removes old artefacts, and the folders of names that left long ago. */
+  /** Removes old artefacts, and the folders of instances that left this host long ago. */
   async #tidy(): Promise<void> {
     if (!this.#inventory) return
     const { artefacts, dataDir, machine } = this.#host

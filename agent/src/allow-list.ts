@@ -14,13 +14,14 @@ export interface User {
   readonly home: string
 }
 
-/** The users and folders that the host's owner permits. They limit every order of the keepers. */
+/** The users and folders that the host's owner permits for programs. The keepers cannot override them. */
 export interface AllowList {
   readonly users: readonly User[]
   /** The user for roles without `deploy.user`: the one that is, or was, the only allowed user. */
   readonly defaultUser?: string
   /** Real paths. The first is the working folder of programs without an artefact. */
   readonly folders: readonly [string, ...string[]]
+  /** The users and folders that are reserved for certain roles. */
   readonly bindings?: readonly Binding[]
   /** Set by `allowedFor`: the folders that are reserved for other roles. */
   readonly closed?: readonly string[]
@@ -28,7 +29,7 @@ export interface AllowList {
 
 const invalidArgument = (message: string): AgentError => new AgentError('E_INVALID_ARGUMENT', message)
 
-/** Without `users` an agent that is not root allows its own user. Rejects E_INVALID_ARGUMENT. */
+/** Resolves `--allow-user` and `--allow-dir`. A non-root agent defaults to its own user. Rejects E_INVALID_ARGUMENT. */
 export async function readAllowList(users: readonly string[], folders: readonly string[]): Promise<AllowList> {
   const own = userInfo()
   if (users.length === 0 && own.uid === 0)
@@ -72,7 +73,7 @@ async function readFolder(value: string): Promise<Binding> {
   return { ...binding, name: await realpath(binding.name) }
 }
 
-/** One binding for each user and folder that has roles. */
+/** Merges repeated options into one binding for each user and folder that is reserved for roles. */
 function joinBindings(all: readonly Binding[]): Binding[] {
   return all.flatMap((one) => {
     const same = all.filter(({ kind, name }) => kind === one.kind && name === one.name)
@@ -97,7 +98,7 @@ export const offerOf = ({
   ...(bindings?.length ? { bindings } : {}),
 })
 
-/** What is allowed to one role. Throws if the bindings leave it no user or no folder, or refuse its program. */
+/** Narrows the allow list to one role. Throws if that leaves no user or no folder, or refuses the role's program. */
 export function allowedFor(allowed: AllowList, role: string, program: Partial<Program> = {}): AllowList {
   if (!allowed.bindings?.length) return allowed
   const fault = bindingFault(offerOf(allowed), role, program)
@@ -135,7 +136,7 @@ export const pathOf = ({ fd }: { readonly fd: number }): string => `/proc/self/f
 /** The folders that an agent makes in its data folder. */
 const agentFolders = ['processes', 'artefacts', 'private', 'data']
 
-/** Why a role may not use this real path, or undefined. The data folder is off limits even below an allowed one. */
+/** Returns why a role may not use this real path, if so. The data folder is off limits even below an allowed one. */
 export function whyOutOfReach(
   { folders, closed = [] }: Pick<AllowList, 'folders' | 'closed'>,
   dataDir: string,

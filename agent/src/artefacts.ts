@@ -24,11 +24,11 @@ function nameOf(artefact: Artefact, ...more: unknown[]): string {
   return `${readable.slice(0, 80)}-${hash.digest('hex').slice(0, 16)}`
 }
 
-/** Agents up to 0.5.0 made one copy for all users, which each could read. */
+/** Returns the folder name that agents up to 0.5.0 used. They made one copy of an artefact for all users. */
 const sharedNameOf = (artefact: Artefact): string => nameOf(artefact)
 const isSharedName = (name: string): boolean => /-[0-9a-f]{16}$/.test(name)
 
-/** The part of a copy's name that keeps roles with different allowed folders from sharing a local artefact. */
+/** Returns extra input for a copy's name, so that roles with different allowed folders share no local artefact. */
 const reachOf = (
   { from }: Artefact,
   { folders, closed = [] }: { folders: readonly string[]; closed?: readonly string[] },
@@ -145,7 +145,7 @@ export class Artefacts {
       const { folder, isPublic } = await runInstaller(job, (text) => {
         for (const listener of listeners) listener(named(text))
       })
-      // A daemon that starts as root may hand its work to another user, as nginx does.
+      // A public artefact of root stays readable by all, because a daemon such as nginx drops to another user.
       if (!(isPublic && user.uid === 0)) await giveTo(user, folder)
       await rename(folder, to)
     } catch (cause) {

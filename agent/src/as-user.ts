@@ -6,7 +6,7 @@ import { promisify } from 'node:util'
 import type { User } from './allow-list.js'
 import { limits } from './limits.js'
 
-/** The options of `spawn` for a user. Undefined for the agent's own user. */
+/** Returns the `spawn` options that run a child as the user; undefined for the agent's own user. */
 export const idsOf = ({ uid, gid }: User): Pick<User, 'uid' | 'gid'> | undefined =>
   uid === process.getuid?.() ? undefined : { uid, gid }
 
@@ -35,7 +35,7 @@ export async function runAs(
 export const mayExecute = async (user: User, cwd: string, path: string): Promise<boolean> =>
   (await runAs(user, cwd, 'test -x "$1"', { path })) === undefined
 
-/** Whether the user can enter `path`, and it is the open folder. One command checks both, so a rename cannot race. */
+/** Whether the user can enter `path` and it is the folder `descriptor`. One command checks both, to avoid a race. */
 export const mayEnter = async (user: User, cwd: string, path: string, descriptor: number): Promise<boolean> =>
   (await runAs(user, cwd, 'test "$1/." -ef /proc/self/fd/3', { path, descriptor })) === undefined
 

@@ -16,7 +16,7 @@ export interface Share {
 /** Is `path` this folder, or in it? Both are absolute, and without links. */
 export const isBelow = (folder: string, path: string): boolean => folder === '/' || `${path}/`.startsWith(`${folder}/`)
 
-/** `cluster/role` of `cluster/role/name`. */
+/** Returns the `cluster/role` part of the path `cluster/role/instance`. */
 export const roleOfName = (path: string): string => path.split('/', 2).join('/')
 
 const isFor = ({ roles }: Binding, role: string): boolean =>
@@ -25,7 +25,10 @@ const isFor = ({ roles }: Binding, role: string): boolean =>
 const bindingOf = ({ bindings = [] }: Offer, kind: Binding['kind'], name: string): Binding | undefined =>
   bindings.find((one) => one.kind === kind && one.name === name)
 
-/** A role without `deploy.user` runs as the only user that is bound to it, or else as on an agent without bindings. */
+/**
+ * Returns the users and folders that a role may use. Its default user is the only one bound to it, or else the agent's
+ * default user, or else the only user that it may use.
+ */
 export function shareOf(offer: Offer, role: string): Share {
   const isOpen = (kind: Binding['kind'], name: string): boolean => {
     const binding = bindingOf(offer, kind, name)

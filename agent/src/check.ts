@@ -15,11 +15,11 @@ export interface Check {
   readonly cwd?: string
   readonly env: NodeJS.ProcessEnv
   readonly user?: { readonly uid: number; readonly gid: number } | undefined
-  /** Its KEEPER_PROCESS, by which its descendants are found. */
+  /** The check's value of the environment variable KEEPER_PROCESS, by which its descendants are found. */
   readonly marker: string
 }
 
-/** A failed check: how it ended, and what it printed. The output may hold secrets. */
+/** A failed check: how it ended, and what it printed. The output may contain secrets. */
 export interface Refusal {
   readonly how: string
   readonly output: readonly string[]
@@ -29,7 +29,7 @@ export interface Refusal {
 export async function runCheck(check: Check, file: string, signal: AbortSignal): Promise<Refusal | undefined> {
   signal.throwIfAborted()
   const { cwd, env, user, marker } = check
-  const [command = '', ...args] = check.command.map((word) => word.split('{file}').join(file))
+  const [command = '', ...args] = check.command.map((arg) => arg.split('{file}').join(file))
   const pipe = await openPipe(user)
   let child: ChildProcess
   try {

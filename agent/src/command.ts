@@ -18,7 +18,7 @@ const [HEAD_BYTES, INTERPRETERS_MAX] = [256, 4]
 const PATH_BYTES_MAX = 4096
 const PT_INTERP = 3
 
-/** The reason that follows `cannot start FILE: `; undefined if no problem is found. Never rejects. */
+/** Returns why the file cannot be executed, to follow `cannot start FILE: `; undefined if it can. Never rejects. */
 export async function whyNotRunnable(file: string, where: ExecContext): Promise<string | undefined> {
   try {
     const found = await find(file, where)
@@ -74,7 +74,7 @@ async function interpretersOf(file: FileHandle): Promise<Interpreter[]> {
   if (head.toString('latin1', 0, 4) === '\x7fELF') return loaderOf(file, head)
   const [, first, argument = ''] = /^#![ \t]*([^ \t\n]+)[ \t]*([^\n]*?)[ \t]*(?:\n|$)/.exec(head.toString()) ?? []
   if (first === undefined) return []
-  // Other options and assignments of `env` may change where it searches.
+  // For `env`, check only a plain command or `-S command`: other options may change where it searches.
   const [, split, whole] = /^-S\s*([\w./+-]+)(?:\s|$)|^([^-=][^=]*)$/.exec(argument) ?? []
   const command = basename(first) === 'env' ? (split ?? whole) : undefined
   const names = [first.includes('/') ? first : `./${first}`, ...(command && !command.startsWith('-') ? [command] : [])]

@@ -12,7 +12,7 @@ import type { ReloadCheck } from './reload.js'
 export interface Rendering {
   readonly file: string
   readonly text: string
-  /** Only the file's user and group may read it. */
+  /** If true, only the file's user and group may read it. */
   readonly isSecret?: boolean
 }
 
@@ -35,8 +35,9 @@ export interface FileRules {
   write(files: readonly Rendering[]): Promise<void>
   /** Writes the text beside its file, and removes it after `use`. */
   withDraft<Result>(file: Rendering, use: (draft: string) => Promise<Result>): Promise<Result>
-  /** For a change without a signal: rejects if the program dies of the new file. */
+  /** Called after a change that needs no signal. Rejects if the new file makes the program exit. */
   settle?(revision: number): Promise<void>
+  /** Sends the reload signal. Returns a check of whether the program refused the reload. */
   signal(): ReloadCheck
   /** Rejects when the program is not healthy after the signal. */
   confirm(revision: number, signal: AbortSignal): Promise<void>
@@ -47,7 +48,7 @@ export interface ConfigFilesOptions {
   readonly running?: ProgramFiles | undefined
   /** Files that need no check, because this program had them before. */
   readonly passed?: Hashes | undefined
-  /** The program may have to wait for a slot. */
+  /** True if the program may have to wait for a slot. */
   readonly mayStandBy: boolean
   /** Called when the files are written, so that the program may start. */
   ready(files: Hashes): void
@@ -205,7 +206,7 @@ export class ConfigFiles {
     }
   }
 
-  /** Waits for the program's start. Without a slot after a short time it is a standby, and writing is enough. */
+  /** Waits until the program starts. If it gets no slot within a short time, it is a standby, and the wait ends. */
   async #awaitStart(signal: AbortSignal): Promise<void> {
     const standBy = (): void => {
       this.#hasStoodBy = true

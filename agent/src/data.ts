@@ -1,4 +1,4 @@
-/** The persistent folders for `deploy.data`: `data/<cluster>,<role>,<name>`. Only `keeper data remove` removes one. */
+/** The persistent folders for `deploy.data`: `data/<cluster>,<role>,<instance>`. `keeper data remove` deletes one. */
 
 import { execFile } from 'node:child_process'
 import { randomUUID } from 'node:crypto'
@@ -23,7 +23,7 @@ export class DataFolders {
     this.#parent = parent
   }
 
-  /** The names that have a folder here, as `cluster/role/name`. */
+  /** Lists the instances that have a folder here, as `cluster/role/instance`. */
   async list(): Promise<string[]> {
     const names = await readdir(this.#parent).catch((error: unknown) => {
       if (codeOf(error) === 'ENOENT') return []
@@ -35,7 +35,7 @@ export class DataFolders {
       .sort()
   }
 
-  /** Creates a name's folder if needed, and makes its user the owner. No process of the name may be running. */
+  /** Creates an instance's folder if needed, and makes its user the owner. The instance must not be running. */
   async open(path: string, { uid, gid }: User): Promise<string> {
     const folder = join(this.#parent, folderNameOf(path))
     try {

@@ -1,4 +1,4 @@
-/** Stores the exits of this host's processes, with their last log lines, in `processes/<name>/exits.json`. */
+/** Stores the exits of this host's processes, with their last log lines, in `processes/<instance>/exits.json`. */
 
 import { readdirSync, readFileSync } from 'node:fs'
 import { rename, rm, writeFile } from 'node:fs/promises'
@@ -43,7 +43,7 @@ function isSameSeries(before: KeptExit, exit: KeptExit): boolean {
   return isClose && kindOf(before) === kindOf(exit)
 }
 
-/** Trims exits to the limits. It drops from the inside of a series first, so its first ones and its last stay. */
+/** Trims exits to the limits. It first drops from the middle of a series, keeping its first two and its last. */
 export function bounded(all: readonly KeptExit[]): KeptExit[] {
   const exits = [...all]
   const isInside = (_exit: KeptExit, at: number): boolean =>
@@ -83,13 +83,13 @@ export class Exits {
     }
   }
 
-  /** The names that have exits. It first deletes all exits of a name whose newest one is over a day old. */
+  /** Lists the instances with stored exits. It first deletes the exits of each whose newest one is over a day old. */
   paths(nowMs: number): string[] {
     for (const [path, wallMs] of this.#newest) if (nowMs - wallMs > limits.exitsKeptMs) this.#save(path, [])
     return [...this.#newest.keys()].slice(-limits.exitNamesMax).sort()
   }
 
-  /** Oldest first. */
+  /** Returns an instance's exits, oldest first. */
   read(path: string): readonly KeptExit[] {
     if (!this.#newest.has(path)) return []
     return this.#unsaved.get(path) ?? readFile(folderOf(this.#dataDir, path))?.exits ?? []

@@ -1,5 +1,6 @@
 import type { JoinOptions, Profile } from '@keeper/sdk'
 
+/** Fetches a profile. Without `kind` it is a CPU profile; an object selects the heap. */
 type Fetch = (seconds: number, signal: AbortSignal, kind?: object | 'goroutine') => Promise<Profile>
 
 /** Adapts a fetcher of a Go program's pprof to the SDK's profile hook. Agents and `keeper exec` share it. */

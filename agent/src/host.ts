@@ -12,11 +12,11 @@ export interface Host extends AgentOptions {
   readonly data: DataFolder
   readonly exits: ExitFiles
   readonly secrets: Secrets
-  /** The markers of the processes that lived when the agent started. */
+  /** The KEEPER_PROCESS values of the processes that were alive when the agent started. */
   readonly survivors: ReadonlySet<string>
-  /** Resolves when the first orders have arrived, or after a timeout. No process starts before that. */
+  /** Resolves when the keepers' first orders have arrived, or after a timeout. No process starts before that. */
   readonly informed: Promise<void>
-  /** All processes stop, and none starts. */
+  /** True while the host shuts down. All processes then stop, and none starts. */
   isShuttingDown: boolean
   /** Why logs cannot be written; empty if they can. */
   diskFault: string

@@ -28,7 +28,7 @@ class Pool {
   }
 }
 
-/** One for each server, and one for local artefacts, so that a server that stalls delays no other artefact. */
+/** One pool for each server and one for local artefacts, so that a stalled server delays no other artefact. */
 const pools = new Map<string, Pool>()
 
 /** Runs the installer and retries transient failures. The caller removes `job.work`. Its errors are for people. */

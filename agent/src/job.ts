@@ -1,4 +1,4 @@
-/** One run of a job: one generation of its instance. The agent counts attempts and ends the run without a keeper. */
+/** Tracks one run of a scheduled job. The agent counts the attempts and ends the run, even without a keeper. */
 
 import { limits } from './limits.js'
 import type { Machine } from './machine.js'
@@ -12,7 +12,7 @@ export interface AttemptEnd {
   readonly code?: number | undefined
   /** When it ended, which may have been while no agent ran. */
   readonly wallMs?: number
-  /** The exit code was lost, so the job may have done its work. */
+  /** True if the exit code was lost, so that the job may have succeeded. */
   readonly isUnknown?: boolean | undefined
 }
 

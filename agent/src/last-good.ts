@@ -11,7 +11,10 @@ import type { Saved } from './saved-state.js'
 export const keyOf = ({ command, artefact, env, ports, user, limits, data }: Program): string =>
   hashOf(JSON.stringify([command, artefact, env, ports, user, limits, ...(data ? [data] : [])])).slice(0, 16)
 
-/** `kind` is `configs` for the agent's own session, or `state-USER` for KEEPER_STATE_DIR. */
+/**
+ * Returns the folder with a program version's last good values. `kind` is `configs` for the session that the agent
+ * keeps for the program, or `state-USER` for the program's own KEEPER_STATE_DIR.
+ */
 export function lastGoodFolder(folder: string, kind: string, saved: Saved, program: Program): string {
   const key = keyOf(program)
   return join(folder, key === saved.firstVersion ? kind : `${kind}@${key}`)

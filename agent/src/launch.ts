@@ -10,7 +10,7 @@ import type { Program } from './protocol.js'
 import type { Launch } from './saved-state.js'
 import { fileNameOf } from './wanted.js'
 
-/** Whether the agent holds a session for the program (see proxy.ts). These keys imply that it has no SDK. */
+/** Whether the agent keeps a session on the program's behalf (proxy.ts). These settings imply that it has no SDK. */
 export const needsProxy = ({ up, render, pprof }: Program): boolean => (up ?? render ?? pprof) !== undefined
 
 export const versionOf = ({ version, artefact }: Program): string => version ?? (artefact ? fileNameOf(artefact) : '')
@@ -35,7 +35,7 @@ export function identityOf(host: AgentOptions, { order, ports }: Launch): Identi
   return { cluster, role, instance, version: versionOf(order.program), labels, addresses: addressesOf(host, ports) }
 }
 
-/** Throws when `up` names no port. */
+/** Returns the health probe target from `deploy.up`, if set. Throws if it names an unknown port. */
 export function upTargetOf({ order, ports }: Pick<Launch, 'order' | 'ports'>): ProbeTarget | undefined {
   const { up } = order.program
   if (!up) return undefined
@@ -43,7 +43,7 @@ export function upTargetOf({ order, ports }: Pick<Launch, 'order' | 'ports'>): P
   return { name: up, host: '127.0.0.1', port: portNamed('up', port, ports), path }
 }
 
-/** Throws when `pprof` names no port, or is not on loopback. */
+/** Returns the URL from `deploy.pprof`, if set. Throws if it names an unknown port, or is not on loopback. */
 export function pprofUrl({ order, ports }: Launch): URL | undefined {
   const { pprof } = order.program
   if (pprof === undefined) return undefined

@@ -40,7 +40,7 @@ export const limits = {
   checkCharsMax: 16 * MiB,
   /** How much of the beginning, and of the end, of a check's output a reason quotes. */
   checkKeptChars: 600,
-  /** A reason masks any run of this many characters from a config with secrets. A shorter secret must be a word. */
+  /** A check's output is masked wherever this many characters match a secret. Shorter secrets match as words. */
   secretPieceChars: 6,
   /** The shortest truncated start of a secret that is masked, and the shortest line of a secret that is searched. */
   secretStartBytes: 8,
@@ -48,9 +48,9 @@ export const limits = {
   secretCutsMax: 8,
   /** The bytes of ANSI colour codes that may lie inside a secret that spans two pages of a log. */
   secretColourBytes: 1_024,
-  /** How many former secret values of a name are still masked. */
+  /** How many former secret values of an instance are still masked. */
   formerSecretsMax: 64,
-  /** How much of one name's log is searched for secrets in each poll. */
+  /** How much of one instance's log is searched for secrets in each poll. */
   scrubBytes: 2 * MiB,
   /** The time in each poll for searching all logs. */
   scrubMs: 25,
@@ -75,7 +75,7 @@ export const limits = {
   /** How long a start waits for the keepers to store the process's credential. */
   credentialMs: 10_000,
   retryMs: 500,
-  /** The longest interval between repeats of a trial, unless it downloads. */
+  /** The longest interval between repeats of a preflight check of a program, unless it downloads. */
   trialMsMax: 5_000,
   takenPortsMax: 2_000,
   /** The interval of checks for data folders that an operator has copied or removed. */
@@ -85,9 +85,9 @@ export const limits = {
   reportsPerCall: 100,
   /** The size of the orders that an agent lists when it connects. */
   followedBytesMax: 900 * 1024,
-  /** The exits in a report. */
+  /** The number of recent exits in a report to the keepers. */
   exitsKept: 5,
-  /** The exits on disk for each name, with log lines and stacks. */
+  /** The number of exits stored on disk for each instance, with log lines and stacks. */
   keptExitsMax: 100,
   keptExitsBytes: MiB,
   exitsKeptMs: 86_400_000,
@@ -116,7 +116,7 @@ export const limits = {
   freeFilesMin: 1_000,
   /** An installer checks the free space again after writing this many bytes. */
   diskLookBytes: 4 * MiB,
-  /** A path in an artefact, and the target of a link. */
+  /** The longest path in an artefact, and the longest target of a link. */
   linkCharsMax: 4_095,
   /** The timeout of one attempt to copy, download and unpack. */
   fetchMs: 30 * 60_000,
@@ -132,6 +132,6 @@ export const limits = {
   installersMax: 4,
   /** Unused artefacts that are kept for rollbacks. */
   spareArtefacts: 5,
-  /** How long the logs of a name stay after it has left the host. */
+  /** How long the logs of an instance stay after it has left the host. */
   leftoverMs: 7 * 86_400_000,
 } as const

@@ -25,15 +25,15 @@ export class Link {
   #keeper: Session | undefined
   #certificate = ''
   /** Aborted while the keepers are out of reach. */
-  #reach = new AbortController()
-  /** Set while the agent answers the keepers without a session. */
-  #away: AbortController | undefined
-  #cancelAway: () => void = () => {}
+  #reachable = new AbortController()
+  /** Set while the agent is disconnected and answers the keepers' requests without a session. */
+  #sessionlessMode: AbortController | undefined
+  #cancelDisconnectTimer: () => void = () => {}
 
   constructor(options: AgentOptions, machine: Machine) {
     this.#machine = machine
     this.#options = options
-    this.#reach.abort()
+    this.#reachable.abort()
   }
 
   /**
@@ -42,26 +42,26 @@ export class Link {
    */
   async follow(onStream: () => Following, onMessage: (message: Message) => void, answer: Answering): Promise<never> {
     const { tell, whileAway } = this.#options
-    const goAway = (): void => {
-      this.#reach.abort()
-      if (this.#away) return
-      this.#away = new AbortController()
-      setMaxListeners(0, this.#away.signal)
-      whileAway?.(answer, this.#away.signal).catch((error: unknown) =>
+    const onDisconnected = (): void => {
+      this.#reachable.abort()
+      if (this.#sessionlessMode) return
+      this.#sessionlessMode = new AbortController()
+      setMaxListeners(0, this.#sessionlessMode.signal)
+      whileAway?.(answer, this.#sessionlessMode.signal).catch((error: unknown) =>
         tell(`no logs without a quorum: ${reasonOf(error)}`),
       )
     }
-    this.#cancelAway = this.#machine.setTimer(limits.firstOrdersMs, goAway)
+    this.#cancelDisconnectTimer = this.#machine.setTimer(limits.firstOrdersMs, onDisconnected)
     await this.reconnectIfCertificateRenewed()
     const keeper = await this.#join()
     this.#keeper = keeper
-    this.#reached()
+    this.#onReconnected()
     const fenced = new AbortController()
     keeper.onConnection(({ state, error }) => {
-      this.#cancelAway()
+      this.#cancelDisconnectTimer()
       if (state === 'fenced') fenced.abort(error)
-      else if (state !== 'live') this.#cancelAway = this.#machine.setTimer(limits.awayMs, goAway)
-      else if (this.#reach.signal.aborted) this.#reached()
+      else if (state !== 'live') this.#cancelDisconnectTimer = this.#machine.setTimer(limits.awayMs, onDisconnected)
+      else if (this.#reachable.signal.aborted) this.#onReconnected()
     })
     for (let lastPrinted = ''; ; await sleep(this.#machine, limits.retryMs)) {
       const reason = await keeper
@@ -83,7 +83,7 @@ export class Link {
     signal?: AbortSignal,
     retryForMs = Number.POSITIVE_INFINITY,
   ): Promise<{ readonly response: Plain.Responses[M] | undefined } | undefined> {
-    const over = signal ? AbortSignal.any([signal, this.#reach.signal]) : this.#reach.signal
+    const over = signal ? AbortSignal.any([signal, this.#reachable.signal]) : this.#reachable.signal
     let failedMs: number | undefined
     while (!over.aborted && (failedMs === undefined || this.#machine.monotonicMs() - failedMs < retryForMs)) {
       try {
@@ -101,7 +101,7 @@ export class Link {
   async stack(path: string): Promise<Stack> {
     const late = new AbortController()
     const cancel = this.#machine.setTimer(limits.stackMs, () => late.abort())
-    const signal = AbortSignal.any([late.signal, this.#reach.signal])
+    const signal = AbortSignal.any([late.signal, this.#reachable.signal])
     const answer = await this.#keeper?.call('agent.stack', { path }, { signal }).catch(reasonOf)
     cancel()
     if (typeof answer === 'object') return answer
@@ -160,12 +160,12 @@ export class Link {
     }
   }
 
-  #reached(): void {
-    this.#cancelAway()
-    this.#away?.abort()
-    this.#away = undefined
-    this.#reach = new AbortController()
+  #onReconnected(): void {
+    this.#cancelDisconnectTimer()
+    this.#sessionlessMode?.abort()
+    this.#sessionlessMode = undefined
+    this.#reachable = new AbortController()
     // Each process may have a call that listens to this signal.
-    setMaxListeners(0, this.#reach.signal)
+    setMaxListeners(0, this.#reachable.signal)
   }
 }

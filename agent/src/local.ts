@@ -10,7 +10,7 @@ import { AgentError, codeOf, reasonOf } from './errors.js'
 import { requireLinux } from './platform.js'
 import type { KeptExit, LogQuestion, Report, Used } from './protocol.js'
 
-/** `path` may be a name alone. */
+/** A request to the local agent. `path` is `cluster/role/instance`, or the instance alone. */
 export type LocalRequest =
   // `exits` is a flag and not a kind, because released agents treat every unknown kind as `start`.
   | (LogQuestion & { readonly exits?: true })
@@ -77,7 +77,7 @@ export async function serveLocally(
 
 type Reply<Answer> = { readonly value: Answer } | Pick<AgentError, 'code' | 'message'>
 
-/** Asks the agent of a data folder. Rejects E_NOT_FOUND when none answers, and with the agent's refusal. */
+/** Sends a request to the agent of a data folder. Rejects E_NOT_FOUND if none answers, or with the agent's error. */
 export async function askLocally<Answer>(dataDir: string, request: LocalRequest): Promise<Answer> {
   requireLinux()
   let reply: Reply<Answer>

@@ -1,6 +1,6 @@
 /**
- * Reads a log while the relay (see log.ts) rotates its files. A cursor names a file by its identity and not by its
- * name, so it stays valid across rotations and agent restarts.
+ * Reads a log while the relay (the script in log.ts that writes it) rotates its files. A cursor refers to a file by
+ * its identity and not by its name, so it stays valid across rotations and agent restarts.
  */
 
 import { type BigIntStats, closeSync, fstatSync, openSync, readSync, statSync } from 'node:fs'

@@ -1,6 +1,6 @@
 /**
- * Overwrites secrets in the files of a log. The relay cannot mask them, because it outlives the agent and must know no
- * secret. Files keep their size, so the relay's position and all cursors stay valid.
+ * Overwrites secrets in the files of a log. The relay (the script in log.ts that writes them) cannot mask them, because
+ * it outlives the agent and must know no secret. Files keep their size, so all offsets and cursors stay valid.
  */
 
 import { closeSync, fstatSync, openSync, readSync, writeSync } from 'node:fs'

@@ -1,4 +1,4 @@
-/** Writes the output of one name to the file `log`, which rotates to `log.1`, `log.2` and so on. */
+/** Writes the output of one instance to the file `log`, which rotates to `log.1`, `log.2` and so on. */
 
 import { execFile } from 'node:child_process'
 import * as fs from 'node:fs'
@@ -60,7 +60,7 @@ export class Log {
   readonly #pipe: string
   readonly #scrubber: LogScrubber
   /** The agent's own lines are buffered here while a program writes, because they could split one of its lines. */
-  #held: string[] | undefined
+  #bufferedNotes: string[] | undefined
   #rotation = ''
   #isBusy = false
 
@@ -92,7 +92,7 @@ export class Log {
   /** Starts buffering the agent's own lines, until `end`. */
   begin(line?: string): void {
     if (line) this.note(line)
-    this.#held ??= []
+    this.#bufferedNotes ??= []
   }
 
   /** Updates the rotation, and restarts a dead relay. Resolves with true if `started` has changed. Never rejects. */
@@ -125,17 +125,18 @@ export class Log {
       killScript(relay)
       fs.rmSync(this.#pipe, { force: true })
     }
-    const held = this.#held ?? []
-    this.#held = undefined
-    this.#append(held.join(''), false)
+    const buffered = this.#bufferedNotes ?? []
+    this.#bufferedNotes = undefined
+    this.#append(buffered.join(''), false)
   }
 
   /** Adds a line of the agent's own. */
   note(line: string): void {
     const text = `${new Date().toISOString()} keeper: ${line}\n`
-    const held = this.#held
-    if (!held) this.#append(text, false)
-    else if ((held.length > 0 || !this.#append(text, true)) && held.length < limits.notesHeldMax) held.push(text)
+    const buffered = this.#bufferedNotes
+    if (!buffered) this.#append(text, false)
+    else if ((buffered.length > 0 || !this.#append(text, true)) && buffered.length < limits.notesHeldMax)
+      buffered.push(text)
   }
 
   /** Overwrites the secrets in a bounded part of the files. True if more is left. */

@@ -21,7 +21,7 @@ export function withoutFillers(page: Buffer): Buffer {
   return Buffer.from(page.toString('latin1').replace(fillers, shorter), 'latin1')
 }
 
-/** One character for each UTF-8 byte, so that strings and log bytes are searched in the same way. */
+/** Converts text to one character for each UTF-8 byte, so that strings and log bytes are searched alike. */
 const binaryOf = (text: string): string => Buffer.from(text).toString('latin1')
 
 /** The escaped forms of a secret: inside either kind of quotes, JSON, Go's JSON, and JSON inside JSON. */
@@ -79,7 +79,7 @@ function replaced(bytes: Buffer, spans: readonly Span[]): Buffer {
   return Buffer.concat([...parts, bytes.subarray(at)])
 }
 
-/** The marks of a truncation by the sender: an ellipsis, or the end of the text. */
+/** Matches the places where a sender may have truncated a text: an ellipsis, or the end. */
 const cutMarks = /(?:\xEF\xBF\xBD)?(?:['"]?(?:\xE2\x80\xA6|\.\.\.)|$)/g
 
 /** ANSI colour codes, with grep's `[K` and terminfo's `(B`. The last one may be incomplete. */
@@ -103,7 +103,7 @@ function uncoloured(text: string): { readonly plain: string; originalIndexOf(at:
 
 const reversed = (text: string): string => Buffer.from(text, 'latin1').reverse().toString('latin1')
 
-/** The secrets of one process. */
+/** Finds and masks the secrets of one process. */
 export class Mask {
   /** The length of the longest form of any secret. */
   readonly longestBytes: number

@@ -1,6 +1,6 @@
 /**
- * Tries out changed keys of `deploy` that need no restart, such as `up` and `render`, on the running process. Otherwise
- * a wrong key would go unnoticed and break its next start.
+ * Tests changed settings ("keys") of `deploy` that need no restart, such as `up` and `render`, on the running process.
+ * Otherwise a wrong setting would go unnoticed and break its next start. An order is an instance's desired state.
  */
 
 import { setTimeout as sleep } from 'node:timers/promises'
@@ -16,14 +16,14 @@ import type { Order } from './protocol.js'
 import { targetsOf } from './rendered.js'
 import type { Launch, Saved } from './saved-state.js'
 
-/** `launch` with the keys of `order`; undefined if it has them, or if the order needs another process. */
+/** Returns `launch` with the order's settings; undefined if they are unchanged, or if they need a restart. */
 export function withNewKeys(launch: Launch, { generation, program }: Order): Launch | undefined {
   const { order } = launch
   if (generation !== order.generation || isDeepStrictEqual(program, order.program)) return undefined
   return keyOf(program) === keyOf(order.program) ? { ...launch, order: { ...order, program } } : undefined
 }
 
-/** The order for the next start. If its keys were refused, it has the last keys that worked. */
+/** Returns the order for the next start. If its settings failed the test, it has the last ones that worked. */
 export function workingOrder({ order, refused }: Saved): Order {
   const isRefused = refused?.generation === order.generation && isDeepStrictEqual(refused.program, order.program)
   return isRefused ? { ...order, program: refused.kept } : order
@@ -33,6 +33,7 @@ export function workingOrder({ order, refused }: Saved): Order {
 export const lacksOwnFolder = ({ order: { program } }: Launch, next: Launch): boolean =>
   program.artefact !== undefined && !program.render && next.order.program.render !== undefined
 
+/** One test of new settings. `before` is the current launch, and `next` has the new settings. */
 export interface Trial {
   readonly keeper: Keeper
   readonly files: ConfigFiles
@@ -44,7 +45,7 @@ export interface Trial {
   refuse(reason: string): void
 }
 
-/** Tries until the keys work, then calls `take`. Rejects when `signal` aborts. */
+/** Repeats the test until the settings work, then calls `take`. Rejects when `signal` aborts. */
 export async function tryKeys(trial: Trial, take: () => void): Promise<void> {
   for (const { signal } = trial; ; await sleep(limits.probeEveryMs, undefined, { signal })) {
     let values: Readonly<Record<string, unknown>> = {}

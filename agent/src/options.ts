@@ -3,29 +3,35 @@ import type { Answering, ProcessValues } from './protocol.js'
 
 /** The options of `runAgent`. */
 export interface AgentOptions {
-  /** The host's name among the keepers. */
+  /** The name under which the keepers know this host. */
   readonly name: string
   /** The labels of the host. Each process on it gets them too. */
   readonly labels: Readonly<Record<string, string>>
-  /** Where other hosts reach the processes of this one. */
+  /** The address at which other hosts reach the processes of this one. */
   readonly address: string
   readonly dataDir: string
   readonly allowUsers: readonly string[]
   readonly allowDirs: readonly string[]
   /** How the agent reaches the keepers. Processes get the endpoints and the CA, never the agent's credentials. */
   readonly connection: Pick<JoinOptions, 'tls' | 'tokenFile'> & { readonly endpoints: readonly string[] }
-  /** The text of a file for a config, or for the part of it at a JSON pointer. */
+  /** Renders a config, or the part of it at a JSON pointer, as the text of a file. */
   render(
     target: { name: string; pointer: string; file: string },
     config: Pick<FedConfigs[string], 'value' | 'bytes'>,
     own: ProcessValues,
   ): Promise<string>
-  /** Profiles a Go program: its CPU, its heap if `kind` is an object, or its goroutines. */
+  /**
+   * Fetches a profile from a Go program's pprof `url`. `kind` selects it: absent for CPU, an object (the heap options)
+   * for the heap, or 'goroutine'.
+   */
   profile(url: URL, seconds: number, signal: AbortSignal, kind?: object | 'goroutine'): Promise<Profile>
-  /** Answers the keepers' requests without a session, as needed without a quorum, until `signal` aborts. */
+  /**
+   * Called when the agent loses its session, as when the keepers have no quorum. It must pass the keepers' requests,
+   * such as for logs, to `answer` over a connection without a session, until `signal` aborts.
+   */
   whileAway?(answer: Answering, signal: AbortSignal): Promise<void>
-  /** A random token for a process. */
+  /** Creates a random token, which a process uses as its credential. */
   newToken(): string
-  /** Prints one line for people. */
+  /** Prints one line of the agent's log. */
   tell(line: string): void
 }

@@ -12,7 +12,7 @@ import { wantedBy } from './wanted.js'
 
 export const workFolderOf = (nameFolder: string): string => join(nameFolder, 'work')
 
-/** Copies an artefact into a name's folder. The copy runs as the user, who could swap files in the source meanwhile. */
+/** Copies an artefact into an instance's folder. It copies as the user, who could swap source files meanwhile. */
 export async function makeWorkFolder(artefact: string, nameFolder: string, user: User): Promise<string> {
   const work = workFolderOf(nameFolder)
   const from = await open(artefact)

@@ -32,7 +32,7 @@ export interface Ending {
 
 const exitFileOf = (folder: string): string => join(folder, 'exit')
 
-/** Written before the program starts, so that its exit code needs no new block of a full disk. */
+/** Preallocates the exit file before the program starts, so that the exit code can be written on a full disk. */
 const blanks = Buffer.alloc(4_096, '\n')
 
 /**
@@ -40,7 +40,7 @@ const blanks = Buffer.alloc(4_096, '\n')
  * Descriptor 3 is the program's output. On descriptor 4 it sends the pid and waits for the agent's go-ahead. The shell
  * reads the script from stdin, so that `pkill -f` matches only the program.
  */
-const scriptOf = (marker: string, words: readonly string[]): string => `{
+const scriptOf = (marker: string, argv: readonly string[]): string => `{
 trap : HUP INT QUIT TERM USR1 USR2
 (
   read -r KEEPER_PID KEEPER_REST </proc/self/stat
@@ -48,7 +48,7 @@ trap : HUP INT QUIT TERM USR1 USR2
   echo "$KEEPER_PID" >&4
   read -r KEEPER_REST <&4 || exit
   export KEEPER_PROCESS=${quoted(marker)}
-  exec ${[toolOf('setsid'), ...words].map(quoted).join(' ')} </dev/null >&3 2>&3 3>&- 4>&-
+  exec ${[toolOf('setsid'), ...argv].map(quoted).join(' ')} </dev/null >&3 2>&3 3>&- 4>&-
 )
 KEEPER_CODE=$?
 echo "code $KEEPER_CODE"
@@ -60,16 +60,16 @@ exit "$KEEPER_CODE"
 export async function spawnProgram(host: AgentOptions, launch: Launch, log: ProgramLog): Promise<Child> {
   const { order, user, cwd, marker } = launch
   const { command, logs, limits: { openFiles } = {} } = order.program
-  const words = command.map((word) => expand(word, launch))
+  const argv = command.map((arg) => expand(arg, launch))
   const { KEEPER_PROCESS: _, ...env } = environmentOf(host, launch)
-  const fault = await whyNotRunnable(words[0] ?? '', { cwd, path: env.PATH, user })
-  if (fault) throw new Error(`cannot start ${words[0]}: ${fault}`)
+  const fault = await whyNotRunnable(argv[0] ?? '', { cwd, path: env.PATH, user })
+  if (fault) throw new Error(`cannot start ${argv[0]}: ${fault}`)
   // Node cannot set a resource limit, so prlimit sets it and then execs the program.
   const limited = openFiles === undefined ? [] : [toolOf('prlimit'), `--nofile=${openFiles}`, '--']
   const { output, relay } = await log.open(user.uid, logs)
-  const record = openExitFile(marker)
+  const exitFile = openExitFile(marker)
   try {
-    const stdio = ['pipe', record, record, output, 'pipe'] as const
+    const stdio = ['pipe', exitFile, exitFile, output, 'pipe'] as const
     const parent = spawn(toolOf('sh'), ['-s', 'keeper-parent'], {
       cwd,
       env,
@@ -79,19 +79,19 @@ export async function spawnProgram(host: AgentOptions, launch: Launch, log: Prog
     })
     const exited = new Promise<number | null>((resolve) => parent.once('exit', resolve))
     await once(parent, 'spawn')
-    parent.stdin?.on('error', () => {}).end(scriptOf(marker, [...limited, ...words]))
-    const line = (parent.stdio[4] as Duplex).on('error', () => {})
-    const pidLine = await Promise.race([once(line, 'data'), exited.then(() => [])])
+    parent.stdin?.on('error', () => {}).end(scriptOf(marker, [...limited, ...argv]))
+    const controlPipe = (parent.stdio[4] as Duplex).on('error', () => {})
+    const pidLine = await Promise.race([once(controlPipe, 'data'), exited.then(() => [])])
     const [id, parentId] = [identify(Number(String(pidLine[0]))), identify(parent.pid ?? 0)]
     if (id.startTicks < 0) throw new Error('its parent shell ended at once')
     log.begin(`started pid ${id.pid}`)
-    line.end('\n').resume()
+    controlPipe.end('\n').resume()
     while (exists(id.pid) && !isAlive(id)) await sleep(1)
     return { id, parent: parentId, relay, exited }
   } catch (cause) {
-    throw new Error(`cannot start ${words[0]} in ${cwd}: ${reasonOf(cause)}`, { cause })
+    throw new Error(`cannot start ${argv[0]} in ${cwd}: ${reasonOf(cause)}`, { cause })
   } finally {
-    for (const descriptor of [output, record]) closeSync(descriptor)
+    for (const descriptor of [output, exitFile]) closeSync(descriptor)
   }
 }
 

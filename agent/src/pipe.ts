@@ -14,7 +14,7 @@ export interface Pipe {
   readonly writer: number
 }
 
-/** Only `owner` can open the pipe again. Undefined where none can be made: on Windows, or on a full disk. */
+/** Creates a pipe that only `owner` can reopen. Undefined if that fails, as on Windows or on a full disk. */
 export async function openPipe(owner?: { readonly uid: number; readonly gid: number }): Promise<Pipe | undefined> {
   let folder: string | undefined
   let fd: number | undefined

@@ -20,7 +20,7 @@ export async function syncFolder(folder: string): Promise<void> {
   await syncFile(handle).finally(() => handle.close())
 }
 
-/** Does systemd shut the host down? It sends an agent the same signal for that as for a restart. */
+/** Whether systemd is shutting the host down. The agent must ask, because a restart sends it the same signal. */
 export const isHostStopping = (): Promise<boolean> =>
   new Promise((resolve) => {
     const options = { timeout: limits.systemdMs }

@@ -42,7 +42,7 @@ export async function listeningPorts(): Promise<number[]> {
 }
 
 /**
- * The ports of one name. A host lock reserves each, so that no agent on the machine assigns it to another process while
+ * The ports of one instance. A machine-wide lock reserves each, so that no agent assigns it to another process while
  * this one is starting or down. The kernel releases the locks when the agent exits.
  */
 export class Ports {
@@ -89,7 +89,7 @@ export class Ports {
   }
 }
 
-/** The port that `up` or `pprof` names. Throws when the role has none of that name. */
+/** Returns the number of the port that `deploy.KEY` names. Throws if the role has no port with that name. */
 export function portNamed(key: string, name: string, ports: PortNumbers): number {
   const port = Object.hasOwn(ports, name) ? ports[name] : undefined
   if (port === undefined) throw new Error(`deploy.${key} names the port ${name}, which is not in deploy.ports`)

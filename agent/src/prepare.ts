@@ -16,7 +16,7 @@ import { wantedBy } from './wanted.js'
 export interface Preparation {
   readonly host: Host
   readonly order: Order
-  /** The folder of the name. */
+  /** The instance's folder in the agent's data folder. */
   readonly folder: string
   /** `prepare` stores the chosen ports and the credential here. */
   readonly saved: Saved
@@ -33,6 +33,7 @@ export async function prepare(preparation: Preparation): Promise<Launch> {
   const user = allowedUser(allowed, order.program.user)
   const cwd = (await artefactFolder(preparation, user)) ?? allowed.folders[0]
   saved.ports = await freePorts(preparation)
+  // Called only to throw early if `deploy.up` names an unknown port.
   upTargetOf({ order, ports: saved.ports })
   const data = await dataFolder(preparation, user)
   // A crashed process keeps its credential, so that its restart needs no keeper.
@@ -68,14 +69,14 @@ async function artefactFolder(
   if (!artefact) return undefined
   if (saved.report.state === 'placed') setState('fetching')
   let isWaiting = true
-  // A failed name keeps its reason and gets no progress, because each report costs the keepers a write.
+  // A failed instance keeps its reason and reports no progress, because each report costs the keepers a write.
   const onProgress = (text: string): void => {
     if (isWaiting && saved.report.state !== 'failed') setState('fetching', text)
   }
   const shared = await whileWanted(host.artefacts.fetch(artefact, onProgress)).finally(() => {
     isWaiting = false
   })
-  // Two processes of a role may have different values in their files.
+  // Rendered files need a private copy of the artefact, because two processes may get different values.
   return order.program.render ? makeWorkFolder(shared, folder, user) : shared
 }
 
@@ -93,7 +94,7 @@ async function dataFolder({ host, order }: Preparation, user: User): Promise<str
   return host.data.open(path, user)
 }
 
-/** Waits for the ports that the name had, and takes others when they stay taken. */
+/** Waits until the instance's previous ports are free. If they stay in use, it chooses others. */
 async function freePorts({ host, order, saved, ports, setState, whileWanted }: Preparation): Promise<PortNumbers> {
   const chosen = await ports.choose(order.program.ports, saved.ports)
   const deadline = host.machine.monotonicMs() + limits.portWaitMs

@@ -7,11 +7,11 @@ import { reasonOf } from './errors.js'
 import { limits } from './limits.js'
 
 export interface ProbeTarget {
-  /** As the user wrote it. */
+  /** The target as the user wrote it, for messages. */
   readonly name: string
   readonly host: string
   readonly port: number
-  /** Absent: the probe only connects. */
+  /** The path for an HTTP GET. Without it the probe only opens a TCP connection. */
   readonly path?: string | undefined
 }
 
@@ -43,7 +43,7 @@ export async function confirmUp(target: ProbeTarget, signal: AbortSignal): Promi
   }
 }
 
-/** A program is not expected to survive these signals. */
+/** Whether the signal normally terminates a program. */
 export const endsProgram = (signal: string): boolean => ['SIGTERM', 'SIGINT', 'SIGQUIT'].includes(signal)
 
 /** Probes a program at a fixed interval. It reports each success, and the failure that makes the program unhealthy. */

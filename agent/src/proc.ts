@@ -1,5 +1,5 @@
 /**
- * Linux's processes, by /proc. Agents and `keeper exec` share it; on other systems it finds nothing.
+ * Reads Linux's processes from /proc. Agents and `keeper exec` share it; on other systems it finds nothing.
  * Reads are synchronous, except those that need the memory of the other process.
  */
 
@@ -23,16 +23,16 @@ export interface Stat {
   /** Its own time, and that of the children that it has waited for. */
   readonly cpuSeconds: number
   readonly rssBytes: number
-  /** It has forked but not called exec yet. */
+  /** True if the process has forked but not called exec yet. */
   readonly isFork: boolean
-  /** It is stopped by a signal or a debugger. */
+  /** True if a signal or a debugger has stopped the process. */
   readonly isSuspended: boolean
 }
 
 /** One buffer for all reads, because `readFileSync` would stat and allocate for each file. */
 const buffer = Buffer.allocUnsafe(8_192)
 
-/** Empty when the process is gone, or belongs to a user who hides it. */
+/** Reads a file below /proc. Returns '' if the process is gone, or hidden from this user. */
 function read(file: string): string {
   let descriptor: number | undefined
   try {
@@ -50,10 +50,10 @@ const TICKS_PER_SECOND = 100
 const PAGE_BYTES = bytesIn(read('self/smaps'), 'KernelPageSize') ?? 4_096
 const PF_FORKNOEXEC = 0x40
 
-/** The time since the boot. All processes of a host share this clock, and nobody sets it. */
+/** The time since boot. All processes of a host share this clock, and it cannot be set. */
 export const uptimeMs = (): number => Math.round(Number.parseFloat(read('uptime')) * 1_000)
 
-/** Undefined for a process that is gone, or a zombie. */
+/** Reads a process's status. Returns undefined if it is gone or a zombie. */
 export function statOf(pid: number): Stat | undefined {
   const text = read(`${pid}/stat`)
   // The name may hold spaces and brackets.
@@ -77,7 +77,7 @@ export const identify = (pid: number): ProcessId => ({ bootId, pid, startTicks: 
 
 export const exists = (pid: number): boolean => statOf(pid) !== undefined
 
-/** An agent starts each process as the leader of a session, so any other process is not the agent's. */
+/** Whether this exact process is alive and leads a session, as every process that an agent starts does. */
 export function isAlive(id: ProcessId): boolean {
   const stat = id.bootId === bootId && id.pid > 1 ? statOf(id.pid) : undefined
   return stat !== undefined && stat.startTicks === id.startTicks && stat.session === id.pid
@@ -86,7 +86,7 @@ export function isAlive(id: ProcessId): boolean {
 /** A cheap check: true if some process has this pid. False is inconclusive, because a process may hide its `exe`. */
 export const seemsAlive = (pid: number): boolean => existsSync(`/proc/${pid}/exe`)
 
-/** False when the process is gone, or this user may not signal it. */
+/** Sends a signal. Returns false if the process is gone, or this user may not signal it. */
 export function signal(pid: number, name: string | 0): boolean {
   try {
     return process.kill(pid, name)
@@ -95,7 +95,7 @@ export function signal(pid: number, name: string | 0): boolean {
   }
 }
 
-/** All pids but the first and this one. */
+/** Lists all pids except 1 and this process's own. */
 export function otherPids(): number[] {
   try {
     return readdirSync('/proc')
@@ -106,7 +106,7 @@ export function otherPids(): number[] {
   }
 }
 
-/** Its KEEPER_PROCESS, or ''. */
+/** Returns a process's marker: its environment variable KEEPER_PROCESS, or ''. */
 export async function markerOf(pid: number): Promise<string> {
   for (let attempt = 1; ; attempt++) {
     const environment = await readFile(`/proc/${pid}/environ`, 'utf8').catch(() => undefined)
@@ -117,7 +117,7 @@ export async function markerOf(pid: number): Promise<string> {
   }
 }
 
-/** Its command line, or the title that it has written there. */
+/** Returns a process's command line, or the title that it has written there. */
 export const titleOf = (pid: number): string => read(`${pid}/cmdline`)
 
 /** The markers of all living processes. */
@@ -132,10 +132,10 @@ function bytesIn(text: string, key: string): number | undefined {
   return found ? Number(found[1]) * 1_024 : undefined
 }
 
-/** The most resident memory that it ever had. */
+/** Returns a process's peak resident memory. */
 export const peakOf = (pid: number): number => bytesIn(read(`${pid}/status`), 'VmHWM') ?? 0
 
-/** Its resident memory, with each shared page divided among its users. The kernel needs about 20 ms for each GB. */
+/** Returns a process's PSS: resident memory with shared pages divided. The kernel needs about 20 ms for each GB. */
 export const shareOf = async (pid: number): Promise<number | undefined> =>
   bytesIn(await readFile(`/proc/${pid}/smaps_rollup`, 'utf8').catch(() => ''), 'Pss')
 

@@ -24,17 +24,20 @@ export interface ProxyOptions {
   running(): Running | undefined
   /** Saves `saved`, and adds `more` to the report. */
   save(more?: Pick<Report, 'restartFor' | 'keysFault' | 'revision'>): void
-  /** `state` has changed. */
+  /** Called when the session's `state` has changed. */
   changed(): void
 }
 
-/** The session that an agent holds for a program without the SDK, for its discovery, slot, configs and telemetry. */
+/**
+ * The session that an agent keeps on behalf of a program without the SDK, for its discovery, slot, configs and
+ * telemetry.
+ */
 export class ProxySession {
   /** `wanted`: the program should run. `over`: it has drained or lost its slot, and should stop. */
   state: 'joining' | 'standby' | 'wanted' | 'over' | 'failed' = 'joining'
   /** Why it failed, or why the check refuses its first files. */
   reason = ''
-  /** The launch, with the newest keys of `deploy` that work (see new-keys.ts). */
+  /** The parameters of the program's start, with the newest `deploy` settings that work (see new-keys.ts). */
   launch: Launch
   readonly #options: ProxyOptions
   readonly #closed = new AbortController()
@@ -43,6 +46,7 @@ export class ProxySession {
   #keeper: Keeper | undefined
   #files: ConfigFiles | undefined
   #prober: Prober | undefined
+  /** The current test of changed `deploy` settings. */
   #trial: { readonly program: Program; readonly over: AbortController; hasEnded: boolean } | undefined
   #isUp = false
   /** The number of reload signals whose outcome is not reported yet. */
@@ -68,17 +72,17 @@ export class ProxySession {
     return this.#keeper?.status.state === 'away'
   }
 
-  /** Another session has taken the name. */
+  /** True if another session has replaced this one as the instance. */
   get isFenced(): boolean {
     return this.#keeper?.status.state === 'fenced'
   }
 
-  /** The files that the program starts with. */
+  /** Records that the program starts, and returns the files that it starts with. */
   starting(): Promise<ProgramFiles> | undefined {
     return this.#files?.starting()
   }
 
-  /** Renews the guard that stops the program when its slot expires, even if this agent has died by then. */
+  /** Renews the watchdog that stops the program when its slot expires, even if this agent has died by then. */
   guard(): void {
     this.#guard.renew(this.#options.running(), this.#keeper?.program.holding, this.state === 'over')
   }
@@ -110,7 +114,7 @@ export class ProxySession {
     this.#prober = undefined
   }
 
-  /** Tries the keys of the newest order, and takes them if they work. */
+  /** Tests the newest `deploy` settings from the keepers, and adopts them if they work. */
   followKeys(): void {
     const { host, saved, running, save } = this.#options
     const [keeper, files, before, { order }] = [this.#keeper, this.#files, this.launch, saved]
@@ -146,7 +150,7 @@ export class ProxySession {
     const { signal } = trial.over
     tryKeys({ keeper, files, rules, before, next, signal, refuse, isUp: () => running() !== undefined }, () => {
       trial.hasEnded = true
-      if (!lacksOwnFolder(before, next)) this.#take(keeper, files, next)
+      if (!lacksOwnFolder(before, next)) this.#adoptLaunch(keeper, files, next)
       accept()
       this.#options.changed()
     }).catch(() => {})
@@ -164,7 +168,7 @@ export class ProxySession {
     await this.#files?.idle()
   }
 
-  #take(keeper: Keeper, files: ConfigFiles, next: Launch): void {
+  #adoptLaunch(keeper: Keeper, files: ConfigFiles, next: Launch): void {
     const { started } = this.#options.saved
     const isOtherProbe = next.order.program.up !== this.launch.order.program.up
     this.launch = next
@@ -239,7 +243,7 @@ export class ProxySession {
           this.#starting = { resolve, reject }
           if (this.#isUp) resolve()
           signal.addEventListener('abort', () => {
-            // E_FENCED means that the program has the SDK after all and took the name itself. It keeps running.
+            // E_FENCED means that the program has the SDK after all and has joined by itself. It keeps running.
             if (codeOf(signal.reason) !== 'E_FENCED') this.#setState('over')
             // Resolves, because the program may be running and then needs `stop`.
             resolve()
@@ -268,7 +272,7 @@ export class ProxySession {
     if (!this.#closed.signal.aborted) await once(this.#closed.signal, 'abort')
   }
 
-  /** Resolves when the first files are written, however long the keepers are away. */
+  /** Resolves when the first files are written, however long the keepers are unreachable. */
   async #awaitFiles(keeper: Keeper): Promise<void> {
     const { host, launch, saved, running, save } = this.#options
     const version = keyOf(launch.order.program)

@@ -10,7 +10,7 @@ import { otherPids, statOf, titleOf } from './proc.js'
 /** Resolves with the reason why the program kept its old files, or undefined. */
 export type ReloadCheck = (signal: AbortSignal) => Promise<string | undefined>
 
-/** Call it before the signal is sent. For programs other than nginx the result never reports a refusal. */
+/** Returns a check of whether a reload worked. Call it before the signal. It detects refusals only for nginx. */
 export function watchReload(pid: number | undefined, name: string | undefined): ReloadCheck {
   if (pid === undefined || name !== 'SIGHUP' || !isNginx(pid)) return async () => undefined
   const before = new Set(childrenOf(pid))

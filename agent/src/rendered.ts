@@ -20,7 +20,7 @@ import { watchReload } from './reload.js'
 import type { Running } from './running.js'
 import type { Launch, Started } from './saved-state.js'
 
-/** The KEEPER_PROCESS of the checks of a name. */
+/** Returns the KEEPER_PROCESS value that marks the check commands of an instance. */
 export const checkMarkerOf = (marker: string): string => join(marker, 'check')
 
 export const targetsOf = (launch: Launch): { name: string; pointer: string; file: string }[] =>
@@ -41,7 +41,7 @@ export function rulesOf(host: Host, launch: Launch, running: () => Running | und
   return {
     onChange: onChange ?? (given ? 'signal' : undefined),
     check: check && {
-      command: check.map((word) => expand(String(word), launch)),
+      command: check.map((arg) => expand(String(arg), launch)),
       cwd: launch.cwd,
       env: environmentOf(host, launch),
       user: idsOf(launch.user),
@@ -131,7 +131,7 @@ async function openFolder(host: Host, launch: Launch, file: string): Promise<Fol
 
 interface Folder {
   readonly handle: FileHandle
-  /** It is in the process's own copy of the artefact. Files that an older agent wrote there belong to that agent. */
+  /** True inside the process's own copy of the artefact, where an older agent may have left files of its own. */
   readonly isWork: boolean
 }
 
@@ -154,7 +154,7 @@ interface Draft {
   readonly to: string
 }
 
-/** Writes all texts to temporary files before `use`, so that a full disk changes no file. Only the user reads them. */
+/** Writes all texts to temporary files, then calls `use`. So a full disk leaves the real files unchanged. */
 async function withDrafts<Result>(
   host: Host,
   launch: Launch,

@@ -6,10 +6,10 @@ import type { Started } from './saved-state.js'
 export interface RunningOptions {
   readonly machine: Machine
   readonly started: Started
-  /** Without it the process is adopted. */
+  /** Absent if the process was adopted from a previous agent. */
   readonly child?: Child | undefined
   stopMs(): number
-  /** `started` or `delay` has changed. */
+  /** Called when `started` or `delay` has changed. */
   changed(): void
 }
 
@@ -38,7 +38,7 @@ export class Running {
   delay = ''
   /** What had to be killed after the `stop` time, for people. */
   forced = ''
-  /** Its age when it was first seen with a session. */
+  /** The age of the process when it was first seen with a session. */
   joinedAtMs: number | undefined
   /** Time that does not count for its start timeout, because the keepers were unreachable. */
   excusedMs = 0
@@ -46,7 +46,7 @@ export class Running {
   readonly #options: RunningOptions
   readonly #machine: Machine
   readonly #beganMs: number
-  /** Its parent shell reports its exit. Otherwise only polling detects that. */
+  /** True while its parent shell is alive to report its exit. Otherwise only polling detects the exit. */
   #hasLiveParent: boolean
   #measured: { readonly cpuSeconds?: number; readonly atMs: number }
   #measuring: Promise<void> | undefined
@@ -55,7 +55,7 @@ export class Running {
   #missedAtMs: number | undefined
   #peakBytes = 0
   #killedFor: string | undefined
-  /** Set when the stop timeout has expired: the text that says so. */
+  /** Set when the stop timeout has expired, to a text such as `ignoring SIGTERM for 10 s`. */
   #ignored: string | undefined
   #cancelDeadline: (() => void) | undefined
   #resolveEnded: () => void = () => {}

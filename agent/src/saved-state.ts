@@ -8,6 +8,7 @@ import type { Order, Program, Report, Stack } from './protocol.js'
 
 /** All that was chosen for one start of a process. */
 export interface Launch {
+  /** The instance's desired state, as the keepers sent it. */
   readonly order: Order
   readonly user: User
   readonly cwd: string
@@ -22,41 +23,42 @@ export interface Launch {
   readonly stateDir: string
   /** The key that encrypts the secrets in that folder. */
   readonly lastGoodKey?: string
-  /** It has no last good values, so it cannot run before a keeper answers. */
+  /** True if the process has no last good values, so that it cannot run before a keeper answers. */
   readonly needsKeepers?: boolean
 }
 
-/** Why a process is stopped. A fault counts as an exit, and a backoff follows. */
+/** Why a process is being stopped. With `isFault` the stop counts as a crash, and a backoff follows. */
 export interface Stop {
   readonly why: string
   readonly isFault?: boolean
-  /** It is restarted because it is unhealthy. */
+  /** True if the process is restarted because it is unhealthy. Its stack is then captured first. */
   readonly wantsStack?: boolean | undefined
 }
 
 /** What an agent must remember of a process to adopt it. */
 export interface Started {
   readonly id: ProcessId
-  /** Absent if an agent before 0.6.0 started it. */
+  /** The shell that records its exit code. Absent if an agent before 0.6.0 started the process. */
   readonly parent?: ProcessId | undefined
+  /** The script that copies its output to the log. */
   relay?: ProcessId | undefined
   launch: Launch
   readonly wallMs: number
   files?: ProgramFiles | undefined
   /** The newest `deploy.stopSignal` of its version. */
   stopSignal?: string | undefined
-  /** It has had a session of its own. */
+  /** True once the process has joined with its own SDK. */
   hasSdk?: boolean
   stop?: Stop
   /** The stack trace that was taken before its stop. */
   stack?: Stack
   /** When it got the stop signal. The next agent sends none, because many programs exit at once on a second one. */
   signalledWallMs?: number
-  /** The descendants that outlived the main process have got the stop signal too. */
+  /** True once the descendants that outlived the main process have got the stop signal too. */
   isRestSignalled?: boolean
 }
 
-/** What an agent remembers of one name: `processes/<cluster>,<role>,<name>/state.json`. */
+/** What an agent remembers of one instance: `processes/<cluster>,<role>,<instance>/state.json`. */
 export interface Saved {
   readonly v: 1
   order: Order
@@ -69,11 +71,11 @@ export interface Saved {
   session?: string | undefined
   /** The last command whose process joined by itself, as JSON. */
   sdkCommand?: string
-  /** It was stopped by `keeper agent stop`. */
+  /** True after `keeper agent stop`. */
   isStoppedHere?: boolean
   /** The generation of a job whose run has ended. */
   done?: number
-  /** A job's process may have started, and its end is not counted yet. */
+  /** True while a job's process may have started and its end is not counted yet. */
   isAttemptOpen?: true | undefined
   /** The versions (`keyOf`) that had a session here, newest first. Absent in the state of an older agent. */
   versions?: readonly string[]
@@ -81,6 +83,6 @@ export interface Saved {
   firstVersion?: string
   /** The files that passed their check last. */
   checked?: { readonly version: string; readonly files: Hashes }
-  /** A program whose keys did not work, and the one that runs in its place. */
+  /** A program whose changed `deploy` settings failed their test, and the previous one (`kept`) that runs instead. */
   refused?: { readonly generation: number; readonly program: Program; readonly kept: Program } | undefined
 }

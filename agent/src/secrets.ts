@@ -1,4 +1,4 @@
-/** The secrets of the names on this host, by which the agent masks its own files. They stay in memory. */
+/** The secrets of the instances on this host, which the agent masks in its own files. They stay in memory. */
 
 import { limits } from './limits.js'
 import { Mask } from './mask.js'
@@ -6,7 +6,7 @@ import { Mask } from './mask.js'
 export class Secrets {
   readonly #known = new Map<string, { readonly values: readonly string[]; readonly mask: Mask }>()
 
-  /** Adds a name's secret values. Earlier values stay, because the process may still have them. */
+  /** Adds an instance's secret values. Earlier values stay, because the process may still have them. */
   add(path: string, given: readonly string[]): void {
     const before = this.#known.get(path)?.values ?? []
     if (given.every((value) => before.includes(value))) return
@@ -19,7 +19,7 @@ export class Secrets {
     this.#known.delete(path)
   }
 
-  /** Undefined for a name without secrets. */
+  /** Returns an instance's mask; undefined if it has no secrets. */
   maskOf(path: string): Mask | undefined {
     return this.#known.get(path)?.mask
   }

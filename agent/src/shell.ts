@@ -1,4 +1,4 @@
-/** The small shell scripts that outlive an agent: a program's parent, its log relay, and the guard of its slot. */
+/** Starts the scripts that outlive an agent: a program's parent shell, its log writer, and its slot's watchdog. */
 
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
@@ -9,7 +9,7 @@ import { identify, isAlive, type ProcessId, signal } from './proc.js'
 
 export const toolsPath = `/usr/bin:/bin:${process.env.PATH ?? ''}`
 
-/** Throws E_UNSUPPORTED. */
+/** Returns the absolute path of a command. Throws E_UNSUPPORTED if it is not installed. */
 export function toolOf(name: string): string {
   const found = toolsPath
     .split(':')

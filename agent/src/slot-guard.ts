@@ -15,7 +15,10 @@ import type { Running } from './running.js'
 import type { Saved, Started } from './saved-state.js'
 import { killScript, startScript } from './shell.js'
 
-/** The guard. The file `slot` begins with the deadlines for the stop signal and SIGKILL: uptime in 10 ms; 0: never. */
+/**
+ * The watchdog. The file `slot` begins with two deadlines, for the stop signal and for SIGKILL. They are system uptimes
+ * in units of 10 ms. 0 means never.
+ */
 const guardScript = `pid=$1 ticks=$2 marker=$3 sent=
 group() {
   { [ ! -e /proc/$pid ] || grep -q " $ticks " /proc/$pid/stat; } && kill -$1 -$pid && true >cut-off
@@ -46,7 +49,7 @@ interface SlotFile {
   readonly uptimeMs: number
 }
 
-function readKept(folder: string): SlotFile | undefined {
+function readSlotFile(folder: string): SlotFile | undefined {
   try {
     return JSON.parse(readFileSync(join(folder, 'slot'), 'utf8').split('\n')[1] ?? '')
   } catch {
@@ -54,23 +57,27 @@ function readKept(folder: string): SlotFile | undefined {
   }
 }
 
-function keptOf({ id, launch }: Started): SlotFile | undefined {
-  const kept = needsProxy(launch.order.program) ? readKept(launch.marker) : undefined
-  return isDeepStrictEqual(kept?.program, id) ? kept : undefined
+function slotFileOf({ id, launch }: Started): SlotFile | undefined {
+  const slotFile = needsProxy(launch.order.program) ? readSlotFile(launch.marker) : undefined
+  return isDeepStrictEqual(slotFile?.program, id) ? slotFile : undefined
 }
 
 /** Has the guard stopped the process? */
 export const wasCutOff = (started: Started): boolean =>
-  keptOf(started) !== undefined && existsSync(join(started.launch.marker, 'cut-off'))
+  slotFileOf(started) !== undefined && existsSync(join(started.launch.marker, 'cut-off'))
 
 /** The slot that the previous agent held for the running process. Before 0.6.0 only the order records it. */
 export function slotOfEarlierAgent(
   { started, order: { holder }, session }: Saved,
   host: Host,
 ): SlotHolding | undefined {
-  const kept = started && keptOf(started)
-  // The clock of the uptime has steps of 10 ms.
-  if (kept) return { ...kept.holding, confirmedAgoMs: kept.holding.confirmedAgoMs + uptimeMs() - kept.uptimeMs + 10 }
+  const slotFile = started && slotFileOf(started)
+  // Add 10 ms, which is the resolution of the uptime clock.
+  if (slotFile)
+    return {
+      ...slotFile.holding,
+      confirmedAgoMs: slotFile.holding.confirmedAgoMs + uptimeMs() - slotFile.uptimeMs + 10,
+    }
   if (!started || !holder?.slot || holder.session !== session || host.machine.proc.exists(holder.pid)) return undefined
   const { incarnation, ...slot } = holder.slot
   const { startMs, stopMs } = started.launch.order
@@ -89,8 +96,8 @@ export class SlotGuard {
   /** Takes over the guard of a running process, and kills any other guard. */
   constructor(folder: string, started: Started | undefined) {
     this.#folder = folder
-    this.#guard = readKept(folder)?.guard
-    if (!started || !keptOf(started)) this.#remove()
+    this.#guard = readSlotFile(folder)?.guard
+    if (!started || !slotFileOf(started)) this.#remove()
   }
 
   /** Extends the deadlines. With `isStopping` the agent sends the stop signal itself. */
@@ -103,8 +110,8 @@ export class SlotGuard {
     const signalInMs = isStopping ? killInMs : Math.min(stopInMs + limits.lookMs, (stopInMs + killInMs) / 2)
     const times = [signalInMs, killInMs].map((ms) => (holding.policy.keepWhenCutOff ? 0 : Math.ceil((nowMs + ms) / 10)))
     this.#save = () => {
-      const kept: SlotFile = { program, guard: this.#guard, holding, uptimeMs: nowMs }
-      return this.#write(`${times.join(' ')} ${running.stopSignal.slice(3)}\n${JSON.stringify(kept)}`)
+      const slotFile: SlotFile = { program, guard: this.#guard, holding, uptimeMs: nowMs }
+      return this.#write(`${times.join(' ')} ${running.stopSignal.slice(3)}\n${JSON.stringify(slotFile)}`)
     }
     // A guard with old deadlines would end a program whose slot is confirmed.
     if (!this.#save()) this.#remove()

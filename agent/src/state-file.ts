@@ -27,7 +27,7 @@ export function newState(order: Order, sinceWallMs: number): Saved {
   return { v: 1, order, report, ports: {}, token: '', versions: [], lastGoodKey: randomBytes(32).toString('base64') }
 }
 
-/** Throws when the file is missing or damaged. */
+/** Reads an instance's state file. Throws if it is missing or damaged. */
 export function readState(folder: string): Saved {
   const saved: Saved = JSON.parse(readFileSync(join(folder, 'state.json'), 'utf8'))
   const { v, order, report, ports, started } = saved
@@ -37,7 +37,7 @@ export function readState(folder: string): Saved {
   return saved
 }
 
-/** The states of all names in a data folder. A damaged one is reported and left out. */
+/** Reads the states of all instances in a data folder. A damaged one is reported and left out. */
 export function readStates(dataDir: string, tell: (line: string) => void): Saved[] {
   return readdirSync(join(dataDir, 'processes')).flatMap((name) => {
     try {
@@ -49,7 +49,7 @@ export function readStates(dataDir: string, tell: (line: string) => void): Saved
   })
 }
 
-/** Writes the state of a name in the background, so that a slow or full disk delays no restart. */
+/** Writes the state of an instance in the background, so that a slow or full disk delays no restart. */
 export class StateFile {
   readonly #folder: string
   readonly #saved: Saved

@@ -1,4 +1,4 @@
-/** Decides whether a name should have no process, and whether its running process must stop. */
+/** Decides whether an instance may start a process, and whether its running process must stop. */
 
 import type { Host } from './host.js'
 import { needsProxy } from './launch.js'
@@ -22,7 +22,7 @@ export function reasonNotToStart(saved: Saved, host: Host): [RunState, string] |
   return other && ['placed', `pid ${other.pid} on ${other.machine} has the name: the agent takes over when it is gone`]
 }
 
-/** A living process with this name that the agent did not start. */
+/** Returns a live process that has joined as this instance, but that the agent did not start. */
 function otherHolder(
   { order: { holder }, session, report }: Saved,
   { hostname, pid, proc }: Machine,
@@ -31,6 +31,7 @@ function otherHolder(
   return holder.machine === hostname() && (holder.pid === pid || !proc.exists(holder.pid)) ? undefined : holder
 }
 
+/** Returns why the process must stop, if it must. `proxy` is the agent's session for a program without the SDK. */
 export function reasonToStop(
   saved: Saved,
   host: Host,
@@ -47,7 +48,7 @@ export function reasonToStop(
   if (order.generation !== generation) return { why: order.why, wantsStack: order.wantsStack }
   if (report.state === 'stopping') return { why: report.reason }
   if (host.isShuttingDown) return { why: SHUTDOWN }
-  // A process that lost its name is fenced permanently, so only a new one can take the name again. The other process
+  // A replaced process is fenced permanently, so only a new one can join as this instance again. The other process
   // may be dead already, because a keeper can commit a hello long after it was sent.
   if (session && order.holder && order.holder.session !== session) return { why: 'another process took its name' }
   if (program.up && report.state === 'launching' && ageMs - excusedMs > startMs)

@@ -24,13 +24,13 @@ import { reasonNotToStart, reasonToStop } from './stops.js'
 import { hasJoinedItself, UpWatch } from './up.js'
 import { Wakeups } from './wakeups.js'
 
-/** Runs one instance as its order says. One loop starts, watches and stops its processes, so never two run. */
+/** Runs one instance by its order (desired state). One loop starts, watches and stops processes, so never two run. */
 export class Supervisor {
   readonly saved: Saved
   readonly file: SavedFile
   readonly log: ProgramLog
   running: Running | undefined
-  /** The keepers have no order for the name on this host. */
+  /** True if the keepers have no order for the instance on this host. */
   isDismissed = false
   readonly #host: Host
   readonly #machine: Machine
@@ -41,7 +41,7 @@ export class Supervisor {
   readonly #upWatch: UpWatch
   #proxy: ProxySession | undefined
   #failures = 0
-  /** What its last stop had to kill. */
+  /** Describes the processes that the last stop had to kill; empty if there were none. */
   #forced = ''
 
   constructor(host: Host, saved: Saved) {
@@ -72,7 +72,7 @@ export class Supervisor {
     this.#wakeups.wake()
   }
 
-  /** Called every `limits.lookMs`. */
+  /** Checks whether the process has exited, and rotates its log. The agent calls it every `limits.lookMs`. */
   poll(): void {
     const { running } = this
     if (!running) return
@@ -94,7 +94,7 @@ export class Supervisor {
     this.#wakeups.wake()
   }
 
-  /** Calls `onEnd` when the name is dismissed and its process is gone. */
+  /** Runs the loop. Calls `onEnd` when the instance is dismissed and its process is gone. */
   async run(onEnd: () => void): Promise<void> {
     await this.#adopt()
     await this.#host.informed
@@ -279,7 +279,7 @@ export class Supervisor {
       this.#openProxy(started.launch)
   }
 
-  /** Keeps the proxy session of a running program open. The program keeps running while the session fails. */
+  /** Keeps the proxy session (the agent's, for a program without the SDK) open. If it fails, the program runs on. */
   async #keepProxy({ started }: Running): Promise<void> {
     if (this.#proxy?.state === 'failed') {
       this.#setState('running', this.#proxy.reason)
@@ -292,7 +292,7 @@ export class Supervisor {
     // In a role with slots, a new proxy session would stop a program that runs without a slot.
     if (next && !this.saved.session && !next.order.hasSlots && !lacksOwnFolder(started.launch, next))
       started.launch = next
-    // A second session would take the name from a program that has the SDK after all.
+    // A second session would take the instance from a program that has the SDK after all.
     if (!this.#proxy && hasJoinedItself(this.saved, this.#host)) return
     if (!this.#proxy) this.#openProxy(started.launch)
     this.#proxy?.followKeys()
@@ -301,7 +301,7 @@ export class Supervisor {
       this.#setState(state, reason, { revision: undefined, keysFault: undefined })
   }
 
-  /** Records the session that holds the name, if it belongs to this process or to its proxy. */
+  /** Records the instance's current session, if it belongs to this process or to its proxy session. */
   async #recognise({ pid, started, tree }: Running): Promise<void> {
     const { holder } = this.saved.order
     const { hostname, pid: agentPid } = this.#machine

@@ -10,6 +10,7 @@ type Seen = proc.Stat & { marker?: string; isMarkerFinal?: boolean; reading?: Pr
 /** All processes of the host. One listing serves all trees. */
 const census = { all: new Map<number, Seen>(), atMs: Number.NEGATIVE_INFINITY, hasNewMarker: false }
 
+/** Lists the host's processes. Unless `isExact`, it reuses a recent listing and the known processes' stats. */
 function takeCensus(isExact: boolean): ReadonlyMap<number, Seen> {
   if (!isExact && performance.now() - census.atMs < limits.censusMs) return census.all
   const all = new Map<number, Seen>()
@@ -29,7 +30,10 @@ function takeCensus(isExact: boolean): ReadonlyMap<number, Seen> {
   return census.all
 }
 
-/** Reads a process's KEEPER_PROCESS. It is not final before exec, when a parent shell's fork gets its marker. */
+/**
+ * Reads a process's marker: its environment variable KEEPER_PROCESS. The value is not final before exec, because a
+ * fork of a parent shell gets its marker only then.
+ */
 function readMarker(pid: number, one: Seen): Promise<void> {
   if (one.reading) return one.reading
   const isFinal = proc.statOf(pid)?.isFork === false

@@ -68,7 +68,7 @@ async function tryProgram(host: Host, trial: Trial): Promise<Omit<TrialResult, '
       .filter((port) => ranges.some(([first, last]) => port >= first && port <= last))
       .slice(0, limits.takenPortsMax)
     const path = program.env?.PATH === undefined ? process.env.PATH : String(program.env.PATH)
-    for (const file of [program.command[0], program.check?.[0]].flatMap((word) => word?.toString() ?? [])) {
+    for (const file of [program.command[0], program.check?.[0]].flatMap((arg) => arg?.toString() ?? [])) {
       // A placeholder has no value before the start.
       const reason = !`${file}${path}`.includes('{') && (await machine.whyNotRunnable(file, { cwd, path, user }))
       if (reason) return { taken, commandFault: `cannot start ${file}: ${reason}`.slice(0, limits.reasonChars) }

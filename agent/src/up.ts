@@ -25,7 +25,7 @@ export const hasJoinedItself = ({ started, order: { holder } }: Saved, { machine
 
 /**
  * Decides when a process is up, and probes a program that has the SDK, because a Go program's heartbeats continue
- * through a deadlock. The proxy session probes a program without the SDK.
+ * through a deadlock. A program without the SDK is probed by its proxy session, which the agent keeps on its behalf.
  */
 export class UpWatch {
   readonly #options: UpWatchOptions
@@ -106,7 +106,7 @@ export class UpWatch {
   }
 }
 
-/** Why a process is not up; undefined if it is. Empty if the process reports its own state to the keepers. */
+/** Returns why a process is not up: undefined if it is up, '' if it reports its own state to the keepers. */
 async function whyNotUp(running: Running, saved: Saved): Promise<string | undefined> {
   const { order } = running.started.launch
   const { holder } = saved.order

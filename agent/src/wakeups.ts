@@ -11,14 +11,14 @@ export class Wakeups {
   }
 
   /** Resolves as `work` does. Rejects when `holds` turns false first. */
-  async while<Result>(holds: () => boolean, work: Promise<Result>): Promise<Result> {
+  async while<Result>(shouldContinue: () => boolean, work: Promise<Result>): Promise<Result> {
     let isSettled = false
     const settled = (): void => {
       isSettled = true
       this.wake()
     }
     work.then(settled, settled)
-    for (; !isSettled; await this.next()) if (!holds()) throw new Error('its order has changed')
+    for (; !isSettled; await this.next()) if (!shouldContinue()) throw new Error('its order has changed')
     return work
   }
 

@@ -4,7 +4,7 @@ import type { Artefact, Fetched, Program, WantedArtefact } from './protocol.js'
 
 export const isUrl = (from: string): boolean => /^[a-z]+:\/\//i.test(from)
 
-/** `room-1.8.2.tar.gz` of a path or a URL. It never has a part of the URL's login or query. */
+/** Returns the file name in the artefact's path or URL, such as `room-1.8.2.tar.gz`, without login or query. */
 export function fileNameOf({ from }: Artefact): string {
   const path = isUrl(from) ? from.replace(/^(\w+:\/\/)[^/]*@/, '$1').replace(/[?#].*/s, '') : from
   return path.split('/').findLast((part) => part !== '') ?? ''
@@ -23,13 +23,13 @@ export function wantedBy(
 ): WantedArtefact | undefined {
   if (!artefact) return undefined
   const name = fileNameOf(artefact)
-  // `./app` as the program and `app/main.js` name what is inside an archive `app`.
+  // `./app` as the command and `app/main.js` refer to the contents of an archive `app`, so they do not count.
 
-  const words = [...command.slice(1), ...check, ...Object.values(env)].map(String)
+  const args = [...command.slice(1), ...check, ...Object.values(env)].map(String)
   const mention = new RegExp(
     `(?<![\\w.-])${name.replace(/[^\w]/g, '\\$&')}(?![\\w.-]${name.includes('.') ? '' : '|/'})`,
   )
-  const staysFile = !isTarName(name) && (packageNames.test(name) || words.some((word) => mention.test(word)))
+  const staysFile = !isTarName(name) && (packageNames.test(name) || args.some((arg) => mention.test(arg)))
   return { ...artefact, ...(user !== undefined && { user }), ...(role !== undefined && { role }), staysFile }
 }
 

@@ -91,7 +91,7 @@ async function decode(tree: Tree, name: string, encoding: string): Promise<strin
   })
 }
 
-/** `user:password` becomes Basic, and other text a Bearer token. Text that has one of these schemes is kept. */
+/** Builds the Authorization header: Basic for `user:password`, else Bearer. A login with either scheme is kept. */
 function authorizationOf(given: string | undefined, { username, password }: URL): string | undefined {
   const basic = (pair: string): string => `Basic ${Buffer.from(pair).toString('base64')}`
   const login = given?.replace(/^\uFEFF|[\r\n]+$/g, '')

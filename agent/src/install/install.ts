@@ -8,7 +8,7 @@ import type { Installed, Job } from './job.js'
 import { copyLocal } from './local.js'
 import { DiskBudget, Tree } from './tree.js'
 
-/** Rejects with a reason for people. */
+/** Copies or downloads the artefact, verifies it and unpacks it. Rejects with a human-readable reason. */
 export async function install(job: Job, onProgress: (text: string) => void): Promise<Installed> {
   const { artefact, work } = job
   const name = fileNameOf(artefact)
@@ -22,7 +22,7 @@ export async function install(job: Job, onProgress: (text: string) => void): Pro
   const tree = (!isFolder && !artefact.staysFile && (await unpacked(job, join(copy.root, name), budget))) || copy
   await tree.finish()
   const beside = join(tree.root, name)
-  // A program may open the archive itself, although its command does not name it.
+  // Keep the archive beside its contents, because a program may open it without naming it in its command.
   if (tree !== copy && !isTarName(name) && !tree.has(name) && !existsSync(beside)) {
     await copy.finish()
     renameSync(join(copy.root, name), beside)
@@ -31,7 +31,7 @@ export async function install(job: Job, onProgress: (text: string) => void): Pro
   return { folder: tree.root, isPublic }
 }
 
-/** Undefined for a file that is no archive. */
+/** Unpacks an archive into a new tree. Returns undefined if the file is not an archive. */
 async function unpacked({ artefact, work, user }: Job, file: string, budget: DiskBudget): Promise<Tree | undefined> {
   const format = formatOf(file)
   const tree = new Tree(join(work, 'unpacked'), budget)

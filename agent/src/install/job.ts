@@ -3,10 +3,12 @@
 import type { AllowList, User } from '../allow-list.js'
 import type { WantedArtefact } from '../protocol.js'
 
+/** The request to install one artefact. */
 export interface Job {
   readonly artefact: WantedArtefact
   readonly user: User
   readonly folders: AllowList['folders']
+  /** The allowed folders that are reserved for other roles. */
   readonly closed: readonly string[]
   readonly dataDir: string
   /** An empty folder that only the agent can enter. */
@@ -27,7 +29,7 @@ export interface Copied {
 export interface Installed {
   /** The result, below `work`: complete, verified and synced. */
   readonly folder: string
-  /** Every user of the host could have read the source. */
+  /** True if every user of the host could have read the source. */
   readonly isPublic: boolean
 }
 

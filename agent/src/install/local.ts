@@ -30,7 +30,7 @@ function asUser<Result>({ uid, gid }: Ids, work: () => Result): Result {
   }
 }
 
-/** The working folder of the process must be the first of `job.folders`. */
+/** Copies a local artefact into `to`. The installer's working folder must be the first of `job.folders`. */
 export async function copyLocal(job: Job, to: Tree): Promise<Copied> {
   const { artefact, folders, dataDir, user } = job
   const path = resolve(folders[0], artefact.from)

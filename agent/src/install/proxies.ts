@@ -2,7 +2,7 @@
 
 import { BlockList, isIP } from 'node:net'
 
-/** The proxy for a URL, if any. Throws for a proxy that is no HTTP proxy. */
+/** Returns the proxy for a URL, if any. Throws if the proxy's own URL is not HTTP or HTTPS. */
 export function proxyFor(url: URL, env: NodeJS.ProcessEnv): URL | undefined {
   const variable = (name: string): string => (env[name] || env[name.toUpperCase()] || '').trim()
   const name = `${url.protocol.slice(0, -1)}_proxy`

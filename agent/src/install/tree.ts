@@ -43,6 +43,7 @@ export class DiskBudget {
       throw new Error('the disk is too full for it')
   }
 
+  /** Adds bytes and files to the count. Throws if they do not fit. */
   take(bytes: number, files: number): void {
     const more = this.#withinLimits(bytes, files)
     if (this.#bytes + more > this.#recheckAtBytes) {
@@ -89,11 +90,11 @@ export class Tree {
   }
 
   has(path: string): boolean {
-    return this.#entries.has(inside(path))
+    return this.#entries.has(safePath(path))
   }
 
   folder(given: string): void {
-    const path = inside(given)
+    const path = safePath(given)
     const before = this.#entries.get(path)
     if (before === 'folder') return
     if (before) throw clash(path, before)
@@ -102,7 +103,7 @@ export class Tree {
 
   /** Creates a file. It is never setuid, and only the agent may write it. The root's mode decides who may read. */
   file(path: string, { mode, mtime }: FileFacts): FileWriter {
-    const descriptor = openSync(this.#add(inside(path), 'file'), 'wx', mode & 0o111 ? 0o755 : 0o644)
+    const descriptor = openSync(this.#add(safePath(path), 'file'), 'wx', mode & 0o111 ? 0o755 : 0o644)
     return {
       write: (chunk) => {
         this.budget.take(chunk.length, 0)
@@ -116,7 +117,7 @@ export class Tree {
     }
   }
 
-  /** Resolves with the SHA-256 of what it wrote. */
+  /** Writes a file from a stream, and resolves with its SHA-256. */
   async save(
     path: string,
     facts: FileFacts,
@@ -136,18 +137,18 @@ export class Tree {
 
   link(path: string, target: string): void {
     if (target === '' || target.length > limits.linkCharsMax) throw new Error(`the link ${path} has no valid target`)
-    this.#add(inside(path), { target })
+    this.#add(safePath(path), { target })
   }
 
-  /** `to` is the path of an earlier entry. */
+  /** Creates a hard link. `to` is the path of an earlier entry. */
   hardLink(path: string, to: string): void {
-    if (leaves(to)) throw new Error(`the hard link ${path} leads out of the artefact, to ${to}`)
-    const found = this.#entries.get(inside(to))
+    if (escapesRoot(to)) throw new Error(`the hard link ${path} leads out of the artefact, to ${to}`)
+    const found = this.#entries.get(safePath(to))
     if (!found || found === 'folder') throw new Error(`the hard link ${path} names ${to}, which is no file before it`)
     // tar writes a file that is listed twice as a link to itself.
-    if (inside(path) === inside(to)) return
-    const at = this.#add(inside(path), found)
-    if (found === 'file') linkSync(join(this.root, inside(to)), at)
+    if (safePath(path) === safePath(to)) return
+    const at = this.#add(safePath(path), found)
+    if (found === 'file') linkSync(join(this.root, safePath(to)), at)
   }
 
   /** Checks and creates the symbolic links, then fsyncs all files, so that a power failure leaves none empty. */
@@ -197,10 +198,10 @@ export class Tree {
   }
 }
 
-const leaves = (path: string): boolean => path.startsWith('/') || path.split('/').includes('..')
+const escapesRoot = (path: string): boolean => path.startsWith('/') || path.split('/').includes('..')
 
-function inside(path: string): string {
-  if (leaves(path)) throw new Error(`${path} leaves the artefact's folder`)
+function safePath(path: string): string {
+  if (escapesRoot(path)) throw new Error(`${path} leaves the artefact's folder`)
   return join(path, '.')
 }
 

@@ -24,7 +24,7 @@ export interface Archive {
 
 const CHUNK_BYTES = 256 * 1024
 
-/** Resolves with false for a compressed file that holds no tar archive. Rejects with a reason for people. */
+/** Unpacks into `tree`. Resolves false for a compressed file without a tar archive. Its errors are for people. */
 export async function unpack(archive: Archive, tree: Tree): Promise<boolean> {
   const { format, file } = archive
   if (format === '7z' || format === 'rar') throw new Error(`it is a ${format} archive: pack it with tar or zip`)
@@ -170,7 +170,7 @@ async function addZipEntry(zip: ZipFile, entry: Entry, tree: Tree): Promise<void
   await tree.save(path, { mode, mtime: entry.getLastModDate() }, contentOf(zip, entry, path))
 }
 
-/** The library checks the size of an entry, but not its checksum. */
+/** Streams a zip entry and verifies its checksum, because the library checks only the size. */
 async function* contentOf(zip: ZipFile, entry: Entry, path: string): AsyncGenerator<Buffer> {
   let sum = 0
   try {
