@@ -51,7 +51,7 @@ export interface Host extends Pick<Platform, 'member' | 'clock' | 'random' | 'lo
   readonly peerTls: FileCertificates | undefined
   /** Where processes reach this member. */
   readonly clients: () => readonly string[]
-  /** Takes file descriptors from the gRPC port's share. */
+  /** Reserves file descriptors for the ZooKeeper port. They are deducted from the gRPC port's share. */
   readonly borrow: (descriptors: number) => void
   /** Reports the unresponsive members when the quorum is lost. */
   readonly onSilent: (names: readonly string[]) => void
@@ -59,7 +59,7 @@ export interface Host extends Pick<Platform, 'member' | 'clock' | 'random' | 'lo
   readonly compiler?: TreeCompiler
   /** Records the latency of session requests. */
   readonly timings?: Timings
-  /** Telemetry keeps its sums in memory only. */
+  /** If true, telemetry keeps its totals in memory and does not save them to a file. */
   readonly isVolatile?: boolean
 }
 

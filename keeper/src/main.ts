@@ -52,7 +52,7 @@ export async function startKeeper(options: KeeperOptions): Promise<RunningKeeper
   }
 }
 
-/** Keeps the process up until the last part is closed: the timers of the keeper's clock alone do not. */
+/** Keeps the Node process alive until the returned function is called. The keeper's own timers do not. */
 function holdProcess(): () => void {
   const hold = setInterval(() => {}, 2 ** 30)
   return () => clearInterval(hold)
@@ -70,7 +70,7 @@ async function compose(options: KeeperOptions, logger: Logger, parts: CleanupSta
   if (options.zookeeper) checkPortTls(options.zookeeper, tls, insecure)
   requireSecure(listenPeer, { tls: peerTls !== undefined, insecure })
   const waiting = new WaitingFor(logger, options.onWaiting)
-  // Monitoring is answered from the start, also while a new cluster waits for its other members.
+  // The HTTP port opens first, so that monitoring works while new keepers wait for the other members.
   const web: { -readonly [Key in keyof HttpSources]: HttpSources[Key] } = {
     hosts: options.httpHosts,
     notReady: () => waiting.reason,
@@ -87,7 +87,7 @@ async function compose(options: KeeperOptions, logger: Logger, parts: CleanupSta
     onWaiting: (names) => waiting.set(names),
   })
   parts.onClose(() => place.close())
-  // Older versions kept the large files of an apply there.
+  // Older versions kept the large files of an apply in this folder.
   await rm(join(options.dataDir, 'incoming'), { recursive: true, force: true }).catch(() => {})
   const timings = new Timings()
   const member = await startMember({
@@ -210,7 +210,7 @@ function advertisedAddresses(
 
 const reasonOf = (error: KeeperError | undefined): string | undefined => error && `${error.message} (${error.code})`
 
-/** One heartbeat is one tick: the election timeout is counted in them. */
+/** Converts the Raft intervals to ticks. One tick is one heartbeat interval. */
 function timing(options: KeeperOptions) {
   const { heartbeatIntervalMs, electionTimeoutMs } = raftIntervals(options)
   const electionTimeoutTicks = Math.round(electionTimeoutMs / heartbeatIntervalMs)

@@ -12,28 +12,28 @@ import type { LedgerEntry } from './session/types.js'
 import type { Masking } from './session/wire/free-text.js'
 
 export interface KeeperOptions {
-  /** This member's name; its data folder remembers it. */
+  /** This member's name. It is stored in the data folder. */
   readonly name: string
   readonly dataDir: string
   /** A directory to watch and publish. */
   readonly configDir?: string
-  /** Scans that directory with this pause between two scans, for mounts that send no events. */
+  /** If set, polls `configDir` with this pause between scans. Use it for mounts that send no file events. */
   readonly configPollMs?: number | undefined
   /**
-   * Labels that every process here has, e.g. `env`; the same on all members. cluster, role and instance are each
-   * process' own.
+   * Labels that every process gets, such as `env`. They must be the same on all members. Each process sets `cluster`,
+   * `role` and `instance` itself.
    */
   readonly labels?: Readonly<Record<string, string>>
   /** The directory's source name, equal on all members that watch copies of it. Default: its path. */
   readonly configSource?: string
-  /** Publish although another source owns the prefixes, or the directory is older than what was published last. */
+  /** Publishes even if another source owns the prefixes, or the directory is older than the last published one. */
   readonly configTakeover?: boolean
   /**
    * Share (0..1) of the live processes above which a change of the directory waits for approval. Default: 25 %, from 10
    * processes on.
    */
   readonly maxAffected?: number
-  /** Members of a new cluster and where they listen for each other, this one among them. Default: this one alone. */
+  /** The members of a new keeper cluster and their peer addresses, including this one. Default: this one alone. */
   readonly initialCluster?: readonly { readonly name: string; readonly peer: string }[]
   /** Peer address of any member of a cluster to which this one was added. */
   readonly join?: string
@@ -41,14 +41,15 @@ export interface KeeperOptions {
   readonly heartbeatIntervalMs?: number
   /** The minimum election timeout; the actual one is up to twice as long. Default: 600. */
   readonly electionTimeoutMs?: number
-  /** Port 0 takes a free one. */
+  /** The address of the port for other members. Port 0 selects a free port, as for the next two. */
   readonly listenPeer: HostPort
   readonly listenClient: HostPort
   readonly listenHttp: HostPort
-  /** Serves ZooKeeper's clients, too. */
+  /** If set, the keeper also serves ZooKeeper clients. */
   readonly zookeeper?: ZooKeeperOptions | undefined
-  /** Where processes and the other members reach this one, if that is not where it listens. */
+  /** The address at which processes reach this member, if it differs from `listenClient`. */
   readonly advertiseClient?: string
+  /** The address at which the other members reach this one, if it differs from `listenPeer`. */
   readonly advertisePeer?: string
   /** TLS for processes, the command line and HTTP. */
   readonly tls?: CertificateFiles
@@ -62,12 +63,12 @@ export interface KeeperOptions {
   readonly clientCrlFile?: string | undefined
   /** Allow addresses that are not loopback without TLS. */
   readonly insecure?: boolean
-  /** Seal the secrets that configs name, and open them for the processes that may have them. */
+  /** The keys that encrypt and decrypt secrets. */
   readonly sealingKeys?: SealingKeys
   readonly logger?: Logger
   /** Called with the names of the members that this one waits for, and with none once it can serve. */
   readonly onWaiting?: (names: readonly string[]) => void
-  /** Ends the start while it waits for other members; `startKeeper` rejects E_STOPPED then. */
+  /** Aborts the start while it waits for other members. `startKeeper` then rejects E_STOPPED. */
   readonly signal?: AbortSignal
 }
 
@@ -75,7 +76,7 @@ export interface KeeperOptions {
 export interface RunningKeeper {
   readonly name: string
   readonly configDir?: string
-  /** Where it listens, `host:port`. */
+  /** The addresses at which it listens, each as `host:port`. */
   readonly addresses: {
     readonly client: string
     readonly peer: string
@@ -85,13 +86,13 @@ export interface RunningKeeper {
   readonly member: Member
   ledger(name?: string): readonly LedgerEntry[]
   onLedgerChange(listener: () => void): () => void
-  /** Reports the outcome of each tree of the watched directory. */
+  /** Calls the listener with the outcome of each attempt to publish the watched directory. */
   onOutcome(listener: (outcome: SourceOutcome) => void): () => void
-  /** Each change set published through this member: by the directory, the command line, a rollback. */
+  /** Calls the listener for each change set that is published through this member. */
   onPublished(listener: (published: Published) => void): () => void
-  /** A token with which one process, `cluster/role/instance`, may join. It replaces the one before. */
+  /** Creates a token with which the process `cluster/role/instance` may join. It replaces its previous token. */
   credentialFor(process: string): string
-  /** The mask that redacts the secrets of such a process. */
+  /** Returns the mask that hides the secrets of the process `cluster/role/instance`. */
   maskOf(process: string): Masking
   /** Resolves once there is a leader and requests are served. */
   ready(): Promise<void>

@@ -1,4 +1,4 @@
-/** The address holds the view and its filters, so that a link opens the same view: `#/VIEW/NAME?QUERY`. */
+/** The URL fragment `#/VIEW/NAME?QUERY` holds the view and its filters, so that a link opens the same view. */
 
 import type { LiveViews, Summary } from '../features/console/types.js'
 import { redraw } from './settings.js'
@@ -25,7 +25,7 @@ function decoded(text: string): string {
   }
 }
 
-/** `?a=1`, without empty values. */
+/** Formats a query string such as `?a=1`, without empty values. */
 export function searchOf(query: Query): string {
   const pairs = Object.entries(query).flatMap(([key, value]) => (value ? [[key, String(value)]] : []))
   return pairs.length > 0 ? `?${new URLSearchParams(pairs)}` : ''
@@ -34,7 +34,7 @@ export function searchOf(query: Query): string {
 export const hrefOf = (view: string, name = '', query: Query = {}): string =>
   `#/${view}${name && `/${encodeURIComponent(name).replaceAll('%2F', '/')}`}${searchOf(query)}`
 
-/** The current view with other filters, from its first page. */
+/** Returns a link to the first page of the current view, with changed filters. */
 export function hrefWith(changes: Query): string {
   const { view, name, query } = currentAddress()
   return hrefOf(view, name, { ...query, page: '', ...changes })

@@ -16,9 +16,9 @@ import { type Query, searchOf } from './address.js'
 import { namespace, settings } from './settings.js'
 
 const waitSeconds = 10
-/** A keeper that takes this much longer than it was asked to wait counts as silent. */
+/** A long poll fails if it takes this much longer than `waitSeconds`. */
 const graceMs = 10_000
-/** A profile is the longest action. */
+/** The timeout of an action. It allows for the longest one, which is taking a profile. */
 const actionMs = 45_000
 export const retryMs = 2_000
 const hiddenPauseMs = 30_000
@@ -36,7 +36,7 @@ export class ApiError extends Error {
 export const asApiError = (thrown: unknown): ApiError =>
   thrown instanceof ApiError ? thrown : new ApiError(0, String(thrown))
 
-/** The same request may succeed later. An action may have been applied despite such an error. */
+/** Whether the same request may succeed later. An action may have been applied despite such an error. */
 export const isRetryable = ({ status }: ApiError): boolean => status === 0 || status === 429 || status > 501
 
 let clockOffsetMs = 0
@@ -54,7 +54,7 @@ type KeyOf<Given> = Given extends unknown ? keyof Given : never
 const urlOf = (route: RouteName | `actions/${ActionName}`, query: Query = {}): string =>
   `v1/console/${route}${searchOf({ ...query, namespace })}`
 
-/** Rejects with an ApiError when the keeper refuses. */
+/** Fetches with the user's token, and updates the clock offset. Rejects with an ApiError for an error status. */
 async function send(url: string, init: RequestInit = {}): Promise<Response> {
   const headers = { ...init.headers, ...(settings.token && { authorization: `Bearer ${settings.token}` }) }
   const response = await fetch(url, { ...init, headers, cache: 'no-store' })
@@ -81,7 +81,7 @@ export async function act<Given extends ActionRequest>(
   name: ActionName,
   request: Exact<Given, ActionRequest>,
 ): Promise<ActionResult> {
-  // The second header tells the keeper behind a proxy that this is its own page.
+  // `x-keeper-console` tells a keeper behind a reverse proxy that the request comes from its own page.
   const headers = { 'content-type': 'application/json', 'x-keeper-console': '1' }
   const init = { method: 'POST', headers, body: JSON.stringify(request), signal: AbortSignal.timeout(actionMs) }
   return (await send(urlOf(`actions/${name}`), init)).json()
@@ -92,7 +92,7 @@ export interface Loaded<Data> {
   readonly error?: ApiError
 }
 
-/** Reads a detail, and again when the query or `version` changes. The old data stays until the new one is there. */
+/** Fetches a route, and again when the query or `version` changes. The old data stays until the new arrives. */
 export function useDetail<Name extends keyof Details, Given extends QueryOf<Name>>(
   name: Name,
   query: Exact<Given, QueryOf<Name>>,
@@ -106,9 +106,9 @@ export function useDetail<Name extends keyof Details, Given extends QueryOf<Name
   useEffect(() => {
     if (isBusy.current || answered === key) return
     isBusy.current = true
-    const end = (mark: string): void => {
+    const end = (answeredKey: string): void => {
       isBusy.current = false
-      setAnswered(mark)
+      setAnswered(answeredKey)
     }
     getDetail(name, query).then(
       (data) => {
@@ -143,7 +143,7 @@ export function useRequest<Data>(): [RequestState<Data>, follow: (request: Promi
   return [work, follow]
 }
 
-/** Repeats `step` while `key` stays the same. A step gives the milliseconds until the next one, or nothing to end. */
+/** Repeats `step` while `key` stays the same. A step returns the delay until the next one, or undefined to stop. */
 export function usePolling(
   key: readonly unknown[],
   firstMs: number,
@@ -169,7 +169,7 @@ export interface Live extends Loaded<LiveViews[keyof LiveViews] & { readonly sum
   readonly readMs?: number
 }
 
-/** Follows a view by long polls, with those values of `given` that its route takes. After an error the last data stays. */
+/** Follows a live view by long polls, with the parameters of `given` that it takes. An error keeps the last data. */
 export function useLive(page: string, name: keyof LiveViews, given: Query): Live {
   const query = Object.fromEntries(routeParameters[name].map((parameter) => [parameter, given[parameter]]))
   const [live, setLive] = useState<Live>({})
@@ -181,7 +181,7 @@ export function useLive(page: string, name: keyof LiveViews, given: Query): Live
     const poll = async (): Promise<void> => {
       request = new AbortController()
       const deadline = setTimeout(() => request.abort(), waitSeconds * 1_000 + graceMs)
-      // A browser has six connections to a host for all its tabs, so a hidden tab holds none.
+      // A browser allows only six connections to a host across all tabs, so a hidden tab does not long-poll.
       let pauseMs = hidden ? hiddenPauseMs : 0
       try {
         const url = urlOf(name, { ...query, wait: hidden ? '' : `${waitSeconds}s` })

@@ -1,4 +1,4 @@
-/** A profile as the flame graph and its table need it. Amounts and ranks are those of `keeper profile`. */
+/** Turns a profile into the tree for the flame graph and its table. Amounts and order match `keeper profile`. */
 
 import {
   type ComparedFunction,
@@ -12,11 +12,11 @@ import {
 import type { Stacks } from '../features/console/types.js'
 
 export interface FunctionTime extends ComparedFunction {
-  /** Empty for native code. */
+  /** The function's source location; empty for native code. */
   readonly place: string
 }
 
-/** A function at one place in the tree. */
+/** A node of the call tree: one function under one chain of callers. */
 export interface Call {
   readonly of: FunctionTime
   readonly parent: Call | undefined
@@ -30,7 +30,7 @@ export interface Call {
 
 export interface CallTree {
   readonly root: Call
-  /** Level by level, from left to right. */
+  /** All nodes in breadth-first order. */
   readonly calls: readonly Call[]
   /** The program's own functions first, by the growth of their cost. */
   readonly functions: readonly FunctionTime[]
@@ -82,7 +82,7 @@ export function callTreeOf(profile: Stacks, before: Stacks = { ...profile, frame
   return { root, calls, functions }
 }
 
-/** The widest first. */
+/** Returns the children of a node, the most expensive first. */
 export const calleesOf = ({ children }: Call): Call[] =>
   [...children.values()].filter(({ total }) => total > 0).sort((a, b) => b.total - a.total)
 

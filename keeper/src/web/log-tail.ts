@@ -4,7 +4,7 @@ const { consoleLogLines, consoleLogLineChars } = consoleLimits
 
 export interface LogLine {
   readonly text: string
-  /** Characters that were cut from its end. */
+  /** The number of characters that were cut from the end of the line. */
   readonly cut: number
 }
 
@@ -18,7 +18,7 @@ export class LogTail {
     return this.#open.text === '' ? [...this.#whole] : [...this.#whole, this.#open]
   }
 
-  /** A page may end inside a line or a character. Gives the number of lines that it ended. */
+  /** Appends a page, which may end inside a line or a character. Returns the number of lines that it completed. */
   add(page: Uint8Array): number {
     const [first = '', ...others] = this.#decoder.decode(page, { stream: true }).split('\n')
     this.#extend(first)
@@ -38,7 +38,7 @@ export class LogTail {
   }
 }
 
-/** Without colours, tabs and the carriage return at its end. The page shows each other control character by its code. */
+/** Strips colour codes and a final carriage return, and expands tabs. The page escapes other control characters. */
 export const plainLine = (text: string): string =>
   // biome-ignore lint/suspicious/noControlCharactersInRegex: a colour begins with the escape character
   text.replace(/\u001b\[[\d;]*m|\r$/g, '').replaceAll('\t', '    ')

@@ -1,4 +1,4 @@
-/** The frame of the page: it picks the view by the address and follows its data. */
+/** The root of the web console. It selects the view by the URL fragment, and long-polls the view's data. */
 
 import { type ComponentChildren, type ComponentType, options, render, type VNode } from 'preact'
 import { useEffect, useLayoutEffect, useState } from 'preact/hooks'
@@ -131,14 +131,14 @@ function App(): VNode {
 const withVisibleText = (child: unknown): unknown =>
   typeof child === 'string' ? visible(child) : Array.isArray(child) ? child.map(withVisibleText) : child
 
-// Every element passes here, so no view can forget to show control characters.
+// This hook sees every element, so that control characters are made visible in all views.
 options.vnode = (vnode) => {
   if (vnode.type === null) return
   const props = vnode.props as Record<string, unknown>
   for (const name of ['children', 'title']) if (name in props) props[name] = withVisibleText(props[name])
 }
 
-// A cell that is cut shows all its text as a tooltip.
+// A truncated table cell shows its full text as a tooltip.
 addEventListener('pointerover', ({ target }) => {
   const cell = (target as Element).closest('td')
   if (cell) cell.title = cell.scrollWidth > cell.clientWidth ? cell.textContent : ''
@@ -147,6 +147,6 @@ addEventListener('pointerover', ({ target }) => {
 for (const event of ['redraw', 'hashchange', 'resize', 'visibilitychange'])
   addEventListener(event, () => render(<App />, document.querySelector('#app') as Element))
 matchMedia('(prefers-color-scheme: dark)').addEventListener('change', redraw)
-// Ages such as "4 min ago" move on.
+// Redraw periodically to update relative times such as "4 min ago".
 setInterval(() => document.hidden || redraw(), 5_000)
 redraw()

@@ -21,7 +21,7 @@ function shownPart(part: Part): ComponentChildren {
   return shortList(part.processes, processLink, part.count)
 }
 
-/** The view that has what the problem's command would print. */
+/** Returns a link and its text for the view that shows what the problem's suggested command would print. */
 function viewOf(
   { kind, processes: [first = ''], count, profile, subject }: Problem,
   [, verb]: readonly string[],
@@ -51,23 +51,24 @@ function profileOf({ profile, before: suspect }: Problem): ComponentChildren {
   )
 }
 
-function commandOf(words: readonly string[]): ComponentChildren {
-  const [program, verb, mode] = words
-  if (program !== 'keeper') return program && <Command words={words} />
+function commandOf(argv: readonly string[]): ComponentChildren {
+  const [program, verb, mode] = argv
+  if (program !== 'keeper') return program && <Command words={argv} />
   if (verb === 'control') return <Action name={mode === 'pause' ? 'control-pause' : 'control-resume'} target="" />
-  return keeperCommand(...words.slice(1))
+  return keeperCommand(...argv.slice(1))
 }
 
 export function shownProblem(problem: Problem): Shown {
   const { title, detail, advice, command = [] } = wordingOf(problem)
   // `web.test.ts` checks that each phrase has a translation.
-  const say = ([phrase, ...parts]: Sentence): ComponentChildren[] => sentence(phrase as Phrase, ...parts.map(shownPart))
+  const translate = ([phrase, ...parts]: Sentence): ComponentChildren[] =>
+    sentence(phrase as Phrase, ...parts.map(shownPart))
   const view = viewOf(problem, command)
   return {
-    title: say(title).join(''),
-    detail: detail.map((one, at) => [at > 0 && ' ', say(one)]),
+    title: translate(title).join(''),
+    detail: detail.map((one, at) => [at > 0 && ' ', translate(one)]),
     advice: [
-      advice.map((one) => <p>{say(one)}</p>),
+      advice.map((one) => <p>{translate(one)}</p>),
       commandOf(command),
       (problem.kind !== 'blocked' || problem.profile?.id) && profileOf(problem),
       view && view[0] !== location.hash && see(view[0], t(view[1])),

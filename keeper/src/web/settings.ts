@@ -2,7 +2,7 @@
 
 type Setting = 'lang' | 'time' | 'token'
 
-/** The token ends with the tab. */
+/** The token goes to session storage, so that it is forgotten when the tab closes. */
 const storageOf = (name: Setting): Storage => (name === 'token' ? sessionStorage : localStorage)
 
 function stored(name: Setting): string | null {

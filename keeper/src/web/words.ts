@@ -17,7 +17,7 @@ export function sentence(phrase: Phrase, ...values: ComponentChildren[]): Compon
 /** As `sentence`, for plain text. */
 export const t = (phrase: Phrase, ...values: (string | number)[]): string => sentence(phrase, ...values).join('')
 
-/** A state as the keeper names it. A state without a translation stays as it is. */
+/** Translates the name of a state. A state without a translation stays as it is. */
 export const stateWord = (state: string): string => t(state as Phrase)
 
 const numbers = new Intl.NumberFormat('en', { maximumFractionDigits: 2 })
@@ -37,7 +37,7 @@ export const bytes = (value: number): string =>
       : withUnit(value / 1e9, 'GB')
 export const quoted = (text: string): string => `“${text}”`
 
-/** `Ann` of `Ann <ann@example.org>`. */
+/** Strips the e-mail address from an author: `Ann <ann@example.org>` becomes `Ann`. */
 export const person = (author: string): string => author.replace(/ <\S+@\S+>/, '')
 
 export function duration(ms: number): string {

@@ -22,11 +22,11 @@ const continues = ({ first, wallMs }: SeriesPoint, before: SeriesPoint | undefin
   before !== undefined &&
   wallMs - before.wallMs < gapMs + (now() - before.wallMs > 5 * minuteMs ? minuteMs : 0)
 
-/** The agent samples a hung process, and knows neither its lag nor its stalls. */
+/** Whether a point has a value for the field. A sample that an agent took has no lag and no stalls. */
 const isMeasured = (point: SeriesPoint, field: Chart['field']): boolean =>
   field === 'metric' ? !point.noMetric : field === 'cpu' || point[field] > 0
 
-/** The next round number. */
+/** Rounds up to a round number for the top of an axis. */
 function roundUp(value: number): number {
   const power = 10 ** Math.floor(Math.log10(value || 1))
   return power * ([1, 1.5, 2, 3, 4, 5, 6, 8].find((step) => step * power >= value) ?? 10)
@@ -39,7 +39,7 @@ export function Charts({ points, metric, changes, lagMeasured, startsMs }: Detai
   const shown = points[cursor ?? last] ?? points[last]
   if (!shown) return <p class="dim">{t('No samples yet. A process sends one every 10 seconds.')}</p>
   const end = now()
-  // A young process would be a dot on an axis of an hour.
+  // Shorten the time axis for a young process, which would be a mere dot on an axis of an hour.
   const spanMs = ([4, 20].find((minutes) => end - (points[0]?.wallMs ?? 0) < minutes * minuteMs) ?? 60) * minuteMs
   const x = (ms: number): number => 100 - ((end - ms) / spanMs) * 100
   const tickMs = spanMs / 4
@@ -72,8 +72,8 @@ export function Charts({ points, metric, changes, lagMeasured, startsMs }: Detai
   const vertical = (kind: string, ms: number): VNode => <line class={kind} x1={x(ms)} x2={x(ms)} y1="0" y2="100" />
   const draw = ({ title, field, format }: Chart): VNode => {
     const measured = points.filter((point) => isMeasured(point, field))
-    const most = Math.max(0, ...points.map((point) => point[field]))
-    const top = roundUp(field === 'cpu' ? Math.max(1, most) : most * 1.2)
+    const maxValue = Math.max(0, ...points.map((point) => point[field]))
+    const top = roundUp(field === 'cpu' ? Math.max(1, maxValue) : maxValue * 1.2)
     return (
       <div class="chart">
         <p>

@@ -1,4 +1,4 @@
-/** Commands to copy. */
+/** Shows shell commands with a button that copies them. */
 
 import type { VNode } from 'preact'
 import { useRef, useState } from 'preact/hooks'

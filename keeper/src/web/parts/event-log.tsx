@@ -27,7 +27,7 @@ const linesWithPaths = 10
 const healthOf = ({ kind, bad }: TimelineEvent): Health =>
   bad ? 'wrong' : changeKinds.includes(kind) ? 'change' : 'fine'
 
-/** The first of `total` changed values. */
+/** Shows the first few of `total` changed values, each with its old and new value. */
 export function pathList(paths: readonly PathChange[], total?: number): VNode {
   const texts = paths.map(
     ({ pointer, beforeJson, afterJson }) =>
@@ -52,9 +52,9 @@ export function ChangedPaths({ name, revision }: { readonly name: string; readon
   return pathList(outcome?.paths ?? [], outcome?.pathsTotal)
 }
 
-/** The keeper's own line, with links for the names in it. */
+/** Shows the text of an event, with links for the configs and processes in it. */
 function linkedText({ kind, text, names }: TimelineEvent): ComponentChildren {
-  // The page of a process that is gone needs its whole path.
+  // Extract the role, because a link to a process that is gone needs its full path.
   const role = / of ([^\s,:/]+\/[^\s,:/]+)/.exec(kind.startsWith('process-') ? '' : text)?.[1]
   return text.split(/([\s,:]+)/).map((word) => {
     if (!names.includes(word)) return word
@@ -92,7 +92,7 @@ function line(event: TimelineEvent, withPaths: boolean): VNode {
   )
 }
 
-/** Lines of the timeline. `chosen` is a revision to mark. */
+/** Shows events of the timeline as a table. It highlights those of the revision `chosen`. */
 export function EventLog({
   events,
   chosen,

@@ -32,7 +32,7 @@ function stackView({ kind, error, blockedMs, threads, omittedThreads }: StackTra
   )
 }
 
-/** The stack of a hung process is taken without a click, because a pause cannot harm it. */
+/** Shows a button that takes a process's stack. For a hung process it does so at once: a pause cannot harm it. */
 export function Stack({ path, isHung }: { readonly path: string; readonly isHung: boolean }): VNode {
   const [{ data, error, isBusy }, follow] = useRequest<ActionResult>()
   const take = (): void => follow(act('stack', { target: path, reason: '' }))

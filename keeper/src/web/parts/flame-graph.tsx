@@ -12,7 +12,7 @@ interface Props {
   readonly tree: CallTree
   readonly chosen: Call
   readonly search: string
-  /** Colours the calls that take more time than before. */
+  /** If true, calls that take more time than in the baseline profile are coloured. */
   readonly isCompared: boolean
   readonly format: (amount: number) => string
   readonly onChoose: (call: Call) => void
@@ -20,7 +20,7 @@ interface Props {
 
 export const nameOf = (call: Call): string => (call.parent ? call.of.name : t('all of it'))
 
-/** Left and right edge, where `zoom` fills the width. */
+/** Returns a call's left and right edge in pixels, on a scale where the call `zoom` fills the width. */
 function edgesOf({ start, total }: Call, zoom: Call, width: number): [number, number] {
   const x = (share: number): number => Math.max(0, Math.min(1, (share - zoom.start) / zoom.total)) * width
   return [x(start), x(start + total)]
@@ -30,35 +30,35 @@ function paint(canvas: HTMLCanvasElement, zoom: Call, { tree, chosen, search, is
   const width = canvas.clientWidth
   canvas.width = width * devicePixelRatio
   canvas.height = canvas.clientHeight * devicePixelRatio
-  const pen = canvas.getContext('2d')
-  if (!pen) return
+  const context = canvas.getContext('2d')
+  if (!context) return
   const style = getComputedStyle(canvas)
   const css = (name: string): string => style.getPropertyValue(name)
-  pen.scale(devicePixelRatio, devicePixelRatio)
-  pen.font = `12px ${css('--sans')}`
-  pen.textBaseline = 'middle'
-  pen.strokeStyle = css('--sel')
+  context.scale(devicePixelRatio, devicePixelRatio)
+  context.font = `12px ${css('--sans')}`
+  context.textBaseline = 'middle'
+  context.strokeStyle = css('--sel')
   for (const call of tree.calls) {
     const [left, right] = edgesOf(call, zoom, width)
     if (right - left < 1) continue
     const opacity = matches(call.of, search) ? 1 : 0.35
     const grown = isCompared ? Math.max(0, call.total - call.totalBefore) / tree.root.total : 0
-    pen.save()
-    pen.beginPath()
-    pen.rect(left, call.depth * rowPx, right - left - 1, rowPx - 1)
-    pen.clip()
-    pen.globalAlpha = opacity
-    pen.fillStyle = css(call.of.own ? '--line' : '--soft')
-    pen.fill()
-    pen.globalAlpha = opacity * Math.min(1, grown * 2.5) * Number(css('--grown'))
-    pen.fillStyle = css('--change-fill')
-    pen.fill()
-    pen.globalAlpha = opacity
-    pen.lineWidth = call === chosen ? 4 : 2
-    if (call === chosen || (search && opacity === 1)) pen.stroke()
-    pen.fillStyle = css('--ink')
-    if (right - left > 28) pen.fillText(visible(nameOf(call)), left + 5, (call.depth + 0.5) * rowPx)
-    pen.restore()
+    context.save()
+    context.beginPath()
+    context.rect(left, call.depth * rowPx, right - left - 1, rowPx - 1)
+    context.clip()
+    context.globalAlpha = opacity
+    context.fillStyle = css(call.of.own ? '--line' : '--soft')
+    context.fill()
+    context.globalAlpha = opacity * Math.min(1, grown * 2.5) * Number(css('--grown'))
+    context.fillStyle = css('--change-fill')
+    context.fill()
+    context.globalAlpha = opacity
+    context.lineWidth = call === chosen ? 4 : 2
+    if (call === chosen || (search && opacity === 1)) context.stroke()
+    context.fillStyle = css('--ink')
+    if (right - left > 28) context.fillText(visible(nameOf(call)), left + 5, (call.depth + 0.5) * rowPx)
+    context.restore()
   }
 }
 

@@ -8,7 +8,7 @@ import { type Phrase, stateWord, t } from '../words.js'
 
 export const mono = (text: string): VNode => <span class="m">{text}</span>
 
-/** `room-7` of `push/room/room-7`. */
+/** Returns the instance in a process path: `room-7` for `push/room/room-7`. */
 export const instanceOf = (path: string): string => path.split('/').at(-1) ?? path
 
 export const processLink = (path: string): VNode => (
@@ -27,7 +27,7 @@ export const revisionLink = (revision: number): VNode => (
   </a>
 )
 
-/** The first three of `total` names. */
+/** Shows the first three names, and how many more of `total` there are. */
 export function shortList(
   names: readonly string[],
   show: (name: string) => VNode,
@@ -50,7 +50,7 @@ export const processState = ({ health, condition }: ProcessRow): VNode => (
   </>
 )
 
-/** A bar of counts by their class. */
+/** Shows a stacked bar. Each part has a CSS class and a count. */
 export const shareBar = (parts: readonly (readonly [kind: string, count: number])[]): VNode => (
   <div class="share" aria-hidden="true">
     {parts.map(([kind, count]) => count > 0 && <i class={kind} style={{ flexGrow: count }} />)}

@@ -11,12 +11,12 @@ const pollMs = 1_000
 
 interface Log {
   readonly lines?: readonly LogLine[]
-  /** More lines came since the last request than the page keeps. */
+  /** True if more lines arrived since the last request than the console keeps. */
   readonly isFlood?: boolean
   readonly error?: ApiError
 }
 
-/** Follows the end of a log. A page that falls behind skips to the end, which bounds the cost of a flood. */
+/** Polls the end of a log. If it falls behind it skips to the end, which bounds the cost of a very busy log. */
 function useLog(name: string, isPaused: boolean): Log {
   const [log, setLog] = useState<Log>({})
   let [tail, cursor, linesRead] = [new LogTail(), '', 0]

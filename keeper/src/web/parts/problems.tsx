@@ -8,7 +8,7 @@ import { ChangedPaths } from './event-log.js'
 import { configLink, mark, mono, revisionLink, shortList } from './inline.js'
 import { when } from './time.js'
 
-/** `r214 push/room`. */
+/** Links to a change set and its config, as in `r214 push/room`. */
 export const changeLink = ({ revision, name, others, action }: Change): VNode => (
   <>
     {revisionLink(revision)}{' '}
@@ -16,19 +16,23 @@ export const changeLink = ({ revision, name, others, action }: Change): VNode =>
   </>
 )
 
-function changeBefore(
-  { suspects: [before, ...earlier], sinceMs, config, kind }: Problem,
+/**
+ * Shows a problem's suspects: the changes that may have caused it, likeliest first. `isRepeated` means that a row above
+ * has the same first suspect. `isIncomplete` means that some keepers' data is missing.
+ */
+function suspectCell(
+  { suspects: [suspect, ...olderSuspects], sinceMs, config, kind }: Problem,
   isRepeated: boolean,
   isIncomplete: boolean,
 ): VNode {
   if (kind === 'source-refused') return <p>{t('The edit itself. It was not published.')}</p>
-  if (!before)
+  if (!suspect)
     return <p>{t(isIncomplete ? 'Not known: a part of the data is missing.' : 'Nothing that Keeper knows of.')}</p>
-  const { revision, name, reachedMs, author, reason, action } = before
+  const { revision, name, reachedMs, author, reason, action } = suspect
   return (
     <>
       <p>
-        {changeLink(before)}
+        {changeLink(suspect)}
         {config?.wanted === revision ? t(' itself') : sinceMs > 0 && t(', {0} earlier', duration(sinceMs - reachedMs))}
       </p>
       {!isRepeated && action !== 'secret' && (
@@ -40,11 +44,11 @@ function changeBefore(
         {person(author)}
         {reason && `: ${reason}`}
       </p>
-      {earlier.length > 0 && !isRepeated && (
+      {olderSuspects.length > 0 && !isRepeated && (
         <p class="dim">
           {sentence(
             'Earlier: {0}',
-            earlier.map((one, at) => [at > 0 && t(', '), changeLink(one)]),
+            olderSuspects.map((one, at) => [at > 0 && t(', '), changeLink(one)]),
           )}
         </p>
       )}
@@ -52,7 +56,10 @@ function changeBefore(
   )
 }
 
-/** An undo of the suspect cannot work after a further change. */
+/**
+ * Explains that the suspect cannot be undone, because its config has changed again in `change`. If processes are
+ * `hung`, it adds that they need a restart to apply a change.
+ */
 const changedSince = (change: Change, hung: readonly string[] = []): VNode => (
   <p>
     {sentence(
@@ -78,8 +85,9 @@ export function Problems({ problems }: { readonly problems: readonly Problem[] }
         <div>{t('What to do')}</div>
       </div>
       {problems.map((problem, at) => {
-        const earlier = problems.slice(0, at)
-        const isRepeated = earlier.some(
+        const rowsAbove = problems.slice(0, at)
+        // `before` is a problem's first suspect.
+        const isRepeated = rowsAbove.some(
           ({ before }) => before?.revision === problem.before?.revision && before?.name === problem.before?.name,
         )
         const target = problem.undo
@@ -99,13 +107,13 @@ export function Problems({ problems }: { readonly problems: readonly Problem[] }
             </div>
             <div>
               <span class="q">{t('Before')}</span>
-              <div>{changeBefore(problem, isRepeated, isIncomplete)}</div>
+              <div>{suspectCell(problem, isRepeated, isIncomplete)}</div>
             </div>
             <div>
               <span class="q">{t('To do')}</span>
               <div>
                 {advice}
-                {target && !earlier.some(({ undo }) => undo === target) && (
+                {target && !rowsAbove.some(({ undo }) => undo === target) && (
                   <>
                     <p>{t('If you decide to take {0} back:', target)}</p>
                     <Action name="undo" target={target} reason={title} hung={problem.hung} />

@@ -4,7 +4,7 @@ import { setQuery } from '../address.js'
 export interface Column<Row> {
   readonly title: string
   readonly cell: (row: Row) => ComponentChildren
-  /** `num`: right-aligned; `wide`: takes the rest and may be cut; `wrap`: several lines; `narrow-off`: not on a phone. */
+  /** CSS classes. `num`: right-aligned; `wide`: fills the row; `wrap`: multi-line; `narrow-off`: hidden on phones. */
   readonly class?: string
   /** The value of `sort` in the address that orders by this column. */
   readonly sort?: string
@@ -13,7 +13,7 @@ export interface Column<Row> {
 interface Props<Row> {
   readonly columns: readonly Column<Row>[]
   readonly rows: readonly Row[]
-  /** Keeps the focus on its row when rows move. */
+  /** Returns a stable key for a row, so that the focus stays with it when rows move. */
   readonly keyOf: (row: Row) => string | number
   readonly sortedBy?: string
   readonly selected?: Row | undefined

@@ -28,7 +28,7 @@ export function clock(ms: number): VNode {
 
 export const ago = (ms: number): VNode => <span class="dim ago">{t('{0} ago', duration(now() - ms))}</span>
 
-/** The time and its age. 0 is a time that Keeper does not know. */
+/** Shows a time and its age. 0 means that the time is unknown. */
 export const when = (ms: number): VNode =>
   ms ? (
     <>
@@ -45,7 +45,7 @@ export const startOf = ({ member, state, startedUnixMs }: ProcessRow): VNode => 
   </>
 )
 
-/** A typed time or date without a zone means the zone that the page shows, not the keeper's. */
+/** Appends the page's time zone to a typed time or date that has none, so that the keeper does not use its own. */
 export function withZone(text = ''): string {
   if (!/(?:(?:^|[T\s])\d\d?:\d\d[:.\d]*|\d ?[ap]m|^\d{4}-\d\d-\d\d|^today|^yesterday)$/i.test(text)) return text
   const minutes = offsetMinutes(now())

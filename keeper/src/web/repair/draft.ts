@@ -6,7 +6,7 @@ import type { LiveFile } from '../../features/console/types.js'
 
 export interface Draft {
   readonly base: LiveFile
-  /** As a text area has it: with line feeds, and without a byte order mark. */
+  /** The text in the form of a text area: with line feeds, and without a byte order mark. */
   readonly text: string
 }
 
@@ -16,11 +16,11 @@ export const draftOf = (base: LiveFile): Draft => ({ base, text: editorText(base
 
 export const isEdited = ({ base, text }: Draft): boolean => text !== editorText(base)
 
-/** With the byte order mark and the first line end of the live file, so that `keeper pull` changes only the edited lines. */
+/** Restores the live file's byte order mark and line ends, so that `keeper pull` changes only the edited lines. */
 export const fileText = ({ base, text }: Draft): string =>
   (base.text.startsWith('\ufeff') ? '\ufeff' : '') + text.replaceAll('\n', /\r\n?|\n/.exec(base.text)?.[0] ?? '\n')
 
-/** Undefined if too many lines differ. */
+/** Computes a line diff. Returns undefined if too many lines differ. */
 export const patchOf = (before: string, after: string, context: number): StructuredPatch | undefined =>
   structuredPatch('', '', before, after, '', '', { context, maxEditLength: consoleLimits.consoleDiffLinesMax })
 
@@ -39,7 +39,7 @@ export function merged({ base, text }: Draft, live: LiveFile): string | undefine
 
 const excerptChars = 40
 
-/** Two values, each cut to the place where they begin to differ. */
+/** Shortens two values to excerpts around their first difference. */
 export function excerpts(before: string, after: string): string[] {
   let same = 0
   while (same < before.length && before[same] === after[same]) same++

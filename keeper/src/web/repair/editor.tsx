@@ -1,4 +1,4 @@
-/** `keeper edit` in the page. The keeper plans each draft, and the user can publish only after seeing its plan. */
+/** The console's config editor. The keeper plans (dry-runs) each draft, and the user must see that to publish. */
 
 import type { VNode } from 'preact'
 import { useMemo, useState } from 'preact/hooks'
@@ -21,7 +21,7 @@ type Props = ViewProps<'config'>
 /** The debounce before a plan is requested. */
 const typingMs = 400
 
-/** The user's draft. It lasts as long as the tab, also through a reload and a new login. */
+/** Stores the user's draft in the tab's session storage, so that it survives a reload and a new login. */
 function useDraft(key: string): [Draft | undefined, (draft?: Draft) => void] {
   const [draft, setDraft] = useState((): Draft | undefined => {
     try {
@@ -30,7 +30,7 @@ function useDraft(key: string): [Draft | undefined, (draft?: Draft) => void] {
       return undefined
     }
   })
-  const keep = (next?: Draft): void => {
+  const saveDraft = (next?: Draft): void => {
     const edited = next && isEdited(next) ? next : undefined
     setDraft(edited)
     try {
@@ -40,7 +40,7 @@ function useDraft(key: string): [Draft | undefined, (draft?: Draft) => void] {
       // Without storage the draft lasts as long as the view.
     }
   }
-  return [draft, keep]
+  return [draft, saveDraft]
 }
 
 const requestOf = (target: string, draft: Draft): { target: string; revision: number; path: string; text: string } => ({
@@ -50,7 +50,7 @@ const requestOf = (target: string, draft: Draft): { target: string; revision: nu
   text: fileText(draft),
 })
 
-/** The plan of exactly this draft. It is made again after each change set, because the text may refer to other configs. */
+/** Requests the draft's plan, and again after each change set, because the text may refer to other configs. */
 function usePlan(name: string, draft: Draft | undefined, lastChange: number): Loaded<Plan | undefined> {
   const [planned, setPlanned] = useState<Loaded<Plan | undefined> & { of?: Draft }>({})
   usePolling([draft, lastChange], typingMs, async (isWanted) => {
@@ -85,10 +85,10 @@ interface ConflictProps {
   readonly name: string
   readonly draft: Draft
   readonly live: LiveFile
-  readonly keep: (draft?: Draft) => void
+  readonly saveDraft: (draft?: Draft) => void
 }
 
-function Conflict({ name, draft, live, keep }: ConflictProps): VNode {
+function Conflict({ name, draft, live, saveDraft }: ConflictProps): VNode {
   const entry = useDetail('history', { name }, live.revision).data?.entries.find(
     ({ revision }) => revision === live.revision,
   )
@@ -104,7 +104,7 @@ function Conflict({ name, draft, live, keep }: ConflictProps): VNode {
       {both === undefined && (
         <p>{t('You changed the same lines. If you keep your text, the plan shows what it overwrites.')}</p>
       )}
-      <button type="button" class="act" onClick={() => keep({ base: live, text: both ?? draft.text })}>
+      <button type="button" class="act" onClick={() => saveDraft({ base: live, text: both ?? draft.text })}>
         {t(both === undefined ? 'Keep my text' : 'Merge both changes')}
       </button>
     </div>
@@ -112,17 +112,18 @@ function Conflict({ name, draft, live, keep }: ConflictProps): VNode {
 }
 
 function FileEditor({ name, live, data: { summary, hold } }: Props & { readonly live: LiveFile }): VNode {
-  const [edited, keep] = useDraft(JSON.stringify(['draft', namespace, name, live.path]))
+  const [edited, saveDraft] = useDraft(JSON.stringify(['draft', namespace, name, live.path]))
   const [result, setResult] = useState<ActionResult>()
   const draft = edited ?? draftOf(live)
-  const hasMoved = live.revision !== draft.base.revision
-  const { data: plan, error } = usePlan(name, hasMoved ? undefined : edited, summary.lastChange)
+  const isBaseOutdated = live.revision !== draft.base.revision
+  const { data: plan, error } = usePlan(name, isBaseOutdated ? undefined : edited, summary.lastChange)
   const onDone = (done: ActionResult): void => {
     setResult(done)
-    keep()
+    saveDraft()
   }
-  // The answer was lost, or another page sent the same text.
-  if (hasMoved && editorText(live) === draft.text) onDone({ changed: true, revision: live.revision })
+  // The live file already has the draft's text: our publish succeeded but its response was lost, or another tab
+  // published the same text. Show that as success, not as a conflict.
+  if (isBaseOutdated && editorText(live) === draft.text) onDone({ changed: true, revision: live.revision })
   if (result)
     return (
       <div class="outcome">
@@ -144,9 +145,9 @@ function FileEditor({ name, live, data: { summary, hold } }: Props & { readonly 
           label={t('Text of {0}', live.path)}
           text={draft.text}
           diagnostics={plan?.diagnostics.filter(({ file, line }) => file === live.path && line > 0) ?? []}
-          onInput={(text) => keep({ ...draft, text })}
+          onInput={(text) => saveDraft({ ...draft, text })}
         />
-        <button type="button" class="act" disabled={!edited} onClick={() => keep()}>
+        <button type="button" class="act" disabled={!edited} onClick={() => saveDraft()}>
           {t('Discard my changes')}
         </button>
       </section>
@@ -160,8 +161,8 @@ function FileEditor({ name, live, data: { summary, hold } }: Props & { readonly 
           onDone={onDone}
         >
           <div aria-live="polite">
-            {hasMoved ? (
-              <Conflict name={name} draft={draft} live={live} keep={keep} />
+            {isBaseOutdated ? (
+              <Conflict name={name} draft={draft} live={live} saveDraft={saveDraft} />
             ) : plan ? (
               [planView(plan), !plan.refusal && <TextDiff before={editorText(draft.base)} after={draft.text} />]
             ) : (

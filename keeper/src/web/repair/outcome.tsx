@@ -90,9 +90,10 @@ export function outcomeOf({ parked, changed, revision }: ActionResult): VNode {
   )
 }
 
-/** A process may still fail after a change has arrived, so the page keeps polling. */
+/** The polling interval after all processes have applied a change. Polling continues, because one may still fail. */
 const arrivedPauseMs = 5_000
 
+/** Polls and shows how many processes have applied a change set. */
 function Arriving({ revision }: { readonly revision: number }): VNode {
   const [{ data, error }, setLoaded] = useState<Loaded<Arrival>>({})
   usePolling([revision], 0, async () => {
@@ -128,7 +129,7 @@ function arrivalView(
       </p>
     )
   const isSuspectOf = ({ suspects }: Problem): boolean => suspects[0]?.revision === revision
-  // A hang that came with this change has it as its suspect. Any other hang says nothing about the change.
+  // A hang that this change caused has it as its first suspect (likeliest cause). Other hangs do not count against it.
   const isOnlyHung = missing.length > 0 && missing.every(({ hangs }) => hangs)
   const hasFailures = (failed > 0 && !isOnlyHung) || problems.some(isSuspectOf)
   const hasNoProblems = problems.length + missing.length === 0

@@ -8,7 +8,7 @@ import { stateWord, t } from '../words.js'
 export const diagnosticText = ({ pointer, message }: Diagnostic): string =>
   pointer ? `${pointer}: ${message}` : message
 
-/** What a change would do. It may have more configs than the one whose button was pressed. */
+/** Shows what a change would do. It may affect more configs than the one that the user selected. */
 export const planView = ({ refusal, diagnostics, deltas, total, guards }: Plan): VNode => (
   <div class="plan">
     {refusal && !diagnostics.some(({ severity }) => severity === 'error') && <p class="wrong">{refusal}</p>}

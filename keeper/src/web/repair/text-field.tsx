@@ -12,7 +12,7 @@ interface Props {
   readonly onInput: (text: string) => void
 }
 
-/** A text area with line numbers. A layer behind it has each message at its line. */
+/** A text area with line numbers. A layer behind the text shows each diagnostic at its line. */
 export function TextField({ label, text, diagnostics, onInput }: Props): VNode {
   const area = useRef<HTMLTextAreaElement>(null)
   const numbers = useRef<HTMLPreElement>(null)

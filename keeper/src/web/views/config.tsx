@@ -24,14 +24,15 @@ const healths: Readonly<Record<string, Health>> = {
   away: 'unknown',
 }
 
+/** Maps the status (`standing`) of a ledger row to the health that colours it. */
 export const healthOfStanding = (standing: string): Health => healths[standing] ?? 'change'
 
-/** "38 of 40 processes run r214, 2 refuse the new value and run r187". */
+/** Describes a config's progress, as in "38 of 40 processes run r214; 2 refuse the new value and run r187". */
 export function progressWords({ groups, processes }: ConfigProgress): ComponentChildren {
   if (processes === 0) return t('No connected process reads it')
   return groups.map(({ standing, revision, count }, at) => {
     const runs = revision ? revisionLink(revision) : t('no value')
-    const words: Record<string, ComponentChildren> = {
+    const textByStatus: Record<string, ComponentChildren> = {
       applied: sentence('{0} of {1} processes runs {2}|{0} of {1} processes run {2}', count, processes, runs),
       rejected: sentence('{0} refuses the new value and runs {1}|{0} refuse the new value and run {1}', count, runs),
       failed: t('{0} failed on the new value', count),
@@ -40,7 +41,7 @@ export function progressWords({ groups, processes }: ConfigProgress): ComponentC
     return [
       at > 0 && t('; '),
       <span class={healthOfStanding(standing)}>
-        {words[standing] ?? sentence('{0} still runs {1}|{0} still run {1}', count, runs)}
+        {textByStatus[standing] ?? sentence('{0} still runs {1}|{0} still run {1}', count, runs)}
       </span>,
     ]
   })
@@ -105,7 +106,7 @@ function exceptionTable({ progress, exceptions }: Props['data']): VNode {
 
 function LiveValue({ name, query: { as = '' }, data: { summary, progress } }: Props): VNode {
   const [typed, setTyped] = useState<string>()
-  // A step of a rollout changes values without a change set.
+  // Also reload when the progress changes, because a rollout step changes values without a change set.
   const { data, error } = useDetail('value', { name, as }, JSON.stringify([summary.lastChange, progress.groups]))
   const onChange = (): void => {
     setQuery({ as: typed?.trim() })
@@ -200,7 +201,7 @@ function OneConfig(props: Props): VNode {
 
 export function Config(props: Props): VNode {
   const { name } = props.data.progress
-  // The keeper chose the config. The address gets its name, so that the view stays with it.
+  // If the URL named no config, the keeper chose one. Put it into the URL, so that the view does not switch later.
   useLayoutEffect(() => {
     if (name && !props.name) location.replace(hrefOf('config', name, props.query))
   }, [name])

@@ -7,7 +7,7 @@ import { errorLine } from '../parts/inline.js'
 import { choose, settings } from '../settings.js'
 import { t } from '../words.js'
 
-/** The address stays, so that a colleague's link opens after the login. */
+/** The login form. It keeps the current URL, so that a shared link opens its view after the login. */
 export function Login({ error }: { readonly error?: ApiError | undefined }): VNode {
   const [token, setToken] = useState('')
   const submit = (event: Event): void => {

@@ -12,7 +12,7 @@ import { bytes, person, sentence, t } from '../words.js'
 import { rolloutState, rolloutTitle } from './rollouts.js'
 import { useEvents } from './timeline.js'
 
-/** The change that most problems followed; without problems, the last change. */
+/** The opening sentence. It names the change that preceded most problems, or else the last change. */
 function lead({ problems, lastChange }: LiveViews['problems']): ComponentChildren {
   const changes = problems.flatMap(({ before }) => before ?? [])
   const followers = (revision: number): number => changes.filter((one) => one.revision === revision).length
@@ -29,7 +29,7 @@ function lead({ problems, lastChange }: LiveViews['problems']): ComponentChildre
 
 const countsMs = 1_000
 
-/** Counting takes long in a large cluster, so it begins after the problems are drawn. */
+/** Shows the process counts. They load separately from the problems, because counting many processes is slow. */
 function Counts(): VNode {
   const [{ data, error }, setLoaded] = useState<Loaded<LiveViews['now']>>({})
   usePolling([], countsMs / 5, async () => {

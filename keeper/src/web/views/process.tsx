@@ -38,7 +38,7 @@ function Origin({ name, revision }: LedgerRow): VNode {
 }
 
 function configTable({ instance, role, labels }: ProcessRow, configs: readonly LedgerRow[]): VNode {
-  // Labels also name a process whose instance name is not unique, or that has no session.
+  // Select the process by labels, which also works if its instance name is not unique or it has no session.
   const [cluster, roleName] = role.split('/')
   const as = Object.entries({ instance, cluster, role: roleName, ...labels })
     .map((pair) => pair.join('='))

@@ -57,7 +57,7 @@ const columns = (): Column<ProcessRow>[] => [
   { title: t('Host'), class: 'narrow-off', cell: ({ host }) => mono(host) },
 ]
 
-/** The squares work only with a mouse. The number beside them is the accessible link. */
+/** One role in one zone: a count, and a square for each process. Only the count is a keyboard-accessible link. */
 const mapCell = (role: string, zone: string | undefined, { counts, squares }: MapCell): VNode => (
   <>
     <a href={hrefOf('processes', '', { role, zone })} aria-label={`${role} ${zone}: ${total(counts)}`}>

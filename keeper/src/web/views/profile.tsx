@@ -17,7 +17,7 @@ import { bytes, count, duration, milliseconds, type Phrase, percent, person, sen
 
 const functionsShown = 25
 
-/** A plain link would carry no token. */
+/** Downloads a pprof file through a blob, because a plain link would not send the token. */
 async function download(id: string): Promise<void> {
   const href = URL.createObjectURL(await getPprof(id))
   Object.assign(document.createElement('a'), { href, download: `${id}.pb.gz` }).click()
@@ -40,7 +40,11 @@ const growthColumn = (revision: number): Column<FunctionTime> => ({
 const formatOf = ({ heap, kind }: Stacks): ((amount: number) => string) =>
   kind === 'mutex' ? (us) => milliseconds(us / 1_000) : kind ? count : heap ? bytes : percent
 
-function verdict(profile: Stacks, { functions: [top], root }: CallTree, comparedWith: number): ComponentChildren {
+function summarySentence(
+  profile: Stacks,
+  { functions: [top], root }: CallTree,
+  comparedWith: number,
+): ComponentChildren {
   const { heap, kind, externalBytes = 0 } = profile
   if (externalBytes > Math.max(1e6, root.total))
     return t('Most of the new memory lies outside the heap, as that of Buffers: {0}.', bytes(externalBytes))
@@ -90,7 +94,7 @@ function notesOf(profile: Stacks, whole: number): string {
     .join(' ')
 }
 
-/** The change that the profile is compared by, or the suspect of its problem, with the ways to repair it. */
+/** Shows the change that splits profile and baseline, or the problem's likely cause, with undo and edit buttons. */
 const changeLine = (change: Change): VNode => (
   <div class="standstill">
     <p>
@@ -161,7 +165,7 @@ function OneProfile({
           &emsp;{when(info.wallMs)}
         </small>
       </h1>
-      <p class="lead">{verdict(profile, tree, before ? revision : 0)}</p>
+      <p class="lead">{summarySentence(profile, tree, before ? revision : 0)}</p>
       <p class="dim">{notesOf(profile, tree.root.total)}</p>
       {revision > 0 && missingParts(unreachable)}
       {change && changeLine(change)}

@@ -13,7 +13,7 @@ interface TakeProps {
   readonly target: string
 }
 
-/** Opens the profile when it is taken. A long pause needs a second click. */
+/** A button that takes a profile and opens it. If that would pause the process for long, it needs a second click. */
 function TakeProfile({ action, label, target }: TakeProps): VNode {
   const [{ isBusy, error, data: longPause }, follow] = useRequest<string | undefined>()
   const take = async (): Promise<string | undefined> => {
@@ -34,7 +34,7 @@ function TakeProfile({ action, label, target }: TakeProps): VNode {
 }
 
 interface ListProps {
-  /** Empty: all processes. */
+  /** The role or instance whose profiles are listed; empty for all processes. */
   readonly target: string
   readonly isGone?: boolean
   readonly rowsMax?: number

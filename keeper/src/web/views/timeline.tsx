@@ -8,16 +8,16 @@ import { errorLine, searchField } from '../parts/inline.js'
 import { withZone } from '../parts/time.js'
 import { type Phrase, t } from '../words.js'
 
-type Lines = Details['events']
+type EventPage = Details['events']
 
 /** A keeper may read its whole timeline to count a crash loop, so a page polls at most this often. */
 const refreshMs = 2_000
 
-/** The newest lines that pass a filter. */
+/** Loads the newest events that pass a filter, and reloads them when `lastEvent` changes. */
 export function useEvents<Given extends QueryOf<'events'>>(
   given: Exact<Given, QueryOf<'events'>>,
   lastEvent: number,
-): Loaded<Lines> {
+): Loaded<EventPage> {
   const filter: QueryOf<'events'> = { fold: 'loops', ...given }
   const [requested, setRequested] = useState({ lastEvent, atMs: 0 })
   useEffect(() => {
@@ -76,7 +76,7 @@ export function Timeline({ name, query, data: { summary } }: ViewProps<'summary'
   }
   const { data, error } = useEvents(filter, summary.lastEvent)
   // The list is frozen while the user scrolls, focuses or selects in it.
-  const shown = useRef<{ lines: Lines | undefined; search: string }>()
+  const shown = useRef<{ lines: EventPage | undefined; search: string }>()
   const [, setClicks] = useState(0)
   const search = searchOf(filter)
   const isOther =
