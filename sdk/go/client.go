@@ -37,7 +37,7 @@ type Client struct {
 	log      *slog.Logger
 	session  *session.Session
 	store    *lastgood.Store
-	// ctx ends when the client closes or is fenced.
+	// ctx ends when the client closes or is fenced (replaced by a newer process of the same instance).
 	ctx    context.Context
 	cancel context.CancelCauseFunc
 	group  work.Group // the SDK's goroutines
@@ -243,7 +243,7 @@ const (
 	Live ConnState = "live"
 	// Away means that the client is connecting. Configs and lists of instances keep their values.
 	Away ConnState = "away"
-	// Fenced means that a newer process has the name. It is final.
+	// Fenced means that a newer process has joined as the same instance. It is final.
 	Fenced ConnState = "fenced"
 	// Closed means that the process has left.
 	Closed ConnState = "closed"

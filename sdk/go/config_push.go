@@ -80,7 +80,7 @@ func (c *configs) apply(stream *session.Stream, push *pb.Push) {
 	decoded := map[*watcher]any{}
 	for _, one := range changes {
 		err := c.check(one, decoded)
-		// After a lost stream nothing is swapped in, because the next hello may already have listed the held values.
+		// After a lost stream nothing is swapped in, because the next hello may already have listed the current values.
 		if c.stream != stream {
 			return
 		}
@@ -267,7 +267,7 @@ func (e *entry) describe(value *lastgood.Value) *pb.HeldConfig {
 	return held
 }
 
-// named returns the HeldConfig of a config for a hello or a subscribe, or nil.
+// named describes the value that the process has, for a hello or a subscribe. It is nil if there is none to report.
 func (c *configs) named(e *entry) *pb.HeldConfig {
 	value := cmp.Or(e.held, e.stored)
 	if value == nil {

@@ -232,7 +232,7 @@ func (c *configs) cancel(name string) {
 	c.stream.Send(&pb.ClientFrame{Kind: &pb.ClientFrame_Subscribe{Subscribe: &pb.Subscribe{Id: c.lastSubscribeID, Cancel: []string{name}}}})
 }
 
-// publish swaps in the held values of entries, all at once.
+// publish makes the current values of the entries visible to readers, all in one snapshot.
 func (c *configs) publish(entries ...*entry) {
 	values := maps.Clone(c.snapshot().values)
 	var watchers []*watcher
@@ -254,7 +254,7 @@ func (c *configs) publish(entries ...*entry) {
 	}
 }
 
-// takeStored lets a config without a value run with its last good one.
+// takeStored makes the last good value current, if the config has no value yet.
 func (c *configs) takeStored(e *entry) {
 	if e.held == nil && e.stored != nil {
 		e.held, e.stored, e.fromDisk = e.stored, nil, true
@@ -321,7 +321,7 @@ func (c *configs) subscribed(result *pb.SubscribeResult) {
 	})
 }
 
-// answer handles the names for which no push follows.
+// answer handles a subscribe result: the configs that are up to date, absent or refused, for which no push follows.
 func (c *configs) answer(result *pb.SubscribeResult) {
 	asked := func(name string) *entry {
 		if e := c.entries[name]; e != nil && e.subscribeID == result.Id {

@@ -59,9 +59,9 @@ func checkRole(role string) error {
 
 // Peers is the live list of a role. Its methods read an immutable snapshot without a lock.
 // The first call after a change makes that snapshot.
-// The list stays as it is while the keepers are away.
+// The list stays as it is while the keepers are unreachable.
 //
-// Only active instances are picked, and none that is away. If more than half of the active ones are away, all are picked.
+// Only active instances are picked, and none with [Instance.Away], unless more than half of the active ones have it.
 type Peers struct {
 	discovery *discovery
 	role      *followed

@@ -26,7 +26,7 @@ var (
 	ErrConflict = fault.New(fault.Conflict, "conflict")
 	// ErrConnection says that no keeper answered.
 	ErrConnection = fault.New(fault.Connection, "no keeper answers")
-	// ErrFenced says that a newer process has this one's name, or that an event handler's event went to another process.
+	// ErrFenced says that a newer process has joined as this instance, or that a handler's event went to another process.
 	ErrFenced = fault.New(fault.Fenced, "a newer process took over")
 	// ErrInvalidArgument says that an argument, an option or a KEEPER_* variable is wrong.
 	ErrInvalidArgument = fault.New(fault.InvalidArgument, "invalid argument")

@@ -114,7 +114,7 @@ func (h *handlers) request() *pb.Call {
 	return &pb.Call{Request: &pb.Call_HandlersServe{HandlersServe: serve}}
 }
 
-// serve keeps the standing call open. At a change it sends the new call before it cancels the old one.
+// serve keeps the long-lived call open. When the handlers change, it sends a new call before it cancels the old one.
 func (h *handlers) serve() {
 	cancelOld := context.CancelFunc(func() {})
 	for h.k.ctx.Err() == nil {
@@ -290,7 +290,7 @@ func (h *handlers) begin(sent *pb.HandlerTask) {
 	done()
 }
 
-// fenceKey finds the fence of a running handler in a context. The fence is cleared when the handler ends.
+// fenceKey is the context key of a running handler's fence: its task and attempt. It is cleared when the handler ends.
 type fenceKey struct{}
 
 func fenceOf(ctx context.Context) *pb.HandlerFence {

@@ -127,7 +127,7 @@ func (h *hold) extend(until clock.Time, keep bool) {
 	}
 }
 
-// wake ends the hold on time. The timer has another clock than the hold, so it may be early.
+// wake ends the hold at its deadline. The timer uses another clock than the hold, so it restarts if it fired early.
 func (h *hold) wake() {
 	h.mu.Lock()
 	defer h.mu.Unlock()

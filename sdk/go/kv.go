@@ -24,7 +24,7 @@ func (k *Client) KV() KV { return KV{k} }
 // Keys selects one key or a range of keys.
 type Keys struct{ from, to string }
 
-// noEnd as the end of a range takes in all later keys.
+// noEnd is the range end that selects all later keys.
 const noEnd = "\x00"
 
 // Key selects one key.

@@ -135,7 +135,7 @@ func (l *life) update() {
 	l.changed.Fire()
 }
 
-// loseSlot ends the held slot, if there is one.
+// loseSlot ends the held slot, if there is one. With stopToo it also ends the time that the run has for stopping.
 func (l *life) loseSlot(why string, cause error, stopToo bool) {
 	if r := l.current; r != nil && r.slot.hold != nil {
 		l.lost = max(l.lost, r.slot.Epoch)

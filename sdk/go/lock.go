@@ -165,7 +165,7 @@ func (l *locks) confirmed(lease session.Lease) {
 	}
 }
 
-// endAll ends all holds. With an error, no lock is taken any more.
+// endAll ends all holds of locks. If final is not nil, every later attempt to take a lock fails with it.
 func (l *locks) endAll(why string, final error) {
 	l.mu.Lock()
 	defer l.mu.Unlock()

@@ -40,7 +40,7 @@ type Instance struct {
 	// Role is cluster/role.
 	Role  string
 	State State
-	// Away says that its connection has closed, or that it is unhealthy.
+	// Away says that the instance is disconnected or unhealthy.
 	Away              bool
 	Labels, Addresses map[string]string
 	// Load runs from 0 to 1, in steps of 0.05.

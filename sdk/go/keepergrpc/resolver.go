@@ -119,7 +119,7 @@ func withBalancer(serviceConfig string) (string, error) {
 	return string(text), err
 }
 
-// discover tries until ctx ends, and then returns nil.
+// discover retries Discover until it succeeds, and reports each failure to gRPC. It returns nil if ctx ends first.
 func discover(ctx context.Context, k *keeper.Client, role string, conn resolver.ClientConn) *keeper.Peers {
 	for {
 		peers, err := k.Discover(ctx, role)
@@ -137,6 +137,7 @@ func discover(ctx context.Context, k *keeper.Client, role string, conn resolver.
 	}
 }
 
+// follower is the resolver that Build returns. Closing it stops the goroutine that passes each change to gRPC.
 type follower struct {
 	cancel context.CancelFunc
 	done   chan struct{}

@@ -5,7 +5,7 @@ import (
 	"syscall"
 )
 
-// endWithParent covers a test binary that ends without its cleanups, as at a timeout.
+// endWithParent makes the kernel kill the command if the test binary ends without its cleanups, as at a timeout.
 func endWithParent(command *exec.Cmd) {
 	command.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
 }

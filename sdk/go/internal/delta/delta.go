@@ -21,7 +21,7 @@ func Hash(value []byte) string {
 	return hex.EncodeToString(sum[:])
 }
 
-// Resolve returns the change with its whole value, hash and revision. base is the held value, or nil.
+// Resolve returns the change with its whole value, hash and revision. base is the process's current value, or nil.
 // After an error the stream must be dropped.
 func Resolve(change *pb.ConfigChange, pushRevision uint64, base []byte) (*pb.ConfigChange, error) {
 	const checkBytes = 8
@@ -81,7 +81,7 @@ type Chunks struct {
 	bytes bytes.Buffer
 }
 
-// Add returns the push with its last piece, and nil before. After an error the stream must be dropped.
+// Add appends a chunk. It returns the push after the last chunk, else nil. After an error the stream must be dropped.
 func (c *Chunks) Add(chunk *pb.PushChunk) (*pb.Push, error) {
 	if chunk.Offset == 0 {
 		*c = Chunks{total: chunk.TotalBytes}

@@ -29,7 +29,7 @@ func (e *exchange) renumber() {
 	e.next, e.lowWater = 1, 1
 }
 
-// Bounded gives a context without a deadline the default one.
+// Bounded returns a context that times out after limit, unless ctx already has a deadline.
 func Bounded(ctx context.Context, limit time.Duration) (context.Context, context.CancelFunc) {
 	if _, has := ctx.Deadline(); has {
 		return context.WithCancel(ctx)
@@ -217,9 +217,9 @@ type Call struct {
 	Part func(*pb.Result)
 	// A Standing call stays open by design, so a missing answer is no sign of a hung keeper.
 	Standing bool
-	// An Insistent call is also retried after the errors in insisted.
+	// An Insistent call is also retried after the error codes that the variable insisted lists.
 	Insistent bool
-	// Receipt, if set, bounds each wait for a first part.
+	// Receipt, if set, is the timeout for the keeper's first partial result, which acknowledges the call.
 	Receipt time.Duration
 }
 
@@ -236,7 +236,7 @@ func (s *Session) Ask(ctx context.Context, request *pb.Call) (*pb.Result, error)
 	return s.Call(ctx, Call{Request: func() *pb.Call { return request }})
 }
 
-// Insist is Ask for an insistent call.
+// Insist is like Ask, but also retries after the error codes that the variable insisted lists.
 func (s *Session) Insist(ctx context.Context, request *pb.Call) error {
 	_, err := s.Call(ctx, Call{Request: func() *pb.Call { return request }, Insistent: true})
 	return err
@@ -299,7 +299,7 @@ func (s *Session) Call(ctx context.Context, call Call) (*pb.Result, error) {
 	}
 }
 
-// register gives a call its id. An insistent call frees something, so it is never refused.
+// register gives a call its id. The call limit exempts insistent calls, because they release locks and tasks.
 func (s *Session) register(open *openCall, insistent bool) (uint64, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()

@@ -68,7 +68,7 @@ type pulse struct {
 	hurry            work.Signal
 }
 
-// Holding counts the slots and locks that the process has or wants. They need more heartbeats.
+// Holding adjusts the count of slots and locks that the process has or wants. Above 0, heartbeats are more frequent.
 func (s *Session) Holding(delta int) {
 	s.mu.Lock()
 	defer s.mu.Unlock()

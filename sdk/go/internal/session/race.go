@@ -106,7 +106,8 @@ func (r *racing) tick(isBusy bool) {
 	}
 }
 
-// freeEndpoints returns those that are not dialled. If all are, a second connection still helps where a proxy lost the first.
+// freeEndpoints returns the endpoints without a pending dial. If there is none, it returns one to dial again, because
+// a proxy may have lost the first connection.
 func (r *racing) freeEndpoints() []string {
 	free := slices.DeleteFunc(r.ordered(), func(endpoint string) bool {
 		return slices.ContainsFunc(r.pending, func(st *Stream) bool { return st.endpoint == endpoint })

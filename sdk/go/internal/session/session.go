@@ -34,7 +34,7 @@ const (
 
 // Handler is the rest of the SDK. Its methods must not block.
 type Handler interface {
-	// Hello adds the subscriptions and held configs to a hello.
+	// Hello adds the subscriptions and the process's current config revisions to a hello.
 	Hello(*pb.Hello)
 	// Welcome restates everything on a new stream. Calls and requests follow when it returns.
 	Welcome(*Stream, *pb.Welcome)
@@ -46,7 +46,7 @@ type Handler interface {
 	Lost()
 	// Unreachable says that every endpoint has failed once more.
 	Unreachable()
-	// Fenced says that a newer process has the name. Nothing follows.
+	// Fenced says that a newer process has joined as this instance. No further method is called.
 	Fenced(error)
 }
 
@@ -74,7 +74,7 @@ type Status struct {
 	Unreachable bool
 }
 
-// Session is the process's attachment to the keepers.
+// Session is the process's session with the keepers. It survives reconnects.
 type Session struct {
 	options      Options
 	log          *slog.Logger

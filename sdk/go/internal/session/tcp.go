@@ -31,7 +31,7 @@ func (d *tcpDial) dial(ctx context.Context, endpoint string) (net.Conn, error) {
 	return conn, err
 }
 
-// isUnanswered says whether the keeper's host has had its time to answer, and did not.
+// isUnanswered reports whether the TCP handshake is still incomplete after half of limits.DialStagger.
 func (d *tcpDial) isUnanswered() bool {
 	d.mu.Lock()
 	defer d.mu.Unlock()
@@ -47,7 +47,7 @@ func (d *tcpDial) change(apply func()) {
 	apply()
 }
 
-// hasPeer is generic because a socket is an int on Unix and a Handle on Windows.
+// hasPeer reports whether a socket is connected. It is generic: a socket is an int on Unix and a Handle on Windows.
 func hasPeer[Socket ~int | ~uintptr](getpeername func(Socket) (syscall.Sockaddr, error), fd uintptr) bool {
 	_, err := getpeername(Socket(fd))
 	return err == nil
