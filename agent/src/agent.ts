@@ -44,8 +44,8 @@ const features: readonly Feature[] = ['trials', 'data', 'process-values', 'secre
 
 /**
  * Runs an agent until `signal` aborts. The caller must then exit: the programs keep running, and the next agent adopts
- * them. If the host is shutting down, the agent stops them first. Rejects E_INVALID_ARGUMENT, E_DATA_LOCKED,
- * E_UNSUPPORTED, and when the keepers refuse the agent.
+ * them. If the host is shutting down, the agent stops them first. Rejects with E_INVALID_ARGUMENT, E_DATA_LOCKED or
+ * E_UNSUPPORTED. It also rejects when the keepers refuse the agent.
  */
 export async function runAgent(options: AgentOptions, signal: AbortSignal): Promise<void> {
   requireLinux()
@@ -79,10 +79,10 @@ export class Agent {
   readonly #host: Host
   readonly #link: Link
   readonly #supervisors = new Map<string, Supervisor>()
-  readonly #trials: Trials
-  #unscrubbed: Supervisor[] = []
+  readonly #trials: Trials // Dry runs that show the keepers whether a program could start here.
+  #unscrubbed: Supervisor[] = [] // Their logs are still to be searched for secrets in this round.
   #inventory: Inventory | undefined
-  #ability: Ability | undefined
+  #ability: Ability | undefined // What this host offers: features, users, folders and memory.
   #fetched: readonly Fetched[] = []
   /** The report objects that the keepers have already received on this stream. */
   #reported = new WeakSet<object>()
@@ -343,9 +343,9 @@ export class Agent {
     await this.#readAbility()
     while (this.#inventory) {
       const [reported, fetched] = [this.#reported, this.#fetched]
-      const runs = this.#reports()
-        .filter((one) => !reported.has(one))
-        .slice(0, limits.reportsPerCall)
+      const changed = this.#reports().filter((one) => !reported.has(one))
+      const runs = changed.slice(0, limits.reportsPerCall)
+      // Older keepers send no `trials`, and get neither the ability nor the trial results.
       const isUnreported = (one: object): boolean => this.#inventory?.trials !== undefined && !reported.has(one)
       const updates = {
         ...(this.#ability && isUnreported(this.#ability) && { ability: this.#ability }),

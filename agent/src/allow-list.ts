@@ -29,7 +29,10 @@ export interface AllowList {
 
 const invalidArgument = (message: string): AgentError => new AgentError('E_INVALID_ARGUMENT', message)
 
-/** Resolves `--allow-user` and `--allow-dir`. A non-root agent defaults to its own user. Rejects E_INVALID_ARGUMENT. */
+/**
+ * Resolves `--allow-user` and `--allow-dir`. A non-root agent defaults to its own user.
+ * Rejects with E_INVALID_ARGUMENT.
+ */
 export async function readAllowList(users: readonly string[], folders: readonly string[]): Promise<AllowList> {
   const own = userInfo()
   if (users.length === 0 && own.uid === 0)

@@ -92,6 +92,7 @@ export class Artefacts {
     const name = ownNameOf(artefact, user, reach)
     const [own, shared] = [join(this.#folder, name), join(this.#folder, sharedNameOf(artefact))]
     if (existsSync(own)) return own
+    // An older agent's shared copy is reused if this user owns it, or if all users may enter it.
     const found = reach.length === 0 ? lstatSync(shared, { throwIfNoEntry: false }) : undefined
     const hasShared = found !== undefined && (found.uid === user.uid || (found.mode & 0o001) !== 0)
     if (hasShared && !isPacked(shared, artefact)) return shared

@@ -164,6 +164,7 @@ export class ConfigFiles {
     }
     signal.throwIfAborted()
     this.#refusal = undefined
+    // Without a check command, nothing shows that the program accepted files that changed after its start.
     return rules.check || differing(hashes, running.started).length === 0 ? 'applied' : 'signalled'
   }
 

@@ -56,7 +56,7 @@ export function bounded(all: readonly KeptExit[]): KeptExit[] {
   while (exits.length > 2 && isTooMuch()) {
     const hourAgoMs = (exits.at(-1)?.wallMs ?? 0) - limits.recentExitsMs
     const inside = exits.findIndex(isInside)
-    // Without a series, the old ones go first, then the middle.
+    // If no series can be thinned, drop the oldest exit. If even that one is recent, drop the middle one.
     const at = inside >= 0 ? inside : (exits[0]?.wallMs ?? 0) < hourAgoMs ? 0 : exits.length >> 1
     const [dropped, next] = exits.slice(at) as [KeptExit, KeptExit]
     exits.splice(at, 2, { ...next, omittedBefore: dropped.omittedBefore + 1 + next.omittedBefore })
@@ -68,7 +68,7 @@ export function bounded(all: readonly KeptExit[]): KeptExit[] {
 export class Exits {
   readonly #dataDir: string
   readonly #tell: (line: string) => void
-  /** By path: the time of its newest exit. */
+  /** The time of each instance's newest exit, by the instance's path. */
   readonly #newest = new Map<string, number>()
   /** Lists that are not on disk yet. */
   readonly #unsaved = new Map<string, readonly KeptExit[]>()
@@ -83,7 +83,7 @@ export class Exits {
     }
   }
 
-  /** Lists the instances with stored exits. It first deletes the exits of each whose newest one is over a day old. */
+  /** Lists the instances with stored exits. It first forgets each instance whose newest exit is over a day old. */
   paths(nowMs: number): string[] {
     for (const [path, wallMs] of this.#newest) if (nowMs - wallMs > limits.exitsKeptMs) this.#save(path, [])
     return [...this.#newest.keys()].slice(-limits.exitNamesMax).sort()

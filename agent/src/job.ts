@@ -70,6 +70,7 @@ export class Job {
     this.#update({ endedWallMs: wallMs, reason: why, hasTimedOut })
     if (!stop && code === 0) this.#end('succeeded', '')
     else if (!stop && isUnknown && this.#rules) this.#end('unknown', reason)
+    // A crash, a fault, a timeout and a host shutdown each use up a retry.
     else if (!stop || stop.isFault || hasTimedOut || why === SHUTDOWN) this.#update({ failures: job.failures + 1 })
     this.review()
   }

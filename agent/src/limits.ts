@@ -16,7 +16,7 @@ export const limits = {
   memoryMs: 1_000,
   /** How long a listing of the host's processes is reused for measurements. */
   censusMs: 200,
-  /** The interval at which a tree's shared pages are counted, unless the tree changes or nears its limit. */
+  /** How often the shared memory pages of a process tree are counted, unless it changes or nears its limit. */
   sharedMs: 60_000,
   treePauseMsMax: 100,
   /** After a program's exit, how long its parent shell gets to write the exit code, and its relay the last output. */
@@ -58,7 +58,7 @@ export const limits = {
   reloadMs: 1_000,
   /** How long a session stays open after its program died of a change, so that the failure is reported. */
   failureShownMs: 500,
-  /** A program that gets no slot within this time stands by. */
+  /** A program that gets no slot within this time counts as a standby. */
   standbyMs: 1_000,
   /** A larger file of an adopted program is not read, and counts as changed. */
   renderedBytesMax: 64 * MiB,

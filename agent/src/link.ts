@@ -38,7 +38,7 @@ export class Link {
 
   /**
    * Joins the keepers and receives their orders for ever. `onStream` builds the request for each new stream.
-   * Rejects when the keepers refuse the agent, and when another agent takes its name.
+   * Rejects when the keepers refuse the agent, and when another agent joins under the same host name.
    */
   async follow(onStream: () => Following, onMessage: (message: Message) => void, answer: Answering): Promise<never> {
     const { tell, whileAway } = this.#options

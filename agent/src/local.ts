@@ -45,7 +45,7 @@ async function readJson<Value>(socket: Socket): Promise<Value> {
   return JSON.parse(Buffer.concat(chunks).toString())
 }
 
-/** Answers requests until the process ends. Rejects E_DATA_LOCKED when another agent has the folder. */
+/** Answers requests until the process ends. Rejects with E_DATA_LOCKED when another agent has the folder. */
 export async function serveLocally(
   dataDir: string,
   answer: (request: LocalRequest) => Promise<unknown>,
@@ -77,7 +77,7 @@ export async function serveLocally(
 
 type Reply<Answer> = { readonly value: Answer } | Pick<AgentError, 'code' | 'message'>
 
-/** Sends a request to the agent of a data folder. Rejects E_NOT_FOUND if none answers, or with the agent's error. */
+/** Sends a request to a data folder's agent. Rejects with the agent's error, or with E_NOT_FOUND if none answers. */
 export async function askLocally<Answer>(dataDir: string, request: LocalRequest): Promise<Answer> {
   requireLinux()
   let reply: Reply<Answer>

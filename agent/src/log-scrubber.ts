@@ -63,6 +63,7 @@ function scrub(mask: Mask, part: LogFile, older: LogFile | undefined, from: numb
     }
     const all = Buffer.concat(pieces.map(({ bytes }) => bytes))
     const end = all.length - (Math.min(part.size, to + 1) - to)
+    // Only secrets that end inside the range are masked. The next step finds those that end later.
     const spans = mask.find(all).filter(([, last]) => last > end - (to - from) && last <= end)
     for (const [first, last] of spans) all.fill(FILLER, first, last)
     for (const [first, last] of spans) if (all[first - 1] !== FILLER) all.write(MASK.slice(0, last - first), first)

@@ -100,6 +100,7 @@ export class Log {
     if (this.#isBusy) return false
     this.#isBusy = true
     try {
+      // Without a parent shell, an older agent started this process, which writes directly to the file.
       if (!started.parent) await copyAndTruncate(this.#file, ...rotationOf(logs))
       if (!started.relay) return false
       this.#writeRotation(logs)
@@ -134,9 +135,13 @@ export class Log {
   note(line: string): void {
     const text = `${new Date().toISOString()} keeper: ${line}\n`
     const buffered = this.#bufferedNotes
-    if (!buffered) this.#append(text, false)
-    else if ((buffered.length > 0 || !this.#append(text, true)) && buffered.length < limits.notesHeldMax)
-      buffered.push(text)
+    if (!buffered) {
+      this.#append(text, false)
+      return
+    }
+    // The line must not overtake lines that are already buffered.
+    const isWritten = buffered.length === 0 && this.#append(text, true)
+    if (!isWritten && buffered.length < limits.notesHeldMax) buffered.push(text)
   }
 
   /** Overwrites the secrets in a bounded part of the files. True if more is left. */

@@ -184,8 +184,9 @@ export class Mask {
     return spans
   }
 
-  /** How many bytes at the end of a text match the start of a secret. */
+  /** How many bytes at the end of a text match the start of a secret. `isUnfinished` excludes a whole secret. */
   #partialSecretLength(text: string, isUnfinished = false): number {
+    // U+0100 stands in for an empty form. It matches nothing, because each character of the text is one byte.
     const lengthOf = (form: string): number => overlap(text, isUnfinished ? form.slice(0, -1) || '\u0100' : form)
     return this.#forms.reduce((max, form) => Math.max(max, lengthOf(form)), 0)
   }

@@ -85,6 +85,7 @@ async function dataFolder({ host, order }: Preparation, user: User): Promise<str
   const { path, program, pin } = order
   if (!program.data) return undefined
   if (!pin) throw new Error('the keepers have not pinned it to this host: deploy.data needs keepers of 0.6.0 or later')
+  // A pin ties the instance to this host. `made` means that the folder has existed here before.
   if (pin === 'made' && !(await host.data.list()).includes(path)) {
     const folder = join(host.dataDir, 'data', folderNameOf(path))
     throw new Error(

@@ -66,6 +66,7 @@ export class Prober {
     const reason = await probe(this.#target)
     if (this.#isStopped) return
     this.#failures = reason === undefined ? 0 : this.#failures + 1
+    // A failure is reported only once, when the count reaches the limit.
     if (reason !== undefined && this.#failures !== limits.probeFailures) return
     this.fault = reason ?? ''
     this.#report(this.fault)

@@ -120,6 +120,7 @@ export class ProxySession {
     const [keeper, files, before, { order }] = [this.#keeper, this.#files, this.launch, saved]
     if (!keeper || !files || this.state === 'joining' || this.state === 'failed') return
     const next = withNewKeys(before, order)
+    // These settings are already being tested, or their test has ended.
     if (next && isDeepStrictEqual(this.#trial?.program, order.program)) {
       if (this.#trial?.hasEnded) save({ revision: order.revision })
       return

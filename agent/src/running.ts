@@ -200,6 +200,7 @@ export class Running {
     let late = 'it'
     this.#endStopTime()
     if (this.#killedFor === undefined) {
+      // If an earlier agent has sent them the stop signal, they get only SIGCONT.
       const [first, ...others] = await tree.signal(started.isRestSignalled ? 'SIGCONT' : this.stopSignal)
       if (first !== undefined) {
         // The time between the main process's exit and this signal does not count for the timeout.

@@ -67,7 +67,7 @@ export interface Saved {
   token: string
   readonly lastGoodKey: string
   started?: Started | undefined
-  /** The newest session of a process that this agent started. Empty if it had one before a restore. */
+  /** The newest session of a process that this agent started. A restore of the keepers resets it to ''. */
   session?: string | undefined
   /** The last command whose process joined by itself, as JSON. */
   sdkCommand?: string

@@ -78,6 +78,7 @@ export function slotOfEarlierAgent(
       ...slotFile.holding,
       confirmedAgoMs: slotFile.holding.confirmedAgoMs + uptimeMs() - slotFile.uptimeMs + 10,
     }
+  // Without a slot file, the order's slot counts only if the previous agent held it, and that agent has exited.
   if (!started || !holder?.slot || holder.session !== session || host.machine.proc.exists(holder.pid)) return undefined
   const { incarnation, ...slot } = holder.slot
   const { startMs, stopMs } = started.launch.order

@@ -28,6 +28,7 @@ function otherHolder(
   { hostname, pid, proc }: Machine,
 ): Holder | undefined {
   if (!holder || holder.session === session || holder.session === report.ended?.session) return undefined
+  // A holder on this machine is no rival if it is the agent itself, or if its process has exited.
   return holder.machine === hostname() && (holder.pid === pid || !proc.exists(holder.pid)) ? undefined : holder
 }
 

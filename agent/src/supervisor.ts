@@ -272,7 +272,7 @@ export class Supervisor {
     this.#ended(started, exit)
   }
 
-  /** Resumes the slot of an adopted program without the SDK early, because it must be confirmed within its TTL. */
+  /** Resumes the slot of an adopted program without the SDK early: the slot must be confirmed within its TTL. */
   #keepSlot({ started, exit }: Running): void {
     if (this.#proxy) this.#proxy.guard()
     else if (!exit && needsProxy(started.launch.order.program) && slotOfEarlierAgent(this.saved, this.#host))
@@ -289,7 +289,7 @@ export class Supervisor {
     const next = needsProxy(started.launch.order.program)
       ? undefined
       : withNewKeys(started.launch, workingOrder(this.saved))
-    // In a role with slots, a new proxy session would stop a program that runs without a slot.
+    // Take the changed `deploy` settings. Not with slots: a new proxy session would stop a program that has no slot.
     if (next && !this.saved.session && !next.order.hasSlots && !lacksOwnFolder(started.launch, next))
       started.launch = next
     // A second session would take the instance from a program that has the SDK after all.

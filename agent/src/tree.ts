@@ -4,10 +4,10 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { limits } from './limits.js'
 import * as proc from './proc.js'
 
-/** A process as it was first seen, so `parent` stays the original one after that has exited. */
+/** A process as it was first seen. `parent` therefore names the original parent, even after that parent has exited. */
 type Seen = proc.Stat & { marker?: string; isMarkerFinal?: boolean; reading?: Promise<void> | undefined }
 
-/** All processes of the host. One listing serves all trees. */
+/** The census: a listing of all processes of the host. One listing serves all trees. */
 const census = { all: new Map<number, Seen>(), atMs: Number.NEGATIVE_INFINITY, hasNewMarker: false }
 
 /** Lists the host's processes. Unless `isExact`, it reuses a recent listing and the known processes' stats. */

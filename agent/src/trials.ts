@@ -10,7 +10,7 @@ import { rangeOf } from './port-range.js'
 import type { Trial, TrialResult, WantedArtefact } from './protocol.js'
 import { wantedBy } from './wanted.js'
 
-/** The id begins with `host/cluster/role/`. */
+/** Returns the `cluster/role` of a trial. Its id begins with `host/cluster/role/`. */
 const roleOf = ({ id }: Trial): string => id.split('/').slice(1, 3).join('/')
 
 export class Trials {

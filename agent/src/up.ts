@@ -72,7 +72,7 @@ export class UpWatch {
     setState('running', reason, probeFault === report.probeFault ? undefined : { probeFault })
   }
 
-  /** Adopts a changed `deploy.up` only after it passes a probe. With a proxy session, that session does this. */
+  /** Adopts a changed `deploy.up` only after it passes a probe. A proxy session does the same for its own program. */
   async #tryNewUp(started: Started): Promise<void> {
     const { host, saved, setState, changed } = this.#options
     const [{ launch }, { order }] = [started, saved]
@@ -118,6 +118,7 @@ async function whyNotUp(running: Running, saved: Saved): Promise<string | undefi
     if (holder && holder.session === saved.session) {
       saved.sdkCommand = command
       running.joinedAtMs ??= running.ageMs
+      // A process that has joined but never calls the SDK's `run` counts as up after a short wait.
       const neverRuns = holder.state === 'joined' && running.ageMs - running.joinedAtMs >= limits.joinedMs
       return holder.state === 'ready' || neverRuns ? undefined : ''
     }

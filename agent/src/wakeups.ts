@@ -10,7 +10,7 @@ export class Wakeups {
     this.#machine = machine
   }
 
-  /** Resolves as `work` does. Rejects when `holds` turns false first. */
+  /** Resolves as `work` does. Rejects when `shouldContinue` returns false first. */
   async while<Result>(shouldContinue: () => boolean, work: Promise<Result>): Promise<Result> {
     let isSettled = false
     const settled = (): void => {

@@ -182,6 +182,7 @@ export class Tree {
 
   /** Throws if a link leaves the tree. It resolves the link as the kernel will, through other links. */
   #requireInside(link: string): void {
+    // `at` is the path resolved so far. `ahead` is a stack of the path parts that remain.
     const [at, ahead] = [[] as string[], link.split('/').reverse()]
     const through: string[] = []
     for (let part = ahead.pop(); part !== undefined; part = ahead.pop()) {

@@ -35,8 +35,8 @@ const issuerIn = (pool: readonly X509Certificate[], one: X509Certificate): X509C
   pool.filter((issuer) => isSignedBy(one, issuer)).sort((a, b) => endOf(b) - endOf(a))[0]
 
 /**
- * `leaf` and its known CAs. Like OpenSSL, it prefers a `trusted` issuer to one that the other side presented
- * (`shown`).
+ * Returns `leaf` and the known CAs above it. Like OpenSSL, it prefers a `trusted` issuer to one that the other side
+ * presented (`shown`).
  */
 export function chainOf(
   leaf: X509Certificate,
@@ -108,6 +108,7 @@ export function authoritiesOf(
 ): Authorities {
   const [clients, peers, own] = [certificatesIn(clientsCa), certificatesIn(peer.ca), certificatesIn(peer.cert)]
   const needed = [...peers, ...(own[0] ? chainOf(own[0], [...peers, ...clients], own) : [])]
+  // Bar each intermediate client CA, unless a CA of the same name is needed to verify peers.
   const barred = clients.filter((one) => !isRoot(one) && !needed.some(({ subject }) => subject === one.subject))
   const passes = (one: X509Certificate): boolean =>
     chainOf(one, [...peers, ...clients], own).some((above) => peers.some((peer) => isSameAuthority(peer, above)))

@@ -41,6 +41,7 @@ interface Loaded {
   /** When the next CA becomes valid or expires, which changes `trust`. */
   readonly staleMs: number
   readonly trust: string | undefined
+  /** See `sharedAuthority`. */
   readonly shared: string | undefined
   readonly first: FirstExpiry
 }

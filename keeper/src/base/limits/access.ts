@@ -12,7 +12,7 @@ export const accessLimits = {
   reserveMin: 4, // least size of that reserve
   reserveClients: 8, // a principal may use the reserve while it holds less than 1/n of it
   storeReserveClients: 32, // over the store’s quota, a principal may write 1/n of the reserve through each keeper
-  /** From this share of the gRPC port’s connections on, each new connection closes the one that is idle longest. */
+  /** Above this share of the gRPC port’s connection limit, each new connection closes the longest idle one. */
   connectionsCrowdedShare: 0.9,
   refusalPeriodMs: 60_000, // period in which a keeper logs only the first refusals of a client, and then their number
   refusalsLoggedMax: 10, // refusals of one client that get a log line in a period; the first also gets an event

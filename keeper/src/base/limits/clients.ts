@@ -27,7 +27,8 @@ export const clientLimits = {
   sessionTtlMsMin: 1_000, // shortest session TTL that a process may request
   sessionTtlMsMax: 600_000, // longest session TTL that a process may request
   /**
-   * Mean of the first wait after a lost stream. It grows with the streams of a member, because they reconnect together.
+   * Mean of the first wait after a lost stream. The wait grows with the number of streams at the member, because they
+   * all reconnect together.
    */
   reconnectDelayMs: 50,
   /** Processes that lose their keeper together spread their return at this rate. */
@@ -70,7 +71,7 @@ export const clientLimits = {
   heartbeatSilenceMs: 600,
   drainRequestsMs: 1_000,
   watchersMax: 10_000, // open watches at one keeper
-  /** Changed states of processes are collected for this time and written together. */
+  /** Changes to the lifecycle states of processes are collected for this time and written together. */
   lifeBatchMs: 5,
   /** States of processes, slots or locks in one transaction. */
   holdersPerTxnMax: 200,
@@ -106,7 +107,7 @@ export const clientLimits = {
   strategyMs: 2_000,
   /** A process that missed that timeout is tried last for this time. */
   strategyLateMs: 10_000,
-  /** Processes that one strategy request tries while they are busy. */
+  /** The most processes that one strategy request tries. It tries the next when one is busy. */
   strategyTurnsMax: 3,
   strategyAsksMax: 10_000, // pending requests to named strategies at one keeper
   /** Strategies, events and schedules that one process serves. */
@@ -132,7 +133,7 @@ export const clientLimits = {
   /** Shortest interval between checks of schedules and handlers. */
   handlerTickMs: 500,
   cronCharsMax: 128,
-  /** Restart backoff of the user's module that runs beside a keeper. It doubles from this value up to the next. */
+  /** Restart backoff of the user's module that runs beside a keeper. It doubles up to `runPauseMsMax`. */
   runPauseFirstMs: 1_000,
   runPauseMsMax: 60_000,
   /** The backoff resets when the module has run for this time. */
@@ -146,7 +147,7 @@ export const clientLimits = {
   locksMax: 100_000, // locks in the cluster that are held or were just released
   /** Roles that one process follows. */
   rolesFollowedMax: 256,
-  /** Instances in one frame of a list. */
+  /** Instances in one frame of a discovery list. */
   presencePerFrame: 500,
   presenceBurstMax: 8, // batches of a role’s changes that discovery sends without a pause
   presenceBatchMs: 100, // shortest pause between further batches of a role’s changes
@@ -168,7 +169,7 @@ export const clientLimits = {
   sourceRetryMaxMs: 5_000,
   historyTrimsPerPublish: 16,
   changeSetsMax: 10_000, // change sets kept
-  /** Earlier trees of a source that are remembered to recognise a stale folder. */
+  /** Earlier versions of a source's directory that are remembered to recognise a stale folder. */
   sourceTreesMax: 64,
   /** Revisions of a config that are compared to recognise a stale folder. */
   staleRevisionsMax: 32,
@@ -206,7 +207,7 @@ export const clientLimits = {
   acceptOnlyMs: 5,
   /** Bytes read from a connection that waits to be served. The rest stays in the kernel. */
   unservedBytesMax: 16 * 1024,
-  /** Above watchersMax, because a client queues the calls beyond this limit in silence and so gets no refusal. */
+  /** Higher than `watchersMax`, because a client silently queues the calls beyond this limit and sees no refusal. */
   streamsPerConnectionMax: 12_288, // open calls on one connection
   tlsHandshakeTimeoutMs: 10_000,
   keepalivePingIntervalMs: 30_000,

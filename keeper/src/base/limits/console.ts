@@ -18,7 +18,7 @@ export const consoleLimits = {
   /** How long one request waits for a change to arrive. */
   consoleArrivalMs: 1_000,
   consoleRowsPerSecond: 1_000, // processes, configs and rows of the ledger that a keeper reads for all its pages
-  /** After a quiet time, the rows of this much time may be read at once. */
+  /** The burst of that rate limit: after a quiet period, this much time's worth of rows may be read at once. */
   consoleBurstMs: 20_000,
   /**
    * Age at which cached cluster data is refreshed: the shortest right after a change, the longest in a quiet cluster.

@@ -16,7 +16,7 @@ export const deployLimits = {
   schedulePauseMs: 20,
   /** Placement waits this long after a host came up, so that agents that start together share the processes. */
   hostSettleMs: 2_000,
-  /** Shortest launch timeout. A process that neither joins nor has `up` counts as up only after 10 s. */
+  /** Shortest launch timeout. A process that neither joins nor has a `deploy.up` probe counts as up only after 10 s. */
   launchMsMin: 15_000,
   crashLoopMs: 300_000, // time between two exits of a process up to which they are a crash loop
   /** A process in a crash loop is healthy once it has been up for this time and longer than its last run. */
@@ -25,7 +25,7 @@ export const deployLimits = {
   hungAfterMs: 6_000,
   /** A standby whose `start` failed is healthy again after this time without another failure. */
   failedStartMs: 45_000,
-  /** From this number of exits on, an agent's backoff counts as long. A change of the role's configs then ends it. */
+  /** From this number of exits on, an agent's backoff counts as long. Changing the role's configs ends the backoff. */
   longBackoffExits: 4,
   /** How many of the newest change sets are searched for such a change. */
   curingChangesMax: 20,
@@ -34,7 +34,7 @@ export const deployLimits = {
    * snapshot's host waits this long for such a claim before it starts the instance.
    */
   claimMs: 15_000,
-  /** A restart that a program requests within this time of its claim is attributed to the snapshot's configs. */
+  /** A restart that a program requests within this time after such a claim is attributed to the snapshot's configs. */
   restoredFilesMs: 60_000,
   claimsPerTxn: 20,
   trialsPerTxn: 20,

@@ -27,7 +27,8 @@ export const fileLimits = {
   /** Threads share files and values of this size or more; smaller ones are copied. */
   largeValueBytesMin: 256 * 1024,
   /**
-   * An idle compiler thread exits when few files hold this many bytes, because its caches cost more than they save.
+   * An idle compiler thread exits if at most `compileHeavyFilesMax` files hold this many bytes. Its caches then cost
+   * more than they save.
    */
   compileHeavyBytes: 1024 * 1024,
   compileHeavyFilesMax: 20,

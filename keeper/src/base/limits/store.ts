@@ -58,7 +58,8 @@ export const storeLimits = {
   raftIndexMax: 2 ** 50,
   raftLogBytesMax: 64 * 1024 * 1024,
   /**
-   * Group commit: from this number of open proposals on, the leader collects them for one entry, at most for this time.
+   * Group commit: with at least `groupCommitCommandsMin` proposals in flight, the leader collects proposals into one
+   * entry. It collects for at most `groupCommitMsMax`.
    */
   groupCommitCommandsMin: 128,
   groupCommitMsMax: 40,
@@ -68,8 +69,8 @@ export const storeLimits = {
   leaseNotesSweepMin: 1_000,
   logGroupBytesMax: 8 * 1024 * 1024,
   /**
-   * Size of the first log segment. Each further one is twice as large, up to the maximum or to this share of a small
-   * disk.
+   * Size of the first log segment. Each further segment is twice as large, up to `logSegmentBytesMax`. On a small disk
+   * the limit is `logSegmentShare` of the disk.
    */
   logSegmentBytesMin: 1024 * 1024,
   logSegmentBytesMax: 16 * 1024 * 1024,
@@ -78,7 +79,7 @@ export const storeLimits = {
   logSegmentsReady: 2,
   snapshotBatchBytes: 1024 * 1024,
   /**
-   * The memory of a write batch of this size is kept for the next one, because flushes follow each other under load.
+   * The memory of a write batch within these sizes is reused, because flushes follow each other under load.
    */
   batchKeptBytesMin: 4 * 1024 * 1024,
   batchKeptBytesMax: 64 * 1024 * 1024,
@@ -106,7 +107,7 @@ export const storeLimits = {
   peerSilenceMs: 2_500,
   /** While a member's stream had traffic within this time, no other process may connect as that member. */
   peerAliveMs: 1_200,
-  /** A process exits when peers have refused it for this time as a duplicate of their member. */
+  /** A keeper exits when its peers have refused it for this time, because another process is the same member. */
   displacedAfterMs: 4_000,
   /** After this time without a leader, a member says which members it waits for. */
   quorumPatienceMs: 2_000,
@@ -135,8 +136,8 @@ export const storeLimits = {
   snapshotWindowChunks: 16,
   snapshotResumeMs: 30_000,
   /**
-   * A snapshot is given up after this time without an acknowledgement. At its end, the receiver syncs and verifies all
-   * of it.
+   * A snapshot transfer is aborted after this time without an acknowledgement. The time is long, because at the end the
+   * receiver syncs and verifies the whole snapshot.
    */
   snapshotStallMs: 120_000,
   certificateCheckMs: 10_000, // time after which a renewed certificate is used

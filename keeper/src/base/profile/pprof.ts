@@ -73,6 +73,7 @@ export function readPprof(bytes: Uint8Array): Profile {
   const samples = kind.type === 'inuse_space' ? stacks.length : counted
   const comment = profile.comment.map((index) => text(index)).find((one) => one.startsWith('keeper {'))
   const isOfOlderSdk = kind.type === 'cpu' && Number(profile.period) === NODE_PERIOD_NS && !frames.some(isGo)
+  // Keeper's own files carry extra fields in a comment. An older Node SDK wrote none, and sampled wall time.
   const facts = comment ? factsOf(comment) : isOfOlderSdk && ({ wall: true, pauseUnknown: true } as const)
   const durationMs = Number(profile.durationNanos) / 1e6
   const read: Profile = { pauseMs: 0, ...facts, frames, stacks, samples, durationMs, ...kind.mark }
@@ -83,7 +84,7 @@ export function readPprof(bytes: Uint8Array): Profile {
 const NODE_PERIOD_NS = Math.round(1e9 / 97)
 const factNames = ['wall', 'cpuMs', 'pauseMs', 'pauseTotalMs', 'pauseUnknown', 'externalBytes', 'mainPackage']
 
-/** Reads the comment of `pprofOf`. */
+/** Reads the extra fields that `pprofOf` stores as JSON in a pprof comment. */
 const factsOf = (comment: string): Partial<Profile> =>
   Object.fromEntries(
     Object.entries(JSON.parse(comment.slice('keeper '.length))).filter(([name]) => factNames.includes(name)),

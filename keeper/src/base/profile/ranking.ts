@@ -21,8 +21,8 @@ export interface Amounts {
   /** With all that it calls. */
   total: number
   /**
-   * `self` plus the libraries that it calls. A library is charged only for stacks without program code. Costs add up
-   * to the whole.
+   * `self` plus the libraries that the function calls. A library is charged only for stacks without program code. The
+   * costs of all functions add up to the profile's total.
    */
   cost: number
 }
@@ -34,7 +34,7 @@ export interface RankedFunction extends Amounts {
   readonly column?: number
   /** True if the function belongs to the program, not to a library or the runtime. */
   readonly own: boolean
-  /** The library function that it calls for more than half of its cost. */
+  /** The library function that accounts for more than half of this function's cost, if there is one. */
   readonly mostlyIn?: Frame
 }
 
@@ -42,7 +42,7 @@ export interface ComparedFunction extends RankedFunction {
   readonly before: Amounts
 }
 
-/** With fewer samples, small shares say little. */
+/** With fewer samples than this, small shares are not reliable. */
 export const SAMPLES_ENOUGH = 200
 /** A process that is busy for a smaller share of the time is mostly idle. */
 export const BUSY_LITTLE = 0.05

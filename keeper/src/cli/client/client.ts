@@ -92,6 +92,7 @@ export class KeeperClient {
     return (await this.#firstReady(this.#endpoints.filter((each) => !this.#failing.has(each)))) !== undefined
   }
 
+  /** Calls `reached` if some keeper accepts a connection. That allows `withRetries` to retry. */
   async #tryEndpoints<Response>(unaryCall: UnaryCall, reached: () => void): Promise<Response> {
     const ready = await this.#firstReady()
     if (ready !== undefined) reached()

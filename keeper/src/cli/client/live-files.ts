@@ -14,7 +14,7 @@ export interface LiveText {
 
 /**
  * Fetches the source files of the named configs, or of all if `names` is empty. Each config's base file comes first.
- * `source` limits the result to one source. Rejects E_NOT_FOUND.
+ * `source` limits the result to one source. Rejects with E_NOT_FOUND.
  */
 export function fetchFiles(context: Context, names: readonly string[], source = ''): Promise<LiveText[]> {
   return withRetries((reached) => fetchOnce(context, { names: [...names], source }, reached), context)

@@ -32,7 +32,8 @@ export async function placementsOf(
 const POLL_MS = 300
 
 /**
- * Polls `unfinished` and shows progress until it returns no process. Resolves with the exit code; rejects E_TIMEOUT.
+ * Polls `unfinished` and shows progress until it returns no process. Resolves with the exit code.
+ * Rejects with E_TIMEOUT.
  */
 export async function untilFinished(
   { output, signal }: Context,

@@ -22,6 +22,7 @@ export async function untilRestarted(
   timeoutMs: number | undefined,
 ): Promise<number> {
   let broken: Restarting | undefined
+  // The jobs whose run has ended, so that they wait for their next scheduled run.
   const ended = new Set<string>()
   const unfinished = async (): Promise<PlacementView__Output[]> => {
     const all = (await listProcesses(context, { target })).processes.flatMap(

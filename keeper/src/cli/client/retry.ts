@@ -43,6 +43,7 @@ export async function withRetries<Answer>(
   { signal, client, retryForMs = RETRY_FOR_MS, onRetry = () => {} }: RetryOptions = {},
 ): Promise<Answer> {
   let isReached = false
+  // True once an attempt may have been executed although it failed.
   let isInDoubt = false
   let deadline: number | undefined
   for (;;) {

@@ -6,10 +6,10 @@ import { isOwnFile, plainName, qualifiedName } from '../../model/sources.js'
 import type { Context } from './context.js'
 
 /**
- * Resolves a config name that the user typed to its name in the store. Each source can have its own `_shared/redis`:
- * that name resolves to the file of the only source that the user may read, or else to the config of exactly that name.
- * `_shared/redis@billing` and `source` select a source. Other names are unchanged. Rejects E_INVALID_ARGUMENT if
- * several sources match.
+ * Resolves a config name that the user typed to its name in the store. Each source can have its own `_shared/redis`.
+ * If the user may read only one of those sources, the name resolves to that source's config. Otherwise it resolves to
+ * the config of exactly that name. `_shared/redis@billing` and `source` select a source. Other names are unchanged.
+ * Rejects with E_INVALID_ARGUMENT if several sources match.
  */
 export async function storedName(context: Context, given: string, source?: string): Promise<string> {
   if (!isOwnFile(given)) return given
@@ -43,6 +43,7 @@ const preferring = <One>(all: readonly One[], isBetter: (one: One) => boolean): 
   all.some(isBetter) ? all.filter(isBetter) : all
 
 function spellingsOf({ name, source }: ConfigSummary__Output): string[] {
+  // The plain name is the name without its source.
   const plain = plainName(name)
   return [name, plain, qualifiedName(plain, source), `${plain}@${source}`]
 }

@@ -46,8 +46,11 @@ async function unappliedConfigs({ client, namespace }: Context, files: SourceTre
   const own = new Set(files.map(({ path }) => nameOf(path)).flatMap((one) => (one.kind === 'base' ? [one.name] : [])))
   try {
     const { rows, joining, unbridged } = await client.call('configs', 'Ledger', { namespace })
+    // `standing` is the process's status for this config in the ledger.
     const unapplied = rows.filter(({ current, standing }) => !current && standing !== 'fenced')
+    // `unbridged` lists the configs that the bridge has not yet written to their ZooKeeper nodes.
     const ofBridge = unbridged.length > 0 ? [BRIDGE_CONFIG, ...unbridged] : []
+    // Processes that are still joining have no rows yet, so any config may be unapplied.
     return joining > 0 ? [...own] : [...unapplied.map(({ name }) => name), ...ofBridge].filter((name) => own.has(name))
   } catch (thrown) {
     if (asKeeperError(thrown).code !== 'E_PERMISSION') throw thrown

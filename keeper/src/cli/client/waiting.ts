@@ -282,6 +282,7 @@ function unsettledLines(output: Output, { settling }: FollowView__Output): strin
 
 function missingLines(output: Output, { settling, unreachableMembers, ...view }: FollowView__Output): string[] {
   const named = new Set(settling?.unsettled.map(({ role, instance }) => `${role}/${instance}`))
+  // `standing` is a process's status in the ledger. Skip a pending process that `unsettledLines` already lists.
   const missing = view.missing.filter((row) => row.standing !== 'not yet' || !named.has(pathOf(row)))
   const shown = missing.slice(0, missingShown)
   const more = missing.length - shown.length

@@ -59,7 +59,7 @@ export function applyCommand(): Command {
         const code = printPublished(context.output, result, header.asPlanned ? '' : path)
         if (!wait || options.dryRun) return code
         if (!result.changed) return code || (await waitForUnchanged(context, tree, wait))
-        // A held config is left out of the change set, but the others were published, so wait for them.
+        // A config on hold is left out of the change set. The other configs were published, so wait for them.
         return (await waitForPublished(context, result, wait)) || code
       }),
     )

@@ -157,6 +157,7 @@ async function identityOf(dir: string, as: string | undefined): Promise<Record<s
 }
 
 async function onlyCluster(dir: string): Promise<string | undefined> {
+  // Called only for its clear error if the directory cannot be read.
   await readDirectory(dir)
   const folders = (await readdir(dir, { withFileTypes: true })).filter(
     (each) => each.isDirectory() && isData(each.name),

@@ -84,6 +84,7 @@ async function editUntilAccepted(
   for (;;) {
     const before = text
     text = await draft.edit([...intro(header, file), ...problems], before).catch(async (error) => {
+      // Discard the draft only if it holds no edit. After E_INVALID_ARGUMENT it holds text that is not UTF-8.
       if (text === original && error.code !== 'E_INVALID_ARGUMENT') await draft.discard()
       throw error
     })

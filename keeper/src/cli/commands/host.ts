@@ -97,6 +97,7 @@ const drainedText = (host: HostView__Output): string =>
     `drained ${ago(Number(host.drainedMs), Date.now())} by ${host.drainedBy}${host.drainedReason && `: ${host.drainedReason}`}`,
   )
 
+/** Describes the safety brake, which stops Keeper from replacing processes in doubtful cases such as a mass outage. */
 const brakeText = ({ brake, brakeMs }: HostsResponse__Output): string =>
   `the brake went on ${ago(Number(brakeMs), Date.now())}: ${brake}, so nothing is replaced · keeper control lift-brakes`
 

@@ -249,7 +249,8 @@ interface ImportOptions {
 const progressEvery = 500
 
 /**
- * Writes all values of `source` below `out`. Rejects with the source's errors and E_DATA_EXISTS; written files stay.
+ * Writes all values of `source` below `out`. Rejects with the source's errors, or with E_DATA_EXISTS. Files that are
+ * already written stay.
  */
 export async function runImport(source: ImportSource, options: ImportOptions): Promise<Imported> {
   try {

@@ -158,7 +158,7 @@ function watchCommand(): Command {
             epoch = Number(storeEpoch)
             printed.streamBegins()
           }
-          // The first response carries the newest revision, which a watch from an older revision has not reached yet.
+          // The first response carries the newest revision. A watch from an older revision has not reached it yet.
           if (!created || startRevision === 0) startRevision = Number(revision) + 1
           for (const { deleted, kv } of events) {
             if (kv && printed.isNew(Number(kv.modRevision)))
@@ -181,6 +181,7 @@ function watchCommand(): Command {
  * have delivered a part.
  */
 class EventDeduplicator {
+  /** The last event that was printed. `at` counts the events within its revision. */
   #last = { revision: 0, at: 0 }
   #position = { revision: 0, at: 0 }
 

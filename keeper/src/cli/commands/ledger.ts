@@ -77,6 +77,7 @@ function stateText(row: LedgerRow__Output, now: number): string {
   const { standing, taken, connected, dueUnixMs } = row
   if (standing === 'waiting') return `waiting (in ${Math.max(0, Math.ceil((Number(dueUnixMs) - now) / 1000))} s)`
   if (isUnconfirmed(row)) return 'not yet (received)'
+  // `standing` is the process's status for this config. For an applied config, `taken` says how it was applied.
   const state = (standing === 'applied' && taken) || standing
   return connected || ['away', 'unknown', 'fenced'].includes(standing) ? state : `${state} (away)`
 }

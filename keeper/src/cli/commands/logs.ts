@@ -64,12 +64,9 @@ export async function printLog(
   while (!signal.aborted) {
     const page = await read({ lines: linesOf(lines), cursor }).catch(typedError)
     if (page instanceof KeeperError) {
-      if (
-        !follow ||
-        cursor === '' ||
-        !(page.kind.retry || page.code === 'E_NOT_FOUND' || page.code === 'E_HOST_SILENT')
-      )
-        throw page
+      const isTemporary = page.kind.retry || page.code === 'E_NOT_FOUND' || page.code === 'E_HOST_SILENT'
+      const hasReadPage = cursor !== ''
+      if (!follow || !hasReadPage || !isTemporary) throw page
       if (page.message !== lastError) output.error(`${page.message}: trying again`)
       lastError = page.message
     } else {

@@ -37,7 +37,7 @@ function stateOf({ rejectedBy, stale, lacksSecrets }: PendingSet__Output): strin
   return lacksSecrets.length > 0 ? `lacks secret ${lacksSecrets.join(', ')}` : 'waits'
 }
 
-/** Returns a change set's title. A rollback, an undo or an edit has its action as its source, so that is shown once. */
+/** Returns a change set's title. For a rollback, an undo or an edit, source and action are equal, so it shows one. */
 const titleOf = ({ id, action, source }: PendingSet__Output): string =>
   source === action ? `${action} ${id}` : `${id} of ${source}`
 

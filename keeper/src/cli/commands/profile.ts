@@ -95,7 +95,7 @@ async function take(context: Context, target: string, options: Options): Promise
   return answer
 }
 
-/** Fetches a stored profile, in the shape of a new one. Rejects E_NOT_FOUND. */
+/** Fetches a stored profile, in the shape of a new one. Rejects with E_NOT_FOUND. */
 async function fetchStoredProfile(
   { client, namespace, output }: Context,
   request: KeptProfileRequest,

@@ -38,6 +38,7 @@ const jsonOf = (one: ProcessView__Output) => ({
   addresses: one.addresses,
 })
 
+/** Decodes the load as a fraction. On the wire 0 means unknown, 1 means no load, and each further step adds 5 %. */
 const loadOf = ({ load }: ProcessView__Output): number | undefined => (load > 0 ? (load - 1) / 20 : undefined)
 
 /**

@@ -56,7 +56,7 @@ async function pullOne(context: Context, name: string, files: readonly LiveText[
   if (to === undefined) {
     process.stdout.write(base.bytes)
   } else if (await isFolder(to)) {
-    // Only a folder that already has the config is its source. Other folders are not sent to a keeper for comparison.
+    // Compare with the live values only if the folder already has the config, because that sends it to a keeper.
     const isSource = existsSync(join(to, base.path))
     const changed = await writeAll(to, files)
     const warnings = isSource ? await differences(context, name, to, files) : []

@@ -203,6 +203,7 @@ async function serve({ output, signal }: Context, options: Options): Promise<num
   const { createLogger } = await import('../../base/json-logger.js')
   const sealingKeys = await loadSealingKeys(options.secretKeyFile, process.env)
   let isReady = false
+  // True while a keeper that was ready waits for unreachable members.
   let wasLost = false
   const keeperOptions: KeeperOptions = {
     name: options.name,
@@ -255,6 +256,7 @@ async function serve({ output, signal }: Context, options: Options): Promise<num
   return 0
 }
 
+/** Starts the module of `--run` as a child process, with a token to join this keeper. */
 async function runBeside(
   file: string,
   { name, addresses, credentialFor, maskOf }: RunningKeeper,

@@ -63,8 +63,8 @@ async function showStatus(context: Context, { all = false, check = false }: Stat
 const deployKinds: readonly ProblemKind[] = ['brake', 'not-running', 'crashing', 'host-silent']
 
 /**
- * Lists the problems. If that call fails, it returns those in the keeper's own status, plus one that says that the rest
- * is unknown.
+ * Lists the problems. If that call fails, it returns the problems in the keeper's own status. It then adds one problem
+ * that reports the failed call.
  */
 async function readProblems({ client, namespace }: Context, status: StatusResponse__Output): Promise<WordedProblem[]> {
   try {

@@ -61,6 +61,7 @@ async function resolveChangeSet(
 ): Promise<string | undefined> {
   const { set, afterUndo } = await findChangeSet(client, { namespace, changeSet: what })
   if (!set) return what
+  // Only a bare `keeper undo` that directly follows another undo needs a confirmation.
   if (what !== '' || !afterUndo || dryRun) return set.id
   const names = [...set.names, ...set.removed]
   const some = names.length > 3 ? `${names.slice(0, 3).join(', ')} and ${names.length - 3} more` : names.join(', ')

@@ -62,7 +62,7 @@ export class Child {
     })
   }
 
-  /** Resolves when it runs. Rejects E_CHILD when it cannot be started. */
+  /** Resolves when the child runs. Rejects with E_CHILD when it cannot be started. */
   static async start([command = '', ...args]: readonly string[], options: ChildOptions): Promise<Child> {
     const relay = platform.hasSignals ? await SignalRelay.open() : undefined
     try {

@@ -217,6 +217,7 @@ export class Supervisor {
     this.#options.onStarted(child.pid)
     this.#resolveStarted(child)
     const settled = this.#settled(child, this.#revision, true)
+    // Without an `up` probe, the command counts as up once it has survived the settle time.
     settled.then(() => !up && child.code === undefined && this.#files.up(), ignore)
     this.#lastRunEnded = child.ended
       .then(() => settled.catch((error: unknown) => error))

@@ -41,6 +41,7 @@ export async function exportSchemas(tree: SourceTree, dir: string, workspace?: s
     if (!isObject(value)) invalid.push(path)
     else associations.push(...addSchemas(files, home, base, inside, path.slice(0, -'.schema.json'.length), value))
   }
+  // Each config has three associations: for its base file, its overlay files and its `.overlays` file.
   const schemas = associations.length / 3
   const tests = `${base}/_keeper/tests.schema.json`
   files.set(join(home, tests), schemaText(testsSchema))

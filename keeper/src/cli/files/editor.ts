@@ -28,8 +28,8 @@ export class Draft {
   }
 
   /**
-   * Opens `text` in the editor below a note, and returns the edited text without the note. Rejects E_EDITOR if the
-   * editor cannot start or fails. Rejects E_INVALID_ARGUMENT, and keeps the file, if the result is not UTF-8.
+   * Opens `text` in the editor below a note, and returns the edited text without the note. Rejects with E_EDITOR if
+   * the editor cannot start or fails. Rejects with E_INVALID_ARGUMENT, and keeps the file, if the result is not UTF-8.
    */
   async edit(noteLines: readonly string[], text: string): Promise<string> {
     await writeFile(this.path, `${noteLines.map((line) => `${this.#mark} ${line}\n`).join('')}${text}`, { mode: 0o600 })

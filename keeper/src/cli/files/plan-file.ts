@@ -46,7 +46,7 @@ export async function writePlanFile(path: string, { header, tree, directory, mad
   }
 }
 
-/** Rejects E_INVALID_ARGUMENT if the file is not a plan, is truncated or was modified. */
+/** Rejects with E_INVALID_ARGUMENT if the file is not a plan, is truncated or was modified. */
 export async function readPlanFile(path: string): Promise<PlanFile> {
   const text = await readFile(path, 'utf8')
   const end = text.lastIndexOf('\n', text.length - 2)

@@ -9,8 +9,8 @@ interface ApolloItem {
 }
 
 /**
- * The text of a namespace, from its file in an export of any Apollo version. Throws an Error with the reason if it has
- * none.
+ * Returns the text of a namespace, from its file in an export of any Apollo version. Throws an Error with the reason
+ * if the file holds no usable text.
  */
 export function namespaceText(bytes: Buffer, extension: string): Buffer {
   const text = bytes.toString().trimStart()

@@ -24,8 +24,8 @@ const base = 'default'
 
 /**
  * Opens the ZIP that Apollo's portal exports. An app becomes a folder and a namespace a config. A cluster other than
- * `default` becomes an overlay for processes with the label `idc=CLUSTER`. Only one environment is imported: rejects
- * E_INVALID_ARGUMENT if there are several and `env` names none of them.
+ * `default` becomes an overlay for processes with the label `idc=CLUSTER`. Only one environment is imported. Rejects
+ * with E_INVALID_ARGUMENT if there are several and `env` names none of them.
  */
 export async function openApollo(from: string, env: string | undefined): Promise<ImportSource> {
   const files = await openArchive(from)
@@ -97,7 +97,7 @@ function withDeletes(before: Json | undefined, after: Json): Json {
 
 const orderOf = ({ app, name, cluster }: Namespace): string => [app, name, cluster === base ? '' : cluster].join('\0')
 
-/** Parses a file's path as a namespace, or returns undefined. One that was exported alone may lack app and cluster. */
+/** Parses a file's path as a namespace, if it is one. A namespace that was exported alone may lack app and cluster. */
 function namespaceOf(file: ArchivedFile, isAlone: boolean): Namespace | undefined {
   const folders = file.path.split('/')
   const isBare = isAlone && /^[^/+]+\.(?:properties|ya?ml|json|xml|txt)$/.test(file.path)

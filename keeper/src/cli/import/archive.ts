@@ -7,8 +7,8 @@ import type { ImportEntry } from './item.js'
 import { type ArchivedFile, readZip } from './zip.js'
 
 /**
- * The sorted files of an export, which is a ZIP archive, an unpacked folder or a single file. Rejects
- * E_INVALID_ARGUMENT, E_TOO_LARGE.
+ * Returns the sorted files of an export, which is a ZIP archive, an unpacked folder or a single file. Rejects with
+ * E_INVALID_ARGUMENT or E_TOO_LARGE.
  */
 export async function openArchive(from: string): Promise<ArchivedFile[]> {
   const stats = await stat(from).catch((cause) => {

@@ -27,7 +27,7 @@ export interface ImportCounts {
   skipped: number
 }
 
-/** The plain values of one folder. */
+/** The plain values of one folder. A plain value is a scalar: a string, a number or a boolean. */
 interface PlainValues {
   readonly values: Map<string, Json>
   bytes: number
@@ -74,8 +74,8 @@ export class ConfigWriter {
   }
 
   /**
-   * Creates a writer for `out`. Top-level values go into the folder `cluster`. Rejects E_DATA_EXISTS unless `out` is
-   * empty or missing.
+   * Creates a writer for `out`. Top-level values go into the folder `cluster`. Rejects with E_DATA_EXISTS unless `out`
+   * is empty or missing.
    */
   static async open(out: string, cluster: string, bounds: ImportBounds = limits): Promise<ConfigWriter> {
     const there = await readdir(out).catch((error: NodeJS.ErrnoException) => {

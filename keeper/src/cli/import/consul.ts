@@ -10,7 +10,7 @@ interface Exported {
   readonly value?: string | null
 }
 
-/** Opens a file from `consul kv export`, or a running Consul. Rejects E_INVALID_ARGUMENT. */
+/** Opens a file from `consul kv export`, or a running Consul. Rejects with E_INVALID_ARGUMENT. */
 export async function openConsul(from: string, { user, password = '', token }: Login = {}): Promise<ImportSource> {
   const file = await stat(from).catch(() => undefined)
   if (file?.isFile()) return { title: `consul ${from}`, items: () => exported(from, file.size), close: () => {} }
@@ -50,6 +50,7 @@ function parseExport(file: string, text: string): Exported[] {
 }
 
 async function* walk(servers: HttpServers, { path, isContent, text }: SourceAddress): AsyncIterable<ImportEntry> {
+  // The number of leading segments to remove from each key.
   const dropped = isContent ? path.length : path.length - 1
   const prefix = path.map((segment) => `${segment}/`).join('')
   const names = await read(servers, prefix, keysQuery)

@@ -4,7 +4,7 @@ import { formats, parseConfig } from '../../features/config/compile/formats/pars
 import type { Json } from '../../features/config/compile/text/json.js'
 import { decodeSource } from '../../features/config/compile/text/text.js'
 
-/** How a value is imported: as a config file, as one plain value in its folder's file, or not at all. */
+/** How a value is imported: as a config file, as a scalar (`plain`) in its folder's file, or not at all (`unfit`). */
 export type Content =
   | { readonly kind: 'file'; readonly extension: string; readonly isFlat?: true }
   | { readonly kind: 'plain'; readonly value: Json }

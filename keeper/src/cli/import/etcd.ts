@@ -49,8 +49,8 @@ export function openEtcd(
 async function* keys(ask: ReadRange, { path, isContent, text }: SourceAddress): AsyncIterable<ImportEntry> {
   // etcd's keys are plain bytes, so `/push` and `push` are different keys. Read both.
   const names = [`/${path.join('/')}`, path.join('/')]
-  // Two ranges for each name: the key itself, and the keys below it (`0` follows `/` in ASCII). A role may grant only
-  // one.
+  // Each name has two ranges: the key itself, and the keys below it (`0` follows `/` in ASCII). An etcd role may grant
+  // access to only one of them.
   const ranges =
     path.length === 0
       ? [['\0', '\0']]
@@ -68,6 +68,7 @@ async function* keys(ask: ReadRange, { path, isContent, text }: SourceAddress): 
         yield found
       }
     } catch (error) {
+      // Only a range that is denied from its start is skipped. Any other error ends the import.
       if (count > before || !(error instanceof KeeperError && error.code === 'E_PERMISSION')) throw error
       refused.push({ from, error })
     }

@@ -14,7 +14,7 @@ export interface HttpAnswer {
   readonly headers: Headers
 }
 
-/** An HTTP client for the source's servers. It tries the one that answered last, and the next when that one fails. */
+/** An HTTP client for the source's servers. It first tries the server that answered last, and then the others. */
 export class HttpServers {
   /** Sent with each request. */
   readonly headers: Record<string, string> = {}
@@ -27,7 +27,7 @@ export class HttpServers {
   }
 
   /**
-   * Sends a GET, or a POST with `body`. Rejects E_CONNECTION, E_NOT_FOUND, E_PERMISSION, E_INVALID_ARGUMENT,
+   * Sends a GET, or a POST with `body`. Rejects with E_CONNECTION, E_NOT_FOUND, E_PERMISSION, E_INVALID_ARGUMENT or
    * E_TOO_LARGE.
    */
   async request(path: string, body?: object): Promise<HttpAnswer> {

@@ -5,13 +5,13 @@ import { KeeperError } from '../../base/errors.js'
 /** A file of an archive, or of a folder. */
 export interface ArchivedFile {
   readonly path: string
-  /** Rejects E_INVALID_ARGUMENT if the file is damaged or larger than its declared size. */
+  /** Rejects with E_INVALID_ARGUMENT if the file is damaged or larger than its declared size. */
   read(): Promise<Buffer>
 }
 
 const UTF8_FLAG = 0x800
 
-/** The files of a ZIP archive. Rejects E_INVALID_ARGUMENT. */
+/** The files of a ZIP archive. Rejects with E_INVALID_ARGUMENT. */
 export async function readZip(bytes: Buffer, fileBytesMax: number): Promise<ArchivedFile[]> {
   const files: ArchivedFile[] = []
   try {

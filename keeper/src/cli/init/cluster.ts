@@ -36,7 +36,7 @@ const SECRET_KEY = `${ADMIN}/secret.key`
 const ACCESS_FILE = `${ADMIN}/access/_keeper/access.yaml`
 const admin: Host = { name: ADMIN }
 
-/** Writes the folders of a new cluster. Rejects E_INVALID_ARGUMENT without changing any file. */
+/** Writes the folders of a new cluster. Rejects with E_INVALID_ARGUMENT without changing any file. */
 export async function createCluster(folder: string, options: HostOptions, days: number): Promise<Written> {
   if (exists(folder, INVENTORY))
     throw usageError(

@@ -64,6 +64,7 @@ export const endpointsOf = (hosts: readonly Host[]): string =>
 export function withHosts(known: readonly Host[], options: HostOptions): Host[] {
   const hosts = [...known]
   const add = (duty: 'keeper' | 'agent', { name, address, port }: Entry, settings: Partial<Host>): void => {
+    // An entry without a name matches by address. With a port it matches only a host that has no keeper yet.
     const same = (one: Host): boolean =>
       name === undefined ? one.address === address && (port === undefined || !one.keeper) : one.name === name
     const before = hosts.find(same)
