@@ -12,7 +12,7 @@ import type { SessionFeature } from '../session/feature.js'
 import type { Service } from '../session/grpc/types.js'
 import type { Gate } from '../session/rights.js'
 
-/** What every feature may use of its keeper. */
+/** The keeper's shared services, which every feature may use. */
 export interface Platform {
   readonly member: Member
   readonly memberName: string
@@ -39,17 +39,17 @@ export interface Platform {
 export interface Feature {
   /** Served on the gRPC port. */
   readonly services?: readonly Service[]
-  /** Handles its frames of the session streams, and is notified when sessions open and end. */
+  /** Handles the feature's frames on session streams, and is notified when sessions open and end. */
   readonly sessions?: SessionFeature
   /** Served on the HTTP port. */
   readonly routes?: readonly Route[]
   /** Exported at `/metrics`. */
   readonly metrics?: readonly (Reading | LabelledReading)[]
-  /** Its background work. Controllers start after `start`, and stop before `stop`. */
+  /** The feature's background work. Controllers start after `start`, and stop before `stop`. */
   readonly controllers?: readonly Controller[]
   /** Starts other background work. The ports are open by then. */
   start?(): void
-  /** Ends its work in the background. Requests are still served. */
+  /** Stops the background work that `start` began. Requests are still served. */
   stop?(): Promise<void> | void
   /** Releases its remaining resources. The ports are closed by then. */
   close?(): Promise<void> | void

@@ -22,11 +22,11 @@ import type { LedgerEntry } from '../../session/types.js'
 import type { BlobPiece, Compare, Operation } from '../../store/types.js'
 import type { CompileOutput, Diagnostic, SourceFile, SourceTree } from './compile/types.js'
 
-/** How many processes a change set may reach: a share of the live ones, where at least `atLeast` are reached. */
+/** Limits the share of live processes that a change set may reach without being parked. */
 export interface AffectedLimit {
-  /** 0..1 */
+  /** The greatest allowed share, from 0 to 1. */
   readonly share: number
-  /** A change for fewer processes is never parked, because a share of three processes means little. */
+  /** A change that reaches fewer processes than this is never parked, because a share of a few means little. */
   readonly atLeast: number
 }
 
@@ -40,14 +40,14 @@ export interface Owners {
 
 /** What a plan reads of the store, at one revision of the system keyspace. */
 export interface PublishView extends StagingView {
-  /** When the name was published first; 0 when it never was. */
+  /** The revision at which the config was first published; 0 if it never was. */
   createRevision(name: string): number
   hold(name: string): Stored<HoldRecord> | undefined
   source(source: string): Stored<SourceRecord> | undefined
   sources(): readonly { readonly source: string; readonly stored: Stored<SourceRecord> }[]
   /** Parked change sets, by id. */
   pending(): readonly Stored<PendingRecord>[]
-  /** All of them, removed ones too. */
+  /** All configs, including removed ones. */
   configs(): readonly Stored<ConfigRecord>[]
   /** The newest change sets, newest first. */
   changeSets(limit: number): readonly Stored<ChangeSetRecord>[]
@@ -58,7 +58,7 @@ export interface PublishView extends StagingView {
   /** See `StoreReader.blobPieces`. */
   blobPieces(hash: string): readonly BlobPiece[]
   hasBlob(hash: string): boolean
-  /** 0 for none. */
+  /** The size of a blob; 0 if it does not exist. */
   blobBytes(hash: string): number
   hasSecret(name: string): boolean
   /** All labels of every live process, cluster, role and instance among them. */
@@ -94,9 +94,9 @@ export interface PublishOptions {
   readonly reason: string
   /** `apply`, `watch`, `rollback`, … */
   readonly action: string
-  /** Take names that another source publishes. */
+  /** Takes over configs that another source publishes. */
   readonly takeover: boolean
-  /** Names whose hold ends with this change set. */
+  /** The configs whose holds this change set releases. */
   readonly release: readonly string[]
   readonly changeSet: string
   /** Milliseconds since the Unix epoch. */
@@ -110,15 +110,15 @@ export interface PublishOptions {
   readonly place?: string
   /** Above this limit the change set is parked. Absent means no limit. */
   readonly affected?: AffectedLimit
-  /** The owners when the request arrived. A takeover takes only from them. */
+  /** The owners of the prefixes when the request arrived. A takeover takes prefixes only from these owners. */
   readonly seen?: Owners
   /** The approval, if the change set was parked. */
   readonly approved?: Verdict
-  /** True if it was approved while it waited for another rollout. It then reaches all processes at once. */
+  /** True if the change set was approved while it waited for another rollout. All processes then get it at once. */
   readonly beside?: boolean
 }
 
-/** A config as a plan showed it: the change set is refused when it would do anything else. */
+/** A config as a plan showed it. The change set is refused if it would differ from the plan. */
 export interface PlannedName {
   readonly name: string
   /** Revision of the record before; 0 when there was none. */
@@ -127,7 +127,7 @@ export interface PlannedName {
   readonly digest: string
 }
 
-/** A name that the change set leaves as it is, because it is held. */
+/** A config that the change set skips, because it is held. */
 export interface HeldName extends Omit<HoldRecord, 'v'> {
   readonly name: string
 }
@@ -144,11 +144,11 @@ export interface ChangeSetPlan {
   readonly held: readonly HeldName[]
   /** For a parked change set that resumes automatically: the held configs, which may be published with it then. */
   readonly heldDrafts?: readonly Draft[]
-  /** Why the change set must be parked; none: it may be proposed. */
+  /** The guards that park the change set. If there are none, it may be proposed. */
   readonly guards: readonly Guard[]
   /** Set for a rollback, an undo or an edit. */
   readonly intervention?: ParkedIntervention
-  /** The roles that get it step by step. */
+  /** The roles that get the change set through a rollout. */
   readonly rollouts?: readonly RoleRollout[]
   /** True if the plan needs the view's `readers` (HTTP clients), and must be made again with them. */
   readonly wantsReaders?: boolean
@@ -157,8 +157,8 @@ export interface ChangeSetPlan {
   /** The needed blobs that the plan created itself. */
   readonly blobs?: ReadonlyMap<string, Uint8Array>
   /**
-   * Why it is refused: E_INVALID_CONFIG, E_NOT_OWNER, E_TAKEN_OVER, E_STALE_SOURCE, E_TOO_LARGE; empty when it may be
-   * proposed.
+   * Why the change set is refused: E_INVALID_CONFIG, E_NOT_OWNER, E_TAKEN_OVER, E_STALE_SOURCE or E_TOO_LARGE. If the
+   * list is empty, the change set may be proposed.
    */
   readonly problems: readonly KeeperError[]
 }
@@ -172,7 +172,7 @@ export interface ChangeRequest {
   readonly dryRun?: boolean
   /** Staggers the delivery to processes evenly over this time. */
   readonly spreadMs?: number
-  /** Above it the change set is parked. */
+  /** Above this limit the change set is parked. */
   readonly affected?: AffectedLimit
   /** The client's principal, for the Raft log. */
   readonly principal?: string
@@ -188,9 +188,9 @@ export interface PublishRequest extends ChangeRequest {
   readonly action: string
   readonly takeover?: boolean
   readonly release?: readonly string[]
-  /** What a plan showed: E_MOVED when the change set would do anything else. */
+  /** What an earlier plan showed. The publish fails with E_MOVED if the change set would differ from it. */
   readonly planned?: readonly PlannedName[]
-  /** E_TYPE_CHANGED when a value without a schema would get another type. */
+  /** Fails the publish with E_TYPE_CHANGED if a value without a schema would change its type. */
   readonly refuseTypeChanges?: boolean
   readonly gitCommit?: string
   /** The folder's location, `host:/path`. */
@@ -205,7 +205,7 @@ export interface PublishRequest extends ChangeRequest {
 
 export interface RollbackRequest extends ChangeRequest {
   readonly name: string
-  /** The revision to take the values of; or `stepsBack`, counted from the newest. */
+  /** The revision to restore. Alternatively, `stepsBack` counts revisions back from the newest. */
   readonly toRevision?: number
   readonly stepsBack?: number
   /** Recompiles the dependents when settings or a `_shared/` file are rolled back. Without it they stay as they are. */
@@ -263,15 +263,15 @@ export interface PublishResult {
   readonly held?: readonly HeldName[]
   /** Set if the change set was parked instead of published. In a dry run, `id` is empty. */
   readonly parked?: { readonly id: string; readonly guards: readonly Guard[] }
-  /** The roles that get it step by step. */
+  /** The roles that get the change set through a rollout. */
   readonly rollouts?: readonly RoleRollout[]
 }
 
 /** The config operations that the rollout controller needs. */
 export interface RolloutConfigs {
-  /** Reverts a rollout. Rejects E_NOT_FOUND if it has ended. */
+  /** Reverts a rollout. Rejects with E_NOT_FOUND if it has ended. */
   revert(id: string, reason: string, guardedBy: readonly Compare[]): Promise<unknown>
-  /** Plans a parked change set again whose wait is over: it is published, parked anew, or rejected with the reason. */
+  /** Replans a parked change set whose wait is over. It is then published, parked again, or rejected with a reason. */
   resume(id: string, guardedBy: readonly Compare[]): Promise<unknown>
   /** Ledger rows of the programs that read a config by HTTP at this member. */
   readerRows(name: string): readonly LedgerEntry[]
@@ -283,7 +283,7 @@ export interface Published {
   readonly by: Pick<PublishOptions, 'source' | 'author' | 'reason' | 'action'>
 }
 
-/** The outcome of one tree of a watched directory. */
+/** The outcome of publishing one tree: the content of a watched directory at one moment. */
 export type SourceOutcome =
   | { readonly kind: 'published'; readonly result: PublishResult; readonly diagnostics: readonly Diagnostic[] }
   | {
@@ -319,5 +319,5 @@ export type ConfigStatus = Pick<
   'configs' | 'holds' | 'held' | 'pending' | 'parked' | 'unowned' | 'sources'
 >
 
-/** For features that send edits. */
+/** The type of the editing module, for features that send edits. */
 export type Editing = typeof import('./editing.js')

@@ -112,7 +112,7 @@ export interface Arrival {
   readonly done: boolean
   /** The open problems of the roles that get the change. */
   readonly problems: readonly Problem[]
-  /** The first processes that lack the change. `hangs`: the process applies none until its agent restarts it. */
+  /** The first processes that lack the change. `hangs` means that the process applies nothing until it is restarted. */
   readonly missing: readonly {
     readonly path: string
     readonly state: string

@@ -1,4 +1,4 @@
-/** The actions of the page's buttons. Each calls the same gRPC method as its command, which checks the permission. */
+/** The actions of the page's buttons. Each calls the same gRPC method as its CLI command; the method checks rights. */
 
 import type { ProfileResponse__Output, PublishResult__Output } from '@keeper/proto'
 import { asKeeperError, isErrorCode, KeeperError } from '../../base/errors.js'
@@ -37,9 +37,10 @@ const on =
   }
 
 const itself: NamesOf = (target) => [target]
+/** In a permission check, the empty name stands for all names. */
 const allNames: NamesOf = () => ['']
 
-/** A change set that is partly hidden from the caller requires the permission on all names. */
+/** Handles a failed lookup. If a change set is partly hidden from the caller, the action needs rights on all names. */
 const hidden = (thrown: unknown): string[] => {
   if (asKeeperError(thrown).code === 'E_PERMISSION') return ['']
   throw thrown
@@ -96,6 +97,7 @@ const profiling = (heap: boolean): Action => ({
 
 const switchingProfiles = (off: boolean): Action => ({
   needs: off ? ['reason'] : ['login', 'reason'],
+  // The permission `command` on any one name is enough.
   permits: on((_, { rights }) => (rights.mayBelow('command', '') ? [] : ['']), 'command'),
   run: ({ client }, { reason }) => client.call('telemetry', 'SetProfiling', { off, author, reason }).then(accepted),
 })

@@ -1,4 +1,4 @@
-/** The change sets that the page marks in charts and compares profiles by. */
+/** The change sets that the page marks in charts. The page also compares profiles from before and after them. */
 
 import type { ChangeSetView__Output } from '@keeper/proto'
 import { roleFileName } from '../../model/role.js'

@@ -116,6 +116,7 @@ export class DataRoute implements Route {
         'E_NOT_FOUND',
         `no such route; below ${prefix} there are ${[...endpoints.keys()].join(', ')}`,
       )
+    // Only an action has `run`, and only a live view has `of`.
     const methods = 'run' in endpoint ? ['POST'] : ['GET', 'HEAD']
     if (!methods.includes(request.method ?? '')) return methodNotAllowed(methods.join(', '))
     checkParameters(searchParams, ['namespace', ...(parameters.get(name) ?? []), ...('of' in endpoint ? ['wait'] : [])])
@@ -185,8 +186,8 @@ export class DataRoute implements Route {
   }
 
   /**
-   * Returns a cached overview of the keeper cluster. Callers that may read the same names share one read, so it has
-   * its own timeout and is not cancelled with the request that started it.
+   * Returns a cached overview of the keeper cluster. Callers with the same read permissions share one read. That read
+   * therefore has its own timeout, and is not cancelled with the request that started it.
    */
   #overview({ rights, namespace }: Exchange, depth: Depth = 'whole'): Promise<Overview> {
     const { clock } = this.#platform

@@ -106,7 +106,7 @@ async function events({ client, query, nowMs, overview }: RequestContext<'events
   const until = wholeNumber(query, 'until') || Number.POSITIVE_INFINITY
   const { passes } = timelineFilter({ since: query.from, until: query.to, kind: query.kind, search: query.q }, nowMs)
   const { process = '' } = query
-  // The keeper would parse a name with `=` as labels, so such a name is filtered here instead.
+  // The Events call would parse an instance name with `=` as labels, so filter by such a name here instead.
   const oddName = process.includes('=') ? process.split('/').at(-1) : undefined
   const ofProcess = process && !oddName ? processRequest(process, (await overview()).facts.ledger) : undefined
   const fold = oneOf(query, 'fold', ['loops', 'none'])

@@ -49,7 +49,7 @@ export const edit = (
   { target, revision, reason, path = '', text = '' }: ActionRequest,
   dryRun: boolean,
 ): Promise<PublishResult__Output> =>
-  // Changes.Edit demands a reason of a dry run, too.
+  // Changes.Edit requires a reason even for a dry run.
   client.edit({ name: target, baseRevision: revision, author, reason: dryRun ? 'plan' : reason, dryRun }, path, text)
 
 export async function scale(
@@ -109,7 +109,7 @@ export async function arrival({ client, query, overview }: RequestContext<'arriv
   const getsIt = ({ row, ledger }: Process): boolean =>
     own.has(roleFileName(row.role)) || ledger.some(({ name }) => own.has(name))
   const roles = new Set(all.processes.filter(getsIt).map(({ row }) => row.role))
-  // Missing heartbeats show a hang sooner than the end of its session does.
+  // Missing heartbeats reveal a hung process before its session expires.
   const blocked = all.processes.filter(({ row }) => row.condition === 'blocked')
   const missing = [
     ...blocked.filter(getsIt).map(({ row }) => ({ path: row.path, state: row.condition, reason: row.reason })),

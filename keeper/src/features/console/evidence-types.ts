@@ -34,7 +34,7 @@ export interface Series {
   readonly losses: readonly { readonly member: string; readonly fromMs: number; readonly untilMs: number }[]
 }
 
-/** Means of the processes that ran a revision of a config. */
+/** The mean resource usage of the processes that ran one revision of a config. */
 export interface RevisionFigures extends Pick<SeriesPoint, 'cpu' | 'rssBytes' | 'lagMs' | 'stallMs'> {
   readonly revision: number
   readonly processes: number

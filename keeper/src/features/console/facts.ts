@@ -35,7 +35,7 @@ export interface Facts {
   /** Newest first, as are `events`. */
   readonly changeSets: readonly ChangeSetView__Output[]
   readonly events: readonly TimelineEvent[]
-  /** The keeper's list, plus one problem if a request failed. */
+  /** The keeper's open problems, plus one if a request for these facts failed. */
   readonly problems: readonly Problem[]
 }
 
@@ -48,7 +48,7 @@ export async function readFacts(client: Client, nowMs: number, depth: Depth): Pr
   const unread: string[] = []
   const failed = (thrown: unknown): undefined => {
     const { code, message } = asKeeperError(thrown)
-    // The caller may not see it, or the cluster is too old to have it.
+    // A missing permission, or a keeper cluster too old for the method, is expected and is not reported.
     if (code !== 'E_PERMISSION' && code !== 'E_UNSUPPORTED') unread.push(message)
   }
   const ask = async <Answer>(isPossible: boolean, call: () => Promise<Answer>): Promise<Answer | undefined> =>

@@ -4,7 +4,7 @@ import type { Feature, Platform } from '../feature.js'
 import { DataRoute } from './data-route.js'
 import { pageRoute } from './page.js'
 
-/** The web page on the HTTP port, and the JSON behind it. */
+/** Serves the console's web page and its JSON API on the HTTP port. */
 export const consoleFeature = (platform: Platform, calls: LocalCalls, editing: Editing): Feature => ({
   routes: [pageRoute(), new DataRoute(platform, calls, editing)],
 })

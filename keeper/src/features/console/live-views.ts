@@ -50,6 +50,7 @@ export function overviewOf(facts: Facts): Overview {
 
 /** Prepares a problem for the page. Its suspects are the change sets that may have caused it, likeliest first. */
 function shown({ changeSets }: Facts, problem: Facts['problems'][number]): Problem {
+  // `before` is the likeliest suspect. `later` is the newest change to the same config since then.
   const [before] = problem.suspects
   const later =
     before &&

@@ -1,4 +1,4 @@
-/** Serves the three files that scripts/build-web.mjs makes of keeper/src/web. */
+/** Serves the three files that scripts/build-web.mjs builds from keeper/src/web. */
 
 import { readdir, readFile } from 'node:fs/promises'
 import type { IncomingMessage } from 'node:http'
@@ -22,11 +22,11 @@ const contentTypes: Readonly<Record<string, string>> = {
   '.css': 'text/css',
 }
 
-/** By the path of their URL. */
+/** The prepared responses, by URL path. */
 type Files = ReadonlyMap<string, { readonly plain: Answer; readonly gzipped: Answer }>
 
 async function readFiles(): Promise<Files> {
-  // The same folder from src/ and from dist/.
+  // This relative path gives the same folder whether the code runs from src/ or from dist/.
   const folder = new URL('../../../dist/web/', import.meta.url)
   const files = (await readdir(folder)).map(async (name) => {
     const body = await readFile(new URL(name, folder))
@@ -59,6 +59,7 @@ export function pageRoute(): Route {
     })
     const file = (await files).get(url.split('?', 1)[0] ?? '')
     if (!file) throw new KeeperError('E_NOT_FOUND', 'this version of the console has no such file: reload the page')
+    // The client accepts gzip if it lists `gzip` without `q=0`.
     return /\bgzip\b(?!;\s*q=0(?:\.0*)?(?:,|$))/.test(String(headers['accept-encoding'])) ? file.gzipped : file.plain
   }
   return {

@@ -10,12 +10,12 @@ import type { Facts } from './facts.js'
 import type { Counts, Health, ProcessRow } from './types.js'
 
 /**
- * All that is known about one process. A program that reads by HTTP has only `ledger`. A process that has not joined
- * yet has only `placement`.
+ * All that is known about one process. `life` is its lifecycle report. A program that reads by HTTP has only `ledger`.
+ * A process that has not joined yet has only `placement`.
  */
 interface Reports extends Partial<Pick<ProcessEntry__Output, 'session' | 'life' | 'placement' | 'usage' | 'health'>> {
   readonly ledger: LedgerRow__Output[]
-  /** The kind of an open problem that names it, and that its health does not show. */
+  /** The kind of an open problem that names the process, but that the process's health does not show. */
   problem?: ProblemKind
 }
 
@@ -76,7 +76,7 @@ const conditions: readonly (readonly [condition: string, health: Health, applies
   ...transitions.map((state) => [state, 'change', (reports: Reports) => stateOf(reports) === state] as const),
   ['starting', 'change', isIn('starting')],
   ['updating', 'change', ({ ledger }) => ledger.some((row) => !row.current)],
-  // Only the default namespace has a health, and a program that reads by HTTP has only its acks.
+  // Health is computed only in the default namespace, and a program that reads by HTTP has only ledger rows.
   ['unknown', 'unknown', ({ health, session, ledger }) => !health && !session && ledger.length === 0],
 ]
 

@@ -19,7 +19,7 @@ interface Reading<Value> {
   /** When a reading first saw this revision. */
   readonly changedAt: number
   usedAt: number
-  /** Absent while it is in flight. */
+  /** When the read finished; absent while it is in flight. */
   doneAt?: number
   /** The time that the budget needs to recover from this reading: its rows divided by the budget's rate. */
   costMs: number

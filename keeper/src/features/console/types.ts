@@ -21,9 +21,9 @@ export interface Summary {
   readonly version: string
   readonly problems: number
   readonly hasAccessFile: boolean
-  /** The proven client; empty without a login. */
+  /** The authenticated client; empty without a login. */
   readonly principal: string
-  /** Revisions of the newest line of the timeline, and of the newest change set. */
+  /** The revision of the newest timeline event. `lastChange` is the revision of the newest change set. */
   readonly lastEvent: number
   readonly lastChange: number
 }
@@ -66,6 +66,7 @@ export interface LedgerRow {
   readonly instance: string
   readonly revision: number
   readonly wantedRevision: number
+  /** The process's status with this config, such as `applied` or `rejected`. */
   readonly standing: string
   readonly reason: string
   readonly atUnixMs: number
@@ -140,6 +141,7 @@ export interface Rollout extends Authored {
   readonly exits: number
   readonly errors: number
   readonly errorsOfOthers: number
+  /** True if no step begins, because too many hosts or processes are silent. */
   readonly braked: boolean
   readonly names: readonly string[]
 }
@@ -215,7 +217,9 @@ export interface LiveViews {
     readonly lastChange: Change | undefined
     readonly events: readonly TimelineEvent[]
   }
+  /** `short` counts the roles that lack healthy processes or slot holders. */
   readonly roles: Paged<RoleRow> & { readonly total: number; readonly short: number; readonly paused: boolean }
+  /** `brake` describes the automatic pause that applies while many hosts are silent; empty if there is none. */
   readonly hosts: Paged<HostRow> & { readonly total: number; readonly down: number; readonly brake: string }
   readonly processes: Paged<ProcessRow> & {
     readonly counts: Counts
@@ -283,7 +287,10 @@ export interface Details {
   readonly preview: Plan
   readonly file: LiveFile
   readonly arrival: Arrival
-  /** `lacks` is absent if the caller may do it. Its `name` is empty for all names, and for one that the caller may not read. */
+  /**
+   * `lacks` is absent if the caller may do the action. `lacks.name` is empty if the permission is needed on all names,
+   * or on a name that the caller may not read.
+   */
   readonly permission: { readonly lacks?: { readonly permission: string; readonly name: string } }
   /** Newest first. */
   readonly events: {
@@ -294,7 +301,7 @@ export interface Details {
   readonly series: Series & { readonly changes: readonly Change[] }
   /** One page of a log. `more` is true if the next page is already available. */
   readonly logs: { readonly base64: string; readonly cursor: string; readonly more: boolean }
-  /** Newest first. `missing` says which part is missing and why. */
+  /** The exits are listed newest first. `missing` says which data could not be read, and why. */
   readonly exits: { readonly instance: string; readonly exits: readonly Exit[]; readonly missing: readonly string[] }
   readonly revisions: { readonly revisions: readonly RevisionFigures[]; readonly unreachable: readonly string[] }
   readonly profiles: {

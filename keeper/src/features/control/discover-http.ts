@@ -97,7 +97,7 @@ export class DiscoverHttp implements Route {
         return valueAnswer(Buffer.from(`${JSON.stringify(found)}\n`), { etag })
       const hasChanged = (version: Version) => version !== seen
       const leftMs = until - clock.monotonic()
-      // It may have changed while the list was made.
+      // The role may have changed while `#find` built the list.
       const next = hasChanged(wanted.look())
         ? wanted.look()
         : await this.#polls.next(wanted, hasChanged, leftMs, response)
@@ -106,6 +106,7 @@ export class DiscoverHttp implements Route {
     }
   }
 
+  /** Describes a role for `LongPolls`: `look` reads its current version, and `listen` reports possible changes. */
   #wanted(role: string) {
     const { member } = this.#platform
     return {
@@ -158,7 +159,7 @@ function readQuery(path: string, query: URLSearchParams): HttpQuery {
   }
 }
 
-/** The default is that of `keeper discover`: one instance with a key, else all (0). */
+/** Parses `count`. As in `keeper discover`, the default is 1 if a key is given, and otherwise 0, which means all. */
 function readCount(text: string | null, hasKey: boolean): number {
   if (text === null || text === '') return hasKey ? 1 : 0
   if (!/^[1-9]\d{0,5}$/.test(text)) throw invalid(`count: expected a whole number from 1 on, got "${text}"`)

@@ -32,13 +32,13 @@ export class FollowedRole {
   readonly #followers = new Map<Session, Follower>()
   readonly #nextNumber: () => number
   /**
-   * The rows that changed since the last batch, and which of their fields. A batch has their newest values, so it does no
-   * harm to a follower that got the whole list in between.
+   * The rows that changed since the last batch, with the flags of the changed fields. A batch has the newest values,
+   * so it is also correct for a follower that got the whole list in between.
    */
   readonly #unsent = new Map<Row, number>()
   #slots: number
   #areSlotsUnsent = false
-  /** The frames of the whole list, until it changes. */
+  /** The cached frames of the whole list. Any change clears them. */
   #whole: readonly EncodedFrame[] | undefined
 
   constructor(name: string, list: readonly Presence[], slots: number, nextNumber: () => number) {
@@ -85,6 +85,7 @@ export class FollowedRole {
     if (!follower?.behind || !session.takesFrames) return
     this.#whole ??= inFrames([...this.#rows.values()].map(wholePeer)).map((peers, at, { length }) =>
       encodeFrame({
+        // `slots` is sent as the count plus 1, because 0 on the wire means unchanged.
         presence: { role: this.name, whole: at === 0, more: at < length - 1, peers, slots: this.#slots + 1 },
       }),
     )
@@ -162,7 +163,7 @@ export class FollowedRole {
   }
 }
 
-/** The peers of each frame. There is at least one frame. */
+/** Splits peers into one list for each frame. There is at least one frame. */
 const inFrames = (peers: readonly PeerView[]): PeerView[][] =>
   peers.length === 0 ? [[]] : batchesOf(peers, limits.presencePerFrame)
 

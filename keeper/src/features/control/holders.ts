@@ -15,7 +15,7 @@ export const isProcessOf = (holder: Holder, session: string, incarnation: string
 
 /**
  * Observes how each session ends. A clean leave, an agent's exit report or an expired lease proves that the process
- * holds nothing. Replacement by a newer process of the instance is no proof, nor is an end that this member missed.
+ * holds nothing. There is no such proof if a newer process of the instance replaced it, or this member missed the end.
  */
 export class SessionEnds implements Controller {
   readonly name = 'session ends'
@@ -24,7 +24,7 @@ export class SessionEnds implements Controller {
   readonly #actor: Actor
   /** By session, oldest first: when it ended, and how long after that its process may still assume it is valid. */
   readonly #ends = new Map<string, { readonly atMs: number; readonly trustedMs: number | undefined }>()
-  /** Since when this member has seen every end. */
+  /** The monotonic time since which this member has observed the end of every session. */
   #sinceMs = Number.POSITIVE_INFINITY
 
   constructor(actor: Actor) {

@@ -29,7 +29,7 @@ export interface LocalLife {
   assigned: string
   /** True if the process's stream has ended. */
   isDisconnected: boolean
-  /** When its probe succeeded last, by the monotonic clock. */
+  /** The monotonic time of the process's last successful probe. */
   probedAt?: number
 }
 
@@ -140,9 +140,11 @@ export class LifecycleTracker implements Controller {
     // A write whose outcome was unknown may arrive after the process has reported again.
     if (kind === 'life') for (const local of named) this.#due.add(local)
     else for (const local of named) this.#assign(local)
+    // A changed role file or a stop of a whole role affects that role's processes. A pause affects all processes.
     const role = kind === 'config' ? roleOfFile(path) : kind === 'stopped' && path === roleOf(path) && path
     if (role || kind === 'paused')
       for (const local of this.#local.values()) if (!role || roleOf(local.path) === role) this.#assign(local)
+    // Only a changed `life` record of a local process may need another write.
     return kind === 'life' && named.length > 0
   }
 
@@ -183,7 +185,7 @@ export class LifecycleTracker implements Controller {
     const stopped = readStop(store, local.path)
     const { reported, slots } = this.#slotsOf(local)
     const [number = 0, slot] = slots.find(([, { epoch }]) => !hasGivenBack(reported, epoch)) ?? []
-    // A holder gives up a resized or handed-over slot, except while control is paused: nobody would get it then.
+    // A holder gives up a resized or handed-over slot, except while control is paused: no successor would get the slot.
     const resized =
       slot !== undefined &&
       role.slots !== undefined &&

@@ -34,6 +34,7 @@ export const lockReaper = ({ member: { store } }: Actor, ends: SessionEnds): Con
               if (!lock?.session) continue
               const waitMs = ends.waitMs(lock)
               if (waitMs === 0) tx.set('lock', name, { ...lock, session: '' })
+              // The holder may still be working, so its session stays in `ended` for the next round.
               else checked.delete(lock.session)
               againInMs = Math.min(againInMs, waitMs || againInMs)
             }

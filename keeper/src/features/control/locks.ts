@@ -27,7 +27,9 @@ export class Locks {
     this.#ends = ends
   }
 
-  /** Resolves with the epoch once the session holds the lock. Rejects E_BAD_NAME, E_TOO_MANY, and with the signal's reason. */
+  /**
+   * Resolves with the epoch once the lock is held. Rejects with E_BAD_NAME, E_TOO_MANY or the signal's reason.
+   */
   async acquire(session: Session, name: string, signal: AbortSignal): Promise<{ epoch: number } | undefined> {
     checkName(name)
     await this.#actor.member.linearizableRead({ signal })
@@ -41,7 +43,7 @@ export class Locks {
         return holder
       })
       this.#taking.set(key, taking)
-      // Others may win a busy lock many times in a row.
+      // A conflict is not an error here, because other sessions may win a contended lock many times in a row.
       const lock = await taking
         .catch(unlessConflict)
         .finally(() => this.#taking.get(key) === taking && this.#taking.delete(key))
@@ -53,7 +55,7 @@ export class Locks {
 
   /** Releases the lock if the process holds it under `epoch`. Epoch 0 matches any epoch. */
   async release({ id, identity, principal }: Session, name: string, epoch: number): Promise<void> {
-    // A process that cancels its `acquire` releases at once.
+    // A process that cancels its `acquire` calls `release` at once, so wait for the write that may be in flight.
     await this.#taking.get(`${id} ${name}`)?.catch(() => {})
     await transact(this.#actor, { principal }, (tx) => {
       const lock = tx.get('lock', name)
@@ -66,7 +68,7 @@ export class Locks {
   #take(tx: Tx, { id, identity, ttlMs, rights }: Session, name: string): LockRecord {
     const before = tx.get('lock', name)
     if (before && this.#ends.waitMs(before) > 0) return before
-    // A session that ended or has a newer stream meanwhile must not get it.
+    // A session that has ended or moved to a newer stream meanwhile must not get the lock.
     if (!tx.get('session', String(id))) throw new KeeperError('E_SESSION_UNKNOWN', 'the session of this process ended')
     if (
       !before &&

@@ -28,7 +28,7 @@ export function setPaused(
   return true
 }
 
-/** Whether control is paused, and the handlers that failed or wait. */
+/** Reports whether control is paused, and lists the handler tasks that failed or cannot be assigned. */
 export function automationView({ member }: Pick<Platform, 'member'>): AutomationView {
   const paused = readRecord(member.store, namespace, 'paused', 'control')?.record
   const troubles = readRecords(member.store, namespace, 'task')

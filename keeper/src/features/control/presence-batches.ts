@@ -26,7 +26,7 @@ export class PresenceBatches implements Controller {
     return { reconcile: () => this.#sendDue() }
   }
 
-  /** Schedules a batch if the role has changed. It is sent after the apply, so one log entry makes one batch. */
+  /** Schedules a batch if the role has changed. It is sent after the log entry is applied, so an entry is not split. */
   note(role: FollowedRole): void {
     if (!role.hasUnsent || this.#waiting.has(role)) return
     this.#waiting.add(role)

@@ -27,7 +27,7 @@ export class PresenceFeed implements Controller {
   readonly #lives: LifecycleTracker
   readonly #loads: MemberCall<string, Loads>
   readonly #roles = new Map<string, FollowedRole>()
-  /** For each followed role that accepts ZooKeeper registrations: its roster, which merges those with its processes. */
+  /** For each followed role that accepts ZooKeeper registrations: the merged list of registrations and processes. */
   readonly #rosters = new WeakMap<FollowedRole, Roster>()
   readonly #sources: RosterSources
   #numbers = 0
@@ -51,6 +51,7 @@ export class PresenceFeed implements Controller {
     this.#refreshAll()
     return {
       changed: ({ kind, path }) => {
+        // A `life` record is a process's lifecycle report. A `run` record is an agent's report about the process.
         if (kind === 'instance' || kind === 'life' || kind === 'run') this.#refreshInstance(path)
         else if (kind === 'stopped') this.#refreshStop(path)
         else if (kind === 'paused' || roleOfFile(path) !== undefined) this.#refreshAll()

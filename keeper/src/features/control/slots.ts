@@ -1,4 +1,4 @@
-/** Gives the slots of roles to instances that stand by. */
+/** Assigns the slots of each role to its standbys. */
 
 import { limits } from '../../base/limits.js'
 import { holdersSince, nextEpoch } from '../../model/epoch.js'
@@ -22,11 +22,14 @@ type Reported = Pick<LifeRecord, 'session' | 'state' | 'epoch'>
 export const hasGivenBack = ({ state, epoch: reportedEpoch = 0 }: Reported, epoch: number): boolean =>
   reportedEpoch > epoch || (reportedEpoch === epoch && (state === 'standby' || state === 'joined'))
 
-/** Whether a report refers to this slot. One from a later session does only if it has at least the slot's epoch. */
+/**
+ * Whether a lifecycle report refers to this slot. A report from a later session of the same process does so only if
+ * its epoch is at least the slot's.
+ */
 export const isAbout = (slot: SlotRecord, life: Reported, incarnation: string): boolean =>
   slot.session === life.session || (isProcessOf(slot, life.session, incarnation) && (life.epoch ?? 0) >= slot.epoch)
 
-/** Whether the slot was assigned under another slot count. If so, clients route other keys to it than it owns. */
+/** Whether the slot was assigned under another slot count. If so, clients and the holder disagree about its keys. */
 export const isResized = (slot: SlotRecord, slots: number): boolean => (slot.of ?? slots) !== slots
 
 interface Slot {
@@ -102,7 +105,8 @@ function planSlots(tx: Tx, role: string, ends: SessionEnds): number {
     return { ...slot, waitMs }
   })
   const taken = all.filter(({ waitMs }) => waitMs > 0)
-  // A key must not have two holders, so all old holders end first. An older member would never stop its holders.
+  // A key must not have two holders, so a resize waits until all old holders have stopped. Members older than
+  // `holdersSince` never stop their holders for a resize, so there is no wait while such members may run.
   const isResizing = store.clusterVersion() >= holdersSince && taken.some(({ record }) => isResized(record, slots))
   const numbers = new Set(taken.map(({ number }) => number))
   const free = Array.from({ length: slots }, (_, number) => number).filter((number) => !numbers.has(number))

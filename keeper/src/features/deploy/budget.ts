@@ -1,4 +1,4 @@
-/** The restart budget (`away`), shared by moves, new programs and restarts. Picks the next process to stop. Pure. */
+/** Decides which processes may stop within the restart budget (`away`), shared by moves, new programs and restarts. */
 
 import type { Health } from '../../model/health.js'
 import { currentRun, instanceOf, isUnmanaged } from '../../model/process.js'
@@ -17,7 +17,7 @@ export interface Wait {
   readonly why: string
   /** `why` without the reason for the step itself. */
   readonly cause?: string
-  /** True if waiting alone will not resolve it. */
+  /** True if time alone will not end the wait. */
   readonly isBlocked?: boolean
   /** Why no host can run the instance's new program. This reverts a rollout. */
   readonly fault?: string
@@ -47,6 +47,7 @@ export function spendBudget(
     is(instance, 'unhealthy') ? 0 : 1 + (next.leaving ? 0 : 2) + Number(holdsSlot(instance))
   const due = new Set(disruptions.map(({ instance }) => instance))
   const standbys = instances.filter((instance) => !holdsSlot(instance) && !missing.has(instance) && !due.has(instance))
+  // The standbys that can still take over a slot, after each missing holder has been replaced.
   let spare = standbys.length - [...missing].filter(holdsSlot).length
 
   /** Describes a wait for the `awaited` instances. It names a stuck one first, because that is the root cause. */
@@ -60,6 +61,7 @@ export function spendBudget(
   }
 
   const waitOf = (instance: DeployedInstance): Wait | undefined => {
+    // No wait is needed for an unmanaged or non-serving process, or for one that is already missing within the budget.
     if (isUnmanaged(instance) || !isServing(instance) || (missing.has(instance) && missing.size <= away))
       return undefined
     // An unhealthy process counts as missing already, but may still serve. So only the starting ones limit its restart.

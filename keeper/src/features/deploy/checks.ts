@@ -43,6 +43,7 @@ export class HostChecks {
 
   /** Returns why the host's agent would refuse a program. An older agent reports no allow-lists, and passes. */
   refusal(host: string, role: string, program: Program): string | undefined {
+    // An `ability` record lists the features, users and folders that the host's agent supports and allows.
     const ability = this.#fleet.abilities?.get(host)
     if (program.data && !ability?.features.includes('data')) return `${TOO_OLD}, and knows no deploy.data`
     return ability && (bindingFault(ability, role, program) ?? userFault(ability, role, program))
@@ -67,7 +68,8 @@ export class HostChecks {
     this.neededTrials.set(path, program)
     const { result, wallMs = nowMs } = trials?.get(path) ?? {}
     if (!result) return { state: 'pending', askedWallMs: wallMs }
-    // The instance's current process will free its ports. Compare machines, because several agents may share one.
+    // On the same machine, the instance's current process will free its ports, so those do not count as taken.
+    // Compare machines and not hosts, because several agents may share one machine.
     const isBeside =
       instance.run?.pid && hosts.get(instance.placement?.host ?? '')?.machine === hosts.get(host)?.machine
     const own = isBeside ? portsOf(instance) : []

@@ -29,6 +29,7 @@ type Request = ChangeDataRequest__Output
 interface Folder {
   readonly path: string
   readonly host: string
+  /** `left`: the instance is pinned to another host. `new`: the agent has not created the folder yet. */
   readonly state: 'in use' | 'unused' | 'left' | 'missing' | 'new'
 }
 
@@ -76,7 +77,7 @@ export function listData(platform: Deploying, after: string, rights: Rights): Da
 
 /**
  * Moves an instance to another data folder, or deletes a folder.
- * Rejects E_PERMISSION, E_NOT_FOUND, E_INVALID_ARGUMENT, E_CONFLICT, E_HOST_SILENT, E_UNSUPPORTED.
+ * Rejects with E_PERMISSION, E_NOT_FOUND, E_INVALID_ARGUMENT, E_CONFLICT, E_HOST_SILENT or E_UNSUPPORTED.
  */
 export async function changeData(context: Context, given: Request, caller: Caller): Promise<ChangeDataResponse> {
   const { member, questions } = context
@@ -198,7 +199,7 @@ function note(tx: Tx, { author, reason, action }: Request, path: string, text: s
   })
 }
 
-/** Refuses a role with a key that some member does not know. As leader, that member would misplace its instances. */
+/** Refuses a role file that uses a key unknown to some member. As leader, that member would misplace instances. */
 export function requireKeysKnown(store: StoreReader, { records, blob }: Change): void {
   const keys = [
     { key: 'deploy.data', since: placingSince, isIn: ({ deploy }: RoleSpec) => deploy?.program.data },

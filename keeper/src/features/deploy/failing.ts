@@ -24,13 +24,14 @@ export function failureOf(
   if (!run) return undefined
   if (run.state === 'launching' && run.reason.startsWith('waits for port '))
     return { reason: run.reason, sinceMs: run.sinceWallMs, isAtStart: true, isLasting: false }
+  // By cause: the number of restarts after which the failure may count as lasting.
   const exits = { 'cannot-start': 0, late: 2, crashing: limits.exitsBeforeMove }
   if (cause !== 'cannot-start' && cause !== 'late' && cause !== 'crashing') return undefined
   const isLasting = run.restarts >= exits[cause] && nowMs - sinceMs >= limits.failingMoveMs
   return { reason, sinceMs, isAtStart: cause === 'cannot-start', isLasting }
 }
 
-/** The hosts that an instance has left for this failure. A failure long after the last move counts as new. */
+/** The hosts that an instance has already left because of this failure. A failure long after the last move is new. */
 export const hostsLeft = ({ placement: { failedOn } }: Placed, { sinceMs }: Failure): readonly string[] =>
   failedOn && sinceMs - failedOn.wallMs <= limits.crashLoopMs ? failedOn.hosts : []
 
@@ -52,7 +53,7 @@ export class Evidence {
     return this.#failing.has(host) && !this.#working.has(host)
   }
 
-  /** Returns why another host would not help; undefined if it may. `left` lists the hosts that it already failed on. */
+  /** Returns why a move would not help; undefined if it may. `left` lists the hosts where it failed before. */
   whyStay(host: string, left: readonly string[]): string | undefined {
     if (left.length >= limits.failingMovesMax)
       return `it stays, because it failed on ${[...new Set(left)].join(' and ')}, too`

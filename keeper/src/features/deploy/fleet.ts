@@ -23,7 +23,7 @@ import type { Deploying } from './types.js'
 export interface DeployedInstance extends Process {
   /** The live session of the instance, if a process has joined under its path. */
   readonly holder?: Holder | undefined
-  /** Set if an operator stopped it. */
+  /** Set if an operator stopped the instance. */
   readonly stopped?: StoppedRecord | undefined
   /** Ties the instance to the host that has its data folder. */
   readonly pin?: PinRecord | undefined
@@ -80,7 +80,7 @@ export const readBrake = (store: StoreReader): PausedRecord | undefined =>
 export const readFleet = ({ member, quorum, hostRule }: Deploying): Fleet =>
   new FleetCache(member.store, hostRule).read(quorum.moment())
 
-/** Caches the fleet, and rereads only changed records. Without calls of `changed` it is valid for one read. */
+/** Caches the fleet, and rereads only changed records. To reuse the cache, pass every record change to `changed`. */
 export class FleetCache {
   readonly #store: StoreReader
   readonly #hostRule: HostRule
@@ -116,6 +116,7 @@ export class FleetCache {
       this.#instances.clear()
       this.#instancesByRole.clear()
     } else if (kind !== 'paused') {
+      // The record belongs to one instance. Only a created or deleted placement changes the list of placed instances.
       if (kind === 'placement' && !(kv && prevKv)) this.#placed = undefined
       else if (!this.#instances.has(path)) return undefined
       this.#instances.delete(path)
@@ -199,7 +200,7 @@ export function readInstance(store: StoreReader, path: string, role: Role | unde
   }
 }
 
-/** Returns the slot of a program without the SDK. An agent that has lost its own slot record resumes from this. */
+/** Returns the slot of a program without the SDK. An agent that has lost its own copy of the slot uses this one. */
 function slotOf({ live, life, placement }: Process, role: Role | undefined): Pick<Holder, 'slot'> {
   if (!live || life?.slot === undefined || life.state === 'standby' || !isProxied(placement?.program)) return {}
   const { incarnation } = live.identity

@@ -24,7 +24,7 @@ export function writeJobRuns(tx: Tx, path: string, before: PlacementRecord, next
   )
   const isRestore = next !== undefined && next.storeEpoch !== before.storeEpoch
   const goesOn = next?.job?.isDue === true && !(isRestore && next.generation !== before.generation)
-  // jobs.ts records normal ends. This case is a removed instance, or a run that a restore found finished.
+  // jobs.ts records runs that end normally. Here the instance was removed, or the run had ended before a restore.
   if (before.job?.isDue && !goesOn && records.length === 0) {
     const instance = { path, placement: before, run: readRecord(tx.store, namespace, 'run', path)?.record }
     records.push(

@@ -83,7 +83,7 @@ class JobPlanner {
     const release = this.#role.releaseFor(instanceOf(path))
     const isNewFile = release.revision !== placement.revision || isKept(placement)
     const at = textOf(this.#schedule)
-    // A new schedule counts from now, or it would fire for a time that has passed.
+    // A changed schedule starts from now. Otherwise it would fire for a time that has already passed.
     if (job.at !== undefined ? job.at !== at : isNewFile) {
       const run = job.run && { ...job.run, untilWallMs: undefined }
       return { next: this.#with({ at, afterWallMs: nowMs, run }) }
@@ -97,7 +97,8 @@ class JobPlanner {
   #betweenRuns(): JobStep {
     const { placement, stopped } = this.#instance
     const { nowMs, hosts } = this.#fleet
-    // The job moves before it fires. A job with data waits for its host instead, and its firing becomes overdue.
+    // An empty step lets the general planner move the job before it fires. A job with data waits for its host instead,
+    // and its firing becomes overdue.
     const isHostDown = hosts.get(placement.host)?.state !== 'up' && !placement.program.data
     if (placement.host !== '' && (isHostDown || !this.#context.fitsHost)) return {}
     const { passed, next } = this.#firings(nowMs)
@@ -129,7 +130,7 @@ class JobPlanner {
     // After an outage of the keepers the run may be over, with its report still in flight.
     const isReportOld = !hasEnded(instance) && nowMs - ledSinceMs < limits.jobGraceMs
     if (passed.length > 0 && !isReportOld) return this.#skipOverdue(passed)
-    // This matches the agent's message. The host's next agent resumes the run.
+    // The prefix matches the reason that the agent reports. The host's next agent resumes the run.
     const isInterrupted = currentRun(instance)?.reason.startsWith('its host shuts down') === true
     if (hasEnded(instance) && !isInterrupted) return this.#ended()
     if (!hosts.has(placement.host) || this.#context.isLost())
@@ -139,6 +140,7 @@ class JobPlanner {
     if (hosts.get(placement.host)?.state !== 'up') return undefined
     if (placement.restart !== undefined && !stopped) return this.#end('stopped', placement.restart)
     if (!isFailing || run.closing) return undefined
+    // `closing` tells the agent to start no further attempt, because the next firing is due or the job must move.
     const closing = this.#firings(nowMs).passed.length > 0 ? 'firing' : this.#context.fitsHost ? undefined : 'move'
     return closing && this.#with({ run: { ...run, closing } })
   }

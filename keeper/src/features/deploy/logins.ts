@@ -9,8 +9,8 @@ import { fits, readDeployedRoles } from './roles.js'
 import type { Agent, Deploying } from './types.js'
 
 /**
- * Returns the credentials, if a role that may run on the agent's host names them. It checks role files and not
- * placements, because after a restore a placement may come from the agent itself and could name any secret.
+ * Returns the credentials if the file of a role that may run on the agent's host names them. Placements are not
+ * trusted for this, because after a restore a placement may come from the agent itself and could name any secret.
  */
 export async function loginFor(
   { member, fillSecrets }: Pick<Deploying, 'member' | 'fillSecrets'>,

@@ -28,7 +28,7 @@ interface LogPosition {
 
 const start: LogPosition = { cursor: '', held: '' }
 
-/** Decodes a client's cursor. One that is invalid, or from the process's previous host, starts at the last lines. */
+/** Decodes a client's cursor. If it is invalid or from the process's previous host, reading starts at the tail. */
 function decodeCursor({ host, path, keys }: LogSource, cursor: string): LogPosition {
   if (!keys) return cursor.startsWith(`${host}/`) ? { cursor: cursor.slice(host.length + 1), held: '' } : start
   const [key = '', nonce = '', bytes = ''] = cursor.split('~')
@@ -45,7 +45,7 @@ function encodeCursor({ host, path, keys }: LogSource, position: LogPosition): s
   return [key, nonce, bytes].join('~')
 }
 
-/** Reads one masked page. Rejects as `source.read` does, or E_SECRET_KEY if a secret cannot be decrypted here. */
+/** Reads one masked page. Rejects as `source.read` does, or with E_SECRET_KEY if a secret cannot be decrypted here. */
 export async function readLogPage(source: LogSource, given: string): Promise<LogsResponse> {
   const position = decodeCursor(source, given)
   const { page, masking } = await source.read(position.cursor)

@@ -28,7 +28,7 @@ export interface ReportContent {
   readonly trials: readonly TrialResult[]
 }
 
-/** A masked copy of a report. It has nothing about roles that the host may not run. */
+/** Returns a masked copy of a report, without the entries about roles that the host may not run. */
 export function maskedReport(
   store: StoreReader,
   masks: ProcessSecrets,
@@ -44,6 +44,7 @@ export function maskedReport(
     fetched: fetched.filter(({ artefact: { role } }) => role === undefined || mayRun(String(role))),
   }
   for (const run of own.runs) maskFreeText(run, () => maskOfInstance(store, masks, host, run.path))
+  // A trial is an agent's preflight check of a program.
   for (const trial of own.trials) maskFreeText(trial, () => ofRoles([roleOfTrial(trial.id)]))
   for (const one of own.fetched) maskFreeText(one, () => ofRoles(rolesOf(store, one).filter(mayRun)))
   return own

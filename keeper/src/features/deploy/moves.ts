@@ -30,7 +30,7 @@ export class Moves {
   readonly #spread: Spread
   readonly #checks: HostChecks
   readonly #leaderForMs: number
-  /** A cache, because each call of `elsewhere` adds the instance to a host's load. */
+  /** Caches `#isJobBetterElsewhere`, because each call of `elsewhere` adds the instance to a host's load. */
   readonly #jobsBetterElsewhere = new Map<DeployedInstance, boolean>()
   #evidence: Evidence | undefined
 
@@ -75,7 +75,7 @@ export class Moves {
     const isRecent = (wallMs: number, times = 1): boolean =>
       Math.abs(this.#fleet.nowMs - wallMs) < times * limits.hostSettleMs
     const { candidates } = this.#spread
-    // One host that comes and goes must not delay placing for ever.
+    // Wait only while all hosts are fairly new, so that one flapping host cannot delay placements for ever.
     return (
       candidates.some(([, host]) => isRecent(host.sinceWallMs)) &&
       candidates.every(([, host]) => isRecent(host.sinceWallMs, 5))

@@ -52,7 +52,7 @@ export async function sendOrders(
   await actor.member.linearizableRead({ signal })
   const knowsData = features.includes('data')
   const masks = features.includes('secrets') ? actor.masks : undefined
-  // The agent was downgraded, so delete the abilities that its newer version reported.
+  // The agent may have been downgraded, so delete the capabilities (`ability`) that a newer version reported.
   if (!knowsData && hasRecord(store, 'ability', host))
     await transact(actor, bySystem, (tx) => tx.set('ability', host, undefined))
   await adopt(actor, claimant, follows)
@@ -62,6 +62,7 @@ export async function sendOrders(
   const concerns = (change: RecordChange): boolean => {
     const { kind, path, kv } = change
     if (path === ACCESS_CONFIG || namesSecrets(change)) return true
+    // A trial is a preflight check of a program that the scheduler requests from a host's agent.
     if (kind === 'trial') return hostOfTrial(path) === host
     const wasHere = paths?.has(path)
     if (kind === '') paths = undefined
@@ -91,7 +92,7 @@ export async function sendOrders(
   }
 }
 
-/** Returns the secrets to mask in an instance's log, but only if its credential lets the agent read them anyway. */
+/** Returns the secrets to mask in an instance's log, but only if the agent could read them with its credential. */
 function secretsFor(store: StoreReader, masks: ProcessSecrets, host: string, path: string): Message[] {
   const values = masks.present(namespace, labelsOn(store, host, path))
   if (values.length === 0 || readRecord(store, namespace, 'placement', path)?.record.stray) return []

@@ -18,9 +18,9 @@ import type { Role } from './roles.js'
 import { type Load, loadsOf, Spread } from './spread.js'
 
 export interface Plan {
-  /** Path → its next placement; undefined removes it. Any part of them may be written without the rest. */
+  /** The next placement of each instance, by path; undefined removes it. Any subset may be written on its own. */
   readonly steps: Map<string, PlacementRecord | undefined>
-  /** Path → why its next step waits. */
+  /** By instance path: why the next step must wait. */
   readonly waits: Map<string, Wait>
   /** Roles to plan again on a timer, although none of their instances waits. */
   readonly watched: Set<string>
@@ -30,7 +30,7 @@ export interface Plan {
   readonly trials: ReadonlyMap<string, Program>
 }
 
-/** Plans all roles, or those in `only`. `leaderForMs` is how long this leader has led: agents need time to reach it. */
+/** Plans all roles, or those in `only`. `leaderForMs` is the leader's time in office: agents need time to reach it. */
 export function plan(fleet: Fleet, leaderForMs = Number.POSITIVE_INFINITY, only?: ReadonlySet<string>): Plan {
   const [loads, checks] = [loadsOf(fleet), new HostChecks(fleet)]
   const result: Plan = {
@@ -56,8 +56,8 @@ export function plan(fleet: Fleet, leaderForMs = Number.POSITIVE_INFINITY, only?
 }
 
 /**
- * Removes an instance from a host that the access file bars. This revokes its credential at once. It ignores the
- * restart budget and a pause, and does not wait for the untrusted host to report a drain.
+ * Removes an instance from a host that the access file bars. This revokes the instance's credential at once. The
+ * eviction ignores the restart budget and a pause, and does not wait for the untrusted host to report a drain.
  */
 function evicted(instance: Placed, nowMs: number): PlacementRecord {
   const { placement } = instance

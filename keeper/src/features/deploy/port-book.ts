@@ -6,11 +6,11 @@ import { groupBy } from '../../base/lists.js'
 import { currentRun, instanceOf } from '../../model/process.js'
 import type { DeployedInstance, Fleet } from './fleet.js'
 
-/** The ports of an instance's last process. Its agent keeps them for the next one. */
+/** The ports of an instance's last process. The agent keeps these ports for the instance's next process. */
 export const portsOf = ({ run }: DeployedInstance): number[] =>
   Object.values(run?.addresses ?? {}).map((address) => Number(address.slice(address.lastIndexOf(':') + 1)))
 
-/** Chooses the first free port of each range, like an agent. Returns the port's name if its range is full. */
+/** Chooses the first free port of each range, as an agent does. If a range is full, returns that range's name. */
 function choose({ ports = {} }: Program, isTaken: (port: number) => boolean): number[] | string {
   const chosen: number[] = []
   for (const [name, range] of Object.entries(ports)) {

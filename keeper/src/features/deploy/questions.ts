@@ -16,7 +16,7 @@ interface Reply {
 
 type Stream = Pick<CallStream<'agent.follow'>, 'signal' | 'send'>
 
-/** Queries agents for logs, exits and usage, which are not stored. It routes via the member with the agent's stream. */
+/** Queries agents for logs, exits and usage, which keepers do not store. Requests go via the agent's member. */
 export class Questions {
   readonly #platform: Platform
   readonly #streams = new Map<string, Stream>()
@@ -44,7 +44,7 @@ export class Questions {
     this.#waiting.get(`${host}/${id}`)?.(error === undefined ? { answer: page ?? usage ?? exits ?? true } : { error })
   }
 
-  /** Sends a request to a host's agent. Rejects E_HOST_SILENT, E_TOO_MANY, or E_NOT_FOUND with the agent's message. */
+  /** Sends a request to a host's agent. Rejects with E_HOST_SILENT, E_TOO_MANY, or E_NOT_FOUND for an agent's error. */
   async ask<Answer>(host: string, question: Question): Promise<Answer> {
     const isLeaderless = this.#platform.member.status().leader === 0
     const fallback =

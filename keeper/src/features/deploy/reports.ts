@@ -27,8 +27,8 @@ const isPlacedOn = (store: StoreReader, host: string, path: string): boolean =>
   readRecord(store, namespace, 'placement', path)?.record.host === host
 
 /**
- * Stores an agent's report. It ignores an instance that is not on the host, because that may just have moved.
- * Rejects E_INVALID_ARGUMENT, or E_CONNECTION if the agent has a newer stream (`attachment` identifies a stream).
+ * Stores an agent's report. Entries about an instance that is not on the host are ignored: it may just have moved.
+ * Rejects with E_INVALID_ARGUMENT, or E_CONNECTION if the agent has a newer stream (`attachment` identifies a stream).
  */
 export async function takeReports(
   actor: Actor & Pick<DeployOptions, 'masks'>,
@@ -81,13 +81,14 @@ export function writePlacement(tx: Tx, path: string, next: PlacementRecord | und
     tx.set('run', path, undefined)
     if (credential) tx.set('credential', credential, undefined)
   } else if (credential && before?.stray && !next?.stray && !tx.get('credential', credential))
+    // The placement is no longer `stray` (found after a restore, without a matching role), so its credential is valid.
     tx.set('credential', credential, { v: 1, process: path })
 }
 
 function writeReport(tx: Tx, host: string, { path, ended, ...report }: Report): void {
   const { store, wallMs } = tx
   const before = readRecord(store, namespace, 'run', path)?.record
-  // By the keeper's clock, because a rollout judges by this time and the host's clock may be wrong.
+  // Take times from the keeper's clock, because rollouts depend on them and the host's clock may be wrong.
   const isSameState =
     before?.state === report.state && before.pid === report.pid && before.generation === report.generation
   const sinceWallMs = isSameState ? before.sinceWallMs : wallMs
@@ -102,6 +103,7 @@ function writeReport(tx: Tx, host: string, { path, ended, ...report }: Report): 
   }
   const instance = readRecord(store, namespace, 'instance', path)?.record
   const exit = run.exits.at(-1)
+  // The `lastword` record says how the instance's last session ended.
   const last = readRecord(store, namespace, 'lastword', path)?.record
   const isExitRecorded =
     exit?.reason.startsWith(UNHEALTHY_FOR) ||

@@ -29,6 +29,7 @@ export async function adopt(actor: Actor, claimant: Agent, follows: readonly Ord
   if (storeEpoch === 1) return
   const orders = follows.filter((order) => isOrder(order) && order.storeEpoch !== storeEpoch)
   if (orders.length === 0) return
+  // `keptRevision` marks a program that the snapshot does not want. A host may claim only a limited number.
   const isUnknown = ({ record }: { record: PlacementRecord }): boolean =>
     record.host === claimant.host && record.keptRevision !== undefined
   const room = limits.reportsPerCallMax - readRecords(store, namespace, 'placement').filter(isUnknown).length
@@ -60,6 +61,7 @@ function placementOf(tx: Tx, { host, labels }: Agent, order: Order, role: Role |
   const { path, generation, program, revision, isJob, want } = order
   const job = isJob ? { isDue: want === 'run', afterWallMs: tx.wallMs } : undefined
   const found = { v: 1, host, generation, wallMs: tx.wallMs, why: 'it ran before the restore', job } as const
+  // A `stray` placement has no deployed role in the snapshot, or is on a host that does not fit its role.
   if (!role || !fits(role, host, { labels }))
     return { ...found, program, revision, keptRevision: revision, stray: true }
   const wanted = role.releaseFor(instanceOf(path))

@@ -35,7 +35,7 @@ export interface Role extends DeploySpec, Pick<RoleSpec, 'away' | 'slots' | 'sta
   releaseFor(instance: string): Release
   /** Has a running rollout reached this instance? */
   isReachedByRollout(instance: string): boolean
-  /** True if the rollout's old program joins with the SDK. The new one then counts as up only after it has joined. */
+  /** True if the rollout's old program joins with the SDK. The new program is then up only once it has joined. */
   readonly mustJoin: boolean
   /** Has a change of the role's configs reached an instance after this time? */
   isChangedSince(instance: string, wallMs: number): boolean

@@ -62,7 +62,7 @@ export class Scheduler implements Reconciler {
     if (member.store.clusterVersion() < agentsSince) return limits.scheduleEveryMs
     const beganMs = clock.monotonic()
     const written = this.#scope.transact((tx) => this.#decide(tx))
-    // Planning takes at most a tenth of the leader's time.
+    // Pause nine times as long as the planning took, so that planning takes at most a tenth of the leader's time.
     const pauseMs = Math.max(limits.schedulePauseMs, 9 * (clock.monotonic() - beganMs))
     await written
     await delay(clock, Math.min(limits.scheduleEveryMs, pauseMs), this.#scope.signal)
@@ -70,8 +70,8 @@ export class Scheduler implements Reconciler {
   }
 
   /**
-   * Writes one of three things: host states, the brake (which stops replacements while many hosts are silent), or
-   * placements. Each is decided only after the ones before it are committed.
+   * Writes the first of these that has changed: host states, the brake (which stops replacements while many hosts are
+   * silent), or placements. So each is decided only after the ones before it are committed.
    */
   #decide(tx: Tx): void {
     const { clock, quorum } = this.#platform

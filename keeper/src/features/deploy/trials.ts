@@ -1,4 +1,7 @@
-/** Stores trials, in which an agent checks that it can run a program, and the abilities that agents report. */
+/**
+ * Stores trials and abilities. In a trial, an agent checks that it can run a program. An ability record lists what an
+ * agent supports and allows.
+ */
 
 import { isDeepStrictEqual } from 'node:util'
 import type { Ability, Program, Trial, TrialResult } from '@keeper/agent'

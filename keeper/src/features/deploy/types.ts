@@ -40,7 +40,7 @@ export interface Agent {
 export interface Agents {
   /** Returns the agent behind a session. Throws E_PERMISSION if the session is not an agent's. */
   agentOf(session: Session): Agent
-  /** Sends a request to a host's agent. Rejects E_HOST_SILENT, E_TOO_MANY, E_NOT_FOUND. */
+  /** Sends a request to a host's agent. Rejects with E_HOST_SILENT, E_TOO_MANY or E_NOT_FOUND. */
   ask<Answer>(host: string, question: Question): Promise<Answer>
   /** The mask for the secrets of an instance on a host. */
   maskOf(host: string, path: string): Masking

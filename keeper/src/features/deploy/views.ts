@@ -31,6 +31,7 @@ import { type Role, readDeployedRole } from './roles.js'
  */
 export function hostsView(fleet: Fleet, rights: Rights): HostsResponse {
   const { instances, brake, abilities } = fleet
+  // `on` lists the roles that a host, user or folder is restricted to; undefined means no restriction.
   const isShown = (on: readonly string[] | undefined): boolean =>
     !on ||
     rights.may('read', '') ||

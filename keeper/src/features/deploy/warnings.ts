@@ -24,6 +24,7 @@ export function hostWarnings(store: StoreReader, rule: HostRule, { namespace, re
     const role = roleOfFile(file.name) ?? ''
     const { deploy } = decodeRole(file, blob)
     if (!deploy?.count) return []
+    // One entry for each host that fits the role: why it cannot run the role, or undefined if it can.
     const faults = [...hosts].flatMap(([name, host]) => {
       if (!fits(deploy, name, host)) return []
       const ability = abilities.get(name)

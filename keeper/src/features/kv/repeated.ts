@@ -20,7 +20,7 @@ type Reader = Pick<StoreReader, 'rangeAt'>
 
 const everything = { limit: 0, keysOnly: false, countOnly: false } as const
 
-/** Rejects E_REQUEST_FORGOTTEN if the result cannot be rebuilt from the history. */
+/** Returns the full results. Rejects with E_REQUEST_FORGOTTEN if they cannot be rebuilt from the history. */
 export async function wholeResults(
   store: Reader,
   txn: Txn,

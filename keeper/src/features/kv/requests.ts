@@ -234,7 +234,7 @@ export function createRequestExecutor(
 /** The most historical reads that run at once, because each may return megabytes. */
 const HISTORICAL_READS_MAX = 16
 
-/** Replies to the first reads, at least one, up to a size limit. The unanswered ones are submitted again. */
+/** Replies to the first reads, at least one, up to a size limit. The caller submits the unanswered reads again. */
 function untilFull(reads: readonly LatestRead[], read: (request: LatestRead) => Reply): readonly Reply[] {
   const replies: Reply[] = []
   let bytes = 0
@@ -256,7 +256,7 @@ type LatestRead = Request__Output & { readonly range: RangeRequest__Output }
 const isLatestRead = (request: Request__Output): request is LatestRead =>
   request.range !== undefined && request.range !== null && request.range.revision === '0'
 
-/** Returns the sequence below which the client needs no stored results. An invalid one counts as 0: none is dropped. */
+/** The sequence below which the client needs no stored results. An invalid value counts as 0, which keeps all. */
 function lowWaterOf(batch: RequestBatch__Output): number {
   const mark = Number(batch.lowWater)
   return Number.isSafeInteger(mark) && mark >= 0 ? mark : 0

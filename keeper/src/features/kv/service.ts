@@ -40,8 +40,8 @@ export function kvService(context: Platform, calls: Calls): KvHandlers {
 }
 
 /**
- * Derives the request id of a unary transaction, by a hash that cannot collide with the ids of real sessions. The
- * caller does not prove its session, so it could otherwise guess the id of a session's next request and pre-empt it.
+ * Derives the request id of a unary transaction. The session id is hashed, so that it cannot collide with a real
+ * session. The caller does not prove its session, and could otherwise pre-empt the next request of another session.
  */
 function requestIdOf(request: KvTxnRequest__Output, { principal }: Caller): { requestId?: RequestId } {
   const given = id64('session_id', request.sessionId)

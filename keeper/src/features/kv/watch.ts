@@ -11,8 +11,8 @@ import { keyValueToWire } from './wire.js'
 /**
  * Streams the events of a key range from a revision on, in order, without gaps or duplicates. A *synced* watch gets
  * events as they are applied. A watch that is slow, or starts in the past, is *catching up*: it reads the history at
- * its own pace, and nothing is queued for it. Rejects E_COMPACTED if the history is gone, E_STORE_EPOCH if the revision
- * is from before a restore, and E_FUTURE_REVISION if it does not exist yet.
+ * its own pace, and nothing is queued for it. Rejects with E_COMPACTED if the history is gone, E_STORE_EPOCH if the
+ * revision is from before a restore, and E_FUTURE_REVISION if the revision does not exist yet.
  */
 export async function watchKeys(
   context: Platform,
@@ -76,7 +76,7 @@ class Watch {
     await this.#sink.writable()
     while (this.next <= store.revision('user')) {
       const upTo = store.revision('user')
-      // Only the next batch shows whether a revision is complete.
+      // Deliver each batch one step late, because only the next batch shows whether a revision is complete.
       let previousBatch: readonly Event[] = []
       for await (const events of store.eventsSince('user', this.next, this.#span)) {
         const hasMore = events[0]?.kv.modRevision === previousBatch[0]?.kv.modRevision
@@ -89,7 +89,7 @@ class Watch {
     this.#synced = true
   }
 
-  /** Sends events in bounded messages. `hasMore` means the last revision has more. Returns false on backpressure. */
+  /** Sends events in bounded messages. `hasMore`: more events of the last revision follow. False on backpressure. */
   #deliver(events: readonly Event[], hasMore = false): boolean {
     const last = events.at(-1)?.kv.modRevision
     if (last === undefined) return true

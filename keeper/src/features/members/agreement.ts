@@ -44,7 +44,7 @@ export class Agreement {
     return disagreements(this.#members())
   }
 
-  /** Throws E_SECRET_KEY if a member lacks our sealing key, because its processes could not get the secret. */
+  /** Throws E_SECRET_KEY if a member lacks the key that this one encrypts with, and so could not serve a new secret. */
   requireOpenable(): void {
     const [key] = this.settings.sealingKeys
     const without = key === undefined ? [] : lacking(this.#members(), key)
@@ -56,7 +56,7 @@ export class Agreement {
     throw new KeeperError('E_SECRET_KEY', text, { key, members: without })
   }
 
-  /** Returns an error unless this member's labels are the most common ones. Such a member must not publish. */
+  /** Returns an error unless this member's labels are the most common ones. With that error it must not publish. */
   labelMismatch(): KeeperError | undefined {
     const { labels } = this.settings
     const members = this.#members()

@@ -39,7 +39,7 @@ export class MemberChanges {
     return viewMembers(this.#member, this.#founders)
   }
 
-  /** Adds a member and returns its id. Rejects E_MEMBER_EXISTS, E_QUORUM_AT_RISK, and as `changeMembership` does. */
+  /** Adds a member and returns its id. Rejects with E_MEMBER_EXISTS, E_QUORUM_AT_RISK, or as `changeMembership`. */
   add(addition: MemberAddition, request?: ClientRequest): Promise<number> {
     return this.#serialized(async (term) => {
       const known = await this.#finishRetried(request)
@@ -55,7 +55,7 @@ export class MemberChanges {
     })
   }
 
-  /** Makes a learner a voter. Rejects E_NOT_FOUND, E_MEMBER_LAGS, E_QUORUM_AT_RISK. */
+  /** Makes a learner a voter. Rejects with E_NOT_FOUND, E_MEMBER_LAGS or E_QUORUM_AT_RISK. */
   promote(name: string): Promise<number> {
     return this.#serialized(async (term) => {
       const members = this.list()
@@ -70,8 +70,9 @@ export class MemberChanges {
   }
 
   /**
-   * Removes a member and returns its id. Rejects E_NOT_FOUND, and E_QUORUM_AT_RISK unless forced. To remove the leader
-   * itself, it transfers leadership and rejects E_NOT_LEADER, so that the caller retries at the new leader.
+   * Removes a member and returns its id. Rejects with E_NOT_FOUND or E_QUORUM_AT_RISK; `force` skips the quorum check,
+   * except for the last voter. To remove the leader itself, it transfers leadership and rejects with E_NOT_LEADER, so
+   * that the caller retries at the new leader.
    */
   remove(name: string, force: boolean, request?: ClientRequest): Promise<number> {
     return this.#serialized(async (term) => {
@@ -216,7 +217,7 @@ const atRisk = (message: string) => new KeeperError('E_QUORUM_AT_RISK', message)
 export function expectSafeToAdd(members: readonly MemberEntry[]): void {
   const { count, active } = votersOf(members)
   const needed = quorumOf(count + 1)
-  // Growing from one voter to two cannot meet this rule.
+  // Exempt a single voter, because growing from one voter to two can never meet this rule.
   if (count === 1 || active >= needed) return
   throw atRisk(
     `${active} of ${count} voters answer; with one more, ${needed} have to. Remove the member that is gone first, or add a learner`,

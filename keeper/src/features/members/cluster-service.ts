@@ -13,11 +13,11 @@ import type { Agreement } from './agreement.js'
 
 export interface ClusterContext extends Platform {
   readonly hub: Pick<SessionHub, 'nameOf' | 'stats'>
-  /** Whether the members were started alike. */
+  /** Reports the startup settings in which the members differ. */
   readonly agreement: Pick<Agreement, 'disagreements'>
   /** Warnings about this keeper, such as a certificate that expires soon. */
   readonly warnings: () => readonly string[]
-  /** The part of the status that the config feature knows. */
+  /** The part of the status that the config feature provides. */
   readonly configStatus: (namespace: string) => ConfigStatus
 }
 

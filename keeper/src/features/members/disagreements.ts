@@ -92,7 +92,7 @@ function differing(members: readonly Announced[], { what, format }: ComparedSett
   return [{ code: 'E_SETTINGS_DIFFER', text: `${what}: ${text}` }]
 }
 
-/** Value → the names of the members that have it. */
+/** Groups the names of the members by the value that `of` returns. */
 function grouped(members: readonly Announced[], of: (one: Announced) => string): Map<string, string[]> {
   const groups = new Map<string, string[]>()
   for (const one of members) groups.set(of(one), [...(groups.get(of(one)) ?? []), one.name])

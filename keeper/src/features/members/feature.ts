@@ -52,7 +52,7 @@ export function membersFeature(platform: Platform, options: MembersFeatureOption
   }
 }
 
-/** Keeps the peer addresses in step with the member records. A removed member stays, so that it can be notified. */
+/** Updates the peer addresses from the member records. A removed member stays, so that it can learn of its removal. */
 const addressBook = ({ member }: Platform, { book }: MembersFeatureOptions['place']): Controller => ({
   name: 'addresses',
   runsOn: 'every-member',

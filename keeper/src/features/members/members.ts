@@ -70,7 +70,7 @@ export class Members {
     this.#stop.abort(new KeeperError('E_STOPPED', 'this keeper stops'))
   }
 
-  /** Lists the members as the leader sees them. Rejects E_UNAVAILABLE if there is no leader within the timeout. */
+  /** Lists the members as the leader sees them. Rejects with E_UNAVAILABLE if no leader appears within the timeout. */
   async list(timeoutMs: number = limits.membersPatienceMs): Promise<readonly MemberView[]> {
     return (await this.#callLeader({ op: 'list' }, timeoutMs)).members
   }
@@ -80,17 +80,17 @@ export class Members {
     return this.#changes.list()
   }
 
-  /** Adds a member, as a learner first. Rejects E_MEMBER_EXISTS, E_QUORUM_AT_RISK, E_BAD_NAME. */
+  /** Adds a member, as a learner first. Rejects with E_MEMBER_EXISTS, E_QUORUM_AT_RISK or E_BAD_NAME. */
   add(addition: MemberAddition, request?: ClientRequest): Promise<MembersAnswer> {
     return this.#callLeader({ op: 'add', ...addition, ...(request && { request }) })
   }
 
-  /** Makes a learner a voter now. Rejects E_NOT_FOUND, E_MEMBER_LAGS, E_QUORUM_AT_RISK. */
+  /** Makes a learner a voter now. Rejects with E_NOT_FOUND, E_MEMBER_LAGS or E_QUORUM_AT_RISK. */
   promote(name: string): Promise<MembersAnswer> {
     return this.#callLeader({ op: 'promote', name })
   }
 
-  /** Removes a member. A leader transfers leadership first. Rejects E_NOT_FOUND, E_QUORUM_AT_RISK. */
+  /** Removes a member. A leader transfers leadership first. Rejects with E_NOT_FOUND or E_QUORUM_AT_RISK. */
   remove(name: string, force: boolean, request?: ClientRequest): Promise<MembersAnswer> {
     return this.#callLeader({ op: 'remove', name, force, ...(request && { request }) })
   }
@@ -100,7 +100,7 @@ export class Members {
     return this.#callLeader({ op: 'transfer', name })
   }
 
-  /** Answers a keeper that starts with --join. Rejects E_MEMBER_UNKNOWN, E_MEMBER_DUPLICATE, E_UNSUPPORTED. */
+  /** Answers a keeper that starts with --join. Rejects with E_MEMBER_UNKNOWN, E_MEMBER_DUPLICATE or E_UNSUPPORTED. */
   async join(request: JoinRequest): Promise<JoinAnswer> {
     return await answerJoin(request, { ...this.#options, members: await this.list() })
   }
@@ -126,7 +126,7 @@ export class Members {
     }
   }
 
-  /** Resolves when `response` settles. Rejects E_NOT_LEADER if the leader changes, because the old one may be dead. */
+  /** Resolves when `response` settles. Rejects with E_NOT_LEADER if the leader changes: the old one may be dead. */
   async #whileLeading(leader: number, response: Promise<unknown>): Promise<void> {
     const settled = response.then(
       () => true,
@@ -134,13 +134,13 @@ export class Members {
     )
     for (let hasLeaderChanged = false; ; ) {
       if (await Promise.race([settled, this.#retryPause()])) return
-      // A response in flight has had one pause to arrive.
+      // Throw only one pause after the change, so that a response in flight can still arrive.
       if (hasLeaderChanged) throw new KeeperError('E_NOT_LEADER', 'another member leads')
       hasLeaderChanged = this.#options.member.status().leader !== leader
     }
   }
 
-  /** One timer shared by all callers, which may be many while there is no leader. Rejects E_STOPPED on shutdown. */
+  /** One timer shared by all callers, which may be many while there is no leader. Rejects with E_STOPPED on close. */
   #retryPause(): Promise<void> {
     this.#pause ??= delay(this.#options.clock, limits.membersRetryMs, this.#stop.signal).finally(() => {
       this.#pause = undefined
@@ -236,7 +236,7 @@ const isRepeatable = (request: MembersRequest): boolean =>
 
 /**
  * Assigns a joining keeper its member id, and records its data folder: a name belongs to the first folder that
- * claims it. Rejects E_MEMBER_UNKNOWN, E_MEMBER_DUPLICATE, E_UNSUPPORTED, E_CONFLICT.
+ * claims it. Rejects with E_MEMBER_UNKNOWN, E_MEMBER_DUPLICATE, E_UNSUPPORTED or E_CONFLICT.
  */
 async function answerJoin(
   request: JoinRequest,

@@ -65,7 +65,7 @@ export const idOfName = (name: string): number =>
   Number.parseInt(createHash('sha256').update(name).digest('hex').slice(0, 12), 16)
 
 /**
- * Opens the peer port and the data folder; a new folder waits here until its cluster is found. Rejects as
+ * Opens the peer port and the data folder. With a new folder, it waits until the keeper cluster is found. Rejects as
  * openMemberDisk, PeerListener.open and findCluster do.
  */
 export async function setUpMember(options: ClusterOptions): Promise<MemberSetup> {
@@ -211,8 +211,9 @@ interface JoinOptions {
 }
 
 /**
- * Retries for limits.joinPatienceMs while no member answers. Rejects E_MEMBER_UNKNOWN (it was not added),
- * E_MEMBER_DUPLICATE, E_UNSUPPORTED (this version is too old), E_CONNECTION (no answer), E_STOPPED.
+ * Requests this member's identity, and retries for limits.joinPatienceMs while no member answers. Rejects with
+ * E_MEMBER_UNKNOWN (this member was not added), E_MEMBER_DUPLICATE, E_UNSUPPORTED (this version is too old),
+ * E_CONNECTION (no answer) or E_STOPPED.
  */
 async function askToJoin(options: JoinOptions, request: JoinRequest): Promise<JoinAnswer> {
   const { address, clock, logger, signal } = options

@@ -2,7 +2,7 @@ import type { ClientRequest } from '../../model/records/request.js'
 import type { MemberRecord } from '../../model/records.js'
 import type { MemberEntry } from '../../node/types.js'
 
-/** A member that was there when the cluster began. */
+/** One of the members that founded the keeper cluster. */
 export interface FoundingMember {
   readonly id: number
   readonly name: string

@@ -23,6 +23,7 @@ const namespace = DEFAULT_NAMESPACE
 
 export const clusterWatches = ['host', 'task', 'rollout', 'hold', 'paused'] as const
 
+/** By the path of a `paused` record. The brake stops the replacement of processes while many hosts are silent. */
 const kindsByPause: Readonly<Record<string, ProblemKind>> = { control: 'paused', brake: 'brake', restore: 'restored' }
 
 const ofAccessFile = { kind: 'warning', subject: ACCESS_CONFIG, role: '' } as const
@@ -84,7 +85,7 @@ export class ClusterSymptoms {
     }))
   }
 
-  /** Returns the ZooKeeper subtrees that are closed for an import. One closed for an export is meant to stay so. */
+  /** Returns the ZooKeeper subtrees that are closed for an import. A subtree closed for an export is no problem. */
   #ofImports(): Symptom[] {
     return readMoves(this.#actor.member.store).flatMap(({ root, closure }): Symptom[] => {
       if (!closure || closure.purpose === 'export') return []

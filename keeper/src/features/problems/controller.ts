@@ -65,7 +65,7 @@ class Problems implements Reconciler {
   readonly #writtenAt = new Map<string, number>()
   /** By `keyOf`: when the symptoms of each open problem disappeared. */
   readonly #gone = new Map<string, Now>()
-  /** By `keyOf` of a `slow` problem: the streams of its processes, and when one of them last changed. */
+  /** By `keyOf` of a `slow` problem: the streams of its processes, and when one of those streams was last new. */
   readonly #streams = new Map<string, { readonly ids: readonly string[]; readonly newAt: number }>()
   /** The configs whose readers the members must count in the next round. */
   #counted: readonly string[] = []
@@ -97,7 +97,7 @@ class Problems implements Reconciler {
     const { platform, reports } = this.#options
     const { clock, quorum } = platform
     const { answers, unreachable } = await reports.all({ counted: this.#counted, processes: [] })
-    // Changes may come faster than they are read.
+    // Read in a limited number of batches, because changes may arrive faster than they are read.
     for (let batches = 0; this.#processes.readSome(quorum.moment()) && batches < 200; batches++)
       await delay(clock, 0, this.#scope.signal)
     const moment = quorum.moment()
@@ -110,7 +110,7 @@ class Problems implements Reconciler {
     this.#counted = reported.counted
     const found = bounded(this.#findings.of([...logged, ...reported.symptoms], now), now)
     const openings = await this.#openings(found)
-    // Of two writes of one record, the later one counts.
+    // If two writes concern the same record, the later one wins.
     const writes = [...this.#updates(found, new Set(unreachable), now), ...openings, ...this.#outage(answers, now)]
     await this.#write(writes, now)
     this.#profiles.advance(
@@ -275,7 +275,7 @@ class Problems implements Reconciler {
     })
   }
 
-  /** Returns the write that records a past loss of quorum. Nothing can be written during it, so the new leader does. */
+  /** Returns the write that records a past loss of quorum. The new leader does it: nothing can be written sooner. */
   #outage(reports: readonly Report[], now: Now): Write[] {
     // Each member notices the new leader at its next quorum check.
     const ageMs = now.at - this.#opened.at

@@ -1,4 +1,4 @@
-/** The lines of the timeline for the beginning and the end of a problem. */
+/** Builds the timeline entries for the opening and the closing of a problem. */
 
 import { plainWords } from '../../model/problems/words.js'
 import { instanceOf } from '../../model/process.js'
@@ -32,7 +32,8 @@ function entryOf(problem: ProblemRecord, kind: TimelineEntry['kind'], when: stri
     code: problem.kind,
     text: `${plainWords(problem).title}${silent} · ${when}`,
     names: [subject, ...(role === '' ? [] : processes.map(instanceOf))].filter((name) => name !== ''),
-    // `about` limits who may read the entry: a source's errors may quote its files, and a refusal its config.
+    // `about` limits who may read the entry, because a source's errors may quote its files, and a refusal may quote a
+    // config.
     ...((role !== '' || problem.kind === 'source-refused') && { about: role }),
     ...((subject === ACCESS_CONFIG || subject.startsWith('zk:/')) && { about: subject }),
     ...(kind === 'problem' && reason !== '' && !config && { reason }),

@@ -51,7 +51,7 @@ const problemKey = (symptom: Symptom): string => keyOf(symptom.namespace ?? DEFA
 interface Seen {
   readonly symptom: Symptom
   readonly sinceMs: number
-  /** When it was first and last observed, by the monotonic clock. */
+  /** When the symptom was first observed, by the monotonic clock. `lastAt` is its last observation. */
   readonly firstAt: number
   readonly lastAt: number
   /** The `seenMs` that the symptom had when it was first observed. */

@@ -25,11 +25,11 @@ export interface ReportRequest {
 export interface Report {
   readonly member: string
   readonly symptoms: readonly Symptom[]
-  /** `namespace name role` → processes here that read the config. */
+  /** By `namespace name role`: the number of this member's processes that read the config. */
   readonly readers: Readonly<Record<string, number>>
-  /** `namespace name path` → when a program that reads by HTTP applied the live value here. */
+  /** By `namespace name path`: when a program that reads by HTTP from this member applied the live value. */
   readonly appliedByHttp: Readonly<Record<string, number>>
-  /** Process → the configs that it reads. It lacks those that have just joined. */
+  /** By process path: the configs that the process reads. Processes that have just joined are left out. */
   readonly configs: Readonly<Record<string, readonly string[]>>
   readonly outage: Outage | undefined
 }
@@ -45,7 +45,7 @@ export class MemberReports implements SessionFeature {
   readonly #platform: Platform
   readonly #sources: MemberSources
   readonly #sessions = new Set<Session>()
-  /** Path of an own problem → when this member first saw it. */
+  /** By problem path: when this member first saw each of its own problems. */
   #ownSince = new Map<string, number>()
 
   constructor(platform: Platform, sources: MemberSources) {
@@ -185,7 +185,7 @@ function withoutBehindOfBlocked(symptoms: readonly Symptom[]): Symptom[] {
   return symptoms.filter((one) => one.kind !== 'behind' || !blocked.has(processOf(one)))
 }
 
-/** Keeps the first symptoms of each problem. The `count` of the last one includes the omitted ones. */
+/** Keeps the first symptoms of each problem. The `count` of the last kept symptom includes the omitted symptoms. */
 function shortened(symptoms: readonly Symptom[]): Symptom[] {
   const groups = [...groupBy(symptoms, (one) => `${one.namespace} ${problemPath(one)}`).values()]
   const each = Math.max(1, Math.min(limits.problemProcessesMax, Math.floor(limits.symptomsMax / groups.length)))

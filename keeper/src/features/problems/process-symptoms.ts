@@ -41,11 +41,11 @@ export class ProcessSymptoms {
   readonly #dueSlots = new Set<string>()
   /** The processes that are not known to be healthy. Time alone can change their health. */
   readonly #notHealthy = new Map<string, Process>()
-  /** Path → the host that it is placed on. */
+  /** By instance path: the host that the instance is placed on. */
   readonly #hosts = new Map<string, string>()
   /** Processes without an agent that fell silent, and when. */
   readonly #lost = new Map<string, number>()
-  /** Sessions that have ended. A keeper that dies writes no final state for its processes. */
+  /** Ended sessions, by path. They are tracked here because a dead keeper writes no final state (`lastword`). */
   readonly #ended = new Map<string, Ended>()
   /** Processes whose agent tested the settings of a new role file, rejected them, and kept the old ones. */
   readonly #refusals = new Map<string, Symptom>()
@@ -254,7 +254,7 @@ function refusalOf(process: Process, { deploy }: RoleSpec): Symptom | undefined 
   return { kind: 'rejected', subject: roleFileName(role), role, process: path, reason, facts: { config } }
 }
 
-/** Returns the symptom of a recent out-of-memory kill. It lasts until the next process clearly outlives the last. */
+/** Returns the symptom of a recent out-of-memory kill. It lasts until the new process clearly outlives the old. */
 function memoryKillOf(process: Process): MemoryKill | undefined {
   const { path, placement, stopped } = process
   const run = currentRun(process)
@@ -273,8 +273,8 @@ function memoryKillOf(process: Process): MemoryKill | undefined {
 }
 
 /**
- * Is the successor of a hung or leaking process too young to prove recovery? A restart or a move clears its exits,
- * and a process that hangs at once looks healthy until its session expires.
+ * Is the successor of a hung or leaking process too young to prove recovery? A restart or a move clears the recorded
+ * exits, and a process that hangs at once looks healthy until its session expires.
  */
 export function isRecoveryUnproven(
   store: StoreReader,

@@ -1,4 +1,4 @@
-/** Captures one profile for each problem of stalls, errors or memory. It lives for one leader term. */
+/** Captures one profile for each problem about stalls, errors or memory. The state lasts for one leader term. */
 
 import type { Clock } from '../../base/clock.js'
 import { asKeeperError } from '../../base/errors.js'
@@ -22,7 +22,7 @@ interface Attempts {
   isRunning: boolean
   /** The sessions of the last attempts that failed. */
   failed: readonly string[]
-  /** By the monotonic clock. */
+  /** When the next attempt is due, by the monotonic clock. */
   dueAt: number
 }
 
@@ -70,8 +70,8 @@ export class ProblemProfiles {
   }
 
   /**
-   * Starts the captures that are due, without waiting for them. `records` are all stored problems. A profile at a
-   * `silent` keeper cannot be read, so it is taken again. The problem keeps the first one until then.
+   * Starts the captures that are due, without waiting for them. `records` are all stored problems. A profile stored at
+   * a `silent` keeper cannot be read, so it is taken again. The problem keeps the old profile until the new one exists.
    */
   advance(records: readonly ProblemRecord[], silent: readonly string[]): void {
     const now = this.#options.clock.monotonic()

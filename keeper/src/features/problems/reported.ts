@@ -22,7 +22,7 @@ export function reportedSymptoms(
       const { kind, namespace = DEFAULT_NAMESPACE, subject, role, process, facts } = symptom
       if (process === undefined) return [symptom]
       const state = namespace === DEFAULT_NAMESPACE ? healthOf(process)?.state : undefined
-      // The process's health already explains its lost connection.
+      // Skip a stopped process, and a lost connection that the process's health already explains.
       if (state === 'stopped' || (kind === 'away' && (state === 'unhealthy' || state === 'starting'))) return []
       // A program applies its configs only when it has started, or at its scheduled restart.
       if (kind === 'behind' && (state || isHeldBack(store, namespace, process))) return []
@@ -30,8 +30,10 @@ export function reportedSymptoms(
       const config = `${namespace} ${subject}`
       // A program that reads by HTTP may have switched to another member.
       const appliedMs = Math.max(...reports.map(({ appliedByHttp }) => appliedByHttp[`${config} ${process}`] ?? -1))
+      // `of` is the number of the role's processes that read the config.
       const of = reports.reduce((sum, { readers }) => sum + (readers[`${config} ${role}`] ?? 0), 0)
       if (counted.size < limits.problemProcessesMax) counted.add(config)
+      // Without a count of readers the symptom waits for the next round, in which the members count them.
       if (of === 0 && counted.has(config)) return []
       if (appliedMs >= (symptom.sinceMs ?? 0)) return []
       return [{ ...symptom, facts: { config: { ...facts.config, of: of || (symptom.count ?? 1) } } }]
@@ -46,7 +48,7 @@ function isHeldBack(store: StoreReader, namespace: string, path: string): boolea
   return isRestored || readRecord(store, namespace, 'run', path)?.record.restartFor !== undefined
 }
 
-/** The leaderless period that this leader's term ended, from the member that saw the longest one. */
+/** Returns the leaderless period that ended with this leader's election, from the member that saw it longest. */
 export function outageOf(
   store: StoreReader,
   reports: readonly Report[],
@@ -56,7 +58,7 @@ export function outageOf(
     .flatMap(({ outage }) => (outage && Math.abs(outage.untilMs - ledSinceMs) < limits.problemFlickerMs ? outage : []))
     .sort((a, b) => a.sinceMs - b.sinceMs)
   if (!longest || longest.untilMs - longest.sinceMs < limits.problemFlickerMs) return undefined
-  // The founders of a new cluster wait for each other before its timeline begins.
+  // Ignore a period before the first timeline entry: the founders of a new cluster were waiting for each other.
   const [oldest] = store.range('system', { ...everything, ...recordRange(DEFAULT_NAMESPACE, 'event'), limit: 1 }).kvs
   if (!oldest || decodeRecord('event', oldest.value).wallMs > longest.sinceMs) return undefined
   return { ...longest, silent: longest.silent.map((id) => readMemberName(store, id)) }

@@ -9,7 +9,7 @@ import type { Rights } from '../../session/rights.js'
 import type { StoreReader } from '../../store/types.js'
 import type { Platform } from '../feature.js'
 
-/** Returns the problems, worst first. `own` has this keeper's own, which show at once and without a leader. */
+/** Returns the problems, worst first. `own` has this keeper's own problems, which show at once, even leaderless. */
 export function shownProblems({ member, memberName }: Platform, own: readonly Problem[], namespace: string): Problem[] {
   const { store } = member
   const { leader, identity } = member.status()

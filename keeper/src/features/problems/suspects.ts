@@ -19,7 +19,7 @@ type ProblemScope = Pick<Problem, 'kind' | 'subject' | 'role' | 'sinceMs' | 'pro
 interface Affected {
   readonly instance: string
   readonly labels: Readonly<Record<string, string>>
-  /** The configs that it reads; empty if unknown. */
+  /** The configs that the process reads; empty if unknown. */
   readonly reads: ReadonlySet<string>
 }
 
@@ -76,6 +76,7 @@ export class Suspects {
     const paths = new Set(processes.length > 0 ? processes : ofRole())
     if (paths.size === 0) return [{ instance: '', labels: labelsOfPath(role), reads: new Set() }]
     return Array.from(paths, (path) => {
+      // The `lastword` record is the final state of the instance's last session.
       const final = readRecord(store, namespace, 'lastword', path)?.record
       const live = readRecord(store, namespace, 'instance', path)?.record
       const identity = (live ?? final)?.identity
@@ -105,6 +106,7 @@ export class Suspects {
         (name) =>
           (!config || kind === 'behind' || name === subject) && this.#reaches(name, set.revision, role, affected),
       )
+      // Prefer a config that existed before. A newly added config is a suspect only for a shorter time.
       const changed = reaching.find((name) => this.#versionsAt(name, set.revision)[1] !== undefined)
       const name = changed ?? (sinceMs - reachedMs <= limits.suspectAddedAgeMs ? reaching[0] : undefined)
       if (name !== undefined) found.push(suspectOf(set, name, reachedMs))

@@ -45,7 +45,7 @@ export interface MemberSources {
   readerRows(namespace: string, name: string): readonly LedgerEntry[]
   configsOf(session: Session): readonly LedgerEntry[]
   errorsOf(session: Session): number | undefined
-  /** The slow processes, each with the sample that shows it and its monotonic time. */
+  /** The slow processes, each with the sample that shows the slowness. `at` is the sample's monotonic time. */
   slow(): Iterable<{ session: Session; lagUs: number; stallUs: number; at: number }>
 }
 

@@ -32,9 +32,10 @@ import type { Feature, Platform } from '../feature.js'
 import { HealthCounts } from './health-counts.js'
 import { roleMetrics, roleSummaries } from './role-metrics.js'
 
-/** The other features' data on a target's processes; on all processes for ''. */
+/** Other features' data about the processes of a target. An empty target means all processes. */
 export interface ProcessSources {
   readonly hub: Pick<SessionHub, 'clusterInstances' | 'nameOf'>
+  /** The lifecycle states of the processes. */
   lives(target: string): Promise<{ processes: ProcessView[]; unreachableMembers: string[] }>
   placements(target: string, rights: Rights, withUsage: boolean): Promise<PlacementView[]>
   usage(target: string): Promise<{ processes: ProcessUsage[]; unreachableMembers?: string[] }>
@@ -101,6 +102,7 @@ async function list(
 
 function healthView(store: StoreReader, path: string, life: ProcessView | null, moment: Moment): ProcessHealth {
   const [process, role] = [readProcess(store, path), readRole(store, roleOf(path))]
+  // An instance that registered through ZooKeeper's protocol has no health check. It is healthy while a quorum exists.
   if (!process.live && life?.labels?.via === registeredLabels.via) {
     const withoutQuorum = moment.ledSinceMs > moment.nowMs ? readHealth(store, process, moment, role) : undefined
     return {

@@ -7,7 +7,7 @@ import type { Controller, Reconciler } from '../../runtime/controller.js'
 import type { RecordChange } from '../../runtime/record-watch.js'
 import type { StoreReader } from '../../store/types.js'
 
-/** The paths of a role that have a session or a placement. Each is in one of the sets. */
+/** The paths of a role's instances that have a session or a placement. Each path is in exactly one of the sets. */
 interface Paths {
   /** The paths that were healthy at the last count, and whose records have not changed since. */
   readonly healthy: Set<string>
@@ -92,10 +92,14 @@ export class HealthCounts implements Controller {
       return
     }
     const paths = roles.get(role)
+    // A changed process must be evaluated again, so move it out of `healthy`.
     if (paths?.healthy.delete(path)) paths.others.add(path)
     if (kind !== 'instance' && kind !== 'placement') return
     if (kv || listingKinds.some((one) => hasRecord(this.#store, one, path))) add(roles, path)
-    else if (paths?.others.delete(path) && paths.others.size + paths.healthy.size === 0) roles.delete(role)
+    else if (paths) {
+      const wasListed = paths.others.delete(path)
+      if (wasListed && paths.others.size + paths.healthy.size === 0) roles.delete(role)
+    }
   }
 }
 

@@ -140,6 +140,7 @@ export class RolloutSteps implements Reconciler {
       brake: deployments.brake(),
       fateOf(instance) {
         if (readRecord(member.store, namespace, 'instance', role, instance)) return 'alive'
+        // The `lastword` record says how the instance's last session ended.
         return readRecord(member.store, namespace, 'lastword', role, instance)?.record.why === 'left' ? 'left' : 'lost'
       },
     })
@@ -185,7 +186,7 @@ function advance(tx: Tx, rollout: Rollout, over: readonly RoleRollout[], swapped
 
 const termCondition = ({ term = 0 }: Scope): Compare[] => [{ target: 'term', term }]
 
-/** Publishes the parked change sets whose wait is over, oldest first. */
+/** Publishes parked change sets once the rollout or hold that they wait for (`behind`) has ended, oldest first. */
 export const waitingChanges = ({ member: { store }, configs }: ControllerOptions): Controller => ({
   name: 'waiting change sets',
   runsOn: 'leader',

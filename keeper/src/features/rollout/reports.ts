@@ -22,11 +22,11 @@ export interface Report extends ProcessRow {
    * the change. `has`: it has applied the change. `refused`: it has rejected the change or failed on it.
    */
   readonly state: 'old' | 'spread' | 'due' | 'has' | 'refused'
-  /** What it refused, and why. */
+  /** What the process refused, and why. */
   readonly refusal?: string
-  /** In the state `due`: the time since its last frame. Absent for a program that reads by HTTP. */
+  /** In the state `due`: the time since the process's last frame. Absent for a program that reads by HTTP. */
   readonly silentMs?: number
-  /** The age of its last good probe, or else heartbeat. Absent for an HTTP reader, and from an older member. */
+  /** The age of the last good probe, or else heartbeat. Absent for an HTTP reader, or if an older member reports. */
   readonly provenAgoMs?: number
   /** True if the process reads no value that the change set changes. */
   readonly isUnchanged?: true
@@ -79,6 +79,7 @@ export class Reports implements SessionFeature {
 
   async gather({ record }: Rollout): Promise<Reported> {
     const { rows } = await this.#rows.gather({ id: record.id })
+    // Only the placeholder rows of `#localReports` have `since`.
     const reports = rows.filter(({ since }) => since === undefined)
     return { reports, isComplete: reports.length === rows.length }
   }

@@ -31,7 +31,7 @@ export interface Judgement {
   /** Why the rollout must be reverted. */
   readonly fault: string | undefined
   readonly isStepOver: boolean
-  /** Set if no process runs the change well yet: a process from a later step that becomes the canary. */
+  /** Set if no process is healthy with the change yet: a process from a later step that becomes the canary. */
   readonly standIn: string | undefined
   /** The instances that are unhealthy before their step, or were when it began. */
   readonly unhealthy: NonNullable<RoleRollout['unhealthy']>
@@ -175,7 +175,7 @@ function commonFailure({ record }: Rollout, { step }: RoleRollout, all: readonly
   }
 }
 
-/** Returns a fault if no process of the role runs, with the change or without. The revert allows another attempt. */
+/** Returns a fault if no process of the role runs, with or without the change. Reverting allows another attempt. */
 function curesNothing(all: readonly Standing[]): string | undefined {
   const present = all.filter(({ state }) => state !== 'absent')
   const uncured = inState(all, 'uncured').filter(({ unhealthy }) => unhealthy?.cause !== 'start-failed')
@@ -227,7 +227,7 @@ function swapsOf(all: readonly Standing[]): [string, string][] {
   })
 }
 
-/** Picks the canary from the next step. If those instances are all gone, like replaced pods, any waiting one does. */
+/** Picks the canary from the next step. If those instances are all gone, as replaced pods are, it picks any other. */
 function standInOf({ turns, step }: RoleRollout, waiting: readonly Standing[]): string | undefined {
   const next = new Set(turns[step])
   const named = waiting.find(({ instance }) => next.has(instance))

@@ -112,7 +112,7 @@ function viewOf(
 
 /**
  * Lets every braked rollout (one that halted because too many processes are silent) skip those processes.
- * Rejects E_UNAVAILABLE if the leader does not report them.
+ * Rejects with E_UNAVAILABLE if the leader does not report the progress of the rollouts.
  */
 export async function liftBrakes(context: ServiceContext, author: string, reason: string): Promise<void> {
   // Retry, because a new leader may not have evaluated the rollouts yet.
@@ -138,7 +138,10 @@ export async function liftBrakes(context: ServiceContext, author: string, reason
   throw new KeeperError('E_UNAVAILABLE', 'control goes on, but a rollout may still be braked: try again')
 }
 
-/** Pauses or resumes. Resuming a braked rollout skips its silent processes. Rejects E_NOT_FOUND, E_PERMISSION. */
+/**
+ * Pauses or resumes a rollout. Resuming a braked rollout skips its silent processes. Rejects with E_NOT_FOUND or
+ * E_PERMISSION.
+ */
 async function pause(context: ServiceContext, request: PauseRolloutRequest__Output, caller: Caller): Promise<void> {
   const { target, paused, reason } = request
   const by = { author: request.author || caller.principal, reason, wallMs: context.clock.wall() }

@@ -11,7 +11,7 @@ import type { DeployedProcess, Fetching } from './types.js'
 
 /** What the leader sees of a role at one moment. */
 export interface Observed {
-  /** Monotonic. */
+  /** The current time, by the monotonic clock. */
   readonly nowMs: number
   readonly moment: Moment
   /** When the leader asked for the reports. */
@@ -23,10 +23,10 @@ export interface Observed {
   readonly deployed: readonly DeployedProcess[]
   /** The health of each unhealthy instance. */
   readonly unhealthy: ReadonlyMap<string, Health>
-  /** False while keepers or agents that should report have not. */
+  /** False while a keeper or agent has not yet sent its report. */
   readonly isComplete: boolean
   readonly fetching: Fetching
-  /** Set while the scheduler has halted because too many hosts are silent. It holds the reason. */
+  /** Why the scheduler has halted: too many hosts are silent. Undefined if it has not halted. */
   readonly brake: string | undefined
   /** The stored state of a process without a stream: its session is alive, it left cleanly, or it was lost. */
   fateOf(instance: string): Fate
@@ -150,11 +150,15 @@ export class Standings {
     })
   }
 
-  /** Counts the exits since the change. If a new program is up despite many, an earlier leader has excused them. */
+  /**
+   * Counts a process's exits since the change. If a new program is first seen up despite too many exits, those exits do
+   * not count: an earlier leader must have excused them, or it would have reverted the rollout.
+   */
   #exitsOf(instance: string, run: DeployedProcess | undefined, isProgram: boolean): number {
     if (!run) return (this.#incarnations.get(instance)?.size ?? 1) - 1
     if (!run.reachable) return 0
-    const atFirst = isProgram && !(run.up && run.exits > EXITS_MAX) ? 0 : run.exits
+    const wereExitsExcused = run.up && run.exits > EXITS_MAX
+    const atFirst = isProgram && !wereExitsExcused ? 0 : run.exits
     const before = Math.min(run.exits, this.#exitsBefore.get(instance) ?? atFirst)
     this.#exitsBefore.set(instance, before)
     return run.exits - before
@@ -188,7 +192,7 @@ export class Standings {
     return nowMs - sinceMs >= limits.rolloutAlikeMs && agentMs >= sinceMs ? reason : undefined
   }
 
-  /** Returns a fault if a process sent a heartbeat after its deadline without applying the change. Silence is none. */
+  /** Returns a fault if a process sent a heartbeat after its deadline but lacks the change. Silence is not a fault. */
   #lateness(instance: string, report: Report | undefined, { startMs }: RoleRollout, nowMs: number): string | undefined {
     if (report?.silentMs === undefined) {
       this.#dueSinceMs.delete(instance)
@@ -203,7 +207,7 @@ export class Standings {
   }
 }
 
-/** Decides whether a process is skipped, and whether it counts as silent. An instance without a host does not. */
+/** Decides whether a process is skipped, and whether it is silent. An instance without a host is not silent. */
 function presenceOf(
   report: Report | undefined,
   run: DeployedProcess | undefined,

@@ -15,13 +15,13 @@ export interface DeployedProcess {
   readonly up: boolean
   /** Unplanned exits since it got this program. */
   readonly exits: number
-  /** How it exited last, as `exit code 1`. */
+  /** The reason of the last exit, such as `exit code 1`. */
   readonly lastExit?: string
   /** True if the process needs a restart to apply a changed file, and that restart has not begun. */
   readonly awaitsRestart: boolean
   /** The state of the agent's test of changed role file settings. Absent if there is no such test. */
   readonly keys?: { readonly isPending: boolean; readonly fault: string | undefined }
-  /** Why the scheduler does not take its next step. `isBlocked`: waiting alone will not resolve it. */
+  /** Why the scheduler delays the instance's next step. `isBlocked` means that time alone will not end the wait. */
   readonly wait?: {
     readonly why: string
     readonly cause?: string
@@ -33,9 +33,9 @@ export interface DeployedProcess {
 
 /** The download progress of a role's newest artefact. Silent hosts do not count. */
 export interface Fetching {
-  /** Hosts that have not reported it as fetched and checked. */
+  /** The hosts that have not reported the artefact as fetched and checked. */
   readonly missing: readonly string[]
-  /** Why a host cannot fetch it, with the name of the host. */
+  /** Why a host cannot fetch the artefact. The text names the host. */
   readonly fault?: string
 }
 

@@ -8,14 +8,14 @@ import { readPaths } from '../../model/read.js'
 import { retiredSince, secretContext, withRetired } from '../../model/records/secret.js'
 import { type Actor, type Tx, transact } from '../../runtime/transact.js'
 
-/** Adds a secret's current value to its former values. Call it in the transaction that replaces or removes it. */
+/** Adds a secret's current value to its former values. Call it in the transaction that replaces or removes a secret. */
 export function retire(tx: Tx, name: string): void {
   const stored = tx.get('secret', name)
   if (!stored || tx.store.clusterVersion() < retiredSince) return
   tx.set('retired', name, { v: 1, values: withRetired(tx.get('retired', name)?.values, stored, tx.wallMs) })
 }
 
-/** Seals the former values with the newest key. A value whose key is gone is dropped. */
+/** Re-encrypts the former values with the newest key. A value whose key is gone is dropped. */
 export async function resealRetired(actor: Actor, namespace: string, keys: SealingKeys): Promise<void> {
   for (const name of readPaths(actor.member.store, namespace, 'retired'))
     await transact(actor, { principal: 'system', namespace }, (tx) => {

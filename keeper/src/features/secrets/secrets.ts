@@ -63,8 +63,8 @@ export class Secrets {
   }
 
   /**
-   * Creates or updates a secret; with `mustExist` it only updates. Rejects E_SECRET_KEY, E_BAD_NAME, E_TOO_LARGE,
-   * E_INVALID_ARGUMENT (empty, not UTF-8), E_SECRET_UNKNOWN, E_TOO_MANY, E_CONFLICT.
+   * Creates or updates a secret; with `mustExist` it only updates. Rejects with E_SECRET_KEY, E_BAD_NAME, E_TOO_LARGE,
+   * E_INVALID_ARGUMENT (empty or not UTF-8), E_SECRET_UNKNOWN, E_TOO_MANY or E_CONFLICT.
    */
   async put(
     name: string,
@@ -113,7 +113,7 @@ export class Secrets {
     }))
   }
 
-  /** Removes a secret. Rejects E_SECRET_UNKNOWN, or E_SECRET_IN_USE while a live config references it. */
+  /** Removes a secret. Rejects with E_SECRET_UNKNOWN, or with E_SECRET_IN_USE while a live config references it. */
   async remove(name: string, by: Requester, mayRead: (config: string) => boolean = () => true): Promise<number> {
     const { revision } = await commit(this.#options, by, (tx) => {
       if (!tx.get('secret', name)) throw new KeeperError('E_SECRET_UNKNOWN', `there is no secret ${name}`)
@@ -130,7 +130,7 @@ export class Secrets {
     return revision
   }
 
-  /** Re-encrypts all secrets with the newest key. Rejects E_SECRET_KEY if an older key is missing. */
+  /** Re-encrypts all secrets with the newest key. Rejects with E_SECRET_KEY if an older key is missing. */
   async reseal(by: Requester): Promise<{ resealed: number; already: number }> {
     await resealRetired(this.#options, by.namespace, this.#keys())
     return transact(this.#options, by, (tx) => {

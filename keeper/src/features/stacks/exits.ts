@@ -21,7 +21,10 @@ interface ExitList {
 
 const emptyExit = { ageMs: 0, pid: 0, version: '', planned: false, log: '', omittedBefore: 0 }
 
-/** A target's instances whose session has ended. With `isSilent`, only expired ones, which may be hung. */
+/**
+ * Selects a target's instances whose session has ended, from their final states (`lastword`). With `isSilent`, it
+ * selects only those whose session expired, because their processes may be hung.
+ */
 export function selectEnded(store: StoreReader, target: string, isSilent = false): string[] {
   const selector = parseSelector(target)
   return readRecords(store, namespace, 'lastword').flatMap(({ path, record: { identity, why } }) =>
@@ -29,13 +32,14 @@ export function selectEnded(store: StoreReader, target: string, isSilent = false
   )
 }
 
-/** Returns an instance's exits, newest first. Rejects E_NOT_FOUND, or E_INVALID_ARGUMENT if several match. */
+/** Returns an instance's exits, newest first. Rejects with E_NOT_FOUND, or E_INVALID_ARGUMENT if several match. */
 export async function readExits(
   context: StacksContext,
   target: string,
   rights: Rights,
 ): Promise<ExitList & { instance: string }> {
   const { store } = context.member
+  // Each agent's `ability` record lists the instances for which that agent stores exits.
   const abilities = readRecords(store, namespace, 'ability')
   const selector = parseSelector(target)
   const readable = (paths: string[]): string[] => [...new Set(paths)].filter((one) => rights.may('read', one))
@@ -83,7 +87,7 @@ async function atHost(
   try {
     const exits = await ask<Plain.KeptExitList>(host, { kind: 'exits', path })
     const masking = maskOf(host, path)
-    // An older agent stored no exit records, but its successor still reports those exits.
+    // An older agent stored no exit records. Those exits are still in the report of the upgraded agent.
     const olderExits = reported('').exits.filter(
       ({ wallMs }) => wallMs < (exits[0]?.wallMs ?? Number.POSITIVE_INFINITY),
     )

@@ -54,7 +54,7 @@ export class Offers {
     return [...this.#open].map(({ request }) => request.instance)
   }
 
-  /** Accepts the stack in the request, if any, and resolves when the next one is wanted. Rejects E_TOO_MANY. */
+  /** Accepts the request's stack, if any. Resolves when another is wanted, or on timeout. Rejects with E_TOO_MANY. */
   async hold({ frames, error, ...rest }: OfferStackRequest__Output, signal: AbortSignal): Promise<OfferStackResponse> {
     const { instance, id, blockedMs } = rest
     if ([instance, id, rest.host].some(({ length }) => length > limits.reasonBytesMax))
@@ -80,7 +80,7 @@ export class Offers {
     })
   }
 
-  /** Requests a process's stack. Resolves undefined if it makes no offer at this member in time, or sends nothing. */
+  /** Requests a process's stack. Resolves with undefined if no offer or no stack arrives at this member in time. */
   take(wanted: StackRequest): Promise<Offered | undefined> {
     const running = this.#captures.get(wanted.path)
     if (running) {

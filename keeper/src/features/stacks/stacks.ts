@@ -27,7 +27,7 @@ const isOlderNode = (sdk: string): boolean => /^@keeper\/sdk 0\.(?:\d|10)\./.tes
 export class Stacks {
   readonly #context: StacksContext
   readonly #offers: Offers
-  /** A member returns the requested stack. Without a request, it lists the instances that offer one. */
+  /** Asks a member for a stack. Without a request, the member lists the instances that offer a stack. */
   readonly #call: MemberCall<StackRequest | undefined, { offered?: Offered | undefined; paths?: string[] }>
 
   constructor(context: StacksContext, offers: Offers) {
@@ -60,7 +60,8 @@ export class Stacks {
     if (placement && !live && !run?.pid) return { error: `it does not run: keeper logs ${instanceOf(path)} --exits` }
     const sdk = (live ?? readRecord(member.store, namespace, 'lastword', path)?.record)?.identity.sdk ?? ''
     const { up, render, pprof, env } = placement?.program ?? {}
-    // With these settings the agent may keep the session for the program. Older agents do not mark it `+program`.
+    // With these settings the agent may keep the session on the program's behalf. A newer agent marks such a session
+    // with `+program` in `sdk`, but an older agent does not.
     const mayBeAgent = (up ?? render ?? pprof) !== undefined && (sdk === '' || isOlderNode(sdk))
     const isProxied = mayBeAgent || sdk.includes(' +program')
     // A process may hang before its first session.
@@ -94,7 +95,7 @@ export class Stacks {
     }
   }
 
-  /** Requests a goroutine profile. Go sends one. The Node SDK refuses, which proves that its event loop runs. */
+  /** Requests a goroutine profile. The Go SDK sends one. The Node SDK's refusal proves that its event loop runs. */
   async #bySession(path: string, sdk: string, isProxied: boolean): Promise<Found | undefined> {
     const { error, pprof } = await this.#context.goroutines(path)
     if (!error) return { kind: 'goroutines', threads: readGoroutines(Buffer.from(pprof ?? '')) }

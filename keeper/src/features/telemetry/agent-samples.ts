@@ -1,4 +1,4 @@
-/** Samples of deployed programs that send none: those without an SDK, and hung ones. Their agents measure them. */
+/** Gets resource samples from agents for deployed programs that send none: those without an SDK, and hung ones. */
 
 import { limits } from '../../base/limits.js'
 import { batchesOf, groupBy } from '../../base/lists.js'
@@ -13,9 +13,9 @@ import type { LastHour } from './last-hour.js'
 export interface AgentSampling {
   readonly store: StoreReader
   readonly hour: Pick<LastHour, 'add'>
-  /** Whether a process has its stream here. */
+  /** Whether a process is connected to this member. */
   readonly isHere: (path: string) => boolean
-  /** By path: what the processes of a host use. Rejects when its agent does not answer. */
+  /** Returns the resource usage of a host's processes, by path. Rejects if the host's agent does not answer. */
   readonly usageAt: (host: string) => Promise<Readonly<Record<string, { cores: number; rssBytes: number }>>>
 }
 

@@ -13,21 +13,21 @@ import { isBaseline, type KeptProfile } from './kept-profiles.js'
 import { switchedOff } from './switch.js'
 
 export interface BackgroundProfilesOptions extends Pick<Platform, 'member' | 'clock'> {
-  /** Whether a process has its stream here. */
+  /** Whether a process is connected to this member. */
   readonly isHere: (path: string) => boolean
   /** Takes a profile and keeps it. Never rejects. */
   readonly capture: (path: string) => Promise<{ readonly pauseMs?: number; readonly error?: string }>
 }
 
 /**
- * Profiles processes in rotation, as a baseline for when a change goes wrong. The process of each period follows from
- * the clock and the list of processes, so members need no coordination.
+ * Profiles processes in rotation, as a baseline for when a change goes wrong. Each member computes which process is due
+ * from the clock and the list of processes, so members need no coordination.
  */
 export class BackgroundProfiles implements Controller {
   readonly name = 'background profiles'
   readonly runsOn = 'every-member'
   readonly watches = ['config'] as const
-  /** Path → for how long the last background profile paused the process that has its session here. */
+  /** By the path of a local process: how long the last background profile paused that process. */
   readonly pauses = new Map<string, number>()
   readonly #options: BackgroundProfilesOptions
   /** Process id → the first period in which the process may be profiled again. */
@@ -68,7 +68,7 @@ export class BackgroundProfiles implements Controller {
     const roles = rolesOf(store)
     const alive = new Set([...roles.values()].flat().map(({ id }) => id))
     for (const [id, until] of this.#cooldownUntil) if (until <= period || !alive.has(id)) this.#cooldownUntil.delete(id)
-    // Some member profiles the role now, so the others need no first profile of it.
+    // Some member profiles the role in this round, so postpone this member's first profile of the role.
     if (onlyRole && roles.has(onlyRole))
       this.#firstAttempts.set(onlyRole, { count: 0, dueAt: clock.monotonic() + limits.profileTurnMs })
     const due = [...roles]
@@ -142,7 +142,7 @@ const rolesOf = (store: StoreReader): Map<string, Process[]> =>
 /** The minimum number of periods between two profiles of one process. */
 const COOLDOWN_PERIODS = Math.ceil(3_600_000 / limits.profileTurnMs)
 
-/** The processes that are due in a period: one of the role, or a share of it. */
+/** The processes of a role that are due in a period: one process, or the fraction `share` of them. */
 function dueInPeriod(processes: readonly Process[], period: number, share: number | undefined): Process[] {
   const count = share === undefined ? 1 : Math.ceil(processes.length * share)
   if (count === 0) return []

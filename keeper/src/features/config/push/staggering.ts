@@ -13,7 +13,8 @@ export interface DeliveryWindow {
 }
 
 /**
- * The delivery time of a process as a share of the window, in [0, 1); the same at every member (FNV-1a, well mixed).
+ * The delivery time of a process as a fraction of the window, in [0, 1). It is a hash of `name` (FNV-1a with a final
+ * mixing step), so every member computes the same time.
  */
 export function shareOf(name: string): number {
   let hash = 0x811c9dc5
@@ -35,7 +36,7 @@ interface Delivery<Recipient> {
 export class StaggeredDeliveries<Recipient> {
   readonly #clock: Clock
   readonly #deliver: (recipient: Recipient) => void
-  /** Once sorted, the next one is the last. */
+  /** Sorted by descending `dueAt` if `#sorted` is true, so the next delivery is the last element. */
   #waiting: Delivery<Recipient>[] = []
   #sorted = true
   #armedFor = Number.POSITIVE_INFINITY

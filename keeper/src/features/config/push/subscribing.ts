@@ -1,4 +1,4 @@
-/** Subscribes processes to configs. Each name is checked separately, so one bad name does not fail the others. */
+/** Subscribes processes to configs. Each config is checked separately, so a bad one does not fail the others. */
 
 import { asKeeperError, KeeperError } from '../../../base/errors.js'
 import type { Held } from '../../../session/hub/hello.js'
@@ -16,7 +16,10 @@ export interface SubscribingOptions {
   readonly storeEpoch: number
 }
 
-/** Subscribes a process to `names`; what it lacks goes out with its next push. */
+/**
+ * Subscribes a process to the configs `names`. `held` has the values that the process already has, by config name.
+ * The next push sends the values that it lacks.
+ */
 export function subscribe(
   options: SubscribingOptions,
   outbox: Outbox,

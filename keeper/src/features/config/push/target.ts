@@ -46,7 +46,7 @@ export function lacks(hash: string, target: Target): boolean {
   return target.kind !== 'absent' && hash !== ''
 }
 
-/** The target as it is sent to a process that has `revision` of the config. */
+/** Chooses the target to send to a process that has `revision` of the config. */
 export const dueTarget = (target: Target, revision: number): Target =>
   revision >= target.revision && target.late ? target.late : target
 
@@ -55,7 +55,7 @@ export function variantOf(record: ConfigRecord, groupKey: string): ConfigVariant
   return record.variants.find((variant) => variant.overlays.join(',') === groupKey) ?? record.variants[0]
 }
 
-/** The target of a group, by the record. */
+/** Derives a group's target from the config record. `groupKey` is `EXCLUDED` or the group's overlay indexes. */
 export function targetOf(
   name: string,
   groupKey: string,

@@ -11,7 +11,10 @@ import type { PushParts } from './parts.js'
 import { StaggeredDeliveries } from './staggering.js'
 import { lacks } from './target.js'
 
-/** For each interest, whether the log entry changed its config record or only a secret that it names. */
+/**
+ * For each interest (a config with its subscribers on this member): whether the log entry changed the config record,
+ * or only a secret that the config references.
+ */
 type Changed = Map<Interest<Subscription>, 'record' | 'secret'>
 
 export class ValueChanges {
@@ -27,7 +30,7 @@ export class ValueChanges {
   readonly #kept = new Map<string, Outbox>()
   #cancelPause: CancelTimer = () => {}
 
-  /** `outboxes`: those of all sessions. */
+  /** `outboxes` returns the outbox (push state) of every session. */
   constructor(parts: PushParts, outboxes: () => Iterable<Outbox>) {
     this.#parts = parts
     this.#outboxes = outboxes

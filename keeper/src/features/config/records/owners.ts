@@ -1,6 +1,6 @@
 /**
- * Each prefix, the first segment of names, belongs to one source. The source keeps it until it publishes nothing
- * below it or another source takes it over.
+ * Each prefix, the first segment of a config name, belongs to one source. The source keeps the prefix until it
+ * publishes no config below the prefix, or until another source takes the prefix over.
  */
 
 import { createHash } from 'node:crypto'
@@ -20,11 +20,11 @@ export interface Rival {
   readonly source: string
   readonly stored: Stored<SourceRecord>
   readonly prefixes: readonly string[]
-  /** The requested names that it publishes; if there are none, its names below the prefix. */
+  /** The requested configs that the rival publishes. If there are none, all its configs below the prefixes. */
   readonly names: readonly string[]
   /**
-   * Its own files (settings and `_shared/`) with qualified names, if it loses all its configs. The takeover removes
-   * them.
+   * The rival's settings and `_shared/` files that are stored under source-qualified names. Empty unless the rival
+   * loses all its configs. The takeover removes these files.
    */
   readonly ownFiles: readonly string[]
 }
@@ -41,7 +41,7 @@ export function ownersOf(view: Pick<PublishView, 'sources'>): Owners {
   }
 }
 
-/** Returns a function that finds the source of a name. It reads the records of all sources once. */
+/** Returns a function that finds the source of a config. The records of all sources are read only once. */
 export function sourceFinder(view: PublishView): (name: string) => string | undefined {
   const all = view.sources()
   const { prefixes } = ownersOf({ sources: () => all })
@@ -125,7 +125,10 @@ function detailsOf({ source, stored, prefixes, names }: Rival) {
   return { owner: source, since: from, author: since?.author ?? '', prefixes, names: names.slice(0, 100) }
 }
 
-/** The new record of a source. Prefixes keep the time since which the source owns them; the new tree comes first. */
+/**
+ * Builds a source's record after a publish. Prefixes that the source already owned keep their `since`. `trees` lists
+ * the published versions of the source directory, newest first; `tree` is the digest of the new version.
+ */
 export function sourceRecord(
   before: SourceRecord | undefined,
   published: SourceRecord['published'],
@@ -134,10 +137,12 @@ export function sourceRecord(
 ): SourceRecord {
   const since = prefixesOf({ published }).map((prefix) => [prefix, before?.since?.[prefix] ?? { wallMs, author }])
   const newest: PublishedTree = { place: place ?? '', tree, gitCommit, author, wallMs }
-  // Earlier publishers keep rights to a source without configs, so forget them when another principal reuses its name.
+  // Earlier publishers keep their rights to a source that has no configs. So drop the earlier versions, which name
+  // those publishers, when another principal reuses the source's name.
   const isReused =
     Object.keys(before?.published ?? {}).length === 0 &&
     principalOf(before?.trees?.[0]?.author ?? '') !== principalOf(author)
+  // Drop the previous newest entry if it has the same content and commit as the new one.
   const older = (isReused ? [] : (before?.trees ?? [])).filter(
     (one, at) => at > 0 || one.tree !== tree || one.gitCommit !== gitCommit,
   )
@@ -166,8 +171,8 @@ export const treeDigest = (published: SourceRecord['published']): string =>
 /**
  * E_STALE_SOURCE for a folder that is older than its source's last publish. The folder that published last is never
  * stale, so it may revert its own edit. Another folder is stale if its commit was published before the newest one.
- * Without commits, or with the same commit, it is stale if its whole content or the content of one name was
- * published before.
+ * Without commits, or with the same commit, that folder is stale if its whole content or the content of one config
+ * equals an older published version.
  */
 export function staleProblems(
   view: PublishView,
@@ -203,7 +208,7 @@ function stale(last: PublishedTree, how: string): KeeperError {
   })
 }
 
-/** The first name whose content in the folder equals an older revision. */
+/** The first config whose content in the folder equals an older revision. `claimed` maps config names to digests. */
 function outdatedName(view: PublishView, claimed: Readonly<Record<string, string>>) {
   for (const [name, digest] of Object.entries(claimed)) {
     const older = view

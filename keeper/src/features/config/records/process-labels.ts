@@ -20,7 +20,7 @@ interface CachedLabels {
 export class ProcessLabels {
   #known = new Map<string, CachedLabels>()
   #isWatched = false
-  /** The last result, while a watch has seen no change. */
+  /** The cached result of `read`. It is set only after `watch`, and cleared when a process record changes. */
   #all: readonly Labels[] | undefined
 
   /** Caches the result of `read` until a process of this namespace changes. The watch lasts as long as the member. */

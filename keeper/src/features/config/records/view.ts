@@ -27,7 +27,7 @@ function surplusChangeSets(store: StoreReader, namespace: string): number[] {
   return kvs.map((kv) => Number(recordPath(kv.key).path))
 }
 
-/** The part of a store that a plan reads. Without `nowMs` it knows no unhealthy process. */
+/** Returns the view of the store that a plan reads. Without `nowMs`, the view reports no process as unhealthy. */
 export function viewOf(
   store: StoreReader,
   namespace: string,

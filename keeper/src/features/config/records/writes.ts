@@ -56,8 +56,8 @@ export function writeDrafts(
 }
 
 /**
- * Compares that all named blobs exist and that none is about to be deleted. Small change sets compare each blob as
- * well. Throws E_CONFLICT while a blob is being deleted; the next attempt writes it again.
+ * Adds transaction conditions: no referenced blob is about to be deleted and, for small change sets, each blob exists.
+ * Throws E_CONFLICT while a blob is being deleted; the next attempt writes the blob again.
  */
 const compareBlobs = (writes: Writes, view: PublishView, drafts: readonly Draft[]): void =>
   compareHashes(writes, view, new Set(drafts.flatMap(({ record }) => blobsOf(record))), drafts.length <= BULK_CONFIGS)
@@ -73,7 +73,7 @@ export function compareHashes(writes: Writes, view: PublishView, hashes: Readonl
   for (const hash of hashes) writes.compares.push({ target: 'blob', hash })
 }
 
-/** Compares that all named secrets exist. Throws E_SECRET_UNKNOWN. */
+/** Adds the transaction conditions that all referenced secrets exist. Throws E_SECRET_UNKNOWN. */
 function compareSecrets(writes: Writes, view: PublishView, drafts: readonly Draft[]): void {
   const users = new Map<string, string>()
   for (const { record } of drafts) for (const { name } of record.secrets ?? []) users.set(name, record.name)
@@ -140,7 +140,7 @@ function surplus(view: PublishView, name: string, live: ConfigRecord | undefined
   return revisions.slice(0, Math.max(0, Math.min(tooMany, revisions.length - 1, limits.historyTrimsPerPublish)))
 }
 
-/** Holds `name`: sources leave it alone until it is released. */
+/** Puts a hold on the config `name`: no source may overwrite the config until it is released. */
 export function writeHold(writes: Writes, view: PublishView, name: string, options: PublishOptions): void {
   const { author, reason, wallMs, action } = options
   const record: HoldRecord = { v: 1, author, reason, wallMs, action }
@@ -157,12 +157,12 @@ export function writeHold(writes: Writes, view: PublishView, name: string, optio
 /** Number of the newest revisions from which the size of one more is estimated. */
 const SAMPLED_REVISIONS = 8
 
-/** The part of the view that this needs. */
+/** The part of the view that `revisionsToKeep` reads. */
 export type RetainedView = Pick<PublishView, 'historyRevisions' | 'historyAt' | 'blobBytes' | 'blobPieces'>
 
 /**
- * How many revisions of a config are kept, if `newest` is live: as many as their number and `historyBytesPerConfig`
- * allow, at least two. Blobs that revisions share count once.
+ * Returns how many revisions of a config to keep while `newest` is live: as many as `historyRevisionsPerConfig` and
+ * `historyBytesPerConfig` allow, but at least two. Blobs that revisions share count once.
  */
 export function revisionsToKeep(view: RetainedView, newest: ConfigRecord | undefined): number {
   if (!newest) return limits.historyRevisionsPerConfig

@@ -20,7 +20,7 @@ export async function keyOrderNotes(view: View, output: CompileOutput): Promise<
     const change = before && after && describe((file.format ?? formatOf(file.path)) as Format, before, after)
     if (change)
       notes.push({ severity: 'note', rule: 'plan/key-order', file: file.path, message: `${change}; ${advice}` })
-    // The files are parsed on the thread that also runs Raft.
+    // Yield between files, because they are parsed on the thread that also runs Raft.
     await setImmediate()
   }
   return notes

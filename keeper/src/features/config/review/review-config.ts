@@ -89,7 +89,7 @@ function transitionsOf(
   return [...(base ? [base] : []), ...others, ...unreached(live, next, [...transitions.values()])]
 }
 
-/** Changed values that no live process has, each pair once. */
+/** The transitions that change a value but apply to no live process. Each pair of old and new value appears once. */
 function unreached(
   live: ConfigRecord | undefined,
   next: ConfigRecord | undefined,
@@ -114,7 +114,7 @@ function transitionsOfAllVariants(live: ConfigRecord | undefined, next: ConfigRe
   })
 }
 
-/** Labels of one process in the audience. */
+/** Builds labels that match the selector, from the first allowed value of each label. */
 const firstOf = ({ labels }: Selector): Record<string, string> =>
   Object.fromEntries(Object.entries(labels).map(([label, values]) => [label, [values].flat()[0] ?? '']))
 

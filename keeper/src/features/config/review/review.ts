@@ -10,9 +10,9 @@ import { reviewConfig } from './review-config.js'
 import type { LiveProcess, Review } from './types.js'
 
 export interface ReviewOptions {
-  /** The plan that was shown earlier. The review reports E_MOVED if live changed since. */
+  /** The plan that was shown earlier. The review reports E_MOVED if the live configs have changed since. */
   readonly planned?: readonly PlannedName[] | undefined
-  /** Compares with all live configs, not with the source's last publish. Ignores names that the files do not have. */
+  /** Compares with all live configs, not with the source's last publish. Ignores configs that the files lack. */
   readonly againstLive?: boolean
 }
 
@@ -21,7 +21,7 @@ const resolvedByTakeover = new Set(['E_NOT_OWNER', 'E_STALE_SOURCE'])
 
 /**
  * Shows what a publish of compiled files would change, for which processes, and what would refuse or park it.
- * Writes nothing. Names of other sources are shown as after a takeover. Held names are listed.
+ * Writes nothing. Configs of other sources are shown as they would be after a takeover. Held configs are listed.
  */
 export function reviewPublish(
   view: PublishView,

@@ -18,13 +18,13 @@ export interface LiveProcess {
 
 /** One distinct transition from an old value to a new one, and the processes that make it. */
 export interface Outcome {
-  /** Files laid over the base afterwards, and before. */
+  /** The overlay files that apply after the change. `overlaysBefore` lists those that applied before it. */
   readonly overlays: readonly string[]
   readonly overlaysBefore: readonly string[]
   readonly hadValue: boolean
   readonly hasValue: boolean
   readonly changed: boolean
-  /** At most `limits.deltaPathsMax`, of `pathsTotal`. */
+  /** The first `limits.deltaPathsMax` changed paths. `pathsTotal` counts all of them. */
   readonly paths: readonly PathDelta[]
   readonly pathsTotal: number
   readonly processes: number
@@ -42,12 +42,12 @@ export interface ReviewedConfig extends PlannedName {
   readonly processes: number
   readonly affected: number
   /**
-   * The base first, then those that reach processes, then the rest; at most `limits.planOutcomesMax` of
-   * `outcomesTotal`.
+   * The base value's outcome comes first, then outcomes that reach processes, then the rest. The list is cut at
+   * `limits.planOutcomesMax`; `outcomesTotal` counts all outcomes.
    */
   readonly outcomes: readonly Outcome[]
   readonly outcomesTotal: number
-  /** Without a schema only. */
+  /** The values whose type changes. Empty if the config has a schema. */
   readonly types: readonly (TypeChange & { readonly overlays: readonly string[] })[]
 }
 
@@ -61,7 +61,7 @@ export interface Review {
   readonly operations: readonly Operation[]
   /** Errors with which the publish would be refused. */
   readonly refusals: readonly KeeperError[]
-  /** Held names, which the publish would leave alone. */
+  /** Held configs, which the publish would skip. */
   readonly holds: readonly HeldName[]
   /** Guards that would park the change set. */
   readonly guards: readonly Guard[]

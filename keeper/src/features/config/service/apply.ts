@@ -1,4 +1,4 @@
-/** Configs.Apply: receives a directory, compiles and publishes it, and reports how far the processes are. */
+/** Configs.Apply: receives a directory, compiles and publishes it, and reports how many processes have applied it. */
 
 import type {
   ApplyHeader__Output,
@@ -45,7 +45,10 @@ export async function gather(
   return { header, tree: gatherer.tree() }
 }
 
-/** Sends the result, then, if asked to wait, ledger views until enough processes applied the change or cannot. */
+/**
+ * Publishes the directory and sends the result. If the client asked to wait, it then sends ledger views until enough
+ * processes have applied the change, that goal is out of reach, or the timeout passes.
+ */
 export async function apply(
   context: ConfigContext,
   requests: AsyncIterable<ApplyRequest__Output>,
@@ -180,6 +183,7 @@ async function follow(
       const rows = entries.rows.map((row) =>
         rollout?.hasTurn(`${row.cluster}/${row.role}`, row.instance) === false ? { ...row, current: false } : row,
       )
+      // The ZooKeeper nodes to which the bridge has not yet written these configs.
       const nodes = context.unbridged?.(namespace, names) ?? []
       const progress = { ...ledgerView(context, { ...entries, rows }), unbridged: nodes.map(({ name }) => name) }
       sink.send({ progress })
@@ -187,7 +191,8 @@ async function follow(
       const wanted = Math.ceil(processes * waitShare)
       isRestarting = bringsProgram(rollout)
       const isBridging = nodes.some((node) => !node.failed)
-      if (!isRestarting && !isBridging && (current >= wanted || processes - rejected - failed < wanted)) return
+      const isOutOfReach = processes - rejected - failed < wanted
+      if (!isRestarting && !isBridging && (current >= wanted || isOutOfReach)) return
       await sink.writable()
       await changes.waitAtMost(context.clock, isBridging ? limits.bridgeWaitMs : undefined)
     }

@@ -90,7 +90,7 @@ async function undo(
   )
 }
 
-/** Limits how many run at once. Rejects E_TOO_MANY above `max`. */
+/** Returns a function that limits how many calls run at once. It rejects with E_TOO_MANY above `max`. */
 function atMost(max: number): (caller: Requester, run: () => Promise<void>) => Promise<void> {
   const running = new Shares()
   const tooMany = (): KeeperError => new KeeperError('E_TOO_MANY', `${max} directories are being looked at already`)

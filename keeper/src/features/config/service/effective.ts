@@ -1,4 +1,4 @@
-/** The value that a process gets, by its labels and a revision. */
+/** Looks up the value that a process with certain labels gets, at the newest or an older revision. */
 
 import type { ConfigView } from '@keeper/proto'
 import { decodeText } from '../../../base/codec.js'
@@ -23,15 +23,15 @@ export type Viewer = Labels | undefined
 export interface ConfigVersion {
   readonly namespace: string
   readonly name: string
-  /** 0: the newest. */
+  /** The revision to read; 0 means the newest. */
   readonly revision: number
-  /** Counted back from the newest. */
+  /** If `revision` is 0: how many revisions to go back from the newest. */
   readonly stepsBack: number
 }
 
 /**
- * The labels of the viewer. Throws E_NOT_FOUND for an instance that is not live, E_INVALID_ARGUMENT for an
- * ambiguous name.
+ * Returns the labels of `instance`, or `labels` if no instance is given. Throws E_NOT_FOUND for an instance that is not
+ * live, and E_INVALID_ARGUMENT if several roles have an instance of that name.
  */
 export function viewerOf(
   store: StoreReader,
@@ -60,7 +60,7 @@ export interface Effective {
   readonly hash: string
   readonly removed: boolean
   readonly overlays: readonly string[]
-  /** True if a variant names secrets. The value has their names, not their bytes. */
+  /** True if a variant references secrets. The value contains the names of the secrets, not their contents. */
   readonly namesSecrets: boolean
 }
 
@@ -82,7 +82,7 @@ export function effective(store: StoreReader, which: ConfigVersion, viewer: View
   }
 }
 
-/** The JSON of a value. Throws E_NOT_FOUND when it is deleted. */
+/** Returns the JSON of a value. Throws E_NOT_FOUND if its blob has been deleted. */
 export function valueBytes(store: StoreReader, name: string, { hash, revision }: Pick<Effective, 'hash' | 'revision'>) {
   const value = hash === '' ? undefined : store.blob(hash)
   if (!value) throw new KeeperError('E_NOT_FOUND', `the value of ${name} r${revision} is gone`)

@@ -1,4 +1,4 @@
-/** Changes.Follow: reports the progress of a change set until enough processes applied it or cannot. */
+/** Changes.Follow: reports a change set's progress until enough processes have applied it, or too many refused it. */
 
 import type { FollowRequest__Output, FollowView, LedgerRow, Settling, UnsettledProcess } from '@keeper/proto'
 import { KeeperError } from '../../../base/errors.js'
@@ -112,14 +112,16 @@ interface LedgerSummary {
 }
 
 interface Progress extends Pick<LedgerSummary, 'missing' | 'unreachable' | 'joining'> {
-  /** One for each process that is not skipped. */
+  /** The state of each process that is not skipped. */
   readonly processes: readonly (Standing | 'unhealthy')[]
   /** The processes that are skipped, or that do not count as applied because of their health. */
   readonly unsettled: readonly (readonly [path: string, Judged])[]
   readonly unknownRoles: readonly string[]
+  /** The number of processes that count as settled although their health was not checked. */
   readonly unchecked: number
-  /** For each applied process that only got a rendered file: whether the file was written, or a signal sent too. */
+  /** For each applied process that only got a rendered file: whether the file was only written, or also signalled. */
   readonly taken: readonly Taken[]
+  /** The ZooKeeper nodes to which the bridge has not yet written the change. */
   readonly unbridged: readonly Unbridged[]
   readonly enough: boolean
   /** Too many processes refused the change for the goal to be reached. */
@@ -160,7 +162,7 @@ function progressOf(
   const unsettled: [string, Judged][] = []
   for (const [path, one] of judged) {
     const standing = all.get(path) ?? 'applied'
-    // A refusal has its own reason.
+    // A process that refused the change keeps that state, whatever its health, unless it is skipped.
     if (one.is === 'settled' || (one.is !== 'skipped' && isRefusal(standing))) {
       all.set(path, standing)
       continue

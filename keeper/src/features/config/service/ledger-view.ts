@@ -14,7 +14,7 @@ const ackState: Record<LedgerEntry['state'], keyof typeof AckState> = {
   failed: 'ACK_STATE_FAILED',
 }
 
-/** The ledger entries of all members for `names`; for all configs when absent. */
+/** Gathers the ledger entries of the configs `names` from all members. Without `names`, it covers all configs. */
 export async function ledgerEntries(
   context: ConfigContext,
   namespace: string,
@@ -29,8 +29,8 @@ export async function ledgerEntries(
 }
 
 /**
- * Reports changes of rows of `names`, or of all rows, until `signal` aborts. `wait` resolves after the next change
- * since its last call, so a slow reader skips intermediate states.
+ * Watches the ledger rows of the configs `names`, or all rows, until `signal` aborts. The result's `wait` resolves once
+ * a row has changed since the previous `wait`, so a slow reader skips intermediate states.
  */
 export function ledgerChanges(
   context: ConfigContext,

@@ -31,7 +31,7 @@ import { wireConfig } from './plan.js'
 import { affectedLimit, type Requester, requesterOf, spreadOf } from './publish-request.js'
 import { TreeGatherer } from './tree-gatherer.js'
 
-/** Rejects E_NOT_FOUND for a name that is not live, and for a source without a config that the client may read. */
+/** Rejects with E_NOT_FOUND if a config is not live, or if the source has no config that the client may read. */
 export async function sendFiles(
   { member }: ConfigContext,
   { namespace, names, source }: FilesRequest__Output,
@@ -82,6 +82,7 @@ function liveFiles(view: PublishView, isWanted: (config: string, source: string)
   const configs = view
     .configs()
     .filter(({ record }) => !record.removed && isWanted(record.name, sourceOf(record.name) ?? ''))
+  // `plainName` is the config name without its source qualifier.
   const alike = groupBy(configs, ({ record }) => plainName(record.name))
   const files = configs.flatMap(({ record, modRevision }) => {
     const source = sourceOf(record.name) ?? ''

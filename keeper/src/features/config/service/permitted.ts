@@ -13,8 +13,9 @@ import { viewOf } from '../records/view.js'
 import type { PublishView } from '../types.js'
 
 /**
- * Rejects E_PERMISSION unless the caller has one of the permissions on every config of a parked or published change
- * set. An unknown change set gets the same error. Returns `id`, or for '' the id of the newest one that is visible.
+ * Rejects with E_PERMISSION unless the caller has one of the permissions on every config of a parked or published
+ * change set. An unknown change set gets the same error. Returns `id`. For an empty `id` it may instead return the id
+ * of the newest change set that the caller may see.
  */
 export async function requireChangeSet(
   { member }: ConfigContext,
@@ -24,6 +25,7 @@ export async function requireChangeSet(
 ): Promise<string> {
   if (rights.may('all', '')) return id
   await member.linearizableRead({ signal })
+  // The request is a retry, and its first result is stored.
   if (answerOf(member.store, namespace || DEFAULT_NAMESPACE, request)) return id
   const view = viewOf(member.store, namespace || DEFAULT_NAMESPACE)
   const published = publishedAs(visibleTo(rights, view), id)

@@ -1,4 +1,4 @@
-/** Changes.Plan: receives a directory like an apply, and sends what an apply would change, for which processes. */
+/** Changes.Plan: receives a directory as Configs.Apply does, and sends what would change for which processes. */
 
 import type { ApplyRequest__Output, PlannedConfig, PlannedOutcome, PlanPiece, PlanSummary } from '@keeper/proto'
 import { asKeeperError } from '../../../base/errors.js'

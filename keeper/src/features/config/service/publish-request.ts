@@ -51,7 +51,7 @@ export function requireDirectory({ rights }: Requester, header: ApplyHeader__Out
   rights.ask('source', { ...where, names, takeover, permission: dryRun ? 'read' : 'publish' })
 }
 
-/** The limit of affected processes; 0 means none. Throws E_INVALID_ARGUMENT. */
+/** Converts the greatest share of processes that a change may affect; 0 means no limit. Throws E_INVALID_ARGUMENT. */
 export function affectedLimit(maxAffected: number): AffectedLimit {
   if (!(maxAffected >= 0 && maxAffected <= 1))
     throw new KeeperError('E_INVALID_ARGUMENT', `max_affected is a share between 0 and 1, not ${maxAffected}`)

@@ -20,13 +20,13 @@ type Labels = Readonly<Record<string, string>>
 
 export interface Followed {
   readonly names: readonly string[]
-  /** 0: nothing has changed. */
+  /** The revision of the followed change set; 0 if nothing has changed. */
   readonly revision: number
   readonly selector: Labels
 }
 
 export interface Judged extends Settling {
-  /** An agent runs it. */
+  /** True if an agent runs the process. */
   readonly isDeployed: boolean
 }
 
@@ -75,6 +75,7 @@ export class SettlingProcesses {
       // A healthy process that does not read the config is not concerned.
       if (isWanted || (!this.#counted.has(path) && judge(path, 0)?.is !== 'settled')) this.#counted.add(path)
     }
+    // `doubtful` has the processes that need a full health assessment even if the ledger shows them as applied.
     const doubtful = new Set([...roles].flatMap((role) => [...readDoubtful(store, role, moment)]))
     for (const path of this.#counted) {
       // The ledger alone decides about a healthy reader that no agent runs.
@@ -86,7 +87,10 @@ export class SettlingProcesses {
   }
 }
 
-/** The instances of roles whose file changed (`isWanted`), and deployed ones of roles that read a changed config. */
+/**
+ * Lists the instances of roles whose role file changed; these have `isWanted` set. Also lists the deployed instances of
+ * roles that read a changed config.
+ */
 function instancesConcerned(
   store: StoreReader,
   { names, selector }: Followed,
@@ -114,7 +118,7 @@ function instancesConcerned(
   })
 }
 
-/** Did the last ended process of this instance read one of the configs? */
+/** Did this instance's previous process read one of the configs? The `lastword` record describes that process. */
 function hasRead(store: StoreReader, path: string, names: readonly string[]): boolean {
   return configsRead(readRecord(store, DEFAULT_NAMESPACE, 'lastword', path)?.record).some((name) =>
     names.includes(name),
@@ -167,11 +171,12 @@ const isDeployedInstance = (path: string, { deploy }: RoleSpec): boolean =>
 
 /** Assesses a process that no agent runs and whose session ended during the wait. */
 function judgeEnded(store: StoreReader, path: string): Judged | undefined {
+  // A process that left on purpose is not counted. Its `lastword` record says why the session ended.
   if (readRecord(store, DEFAULT_NAMESPACE, 'lastword', path)?.record.why === 'left') return undefined
   return { is: 'skipped', state: 'unknown', reason: 'its session ran out', isDeployed: false }
 }
 
-/** When a change set became available to every process. For a rollout, which checks its own steps, that is its end. */
+/** When a change set became available to every process. For a rollout, that is the time at which the rollout ended. */
 function availableAtMs(store: StoreReader, revision: number): number {
   const rollout = readRollouts(store, DEFAULT_NAMESPACE).find((one) => one.revision === revision)
   if (rollout) return rollout.record.ended?.wallMs ?? Number.POSITIVE_INFINITY

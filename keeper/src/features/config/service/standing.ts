@@ -25,5 +25,5 @@ export function standingOf(
 
 const rank = new Map(standings.map((standing, at) => [standing, at]))
 
-/** The worse state of two. */
+/** Returns the worse of two standings. */
 export const worse = (a: Standing, b: Standing): Standing => ((rank.get(a) ?? 0) <= (rank.get(b) ?? 0) ? a : b)

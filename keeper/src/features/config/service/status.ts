@@ -81,7 +81,7 @@ const watchStatus = (state: SourceState | undefined) => ({
 
 /** Live configs that differ from what their source last published, and live configs without a source. */
 interface DriftView {
-  /** Source → names. */
+  /** By source: the names of the configs that differ. */
   readonly bySource: ReadonlyMap<string, readonly string[]>
   /** Live configs that no source publishes, left behind by a takeover. */
   readonly unowned: readonly string[]
@@ -103,7 +103,7 @@ class Drift {
     }
   }
 
-  /** Name → digest; '' for a removed config. */
+  /** Returns the digest of each config by name; '' for a removed config. */
   #live(store: StoreReader, namespace: string): Map<string, string> {
     const before = this.#digests
     this.#digests = new Map()

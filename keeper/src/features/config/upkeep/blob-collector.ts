@@ -57,11 +57,12 @@ export class BlobCollector {
     this.#scope = scope
   }
 
-  /** Gives the number of deleted blobs. Rejects the errors of proposals. */
+  /** Runs one round, and returns the number of deleted blobs. Rejects if a proposal fails. */
   async round(): Promise<number> {
     const [before, { modRevision }] = [this.#seenList, readDoomed(this.#member.store)]
     this.#seenList = modRevision
-    // Deletes of another leader's list may still be in progress, so that list waits one round.
+    // A deletion list already exists. Its writer may be another leader whose deletes are still in progress, so finish
+    // the list only if the previous round saw it too.
     if (modRevision > 0) return modRevision === before ? this.#finish() : 0
     const referenced = await this.#referenced()
     const unreferenced = new Set([...this.#member.store.blobHashes()].filter((hash) => !referenced.has(hash)))

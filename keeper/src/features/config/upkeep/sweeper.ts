@@ -12,7 +12,7 @@ import type { KeyValue, StoreReader } from '../../../store/types.js'
 import { titleOf } from '../plan/intervention.js'
 
 export interface SweeperOptions extends Actor {
-  /** Keys of timeline records that are too many or too old, a few at a time. */
+  /** Returns a few keys of timeline records that exceed the count limit, or are too old at the time `agreedMs`. */
   readonly surplusEvents: (store: StoreReader, namespace: string, agreedMs: number) => readonly Uint8Array[]
 }
 
@@ -46,7 +46,7 @@ export class Sweeper implements Controller {
     }
   }
 
-  /** Gives the number of deleted records. */
+  /** Deletes expired parked change sets and surplus timeline records. Returns the number of deleted records. */
   async round({ transact }: Scope): Promise<number> {
     const agreedMs = this.#time.read()
     let deleted = 0
@@ -107,7 +107,7 @@ const keptMin = 2
 function* oldHistory(store: StoreReader, namespace: string, agreedMs: number): Generator<readonly Uint8Array[]> {
   const range = recordRange(namespace, 'history')
   let key = range.key
-  /** The newest records of the current name so far, oldest first. */
+  /** The newest records of the current config so far, oldest first. */
   let newest: KeyValue[] = []
   let newestWallMs = 0
   for (;;) {
@@ -115,6 +115,7 @@ function* oldHistory(store: StoreReader, namespace: string, agreedMs: number): G
     const { kvs, more } = store.range('system', page)
     const old: Uint8Array[] = []
     for (const kv of kvs) {
+      // The records of another config begin here.
       if (newest[0] && nameOf(newest[0]) !== nameOf(kv)) [newest, newestWallMs] = [[], 0]
       newest.push(kv)
       const candidate = newest.length > keptMin ? newest.shift() : undefined
@@ -156,7 +157,7 @@ class ConservativeClock {
     this.#spanMs = spanMs
   }
 
-  /** Returns 0 until the readings cover `spanMs`, so nothing expires before. Call it a few times in each span. */
+  /** Returns 0 until the readings cover `spanMs`, so nothing expires until then. Call it a few times in each span. */
   read(): WallMs {
     const at = this.#clock.monotonic()
     this.#readings.push({ at, startMs: this.#clock.wall() - at })

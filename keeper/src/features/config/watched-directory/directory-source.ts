@@ -22,7 +22,7 @@ export interface DirectorySourceOptions {
   readonly source?: string
   readonly namespace?: string
   readonly author?: string
-  /** The first tree takes over names of other sources. */
+  /** If true, the first publish takes over configs that other sources own. */
   readonly takeover?: boolean
   /** The directory's location, `host:/path`. */
   readonly place?: string
@@ -35,7 +35,7 @@ export interface DirectorySourceOptions {
   readonly clock: Clock
   /** The commit that the directory is at; empty outside a repository. */
   readonly commitOf?: (directory: string) => Promise<string>
-  /** Reports changes of holds, parked change sets and sources, because a refused tree may pass after them. */
+  /** Reports changes of holds, parked change sets and sources, because a refused tree may be accepted after them. */
   readonly records?: (listener: (change: RecordChange) => void) => () => void
   /** Without a lease this member always publishes. */
   readonly lease?: (
@@ -55,9 +55,9 @@ const transientRefusals = new Set(['E_NOT_OWNER', 'E_STALE_SOURCE', 'E_PARKED', 
 const memberSpecificRefusals = new Set(['E_STALE_SOURCE', 'E_SETTINGS_DIFFER'])
 
 /**
- * Compiles and publishes the trees of a watched directory, one after the other. Of the trees that arrive meanwhile only
- * the newest is kept. A refused tree changes nothing and is reported in `state`. It is tried again when a hold ends or
- * the cause of the refusal changes.
+ * Compiles and publishes the trees of a watched directory, one after the other. A tree is the directory's content at
+ * one moment. If several trees arrive during a publish, only the newest is kept. A refused tree changes nothing and is
+ * reported in `state`. The tree is tried again when a hold is released or the cause of the refusal changes.
  */
 export class DirectorySource {
   readonly #options: DirectorySourceOptions
@@ -145,7 +145,7 @@ export class DirectorySource {
       await publisher.noteRefusal({ ...this.#attribution(), ...(namespace !== undefined && { namespace }) }, error)
   }
 
-  /** Undefined when a newer tree or the end of watching makes this one obsolete. */
+  /** Publishes a tree, with retries. Returns undefined if the tree is obsolete or the watch has stopped. */
   async #publish(tree: SourceTree): Promise<SourceOutcome | undefined> {
     let output: CompileOutput | undefined
     for (let attempt = 0; ; attempt++) {
@@ -218,11 +218,14 @@ export class DirectorySource {
     return { source: this.#source, author, reason: `changed in ${directory}` }
   }
 
-  /** Tries the newest tree again if this change may let it pass. */
+  /** Publishes the newest tree again if this record change may affect the outcome. */
   #recordChanged({ kind, path, kv }: RecordChange): void {
     const { held, lastErrorCode } = this.#report.state()
+    // An empty kind means that any record may have changed.
     const all = kind === ''
-    if ((all || (kind === 'hold' && !kv && held.includes(path))) && held.length > 0) this.#schedulePublish()
+    // A hold that kept one of this source's configs from being published may have been released.
+    const isHoldReleased = kind === 'hold' && !kv && held.includes(path)
+    if ((all || isHoldReleased) && held.length > 0) this.#schedulePublish()
     // Another source took its prefixes over, or somebody published for this source by hand.
     if ((all || kind === 'source') && path === this.#source && !this.#running) this.#schedulePublish()
     // Records that this source writes itself arrive before its outcome is known. No error is set then, so nothing

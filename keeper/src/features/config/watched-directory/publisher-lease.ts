@@ -23,8 +23,8 @@ export type LeaseCondition = Extract<Compare, { readonly operand: number }>
 
 /**
  * Several members may watch a directory for the same source. One of them holds the publisher lease and publishes; the
- * others stand by. The lease is a record bound to a lease of the store, so it ends when the member dies. Each publish
- * compares the record, so two members never write for one source.
+ * others stand by. The publisher lease is a record of the kind `seat`. That record is attached to a lease of the store,
+ * so it expires when the member dies. Each publish compares the record, so two members never write for one source.
  */
 export class PublisherLease {
   readonly #options: PublisherLeaseOptions
@@ -34,6 +34,7 @@ export class PublisherLease {
   #isClosed = false
   /** This member does not try to take the lease before this monotonic time. */
   #passUntil = 0
+  /** The holder and acquisition revision for which `onChange` was last called. */
   #reported = ''
 
   constructor(options: PublisherLeaseOptions) {
@@ -53,7 +54,7 @@ export class PublisherLease {
     })
   }
 
-  /** Releases the lease, so that another member need not wait for its end. */
+  /** Releases the lease, so that another member need not wait for it to expire. */
   async close(): Promise<void> {
     this.#isClosed = true
     await this.#stop()

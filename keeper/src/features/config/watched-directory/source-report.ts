@@ -9,7 +9,7 @@ export interface SourceReportOptions {
   readonly onOutcome?: (outcome: SourceOutcome) => void
 }
 
-/** The state of a watched directory: for `keeper status`, for the log (each message once) and for the listener. */
+/** Tracks a watched directory's state for `keeper status` and `onOutcome`, and logs it without repeating a message. */
 export class SourceReport {
   readonly #options: SourceReportOptions
   #error: KeeperError | undefined
@@ -46,7 +46,7 @@ export class SourceReport {
     this.#warnOnce({ source: this.#options.source, code: error.code }, `publishing waits: ${error.message}`)
   }
 
-  /** False when the refusal before this one had the same cause. */
+  /** Remembers a refusal. Returns false if the previous refusal had the same code and message. */
   isNewRefusal({ code, message }: KeeperError): boolean {
     const refusal = `${code} ${message}`
     if (refusal === this.#lastRefusal) return false

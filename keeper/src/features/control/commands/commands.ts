@@ -13,7 +13,7 @@ import { CommandDelivery } from './delivery.js'
 import type { Answers, Delivery, Progress } from './messages.js'
 import { CommandRunner } from './runner.js'
 
-/** The parts that run commands, connected. */
+/** The components that run commands, wired together. */
 export interface Commands {
   readonly delivery: CommandDelivery
   readonly controllers: readonly Controller[]
@@ -61,7 +61,7 @@ const servedHere = (lives: LifecycleTracker, wanted: ReadonlySet<string>): Serve
       .flatMap(({ path, commands }) => commands.map((one) => ({ ...one, role: roleOf(path), processes: 1 }))),
   )
 
-/** One row for each role and name, in their order. */
+/** Merges rows with the same role and command name, and sorts the result by role and name. */
 const merged = (all: readonly ServedCommand[]): ServedCommand[] =>
   [...groupBy(all, ({ role, name }) => `${role} ${name}`)]
     .sort(([a], [b]) => a.localeCompare(b))

@@ -25,15 +25,15 @@ const stateOfAck: Readonly<Record<string, AnswerState>> = {
   ACK_STATE_FAILED: 'failed',
 }
 
-/** Hands commands to the processes with a stream here, and their answers to the leader. */
+/** Sends commands to the processes that are connected to this member, and forwards their answers to the leader. */
 export class CommandDelivery implements Controller {
   readonly name = 'command answers'
   readonly runsOn = 'every-member'
   readonly batchMs = limits.answerBatchMs
   readonly #options: DeliveryOptions
-  /** The unanswered commands of each stream, by their id on the wire. The leader hands them to a new stream again. */
+  /** The unanswered commands of each stream, by wire id. The leader resends them when the process reconnects. */
   readonly #open = new WeakMap<Session, Map<string, Delivery>>()
-  /** The sessions here whose SDK has no commands, by their path. */
+  /** This member's sessions whose SDK is too old to support commands, by process path. */
   readonly #tooOld = new Map<string, Session>()
   /** Answers not yet sent to the leader, by the command's id on the wire. */
   #unsent = new Map<string, { id: string; attempt: number; answers: AnswerEntry[]; progress: Progress[] }>()

@@ -31,7 +31,7 @@ export interface CommandRequest {
   readonly author: string
   /** The client's rights. It needs `command` for the role of each target. */
   readonly rights: Rights
-  /** A call that was cancelled before its write begins nothing. */
+  /** If the call is cancelled before its write, no command starts. */
   readonly signal: AbortSignal
 }
 
@@ -40,7 +40,7 @@ const idPattern = /^[\w.:-]{1,128}$/
 
 /**
  * Writes a command to the log, or returns the one that this call wrote before. A new call restarts a finished command
- * for the processes that did not answer `done`. Rejects E_INVALID_ARGUMENT, E_TOO_LARGE, E_CONFLICT.
+ * for the processes that did not answer `done`. Rejects with E_INVALID_ARGUMENT, E_TOO_LARGE or E_CONFLICT.
  */
 export async function beginCommand(actor: Actor, request: CommandRequest): Promise<CommandRecord> {
   checkRequest(request)
@@ -58,7 +58,8 @@ export async function beginCommand(actor: Actor, request: CommandRequest): Promi
     const done = new Set(answers.flatMap(({ path, state }) => (state === 'done' ? [path] : [])))
     const isRunning = before !== undefined && before.endedWallMs === undefined
     if (before && before.name !== name) throw idTaken(id, `the command ${before.name}`)
-    // The arguments may change only to correct a failed command. After a success the caller would get the old results.
+    // A retry may change the arguments, unless the command is running or has succeeded on every target. After a success
+    // the caller would get the results for the old arguments.
     const hasFailed = done.size === 0 || answers.some(({ path }) => !done.has(path))
     if (before && (isRunning || !hasFailed) && !isDeepStrictEqual(parsed(before.args), parsed(args)))
       throw idTaken(id, `${name} with other arguments`)
@@ -143,7 +144,7 @@ export function newestAnswers(
   return [...newest.values()]
 }
 
-/** Cancels a command by its id or an id prefix. Rejects E_NOT_FOUND, or E_INVALID_ARGUMENT if several match. */
+/** Cancels a command by id or id prefix. Rejects with E_NOT_FOUND, or E_INVALID_ARGUMENT if several matches run. */
 export async function cancelCommand(actor: Actor, id: string, author: string, caller: Caller): Promise<CommandRecord> {
   const wholeId = await transact(actor, caller, (tx) => {
     const found = readRecords(tx.store, namespace, 'command').filter(

@@ -27,7 +27,7 @@ interface InFlight {
   until: MonotonicMs
 }
 
-/** A command that runs. */
+/** The state of a running command. */
 interface Run {
   record: CommandRecord
   /** True if an earlier leader started the command, and so may have sent it to any target. */
@@ -168,7 +168,7 @@ export class CommandRunner implements Reconciler {
 
   async #send(run: Run, to: number, delivery: Delivery): Promise<void> {
     const missed = await this.#options.deliver(to, delivery).catch(() => delivery.targets.map(({ path }) => path))
-    // The next tick hands it over again.
+    // With `stream` at 0, the next `#checkTargets` sends the command again.
     for (const path of missed) {
       const asked = run.asked.get(path)
       if (asked) asked.stream = 0
@@ -207,7 +207,7 @@ export class CommandRunner implements Reconciler {
     this.#advance(run)
   }
 
-  /** Writes a batch of answers; with the last one, the end of the command. */
+  /** Writes one batch of answers. With the last batch it also marks the command as ended. */
   async #write(run: Run): Promise<void> {
     const { id, attempt, targets } = run.record
     const [answers = []] = inBatches(run.unwritten)

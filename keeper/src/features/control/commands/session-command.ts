@@ -22,7 +22,7 @@ export async function runForSession(
   stream: CallStream<'command.run'>,
   checkHandler: (session: Session, handler: Plain.HandlerFence) => Promise<void>,
 ): Promise<void> {
-  // A call that is repeated on a new stream is no new command.
+  // A call that is repeated on a new stream is not a new command, so it does not count against the rate limit.
   const isRepeated = call && readRecord(platform.member.store, DEFAULT_NAMESPACE, 'command', id)?.record.call === call
   if (!isRepeated) spend(session, platform.clock.monotonic())
   if (handler) await checkHandler(session, handler)

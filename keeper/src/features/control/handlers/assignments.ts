@@ -52,7 +52,7 @@ export const readServers = (store: StoreReader, access: RightsOf, role: string):
 /** The times of the last minute's assignments, by role and event subject. It backs the rate limit. */
 export type Recent = Map<string, readonly number[]>
 
-/** Gives the waiting tasks of one role to its servers, and fails those that take too long. It adds to `recent`. */
+/** Assigns a role's waiting tasks to its servers, and fails tasks that ran too long. Adds assignments to `recent`. */
 export function assign(tx: Tx, tasks: Map<string, TaskRecord>, servers: readonly Server[], recent: Recent): void {
   const now = tx.wallMs
   const waiting: [string, TaskRecord][] = []
@@ -75,6 +75,7 @@ export function assign(tx: Tx, tasks: Map<string, TaskRecord>, servers: readonly
     const mayHandle = (one: Server): boolean => handles(one) && eventFor(one.rights, event) !== undefined
     const server = servers.find((one) => !one.isStopped && mayHandle(one))
     if (!server) {
+      // Drop the task if handlers exist, but none may see the event. Without a handler, the task waits.
       if (servers.some(handles) && !servers.some(mayHandle)) tasks.delete(path)
       else if (reason === undefined && !servers.some(handles))
         tasks.set(path, { ...unassigned, reason: 'no process of the role has a handler for it' })

@@ -36,11 +36,11 @@ interface Role {
   handling: HandlingRecord
   /** A mirror of the stored tasks. */
   readonly tasks: Tasks
-  /** The role's processes with handlers. This cache is undefined after a change, until they are read again. */
+  /** A cache of the role's processes with handlers. A change clears it, and the next round reads them again. */
   servers?: readonly Server[] | undefined
-  /** Key of `handling` → since when no process has served it, monotonic. */
+  /** By grace period and event or schedule key: the monotonic time since which no process has served the key. */
   unservedSince: Map<string, number>
-  /** Key of a schedule → its last firing and the next one. */
+  /** By schedule key: the times of the last and the next firing. */
   readonly firings: Map<string, { readonly last: number; readonly next: number }>
 }
 
@@ -118,7 +118,7 @@ class EventQueue implements Reconciler {
     }
     for (const path of role.tasks.keys()) if (!tasks.has(path)) tx.set('task', path, undefined)
     for (const [path, task] of tasks) if (task !== role.tasks.get(path)) tx.set('task', path, task)
-    // A retry that is due already waits for something else, which wakes the queue.
+    // Ignore overdue retries. Each waits for something other than time, and that change wakes the queue.
     const retries = Array.from(tasks.values(), (task) => task.notBeforeWallMs ?? 0).filter((at) => at > tx.wallMs)
     return Math.min(dueAt, ...retries)
   }

@@ -61,8 +61,8 @@ function lifeEvents({ kv, prevKv }: Event, path: string, store: StoreReader): Su
 
 /**
  * Returns the events for a process that has ended. A clean leave writes its final state (`lastword`) in the revision
- * that deletes its instance. The final state of a lost process comes later, or never if its keeper dies, so the event
- * cannot wait for it.
+ * that deletes its instance. The final state of a lost process is written later, or never if its keeper dies, so the
+ * event cannot wait for that record.
  */
 function exitEvents({ kv, prevKv }: Event, path: string, store: StoreReader, batch: readonly Event[]): SubjectEvent[] {
   if (!prevKv) return []
@@ -105,7 +105,7 @@ function freedSlotEvents(
 
 type Details = Omit<HandlerEvent, 'id' | 'labels'>
 
-/** Kind of a timeline entry → its event, if it has one. */
+/** By the kind of a timeline entry: a function that returns the entry's handler event, if there is one. */
 const ofEntry: Readonly<Record<string, (names: readonly string[], code?: string) => Details | undefined>> = {
   published: (configs) => ({ kind: 'config.published', configs }),
   'process-rejected': ([config = '', instance = '']) => ({ kind: 'config.refused', configs: [config], instance }),

@@ -7,18 +7,21 @@ import { allRights, type Gate, type Rights } from '../../../session/rights.js'
 
 export type RightsOf = Pick<Gate, 'rightsOf'>
 
-/** Returns a process's rights. A record without principals gets all: an older keeper wrote it after its own check. */
+/** Returns a process's rights. A record without principals gets all rights: an older keeper checked and wrote it. */
 export const rightsIn = (access: RightsOf, { principals }: Pick<ServesRecord, 'principals'>): Rights =>
   principals ? access.rightsOf(principals) : allRights
 
 const mayServe = (rights: Rights, strategy: string): boolean =>
   !rights.isReserved(`strategy:${strategy}`) || rights.may('command', `strategy:${strategy}`)
 
-/** Whether a process may serve a discovery strategy for a role. It needs `command`: it steers traffic and sees keys. */
+/**
+ * Whether a process may serve a discovery strategy for a role. The process needs the permission `command` on the role,
+ * because a strategy steers the role's traffic and sees its routing keys.
+ */
 export const mayAnswer = (rights: Rights, strategy: string, role: string): boolean =>
   rights.may('command', role) && mayServe(rights, strategy)
 
-/** The event without the names that the client may not read; undefined if none is left. */
+/** Removes the names that the client may not read from an event. Returns undefined if the whole event is hidden. */
 export function eventFor(rights: Rights, event: HandlerEvent): HandlerEvent | undefined {
   const { role, configs, problem, schedule } = event
   if (schedule !== undefined || rights.may('all', '')) return event
@@ -37,7 +40,7 @@ export function eventFor(rights: Rights, event: HandlerEvent): HandlerEvent | un
   return rights.mayBelow('read', '') ? shown : undefined
 }
 
-/** A message for each handler or strategy that lacks its permission. They stay registered, for a later grant. */
+/** Returns a message for each handler or strategy that lacks a permission. Each stays registered for a later grant. */
 export function deniedParts(rights: Rights, { strategies, events }: ServesRecord): string[] {
   const denied = (what: string, lacked: string): string => {
     const message = `${what} is never called: ${rights.principal} lacks the permission ${lacked}`

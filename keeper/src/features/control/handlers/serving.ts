@@ -47,7 +47,7 @@ export class Serving implements Controller {
     }
   }
 
-  /** `handlers.serve`: registers a process's handlers, until its next such call. Rejects E_TOO_MANY. */
+  /** `handlers.serve`: registers a process's handlers, until its next such call. Rejects with E_TOO_MANY. */
   async serve(session: Session, body: Plain.HandlersServe, stream: Stream): Promise<void> {
     const id = String(session.id)
     const { record, faults } = this.#recordOf(session, body)
@@ -83,7 +83,7 @@ export class Serving implements Controller {
     })
   }
 
-  /** Throws E_FENCED unless the handler that sends something still has its task. */
+  /** Throws E_FENCED unless this session still holds this attempt of the task. */
   async checkHandler(session: Session, { task, attempt }: Plain.HandlerFence): Promise<void> {
     const { member } = this.#platform
     await member.linearizableRead()
@@ -148,7 +148,8 @@ export class Serving implements Controller {
       const before = tx.get('handling', roleOf(path))
       const kinds = record.events.map((event) => [eventKey(event), tx.store.revision('system')])
       const firings = record.schedules.map((schedule) => [scheduleKey(schedule), record.wallMs])
-      // Each process may have a principal of its own, and the record must not change with each of them.
+      // Keep the stored principals if they may read the same names. Each process may have its own principal, and the
+      // record must not change with every registration.
       const isAlike =
         before?.principals && rightsIn(this.#platform.access, before).readScope() === session.rights.readScope()
       const after: HandlingRecord = {

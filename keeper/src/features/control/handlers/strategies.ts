@@ -32,7 +32,7 @@ interface PendingRequest {
   readonly resolve: (reply: Reply) => void
 }
 
-/** Routes each request for a named strategy to a process that serves it, on whichever member. */
+/** Routes each request for a named discovery strategy to a process that serves the strategy, on any member. */
 export class Strategies {
   readonly #platform: Platform
   readonly #serving: Serving
@@ -54,8 +54,8 @@ export class Strategies {
   }
 
   /**
-   * Returns instance names, best first. Rejects E_NOT_FOUND when no process serves the strategy, E_TIMEOUT, or
-   * E_STRATEGY for an invalid answer.
+   * Returns instance names, best first. Rejects with E_NOT_FOUND if no process serves the strategy, with E_TIMEOUT, or
+   * with E_STRATEGY for an invalid answer.
    */
   async choose(question: DiscoverQuery): Promise<readonly string[]> {
     const { strategy = '' } = question
@@ -69,7 +69,7 @@ export class Strategies {
     throw new KeeperError('E_UNAVAILABLE', `the processes that serve the strategy ${strategy} do not answer now`)
   }
 
-  /** `strategy.answer` of a process. */
+  /** Handles a process's `strategy.answer` call. */
   answered(session: string, { id, names, reason }: Plain.StrategyAnswer): void {
     const asked = this.#pending.get(id)
     if (asked?.session !== session) return

@@ -39,7 +39,7 @@ export interface Restored {
   readonly header: SnapshotHeader
 }
 
-/** Verifies all checksums and returns the header. Rejects E_BAD_SNAPSHOT, E_DATA_VERSION, E_NOT_FOUND. */
+/** Verifies all checksums and returns the header. Rejects with E_BAD_SNAPSHOT, E_DATA_VERSION or E_NOT_FOUND. */
 export async function examineSnapshot(
   file: string,
   onProgress?: RestoreOptions['onProgress'],
@@ -54,7 +54,7 @@ export async function examineSnapshot(
 
 /**
  * Creates a member's data folder from a snapshot. Folders restored from the same file with the same founders form one
- * cluster. Rejects E_DATA_EXISTS, E_INVALID_ARGUMENT, and as `examineSnapshot` does.
+ * cluster. Rejects with E_DATA_EXISTS, E_INVALID_ARGUMENT, or as `examineSnapshot` does.
  */
 export async function restoreSnapshot({
   file,
@@ -88,7 +88,7 @@ export interface Remains {
   readonly condition: string
   readonly lastIndex: number
   readonly lastTerm: number
-  /** The highest entry that it knows to be committed. */
+  /** The index of the highest entry that the member knows to be committed. */
   readonly commit: number
   /** The time of the newest log entry with commands; 0 if there is none. */
   readonly lastWallMs: number
@@ -97,7 +97,7 @@ export interface Remains {
   readonly voters: readonly number[]
 }
 
-/** Inspects a survivor's data folder. Rejects E_NOT_FOUND, E_DATA_LOCKED, E_CORRUPT, E_DATA_VERSION. */
+/** Inspects a survivor's data folder. Rejects with E_NOT_FOUND, E_DATA_LOCKED, E_CORRUPT or E_DATA_VERSION. */
 export async function examineRemains(dataDir: string): Promise<Remains> {
   return await withRemains(dataDir, async (remains) => remains)
 }
@@ -105,7 +105,7 @@ export async function examineRemains(dataDir: string): Promise<Remains> {
 /**
  * Creates a cluster of one from a survivor's folder, when the other members are lost for good. Every entry of its log
  * counts as committed. The old folder is not changed. Each recovery gets a unique store epoch.
- * Rejects E_DATA_EXISTS, and as `examineRemains` does.
+ * Rejects with E_DATA_EXISTS, or as `examineRemains` does.
  */
 export async function recoverQuorum(from: string, dataDir: string): Promise<Identity> {
   await expectEmpty(dataDir)
@@ -192,7 +192,7 @@ async function expectEmpty(dataDir: string): Promise<void> {
   if (found.length > 0) throw new KeeperError('E_DATA_EXISTS', `${dataDir} is not empty`)
 }
 
-/** Rejects E_NOT_FOUND. */
+/** Rejects with E_NOT_FOUND if the file is not accessible. */
 export async function expectFile(file: string): Promise<void> {
   await access(file).catch((error: NodeJS.ErrnoException) => {
     throw new KeeperError('E_NOT_FOUND', `cannot read ${file}: ${error.code}`)
