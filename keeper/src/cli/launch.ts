@@ -12,7 +12,7 @@ export async function launch(args: readonly string[]): Promise<number> {
   const launcher = Number(process.env.KEEPER_LAUNCHER_PID)
   delete process.env.KEEPER_LAUNCHER_PID
   if (flags && !launcher) return relaunch(flags)
-  // The launcher cannot pass on a SIGKILL.
+  // This process is a child of the launcher. The launcher cannot forward a SIGKILL, so exit when the launcher dies.
   if (launcher && launcher !== process.pid) followParent(launcher, () => process.kill(process.pid, 'SIGKILL'))
   const { run } = await import('./program.js')
   return run(args)

@@ -65,7 +65,8 @@ function withCommands(program: Command, commands: readonly Command[]): Command {
 }
 
 /**
- * Removes the global options that the command defines itself, such as `discover --key`. Their variables still apply.
+ * Removes the global options that the command defines itself, such as `discover --key`. The environment variables of
+ * the removed options still apply.
  */
 function removeShadowedOptions(program: Command, command: Command | undefined): void {
   const own = new Set(command?.options.map(({ long }) => long))

@@ -66,7 +66,7 @@ export function parseJaasUsers(source: string): Map<string, string> {
   return users
 }
 
-/** Reads the passwords from a JAAS file, by user name. Rejects E_INVALID_ARGUMENT. */
+/** Reads the passwords from a JAAS file, by user name. Rejects with E_INVALID_ARGUMENT. */
 export async function readJaasUsers(file: string): Promise<Map<string, string>> {
   try {
     const decoded = decodeSource(await readFile(file))

@@ -5,7 +5,7 @@ import { platform } from '../../base/platform.js'
 import { systemRandom } from '../../base/random.js'
 import { newSealingKey, readSealingKeys, type SealingKeys } from '../../base/sealing.js'
 
-/** The keys from a file or from KEEPER_SECRET_KEY; undefined if neither is given. Throws E_SECRET_KEY. */
+/** The encryption keys for secrets, from `file` or else KEEPER_SECRET_KEY, if either is given. Throws E_SECRET_KEY. */
 export async function loadSealingKeys(
   file: string | undefined,
   env: NodeJS.ProcessEnv,
@@ -51,6 +51,7 @@ export async function addSealingKey(file: string): Promise<{ readonly id: string
       )
   }
   const before = await readPrivate(file)
+  // Throws if the existing file is not a valid key file.
   readSealingKeys(before, systemRandom)
   await writeFile(file, line + before)
   return { id, isFirst: false }

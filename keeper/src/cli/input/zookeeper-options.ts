@@ -21,7 +21,7 @@ const DAY_MS = 24 * 3600 * 1000
 
 const usage = (message: string): KeeperError => new KeeperError('E_INVALID_ARGUMENT', message)
 
-/** Parses the ZooKeeper options. Returns undefined without `--listen-zookeeper`. Rejects E_INVALID_ARGUMENT. */
+/** Parses the ZooKeeper options. Returns undefined without `--listen-zookeeper`. Rejects with E_INVALID_ARGUMENT. */
 export async function zooKeeperOptions(flags: ZooKeeperFlags): Promise<ZooKeeperOptions | undefined> {
   const { listenZookeeper: listen, zookeeperMaxTimeout: timeout, zookeeperSuperDigest: superDigest } = flags
   if (listen === undefined) {

@@ -1,6 +1,6 @@
 /**
- * Counts for programs that read config files. Keeper may know only that their file was written, or that they were
- * signalled.
+ * Formats how many processes have applied a config. For a program that reads config files, Keeper may know only that
+ * the file was written, or that the program was signalled.
  */
 
 interface Counts {

@@ -32,14 +32,14 @@ export class Narrator {
   /** The last standby message that was printed; empty while this keeper publishes the directory. */
   #standby = ''
   /** The newest outcome from before the keeper was ready. */
-  #early: SourceOutcome | undefined
+  #outcomeBeforeReady: SourceOutcome | undefined
 
   constructor(keeper: Narrated, output: Output) {
     this.#keeper = keeper
     this.#output = output
     const onOutcome = (outcome: SourceOutcome) => {
       if (this.#isReady) this.#printOutcome(outcome)
-      else this.#early = outcome
+      else this.#outcomeBeforeReady = outcome
     }
     this.#stops.push(keeper.onOutcome(onOutcome))
   }
@@ -53,7 +53,7 @@ export class Narrator {
       `${paint(this.#output, 'bold', `keeper ${name} ready`)}${config}${note || ` · ${addresses.client}`}`,
     )
     this.#isReady = true
-    if (this.#early?.kind === 'refused') this.#printOutcome(this.#early)
+    if (this.#outcomeBeforeReady?.kind === 'refused') this.#printOutcome(this.#outcomeBeforeReady)
   }
 
   stop(): void {
@@ -94,7 +94,7 @@ export class Narrator {
     const revision = rows[0]?.revision
     return revision === undefined
       ? ''
-      : ` · ${some(rows.map((row) => row.instance))} ${rows.length === 1 ? 'stays' : 'stay'} on r${revision}`
+      : ` · ${shortList(rows.map((row) => row.instance))} ${rows.length === 1 ? 'stays' : 'stay'} on r${revision}`
   }
 
   async #published({ result, by }: Published): Promise<void> {
@@ -163,8 +163,9 @@ function outcomeOf(output: Output, rows: readonly LedgerEntry[], elapsed: number
   const refusals = rows
     .filter((row) => row.state === 'rejected' || row.state === 'failed')
     .map((row) => paint(output, 'red', `    ${row.instance} ${row.state}: ${row.reason}`))
-  const applied = current.length > 0 ? `    ${some(current.map((row) => row.instance))} applied in ${elapsed} ms` : ''
+  const applied =
+    current.length > 0 ? `    ${shortList(current.map((row) => row.instance))} applied in ${elapsed} ms` : ''
   return `${applied}${refusals.slice(0, namesShown).join('')}    ${current.length}/${rows.length}`
 }
 
-const some = (names: readonly string[]): string => few([...names].sort(), namesShown)
+const shortList = (names: readonly string[]): string => few([...names].sort(), namesShown)

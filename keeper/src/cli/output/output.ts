@@ -25,10 +25,10 @@ interface Stream {
 }
 
 export function createOutput(json: boolean, stdout: Stream = process.stdout, stderr: Stream = process.stderr): Output {
-  let open = false
+  let hasProgressLine = false
   const endProgress = () => {
-    if (open) stderr.write('\n')
-    open = false
+    if (hasProgressLine) stderr.write('\n')
+    hasProgressLine = false
   }
   return {
     json,
@@ -52,7 +52,7 @@ export function createOutput(json: boolean, stdout: Stream = process.stdout, std
     progress(text) {
       if (stderr.isTTY !== true || json) return
       stderr.write(`\r\x1b[2K${shown(text)}`)
-      open = true
+      hasProgressLine = true
     },
   }
 }

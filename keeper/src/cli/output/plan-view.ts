@@ -48,8 +48,8 @@ const marks: Record<string, readonly [string, 'green' | 'yellow' | 'red' | 'dim'
 }
 
 /**
- * One config: the change of its base, then of each distinct value that processes have. `withAudience` adds the
- * processes.
+ * The lines for one config: the change of its base value, then the change for each combination of overlays.
+ * `withAudience` also lists the affected processes.
  */
 export function configLines(output: Output, config: PlannedConfig__Output, withAudience = true): string[] {
   const [mark, colour] = marks[config.kind] ?? ['~', 'yellow']

@@ -45,6 +45,7 @@ function profileLines({ profile, role }: Problem): string[] {
   return [`${what} of ${instanceOf(instance)}${alone}: ${command.map(shellWord).join(' ')}`]
 }
 
+/** Describes a suspect: a change that came before the problem, and may have caused it. */
 function changeText({ revision, action, name, others, author, reason, reachedMs }: Suspect): string {
   const what = action === 'secret' ? `secret ${name}` : others > 0 ? `${name} and ${others} more` : name
   return `r${revision} ${what}, ${ago(reachedMs, Date.now())} by ${author.replace(/ <.*/, '')}${reason && `: ${cut(reason)}`}`

@@ -39,6 +39,7 @@ export function pathChange(change: { pointer: string; beforeJson: string; afterJ
   const [before, after] = [shownValue(pointer, change.beforeJson), shownValue(pointer, change.afterJson)]
   let same = 0
   while (same < before.length && before[same] === after[same]) same++
+  // True if truncation would hide the difference.
   const isHidden = before !== after && cut(before) === cut(after)
   const items = isHidden ? changedItems(before, after) : []
   if (items.length > 0) return `${pointer || '/'} ${few(items)}`
@@ -151,6 +152,7 @@ export const deliveryCounts = ({ rows }: LedgerView__Output): { written: number;
   signalled: rows.filter(({ taken }) => taken === 'signalled').length,
 })
 
+/** Counts the processes that a newer process of the same instance has replaced. `standing` is a state summary. */
 export const fencedIn = ({ rows }: LedgerView__Output): number =>
   rows.filter(({ standing }) => standing === 'fenced').length
 

@@ -52,10 +52,11 @@ export function rolloutLine(output: Output, view: RolloutView__Output): string {
   if (state === 'done')
     return `${head}  ${paint(output, 'green', 'done')} ${when}${view.silent > 0 ? ` · ${view.silent} silent, passed over` : ''}`
   if (state === 'reverted') return `${head}  ${place}  ${paint(output, 'red', 'went back')} ${by}`
-  const standing = state === 'paused' ? paint(output, 'yellow', `paused ${by}`) : waitOf(output, view)
-  return `${head}  ${place}  ${have}/${processes}  ${[standing, ...healthOf(view)].join(' · ')}`
+  const stateText = state === 'paused' ? paint(output, 'yellow', `paused ${by}`) : waitOf(output, view)
+  return `${head}  ${place}  ${have}/${processes}  ${[stateText, ...healthOf(view)].join(' · ')}`
 }
 
+/** What the rollout waits for. `braked` means that no step begins: too many hosts or processes are silent. */
 function waitOf(output: Output, { braked, waitsFor, goodMs, watchMs }: RolloutView__Output): string {
   if (braked) return paint(output, 'yellow', `brake: ${waitsFor}`)
   return waitsFor || `good for ${Math.floor(goodMs / unitOf(watchMs)[0])} of ${duration(watchMs)}`

@@ -1,8 +1,8 @@
 import { ago, type Output, paint } from './output.js'
 
 /**
- * Warns that a response may be stale, because its keeper has had no leader since `sinceMs`. '0' means that it is
- * current.
+ * Warns that a response may be stale, because the responding keeper has had no leader since `sinceMs`.
+ * A `sinceMs` of '0' means that the response is current.
  */
 export function warnIfStale(output: Output, sinceMs: string): void {
   if (sinceMs === '0') return

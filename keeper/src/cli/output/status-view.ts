@@ -64,8 +64,8 @@ export function firstLines(
 }
 
 /**
- * A line for everything that is paused, stopped, held or parked: its name, when and by whom, and the command that ends
- * that.
+ * One line for each thing that is paused, stopped, held or parked. The line shows its name, the time, the author, and
+ * the command that resumes, starts, releases or approves it.
  */
 function suspendedLines(
   output: Output,

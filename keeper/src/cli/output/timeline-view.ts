@@ -18,7 +18,7 @@ export class TimelineView {
   readonly #folds: boolean
   readonly #clock: Clock
   /** How many backlog events to print. Undefined once the backlog is printed. */
-  #last: number | undefined
+  #backlogLimit: number | undefined
   /** The process events that were printed. Later exits may extend them to a crash loop. */
   #printed: EventLine[] = []
   #pending: EventLine[] = []
@@ -28,7 +28,7 @@ export class TimelineView {
 
   constructor(output: Output, options: { readonly last: number; readonly folds: boolean }, clock: Clock = systemClock) {
     this.#output = output
-    this.#last = options.last
+    this.#backlogLimit = options.last
     this.#folds = options.folds
     this.#clock = clock
   }
@@ -39,13 +39,14 @@ export class TimelineView {
 
   /** Call this when the keeper has sent all events so far. */
   caughtUp(): void {
-    if (this.#last !== undefined || !this.#pending.every((line) => this.#continuesLoop(line))) this.#flush()
+    // Print the backlog and ordinary events at once. Buffer events that only continue a crash loop.
+    if (this.#backlogLimit !== undefined || !this.#pending.every((line) => this.#continuesLoop(line))) this.#flush()
     else if (this.#pending.length > 0) this.#cancelTimer ??= this.#clock.setTimer(LOOP_WAIT_MS, () => this.#flush())
   }
 
   /** Prints the pending events, unless the backlog is incomplete. */
   end(): void {
-    if (this.#last === undefined) this.#flush()
+    if (this.#backlogLimit === undefined) this.#flush()
   }
 
   #continuesLoop(line: EventLine): boolean {
@@ -57,13 +58,13 @@ export class TimelineView {
     this.#cancelTimer?.()
     const [all, from] = [[...this.#printed, ...this.#pending], this.#pending[0]?.revision ?? Infinity]
     const lines = (this.#folds ? foldLoops(all) : all.map(unfolded)).filter(({ revision }) => revision >= from)
-    for (const line of lines.slice(Math.max(0, lines.length - (this.#last ?? Infinity)))) {
+    for (const line of lines.slice(Math.max(0, lines.length - (this.#backlogLimit ?? Infinity)))) {
       this.#print(line)
       if (line.loop) this.#looping.set(line.loop.process, line.wallMs)
     }
     if (this.#folds) this.#printed = all.filter((line) => processesOf(line).length > 0).slice(-limits.eventsMax)
     this.#pending = []
-    this.#last = this.#cancelTimer = undefined
+    this.#backlogLimit = this.#cancelTimer = undefined
   }
 
   #print({ bad, loop, ...event }: Folded<EventLine>): void {

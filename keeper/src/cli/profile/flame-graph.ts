@@ -25,15 +25,15 @@ export function flameGraph({ frames, stacks }: AddedProfile, title: string): str
     }
   }
   // Function names are untrusted, so they must never be parsed as markup.
-  const data = JSON.stringify(plain(root)).replaceAll('<', '\\u003c')
+  const data = JSON.stringify(toJson(root)).replaceAll('<', '\\u003c')
   return page.replace(/TITLE|DATA/g, (word) => (word === 'DATA' ? data : escaped(title)))
 }
 
-const plain = ({ name, where, us, children }: Node): object => ({
+const toJson = ({ name, where, us, children }: Node): object => ({
   name,
   where,
   us,
-  children: [...children.values()].sort((a, b) => b.us - a.us).map(plain),
+  children: [...children.values()].sort((a, b) => b.us - a.us).map(toJson),
 })
 
 const escaped = (text: string): string => text.replace(/[&<>"']/g, (char) => `&#${char.charCodeAt(0)};`)

@@ -46,7 +46,7 @@ export async function printProfiles(
     for (const note of report.notes) output.line(note)
   }
   if (out === undefined) return ExitCode.done
-  // The file of a single Go process keeps its lines, labels and further sample types.
+  // For a single Go process, write its original pprof file, which has line numbers, labels and more sample types.
   const original =
     profiles.length === 1 && !all.wall ? answer.profiles.find(({ pprof }) => pprof.length > 0)?.pprof : undefined
   await write(context, out, /\.html?$/i.test(out) ? flameGraph(all, title) : (original ?? pprofOf(all)))
@@ -83,6 +83,7 @@ interface Report {
 type Measure = Omit<Report, 'head' | 'rows'> & { readonly format: (amount: number) => string }
 
 function reportOf(all: AddedProfile, processes: number): Report {
+  // Only mutex and goroutine profiles have a `kind`.
   const { format, summary, json, empty, notes } = (all.kind ? waiting : all.heap ? memory : time)(all)
   const found = rankFunctions(all.kind ? outsideRuntime(all) : all)
   const ranked = found.filter(({ cost, self }) => cost + self > 0).slice(0, FUNCTIONS_SHOWN)

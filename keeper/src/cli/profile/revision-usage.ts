@@ -74,17 +74,21 @@ export class RevisionUsage {
   }
 
   /**
-   * The revision to suggest for a rollback: the newest one that was better in some figure and worse in none. Otherwise
-   * the previous one, unless it was worse.
+   * The revision to suggest for a rollback: the newest one that was clearly better than the live revision in some
+   * figure, and clearly worse in none. The fallback is the previous revision, unless it was worse or its memory grew.
+   * Removals and revisions that were rolled back are never suggested.
    */
   #rollbackCandidate(entries: readonly Entry[]): string | undefined {
     const [live, previous] = entries
     const now = this.#byRevision.get(live?.revision ?? '')
-    // Without figures of the live revision, no other is known to be as good.
+    // Without usage figures for the live revision, there is nothing to compare with.
     if (!live || !now) return undefined
     const candidates = entries.flatMap(({ revision, removed }, at) => {
       const used = this.#byRevision.get(revision)
-      return at > 0 && used && !removed && !isRevert(entries[at - 1]) && !isClearlyWorse(used, now) ? used : []
+      const isLive = at === 0
+      if (isLive || !used || removed) return []
+      const wasRolledBack = isRevert(entries[at - 1])
+      return wasRolledBack || isClearlyWorse(used, now) ? [] : used
     })
     // After a rollback, do not suggest the revision that it restored.
     const restored = isRevert(live) ? entries.filter(({ hash }) => hash === live.hash) : []

@@ -34,6 +34,7 @@ export class BesideKeeper {
 
   start(): void {
     const { file, logger, maskingOf } = this.#options
+    // Pipe the output if secrets must be masked in it. Otherwise the child writes directly to stderr (descriptor 2).
     const output = maskingOf ? 'pipe' : 2
     const startedAt = performance.now()
     // The module's output goes to stderr with the log, because programs parse the keeper's stdout.

@@ -1,7 +1,7 @@
 /**
- * A program for @keeper/sdk/testing, which has no compiler. Arguments: a config directory and the labels of a process
- * as JSON. It prints the values that the process gets, the names that it may not read, and Keeper's own configs, such
- * as role files. Or it exits with the errors of the files.
+ * Compiles configs for @keeper/sdk/testing, which has no compiler. The arguments are a config directory and the labels
+ * of a process as JSON. It prints the values that the process gets, the configs that the process may not read, and
+ * Keeper's own configs, such as role files. If the files do not compile, it prints their errors and fails.
  */
 
 import { decodeText } from '../../base/codec.js'

@@ -8,6 +8,7 @@ import { Keeper } from '@keeper/sdk'
 
 const [file = ''] = process.argv.slice(2)
 
+// Answer the parent's pings, which detect a blocked event loop.
 process.on('message', (message) => process.send?.(message))
 let keeper: Keeper | undefined
 // Exit when the parent keeper has gone.

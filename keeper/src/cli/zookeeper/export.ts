@@ -80,7 +80,9 @@ export async function exportTree(context: Context, options: ExportOptions): Prom
   }
 }
 
-/** Closes the subtree, and waits until no session holds a node in it. Rejects E_TREE_IN_USE. */
+/**
+ * Closes the subtree to clients, and waits until it has no ephemeral nodes. Rejects with E_TREE_IN_USE on timeout.
+ */
 async function closeAndWait(context: Context, { root, timeoutMs }: ExportOptions): Promise<void> {
   const { client, output, signal } = context
   if ((await client.call('zookeeper', 'ListNodes', { root })).nodes.length === 0) throw missing(root)

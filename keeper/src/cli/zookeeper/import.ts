@@ -44,9 +44,9 @@ interface Setup {
   /** The subtrees that are left out because they have moved. */
   readonly moved: readonly TreeMove__Output[]
   readonly timeoutMs: number
-  /** The keepers' state of this root. Undefined for keepers that cannot close a subtree. */
+  /** The keepers' response to `Inspect`. Undefined for keepers before 0.10.0, which cannot close a subtree. */
   readonly inspected: Inspected | undefined
-  /** The state of this root before the command. */
+  /** The record of an earlier import of this root, as it was before this command. */
   readonly before: TreeMove__Output | undefined
   /** The findings that do not depend on reading the source. */
   readonly findings: readonly Finding[]
@@ -61,8 +61,8 @@ interface Outcome {
 }
 
 /**
- * Keeper's zxid starts this many epochs above the source's, because clients may see more elections there before they
- * move.
+ * Keeper's zxid starts this many epochs above the source's zxid. The source may hold more elections before its clients
+ * move, and a server refuses a client that has seen a higher zxid than its own.
  */
 const EPOCHS_AHEAD = 100
 const POLL_MS = 500
@@ -232,8 +232,8 @@ async function copyClosed(setup: Setup, first: Copy): Promise<Outcome> {
     const { zxid } = await target.open({ nodes: plan.writes.length, discarded, sourceZxid: setup.source.zxid })
     return { copy, plan, zxid }
   } catch (thrown) {
-    // After a failure, reopen a subtree that Keeper's clients use. Others stay closed, because their locks may be held
-    // in the source.
+    // After a failure, reopen the subtree only if Keeper's clients use it, it was open before, and no import has
+    // partly written it. Any other subtree stays closed, because its locks may be held in the source.
     const { code } = asKeeperError(thrown)
     const isUsedHere = before?.hasMoved || ['E_TREE_WRITTEN', 'E_TREE_EXISTS', 'E_TREE_MOVED'].includes(code)
     const reopens = isUsedHere && !before?.closedFor && !partial && !target.hasWritten
@@ -256,8 +256,8 @@ async function copyWithoutClosing(setup: Setup, first: Copy): Promise<Outcome> {
 const zxidAbove = ({ zxid }: Source): number => (Math.floor(zxid / ZXIDS_PER_EPOCH) + EPOCHS_AHEAD) * ZXIDS_PER_EPOCH
 
 /**
- * Waits until the source has no ephemeral nodes and stays unchanged for a while, then returns a copy. Rejects
- * E_TREE_IN_USE.
+ * Waits until the source has no ephemeral nodes and stays unchanged for `limits.zkQuietMs`, then returns a copy.
+ * Rejects with E_TREE_IN_USE.
  */
 async function readUnused(setup: Setup, first: Copy): Promise<Copy> {
   const { context, source, timeoutMs } = setup

@@ -47,18 +47,18 @@ export function planImport(copy: Copy, listed: readonly Listed[], options: PlanO
   const sourceNodes = new Map(copy.nodes.map((node) => [node.path, node]))
   const keeperNodes = new Map(listed.map((node) => [node.path, node]))
   const isBridged = (path: string): boolean => keeperNodes.get(path)?.origin === 'bridge'
-  // The nodes of the bridge and of excluded subtrees stay, and need their ancestors.
+  // The import keeps excluded subtrees and bridge nodes, which mirror configs and processes, with their ancestors.
   const staying = [...pathsOf(listed).filter(isBridged), ...subtree.excluded.filter((path) => keeperNodes.has(path))]
   const needed = new Set(staying.flatMap(ancestorsOf))
   const replaced = listed.filter(
     ({ path }) => isInSubtree(path, subtree) && !isBridged(path) && (sourceNodes.has(path) || !needed.has(path)),
   )
-  const lasting = replaced.filter(({ ephemeral }) => !ephemeral)
+  const persistent = replaced.filter(({ ephemeral }) => !ephemeral)
   const written = new Set(
-    pathsOf(lasting.filter((node) => isWritten(node, sourceNodes.get(node.path), options.isAhead))),
+    pathsOf(persistent.filter((node) => isWritten(node, sourceNodes.get(node.path), options.isAhead))),
   )
-  const deletes = pathsOf(lasting).filter((path) => !sourceNodes.has(path) && path !== '/')
-  const occupants = lasting.filter(({ path, origin }) => path !== '/' && origin !== 'ancestor' && !needed.has(path))
+  const deletes = pathsOf(persistent).filter((path) => !sourceNodes.has(path) && path !== '/')
+  const occupants = persistent.filter(({ path, origin }) => path !== '/' && origin !== 'ancestor' && !needed.has(path))
 
   const writes = copy.nodes
     .filter(({ path }) => !isBridged(path))
@@ -98,8 +98,8 @@ export function planImport(copy: Copy, listed: readonly Listed[], options: PlanO
 const copyFields = ['czxid', 'mzxid', 'pzxid', 'ctime', 'aversion'] as const
 
 /**
- * True if Keeper already has this exact node. A node of several pieces never counts, because a crashed run may have
- * written only some.
+ * True if Keeper already has this exact node. False for a node whose data needs several requests, because a crashed
+ * import may have written only part of the data.
  */
 const isCopyOf = (own: Listed | undefined, { stat, data }: SourceNode, creates: number): boolean =>
   own?.origin === 'import' &&

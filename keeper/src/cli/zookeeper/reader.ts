@@ -6,7 +6,7 @@ import { Frames, type JuteReader, JuteWriter, Op, type Stat } from '../../featur
 
 const sessionTimeoutMs = 30_000
 const Xid = { ping: -2, auth: -4 } as const
-/** The other read requests have a watch flag after their path. */
+/** The read requests that have no watch flag after their path. */
 const withoutWatch: readonly number[] = [Op.sync, Op.getAcl]
 
 const request = (xid: number, type: number): JuteWriter => new JuteWriter().begin().int(xid).int(type)
@@ -41,6 +41,7 @@ export class ZooKeeperReader {
   readonly #pending = new Map<number, Waiter>()
   readonly #ping: NodeJS.Timeout
   #socket: Socket | undefined
+  /** `greeted` means that the connect request was sent, and its response is pending. */
   #state: 'connecting' | 'greeted' | 'open' = 'connecting'
   #xid = 0
   #attempts = 0
@@ -58,7 +59,7 @@ export class ZooKeeperReader {
     this.#connect()
   }
 
-  /** Reads a node's data and stat. Rejects NodeError, or E_CONNECTION when no server answers any more. */
+  /** Reads a node's data and stat. Rejects with NodeError, or with E_CONNECTION once all reconnects have failed. */
   async getData(path: string): Promise<{ data: Buffer; stat: Stat }> {
     const reader = await this.ask(Op.getData, path)
     const data = reader.buffer() ?? Buffer.alloc(0)
@@ -78,7 +79,7 @@ export class ZooKeeperReader {
     this.#socket?.end()
   }
 
-  /** Sends a read request. Rejects as `getData`. */
+  /** Sends a read request. Rejects with the same errors as `getData`. */
   ask(type: number, path: string): Promise<JuteReader> {
     return new Promise((resolve, reject) => {
       if (this.#failure) return reject(this.#failure)

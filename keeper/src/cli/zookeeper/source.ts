@@ -63,7 +63,7 @@ export class Source {
     return this.#reader.zxid
   }
 
-  /** Reads the whole subtree. Rejects E_NOT_FOUND, E_TOO_LARGE, E_CONNECTION, E_INTERRUPTED. */
+  /** Reads the whole subtree. Rejects with E_NOT_FOUND, E_TOO_LARGE, E_CONNECTION or E_INTERRUPTED. */
   async read(): Promise<Copy> {
     const { root } = this.#subtree
     await this.#ask(Op.sync, '/')
@@ -152,6 +152,7 @@ export class Source {
     const [value, rules] = await Promise.all([this.#ask(Op.getData, path), this.#ask(Op.getAcl, path)])
     if (value === undefined || rules === undefined) return undefined
     const [data = null, acl] = [value?.buffer(), rules?.acl()]
+    // The node is hidden if a read got NoAuth, or if ZooKeeper has masked the hash of a digest in its ACL as `x`.
     const stat = value?.stat() ?? (await this.#stat(path))
     if (stat?.owner) copy.ephemerals.push({ path, session: stat.owner })
     else if (!value || !stat || !acl || acl.some(({ scheme, id }) => scheme === 'digest' && id.endsWith(':x')))

@@ -28,7 +28,7 @@ export function downloadStore({ client, output, signal }: Context): Promise<Stor
 /** An empty disk. A store reads only blobs and history from its disk, and the tree needs neither. */
 const noDisk: StateReader = { generation: 0, get: async () => undefined, getSync: () => undefined, async *iterate() {} }
 
-/** Reads the bytes of a snapshot file. Rejects E_BAD_SNAPSHOT, E_DATA_VERSION. */
+/** Loads a store from the bytes of a snapshot file. Rejects with E_BAD_SNAPSHOT or E_DATA_VERSION. */
 export async function loadStore(pieces: AsyncIterable<Uint8Array>): Promise<StoreReader> {
   const { header, records } = await decodeSnapshot(pieces)
   const store = createStore({ reader: noDisk })

@@ -61,7 +61,7 @@ export class Target {
       done += paths.length + nodes.filter(({ appends }) => !appends).length
       this.#context.output.progress(`${done} of ${writes.length + deletes.length} nodes written`)
     }
-    for (const paths of stepsOf(deletes, (path) => path.length)) await send([], paths)
+    for (const paths of sizedBatches(deletes, (path) => path.length)) await send([], paths)
     for (const nodes of requestsOf(writes)) await send(nodes, [])
   }
 
@@ -78,7 +78,7 @@ export class Target {
     while (!(await this.#client.call('zookeeper', 'PrepareImport', { root, replace })).ready)
       this.#context.output.progress(`deleting ${root} in Keeper`)
     for (const nodes of requestsOf(writes)) await this.#client.call('zookeeper', 'Import', { root, nodes })
-    // The zxid goes last, because it lets in the running clients of the old ensemble.
+    // Raise the zxid last. Until then it is too low, so Keeper refuses the running clients of the old ensemble.
     return (await this.#client.call('zookeeper', 'Import', { root, zxid })).zxid
   }
 }
@@ -106,7 +106,7 @@ export async function abortMove(context: Context, root: string, source?: string)
   return ExitCode.done
 }
 
-function* stepsOf<Item>(items: readonly Item[], sizeOf: (item: Item) => number): Generator<Item[]> {
+function* sizedBatches<Item>(items: readonly Item[], sizeOf: (item: Item) => number): Generator<Item[]> {
   let batch: Item[] = []
   let size = 0
   for (const item of items) {
@@ -120,7 +120,7 @@ function* stepsOf<Item>(items: readonly Item[], sizeOf: (item: Item) => number):
 }
 
 function* requestsOf(writes: readonly PlannedNode[]): Generator<ImportedNode[]> {
-  for (const batch of stepsOf(writes, bytesOf)) {
+  for (const batch of sizedBatches(writes, bytesOf)) {
     yield batch.map((node) => pieceOf(node, 0))
     for (const node of batch)
       for (let at = limits.zkImportPieceBytes; at < (node.data?.length ?? 0); at += limits.zkImportPieceBytes)

@@ -1,6 +1,7 @@
 /**
- * A team may add other clusters to the audience of its configs. It must not start a rollout there, which would block
- * that cluster's changes, or send a secret there. Settings published by a client with wider rights allow both.
+ * A team may add other clusters to the audience of its configs. It must not send a secret to such a cluster, or start
+ * a rollout there, which would block that cluster's changes. Both are allowed if the audience comes from settings
+ * whose publisher also has the permission `publish` on that cluster.
  */
 
 import { KeeperError } from '../../base/errors.js'
@@ -27,7 +28,7 @@ export function requireAudiences(
 ): void {
   const hasSettings = change.records.some(({ name }) => plainName(name) === SETTINGS_CONFIG)
   for (const [config, name, effect] of [...rolloutEffects(change), ...change.records.flatMap(secretEffects)]) {
-    // Without settings a config is for the cluster or the role in its name.
+    // A config may always affect the cluster in its own name, which is its default audience.
     if (config.split('/')[0] === name.split('/')[0] || rights.may('publish', name)) continue
     const publisher = hasSettings ? rights : publisherOf(store, gate, change.namespace, config)
     if (!publisher?.may('publish', config) || publisher.may('publish', name)) continue

@@ -32,20 +32,20 @@ export class CertificateReader {
     if (this.#ca !== this.#tls?.ca) this.#trusted = certificatesIn(this.#tls?.ca)
     this.#ca = this.#tls?.ca
     const own = socket.getPeerCertificate(true)
-    // Node writes a name with a comma or a quote as JSON with escapes. Such a name proves nothing here.
+    // Node writes a name that contains a comma or a quote as a JSON string. Such a name gives no principal.
     const others = (own.subjectaltname ?? '')
       .split(', ')
       .flatMap((one) => /^(?:DNS|URI|email):([^"]+)$/.exec(one)?.[1] ?? [])
     const names = [own.subject?.CN ?? [], others].flat().filter((name) => /^[^\p{Cc}]+$/u.test(name))
     // Node links the certificates that a client sent by their names alone, so a client could put a false CA among them.
     const chain = chainOf(new X509Certificate(own.raw), this.#trusted, issuersOf(own))
-    const isWhole = chain.some((one) => this.#trusted.some((ca) => ca === one || isSameAuthority(ca, one)))
-    const first = chain.reduce((earliest, one) => (endOf(one) < endOf(earliest) ? one : earliest))
+    const reachesTrustedCa = chain.some((one) => this.#trusted.some((ca) => ca === one || isSameAuthority(ca, one)))
+    const firstToExpire = chain.reduce((earliest, one) => (endOf(one) < endOf(earliest) ? one : earliest))
     return {
       principals: [...new Set(names)].map((name) => `cert:${name}`),
-      ids: isWhole ? chain.map(({ raw }) => revocationIdOf(raw)) : undefined,
-      endsMs: endOf(first),
-      endingAuthority: first === chain[0] ? undefined : nameOf(first),
+      ids: reachesTrustedCa ? chain.map(({ raw }) => revocationIdOf(raw)) : undefined,
+      endsMs: endOf(firstToExpire),
+      endingAuthority: firstToExpire === chain[0] ? undefined : nameOf(firstToExpire),
     }
   }
 }

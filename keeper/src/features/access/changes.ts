@@ -41,7 +41,7 @@ export function checkChange(context: ChangeContext, change: Change): string[] {
   const lines = linesOf(change.blob(file.variants[0]?.hash ?? ''))
   if (lines.some(({ who }) => isPortPrincipal(who)))
     requireKnownToAll(context.store, PORT_PRINCIPALS_SINCE, 'its lines for digest:, sasl:, ip: and anonymous')
-  // A watched directory can always change the file again.
+  // Only a client's change has `rights`. A watched directory needs no administrator to change the file again.
   if (rights && !hasAdmin(context, lines))
     throw refused(
       'nobody could change it afterwards. Give `all` to a token that exists (`keeper token create`), or to a certificate where keepers run with --client-cert-auth',
@@ -57,7 +57,7 @@ function requireRights({ store, gate }: ChangeContext, rights: Rights, change: C
   requireEffect(rights, permission, { names: [...changed], what: 'a config that this change set changes or removes' })
   for (const operation of change.operations) {
     const effect = effectOf(store, operation)
-    // The first check has passed the changed configs.
+    // Skip the changed configs, which were checked above.
     if (!effect || (effect.anyOf && effect.names.some((name) => changed.has(name)))) continue
     requireEffect(rights, permission, { ...effect, names: effect.names.filter((name) => !changed.has(name)) })
   }
@@ -65,7 +65,7 @@ function requireRights({ store, gate }: ChangeContext, rights: Rights, change: C
   if (permission === 'publish') requireAudiences(store, gate, rights, change)
 }
 
-/** Whether the client has the permission on at least one name. A client that has not may still review a plan. */
+/** Whether the client has the permission on at least one name. A client without it may still review a plan. */
 const mayAct = (rights: Rights, permission: Permission): boolean =>
   rights.mayBelow(permission, '') || (permission === 'publish' && rights.mayBelow('deploy', ''))
 
@@ -75,12 +75,13 @@ function requireEffect(rights: Rights, permission: Permission, { names, anyOf, o
   const name = anyOf && names.some(may) ? undefined : names.find((one) => !may(one))
   if (name === undefined) return
   if (rights.may('read', name)) rights.require(permission, name)
+  // `_keeper/NAME` other than the settings needs the permission `all`, so it gets a separate message.
   if (!/^_keeper\/(?!settings)[^/]+$/.test(name)) throw lacks(rights, permission, what)
   const message = `${rights.principal} lacks the permission all, which a change of ${name} needs`
   throw rights.refused(new KeeperError('E_PERMISSION', message))
 }
 
-/** Checks the secrets of a parked change set again: one may have gone to another team while it was parked. */
+/** Rechecks the secrets of a parked change set, because a secret may have passed to another team meanwhile. */
 function recheckSecrets({ store, gate }: ChangeContext, author: string, { records, namespace }: Change): void {
   const rights = gate.rightsOf([principalOf(author)])
   const own = records.filter(({ name }) => rights.may('publish', name))

@@ -38,14 +38,14 @@ const effects: Effects = {
   },
   pending(_id, before) {
     const parked = before()
-    // Any change set may replace a rejected one.
+    // Any change set may replace a parked change set that was rejected.
     if (!parked || parked.rejected) return undefined
     const names = parked.changes.map(({ name }) => name)
     const what = 'a config of the parked change set that this one would replace'
     // A parked undo cannot be approved after one of its configs has changed, so it must not block that change.
     return { names, or: 'approve', what, ...(parked.intervention && { anyOf: true }) }
   },
-  // Only ended rollouts are deleted.
+  // Deleting a rollout needs no permission, because only ended rollouts are deleted.
   rollout: (_id, _before, after) => ({ names: after()?.names ?? [], what: 'a config of the rollout' }),
   history: bookkeeping,
   changeset: bookkeeping,

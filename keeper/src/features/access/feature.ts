@@ -35,7 +35,7 @@ export interface AccessFeature extends Feature {
   readonly gate: Gate
   readonly checkChange: CheckChange
   readonly hostRule: HostRule
-  /** Returns the access lines after a change. Undefined if it does not touch the file, or disables access control. */
+  /** Returns the access lines after a change. Undefined if the change leaves the file alone or ends access control. */
   linesAfter(change: Pick<Change, 'records' | 'blob'>): readonly AccessLine[] | undefined
   /** Warnings for `keeper status`. Each is also logged once. */
   warnings(): readonly string[]
@@ -70,7 +70,7 @@ export function accessFeature(
     if (!logged.has(message)) logger.warn({}, message)
     logged.add(message)
   }
-  /** Process → hash of its credential, until it is stored. */
+  /** Process path → hash of its credential, for the credentials that are not stored yet. */
   const unstored = new Map<string, string>()
   let wake = (): void => {}
   const storing: Controller = {
@@ -86,7 +86,7 @@ export function accessFeature(
           }
           await takeInitFile(dataDir, clock.wall(), (token) => tokens.create({ ...token, author })).catch(warn)
           const entries = refusals.takeEntries()
-          // The log has them, too, so a full store or a lost quorum may drop them.
+          // The refusals are also logged, so their timeline entries may be lost if the store is full or has no quorum.
           if (entries.length > 0) await transact(platform, bySystem, (tx) => tx.note(...entries)).catch(() => {})
           return limits.accessLookMs
         },

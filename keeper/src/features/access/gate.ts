@@ -33,7 +33,7 @@ export interface GateOptions {
 
 const everything = new Grants([{ who: '*', may: ['all'] }], [ANONYMOUS])
 
-const unproven = (message: string): KeeperError => new KeeperError('E_UNAUTHENTICATED', message)
+const unauthenticated = (message: string): KeeperError => new KeeperError('E_UNAUTHENTICATED', message)
 const NO_PROOF = 'this keeper asks for a token or a client certificate; clients send a token only over TLS or loopback'
 const NOT_VALID = 'the token is not valid: it is unknown, revoked or has ended'
 
@@ -43,7 +43,7 @@ export class AccessGate implements Gate, Authority {
   doubts: readonly string[] = []
   readonly #options: GateOptions
   readonly #listeners = new Listeners<[]>()
-  readonly #anonymous = new Client([ANONYMOUS], this, () => (this.isEnforced ? unproven(NO_PROOF) : everything))
+  readonly #anonymous = new Client([ANONYMOUS], this, () => (this.isEnforced ? unauthenticated(NO_PROOF) : everything))
   /** By connection: its certificate, or why it is rejected. */
   readonly #certificates = new WeakMap<Socket, ClientCertificate | string>()
   readonly #reader: CertificateReader
@@ -67,6 +67,7 @@ export class AccessGate implements Gate, Authority {
     this.#read()
     const kinds = ['config', 'token', 'credential'] as const
     this.close = watchRecords(options.member, DEFAULT_NAMESPACE, kinds, ({ kind, path, kv }) => {
+      // An empty `kind` means that the whole store was replaced. A missing `kv` means that the record was deleted.
       if (kind === '' || path === ACCESS_CONFIG) this.#read()
       else if (kind === 'token' || (kind === 'credential' && !kv)) this.#changed()
     })
@@ -123,13 +124,15 @@ export class AccessGate implements Gate, Authority {
   }
 
   async #identify({ socket, mutual, token, atPort = [] }: Proof): Promise<Rights> {
-    // Before any wait, because the socket may close.
-    const shown = mutual ? this.#certificateOf(socket) : undefined
+    // Read the certificate and the address before any `await`, because the socket may close meanwhile.
+    const presented = mutual ? this.#certificateOf(socket) : undefined
     const from = token === undefined ? undefined : socket.remoteAddress
     const isPrivate = (socket as TLSSocket).encrypted === true || isLoopback(from ?? '')
     if (!this.#hasCaughtUp && !this.isEnforced) await this.#catchUpAfterStart()
-    if (typeof shown === 'string' && !(shown === NONE_SHOWN && this.isEnforced)) throw certificateRefusal(shown)
-    const certificate = typeof shown === 'object' ? shown : undefined
+    // A string is the reason why the certificate was rejected. With access control, a client may present none.
+    if (typeof presented === 'string' && !(presented === NONE_SHOWN && this.isEnforced))
+      throw certificateRefusal(presented)
+    const certificate = typeof presented === 'object' ? presented : undefined
     const refusal = this.#refusalOf(certificate)
     if (refusal) throw refusal
     if (token === undefined) return this.#withoutToken(certificate, socket, atPort)
@@ -138,7 +141,8 @@ export class AccessGate implements Gate, Authority {
     if (client) return client
     // An HTTP proxy may add a token of its own, so an unknown token is ignored while access control is off.
     if (!this.isEnforced) return this.#withoutToken(certificate, socket, atPort)
-    if (!isPrivate) throw unproven('a token counts only over TLS or loopback; others could read this one: revoke it')
+    if (!isPrivate)
+      throw unauthenticated('a token counts only over TLS or loopback; others could read this one: revoke it')
     return this.#afterCatchUp(from, () => this.#byToken(hash, certificate, atPort))
   }
 
@@ -157,11 +161,11 @@ export class AccessGate implements Gate, Authority {
     const isCurrent = await this.#catchUp()
     const client = find()
     if (client) return client
-    if (isCurrent) throw unproven(NOT_VALID)
+    if (isCurrent) throw unauthenticated(NOT_VALID)
     throw new KeeperError('E_UNAVAILABLE', 'this keeper does not know the token, and has no quorum to ask')
   }
 
-  /** Catches up once after the start, because a lagging member may lack the access file. Rejects E_UNAVAILABLE. */
+  /** Catches up once after startup, because a lagging member may lack the access file. Rejects with E_UNAVAILABLE. */
   async #catchUpAfterStart(): Promise<void> {
     const isEmpty = this.store.clusterVersion() === 0
     // Without a leader a member answers from its local state, so that `keeper status` can report the fault.
@@ -181,12 +185,12 @@ export class AccessGate implements Gate, Authority {
   }
 
   #certificateOf(socket: Socket): ClientCertificate | string {
-    const shown =
+    const presented =
       this.#certificates.get(socket) ??
       certificateRejection(socket as TLSSocket) ??
       this.#reader.of(socket as TLSSocket)
-    this.#certificates.set(socket, shown)
-    return shown
+    this.#certificates.set(socket, presented)
+    return presented
   }
 
   #refusalOf(certificate: ClientCertificate | undefined): KeeperError | undefined {
@@ -225,7 +229,7 @@ export class AccessGate implements Gate, Authority {
     const currentGrants = (): Grants | KeeperError =>
       this.#refusalOf(certificate) ??
       this.#holderOf(hash, atPort)?.grants ??
-      (this.isEnforced ? unproven(NOT_VALID) : everything)
+      (this.isEnforced ? unauthenticated(NOT_VALID) : everything)
     return new Client([principal, ...atPort], this, currentGrants)
   }
 

@@ -8,7 +8,7 @@ import type { HostRights, HostRule } from './types.js'
 
 const unlimited: HostRights = { on: undefined, mayRun: () => true, bars: () => false }
 
-/** The lines that make a client with these principals the agent of the host, if no other line shuts it out. */
+/** The lines that let a client with these principals act as the host's agent. Lines that deny access are ignored. */
 const agentLines = (lines: readonly AccessLine[], host: string, principals: readonly string[]): AccessLine[] =>
   lines.filter(
     (line) => principals.some((one) => fits(line.who, one)) && new Grants([line], principals).lineFor('agent', host),

@@ -20,7 +20,7 @@ export function writeInitFile(dataDir: string, hash: string): void {
   renameSync(draft, initFile(dataDir))
 }
 
-/** Hands the token of the file to `create`, then deletes the file. Rejects for a file that another user may have written. */
+/** Passes the file's token to `create`, then deletes the file. Rejects if another user may have written the file. */
 export async function takeInitFile(
   dataDir: string,
   nowMs: number,

@@ -8,7 +8,7 @@ import asn1 from 'asn1'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 
-/** The file of `--client-crl-file`: one list in DER, or any number in PEM. It is trusted as the CA's file is. */
+/** The file of `--client-crl-file`: one list in DER, or any number in PEM. Like the CA file, it is trusted as given. */
 export class RevocationLists {
   readonly #file: string
   #stamp = ''
@@ -25,7 +25,7 @@ export class RevocationLists {
     return ids?.some((id) => this.#revoked.has(id)) ?? true
   }
 
-  /** Rereads the file if it has changed, and returns whether it had. On E_INVALID_ARGUMENT the old lists stay. */
+  /** Rereads a changed file, and returns whether it had changed. On E_INVALID_ARGUMENT the old lists stay. */
   refresh(): boolean {
     try {
       const { ctimeMs, size, ino } = statSync(this.#file)
@@ -81,7 +81,7 @@ const enter = (reader: asn1.BerReader): asn1.BerReader => new asn1.BerReader(tak
 /** The content of the next value. Throws unless it has this tag. */
 function take(reader: asn1.BerReader, tag: number): Buffer {
   const content = reader.peek() === tag ? reader.readString(tag, true) : null
-  // The reader takes a length of 2 GiB or more for a negative one.
+  // `asn1` reads a length of 2 GiB or more as a negative number.
   if (content === null || reader.length < 0) throw new Error('it is cut off, or something else')
   return content
 }

@@ -118,7 +118,8 @@ function requireOperation({ range, put, delete: deletion }: Operation__Output, a
     if (write) asker.require('write', nameOfKeys(write))
     if (write?.prevKv) requireRead(write, asker)
   }
-  // An owner could not renew a lease with a foreign key on it. Checking one key suffices, because each put is checked.
+  // The lease's owner could not renew it with another client's key attached, so check the lease's existing keys.
+  // One key suffices, because every put is checked in this way.
   if (put?.lease && put.lease !== '0') requireLeaseKeys(put.lease, asker, 1)
 }
 

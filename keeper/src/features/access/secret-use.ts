@@ -62,7 +62,7 @@ export function foreignSecrets(store: StoreReader, lines: readonly AccessLine[])
     all.some((grants) => grants.lineFor('publish', secret) && grants.lineFor('publish', config))
   return (all.length > 0 ? [...secretUses(store, DEFAULT_NAMESPACE)] : []).flatMap(([name, configs]) =>
     configs
-      // No process gets a shared file, and the configs that refer to it name the secret, too.
+      // Skip the source's own files. No process gets them, and each config that refers to one also lists the secret.
       .filter((config) => !isOwnFile(config) && isReserved(`secret:${name}`) && !isOwn(`secret:${name}`, config))
       .map((config) => `${config} keeps getting the secret ${name}, though no team may publish both`),
   )

@@ -59,7 +59,7 @@ function verdict(gate: AccessGate, tokens: Tokens, { who, action, name }: CheckA
     if (!grants.lineFor(permission, name))
       return { allowed: true, reason: 'by the permission on its source, or on all configs of that source' }
   }
-  // A host has no slash in its name.
+  // For `agent`, the name is a host or a role. Only a role has a slash in its name.
   const isAboutRole = permission === 'agent' && name.includes('/')
   const found = grants.shutOutBy ?? (isAboutRole ? lineForHost(lines, who, name) : grants.lineFor(permission, name))
   if (found) {

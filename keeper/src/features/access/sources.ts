@@ -36,7 +36,10 @@ export interface SourceUse {
 /** Whether the name is `source:NAME` or a source's own file. `mayOnSource` checks permissions on such names. */
 export const isOfSource = (name: string): boolean => name.startsWith(SOURCE) || isOwnFile(name)
 
-/** Implements `Rights.may` for names that pass `isOfSource`. It must allow it in each namespace that has the name. */
+/**
+ * Implements `Rights.may` for names that pass `isOfSource`. If several namespaces have the name, the client needs the
+ * permission in all of them.
+ */
 export function mayOnSource(asker: SourceRequester, grants: Grants, permission: Permission, name: string): boolean {
   if (grants.lineFor(permission, '')) return true
   const named = name.startsWith(SOURCE) ? name.slice(SOURCE.length) : qualifierOf(name)
@@ -51,8 +54,8 @@ export function mayOnSource(asker: SourceRequester, grants: Grants, permission: 
 export function forbiddenSource(asker: SourceRequester, grants: Grants, use: SourceUse): string | undefined {
   const { namespace, source, names, takeover, permission } = use
   const catalog = catalogOf(asker.store)
-  const losers = takeover ? new Set(names.flatMap((name) => (isOwnFile(name) ? [] : prefixOf(name)))) : []
-  const named = [source, ...[...losers].flatMap((prefix) => catalog.ownerOf(namespace, prefix) ?? [])]
+  const takenPrefixes = takeover ? new Set(names.flatMap((name) => (isOwnFile(name) ? [] : prefixOf(name)))) : []
+  const named = [source, ...[...takenPrefixes].flatMap((prefix) => catalog.ownerOf(namespace, prefix) ?? [])]
     .map((one) => `${SOURCE}${one}`)
     .filter((name) => asker.isReserved(name))
   const permissions: Permission[] = permission === 'read' ? ['read', 'publish', 'deploy'] : ['publish', 'deploy']
@@ -73,7 +76,7 @@ function mayOnWholeSource(asker: SourceRequester, grants: Grants, permission: Pe
   if (asker.isReserved(`${SOURCE}${source}`)) return grants.lineFor(permission, `${SOURCE}${source}`) !== undefined
   const catalog = catalogOf(asker.store)
   const found = catalog.contentsOf(source)
-  const filled = found.filter(isFilled)
+  const filled = found.filter(hasFiles)
   // A source without any file is free, like one that has never published.
   if (filled.length === 0 && !catalog.hasOwnFiles(source))
     return permission === 'publish' && mayCreateSource(asker, grants, permission, source)
@@ -81,7 +84,7 @@ function mayOnWholeSource(asker: SourceRequester, grants: Grants, permission: Pe
   return deciding.length > 0 && deciding.every((content) => content.isAllFor(asker, grants, permission))
 }
 
-const isFilled = ({ prefixes }: Content): boolean => prefixes.size > 0
+const hasFiles = ({ prefixes }: Content): boolean => prefixes.size > 0
 
 /** Whether the client may use the source. Teams may share a repository, so a permission on one config suffices. */
 function mayPublishAs(asker: SourceRequester, grants: Grants, permission: Permission, use: SourceUse): boolean {
@@ -95,7 +98,7 @@ function mayPublishAs(asker: SourceRequester, grants: Grants, permission: Permis
     const addsNothing = use.names.every((name) => isOwnFile(name) || here.prefixes.has(prefixOf(name)))
     return addsNothing && here.ownFiles.some((name) => qualifierOf(name) === undefined && isPermitted(name))
   }
-  // By adding configs, a new client would gain the source's own files, or take them from their team.
+  // Otherwise a new client could add configs, and so gain the source's own files or take them from their team.
   if (catalog.hasOwnFiles(use.source)) return mayOnWholeSource(asker, grants, permission, use.source)
   return mayCreateSource(asker, grants, permission, use.source)
 }
@@ -111,7 +114,7 @@ function mayCreateSource(asker: SourceRequester, grants: Grants, permission: Per
 const byLine = (grants: Grants, permission: Permission, name: string): boolean =>
   name !== SETTINGS_CONFIG && grants.lineFor(permission, name) !== undefined
 
-/** Like `byLine`, but checks a role file by its role's name. So a publisher needs no `deploy` to use own files. */
+/** Like `byLine`, but checks a role file by its role's name, so that the source's own files need no `deploy`. */
 const covers = (grants: Grants, permission: Permission, name: string): boolean =>
   byLine(grants, permission, roleOfFile(name) ?? name)
 
@@ -183,7 +186,7 @@ class Catalog {
   /** Returns a source's files in each namespace. If it has published none yet, its parked change sets count. */
   contentsOf(source: string): Content[] {
     const published = this.#entries.flatMap((one) => (one.source === source ? one.content : []))
-    if (published.some(isFilled)) return published
+    if (published.some(hasFiles)) return published
     const parked = this.#namespaces.flatMap((namespace) =>
       readRecords(this.#store, namespace, 'pending')
         .filter(({ record }) => record.source === source && !record.intervention)

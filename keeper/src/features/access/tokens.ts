@@ -38,7 +38,7 @@ export class Tokens {
 
   /**
    * Stores a token. A retry with the same hash returns the existing record.
-   * Rejects E_INVALID_ARGUMENT, E_TOO_MANY, or E_CONFLICT if the name is in use.
+   * Rejects with E_INVALID_ARGUMENT, with E_TOO_MANY, or with E_CONFLICT if the name is in use.
    */
   async create({ hash, ttlMs, ...token }: NewToken): Promise<TokenRecord> {
     const { name, author, init } = token
@@ -66,7 +66,7 @@ export class Tokens {
     })
   }
 
-  /** Rejects E_NOT_FOUND. */
+  /** Revokes the valid token with this name. Rejects with E_NOT_FOUND if there is none. */
   revoke(name: string, author: string, request: ClientRequest | undefined): Promise<TokenRecord> {
     return transact(this.#platform, { ...bySystem, request }, (tx) => {
       const found = this.all().find(({ record }) => record.name === name && this.stateOf(record) === 'valid')

@@ -27,7 +27,7 @@ export function ledger(view: Wire.LedgerView, asker: Requester): Wire.LedgerView
   }
 }
 
-/** Hides each process's reason, which may quote its output, unless the client may read the role or change its file. */
+/** Hides each process's reason, which may quote its output, unless the client may read it or change its role file. */
 export function followed({ settling }: Wire.FollowView, asker: Requester): Wire.FollowView {
   if (!settling) return {}
   const shown = (all: readonly Wire.UnsettledProcess[] = []): Wire.UnsettledProcess[] =>

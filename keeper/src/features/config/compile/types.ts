@@ -67,7 +67,8 @@ export interface CompiledConfig {
 }
 
 /**
- * Compiles one tree after the other. Errors in the files are in the output; it rejects only E_STOPPED and E_INTERNAL.
+ * Compiles successive config directories. Errors in the files are part of the output. `compile` rejects only with
+ * E_STOPPED or E_INTERNAL.
  */
 export interface TreeCompiler {
   compile(tree: SourceTree): Promise<CompileOutput>

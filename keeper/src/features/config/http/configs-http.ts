@@ -197,7 +197,7 @@ function changeTestFor(
   return (look) => {
     if ('error' in look || isFromBeforeRestore) return true
     if (tags.includes(look.etag) || tags.includes('*')) return false
-    // After a restore, the keepers reuse the revisions of the lost history for other configs.
+    // After a restore the keepers reuse revision numbers, so a revision lower than `after` also counts as a change.
     return after === undefined || look.revision > after || (storeEpoch > 1 && look.revision < after)
   }
 }

@@ -42,8 +42,8 @@ function applyAck(outbox: Outbox, ack: PushAck, onRefused: OnRefused = () => {})
 
 function oldestWaiting(outbox: Outbox, revision: number, state: StateNumber): number {
   let oldest = 0
-  for (const { push, pushRevision, state: is } of outbox.subscriptions) {
-    if (pushRevision !== revision || push === 0 || is >= state || is > State.received) continue
+  for (const { push, pushRevision, state: currentState } of outbox.subscriptions) {
+    if (pushRevision !== revision || push === 0 || currentState >= state || currentState > State.received) continue
     if (oldest === 0 || push < oldest) oldest = push
   }
   return oldest
@@ -81,7 +81,7 @@ export function applyAckBatch(
     const named = isCurrentEpoch
       ? ack.configs.filter((held) => applyConfigReport(outbox, held, isAnswer, pushAck, reasonBytesMax))
       : []
-    // For a push that was refused as a whole, applyAck has called it already.
+    // If the process refused the whole push, applyAck has already called `onRefused`.
     if (!isRefusal(pushAck.state)) for (const { name } of named) callIfRefused(outbox.find(name), onRefused)
     if (!isAnswer && named.length === 0) ignored++
   }
@@ -89,9 +89,10 @@ export function applyAckBatch(
 }
 
 /**
- * Records which value a process runs for one config that an ack lists. Returns false if the report is ignored. It
- * counts if the ack answers the push that carried the config, or if it names the value sent last. The second case
- * arises when the process applies a withheld value later, or when a callback fails after the ack.
+ * Records which value a process runs for one config that an ack lists. Returns false if the report is ignored.
+ * The report is accepted if the ack answers the push that carried the config (`isOfThisPush`), or if the report names
+ * the value sent last. The second case arises when the process applies a withheld value later, or when a callback
+ * fails after the ack.
  */
 function applyConfigReport(
   outbox: Outbox,

@@ -1,6 +1,6 @@
 /**
- * Tracks processes without a session that read configs by HTTP and name themselves. The member that serves them keeps
- * their state in memory, and rebuilds it from their requests. They appear in the ledger beside sessions.
+ * Tracks processes without a session that read configs by HTTP and state their cluster, role and instance. The member
+ * that serves them keeps their state in memory, and rebuilds it from their requests. The ledger lists them too.
  */
 
 import type { Clock, MonotonicMs } from '../../../base/clock.js'

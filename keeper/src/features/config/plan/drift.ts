@@ -3,8 +3,8 @@ import { digestOf } from '../records/digest.js'
 import type { PublishView } from '../types.js'
 
 /**
- * Names each config whose files differ from the live value, although the change set leaves it alone. That happens after
- * an undo, because a source proposes only what has changed since its own last publish.
+ * Reports each config whose files differ from the live value, although the change set does not touch it. That happens
+ * after an undo, because a source proposes only what has changed since its own last publish.
  * `reported` lists the configs that the change set writes, or reports as held.
  */
 export function driftDiagnostics(

@@ -1,6 +1,6 @@
 /**
- * Compiles an edit within the source of its config. It takes the edited configs, those that depend on them, and what
- * these refer to. So no other config changes, and an error in another config does not stop the edit.
+ * Compiles an edit within the source of its config. It compiles only the edited configs, their dependents, and the
+ * configs that those reference. So no other config changes, and an error in another config does not stop the edit.
  */
 
 import { KeeperError } from '../../../base/errors.js'
@@ -54,7 +54,7 @@ export async function compileEdit(view: PublishView, request: Edit): Promise<Com
   })
   if (alone.code !== undefined) return refusal(alone.diagnostics)
   if (alone.diagnostics.filter(isError).length >= limits.diagnosticsMax - 1) {
-    // The list of references is cut, so the edit may refer to any config.
+    // The diagnostics were truncated, so `refs` is incomplete. Assume that the edit refers to every config.
     if (![...scope.keys()].every(mayRead)) return refusal(alone.diagnostics)
     for (const name of scope.keys()) refs.push(name)
   }

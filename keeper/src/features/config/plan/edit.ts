@@ -29,9 +29,9 @@ export function requireBase(
 }
 
 /**
- * Plans an edit: one transaction changes the config and all configs that use the edited files, and holds the name,
- * so that its source does not revert the edit. `output` is compiled from live configs, so the transaction fails
- * if a config changes meanwhile. The plan is empty if nothing differs.
+ * Plans an edit. One transaction changes the edited config and all configs that use the edited files. It also puts a
+ * hold on the edited config, so that its source does not revert the edit. `output` is compiled from live configs, so
+ * the transaction fails if a config changes meanwhile. The plan is empty if nothing differs.
  */
 export function planEdit(
   view: PublishView,

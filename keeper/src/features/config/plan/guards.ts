@@ -16,7 +16,7 @@ export const noAffectedLimit: AffectedLimit = { share: 1, atLeast: 1 }
 
 const emptyHashes = new Set(['{}', '[]', '""', 'null'].map((text) => createHash('sha256').update(text).digest('hex')))
 
-/** The reasons to park a change set; empty if it may be published. `limit` exempts the roles in `staged`. */
+/** The reasons to park a change set; empty if there are none. `limit` exempts `staged`, the roles with a rollout. */
 export function guardsOf(
   drafts: readonly Draft[],
   processes: readonly Labels[],

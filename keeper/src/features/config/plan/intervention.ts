@@ -23,8 +23,8 @@ import { carryRevisions } from './variants.js'
 
 /**
  * Returns the plan that writes `wanted`, the new config records, and sets the holds. `blobs` has the values that the
- * store lacks. No guard stops the undo of a running rollout. Any other change of that rollout's configs is refused,
- * unless it changes only operating keys: role file keys, such as `count`, that need no rollout.
+ * store lacks. Guards do not apply to the undo of a running rollout. Any other change of that rollout's configs is
+ * refused, unless it changes only operating keys: role file keys, such as `count`, that need no rollout.
  */
 export function planIntervention(
   view: PublishView,
@@ -140,8 +140,8 @@ function writeRolloutRevert(
 }
 
 /**
- * Plans `keeper approve` for a running rollout, which jumps to its last step. It writes no config, but lists them as
- * drafts, so that the permission is checked for each.
+ * Plans `keeper approve` for a running rollout, which then jumps to its last step. The plan writes no config. It lists
+ * the rollout's configs as drafts only so that the client's permission is checked for each.
  */
 export function planLastStep(view: PublishView, id: string, by: Verdict): ChangeSetPlan {
   const writes = new Writes()

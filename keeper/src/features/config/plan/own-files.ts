@@ -1,6 +1,7 @@
 /**
- * Names a source's own files (its settings and `_shared/`) in the store. Several sources may have the same such file,
- * so it is stored under its plain name or under a qualified name, which includes the source.
+ * Chooses the names under which a source's own files (its settings and `_shared/`) are stored. Several sources may have
+ * a file with the same path. One of them may use the plain name, such as `_shared/redis`. The others use a qualified
+ * name, which includes the source.
  */
 
 import { KeeperError } from '../../../base/errors.js'
@@ -24,8 +25,8 @@ type NamingRequest = Pick<
 >
 
 /**
- * The compiled configs and the released names of a request, by their names in the store. Throws E_NOT_OWNER or
- * E_UNAVAILABLE while a member does not know qualified names, and E_INVALID_ARGUMENT for a name that gets too long.
+ * Renames a request's compiled configs and released configs to their names in the store. Throws E_NOT_OWNER or
+ * E_UNAVAILABLE while a member does not support qualified names, and E_INVALID_ARGUMENT for a name that gets too long.
  */
 export function asStored(
   view: PublishView,
@@ -48,7 +49,7 @@ export function asStored(
 
 /**
  * Returns a test of whether a new own file gets its plain name. The name must be free, and the client must be allowed
- * to publish it, because access lines such as `on: [_shared/]` open the plain names to others.
+ * to publish it, because access lines such as `on: [_shared/]` give other clients access to the plain names.
  */
 function plainNames(
   view: PublishView,

@@ -87,6 +87,7 @@ const hasSameEffect = (
   movedSince(view, record, plan).length === 0 &&
   (record.rejected !== undefined || blockersOf(record.guards) === blockersOf(plan.guards))
 
+/** A key for the rollouts and holds that the guards wait for (`behind`). */
 const blockersOf = (guards: readonly Guard[]): string => guards.flatMap(({ behind }) => behind ?? []).join()
 
 /** Describes the guards. Approval is mentioned unless every guard only waits for a rollout or a hold. */
@@ -174,8 +175,8 @@ const parkedOutput = (view: PublishView, record: PendingRecord): CompileOutput =
 })
 
 /**
- * Plans the parked change set again, if live is still the same. Throws E_PENDING_STALE, E_NOT_FOUND,
- * E_SECRET_UNKNOWN.
+ * Plans the approval of a parked change set. Throws E_PENDING_STALE if it is too old or its configs have changed since
+ * it was parked. Also throws E_NOT_FOUND, E_DECLINED, E_ROLLING_OUT and E_SECRET_UNKNOWN.
  */
 export function planApproval(
   view: PublishView,

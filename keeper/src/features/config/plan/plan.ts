@@ -28,11 +28,14 @@ import { clusterFileGuards, guardsOf, noAffectedLimit } from './guards.js'
 import { carryRevisions } from './variants.js'
 
 /**
- * Plans the transaction for compiled files, without side effects. A source proposes what differs from its own last
- * publish, not from what is live, so an unchanged folder does not revert a rollback. A config that the source no longer
- * has becomes a removed record. Without `takeover`, it refuses a stale folder, and configs whose prefix (first name
- * segment) another source owns. A held config stays as it is, also in the source's record, so its change is published
- * after the release. Without a difference the plan is empty.
+ * Plans the transaction for compiled files, without side effects. The plan is empty if nothing differs.
+ *
+ * - A source proposes what differs from its own last publish, not from the live configs. So an unchanged directory does
+ *   not revert a rollback.
+ * - A config that the source no longer has becomes a removed record.
+ * - Without `takeover`, the plan refuses a stale directory, and configs whose prefix (first name segment) another
+ *   source owns.
+ * - A held config stays unchanged, also in the source's record. So its change is published after the release.
  */
 export function planChangeSet(
   view: PublishView,
@@ -104,16 +107,16 @@ export function invalid(output: CompileOutput): KeeperError {
 interface Proposal {
   /** Configs to write. */
   readonly drafts: readonly Draft[]
-  /** Configs that are left alone because their names are held. */
+  /** Configs that stay unchanged because they have a hold. */
   readonly held: readonly HeldName[]
   readonly heldDrafts: readonly Draft[]
-  /** Digests of the names that are new or changed since the source's last publish, even if they equal the live ones. */
+  /** Digests of the configs that are new or changed since the source's last publish, even if already live. */
   readonly claimed: Readonly<Record<string, string>>
-  /** Name → digest, for the source's record. */
+  /** Config name → digest, for the source's record. */
   readonly published: Readonly<Record<string, string>>
   /** Digest of the folder. */
   readonly tree: string
-  /** Other sources that own prefixes of the claimed names. */
+  /** Other sources that own prefixes of the configs in `claimed`. */
   readonly rivals: readonly Rival[]
 }
 
@@ -153,7 +156,7 @@ function propose(
   }
 }
 
-/** The digests of the folder. Held names keep the digest of the source's last publish. */
+/** The digests of the directory's configs. A held config keeps its digest from the source's last publish. */
 const publishedAs = (
   folder: SourceRecord['published'],
   before: SourceRecord['published'],
@@ -246,7 +249,7 @@ function writeReleases(writes: Writes, view: PublishView, drafts: readonly Draft
   }
 }
 
-/** Warnings for released names without a hold, because they may be misspelt. */
+/** Warns of configs in `--release` that have no hold, because their names may be misspelt. */
 export const idleReleases = (view: PublishView, release: readonly string[]): Diagnostic[] =>
   [...new Set(release)]
     .filter((name) => !view.hold(name))
@@ -301,6 +304,7 @@ function checked(
   const guards = approved
     ? []
     : [...guardsOf(drafts, processes, affected, staged), ...clusterFileGuards(drafts), ...staging.guards]
+  // If the change set is parked until a rollout or hold ends (`behind`), keep its held configs for that later publish.
   const later = guards.some(({ behind }) => behind) ? heldDrafts : []
   const kept = [...drafts, ...later]
   return {

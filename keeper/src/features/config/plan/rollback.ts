@@ -14,9 +14,9 @@ export interface RollbackTarget {
 }
 
 /**
- * Publishes an old revision's values as a new revision and holds the name, so that its source does not revert it.
- * The plan is empty if the values are live already. Throws E_NOT_FOUND for a name or revision outside the history,
- * E_INVALID_ARGUMENT without a revision or steps.
+ * Plans a rollback: it publishes an old revision's values as a new revision, and puts a hold on the config so that its
+ * source does not revert that. The plan is empty if the values are already live. Throws E_NOT_FOUND for a config or
+ * revision outside the history, and E_INVALID_ARGUMENT if the target has neither a revision nor `stepsBack`.
  */
 export function planRollback(view: PublishView, target: RollbackTarget, options: PublishOptions): ChangeSetPlan {
   const live = view.config(target.name)

@@ -10,7 +10,7 @@ export const plannedOf = ({ record, before }: Draft): PlannedName => ({
   digest: record.removed ? '' : digestOf(record),
 })
 
-/** E_MOVED if the drafts differ from the plan that was shown, because live changed. */
+/** Returns E_MOVED if the drafts differ from the plan that was shown, because the live configs changed meanwhile. */
 export function staleness(
   view: PublishView,
   planned: readonly PlannedName[],

@@ -13,9 +13,9 @@ import { removedRecord } from './plan.js'
 import { requireBlobs, restored } from './rollback.js'
 
 /**
- * Plans the undo of a change set as one transaction: changed and removed configs get their earlier content, added
- * ones are removed, and all names are held. Throws E_NOT_FOUND for an unknown change set or a history that is too
- * short, E_MOVED if a name changed since.
+ * Plans the undo of a change set as one transaction. Changed and removed configs get their earlier content, added
+ * configs are removed, and each of them gets a hold. Throws E_NOT_FOUND for an unknown change set or a history that is
+ * too short, and E_MOVED if one of the configs has changed since.
  */
 export function planUndo(view: PublishView, changeSet: string, options: PublishOptions): ChangeSetPlan {
   const { id, drafts, blobs } = undoDrafts(view, changeSet, options.changeSet)
@@ -24,8 +24,8 @@ export function planUndo(view: PublishView, changeSet: string, options: PublishO
 }
 
 /**
- * The id of a change set, and the configs and new blobs that its undo with the id `undoId` would write. Throws as
- * `planUndo`.
+ * Returns the id of the change set, and the configs and new blobs that its undo would write. `undoId` is the id of the
+ * undo itself. Throws the same errors as `planUndo`.
  */
 export function undoDrafts(
   view: PublishView,
@@ -157,7 +157,8 @@ function recordBefore(view: PublishView, target: Stored<ChangeSetRecord>, name: 
   const revisions = view.historyRevisions(name)
   const before = revisions.findLast((revision) => revision < target.modRevision)
   if (before !== undefined) return view.historyAt(name, before)?.config
-  const isCut = view.createRevision(name) < target.modRevision
-  if (isCut) throw new KeeperError('E_NOT_FOUND', `the history of ${name} before r${target.modRevision} is gone`)
+  const isHistoryTruncated = view.createRevision(name) < target.modRevision
+  if (isHistoryTruncated)
+    throw new KeeperError('E_NOT_FOUND', `the history of ${name} before r${target.modRevision} is gone`)
   return undefined
 }

@@ -19,7 +19,7 @@ interface StoredResult extends Pick<PublishResult, 'changed' | 'changeSet' | 'he
   readonly revision?: number
   /** For each delta, how many processes it reached. */
   readonly reaches: readonly number[]
-  /** Which of the deltas are removals. */
+  /** The indices of the deltas that are removals. */
   readonly removals: readonly number[]
 }
 

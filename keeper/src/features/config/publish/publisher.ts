@@ -105,8 +105,8 @@ export class Publisher {
   }
 
   /**
-   * Publishes compiled files as one change set. Parks it if a guard stops it; leaves held names as they are.
-   * Rejects E_INVALID_CONFIG, E_NOT_OWNER, E_TAKEN_OVER, E_STALE_SOURCE, E_DECLINED, E_TOO_LARGE, E_CONFLICT,
+   * Publishes compiled files as one change set. Parks it if a guard stops it, and leaves held configs unchanged.
+   * Rejects with E_INVALID_CONFIG, E_NOT_OWNER, E_TAKEN_OVER, E_STALE_SOURCE, E_DECLINED, E_TOO_LARGE, E_CONFLICT,
    * E_MOVED, E_TYPE_CHANGED, E_INVALID_ARGUMENT, E_SETTINGS_DIFFER, and the errors of proposals.
    */
   async publish(request: PublishRequest): Promise<PublishResult> {
@@ -146,8 +146,8 @@ export class Publisher {
   }
 
   /**
-   * Publishes an old revision's values again and holds the name. `changed` is false when they are live already.
-   * Parks the change if a guard stops it. Rejects E_NOT_FOUND, E_TOO_MANY.
+   * Publishes an old revision's values again, and puts a hold on the config. `changed` is false if they are already
+   * live. Parks the change if a guard stops it. Rejects with E_NOT_FOUND or E_TOO_MANY.
    */
   async rollback(request: RollbackRequest): Promise<PublishResult> {
     checkRollback(request)
@@ -164,8 +164,8 @@ export class Publisher {
   }
 
   /**
-   * Undoes a change set and holds its names. Parks the change if a guard stops it. Rejects E_NOT_FOUND, E_MOVED
-   * when one of its names changed since, E_TOO_MANY.
+   * Undoes a change set, and puts a hold on its configs. Parks the change if a guard stops it. Rejects with
+   * E_NOT_FOUND, E_TOO_MANY, or E_MOVED if one of its configs has changed since.
    */
   async undo(request: UndoRequest): Promise<PublishResult> {
     checkUndo(request)
@@ -175,9 +175,9 @@ export class Publisher {
   }
 
   /**
-   * Replaces source files of one live config, compiled within its source, and holds the name. Parks
-   * the change if a guard stops it. Rejects E_NOT_FOUND, E_MOVED when the config changed after the editor read it,
-   * E_INVALID_CONFIG, E_SETTINGS_DIFFER.
+   * Replaces source files of one live config, compiles them within its source, and puts a hold on the config. Parks the
+   * change if a guard stops it. Rejects with E_NOT_FOUND, E_INVALID_CONFIG, E_SETTINGS_DIFFER, or E_MOVED if the config
+   * changed after the editor read it.
    */
   async edit(request: EditRequest): Promise<PublishResult> {
     checkRollback(request)
@@ -210,9 +210,9 @@ export class Publisher {
   }
 
   /**
-   * Publishes a parked change set exactly as parked. Rejects E_NOT_FOUND, E_DECLINED when it was rejected,
-   * E_PENDING_STALE when live changed or it is too old, E_ROLLING_OUT, and as `publish`. Approving a running rollout
-   * sends it to all its processes.
+   * Publishes a parked change set exactly as parked. Approving a running rollout sends it to all its processes.
+   * Rejects with E_DECLINED if the change set was rejected, and with E_PENDING_STALE if it is too old or its configs
+   * have changed. Also rejects with E_NOT_FOUND, E_ROLLING_OUT and the errors of `publish`.
    */
   async approve(request: VerdictRequest): Promise<PublishResult> {
     checkVerdict(request)
@@ -229,7 +229,7 @@ export class Publisher {
     return this.#writer.write({ ...this.#writeRequest(request, options), permission: 'approve', plan })
   }
 
-  /** Reverts a failing rollout. Rejects E_NOT_FOUND if it has ended. */
+  /** Reverts a failing rollout. Rejects with E_NOT_FOUND if it has ended. */
   revert(id: string, reason: string, guardedBy: readonly Compare[]): Promise<PublishResult> {
     const options = this.#options({ author: 'keeper', reason }, { source: 'undo', action: 'undo' })
     const plan = (view: PublishView) => {
@@ -261,7 +261,7 @@ export class Publisher {
     }
   }
 
-  /** Rejects a parked change set. Rejects E_NOT_FOUND, E_DECLINED when it was rejected before, E_CONFLICT. */
+  /** Marks a parked change set as rejected. Fails with E_NOT_FOUND, E_CONFLICT, or E_DECLINED if it already is. */
   async reject(request: VerdictRequest): Promise<PendingRecord> {
     checkVerdict(request)
     await this.#member.linearizableRead()

@@ -52,9 +52,9 @@ export interface WriteRequest extends Pick<Change, 'rights' | 'permission' | 'wa
 }
 
 /**
- * Writes change sets, one at a time. For each it plans, writes the missing blobs, and proposes one transaction that
- * compares all that the plan read. After a conflict it plans again. It resolves once the change set is applied on
- * this member.
+ * Writes change sets, one at a time. For each, it makes a plan, writes the missing blobs, and proposes one transaction.
+ * That transaction succeeds only if everything the plan read is unchanged. After a conflict the writer plans again.
+ * A write resolves once the change set is applied on this member.
  */
 export class ChangeSetWriter {
   readonly #options: ChangeSetWriterOptions
@@ -78,7 +78,7 @@ export class ChangeSetWriter {
     return run.then(({ result }) => result)
   }
 
-  /** Throws E_PERMISSION unless the client may do what `writes` do. They change no config. */
+  /** Throws E_PERMISSION unless the client may make these writes. Only for writes that change no config. */
   check(caller: Pick<WriteRequest, 'rights' | 'permission' | 'namespace'>, { puts, deletes }: Writes): void {
     this.#options.checkChange({ ...caller, operations: [...puts, ...deletes], records: [], blob: () => undefined })
   }

@@ -26,7 +26,7 @@ import { ValueChanges } from './value-changes.js'
 
 /** Counters since the start. */
 export interface PushStats {
-  /** ConfigChanges serialized and pushes joined: does not grow with the number of sessions. */
+  /** The numbers of ConfigChanges serialized and of pushes assembled. Neither grows with the number of sessions. */
   readonly changesEncoded: number
   readonly pushesJoined: number
   /** Bytes of pushes kept for the next process that needs them. */
@@ -35,6 +35,7 @@ export interface PushStats {
   readonly acksIgnored: number
 }
 
+/** Stands for a value that a process has, but did not list in its hello. */
 const unnamedValue: Held = {
   storeEpoch: 0,
   revision: 0,
@@ -149,7 +150,7 @@ export class ConfigPush implements SessionFeature {
     // Revisions from another keeper cluster's history are meaningless here, even if the bytes are equal.
     const isKnown = hello.clusterId === '' || hello.clusterId === clusterId || outbox.keepsConfigs
     const held = new Map(isKnown ? hello.held : [])
-    // An SDK before 0.5.0 names the values from before a restore only in its first hello after it.
+    // An SDK before 0.5.0 lists its values from before a restore only in its first hello after that restore.
     if (outbox.keepsConfigs && session.attachment > 1)
       for (const name of hello.subscriptions) if (!held.has(name)) held.set(name, unnamedValue)
     const subscribed = subscribe(this.#parts, outbox, hello.subscriptions, held)

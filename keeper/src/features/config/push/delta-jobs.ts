@@ -1,6 +1,6 @@
 /**
- * Computes deltas between large values, once for each pair, in time slices. So a value of megabytes that changed
- * throughout does not delay sessions, heartbeats or the log.
+ * Computes deltas between large values, once for each pair. It works in time slices, so that a completely changed value
+ * of megabytes does not delay sessions, heartbeats or the log. A `Target` is the value that a process should get.
  */
 
 import type { Clock } from '../../../base/clock.js'

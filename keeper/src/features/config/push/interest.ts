@@ -198,7 +198,8 @@ export class Interest<S extends Subscriber> {
     const { size } = this.#filled
     if (size === 0) return bare
     const secretsRevision = Math.max(...[...this.#filled.values()].map(({ revision }) => revision))
-    // A secret that changes during a rollout gives the old value a newer revision than the change set has.
+    // A secret that changes during a rollout gives the old value a newer revision than the change set has. The
+    // revision of the rollout's record is included, because it rises with each step.
     const stepRevision = this.#staged?.rollout.modRevision ?? 0
     return withSecrets(bare, this.#filled.get(bare.hash), Math.max(secretsRevision, stepRevision))
   }

@@ -49,7 +49,7 @@ export class Outbox {
     return found?.interest.name === name ? found : undefined
   }
 
-  /** Is a value to be sent? */
+  /** True if the process lacks the value that it should get, unless it keeps an existing value after a restore. */
   isDue({ hash, group }: Subscription): boolean {
     return lacks(hash, group.target) && !(this.keepsConfigs && hash !== '')
   }
@@ -180,7 +180,7 @@ export class Subscription implements Subscriber {
   /** Hash and revision of the value that the process reported to run with. */
   runHash = ''
   runRevision = 0
-  /** Which push of the session brought it, and that push's revision; 0 if none did. */
+  /** The number of the session's push that carried the value, and that push's revision. Both are 0 if none did. */
   push = 0
   pushRevision = 0
   state: StateNumber = State.unknown

@@ -24,7 +24,7 @@ export interface ConfigPushOptions {
   readonly limits?: Partial<SessionLimits>
   /** Called for each config that a process reports as refused or failed. */
   readonly onRefused?: (row: LedgerEntry, namespace: string) => void
-  /** Decrypt the secrets in values. Without them, values with secrets are not sent. */
+  /** The keys that decrypt secrets. Without them, values with secrets are not sent. */
   readonly sealingKeys?: SealingKeys
 }
 

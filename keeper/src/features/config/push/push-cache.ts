@@ -1,7 +1,7 @@
 /**
- * Bytes of pushes, made once per distinct effective value and once per distinct set of values, however many sessions
- * get them. The sets are a trie: a session walks one step per change, in name order, so that equal sets end at the
- * same node and so at the same frame object.
+ * Caches encoded pushes. Each distinct value and each distinct set of values is encoded once, however many sessions get
+ * it. The sets form a trie. A session follows one edge for each changed config, in name order, so equal sets reach the
+ * same node and share its frames.
  */
 
 import {
@@ -72,7 +72,7 @@ export class PushCache {
   readonly #options: PushCacheOptions
   readonly #changes = new Map<Target, Parts>()
   readonly #deltas: DeltaJobs
-  /** Targets sent as differences → the same in the brief form. */
+  /** A target sent as a delta → its brief form, which has a short checksum instead of the hashes. */
   readonly #briefs = new WeakMap<Target, Target>()
   #root = new PushNode()
   #bytes = 0
@@ -98,8 +98,8 @@ export class PushCache {
   }
 
   /**
-   * Forgets everything, because values of these configs, or of all, changed. Not to be called during a fan-out, or its
-   * sessions would not share bytes.
+   * Clears the cache after a change of values, and cancels the delta jobs of the configs in `names`, or of all configs.
+   * Do not call it while a push is being sent to many sessions, or they would not share the encoded bytes.
    */
   clear(names?: ReadonlySet<string>): void {
     this.#root = new PushNode()
@@ -212,8 +212,8 @@ export class StoredValue implements LoadedPart {
   }
 
   /**
-   * Views of pieces. Throws as the store does, and E_UNAVAILABLE for a missing piece, because there is a newer value
-   * then.
+   * Returns views of the pieces that cover a byte range. Throws the store's errors. Throws E_UNAVAILABLE if a piece is
+   * missing, which means that a newer value has replaced this one.
    */
   read(from: number, to: number): Uint8Array[] {
     const found: Uint8Array[] = []

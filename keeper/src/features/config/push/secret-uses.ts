@@ -51,7 +51,7 @@ export class SecretUses {
     this.#namespace = namespace
   }
 
-  /** Marks a config as stale, or all configs without a name. */
+  /** Marks a config as stale. Without an argument, marks all configs. */
   changed(config?: string): void {
     if (config === undefined) this.#stale = undefined
     else this.#stale?.add(config)
@@ -97,7 +97,7 @@ export class SecretUses {
       .filter(({ value }, at) => contains(value, '"secrets"') || contains(kvs[at - 1]?.value, '"secrets"'))
       .map(({ value }) => decodeRecord('history', value))
       .flatMap(({ config, wallMs }) => (config.name === name ? [{ record: config, wallMs }] : []))
-    // The history of a config that has not changed for long is deleted.
+    // Add the live record, because the history of a config that has not changed for a long time is deleted.
     if (live) revisions.push({ record: live, wallMs: revisions.at(-1)?.wallMs ?? 0 })
     const periods: Period[] = []
     for (const { record, wallMs } of revisions) {

@@ -26,12 +26,15 @@ export interface CompileOptions {
 /** Saved compile results, by config name. */
 export type SavedUnits = ReadonlyMap<string, SavedUnit>
 
-/** Compiles a whole tree, or nothing when a config has an error. Pure, and without a deadline (see CompileWorker). */
+/**
+ * Compiles a tree, which is the files of a config directory. If any config has an error, the output has no configs.
+ * It is pure and has no deadline; CompileWorker adds one.
+ */
 export const compileTree = (tree: SourceTree, options: CompileOptions = {}): CompileOutput =>
   outputOf(new IncrementalCompiler(options).compile(tree))
 
 /**
- * Compiles tree after tree, and in each only what changed. The results are those of compileTree. The bytes of a
+ * Compiles successive trees, and recompiles only what changed. The results equal those of compileTree. The bytes of a
  * SourceFile must never change, because files are compared by the identity of their arrays.
  */
 export class IncrementalCompiler {
@@ -39,7 +42,7 @@ export class IncrementalCompiler {
   readonly #groups = new TreeGroups()
   readonly #schemas = new SchemaCompiler()
   #settings: ReadSettings | undefined
-  /** By the names of their configs. */
+  /** Config name → its compile state. */
   readonly #units = new Map<string, ConfigUnit>()
   #saved: SavedUnits | undefined
 
@@ -144,7 +147,7 @@ function environmentProblems({ environments }: Settings, labels: CompileOptions[
 interface RefOrder {
   /** The configs with references, each after those that it references. */
   readonly order: readonly ConfigUnit[]
-  /** Name of a config in a circle of references → the circle, from this config on. */
+  /** For each config in a reference cycle: its name → the names in the cycle, starting with its own. */
   readonly circles: ReadonlyMap<string, readonly string[]>
 }
 
@@ -170,14 +173,14 @@ function orderByRefs(units: ReadonlyMap<string, ConfigUnit>): RefOrder {
         path.push({ unit: target, next: 0 })
       } else if (state.get(target) === 'open') {
         const names = path.map(({ unit }) => unit.group.name)
-        noteCircle(names.slice(names.indexOf(name)), circles)
+        recordCycle(names.slice(names.indexOf(name)), circles)
       }
     }
   }
   return { order, circles }
 }
 
-function noteCircle(circle: readonly string[], circles: Map<string, readonly string[]>): void {
+function recordCycle(circle: readonly string[], circles: Map<string, readonly string[]>): void {
   for (const [at, name] of circle.entries())
     if (!circles.has(name)) circles.set(name, [...circle.slice(at), ...circle.slice(0, at)])
 }

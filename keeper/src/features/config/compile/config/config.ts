@@ -64,7 +64,7 @@ interface VariantValue {
 /** Computes a config's variants: one value for each combination of overlays. Adds their errors to `findings`. */
 class Variants {
   readonly audience: Selector
-  /** The config's own, then those of other configs that change a referenced value. */
+  /** The config's own overlays, then the overlays of other configs that change a referenced value. */
   readonly overlays: readonly ConfigOverlay[]
   readonly #reader: ConfigReader
   readonly #base: ReadFile

@@ -79,8 +79,9 @@ class TestRunner {
   }
 
   #run(test: ConfigTest, pointer: string): Remark[] {
-    const isOne = (test.expect === undefined) !== (test.expectError === undefined)
-    if (!isOne) return [{ rule: 'test/shape', pointer, message: 'a test has expect, or expectError, and not both' }]
+    const hasOneExpectation = (test.expect === undefined) !== (test.expectError === undefined)
+    if (!hasOneExpectation)
+      return [{ rule: 'test/shape', pointer, message: 'a test has expect, or expectError, and not both' }]
     const outcome = this.#outcome(test)
     const found =
       test.expectError === undefined ? valueFaults(test, pointer, outcome) : errorFaults(test, pointer, outcome)

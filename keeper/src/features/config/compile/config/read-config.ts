@@ -30,7 +30,7 @@ export interface ReadFile extends GroupFile {
   readonly value: Json
 }
 
-/** A patch, from a file of its own or from a list. `when` lacks the labels that every process of this keeper has. */
+/** An overlay, from its own file or from a list. `when` omits the labels that every process of this keeper has. */
 export interface ReadOverlay extends ReadFile {
   readonly when: When
   /** JSON pointer of the patch in its file; '' when it is the whole file. */
@@ -138,7 +138,7 @@ export class ConfigReader {
     return parsed.value
   }
 
-  /** Does the schema ask for a text at this place of a file? */
+  /** Whether the schema expects a string at `pointer` in a file. */
   #isText(kind: string, value: Json, pointer: string): boolean {
     const patch = kind === 'overlays' ? /^\/\d+\/set/.exec(pointer)?.[0] : ''
     // Outside `set`, a list of overlays has only labels, which are strings.
@@ -173,7 +173,7 @@ export class ConfigReader {
     return report('overlay/type', 'the overlay and its base must both be objects, or both arrays', at)
   }
 
-  /** Reports overlays with the same condition. One must be in a list, because such files would share a name. */
+  /** Reports overlays with the same condition, if one of them is in a list. `groupProblems` reports duplicate files. */
   #reportDuplicates(overlays: readonly ReadOverlay[]): void {
     const first = new Map<string, ReadOverlay>()
     for (const overlay of overlays) {

@@ -15,9 +15,9 @@ export type Target = RefTarget | 'broken' | undefined
 export interface Referenced {
   /** The target of each reference, in the order of the reader's `refs`. */
   readonly targets: readonly Target[]
-  /** The circle of references that the config is part of, from itself on; empty when it is in none. */
+  /** The reference cycle that contains the config, starting with the config itself. Empty if there is none. */
   readonly circle: readonly string[]
-  /** To find the file and line of a referenced value. */
+  /** The results of all configs, used to find the file and line of a referenced value. */
   readonly results: ConfigResults
 }
 
@@ -47,7 +47,7 @@ export function bindRefs(
   for (const [index, { ref, file, pointer }] of written.entries()) {
     const target = targets[index]
     const problem = circle.includes(ref.name)
-      ? inCircle(circle)
+      ? cycleError(circle)
       : target === undefined
         ? missing(ref)
         : audienceError(group.name, ref.name, context)
@@ -58,14 +58,14 @@ export function bindRefs(
   return { refs, isBlocked }
 }
 
-/** The error for a missing target. A config of another source, or one that the client may not read, gets it too. */
+/** The error for a missing target. It is also used for a config of another source, or one hidden from the client. */
 const missing = (ref: Ref): Remark => ({
   rule: 'ref/missing',
   message: `there is no config ${ref.name} in this directory, and a reference reaches no other source`,
   missingRef: { name: ref.name, pointer: ref.pointer },
 })
 
-const inCircle = (circle: readonly string[]) => ({
+const cycleError = (circle: readonly string[]) => ({
   rule: 'ref/cycle',
   message:
     circle.length > 1

@@ -6,7 +6,7 @@ import type { CompiledConfig, CompileOutput, Diagnostic } from '../types.js'
 export interface ConfigResult {
   /** Absent when there is an error in the config, or in one that it references. */
   readonly config?: CompiledConfig
-  /** The file turned out to be no config. */
+  /** The file has the path of a role file or of the bridge file, but unrelated content. */
   readonly isIgnored?: true
   readonly blobs: ReadonlyMap<string, Uint8Array>
   readonly diagnostics: readonly Diagnostic[]
@@ -15,7 +15,7 @@ export interface ConfigResult {
 /** The configs of a tree by name. A config that is not compiled yet has no result. */
 export type ConfigResults = ReadonlyMap<string, { readonly result: ConfigResult | undefined }>
 
-/** What compiling a tree gives, config by config. */
+/** The result of compiling a tree, which is the files of a config directory. */
 export interface TreeResult {
   readonly ok: boolean
   /** By name; empty when `ok` is false. */

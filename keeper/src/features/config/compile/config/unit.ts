@@ -10,12 +10,13 @@ import type { ConfigResult, ConfigResults } from './result.js'
 
 /** A compiled config with all that its result depends on, as plain data. */
 export interface SavedUnit {
+  /** `files`, `settings` and `targets` are cache keys for the config's files, settings and reference targets. */
   readonly files: string
   readonly settings: string
   readonly targets: string
   readonly refs: readonly WrittenRef[]
   readonly labels: ReadonlySet<string>
-  /** Without the blobs of its files. */
+  /** The result, without the blobs of the config's source files. */
   readonly result: ConfigResult
 }
 
@@ -23,8 +24,8 @@ const filesKey = (group: ConfigGroup): string =>
   JSON.stringify(filesOf(group).map(({ file, format }) => [file.path, format, hashOf(file.bytes)]))
 
 /**
- * One config, kept from tree to tree. It is compiled again only when its files, the settings for it, or a value that it
- * references change.
+ * The compile state of one config, kept between compiles of the directory. The config is recompiled only when its
+ * files, the settings for it, or a value that it references change.
  */
 export class ConfigUnit {
   readonly group: ConfigGroup
@@ -33,7 +34,7 @@ export class ConfigUnit {
   readonly #refs: readonly WrittenRef[]
   /** Labels in the conditions of its own overlays. */
   readonly #labels: ReadonlySet<string>
-  /** Kept where the config has references, because compiling a schema takes longer than compiling a value. */
+  /** Kept only if the config has references, because compiling a schema takes longer than compiling a value. */
   readonly #schema: SchemaResult | undefined
   #context: ConfigContext
   /** Kept only until the first compile, because parsed values take more memory than their files. */
@@ -110,7 +111,7 @@ export class ConfigUnit {
     const names = [...circle, ...targets.map((target) => (typeof target === 'object' ? target.key : target))].join()
     // A result with errors is never reused, because an error names the line of a referenced value, which may move.
     if (this.#targets === names && this.#result?.diagnostics.every(({ severity }) => severity !== 'error')) return
-    // If compiling throws, no result of older targets may stay.
+    // Clear the result first, so that a stale one does not remain if compiling throws.
     this.#result = undefined
     this.#targets = names
     const reader = this.#reader ?? new ConfigReader(this.group, this.#context, this.#schema)

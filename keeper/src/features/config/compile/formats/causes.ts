@@ -38,7 +38,7 @@ const causes: readonly (readonly [formats: RegExp, line: RegExp, cause: string])
 ]
 
 const syntaxRules = /\/syntax$|^value\/top-level$|^yaml\/(?!duplicate-key|alias|documents|merge|indent$)/
-/** Longer lines were not typed by people. */
+/** No cause is guessed for a longer line, because a program probably wrote it. */
 const lineCharsMax = 500
 
 /** Adds the cause to the first error; later errors often follow from it. A merge conflict replaces all errors. */
@@ -46,7 +46,7 @@ export function withCauses(format: string, text: string, parsed: Parsed): Parsed
   const marker = text.search(anyMarker)
   if (marker >= 0) {
     const remark = warning('text/merge-conflict', marker, conflictMessage)
-    // In a file that parses, the marker is part of a text, and may be meant.
+    // In a file that parses, the marker is inside a string and may be intended, so it is only a warning.
     if (parsed.value !== undefined) return { ...parsed, remarks: [remark, ...parsed.remarks] }
     return { remarks: [{ ...remark, severity: 'error' }] }
   }

@@ -54,7 +54,7 @@ function sampleOf(text: string, separator: string, start: number): Sample {
   const scanner = new CsvScanner(text, separator, start)
   const rows: Cell[][] = []
   for (let row = scanner.row(); row && rows.length < sampleRows; row = scanner.row()) rows.push(row)
-  // Drop rows that have only separators: they are empty rows under another separator.
+  // Drop rows such as `;;;`. They are empty rows of a file that uses another separator.
   const filled = rows.filter((row) => row.length > 1 || !/^[,;\t|]+$/.test(row[0]?.text ?? ''))
   const width = filled[0]?.length ?? 0
   const isTable = scanner.remarks.length === 0 && filled.every((row) => row.length === width)

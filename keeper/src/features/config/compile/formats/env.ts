@@ -11,9 +11,9 @@ const comment = /[ \t]#/
 const escapes: Readonly<Record<string, string>> = { n: '\n', r: '\r', t: '\t' }
 
 /**
- * An .env file: `KEY=value` lines, `export` before them if you like, comments with `#`. Quoted values may have several
- * lines; in double quotes \n, \r, \t, \", \\, \$ and \` are escapes, and any other backslash stays.
- * Nothing is expanded. Values are text.
+ * Parses an .env file: `KEY=value` lines with an optional `export`, and comments with `#`. Quoted values may span
+ * lines. In double quotes \n, \r, \t, \", \\, \$ and \` are escapes, and any other backslash stays.
+ * Nothing is expanded. All values are strings.
  */
 export function parseEnv(text: string, onPlace?: OnPlace): Parsed {
   const tree = new TextTree(onPlace)
@@ -24,7 +24,7 @@ export function parseEnv(text: string, onPlace?: OnPlace): Parsed {
   return tree.parsed
 }
 
-/** Reads one assignment; gives where the next line begins. */
+/** Reads one assignment. Returns the offset of the next line. */
 function readLine(text: string, start: number, tree: TextTree): number {
   assignment.lastIndex = start
   const found = assignment.exec(text)

@@ -17,10 +17,10 @@ interface Line {
 }
 
 /**
- * An INI file: `key = value` (or `:`), under `[section]` or `[section.part]`, comments with `;` or `#`, values in
- * quotes where they begin or end with space. Lines that are indented more than their key continue its value, as in
- * Python's configparser. `key[] = x` lines make a list. Values are text. Where that reading fails and every line is a
- * key or a section, indentation means nothing, as in Git.
+ * Parses an INI file: `key = value` (or `:`) under `[section]` or `[section.part]`. Comments begin with `;` or `#`.
+ * A value needs quotes if it begins or ends with a space. `key[] = x` lines make a list. All values are strings.
+ * Lines that are indented more than their key continue its value, as in Python's configparser. If that gives errors
+ * and every line is a key or a section, indentation is ignored, as in Git.
  */
 export function parseIni(text: string, onPlace?: OnPlace): Parsed {
   const entries = [...entriesOf(text)]

@@ -9,7 +9,8 @@ export interface Parsed {
 }
 
 /**
- * Gives the value for a number, boolean or date that is written as `literal`. It also takes over the check of numbers.
+ * Returns the value to use for a number, boolean or date written as `literal`. If this callback is given, the parser
+ * does not check numbers.
  */
 export type OnLiteral = (literal: string, value: number | boolean | string) => Json
 
@@ -26,8 +27,8 @@ class SyntaxFault {
 }
 
 /**
- * JSON as RFC 8259 has it, but stricter: duplicate keys, prototype keys, nesting beyond limits.nestingDepthMax and
- * numbers that would change are errors. Calls `onPlace` with the place of each value.
+ * Parses JSON (RFC 8259) strictly. Duplicate keys, prototype keys, nesting beyond limits.nestingDepthMax and numbers
+ * that JavaScript would alter are errors. Calls `onPlace` with the offsets of each key and value.
  */
 export const parseJson = (text: string, onPlace?: OnPlace, onLiteral?: OnLiteral): Parsed =>
   parsed(new JsonParser(text, onPlace, onLiteral, false))

@@ -61,10 +61,10 @@ const unicodeEscape = (char: string): string => `\\u${char.charCodeAt(0).toStrin
 
 /** Line breaks of YAML 1.1, and characters that its readers refuse. */
 const unprintable = /[\x7f-\x9f\u2028\u2029\ufeff\ufffe\uffff]/g
-/** Texts that some readers take for something else, and that the library does not quote. */
+/** Strings that some YAML parsers misread, and that the library does not quote. */
 const needsQuotes = /^(?:=|<<)$|^\s|\t|^\d{4}-\d\d?-\d/
 
-/** YAML 1.1 reads `1e-7` as a text, and `1.0e-7` as a number. Keeper reads no integer beyond 2^53. */
+/** Prints `1e-7` as `1.0e-7`, which YAML 1.1 needs. Integers from 2^53 get an exponent, or Keeper would refuse them. */
 const exponentTag: ScalarTag = {
   tag: 'tag:yaml.org,2002:float',
   default: true,

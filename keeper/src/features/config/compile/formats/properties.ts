@@ -7,7 +7,7 @@ import { TextTree } from './text-tree.js'
 
 const isPair = (node: Required<Node>): node is Required<Pair> => node.type === 'PAIR'
 
-/** Java's .properties; every dot of a key begins a level. Values are text, for a schema to type. */
+/** Parses Java's .properties. Each dot in a key nests one level. Values are strings until a schema converts them. */
 export function parseProperties(text: string, onPlace?: OnPlace): Parsed {
   const parsed = read(text, (key) => key.split('.'), onPlace)
   const hint = '; to keep the dots in the keys, list the config under flatProperties in _keeper/settings.yaml'
@@ -22,7 +22,8 @@ export const parseFlatProperties = (text: string, onPlace?: OnPlace): Parsed => 
 
 function read(source: string, pathOf: (key: string) => readonly string[], onPlace: OnPlace | undefined): Parsed {
   const tree = new TextTree(onPlace)
-  // The library continues a key only at a line feed. The space keeps the offsets, and means nothing at a line's start.
+  // The library continues a key only at a line feed. Replacing CRLF with LF and a space keeps the offsets, and the
+  // format ignores a space at the start of a line.
   const text = source.replaceAll('\r\n', '\n ').replaceAll('\r', '\n')
   for (const node of properties().parseLines(text, true)) {
     if (!isPair(node)) continue

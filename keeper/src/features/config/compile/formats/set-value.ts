@@ -32,7 +32,7 @@ export function setInText(
   return undefined
 }
 
-/** Edits that may have the effect, the smallest first. */
+/** Yields candidate edits of the text, the smallest first. The caller checks their effect. */
 function* editsOf(format: Format, text: string, path: readonly string[], value: Json | undefined): Iterable<string> {
   const lineEnd = text.includes('\r\n') ? '\r\n' : '\n'
   if (typeof value === 'number') {

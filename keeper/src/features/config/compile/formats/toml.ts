@@ -7,8 +7,8 @@ import type { OnLiteral, Parsed } from './json.js'
 import { tomlPlaces } from './toml-places.js'
 
 /**
- * TOML 1.0 as a JSON value; dates and times become text. Prototype keys, nesting beyond limits.nestingDepthMax and
- * numbers that would change are errors. Offsets of values are looked up in a second reading, only when asked for.
+ * Parses TOML 1.0 into a JSON value. Dates and times become strings. Prototype keys, nesting beyond
+ * limits.nestingDepthMax and numbers that JavaScript would alter are errors. A second pass finds offsets on demand.
  */
 export function parseToml(text: string, onPlace?: OnPlace, onLiteral?: OnLiteral): Parsed {
   let table: unknown

@@ -25,7 +25,7 @@ const scalar = (value: Json): Built => ({ value, size: 1, depth: 0 })
 const nothing = scalar(null)
 const mergedTwice =
   'two << give this key different values; Keeper takes the first, some readers the last: write one <<: [*winner, *other]'
-const split = 'split the file into several configs'
+const splitHint = 'split the file into several configs'
 
 /**
  * Turns YAML nodes into JSON values. The library could do it, but it does not count aliases as if they were written
@@ -63,7 +63,7 @@ export class YamlBuilder {
     else if (yaml().isSeq(node)) built = this.#seq(node, pointer)
     else if (yaml().isScalar(node)) built = this.#scalar(node, pointer)
     if (built.size > limits.valuesPerFileMax)
-      this.#stop(node, 'limit/values', `more than ${limits.valuesPerFileMax} values, aliases written out: ${split}`)
+      this.#stop(node, 'limit/values', `more than ${limits.valuesPerFileMax} values, aliases written out: ${splitHint}`)
     if (built.depth > limits.nestingDepthMax)
       this.#stop(node, 'limit/nesting', `nested deeper than ${limits.nestingDepthMax} levels, aliases written out`)
     const anchor = (node as { anchor?: string } | null)?.anchor
@@ -89,13 +89,13 @@ export class YamlBuilder {
       return this.#stop(
         node,
         'limit/yaml-aliases',
-        `the aliases stand for more than ${limits.valuesPerFileMax} values: ${split}`,
+        `the aliases stand for more than ${limits.valuesPerFileMax} values: ${splitHint}`,
       )
     if (this.#aliased.chars > limits.yamlAliasedBytesMax)
       return this.#stop(
         node,
         'limit/yaml-aliases',
-        `the aliases stand for more than ${limits.yamlAliasedBytesMax} bytes: ${split}`,
+        `the aliases stand for more than ${limits.yamlAliasedBytesMax} bytes: ${splitHint}`,
       )
     return built
   }

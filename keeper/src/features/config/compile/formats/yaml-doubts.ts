@@ -1,9 +1,9 @@
 /** Warns of unquoted values that YAML 1.2 reads differently from YAML 1.1 (Spring, PyYAML) or the author's intent. */
 
-/** The rule of warnings about a text. They are dropped where a schema says which type is meant. */
+/** The rule id of warnings about an ambiguous string. They are dropped where the schema expects a string. */
 export const textDoubtRule = 'yaml/text-like'
 
-/** Why the number `value`, written as `source` at `pointer`, may not be meant; undefined when there is no doubt. */
+/** Returns a warning if the number `value`, written as `source` at `pointer`, was probably meant otherwise. */
 export function numberDoubt(source: string, value: number, pointer: string): string | undefined {
   if (/^0[0-7]+$/.test(source))
     return `${source} is ${value} here: write 0o${source.slice(1)} for an octal number, or quote it`

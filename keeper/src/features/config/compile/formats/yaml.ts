@@ -7,8 +7,9 @@ import type { OnLiteral, Parsed } from './json.js'
 import { YamlBuilder } from './yaml-builder.js'
 
 /**
- * One document of YAML 1.2 (core schema) as a JSON value. Keys are text; custom tags, several documents, duplicate and
- * prototype keys, numbers that would change, and more nesting or values than the limits allow are errors.
+ * Parses one YAML 1.2 document (core schema) into a JSON value. Keys are strings. These are errors: custom tags,
+ * several documents, duplicate or prototype keys, numbers that JavaScript would alter, and exceeding the limits on
+ * nesting or values.
  */
 export function parseYaml(text: string, onPlace?: OnPlace, onLiteral?: OnLiteral): Parsed {
   if (hasTooManyScalars(text)) return tooLarge

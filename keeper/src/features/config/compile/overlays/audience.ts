@@ -13,8 +13,9 @@ export function audienceOf(name: string): Selector {
 }
 
 /**
- * May all processes in the audience `reader` see a config for the audience `target`? A config for nobody exists to be
- * referenced, so every process may see it, and it may itself reference only what every process may see.
+ * Whether all processes in the audience `reader` may see a config with the audience `target`. A config with the
+ * audience `nobody` exists only to be referenced. As a target, every process may see it. As a reader, it may therefore
+ * reference only configs that every process may see.
  */
 export function covers(target: Selector, reader: Selector): boolean {
   if (target.nobody) return true

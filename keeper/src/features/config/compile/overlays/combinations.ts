@@ -7,7 +7,7 @@ export type When = Readonly<Record<string, string>>
 /** The overlays that still match after some labels are decided: ascending indices. */
 type Candidates = readonly number[]
 
-/** While labels are undecided there may be more sets than combinations in the end, by this factor. */
+/** Until all labels are decided, the number of sets may exceed the limit on combinations by this factor. */
 const intermediateSetsFactor = 8
 
 /**

@@ -43,7 +43,7 @@ export interface Layer {
   readonly pointer: string
   /** Labels of an overlay. */
   readonly when?: Readonly<Record<string, string>>
-  /** `merged`: it sets some members of an object, others come from below. */
+  /** `merged` means that the layer sets some members of an object, and weaker layers set the others. */
   readonly effect: 'set' | 'merged' | 'deleted'
   /** As written in the file, before references and units are resolved. Absent when it is deleted. */
   readonly value?: Json
@@ -212,8 +212,8 @@ function defaultLayers(config: Explainable, pointer: string, source: ExplainSour
 }
 
 /**
- * The targets of the references in the strongest layer. One that is gone or in another source has no value and no
- * layer.
+ * Explains the targets of the references in the strongest layer. A target that was removed, or that belongs to another
+ * source, gets an explanation without a value or layers.
  */
 function refsOf(
   config: Explainable,

@@ -91,8 +91,9 @@ const processProblem = ({ text, pointer }: ProcessRef): string | undefined =>
     : `${text}: a process has /data, /instance and /ports/NAME, e.g. \${ref:process#/ports/http}`
 
 /**
- * True if a schema error holds whatever is filled into `value` later. For a secret or a process value, only a type
- * error does. Its type will be string, or number for a port that is the whole value.
+ * True if a schema error is certain, regardless of what later replaces the placeholders in `value`. If `value` has a
+ * secret or process placeholder, only a type error is certain. The filled value will be a string, or a number if a
+ * port placeholder is the whole value.
  */
 export function isCertain({ rule, message }: Pick<Remark, 'rule' | 'message'>, value: Json | undefined): boolean {
   const late = typeof value === 'string' ? placeholdersIn(value).find(({ kind }) => kind !== 'ref') : undefined

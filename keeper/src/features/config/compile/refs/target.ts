@@ -6,7 +6,7 @@ import type { CompiledConfig } from '../types.js'
 
 /** The value that a reference leads to, in every variant of its config. */
 export interface RefTarget {
-  /** Equal for equal overlays with equal values. */
+  /** A cache key. Two targets have the same key if they have the same overlays and values. */
   readonly key: string
   /** The overlays that change the value, as the referencing config lists them. */
   readonly overlays: readonly ConfigOverlay[]
@@ -77,6 +77,7 @@ function relevantOverlays(outcomes: readonly VariantValue[], count: number): Rea
   return new Set([...kept].sort((a, b) => a - b))
 }
 
+/** True if variants that match the same `kept` overlays always have the same value. */
 function decides(kept: ReadonlySet<number>, outcomes: readonly VariantValue[]): boolean {
   const known = new Map<string, string>()
   return outcomes.every(({ overlays, text }) => {

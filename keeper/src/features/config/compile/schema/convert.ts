@@ -10,8 +10,8 @@ export function usesUnits(schema: Json): boolean {
 }
 
 /**
- * Turns quantities (`5m`) into numbers where the schema has a `unit`. Changes `value` in place and returns it. Text
- * that is no quantity stays, and the schema refuses it.
+ * Turns quantities (`5m`) into numbers where the schema has a `unit`. Changes `value` in place and returns it. A string
+ * that is not a quantity stays unchanged, and fails validation later.
  */
 export const applyUnits = (root: Json, schema: Json, value: Json): Json =>
   walkSchema(root, schema, value, (schemas, part) => schemas.reduce(inUnit, part))
@@ -44,7 +44,7 @@ function typed(schemas: readonly JsonObject[], value: Json): Json {
   if (typeof value !== 'string') return value
   const types = schemas.flatMap(typesOf)
   const mayBeText = types.includes('string')
-  // JSON may have references in its texts. Any other text with a reference gets its type from the reference.
+  // A string with a reference takes the type of the referenced value, unless the string is a JSON object or array.
   const read = value.includes('${') ? value : schemas.reduce<Json>(typedBy, value)
   if (read !== value || mayBeText) return read
   const text = value.trim()

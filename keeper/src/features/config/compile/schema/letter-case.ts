@@ -6,8 +6,8 @@ import { walkSchema } from './walk.js'
 const folded = (key: string): string => key.trim().toLowerCase()
 
 /**
- * Warns of keys that the schema spells in another letter case. Nothing checks such a value, and the default takes its
- * place. `at` is the pointer of `value` in its file.
+ * Warns of keys that the schema spells in another letter case. The schema does not validate the value of such a key,
+ * and the correctly spelled key gets its default. `at` is the pointer of `value` in its file.
  */
 export function letterCaseRemarks(schema: Json, value: Json, at: string): Remark[] {
   const found = new Map<string, Remark>()

@@ -58,7 +58,7 @@ export class SchemaCompiler {
 
   #compile(source: JsonObject, draft: '07' | '2020'): SchemaResult {
     const instance = this.#instance(draft)
-    // Only the file itself can be referred to. Its $id could only collide with that of another file.
+    // Drop `$id`. A schema may refer only to its own file, and the id could collide with another file's.
     const { $id: _, $schema: __, ...schema } = copy(source) as Record<string, Json>
     if (!instance.ajv.validateSchema(schema)) return { remarks: distinct(faultsOf(instance.ajv.errors ?? [])) }
     instance.warnings = []
@@ -77,7 +77,11 @@ export class SchemaCompiler {
     } catch (thrown) {
       return invalidSchema(
         '',
-        thrown instanceof RangeError ? endless : thrown instanceof Error ? thrown.message : String(thrown),
+        thrown instanceof RangeError
+          ? endlessRecursionMessage
+          : thrown instanceof Error
+            ? thrown.message
+            : String(thrown),
       )
     } finally {
       instance.ajv.removeSchema(schema)
@@ -137,9 +141,9 @@ function allowUnknownFormats(ajv: Ajv, schema: Json, pointer = ''): Remark[] {
   })
 }
 
-/** Below these the keys are the user's own names, not keywords. */
+/** Under these keywords, the keys are names that the user chose. */
 const namingKeywords = /(?:^|\/)(?:properties|patternProperties|definitions|\$defs|dependentSchemas)$/
-/** Below these are values, not schemas. */
+/** These keywords contain values, not schemas. */
 const dataKeywords = /^(?:enum|const|default|examples)$/
 
 const newAjv = (draft: '07' | '2020', options: Options): Ajv =>
@@ -148,7 +152,7 @@ const newAjv = (draft: '07' | '2020', options: Options): Ajv =>
 const draftOf = (dialect: string) =>
   draft2020.test(dialect) ? ('2020' as const) : draft07.test(dialect) ? ('07' as const) : undefined
 
-const endless = 'the schema refers to itself without end'
+const endlessRecursionMessage = 'the schema refers to itself without end'
 
 const invalidSchema = (pointer: string, message: string): SchemaResult => ({
   remarks: [{ rule: 'schema/invalid', pointer, message }],
@@ -165,7 +169,15 @@ function configSchema(source: Json, unitSchema: Json | undefined, validate: Vali
         if (!(thrown instanceof RangeError)) throw thrown
         return {
           value: converted,
-          faults: [{ rule: 'schema/recursion', pointer: '', schemaPointer: '', isContainer: true, message: endless }],
+          faults: [
+            {
+              rule: 'schema/recursion',
+              pointer: '',
+              schemaPointer: '',
+              isContainer: true,
+              message: endlessRecursionMessage,
+            },
+          ],
         }
       }
     },

@@ -37,7 +37,7 @@ function* portProblems({ who, may, on, as }: AccessLine): Generator<readonly [at
   const only = `${withoutHash(who)} counts only at the ZooKeeper port`
   if (who.startsWith(AT_PORT) && networkBits(who.slice(AT_PORT.length)) === undefined)
     yield ['/who', 'expected an address or a network, as in ip:10.0.0.7, ip:10.0.0.0/8 or ip:fd00::/8']
-  // With `*`, a line would fit the hash of a wrong password.
+  // A `*` in the line could match the hash of a wrong password.
   if (who.startsWith('digest:') && !/^digest:[^:*]+(?::[A-Za-z0-9+/]{27}=)?$/.test(who))
     yield [
       '/who',

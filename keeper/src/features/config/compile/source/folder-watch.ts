@@ -19,7 +19,8 @@ class FolderEvents extends FSWatcher {
   }
 
   /**
-   * Turns off chokidar's listing, which has no option. It stats every entry after each event, even the ignored ones.
+   * Disables chokidar's directory listing, because it stats every entry after each event, even the ignored ones.
+   * No option turns it off.
    */
   override _readdirp(): undefined {
     return undefined
@@ -27,10 +28,10 @@ class FolderEvents extends FSWatcher {
 }
 
 interface WatchedFolder {
-  /** Below the root. Symlinks can give a folder several paths; any of them will do. */
+  /** The path relative to the root. Symlinks can give a folder several paths; any of them will do. */
   path: string
   readonly id: string
-  /** Resolves when events arrive, or when the watch has ended. */
+  /** Resolves once the watch is ready to report events, or has ended. */
   readonly ready: Promise<void>
   close(): void
 }

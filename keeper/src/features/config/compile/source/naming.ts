@@ -25,8 +25,8 @@ export type Naming =
 const editorTempFiles = /~$|\.sw[a-z]$|^#.*#$|\.(?:bak|orig|rej|tmp|old|dpkg-\w+|rpm\w+)$|^4913$/i
 
 /**
- * Why a file or folder is no config, or undefined when it may be one. `segment` is one path segment; the only
- * underscores that count are `_shared` and `_keeper` at the top.
+ * Returns why a file or folder is ignored, or undefined if it may be a config. `segment` is one path segment. A leading
+ * underscore is allowed only for `_shared` and `_keeper` at the top.
  */
 export function whyIgnored(segment: string, isTop: boolean): string | undefined {
   if (segment.startsWith('.')) return 'its name begins with a dot'
@@ -39,9 +39,9 @@ export function whyIgnored(segment: string, isTop: boolean): string | undefined 
 export const keeperFolder = '_keeper'
 export const settingsPath = `${keeperFolder}/settings.yaml`
 export const bridgePath = `${BRIDGE_CONFIG}.yaml`
-/** An ignored file here gets a warning, because it looks like the file of the bridge. */
+/** An ignored file that matches gets a warning, because it looks like the file of the ZooKeeper bridge. */
 export const likeBridgeFile = /^_keeper\/zookeeper(?:@.*|\.overlays)?\.(?:ya?ml|json)$/i
-/** An ignored file here gets a warning, because it looks as if it had an effect. */
+/** An ignored file that matches gets a warning, because its author probably expects it to configure roles. */
 export const likeRoleFiles = /^_keeper\/(?:roles|rules|deployments|roles\.yaml|profiling\.yaml)(?:\/|$)/
 
 /** Would a file of this name be a config, so that a directory of this name is a mistake? */

@@ -40,8 +40,8 @@ interface CachedFile {
 /** Is notified of each folder before the folder is read. */
 export interface FolderFollower {
   /**
-   * `path` is below the root; `id` changes when another folder takes its place. Resolves when changes are reported. The
-   * folder is read only then, so that every change is in the reading or in an event.
+   * `path` is relative to the root. `id` changes when the folder is replaced. Resolves once the folder is watched.
+   * The reader waits for that, so every change is either in what it reads or reported by an event.
    */
   follow(path: string, real: string, id: string): Promise<void>
   /** Called after a full read: `follow` was called for every folder since the previous `done`. */
@@ -75,7 +75,7 @@ export class TreeReader {
     return this.#last
   }
 
-  /** Reads the whole directory but keeps the last result, so it may run concurrently with `read` and `update`. */
+  /** Reads the whole directory without replacing `#last`, so it may run concurrently with `read` and `update`. */
   async scan(): Promise<SourceTree> {
     const walk = new TreeWalk(await realpath(this.#dir), this.#known)
     await walk.folder('', [walk.root])

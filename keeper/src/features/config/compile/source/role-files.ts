@@ -66,11 +66,11 @@ const schemaFilesByName: ReadonlyMap<string, GroupFile> = new Map([
   [BRIDGE_CONFIG, schemaFile(`${BRIDGE_CONFIG}.schema.json`, bridgeSchema)],
 ])
 
-/** The schema of a config that comes with the keeper; undefined for the users' own. */
+/** The built-in schema of a role file, the access file or the bridge file. Undefined for any other config. */
 export const builtInSchema = (name: string): GroupFile | undefined =>
   name.startsWith(rolesFolder) ? roleSchemaFile : schemaFilesByName.get(name)
 
-/** The word, and the word without each of its letters. Two words with one typing error between them share a form. */
+/** The word, and each variant with one letter deleted. Two words that differ by one typo share one of these forms. */
 const formsOf = (word: string): string[] => [word, ...[...word].map((_, at) => word.slice(0, at) + word.slice(at + 1))]
 const roleKeys = [...Object.keys(roleSchema.properties), 'command'].map((key) => key.toLowerCase())
 

@@ -6,8 +6,9 @@ import type { Remark } from '../text/finding.js'
 import { child, isArray, isObject, type Json, numberProblem } from '../text/json.js'
 import { rolesFolder } from './role-files.js'
 
+/** The pointers of the values that a program or an agent uses as strings. */
 const textPointer = /^\/deploy\/(?:version|(?:command|env|place\/hosts)\/[^/]+)$/
-/** Formats without types may have JSON here. */
+/** At these pointers, a format with only strings (such as INI) may hold a list or object as JSON text. */
 const containerPointer = /^\/deploy(?:\/(?:command|env|place|place\/hosts))?$/
 
 /** parseConfig for the file at `path`. In a role file, values that a program gets as text stay as written. */
@@ -62,7 +63,8 @@ class RoleParser {
     const message = typeof value === 'number' ? numberProblem(literal.replaceAll('_', ''), value) : undefined
     // `ssd: True` selects the hosts with the label ssd=true.
     const isFlag = typeof value === 'boolean' && pointer.startsWith('/deploy/place/')
-    // 8080 stays a number, because another value of `env` would restart the role's processes.
+    // A literal that prints as written, such as 8080, stays a number. Turning it into a string would change the stored
+    // `env`, and so restart the role's processes.
     if (textPointer.test(pointer) && !isFlag) return String(value) === literal && !message ? value : literal
     if (message) this.#problems.push({ rule: 'value/number', pointer, message })
     return value

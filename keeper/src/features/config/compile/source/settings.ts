@@ -18,7 +18,7 @@ export interface Settings {
   readonly overlayOrder: readonly string[]
   /** Values that the label `env` may have; empty when nothing is declared. */
   readonly environments: readonly string[]
-  /** Configs whose .properties have keys without levels: names, or `folder/*`. */
+  /** The configs whose .properties keys are not split at dots. Each entry is a config name or `folder/*`. */
   readonly flatProperties: readonly string[]
   audienceOf(name: string): Selector
   /** Checks the settings against the names of all configs. */

@@ -8,7 +8,7 @@ import { type Naming, nameOf } from './naming.js'
 import { fits } from './settings-audiences.js'
 
 export interface Grouped {
-  /** By name. A group stays the same object as long as its files do. */
+  /** Sorted by name. A group stays the same object as long as its files are unchanged. */
   readonly groups: readonly ConfigGroup[]
   /** The groups' names. The array stays the same object while no name changes. */
   readonly names: readonly string[]

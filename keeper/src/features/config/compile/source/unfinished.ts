@@ -11,8 +11,8 @@ interface UnfinishedFile {
 }
 
 /**
- * Delays trees whose files look half written. In most formats a truncated file still parses, and Node does not report
- * when a writer closes a file.
+ * Delays publishing a config directory while its files look half written. In most formats a truncated file still
+ * parses, and Node does not report when a writer closes a file.
  */
 export class UnfinishedFiles {
   /** Files that were renamed into place and not written since. They are whole. */

@@ -32,8 +32,8 @@ export interface WatchOptions {
 
 export interface TreeWatch {
   /**
-   * Reads the whole directory anew. Resolves when a tree that was read after the call was given to onTree, if it
-   * differs from the last one, or when the directory cannot be read.
+   * Rereads the whole directory. Resolves after a read that began after the call, and after `onTree` if the tree has
+   * changed. It also resolves if the directory cannot be read.
    */
   flush(): Promise<void>
   close(): Promise<void>
@@ -50,7 +50,7 @@ export const watchTree = (dir: string, options: WatchOptions): TreeWatch => new 
 const settleLongestMs = 10_000
 /** The longest that repeated changes of the same files can delay a tree. */
 const settleRepeatedMs = 1_000
-/** Each new path extends that delay by this much, because a copy keeps touching new paths. */
+/** Each new path extends `settleRepeatedMs` by this much, because copying a directory keeps touching new paths. */
 const settlePathMs = 50
 /** The longest wait for git's lock. Git holds it for a checkout, but also while somebody writes a commit message. */
 const gitWaitLongestMs = 2_000
@@ -79,7 +79,7 @@ class TreeWatcher implements TreeWatch {
   #hasReportedWatchError = false
   /** The events since the last read. */
   #changes: Changes | undefined
-  /** Resolve the calls of `flush`. */
+  /** The resolve functions of the pending `flush` calls. */
   #flushes: (() => void)[] = []
   #cancelSettle: CancelTimer = () => {}
   #cancelCheck: CancelTimer = () => {}
@@ -251,7 +251,7 @@ class TreeWatcher implements TreeWatch {
   }
 
   #emit(reading: Reading): void {
-    // A directory that was just created is empty at first.
+    // After a problem, ignore an empty tree, because a directory that was just recreated is empty at first.
     if (this.#problem !== undefined && reading.tree.files.length === 0 && this.#last?.tree.files.length !== 0) return
     if (this.#problem !== undefined) this.#options.onBack?.()
     this.#problem = undefined
@@ -300,7 +300,7 @@ class TreeWatcher implements TreeWatch {
     if (!this.#isClosed) this.#cancelScan = this.#clock.setTimer(delayMs, () => void this.#scan())
   }
 
-  /** Finds changes that sent no event. It runs beside `#work`, so that a saved file does not wait for it. */
+  /** Finds changes that sent no event. It runs outside the `#work` queue, so that it does not delay a saved file. */
   async #scan(): Promise<void> {
     const [begun, seen] = [this.#clock.monotonic(), this.#seen]
     const tree = await this.#reader.scan().catch(() => undefined)

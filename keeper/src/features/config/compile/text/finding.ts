@@ -18,7 +18,7 @@ export interface Finding extends Pick<Diagnostic, 'missingRef'> {
   readonly column?: number
 }
 
-/** A finding of a parser or a check, which do not know the file's name. */
+/** A finding without a file name. Parsers and checks return remarks, because they do not know the file. */
 export type Remark = Omit<Finding, 'file' | 'severity'> & { readonly severity?: Diagnostic['severity'] }
 
 export const isError = ({ severity = 'error' }: Remark): boolean => severity === 'error'

@@ -18,8 +18,8 @@ const signatures: readonly (readonly [RegExp, string])[] = [
 ]
 
 /**
- * UTF-8 or UTF-16 within limits.fileBytesMax, or the reason with its place. Code pages are refused, because the bytes
- * do not tell Windows-1252 from GBK.
+ * Decodes a UTF-8 or UTF-16 file of at most limits.fileBytesMax, or returns the error with its position. Code pages are
+ * refused, because Windows-1252 and GBK cannot be told apart by their bytes.
  */
 export function decodeSource(bytes: Uint8Array): Decoded {
   if (bytes.length > limits.fileBytesMax)
@@ -34,7 +34,8 @@ export function decodeSource(bytes: Uint8Array): Decoded {
   } catch {
     return { remark: invalidUtf8(bytes) }
   }
-  // A single zero byte inside a line may be part of a value. UTF-16 and damage leave them close together.
+  // A single zero byte inside a line may be part of a value. Zero bytes close together or at the start of a line mean
+  // UTF-16 or a damaged file.
   const zero = text.search(/\0[\s\S]?\0|^\0/m)
   if (zero < 0) return { text: tidied(text) }
   const mixed = 'a zero byte: the file is damaged, or a part of it is UTF-16; save it as UTF-8'
@@ -48,8 +49,8 @@ export function sourceText(bytes: Uint8Array): string {
 }
 
 /**
- * Drops the byte order marks of joined files and the Ctrl-Z of `copy`, and turns a Macintosh's line ends into line
- * feeds.
+ * Removes the byte order marks inside concatenated files, and the final Ctrl-Z that Windows' `copy` adds. If the text
+ * has no line feeds, its carriage returns (classic Mac OS line ends) become line feeds.
  */
 function tidied(raw: string): string {
   const text = (raw.endsWith('\x1a') ? raw.slice(0, -1) : raw).replace(/(^|\n)\ufeff/g, '$1')

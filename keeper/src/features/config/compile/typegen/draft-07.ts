@@ -101,7 +101,7 @@ function withDraft07Keywords(source: JsonObject): JsonObject {
 /** One step of a pointer, renamed to its draft-07 keyword. */
 function renamed(root: JsonObject, before: readonly string[], step: string): string {
   const holder = at(root, before.reduce(child, ''))
-  // Below these the keys are names.
+  // Under these keywords, a step is a name that the user chose, so it is not renamed.
   if (/^(?:properties|patternProperties|definitions|\$defs|dependentSchemas)$/.test(before.at(-1) ?? '')) return step
   if (step === '$defs') return 'definitions'
   if (step === 'prefixItems') return 'items'

@@ -122,7 +122,7 @@ class GoSchema {
 
   #reference(ref: string, path: string): GoType {
     const name = this.#structs.get(ref)
-    // A struct cannot hold itself: within itself it is a pointer.
+    // A Go struct cannot contain itself, so a recursive reference becomes a pointer.
     if (name !== undefined) {
       const struct: GoType = { kind: 'struct', name }
       return this.#open.has(ref) ? { kind: 'pointer', of: struct } : struct

@@ -2,8 +2,8 @@ import { isArray, isObject, type Json, type JsonObject, shown } from '../text/js
 import { toUnit } from '../text/units.js'
 
 /**
- * Proposes a schema of draft-07 that fits the present values of a config. `isText`: the format has no types, so text
- * that is a number or a boolean in all values gets that type.
+ * Proposes a draft-07 schema that fits the current values of a config. Set `isText` if the file format has only
+ * strings. A member whose strings are all numbers, or all booleans, then gets that type.
  */
 export const schemaToReview = (name: string, values: readonly Json[], isText = false): JsonObject => ({
   $schema: 'http://json-schema.org/draft-07/schema#',

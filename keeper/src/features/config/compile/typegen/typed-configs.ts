@@ -9,11 +9,11 @@ import type { CompiledConfig, CompileOutput, SourceTree } from '../types.js'
 /** One config, as far as its type depends on it. */
 export interface TypedConfig {
   readonly name: string
-  /** Absent when it has none. */
+  /** Absent if the config has no schema. */
   readonly schema?: JsonObject
   /** The values of all its variants, the base first. */
   readonly values: readonly Json[]
-  /** Its base has a format without types. */
+  /** True if the format of the base file has only strings, as INI does. */
   readonly isText: boolean
 }
 

@@ -16,7 +16,7 @@ export function readCache(file: string): SavedUnits | undefined {
     const body = bytes.subarray(sumBytes)
     if (!sumOf(body).equals(bytes.subarray(0, sumBytes))) return undefined
     const units: SavedUnits = deserialize(body)
-    // Each blob is a view of the whole file, which would stay in memory and be copied to the other thread.
+    // Copy each blob. As a view, it would keep the whole file in memory, and send all of it to the other thread.
     for (const { result } of units.values())
       for (const [name, view] of result.blobs) (result.blobs as Map<string, Uint8Array>).set(name, new Uint8Array(view))
     return units

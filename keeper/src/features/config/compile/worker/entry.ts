@@ -9,7 +9,7 @@ import { readCache, writeCache } from './cache-file.js'
 import { type CompileRequest, type CompileResponse, changesBetween, type ThreadData, withChanges } from './messages.js'
 
 const { labels, progress, cacheFile } = workerData as ThreadData
-const current = new Int32Array(progress)
+const progressCounters = new Int32Array(progress)
 let files: ReadonlyMap<string, SourceFile> = new Map()
 let indexOf: ReadonlyMap<string, number> = new Map()
 let sent: ReadonlyMap<string, ConfigWithBlobs> = new Map()
@@ -18,19 +18,19 @@ const compiler = new IncrementalCompiler(
   {
     ...(labels && { labels }),
     onProgress: (path) => {
-      Atomics.store(current, 0, indexOf.get(path) ?? -1)
-      Atomics.add(current, 1, 1)
+      Atomics.store(progressCounters, 0, indexOf.get(path) ?? -1)
+      Atomics.add(progressCounters, 1, 1)
     },
   },
   cacheFile === undefined ? undefined : readCache(cacheFile),
 )
 
 /** The number of files begun when the cache was written. */
-let savedSteps = Atomics.load(current, 1)
+let savedSteps = Atomics.load(progressCounters, 1)
 
 /** Writes the cache file, but only after many files were compiled, because each write serializes every config. */
 function saveIfWorth(): void {
-  const steps = Atomics.load(current, 1)
+  const steps = Atomics.load(progressCounters, 1)
   if (
     cacheFile === undefined ||
     files.size <= limits.compileHeavyFilesMax ||
@@ -62,7 +62,7 @@ parentPort?.on('message', (request: CompileRequest) => {
   } catch (thrown) {
     response = { failure: thrown instanceof Error ? (thrown.stack ?? thrown.message) : String(thrown) }
   }
-  Atomics.store(current, 0, -1)
+  Atomics.store(progressCounters, 0, -1)
   parentPort?.postMessage(response)
 })
 

@@ -76,7 +76,7 @@ export class CompileThread {
     })
   }
 
-  /** How many files it has begun. */
+  /** A counter that grows whenever the thread begins a file. */
   get steps(): number {
     return Atomics.load(this.#progress, 1)
   }
@@ -155,7 +155,7 @@ export class CompileThread {
     })
   }
 
-  /** Why the thread has ended. Unless this side ended it, it ran out of memory or met a defect. */
+  /** Builds the error for a thread that has ended: because this side ended it, for lack of memory, or by a bug. */
   #end(path: string, tree: SourceTree): ThreadEnd | KeeperError {
     const failure = this.#failure
     const isMemory = (failure as NodeJS.ErrnoException | undefined)?.code === 'ERR_WORKER_OUT_OF_MEMORY'

@@ -27,10 +27,10 @@ interface Job {
 }
 
 /**
- * Runs the compiler in a thread of its own, with a deadline and a memory cap, so that no file or schema can hold up
- * the keeper. One compile at a time, others wait; the cache lives on between them. When a compile takes too long or
- * too much memory, the thread is ended and the result is an error diagnostic with `code` E_COMPILE_TIMEOUT or
- * E_TOO_LARGE that names the file; the next compile gets a fresh thread.
+ * Runs the compiler in a worker thread with a deadline and a memory cap, so that no file or schema can block the
+ * keeper. Compiles run one at a time, and share the thread's cache. If a compile exceeds a limit, the thread is ended.
+ * The output then has the `code` E_COMPILE_TIMEOUT or E_TOO_LARGE, and an error diagnostic that names the file.
+ * The next compile gets a new thread.
  */
 export class CompileWorker {
   readonly #options: Required<Omit<CompileWorkerOptions, 'labels' | 'cacheFile'>> & CompileWorkerOptions
@@ -50,7 +50,7 @@ export class CompileWorker {
     }
   }
 
-  /** As compileTree. Rejects E_STOPPED after close, and E_INTERNAL for a defect in the compiler. */
+  /** Like compileTree. Rejects with E_STOPPED after `close`, and with E_INTERNAL for a bug in the compiler. */
   compile(tree: SourceTree): Promise<CompileOutput> {
     return new Promise((resolve, reject) => {
       if (this.#isClosed) return reject(stopped())
@@ -109,8 +109,8 @@ export class CompileWorker {
   }
 
   /**
-   * Ends a thread that takes too long for one file. A large directory has no deadline. Time counts only while this
-   * process has a CPU, so that a busy machine refuses no file.
+   * Ends the thread if it spends too long on one file. The directory as a whole has no deadline. Time counts only while
+   * this process gets CPU, so that a busy machine does not cause a timeout.
    */
   #enforceDeadline(thread: CompileThread): CancelTimer {
     const { clock, cpuMs, deadlineMs } = this.#options
