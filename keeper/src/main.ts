@@ -37,17 +37,17 @@ export {
 export type { KeeperOptions, RunningKeeper }
 
 /**
- * Starts a keeper; resolves when it serves. Rejects E_DATA_…, E_CORRUPT, E_LOST_TAIL, E_ADDRESS_IN_USE,
+ * Starts a keeper; resolves when it serves. Rejects with E_DATA_…, E_CORRUPT, E_LOST_TAIL, E_ADDRESS_IN_USE,
  * E_INSECURE_LISTEN.
  */
 export async function startKeeper(options: KeeperOptions): Promise<RunningKeeper> {
   const logger = options.logger ?? silentLogger
-  const parts = new CleanupStack(logger)
-  parts.onClose(holdProcess())
+  const cleanup = new CleanupStack(logger)
+  cleanup.onClose(holdProcess())
   try {
-    return await compose(options, logger, parts)
+    return await compose(options, logger, cleanup)
   } catch (thrown) {
-    await parts.close()
+    await cleanup.close()
     throw thrown
   }
 }
@@ -58,12 +58,12 @@ function holdProcess(): () => void {
   return () => clearInterval(hold)
 }
 
-async function compose(options: KeeperOptions, logger: Logger, parts: CleanupStack): Promise<RunningKeeper> {
+async function compose(options: KeeperOptions, logger: Logger, cleanup: CleanupStack): Promise<RunningKeeper> {
   const clock = systemClock
   const random = systemRandom
   const startedUnixMs = clock.wall()
   // Check the addresses before the data folder is created.
-  const { tls, peerTls } = certificates(options, clock, logger, parts)
+  const { tls, peerTls } = certificates(options, clock, logger, cleanup)
   const allCertificates = [tls, peerTls].filter((one) => one !== undefined)
   const { listenClient, listenPeer, listenHttp: listenWeb, insecure = false } = options
   for (const address of [listenClient, listenWeb]) requireSecure(address, { tls: tls !== undefined, insecure })
@@ -77,8 +77,8 @@ async function compose(options: KeeperOptions, logger: Logger, parts: CleanupSta
     metrics: async () => ({ contentType: 'text/plain', text: '' }),
   }
   const http = await listenHttp(listenWeb, web, tls)
-  parts.onClose(() => http.close())
-  const place = await setUpMember({
+  cleanup.onClose(() => http.close())
+  const setup = await setUpMember({
     ...options,
     tls: peerTls,
     clock,
@@ -86,23 +86,23 @@ async function compose(options: KeeperOptions, logger: Logger, parts: CleanupSta
     logger: logger.child({ module: 'transport' }),
     onWaiting: (names) => waiting.set(names),
   })
-  parts.onClose(() => place.close())
+  cleanup.onClose(() => setup.close())
   // Older versions kept the large files of an apply in this folder.
   await rm(join(options.dataDir, 'incoming'), { recursive: true, force: true }).catch(() => {})
   const timings = new Timings()
   const member = await startMember({
     timings,
-    disk: place.disk,
-    transport: place.transport,
-    voters: place.voters,
+    disk: setup.disk,
+    transport: setup.transport,
+    voters: setup.voters,
     ...timing(options),
     clock,
     random,
     logger: logger.child({ module: 'node' }),
   })
-  parts.onClose(() => member.stop())
+  cleanup.onClose(() => member.stop())
   // Connect to all voters, so that a removed or duplicate member learns of it even if it has nothing to send.
-  place.transport.connect(place.voters)
+  setup.transport.connect(setup.voters)
 
   const clients: string[] = []
   const host: Host = {
@@ -112,7 +112,7 @@ async function compose(options: KeeperOptions, logger: Logger, parts: CleanupSta
     logger,
     startedUnixMs,
     timings,
-    place,
+    place: setup,
     tls,
     peerTls,
     clients: () => clients,
@@ -122,7 +122,7 @@ async function compose(options: KeeperOptions, logger: Logger, parts: CleanupSta
   const { platform, hub, features, localCalls, agreement, access, config, zooKeeper, start } = assemble(
     host,
     options,
-    parts,
+    cleanup,
   )
 
   const isReady = (): boolean => {
@@ -142,8 +142,8 @@ async function compose(options: KeeperOptions, logger: Logger, parts: CleanupSta
     localCalls,
     timings,
   })
-  parts.onClose(() => api.close())
-  parts.onClose(member.onLeadership(() => api.refreshHealth()))
+  cleanup.onClose(() => api.close())
+  cleanup.onClose(member.onLeadership(() => api.refreshHealth()))
   clients.push(...advertisedAddresses(options, api.port, logger))
   const registry = createRegistry([
     ...readings(member, hub),
@@ -156,18 +156,18 @@ async function compose(options: KeeperOptions, logger: Logger, parts: CleanupSta
   web.metrics = async () => ({ contentType: registry.contentType, text: await registry.metrics() })
   web.access = platform.access
   web.routes = features.flatMap(({ routes = [] }) => routes)
-  // Registered again so that it closes before the features that its routes call.
-  parts.onClose(() => http.close())
+  // Cleanup runs in reverse order. Register this again, so that the port closes before the features behind its routes.
+  cleanup.onClose(() => http.close())
   start()
   const zookeeper = await zooKeeper.listen()
   // Runs first on close, so that the other members take over while this one shuts down.
-  parts.onClose(() => member.handOver())
+  cleanup.onClose(() => member.handOver())
   return {
     name: options.name,
     ...(options.configDir === undefined ? {} : { configDir: options.configDir }),
     addresses: {
       client: hostPortOf(listenClient.host, api.port),
-      peer: place.peerAddress || hostPortOf(listenPeer.host, listenPeer.port),
+      peer: setup.peerAddress || hostPortOf(listenPeer.host, listenPeer.port),
       http: hostPortOf(listenWeb.host, http.port),
       ...(zookeeper !== undefined && { zookeeper }),
     },
@@ -182,14 +182,14 @@ async function compose(options: KeeperOptions, logger: Logger, parts: CleanupSta
     published: () => config.firstOutcome,
     failed: member.halted,
     failure: () => member.failure(),
-    close: () => parts.close(),
+    close: () => cleanup.close(),
   }
 }
 
-function certificates({ tls, peerTls }: KeeperOptions, clock: Clock, logger: Logger, parts: CleanupStack) {
+function certificates({ tls, peerTls }: KeeperOptions, clock: Clock, logger: Logger, cleanup: CleanupStack) {
   const open = (files: CertificateFiles, clients?: FileCertificates) => {
     const opened = new FileCertificates(files, clock, logger.child({ module: 'certificates' }), clients)
-    parts.onClose(() => opened.close())
+    cleanup.onClose(() => opened.close())
     return opened
   }
   const clients = tls && open(tls)

@@ -8,7 +8,7 @@ import { isLoopback } from '@keeper/proto/wire'
 
 /** The host names that this port accepts in the `Host` header. */
 export interface KnownHosts {
-  /** The address that it listens on. */
+  /** The address that the port listens on. */
   readonly listens: string
   /** The values of `--http-host`. */
   readonly names: readonly string[]
@@ -40,7 +40,7 @@ export function foreignRequest(
   return { status: 403, body: 'a page of another site may not write here (E_PERMISSION)\n' }
 }
 
-/** `keeper.example` of `Keeper.Example.:7480`, `::1` of `[::1]:7480`. */
+/** Normalizes a `Host` value: `Keeper.Example.:7480` gives `keeper.example`, and `[::1]:7480` gives `::1`. */
 const nameOf = (host: string): string => host.toLowerCase().replace(/^\[|[\].]?(?::\d*)?$/g, '')
 
 function isKnown(host: string, { listens, names, cert }: KnownHosts): boolean {

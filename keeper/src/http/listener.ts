@@ -20,12 +20,12 @@ export interface HttpSources {
   readonly routes?: readonly Route[]
   /** Default: open to all. */
   readonly access?: Gate
-  /** Further names that `Host` may have. */
+  /** Further host names that the `Host` header may have. */
   readonly hosts?: readonly string[] | undefined
 }
 
 export interface Route {
-  /** As in the table of permissions. A last segment in capitals matches any rest: `/v1/configs/NAME`. */
+  /** The paths as the permission table lists them. A last segment in capitals is a wildcard: `/v1/configs/NAME`. */
   readonly paths: readonly string[]
   /** Answers the request, with `refusal` if that is set. Returns false for another route's request. Never throws. */
   handle(request: IncomingMessage, response: ServerResponse, refusal: KeeperError | undefined, rights: Rights): boolean
@@ -45,8 +45,8 @@ type Answer = { status: number; contentType?: string; body: string }
 const openPaths: ReadonlySet<string> = new Set(['/healthz', '/readyz'])
 
 /**
- * Serves `/healthz`, `/readyz` and `/metrics`, over TLS where there are certificates. `sources` is read at each request.
- * Rejects E_ADDRESS_IN_USE.
+ * Serves `/healthz`, `/readyz` and `/metrics`, over TLS where there are certificates. `sources` is read at each
+ * request. Rejects with E_ADDRESS_IN_USE.
  */
 export async function listenHttp(
   listen: { host: string; port: number },
@@ -112,6 +112,7 @@ async function serve({ request, response, path, mutual, limiter }: Exchange, sou
   const known = ['/metrics', ...routes.flatMap(({ paths }) => paths)].find((one) => matchesPath(one, path))
   if (known !== undefined) {
     const end = (refusal: KeeperError): void => refuse(request, response, refusal)
+    // Check the path's permission now and while the response is open. Closing the response ends the checks.
     response.once('close', askWhileOpen(rights, `http ${known}`, path, end))
     if (routes.find(({ paths }) => paths.includes(known))?.handle(request, response, tooMany, rights)) return
   }
@@ -185,7 +186,7 @@ class ConnectionLimiter {
   /** The error for a connection above the limit. A principal with few connections still gets one request served. */
   refusal(socket: Socket, principal: string): KeeperError | undefined {
     const own = (): number => (principal === ANONYMOUS ? this.#open : this.#shares.of(principal))
-    // Half of the connections above the limit stay free for the refusals.
+    // Serve small clients on only half of the spare connections. The other half stays free for sending refusals.
     const isSmallClient =
       this.#open <= this.#max + this.#spare / 2 && hasRoom(this.#max, Math.max(this.#max, this.#open - 1), own)
     if (!this.#excess.has(socket) || isSmallClient) {

@@ -52,7 +52,7 @@ export class LongPolls<Outcome> {
     return () => this.#leave(key, group, offer)
   }
 
-  /** The first outcome that passes `isNews`; undefined after `waitMs` or a disconnect. Rejects E_TOO_MANY. */
+  /** The first outcome that passes `isNews`; undefined after `waitMs` or a disconnect. Rejects with E_TOO_MANY. */
   next(
     target: PollTarget<Outcome>,
     isNews: (outcome: Outcome) => boolean,

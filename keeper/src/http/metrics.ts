@@ -26,7 +26,7 @@ export interface HistogramReading {
   histograms(): readonly { readonly labels: Readonly<Record<string, string>>; readonly durations: Durations }[]
 }
 
-/** A registry of the process' own metrics and of `readings`. */
+/** A registry of the process's own metrics and of `readings`. */
 export function createRegistry(readings: readonly (Reading | LabelledReading | HistogramReading)[]): Registry {
   const registry = new Registry()
   // The default precision wakes an idle keeper 100 times a second.

@@ -2,6 +2,7 @@
 
 import { type AccessLine, fits, kindOf, type NameKind, type Permission, permissions } from './records/access.js'
 
+/** A doubt is a warning about one part of the access file. */
 export interface Doubt {
   /** Index of the line. */
   readonly line: number
@@ -12,7 +13,7 @@ export interface Doubt {
 
 type LineWarning = readonly [at: string, message: string]
 
-/** The permissions that mean something on each kind of name. */
+/** The permissions that apply to each kind of name. `plain` names have no prefix: configs, roles and processes. */
 const permissionsOn: Readonly<Record<NameKind | 'plain', readonly Permission[]>> = {
   plain: ['read', 'publish', 'undo', 'approve', 'command', 'deploy', 'agent'],
   kv: ['read', 'write'],
@@ -110,7 +111,7 @@ function checkOn({ may, on }: AccessLine): LineWarning[] {
   return names.length > 0 ? names : unused
 }
 
-/** Warns if a host's `on` is void because one of the `wide` lines lets that host run every role. */
+/** Warns if a host's `on` has no effect. `wide` are the lines that grant `agent` without `on`, so forevery role. */
 function checkHostScope({ who, may, on }: AccessLine, wide: readonly AccessLine[]): LineWarning[] {
   const wider = on && may.includes('agent') ? wide.find((one) => fits(one.who, who)) : undefined
   return wider ? [['/on', `\`on\` does not limit this host: the line of ${wider.who} lets it run every role`]] : []

@@ -14,7 +14,7 @@ export function matches(when: Selector['labels'], labels: Labels): boolean {
   return true
 }
 
-/** The labels of an audience as text, several values as `room|gate`; nothing for nobody. */
+/** Returns an audience's labels as text, with several values joined as `room|gate`. Empty for `nobody`. */
 export const audienceLabels = ({ labels, nobody }: Selector): Record<string, string> =>
   Object.fromEntries(nobody ? [] : Object.entries(labels).map(([label, values]) => [label, [values].flat().join('|')]))
 

@@ -30,7 +30,7 @@ export interface ConfigLine {
 interface InstanceLine {
   readonly role: string
   readonly format: InstanceFormat
-  /** The name of the address that a child stands for. */
+  /** The key in an instance's `addresses` that a child node corresponds to. */
   readonly address?: string
 }
 
@@ -87,5 +87,5 @@ export interface Unbridged extends BridgeFault {
   readonly failed: boolean
 }
 
-/** Gives a part of a compiled value as text; undefined if there is no such part. Throws E_INVALID_ARGUMENT. */
+/** Formats a part of a compiled value as text; undefined if there is no such part. Throws E_INVALID_ARGUMENT. */
 export type PrintPart = (format: ValueFormat, json: Uint8Array, pointer: string) => string | undefined

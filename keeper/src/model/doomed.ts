@@ -9,6 +9,7 @@ import type { StoreReader } from '../store/types.js'
 
 export const DOOMED_KEY: Uint8Array = encodeText('/_keeper/blob/doomed')
 
+/** The "doomed" blobs are those on the list. */
 export interface Doomed {
   readonly hashes: ReadonlySet<string>
   /** 0: there is no list. */

@@ -51,19 +51,19 @@ const unhealthy = (cause: Cause, reason: string, sinceMs: number): Health => ({
   cause,
 })
 
-/** Computes a process's health. Time alone never ends `healthy`, and `HealthCounts` relies on that. */
+/** Computes a process's health. A healthy process stays healthy until a record changes; `HealthCounts` needs that. */
 export function healthOf(process: Process, context: Surroundings): Health {
   const { stopped, placement, live } = process
   if (stopped && !stopped.byAgent)
     return health('stopped', `stopped by ${stopped.author}${stopped.reason && `: ${stopped.reason}`}`, stopped.wallMs)
   if (context.ledSinceMs > context.nowMs) return health('unknown', 'the keepers have no quorum', 0)
-  // A process that an agent started on the instance's earlier host is about to be stopped.
-  const isByHand = isUnmanaged(process) && live?.identity.labels[DEPLOYED_LABEL] === undefined
-  if (live && (!placement || isByHand)) return sessionHealth(process, live, context)
+  // A process with the `deployed` label was started by an agent on the instance's earlier host, and will be stopped.
+  const isStartedManually = isUnmanaged(process) && live?.identity.labels[DEPLOYED_LABEL] === undefined
+  if (live && (!placement || isStartedManually)) return sessionHealth(process, live, context)
   return placement ? placedHealth(process, placement, context) : health('starting', 'it is not placed yet', 0)
 }
 
-/** The health by what the process reports in its session, or its agent reports for it. */
+/** Computes health from the session's lifecycle report (`life`), which the process or its agent sends. */
 function sessionHealth(
   { life, run }: Pick<Process, 'life' | 'run'>,
   live: Pick<InstanceRecord, 'startedWallMs'>,
@@ -123,11 +123,13 @@ function crashHealth(
   if (state === 'stopping' && wasLate(reason)) return unhealthy('late', reason, failingSinceWallMs)
   const last = restarts > 0 ? run.exits.at(-1) : undefined
   if (!last) {
+    // The previous generation ended in a crash loop, so this one must first stay up for `curedMs`.
     const isUnproven = wasCrashing && state === 'running' && nowMs - sinceWallMs <= limits.curedMs
     return isUnproven ? health('starting', 'it has crashed before, and has not stayed up yet', sinceWallMs) : undefined
   }
   if (wasLate(last.reason))
     return state === 'running' ? undefined : unhealthy('late', last.reason, failingSinceWallMs - role.startMs)
+  // A crash loop: the process has exited repeatedly or crashed before, and its last two exits were close together.
   const isLoop = (restarts > 1 || wasCrashing) && last.wallMs - (run.exits.at(-2)?.wallMs ?? 0) <= limits.crashLoopMs
   // It has recovered once it has clearly outlived its previous run.
   const hasRecovered = state === 'running' && nowMs - sinceWallMs > Math.max(limits.curedMs, 1.5 * (last.ageMs ?? 0))
@@ -141,7 +143,7 @@ function launchingHealth(process: Process, run: RunRecord, context: Surroundings
   // A standby whose first start failed is not started again while others hold the slots.
   if (own?.cause || (own && life?.reason !== undefined)) return own
   const starting = health('starting', run.reason || 'it is starting', run.sinceWallMs)
-  // The SDK limits `start` itself, and one that makes progress may take any time. The agent limits the wait for a port.
+  // Two cases have their own timeout. The SDK times `start`, extended by progress. The agent times the wait for a port.
   const hasOwnLimit = (live && run.pid > 0) || run.reason.startsWith('waits for port ')
   const limitMs = Math.max(role.startMs, limits.launchMsMin)
   if (run.state !== 'launching' || hasOwnLimit || nowMs - run.sinceWallMs <= limitMs) return starting
@@ -165,6 +167,7 @@ function runningHealth(
     if (isProxied(program) && !program.up && life?.state === 'active') return unchecked
     return { ...own, sinceMs: Math.max(own.sinceMs, run.sinceWallMs) }
   }
+  // `stray` means that the restored snapshot does not have this role on this host.
   if (stray)
     return health('unknown', 'the restored snapshot lacks its role: publish that again, or stop it', run.sinceWallMs)
   if (run.probeFault) return unhealthy('probe', run.probeFault, run.probeFaultWallMs ?? run.sinceWallMs)
@@ -173,7 +176,7 @@ function runningHealth(
   const endedMs = context.ended?.endedWallMs ?? 0
   // The final state is written a moment after the session has ended.
   if (endedMs < run.sinceWallMs) return health('unknown', 'its session has ended', 0)
-  // If the whole host is gone, the session of its agent ends within one heartbeat of this one.
+  // Wait before reporting a hang: if the whole host is gone, its agent's session ends within one heartbeat too.
   if (context.nowMs - endedMs <= limits.hungAfterMs || mayBeReturning(context))
     return health('unknown', 'its session has ended', endedMs)
   return unhealthy('hung', `pid ${run.pid} lives, but its session ran out`, endedMs)
@@ -204,13 +207,14 @@ export function readHealth(store: StoreReader, process: Process, moment: Moment,
 
 /**
  * The paths of a role's processes that may not be healthy. Every other process with a session is healthy. For a large
- * role without agents, this reads only the `life` records.
+ * role without agents, this reads only the lifecycle (`life`) records.
  */
 export function readDoubtful(store: StoreReader, name: string, moment: Moment): Set<string> {
   const pathsOf = (kind: 'placement' | 'instance' | 'stopped'): string[] =>
     readPaths(store, DEFAULT_NAMESPACE, kind, name)
-  const isAll = moment.ledSinceMs > moment.nowMs || hasRecord(store, 'stopped', name)
-  const paths = new Set([...pathsOf('placement'), ...pathsOf(isAll ? 'instance' : 'stopped')])
+  // Without a leader, or if the whole role is stopped, no process of the role is healthy.
+  const checksAll = moment.ledSinceMs > moment.nowMs || hasRecord(store, 'stopped', name)
+  const paths = new Set([...pathsOf('placement'), ...pathsOf(checksAll ? 'instance' : 'stopped')])
   const context = { ...moment, role: readRole(store, name) }
   for (const { key, value } of store.range('system', { ...everything, ...recordRange(DEFAULT_NAMESPACE, 'life', name) })
     .kvs)

@@ -7,13 +7,13 @@ import { everything } from './read.js'
 import type { HistoryRecord } from './records/config.js'
 import { decodeRecord, recordKey, recordRange } from './records.js'
 
-/** The key of a name's history record at a revision. */
+/** The key of a config's history record at a revision. */
 export const historyKey = (namespace: string, name: string, revision: number): Uint8Array =>
   recordKey(namespace, 'history', name, revisionSuffix(revision))
 
 const SUFFIX = /^\d{16}$/
 
-/** Revisions in a name's history, ascending. Excludes longer names with the same beginning. */
+/** Returns the revisions in a config's history, ascending. It skips configs whose names lie below this one. */
 export function historyRevisions(store: StoreReader, namespace: string, name: string): number[] {
   const range = recordRange(namespace, 'history', name)
   const { kvs } = store.range('system', { ...everything, ...range, keysOnly: true })

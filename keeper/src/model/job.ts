@@ -9,7 +9,7 @@ type Job = Pick<Process, 'path' | 'run'> & { readonly placement: PlacementRecord
 
 /**
  * Returns the current run. Its firing time is the time for which it was scheduled. An older leader and a restore record
- * none, so the placement's generation, which is a wall time, replaces it.
+ * no run. The firing time is then taken from the placement, whose generation is a wall time.
  */
 export const runOf = ({ job, generation, wallMs }: PlacementRecord): RunInProgress =>
   job?.run ?? { firingWallMs: Math.min(generation, wallMs) }
@@ -43,7 +43,7 @@ export function attemptsHere(instance: Job): Attempts {
   }
 }
 
-/** The record of the run in progress, if it ends at `nowMs`. */
+/** Builds the final record for the run in progress, as if it ended at `nowMs`. */
 export function endOf(instance: Job, result: JobRunRecord['result'], reason: string, nowMs: number): JobRunRecord {
   const { firingWallMs, cause, earlier } = runOf(instance.placement)
   const { attempts, startedWallMs, endedWallMs } = attemptsOf(instance)
@@ -69,6 +69,7 @@ export function jobFaultOf(
 ): JobFault | undefined {
   if (!placement?.job || (stopped && !stopped.byAgent)) return undefined
   const { isDue, fault } = placement.job
+  // Between runs, or while a fault is stored, the stored fault is the answer.
   if (!isDue || fault) return fault
   const instance = { ...rest, placement }
   const { attempts, failures, reason, hasTimedOut } = attemptsOf(instance)

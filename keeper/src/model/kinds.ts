@@ -32,7 +32,7 @@ export interface Sweep<Value> {
 }
 
 export interface KindPolicy<Value> {
-  /** Whether it may be written on a low disk or over the quota. Failover, stop, release, revoke and pause need that. */
+  /** Whether it may be written on a low disk or over the quota. Failover, stop, release, revoke and pause must be. */
   readonly whenFull: 'allow' | 'refuse'
   /** The sweep rules, or a note on what else deletes the records or bounds their number. */
   readonly retention: string | readonly Sweep<Value>[]
@@ -57,10 +57,11 @@ function finalStates(
   }
 }
 
-/** True if a view still shows the ended process: `/sd` lists silent ones, and `instances` lists fenced ones. */
+/** True if a view still shows the ended process: `/sd` lists expired ones, and `instances` lists fenced ones. */
 const isListed = (record: FinalStateRecord, nowMs: number): boolean =>
   isFenced(record, nowMs) || (record.why === 'expired' && nowMs - record.endedWallMs < limits.silentTargetMs)
 
+/** Builds the `unused` test for silent hosts without instances or data. It matches drained hosts, or the others. */
 function emptyHosts(isDrained: boolean): Required<Sweep<HostRecord>>['unused'] {
   return (store) => {
     const used = new Set(
@@ -87,15 +88,16 @@ const withItsHost: KindPolicy<unknown> = {
   retention: [{ unused: (store) => (_record, host) => !hasRecord(store, 'host', host), keptMs: limits.sweepAllMs }],
 }
 
+/** `RecordTypes` in records.ts gives the type of each kind. The type's comment says what the record is. */
 export const kinds: { readonly [Kind in RecordKind]: KindPolicy<RecordTypes[Kind]> } = {
-  config: { whenFull: 'refuse', retention: 'One for each name. Only users add names, and the quota bounds them.' },
+  config: { whenFull: 'refuse', retention: 'One for each config. Only users add them, and the quota bounds them.' },
   history: { whenFull: 'refuse', retention: 'The config feature deletes it after `historyAgeMs`.' },
   changeset: { whenFull: 'refuse', retention: 'A publish deletes those beyond `changeSetsMax`.' },
   source: { whenFull: 'refuse', retention: 'One for each source. Only users add sources, and the quota bounds them.' },
   hold: { whenFull: 'refuse', retention: 'At most one for each config; `keeper release` deletes it.' },
   pending: { whenFull: 'refuse', retention: 'At most `pendingMax`; it expires after `pendingAgeMs`.' },
   secret: { whenFull: 'refuse', retention: 'At most `secretsMax`.' },
-  // A full store must let a secret be removed.
+  // The former values of a secret. Removing a secret writes this record, and must work on a full store.
   retired: {
     whenFull: 'allow',
     retention: [
@@ -107,6 +109,7 @@ export const kinds: { readonly [Kind in RecordKind]: KindPolicy<RecordTypes[Kind
       { keptMax: limits.secretsMax },
     ],
   },
+  // The lease of the member that publishes a source.
   seat: { whenFull: 'allow', retention: LEASE },
   rollout: { whenFull: 'allow', retention: 'A new rollout deletes the ended ones beyond `endedRolloutsMax`.' },
   event: { whenFull: 'allow', retention: 'The timeline deletes those beyond `eventsMax` or `eventAgeMs`.' },
@@ -114,8 +117,10 @@ export const kinds: { readonly [Kind in RecordKind]: KindPolicy<RecordTypes[Kind
   member: { whenFull: 'allow', retention: 'One for each member that an operator added.' },
   session: { whenFull: 'allow', retention: LEASE },
   instance: { whenFull: 'allow', retention: LEASE },
+  // The lifecycle state of a process.
   life: { whenFull: 'allow', retention: LEASE },
   serves: { whenFull: 'allow', retention: LEASE },
+  // The final state of an ended session.
   lastword: {
     whenFull: 'allow',
     retention: [
@@ -142,13 +147,15 @@ export const kinds: { readonly [Kind in RecordKind]: KindPolicy<RecordTypes[Kind
     ],
   },
   fetched: withItsHost,
+  // What a host's agent can run.
   ability: withItsHost,
-  trial: { whenFull: 'allow', retention: 'The scheduler deletes it when no name waits for it.' },
+  // A preflight check of a program on a host.
+  trial: { whenFull: 'allow', retention: 'The scheduler deletes it when no instance waits for it.' },
   pin: {
     whenFull: 'allow',
-    retention: 'One for each name that a role with `data` has had; `keeper data remove` deletes it.',
+    retention: 'One for each instance that a role with `data` has had; `keeper data remove` deletes it.',
   },
-  placement: { whenFull: 'allow', retention: 'The scheduler deletes it when its role no longer has the name.' },
+  placement: { whenFull: 'allow', retention: 'The scheduler deletes it when its role no longer has the instance.' },
   run: { whenFull: 'allow', retention: 'It goes with its placement.' },
   // Each new run record of an instance also deletes its records beyond `jobRunsKept`.
   jobrun: {
@@ -222,7 +229,7 @@ export const kinds: { readonly [Kind in RecordKind]: KindPolicy<RecordTypes[Kind
     ],
   },
   task: { whenFull: 'allow', retention: 'At most `eventsWaitingMax` for a role; it goes with its `handling`.' },
-  paused: { whenFull: 'allow', retention: 'Three at most.' },
+  paused: { whenFull: 'allow', retention: 'At most three records: control, brake and restore.' },
   problem: {
     whenFull: 'allow',
     retention: 'At most `problemsMax` are open; each goes `problemRelapseMs` after its end.',

@@ -1,6 +1,6 @@
 /** The startup settings that must be equal on all members. */
 export interface MemberSettings {
-  /** The ids of its encryption keys for secrets, which reveal no key material. The first key encrypts. */
+  /** The ids of the member's encryption keys for secrets. The ids reveal no key material. The first key encrypts. */
   readonly sealingKeys: readonly string[]
   readonly labels: Readonly<Record<string, string>>
   readonly heartbeatIntervalMs: number

@@ -37,6 +37,7 @@ export const readPlaced = (store: StoreReader, ...role: [string] | []): Placed[]
  */
 export function keepsConfigs(store: StoreReader, storeEpoch: number, path: string, labels: Labels): boolean {
   const deployed = Number(labels[DEPLOYED_LABEL])
+  // Store epoch 1 means that there was no restore. Without the `deployed` label, no agent started the process.
   if (storeEpoch === 1 || !deployed) return false
   const placement = readRecord(store, DEFAULT_NAMESPACE, 'placement', path)?.record
   if (placement && !isFromBeforeRestore(placement, storeEpoch)) return placement.keptRevision === deployed

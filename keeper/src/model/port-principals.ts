@@ -2,7 +2,7 @@
 
 import { parseNetwork } from '../store/tree/acl.js'
 
-/** Every client of the port, and no other client, has a principal with this prefix. Alone it means any such client. */
+/** Every client of the port, and no other, has a principal with this prefix. The bare prefix matches all of them. */
 export const AT_PORT = 'ip:'
 
 export const isPortPrincipal = (who: string): boolean => /^(?:anonymous$|digest:|sasl:|ip:)/.test(who)
@@ -11,8 +11,8 @@ export const isPortPrincipal = (who: string): boolean => /^(?:anonymous$|digest:
 export const withoutHash = (principal: string): string => principal.replace(/^(digest:[^:]*):.*/s, '$1')
 
 /**
- * The family and the fixed bits of an address or a network, as text. An address is in a network when its text begins
- * with the network's. Undefined for anything else.
+ * Returns an address or network as text: the IP version, then the prefix bits. An address is in a network if its text
+ * begins with the network's text. Returns undefined for any other input.
  */
 export function networkBits(text: string): string | undefined {
   const v4 = parseNetwork(text)

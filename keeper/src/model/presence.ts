@@ -12,7 +12,7 @@ export interface Presence {
   readonly labels: Readonly<Record<string, string>>
   readonly addresses: Readonly<Record<string, string>>
   readonly state: LifeStateName
-  /** True if the instance is disconnected or unhealthy. Clients skip it, unless most of the role's instances are. */
+  /** True if the instance is disconnected or unhealthy. Clients skip it, unless most of the role is `away` too. */
   readonly away: boolean
   /** 1 plus the load in steps of 5 %; 0 if it reports none. */
   readonly load: number
@@ -21,7 +21,7 @@ export interface Presence {
   readonly epoch: number
 }
 
-/** An instance that is only an ephemeral node. It has no session, so nothing waits for it. */
+/** An instance that exists only as an ephemeral ZooKeeper node. It has no Keeper session, so nothing waits for it. */
 export interface Registration {
   readonly presence: Presence
   readonly node: string
@@ -65,13 +65,16 @@ export function presenceOf(store: StoreReader, process: LiveProcess, moment: () 
   const { number: slot = 0, epoch = 0 } = heldSlotOf(process) ?? {}
   // A slot's holder is never marked unhealthy, because no other process serves its keys. `ledSinceMs: 0` makes known
   // faults count even without a quorum.
-  const isInDoubt = epoch === 0 && (probeFaultOf(process) !== undefined || (run?.restarts ?? 0) > 0)
-  const isUnhealthy = isInDoubt && readHealth(store, process, { ...moment(), ledSinceMs: 0 }).state === 'unhealthy'
+  const mayBeUnhealthy = epoch === 0 && (probeFaultOf(process) !== undefined || (run?.restarts ?? 0) > 0)
+  const isUnhealthy = mayBeUnhealthy && readHealth(store, process, { ...moment(), ledSinceMs: 0 }).state === 'unhealthy'
   const away = life?.away === true || isUnhealthy
   return { name, labels, addresses, state: lifeStateOf(process), away, load: 0, slot, epoch }
 }
 
-/** True if the process hides a registration of the same address. It does unless it is not started or disconnected. */
+/**
+ * True if the process hides a ZooKeeper registration of the same address. It must be connected, and either stopped by
+ * a `stopped` record, or active, draining or stopping.
+ */
 const outranksRegistration = (process: LiveProcess): boolean =>
   !process.life?.away &&
   (process.stopped !== undefined || ['active', 'draining', 'stopping'].includes(lifeStateOf(process)))
@@ -80,6 +83,7 @@ export interface RosterProcess {
   readonly presence: Presence
   readonly startedMs: number
   readonly addresses: readonly string[]
+  /** True if the process hides a registration of the same address. */
   readonly outranks: boolean
 }
 
@@ -107,7 +111,7 @@ export class Roster {
     return this.#processes
   }
 
-  /** Reads a process again. Gives the addresses that it had or has. */
+  /** Reads a process again. Returns its old and new addresses. */
   read(name: string): string[] {
     const { store, moment } = this.#sources
     const before = this.#processes.get(name)

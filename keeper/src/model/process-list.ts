@@ -15,9 +15,11 @@ export interface ProcessParts<Session, Life, Placement, Usage> {
   readonly role: string
   readonly name: string
   session: Session | null
+  /** The lifecycle state, such as standby or active. */
   life: Life | null
   placement: Placement | null
   usage: Usage | null
+  /** The session of a process that was replaced while connected, and so may still run. */
   fenced: Session | null
   readonly health: null
 }

@@ -12,13 +12,13 @@ import { labelsOf } from './records/process.js'
 import type { RecordKind, RecordTypes } from './records.js'
 import { DEFAULT_NAMESPACE } from './records.js'
 
-/** `push/room` of `push/room/room-7`, and of any other path that begins with a role. */
+/** Returns the role at the start of a path: `push/room/room-7` gives `push/room`. */
 export function roleOf(path: string): string {
   const end = path.indexOf('/', path.indexOf('/') + 1)
   return end < 0 ? path : path.slice(0, end)
 }
 
-/** `room-7` of `push/room/room-7`. */
+/** Returns the instance of a path: `push/room/room-7` gives `room-7`. */
 export const instanceOf = (path: string): string => path.slice(path.lastIndexOf('/') + 1)
 
 /** `cluster/role/instance` */
@@ -30,7 +30,7 @@ export interface Process {
   readonly path: string
   /** The record of the instance's current session. */
   readonly live?: InstanceRecord | undefined
-  /** What that session reported last. A report of an earlier session is left out. */
+  /** The lifecycle state that this session reported last. A report of an earlier session is left out. */
   readonly life?: LifeRecord | undefined
   /** The stop of the instance or of its role. An operator's stop takes precedence over an agent's. */
   readonly stopped?: StoppedRecord | undefined
@@ -83,8 +83,8 @@ export const probeFaultOf = ({ life, run }: Pick<Process, 'life' | 'run'>): stri
   life?.probeFault ?? run?.probeFault
 
 /**
- * Returns how far the agent is in applying changed `deploy` keys that need no restart. `isPending` is true while it has
- * not tried them on the running process. `fault` says why they failed. Older agents omit `revision` and never try.
+ * Returns the state of changed `deploy` keys that need no restart. `isPending` is true until the agent has tried the
+ * keys on the running process. `fault` says why they failed. Older agents omit `revision` and never try the keys.
  */
 export function keysTrialOf(
   process: Process,
@@ -100,6 +100,7 @@ export function keysTrialOf(
 /** True if a process that no agent started has joined as this deployed instance. */
 export function isUnmanaged(process: Process): boolean {
   const run = currentRun(process)
+  // The agent leaves the instance in the state `placed`, and gives a reason for not starting it.
   return process.live !== undefined && run?.state === 'placed' && run.reason !== ''
 }
 
@@ -122,7 +123,7 @@ export const isFenced = ({ why, wasConnected, endedWallMs, identity }: FinalStat
   !isAgentsSession(identity) &&
   nowMs - endedWallMs <= limits.fencedShownMs
 
-/** The labels of an instance's current session, and those of its last ended one. */
+/** The labels of an instance's current session, and those of its last ended session (the `lastword` record). */
 export const readJoinedLabels = (store: StoreReader, path: string): Record<string, string>[] =>
   (['instance', 'lastword'] as const)
     .flatMap((kind) => readRecord(store, DEFAULT_NAMESPACE, kind, path)?.record.identity ?? [])

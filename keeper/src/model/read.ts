@@ -35,7 +35,7 @@ export function readRecord<K extends RecordKind>(
   return kv && { record: decodeRecord(kind, kv.value), modRevision: kv.modRevision }
 }
 
-/** All records of a kind with the rest of their key, in key order. */
+/** All records of a kind, in key order. `path` is the part of the key after the kind. */
 export function readRecords<K extends RecordKind>(
   store: StoreReader,
   namespace: string,
@@ -46,7 +46,7 @@ export function readRecords<K extends RecordKind>(
   return kvs.map((kv) => ({ path: recordPath(kv.key).path, kv, record: decodeRecord(kind, kv.value) }))
 }
 
-/** The rest of the key of all records of a kind, in key order. */
+/** The paths (the part of the key after the kind) of all records of a kind, in key order. */
 export const readPaths = (store: StoreReader, namespace: string, kind: RecordKind, ...path: string[]): string[] =>
   store
     .range('system', { ...everything, ...recordRange(namespace, kind, ...path), keysOnly: true })

@@ -62,7 +62,7 @@ export interface TimelineEntry {
   readonly author?: string
   readonly reason?: string
   readonly source?: string
-  /** The first of the configs, instances or members that it is about. */
+  /** The configs, instances or members that the entry is about. A long list is truncated. */
   readonly names?: readonly string[]
   /** The role or config that a client must be allowed to read to see the entry. Absent: all of `names`. */
   readonly about?: string
@@ -103,6 +103,7 @@ export interface MemberRecord {
   readonly wanted?: 'learner' | 'voter' | 'removed'
 }
 
+/** The type of each kind of record. The kinds are part of stored keys, so they cannot be renamed. */
 export interface RecordTypes {
   config: ConfigRecord
   history: HistoryRecord
@@ -127,9 +128,12 @@ export interface RecordTypes {
   run: RunRecord
   jobrun: JobRunRecord
   fetched: FetchedRecord
+  /** What a host's agent can run. */
   ability: AbilityRecord
+  /** A preflight check of a program on a host. */
   trial: TrialRecord
   pin: PinRecord
+  /** The lifecycle state of a process. */
   life: LifeRecord
   slot: SlotRecord
   stopped: StoppedRecord
@@ -160,7 +164,7 @@ export function recordRange(
   return { key: encodeText(prefix), rangeEnd: encodeText(`${prefix.slice(0, -1)}0`) }
 }
 
-/** `push/room` of `/default/config/push/room`. */
+/** Splits a key: `/default/config/push/room` has the kind `config` and the path `push/room`. */
 export function recordPath(key: Uint8Array): { namespace: string; kind: string; path: string } {
   const text = decodeText(key)
   const [, namespace = '', kind = ''] = text.split('/', 3)

@@ -35,6 +35,7 @@ export interface DeploySpec {
   readonly count: number
   /** Labels that a host must have. */
   readonly hosts: Readonly<Record<string, string | number | boolean>>
+  /** The host labels, such as `zone`, across whose values the instances are spread. */
   readonly apart: readonly string[]
   readonly hostLostMs: number
   /** An agent restarts a process that has been unhealthy for this long; undefined means never. */
@@ -94,7 +95,7 @@ interface RoleFile {
   }
 }
 
-/** A number as it is; a share such as `10%` of `total`, not rounded. */
+/** Resolves an amount. A number is returned as it is. A share such as `10%` is applied to `total`, not rounded. */
 export const amountOf = (amount: number | string, total: number): number =>
   String(amount).endsWith('%') ? (Number.parseFloat(String(amount)) * total) / 100 : Number(amount)
 

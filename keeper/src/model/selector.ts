@@ -19,7 +19,7 @@ export interface ProcessSelector {
   readonly labels: Labels
   /** Set for a role or a full instance path, which also covers processes that join later. */
   readonly path?: string
-  /** Whether agents can match. An agent has the labels of its host, but `zone=bj` means the processes there. */
+  /** Whether agents can match. An agent has its host's labels, but `zone=bj` should select only the other processes. */
   readonly withAgents: boolean
 }
 
@@ -48,7 +48,7 @@ export function parseSelector(target: string | Labels): ProcessSelector {
   return { labels: labelsOfPath(target), path: target, withAgents: true }
 }
 
-/** The labels that a role or a full name stands for. */
+/** Returns the labels that a role path or an instance path implies. */
 export function labelsOfPath(path: string): Labels {
   const [cluster = '', role = '', ...instance] = path.split('/')
   return { cluster, role, ...(instance.length > 0 && { instance: instance.join('/') }) }

@@ -8,15 +8,15 @@ import { currentRun, keysTrialOf, type Process } from './process.js'
 export interface Settling {
   /** `broken`: unhealthy with the change. `skipped`: not waited for. `coming`: it may still settle. */
   readonly is: 'settled' | 'coming' | 'broken' | 'skipped'
-  /** For people: its health, or `not yet`, `rejected`, `scheduled`, or `outdated` while it runs the old program. */
+  /** For people: the health state, or `not yet`, `rejected`, `scheduled`, or `outdated` (it runs the old program). */
   readonly state: string
   readonly reason: string
 }
 
 export interface SinceChange extends Moment {
-  /** Unix time at which the change could reach the process; infinite while it cannot. */
+  /** Unix time from which the change could reach the process; infinite while the change cannot reach it. */
   readonly reachedMs: number
-  /** Unix time at which it applied the changed configs; 0 if it has not, or reads none. */
+  /** Unix time at which the process applied the changed configs; 0 if it has not, or reads none. */
   readonly appliedMs: number
   /** True if the process has not been restarted for the change yet. */
   readonly isOutdated: boolean
@@ -42,7 +42,7 @@ export function settlingOf(process: Process, health: Health, change: SinceChange
   const keys = change.program && keysTrialOf(process, change.program)
   if (keys?.isPending) return { is: 'coming', state: 'outdated', reason: 'its agent tries the new keys of its role' }
   if (keys?.fault) return { is: 'broken', state: 'rejected', reason: keys.fault }
-  // A program with the SDK is healthy from its join on, and may exit at its first config.
+  // A program with the SDK is healthy as soon as it joins, but may still exit on its first config.
   const isNew = change.nowMs - (currentRun(process)?.sinceWallMs ?? 0) < limits.waitSteadyMs
   if (isNew) return { is: 'coming', state: 'starting', reason: 'it has just come up' }
   const mayStillCrash = placement !== undefined && change.nowMs - change.appliedMs < limits.waitSteadyMs
@@ -75,10 +75,11 @@ function failsWithChange(process: Process, { cause }: Health, change: SinceChang
   if (isOutdated) return false
   if (placement && placement.wallMs >= reachedMs) return true
   const run = currentRun(process)
-  // It had not failed before the change.
+  // The crash loop began only after the change.
   if (cause === 'crashing' && run?.failingSinceWallMs && run.failingSinceWallMs >= reachedMs) return true
   const exit = run?.restarts ? run.exits.at(-1) : undefined
   if (run && exit && (cause === 'crashing' || cause === 'late')) {
+    // Estimate when the exited attempt began. It counts if it began after the change, or the change is old.
     const beganMs = run.sinceWallMs - (exit.ageMs ?? limits.waitCureMs)
     return run.state === 'backoff' && (beganMs >= reachedMs || nowMs - reachedMs > limits.crashLoopMs)
   }

@@ -1,7 +1,7 @@
 /**
- * Which source a config belongs to, and the names of a source's own files: its settings and `_shared/`. Every source
- * has the same plain names for them, such as `_shared/redis`. The store gives the plain name to one source at most.
- * The others have a qualified name, `_shared/redis@billing`.
+ * Finds the source that a config belongs to, and names a source's "own files": its settings and its `_shared/` configs.
+ * Every source uses the same unqualified ("plain") names for these, such as `_shared/redis`. In the store, at most one
+ * source gets the plain name. The other sources get a qualified name, such as `_shared/redis@billing`.
  */
 
 import type { HistoryRecord, SourceRecord } from './records/config.js'
@@ -16,16 +16,16 @@ export const qualifiedNamesSince = 10
 export const isOwnFile = (name: string): boolean =>
   name.startsWith('_shared/') || name === SETTINGS_CONFIG || name.startsWith(`${SETTINGS_CONFIG}@`)
 
-/** Matches the source in a qualified name. No file yields such a name: there, `@` begins an overlay's label. */
+/** Matches the source in a qualified name. No file yields such a name, because `@` in a file name marks an overlay. */
 const QUALIFIER = /@([^@/]+)$/
 
-/** The name of a source as one segment of a name or a path. */
+/** Escapes a source's name, so that it can be one segment of a config name or path. */
 export const escapedSource = (source: string): string => source.replace(/[%/@#]/g, encodeURIComponent)
 
 /** `_shared/redis@billing` for `_shared/redis` of the source `billing`. */
 export const qualifiedName = (plain: string, source: string): string => `${plain}@${escapedSource(source)}`
 
-/** The name as the files of its source have it. */
+/** Removes the source from a qualified name: `_shared/redis@billing` gives `_shared/redis`. */
 export const plainName = (name: string): string => (isOwnFile(name) ? name.replace(QUALIFIER, '') : name)
 
 /** The source in a qualified name; undefined for any other name. */
@@ -47,7 +47,7 @@ export const prefixesOf = (record: Pick<SourceRecord, 'published'>): readonly st
   ...new Set(Object.keys(record.published).map(prefixOf)),
 ]
 
-/** The reads that are needed to find the source of a name. */
+/** The reads that are needed to find the source of a config. */
 export interface SourcesView {
   /** The source that publishes below a prefix. */
   ownerOf(prefix: string): string | undefined
@@ -59,7 +59,7 @@ export interface SourcesView {
 
 const interventions: ReadonlySet<string> = new Set(['undo', 'rollback', 'edit'])
 
-/** The source that published a name last; undefined when its history has no publish. */
+/** The source that last published a config; undefined if the config's history has no publish. */
 function lastPublisherOf(view: SourcesView, name: string): string | undefined {
   for (const revision of view.historyRevisions(name).toReversed()) {
     const entry = view.historyAt(name, revision)
@@ -75,6 +75,6 @@ export function sourceOf(view: SourcesView, name: string): string | undefined {
   if (qualifier !== undefined) return qualifier
   const owner = view.ownerOf(prefixOf(name))
   if (owner !== undefined && (!isOwnFile(name) || view.publishes(owner, name))) return owner
-  // An own file that was removed does not pass to the next owner of `_shared/`, because it has a history.
+  // A removed own file stays with its last publisher. It does not pass to the next owner of `_shared/`.
   return lastPublisherOf(view, name) ?? owner
 }

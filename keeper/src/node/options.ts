@@ -18,7 +18,7 @@ export interface MemberOptions {
   readonly logger: Logger
   /** Default: nothing is timed. */
   readonly timings?: Timings
-  /** An empty store that reads history through the disk. Default: that of `store/`. */
+  /** Creates an empty store that reads its history from disk. Default: `createStore` in `store/`. */
   readonly createStore?: (reader: StateReader) => StateMachine
   /** Voters of a new cluster; ignored if the disk has a configuration. Default: only this member. */
   readonly voters?: readonly MemberId[]
@@ -27,7 +27,7 @@ export interface MemberOptions {
   readonly tickMs?: number
   readonly electionTimeoutTicks?: number
   readonly heartbeatTicks?: number
-  /** Payload of one message to a follower, though at least one entry. */
+  /** The largest payload of one message to a follower. A message still carries at least one entry. */
   readonly messageBytesMax?: number
   readonly flush?: Partial<FlushPolicy>
   readonly compaction?: CompactionPolicy

@@ -16,7 +16,7 @@ export interface Trace {
 export interface Proposer {
   /**
    * Resolves with the command's own outcome once it is applied here (`ok: false` is a refused command, not a failure
-   * of the proposal). Rejects E_PROPOSAL_DROPPED (was not accepted), E_UNCERTAIN (may still happen), E_TOO_MANY
+   * of the proposal). Rejects with E_PROPOSAL_DROPPED (was not accepted), E_UNCERTAIN (may still happen), E_TOO_MANY
    * (queue full), E_NO_SPACE, E_STOPPED.
    */
   propose(command: Command, options?: { trace?: Trace; signal?: AbortSignal }): Promise<CommandResult>
@@ -114,13 +114,13 @@ export interface Member extends Proposer {
   /** All members, learners too, ascending by id. */
   memberList(): readonly MemberEntry[]
   /**
-   * Changes the members; resolves when the change is applied here. Only the leader can: rejects E_NOT_LEADER,
+   * Changes the members; resolves when the change is applied here. Only the leader can: rejects with E_NOT_LEADER,
    * E_CONFLICT (another change is pending), E_INVALID_ARGUMENT (the configuration forbids it), E_PROPOSAL_DROPPED,
    * E_UNCERTAIN, E_UNAVAILABLE (no quorum), E_STOPPED.
    */
   changeMembership(change: ConfChange): Promise<void>
   /**
-   * Hands leadership to a voter, or to the one that is most up to date; resolves with the new leader. Rejects
+   * Hands leadership to a voter, or to the one that is most up to date; resolves with the new leader. Rejects with
    * E_NOT_LEADER, E_MEMBER_UNKNOWN, E_INVALID_ARGUMENT (a learner), E_UNAVAILABLE (it is unreachable), E_TIMEOUT.
    */
   transferLeadership(to?: MemberId): Promise<MemberId>

@@ -11,6 +11,7 @@ interface Shape {
   readonly parts: readonly Part[]
   /** The term must be 0, as in requests that a member forwards to the leader. */
   readonly termless?: true
+  /** A further check for this type of message. */
   readonly also?: (message: Message) => void
 }
 
@@ -122,7 +123,7 @@ function checkLogPosition({ term, logTerm, index }: Message): void {
   must(logTerm <= term, `logTerm ${logTerm} is above term ${term}`)
 }
 
-/** Entries follow `index` without a gap, in terms that never fall, none above the sender's. */
+/** Entries must follow `index` without a gap. Their terms must not decrease, or exceed the sender's term. */
 function checkAppend(message: Message): void {
   checkLogPosition(message)
   let { index, logTerm } = message

@@ -7,10 +7,10 @@ const types: readonly ConfChangeType[] = ['addNode', 'removeNode', 'updateNode',
 const transitions: readonly ConfChangeTransition[] = ['auto', 'jointImplicit', 'jointExplicit']
 const formatVersion = 1
 
-/** The change that leaves a joint configuration; its encoding is empty, so that no size limit can refuse it. */
+/** The change that leaves a joint configuration. Its encoding is empty, so that no size limit can refuse it. */
 export const leaveJointChange: ConfChange = { transition: 'auto', changes: [] }
 
-/** A change as data of an entry: format version, transition, changes (type, id), context. */
+/** Encodes a change as the data of an entry: format version, transition, changes (type, id), context. */
 export function encodeConfChange(change: ConfChange): Uint8Array {
   if (change.transition === 'auto' && change.changes.length === 0 && !change.context) return new Uint8Array()
   const writer = new ByteWriter(32)

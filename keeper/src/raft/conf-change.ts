@@ -22,8 +22,8 @@ export const isJoint = (config: ConfState): boolean => config.votersOutgoing.len
 const refuse = (reason: string): KeeperError => new KeeperError('E_INVALID_ARGUMENT', reason)
 
 /**
- * Applies a change as its transition asks: an empty one leaves a joint configuration; one that needs or asks for
- * joint consensus enters it; the rest are simple. Changes nothing in `current`; throws E_INVALID_ARGUMENT.
+ * Returns the membership after a change. An empty change leaves the joint configuration. A change with several parts,
+ * or with a joint transition, enters one. Any other is simple. `current` is not modified. Throws E_INVALID_ARGUMENT.
  */
 export function changeMembership(current: Membership, joining: JoiningOptions, change: ConfChange): Membership {
   if (leavesJoint(change)) return leaveJoint(current)

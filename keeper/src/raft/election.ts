@@ -12,7 +12,7 @@ const transferContext = encodeText('CampaignTransfer')
 const isTransfer = (context: Uint8Array | undefined): boolean =>
   context?.length === transferContext.length && transferContext.every((byte, at) => byte === context[at])
 
-/** Stands for election if this member may. */
+/** Starts an election, unless this member leads, is not promotable, or has an unapplied membership change. */
 export function startElection(raft: Raft, campaign: Campaign): void {
   if (raft.role === 'leader' || !raft.promotable || hasUnappliedConfChange(raft)) return
   runCampaign(raft, campaign)
@@ -49,7 +49,7 @@ function requestVote(raft: Raft, id: MemberId, campaign: Campaign): void {
 /** True if a vote request must be ignored because a leader is still active (Raft thesis §4.2.3). */
 export const withinLease = (raft: Raft, request: Message): boolean => raft.inLease && !isTransfer(request.context)
 
-/** Answers a vote or pre-vote request of the own or a later term. */
+/** Answers a vote or pre-vote request of this member's term or a later one. */
 export function handleVoteRequest(raft: Raft, request: Message): void {
   if (outranks(raft, request)) {
     // Ignore the rival only once: this member may be unable to win, and the rival may need its vote.
@@ -82,9 +82,9 @@ function grantVote(raft: Raft, request: Message): void {
 }
 
 /**
- * Refuses a vote. A member that is no longer a voter cannot be elected, even if its log is the longest. It therefore
- * tells the candidate how far the log is committed: a candidate that does not know of the change would ask the old
- * voters for ever. (As raft-rs does; etcd does not.)
+ * Refuses a vote. If this member is no longer a voter, the response also carries its commit index. Such a member cannot
+ * be elected even with the longest log, and a candidate that has not seen the change commit would ask the old voters
+ * forever. (raft-rs does this too; etcd does not.)
  */
 export function refuseVote(raft: Raft, { type, from }: Message): void {
   const response = raft.draft(type === 'MsgPreVote' ? 'MsgPreVoteResp' : 'MsgVoteResp', from)
@@ -99,7 +99,9 @@ export function refuseVote(raft: Raft, { type, from }: Message): void {
 
 /** Adopts the commit index in a vote refusal. Any member may supply it, because a commit is final in every term. */
 export function learnCommit(raft: Raft, { logTerm, commit }: Message): void {
-  if (commit === 0 || logTerm === 0 || !raft.log.maybeCommit(logTerm, commit)) return
+  if (commit === 0 || logTerm === 0) return
+  const hasAdvanced = raft.log.maybeCommit(logTerm, commit)
+  if (!hasAdvanced) return
   const isCampaigning = raft.role === 'candidate' || raft.role === 'preCandidate'
   // The newly committed change may alter the voters, so abandon this campaign.
   if (isCampaigning && hasUnappliedConfChange(raft)) raft.becomeFollower(raft.term, NONE)

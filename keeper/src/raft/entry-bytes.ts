@@ -7,7 +7,7 @@ function varintBytes(value: number): number {
   return bytes
 }
 
-/** Size of an entry in etcd's raftpb encoding: what size limits per message and per apply batch count. */
+/** The size of an entry in etcd's raftpb encoding. The limits per message and per apply batch use this size. */
 export function entryBytes(entry: Entry): number {
   const header = 2 + 1 + varintBytes(entry.term) + 1 + varintBytes(entry.index)
   const length = entry.data.length
@@ -21,7 +21,7 @@ export function entriesBytes(entries: readonly Entry[]): number {
   return sum
 }
 
-/** Sum of the data alone: what the limits on uncommitted and in-flight bytes count. Empty entries weigh nothing. */
+/** The size of the entries' data alone. The limits on uncommitted and in-flight bytes use this size. */
 export function payloadBytes(entries: readonly Entry[]): number {
   let sum = 0
   for (const entry of entries) sum += entry.data.length

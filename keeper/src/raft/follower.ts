@@ -53,7 +53,7 @@ function restore(raft: Raft, snapshot: Snapshot): boolean {
   const { log } = raft
   if (snapshot.index <= log.committed || !includesMember(snapshot, raft.id)) return false
   if (log.matchesTerm(snapshot.term, snapshot.index)) {
-    // the log holds all of it already
+    // The log already has every entry that the snapshot covers.
     log.commitTo(snapshot.index)
     return false
   }

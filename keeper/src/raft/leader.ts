@@ -17,7 +17,7 @@ export function beat(raft: Raft): void {
   broadcastHeartbeat(raft, raft.readOnly.lastContext())
 }
 
-/** Raft thesis §6.2: a leader that hears of no quorum for an election timeout steps down. */
+/** Raft thesis §6.2: a leader steps down if no quorum has responded within an election timeout. */
 export function checkQuorum(raft: Raft): void {
   if (!raft.tracker.quorumActive()) raft.becomeFollower(raft.term, NONE)
   for (const [id, progress] of raft.tracker.progress) if (id !== raft.id) progress.recentActive = false
@@ -25,8 +25,8 @@ export function checkQuorum(raft: Raft): void {
 
 /** Appends proposals and sends them on. */
 export function propose(raft: Raft, message: Message): StepOutcome {
-  const member = raft.tracker.progress.has(raft.id)
-  if (!member || raft.leadTransferee !== NONE || message.entries.length === 0) return 'dropped'
+  const isMember = raft.tracker.progress.has(raft.id)
+  if (!isMember || raft.leadTransferee !== NONE || message.entries.length === 0) return 'dropped'
   const pendingBefore = raft.pendingConfIndex
   if (!appendEntries(raft, admitConfChanges(raft, message.entries))) {
     raft.pendingConfIndex = pendingBefore
@@ -90,6 +90,7 @@ function handleAcknowledgement(raft: Raft, progress: Progress, response: Message
     releaseWaitingReads(raft)
     broadcastAppend(raft)
   } else if (from !== raft.id && progress.canBumpCommit(raft.log.committed)) sendAppend(raft, from)
+  // Send further entries until none are left or the in-flight window is full.
   if (from !== raft.id) while (maybeSendAppend(raft, from, false));
   if (from === raft.leadTransferee && progress.match === raft.log.lastIndex()) sendTimeoutNow(raft, from)
 }

@@ -7,7 +7,7 @@ const meanings: Record<RaftLogFault, string> = {
   snapshotTemporarilyUnavailable: 'a snapshot is being made',
 }
 
-/** What a RaftStorage throws; the core handles each kind, it never reaches a user. */
+/** The error that a RaftStorage throws. The core handles each kind, so it never reaches a user. */
 export class RaftLogError extends Error {
   override readonly name = 'RaftLogError'
   readonly fault: RaftLogFault

@@ -16,7 +16,7 @@ export class RaftLog {
   applying: number
   /** Highest index the application has applied. */
   applied: number
-  /** Bound of `applyingBytes`: one batch may pass it by its last entry. */
+  /** The limit of `applyingBytes`. A batch may exceed it by its last entry. */
   readonly applyingBytesMax: number
   /** Bytes handed out for applying and not yet acknowledged. */
   applyingBytes = 0
@@ -155,7 +155,7 @@ export class RaftLog {
     this.committed = index
   }
 
-  /** Raft §5.4.2: only an entry of the leader's own term is committed by counting. */
+  /** Commits up to `index` if that entry has `term`. A leader passes its own term, as Raft §5.4.2 requires. */
   maybeCommit(term: number, index: number): boolean {
     if (index <= this.committed || !this.matchesTerm(term, index)) return false
     this.commitTo(index)

@@ -10,7 +10,7 @@ export function applyConfChange(raft: Raft, change: ConfChange): ConfState {
 }
 
 /**
- * Replaces log and configuration with the snapshot's, and resets all progress. Throws before it changes anything.
+ * Replaces the log and configuration with the snapshot's, and resets all progress. If it throws, nothing has changed.
  */
 export function restoreSnapshot(raft: Raft, snapshot: Snapshot): void {
   const membership = restoreMembership(snapshot.confState, { ...raft.joiningOptions(), lastIndex: snapshot.index })
@@ -27,13 +27,13 @@ function switchTo(raft: Raft, membership: Membership): void {
   else if (raft.tracker.config.voters.length > 0) continueAsLeader(raft)
 }
 
-/** A removed leader may go on until the change is known to a quorum (Raft thesis §4.2.2), or step down at once. */
+/** A removed leader steps down at once if so configured. Otherwise it leads until a quorum knows (thesis §4.2.2). */
 function maybeStepDown(raft: Raft): void {
   if (raft.config.stepDownOnRemoval) raft.becomeFollower(raft.term, NONE)
 }
 
 function continueAsLeader(raft: Raft): void {
-  // a smaller quorum may commit more
+  // The new quorum may be smaller, so more entries may be committed.
   if (maybeCommit(raft)) broadcastAppend(raft)
   else for (const id of raft.tracker.progress.keys()) if (id !== raft.id) maybeSendAppend(raft, id, false)
   if (!raft.tracker.voters.includes(raft.leadTransferee)) raft.leadTransferee = NONE

@@ -6,12 +6,12 @@ import type { ConfState, Entry, HardState, RaftStorage, Snapshot } from './types
 const emptyConfState: ConfState = { voters: [], learners: [], votersOutgoing: [], learnersNext: [], autoLeave: false }
 
 /**
- * A stable log in memory: the mirror of what is on disk. Its owner changes it only after the same change is durable,
- * and before it tells the core so. Calls that change throw and change nothing when refused.
+ * An in-memory mirror of the stable log on disk. The owner updates it after a change is durable, and before reporting
+ * that to the Raft core. A method that throws has changed nothing.
  */
 export class MemoryStorage implements RaftStorage {
   #hardState: HardState = { term: 0, vote: 0, commit: 0 }
-  /** Membership as of the applied index with which a member starts. */
+  /** The membership at the applied index from which the member starts. */
   #confState: ConfState = emptyConfState
   #snapshot: Snapshot = { index: 0, term: 0, confState: emptyConfState, data: new Uint8Array() }
   /** entries[i] has index first + i. */
@@ -61,7 +61,7 @@ export class MemoryStorage implements RaftStorage {
   }
 
   /**
-   * Adds entries; one at or below the last index replaces everything from there. Those already compacted are skipped.
+   * Appends entries, and overwrites any existing ones from the first new index on. Skips entries that are compacted.
    */
   append(entries: readonly Entry[]): void {
     const fresh =
@@ -91,7 +91,7 @@ export class MemoryStorage implements RaftStorage {
     return this.#snapshot
   }
 
-  /** Replaces log and state by a snapshot's. Throws 'snapshotOutOfDate' for one not newer than what is there. */
+  /** Replaces the log and state with a snapshot's. Throws 'snapshotOutOfDate' unless it is newer than the last one. */
   applySnapshot(snapshot: Snapshot): void {
     if (snapshot.index <= this.#snapshot.index) throw new RaftLogError('snapshotOutOfDate')
     this.#snapshot = snapshot

@@ -13,7 +13,7 @@ export type DraftMessage = { -readonly [Key in keyof Message]: Message[Key] }
 const noEntries: readonly Entry[] = []
 const noMessages: readonly Message[] = []
 
-/** A message with everything else empty. One literal, so that all messages share one shape. */
+/** Creates a message with all other fields empty. One object literal gives all messages the same V8 hidden class. */
 export function newMessage(type: MessageType, to: MemberId = 0, from: MemberId = 0, term = 0): DraftMessage {
   return {
     type,
@@ -58,5 +58,5 @@ const responseTypes: ReadonlySet<MessageType> = new Set<MessageType>([
 
 export const isLocalType = (type: MessageType): boolean => localTypes.has(type)
 export const isResponseType = (type: MessageType): boolean => responseTypes.has(type)
-/** Is it the append or apply thread of this member rather than a member? */
+/** True if the id is the address of this member's append or apply thread, not of a member. */
 export const isLocalThread = (id: MemberId): boolean => id === LOCAL_APPEND_THREAD || id === LOCAL_APPLY_THREAD

@@ -10,7 +10,7 @@ export function majorityCommitted(voters: readonly MemberId[], acknowledged: (id
   if (voters.length === 0) return Number.POSITIVE_INFINITY
   const quorum = Math.floor(voters.length / 2) + 1
   let committed = 0
-  // no sorting: this runs for every acknowledgement, and voters are few
+  // Avoid sorting, because this runs forevery acknowledgement and there are few voters.
   for (const id of voters) {
     const index = acknowledged(id)
     if (index > committed && countFrom(voters, acknowledged, index) >= quorum) committed = index
@@ -38,7 +38,7 @@ export function majorityVote(voters: readonly MemberId[], voteOf: (id: MemberId)
   return granted + missing >= quorum ? 'pending' : 'lost'
 }
 
-/** Raft thesis §4.3: in a joint configuration both majorities must have it. */
+/** Raft thesis §4.3: in a joint configuration, an index is committed only if both majorities acknowledged it. */
 export function jointCommitted(
   incoming: readonly MemberId[],
   outgoing: readonly MemberId[],

@@ -31,7 +31,7 @@ export class Raft {
   /** Whom this member voted for in `term`; changes only from NONE within one term. */
   vote: MemberId
   role: Role = 'follower'
-  /** The leader of `term` as far as known: itself exactly when `role` is leader. */
+  /** The leader of `term`, or NONE if unknown. It is this member's id exactly when `role` is leader. */
   leader: MemberId = NONE
   /** This member is a learner in its own, perhaps outdated, view. */
   isLearner = false
@@ -48,7 +48,7 @@ export class Raft {
   handedOver = false
   /** An upper bound on the index of the pending configuration change. Only one may be pending at a time. */
   pendingConfIndex = 0
-  /** Estimate, never too high, of the payload in the log's uncommitted end. Only on a leader. */
+  /** A lower bound on the payload bytes of the uncommitted entries. Only on a leader. */
   uncommittedBytes = 0
   readOnly = new ReadOnly()
   /** Read requests that wait for the first commit of this leader's term. */
@@ -103,7 +103,7 @@ export class Raft {
   }
 
   becomePreCandidate(): void {
-    // Raft thesis §9.6: neither term nor vote change; only the real election that may follow does that
+    // Raft thesis §9.6: a pre-vote changes neither term nor vote. Only the real election that may follow does.
     this.tracker.resetVotes()
     this.leader = NONE
     this.role = 'preCandidate'
@@ -172,7 +172,7 @@ export class Raft {
   }
 
   /**
-   * Resets the progress of all members. The own match is the last index, even if that is not durable yet. This is
+   * Resets the progress of all members. This member's match is its last index, even if that is not durable yet. That is
    * safe: only entries of the leader's term commit by counting, and those count only once their append is acknowledged.
    */
   #resetProgress(): void {

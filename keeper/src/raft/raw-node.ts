@@ -32,13 +32,15 @@ import {
 } from './types.js'
 
 /**
- * One member of Raft, driven from outside and synchronous: feed it messages (`step`), time (`tick`) and proposals;
- * then, while `hasReady`, take a `ready`, persist its snapshot, entries and hard state, send its messages (MsgApp
- * may leave before the persist is durable, nothing else), apply its committed entries (with `applyConfChange` for
- * each change among them), and call `advance`. Steps and ticks may come between `ready` and `advance`.
+ * The synchronous interface of one Raft member. The caller feeds it messages (`step`), time (`tick`) and proposals.
+ * Then, while `hasReady` is true, the caller:
+ * 1. takes a `ready`, and persists its snapshot, entries and hard state;
+ * 2. sends its messages (only MsgApp may be sent before the write is durable);
+ * 3. applies its committed entries, and calls `applyConfChange` for each membership change among them;
+ * 4. calls `advance`. Steps and ticks may come between `ready` and `advance`.
  *
- * With asynchronous storage writes there is no `advance`: the Ready's MsgStorageAppend and MsgStorageApply name the
- * work, and their `responses` are to be delivered (to this member by `step`) when it is done.
+ * With asynchronous storage writes there is no `advance`. The Ready's MsgStorageAppend and MsgStorageApply describe the
+ * work. When it is done, the caller delivers their `responses`, using `step` for those addressed to this member.
  *
  * A KeeperError thrown by any method but `applyConfChange` and the constructor means that the state is corrupt
  * (E_LOST_TAIL, E_CORRUPT, E_INTERNAL): the member must stop.
@@ -62,7 +64,7 @@ export class RawNode {
     tick(this.#raft)
   }
 
-  /** Takes a message that came for this member: from another, or a response of its own storage. */
+  /** Handles a message from another member, or a response from this member's own storage. */
   step(message: Message): StepOutcome {
     const ownThread = isLocalThread(message.from)
     if (isLocalType(message.type) && !ownThread) return 'localMessage'
@@ -139,9 +141,9 @@ export class RawNode {
   }
 
   /**
-   * The connection to `id` broke. If that is the leader, its lease at this member is void until something comes
-   * from it again: this member grants pre-votes and votes within the lease. It stands for election itself only when
-   * its timeout ends or `campaign` is called. No effect with lease reads, which rely on that lease.
+   * Reports that the connection to `id` broke. If that is the leader, this member ignores the leader's lease until its
+   * next message, and so grants pre-votes and votes. This member itself campaigns only on its election timeout or on
+   * `campaign`. No effect with lease reads, which rely on that lease.
    */
   transportLost(id: MemberId): void {
     const raft = this.#raft
@@ -191,7 +193,7 @@ export class RawNode {
     return raft.vote !== NONE
   }
 
-  /** How sending a snapshot to `id` ended. */
+  /** Reports the outcome of sending a snapshot to `id`. */
   reportSnapshot(id: MemberId, outcome: 'finished' | 'failed'): void {
     this.#stepOwn('MsgSnapStatus', id, outcome === 'failed')
   }
@@ -209,7 +211,7 @@ export class RawNode {
     return ready
   }
 
-  /** The last Ready is durable, sent and applied. */
+  /** Reports that the last Ready is durable, sent and applied. */
   advance(): void {
     const steps = this.#onAdvance
     if (!steps) throw new KeeperError('E_INTERNAL', 'there is no Ready to advance')
@@ -274,7 +276,7 @@ function tickLeader(raft: Raft): void {
 function endElectionTimeout(raft: Raft): void {
   raft.electionElapsed = 0
   if (raft.config.checkQuorum) step(raft, newMessage('MsgCheckQuorum', NONE, raft.id))
-  // a transfer gets one election timeout (Raft thesis §3.10)
+  // Abort any leadership transfer, which gets only one election timeout (Raft thesis §3.10).
   raft.leadTransferee = NONE
 }
 

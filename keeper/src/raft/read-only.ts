@@ -2,7 +2,7 @@ import type { MemberId, Message } from './types.js'
 
 interface PendingRead {
   readonly request: Message
-  /** The commit index when the request came: what the answer will be. */
+  /** The commit index when the request arrived. It becomes the read index in the response. */
   readonly index: number
   readonly acknowledged: Set<MemberId>
 }
@@ -19,7 +19,7 @@ export class ReadOnly {
     if (!this.#pending.has(key)) this.#pending.set(key, { request, index, acknowledged: new Set() })
   }
 
-  /** Records that `id` answered the heartbeat with `context`. Returns all that have; undefined if it is unknown. */
+  /** Records that `id` answered the heartbeat with `context`. Returns all members that did, if the context is known. */
   acknowledge(id: MemberId, context: Uint8Array): ReadonlySet<MemberId> | undefined {
     const acknowledged = this.#pending.get(keyOf(context))?.acknowledged
     acknowledged?.add(id)

@@ -2,7 +2,7 @@ import type { Raft } from './raft.js'
 import { broadcastHeartbeat } from './replication.js'
 import { type Message, NONE, type StepOutcome } from './types.js'
 
-/** The context that names a read request. */
+/** Returns the context that identifies a read request. */
 const contextOf = (request: Message): Uint8Array => request.entries[0]?.data ?? new Uint8Array()
 
 /** A single voter answers a read at once. Any other leader first confirms with a quorum that it still leads. */
@@ -34,7 +34,7 @@ export function releaseWaitingReads(raft: Raft): void {
   for (const request of requests) confirmRead(raft, request)
 }
 
-/** A follower confirmed that this member led when the heartbeat with that context left. */
+/** Records a follower's confirmation that this member was the leader when it sent the heartbeat with `context`. */
 export function handleReadConfirmation(raft: Raft, from: number, context: Uint8Array | undefined): void {
   if (!context || context.length === 0) return
   const acknowledged = raft.readOnly.acknowledge(from, context)

@@ -71,7 +71,7 @@ export function collectReady(raft: Raft, accepted: Accepted): Ready {
 const termOrVoteChanged = (raft: Raft, before: HardState): boolean =>
   raft.term !== before.term || raft.vote !== before.vote
 
-/** Synchronous mode: returns all outgoing messages, with those that wait for the write. Local ones await `advance`. */
+/** Synchronous mode: returns the messages to other members, including those that must wait for the disk write. */
 function withResponses(raft: Raft): readonly Message[] {
   if (raft.messagesAfterAppend.length === 0) return raft.messages
   const outward = raft.messagesAfterAppend.filter((message) => message.to !== raft.id)
@@ -100,9 +100,9 @@ function storageAppend(raft: Raft, { entries, hardState, snapshot }: Ready): Mes
 }
 
 /**
- * Reports that storage has the log up to its current end; undefined if nothing is unstable. The core ignores the
- * report if the term has changed, because the entries could have been replaced and restored while the replacing
- * write is still in flight (ABA). So it is sent with every write, not only with new entries.
+ * Builds the message that reports the log as durable up to its current end; undefined if nothing is unstable. The core
+ * ignores this report if the term has changed, because the entries may have been replaced and then restored while the
+ * replacing write is in flight (ABA). So every write carries a report, even one without new entries.
  */
 export function storageAppendResponse(raft: Raft): Message | undefined {
   const { log } = raft

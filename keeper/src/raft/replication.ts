@@ -81,8 +81,8 @@ export function maybeCommit(raft: Raft): boolean {
 }
 
 /**
- * Appends entries of this leader's term; they count towards a quorum only when MsgAppResp comes back from the own
- * disk. False, and nothing appended, when too much is uncommitted.
+ * Appends entries in this leader's term. They count towards a quorum only once the local disk acknowledges them with
+ * MsgAppResp. Returns false and appends nothing if too many bytes are uncommitted.
  */
 export function appendEntries(raft: Raft, proposed: readonly Entry[]): boolean {
   if (!reserveUncommitted(raft, payloadBytes(proposed))) return false

@@ -111,7 +111,7 @@ function proposeLeavingJoint(raft: Raft): void {
 type Handler = (raft: Raft, message: Message) => void
 type RequestHandler = (raft: Raft, message: Message) => StepOutcome
 
-/** A candidate that hears of a leader of its term gives up (Raft §5.2). */
+/** Wraps a handler so that a candidate first becomes a follower of the leader that sent the message (Raft §5.2). */
 const yieldTo =
   (handler: Handler): Handler =>
   (raft, message) => {
@@ -125,7 +125,7 @@ const candidate: Partial<Record<MessageType, Handler>> = {
   MsgSnap: yieldTo(follower.handleSnapshot),
 }
 
-/** What each role does on each message; a role ignores a message that it does not list. `step` has settled the term. */
+/** The handlers by role. A role ignores a message that it does not list. `step` has already checked the term. */
 const handlers: Record<Role, Partial<Record<MessageType, Handler>>> = {
   follower: {
     MsgApp: follower.handleAppend,
@@ -136,7 +136,7 @@ const handlers: Record<Role, Partial<Record<MessageType, Handler>>> = {
     MsgTimeoutNow: follower.handleTimeoutNow,
     MsgReadIndexResp: handleReadIndexResponse,
   },
-  // a candidate may still get answers to its own pre-vote, and must not count them
+  // A candidate may still get responses to its pre-vote, and must not count them as votes.
   preCandidate: { ...candidate, MsgPreVoteResp: handleVoteResponse },
   candidate: { ...candidate, MsgVoteResp: handleVoteResponse },
   leader: {

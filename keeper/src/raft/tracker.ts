@@ -8,7 +8,7 @@ export class Tracker {
   config: ConfState
   /** In ascending order of id. */
   progress: ReadonlyMap<MemberId, Progress>
-  /** Every voter of either half, ascending. */
+  /** All voters in ascending order, including the outgoing ones of a joint configuration. */
   voters: readonly MemberId[]
   #votes = new Map<MemberId, boolean>()
 
@@ -43,7 +43,7 @@ export class Tracker {
     this.#votes = new Map()
   }
 
-  /** Notes a vote; only a member's first counts. */
+  /** Records a vote. Only a member's first vote counts. */
   recordVote(id: MemberId, granted: boolean): void {
     if (!this.#votes.has(id)) this.#votes.set(id, granted)
   }

@@ -1,5 +1,5 @@
 /**
- * The types of the Raft core. They mirror etcd's raftpb, so that its transcripts apply unchanged.
+ * The types of the Raft core. They mirror etcd's raftpb, so that etcd's test transcripts apply unchanged.
  * Terms, indexes and ids are safe integers (< 2^53); 0 stands for "none", as in etcd.
  */
 
@@ -81,7 +81,7 @@ export interface Message {
   readonly reject: boolean
   readonly rejectHint: number
   readonly context?: Uint8Array
-  /** To be delivered once the work this message asks of storage is durable (asynchronous storage writes). */
+  /** With asynchronous storage writes: the messages to deliver once the requested storage work is done. */
   readonly responses: readonly Message[]
 }
 
@@ -172,8 +172,10 @@ export const LOCAL_APPEND_THREAD: MemberId = Number.MAX_SAFE_INTEGER
 export const LOCAL_APPLY_THREAD: MemberId = Number.MAX_SAFE_INTEGER - 1
 
 /**
- * The outcome of a step. `dropped`: a proposal or read request that was not taken (no leader, transfer in progress,
- * uncommitted bytes over the limit) and may be repeated. `localMessage`: a message of local kind came from
- * another member. `unknownPeer`: a response from a member outside the configuration. Both were ignored.
+ * The outcome of a step.
+ * - `dropped`: a proposal or read request was refused, and may be retried. There is no leader, a transfer is in
+ *   progress, or too many bytes are uncommitted.
+ * - `localMessage`: ignored, because a local-only message type came from another member.
+ * - `unknownPeer`: ignored, because a response came from a member outside the configuration.
  */
 export type StepOutcome = 'ok' | 'dropped' | 'localMessage' | 'unknownPeer'

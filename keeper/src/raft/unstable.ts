@@ -9,7 +9,7 @@ export class Unstable {
   snapshot: Snapshot | undefined
   /** `snapshot` was handed out in a Ready. */
   snapshotInProgress = false
-  /** entries[i] has index offset + i; may overlap what storage holds, and then replaces it. */
+  /** entries[i] has index offset + i. Where they overlap the entries in storage, these take precedence. */
   entries: Entry[] = []
   /** Index of entries[0], or of the next entry to come. */
   offset: number
@@ -46,7 +46,7 @@ export class Unstable {
     return this.snapshotInProgress ? undefined : this.snapshot
   }
 
-  /** All that is here is now being persisted. */
+  /** Marks all entries and the snapshot as handed out for persisting. */
   acceptInProgress(): void {
     this.offsetInProgress = this.offset + this.entries.length
     if (this.snapshot) this.snapshotInProgress = true

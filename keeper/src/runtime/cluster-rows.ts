@@ -22,10 +22,10 @@ export interface Gathered<T> {
 
 /** The fields of every row: where its process is connected. */
 export interface ProcessRow {
-  /** The member with the process' newest stream. */
+  /** The member with the process's newest stream. */
   readonly member: MemberId
   readonly connected: boolean
-  /** For a row derived from the log alone: the revision at which that member got the process. */
+  /** For a row derived from the log alone: the revision at which the process connected to `member`. */
   readonly since?: number
   /** Set if the process reads by HTTP and has no stream. */
   readonly reader?: true
@@ -165,9 +165,9 @@ const isLaterReport = (row: ProcessRow, known: ProcessRow): boolean =>
   row.reader === true && known.reader === true && (row.atUnixMs ?? 0) > (known.atUnixMs ?? 0)
 
 /**
- * Merges the members' answers into the local rows. A member's answer replaces the local rows of its processes, even
- * with no row, if it is at least as new as their `since`. If a moving process has rows at two members, the
- * connected one wins.
+ * Merges the members' answers into the local rows. A local row is dropped if its member has answered at revision
+ * `since` or later, even if the answer lacks that row. If a process that is changing members has a row at both, the
+ * connected row wins.
  */
 function merged<T extends ProcessRow>(
   ownId: MemberId,

@@ -33,8 +33,8 @@ export interface Reconciler {
   /** As `changed`, for each event of ZooKeeper's tree. */
   treeChanged?(event: TreeEvent): boolean
   /**
-   * One round: the first follows `open`, and no two overlap. It may give the milliseconds after which the next one is
-   * due. A round that throws is repeated after a backoff.
+   * Runs one round. The first follows `open`, and rounds never overlap. It may return the milliseconds until the next
+   * round is due. A round that throws is retried after a backoff.
    */
   reconcile?(): Promise<number | undefined> | number | undefined
 }
@@ -48,7 +48,7 @@ export interface Controller {
   readonly watches?: readonly RecordKind[]
   /** Time for which a round waits for further changes. */
   readonly batchMs?: number
-  /** Called for each scope. State that is made here cannot outlive a term or a snapshot. */
+  /** Called for each scope. State that is created here cannot outlive a term or a snapshot. */
   open(scope: Scope): Reconciler
 }
 
@@ -103,7 +103,7 @@ export class Controllers {
   /** Failed rounds since the start, by the name of the controller. */
   readonly failures = new Map<string, number>()
   readonly #options: ControllersOptions
-  /** The controllers that fail again and again, each with a line for operators. */
+  /** The controllers that keep failing, each with a warning for operators. */
   readonly #failing = new Map<string, string>()
   readonly #call: MemberCall<void, string[]>
 
@@ -207,6 +207,7 @@ export class Controllers {
     const unwatches = [
       controller.watches &&
         watchRecords(member, DEFAULT_NAMESPACE, controller.watches, (change) =>
+          // An empty kind means that a snapshot replaced the store. The scope then reopens, so no round is needed.
           wakeIf(() => change.kind !== '' && reconciler.changed?.(change)),
         ),
       reconciler.treeChanged &&

@@ -86,7 +86,8 @@ export class HistoryCursor {
     // The cursor's own write advances the revision by one, and must not cause another write.
     const isDue = now - this.#savedAt >= limits.eventCursorMs && upTo > position.revision + 1
     const outcome = await this.#scope.transact((tx) => {
-      // An earlier write with an uncertain outcome has committed, and covers part of this batch.
+      // The position has moved: an earlier write with an uncertain outcome has committed, and covers part of this
+      // batch.
       if (this.#position().modRevision !== position.modRevision) return 'stale'
       plan(tx)
       if (tx.isEmpty && !isDue) return 'empty'

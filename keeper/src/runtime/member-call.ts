@@ -60,7 +60,7 @@ export class MemberCall<Request, Answer> {
     )
   }
 
-  /** Asks one member. Rejects E_TIMEOUT, E_CONNECTION, E_UNSUPPORTED, and with the member's own error. */
+  /** Asks one member. Rejects with E_TIMEOUT, E_CONNECTION, E_UNSUPPORTED, and with the member's own error. */
   async at(id: number, request: Request, timeoutMs: number = limits.peerAskTimeoutMs): Promise<Answer> {
     if (id === this.#ownId) return await this.#answer(request)
     const body = this.#isText ? encodeText(String(request)) : encode(request)
@@ -74,7 +74,7 @@ export class MemberCall<Request, Answer> {
     return await this.at(leader, request, timeoutMs)
   }
 
-  /** Asks the member that has the stream of the process `cluster/role/instance`; this one if it has no session. */
+  /** Asks the member that the process `cluster/role/instance` is connected to, or this member if it has no session. */
   memberOf(path: string, request: Request, timeoutMs?: number): Promise<Answer> {
     return this.at(readSession(this.#member.store, path)?.record.member ?? this.#ownId, request, timeoutMs)
   }

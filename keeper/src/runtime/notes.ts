@@ -13,7 +13,7 @@ export class TimelineNotes<Fact extends { readonly namespace: string }> implemen
   #dropped = 0
   #wake = (): void => {}
 
-  /** `entriesOf` also gets the number of facts that did not fit. */
+  /** `entriesOf` also gets the number of facts that were dropped because the buffer was full. */
   constructor(
     name: string,
     batchMs: number,

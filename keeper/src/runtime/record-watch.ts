@@ -9,7 +9,7 @@ import type { Actor } from './transact.js'
 
 export interface RecordChange {
   readonly kind: RecordKind | ''
-  /** The rest of the key; empty, like the kind, when a snapshot replaced the store and anything may have changed. */
+  /** The key after the kind. Both `kind` and `path` are empty if a snapshot replaced the whole store. */
   readonly path: string
   /** The record after the change; absent if it was deleted. */
   readonly kv?: KeyValue | undefined

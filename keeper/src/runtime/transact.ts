@@ -43,8 +43,9 @@ export const bySystem: By = { principal: 'system' }
 export class Tx extends Writes {
   readonly store: StoreReader
   readonly namespace: string
-  /** The timestamp for the records that it writes. */
+  /** The timestamp for the records that this transaction writes. */
   readonly wallMs: number
+  /** Lease grants, which run before the writes. The lease revocations in `revokes` run after them. */
   readonly grants: Operation[] = []
   readonly revokes: Operation[] = []
   /** Changes of ZooKeeper's tree. They need the cluster version `treeEditsSince`. */
@@ -96,8 +97,8 @@ export class Tx extends Writes {
 
 /**
  * Plans a transaction from the newest state and commits it. After a conflict it plans again, so `plan` must have no
- * other effect. Rejects with what `plan` throws, with every refusal of the log, E_NOT_LEADER when `by.term` is over,
- * and E_CONFLICT after `limits.transactionAttemptsMax` conflicts.
+ * other effect. Rejects with what `plan` throws, with any error of the proposal, with E_NOT_LEADER when `by.term` is
+ * over, and with E_CONFLICT after `limits.transactionAttemptsMax` conflicts.
  */
 export async function commit<Result>(
   { member, clock }: Actor,

@@ -14,11 +14,11 @@ export type FrameHandler = (session: Session, frame: ClientFrame__Output) => voi
 export interface SessionFeature {
   /** Each kind of frame belongs to one feature. */
   readonly frames?: Partial<Record<FrameKind, FrameHandler>>
-  /** Calls that it answers, by method. Each method belongs to one feature. */
+  /** The calls that this feature answers, by method. Each method belongs to one feature. */
   readonly calls?: CallHandlers
   /**
-   * Called when a session gets a stream at this member, also on a resume. Returns the feature's fields of the welcome,
-   * which is not sent yet. A thrown error refuses the session, and `ended` is called.
+   * Called when a session gets a stream at this member, also on a resume. Returns this feature's fields for the
+   * `Welcome` frame, which is sent afterwards. A thrown error refuses the session, and `ended` is called.
    */
   opened?(session: Session, hello: CheckedHello): Partial<Welcome>
   /** The stream is writable: called after the welcome, and each time a full stream has drained. */

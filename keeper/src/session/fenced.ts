@@ -16,10 +16,11 @@ interface Reader {
   readonly clock: Clock
 }
 
-/** Lists fenced processes from the final states of ended sessions (`lastword` records). Dead ones are omitted. */
+/** Lists fenced processes from the final states of ended sessions (`lastword` records). See `isFenced`. */
 export function fencedProcesses({ member: { store }, clock }: Reader, namespace: string): FinalStateRecord[] {
   return readRecords(store, namespace, 'lastword').flatMap(({ path, record }) => {
     if (!isFenced(record, clock.wall())) return []
+    // Skip the record if the same process holds the instance again.
     const holder = readRecord(store, namespace, 'instance', path)?.record
     return holder?.identity.incarnation === record.identity.incarnation ? [] : [record]
   })

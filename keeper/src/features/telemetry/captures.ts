@@ -22,7 +22,7 @@ const orderKinds = {
 interface Capture {
   readonly session: Session
   readonly rank: number
-  /** Set once a capture of a higher rank preempts it: the callbacks that wait for its end. */
+  /** Set once a capture of higher rank preempts this one: the callbacks that wait for this one to end. */
   waiting?: (() => void)[]
   readonly parts: Buffer[]
   bytes: number
@@ -49,12 +49,12 @@ export interface CaptureRequest {
   readonly background?: { readonly problem?: string }
 }
 
-/** Returns a capture's priority: a client's, then a problem's, then a routine one. A process runs one at a time. */
+/** Returns a capture's priority: 2 if a client requested it, 1 if it is for a problem, 0 if it is routine. */
 const rankOf = ({ background }: CaptureRequest): number => (background ? (background.problem ? 1 : 0) : 2)
 
 const busyError = (): KeeperError => new KeeperError('E_REJECTED', 'another profile is running')
 
-/** Asks the processes with a stream here for profiles, and collects the parts that they send. */
+/** Requests profiles from the processes connected to this member, and collects the parts that they send. */
 export class Captures {
   readonly #platform: Platform
   /** By path. */
@@ -93,7 +93,7 @@ export class Captures {
     return this.#sessions
   }
 
-  /** Captures one profile. Rejects E_SWITCHED_OFF, E_TIMEOUT, E_REJECTED, E_TOO_LARGE, E_CONNECTION. */
+  /** Captures one profile. Rejects with E_SWITCHED_OFF, E_TIMEOUT, E_REJECTED, E_TOO_LARGE, E_CONNECTION. */
   async take(request: CaptureRequest): Promise<Captured> {
     const { instance, seconds, heap, kind } = request
     const rank = rankOf(request)
@@ -138,7 +138,9 @@ export class Captures {
     if (last) capture.resolve({ bytes: Buffer.concat(capture.parts), pauseMs })
   }
 
-  /** Cancels a capture and waits until the process has ended it, because a new request would share it until then. */
+  /**
+   * Cancels a capture and waits until the process has stopped. Until then, a new request would join the old capture.
+   */
   async #preempt(id: string, capture: Capture): Promise<void> {
     if (!capture.waiting)
       capture.session.stream?.control({ commands: { commands: [{ id, kind: COMMAND, cancel: true }] } })
@@ -150,7 +152,7 @@ export class Captures {
     cancel()
   }
 
-  /** Ends the captures of the processes for which there is an error. */
+  /** Cancels the captures of each process for which `errorOf` returns an error. */
   #cancel(errorOf: (path: string) => KeeperError | undefined): void {
     for (const [id, { session, reject }] of this.#captures) {
       const error = errorOf(pathOf(session.identity))

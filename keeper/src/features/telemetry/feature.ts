@@ -26,9 +26,9 @@ import { switchedOff } from './switch.js'
 import type { ProblemProfiler } from './types.js'
 
 export interface TelemetryOptions extends Pick<AgentSampling, 'usageAt'> {
-  /** The file for this member's sums by revision. The last hour is stored beside it. Undefined: in memory only. */
+  /** The file for this member's resource totals by revision. Samples are saved beside it. Undefined: save nothing. */
   readonly file: string | undefined
-  /** Where it keeps profiles. */
+  /** The folder for stored profiles. */
   readonly profilesFolder: string
   /** Which configs a process runs with. */
   readonly configsOf: (session: Session) => readonly LedgerEntry[]

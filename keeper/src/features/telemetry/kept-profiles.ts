@@ -18,7 +18,7 @@ export interface KeptProfile {
   readonly problem?: string | undefined
 }
 
-/** The cluster version for other profile kinds. An older release reads every stored profile as a CPU profile. */
+/** The first cluster version that stores non-CPU profiles. Older releases read every stored one as a CPU profile. */
 export const evidenceSince = 12
 
 /** Can it serve as a baseline? A profile that was taken for a problem does not show normal behaviour. */

@@ -68,7 +68,7 @@ export class LastHour {
   opened(session: Session): void {
     if (session.namespace !== DEFAULT_NAMESPACE) return
     this.#change(pathOf(session.identity), (history) => {
-      Object.assign(history, this.#seen(history), { session })
+      Object.assign(history, this.#seenOf(history), { session })
       history.series.started(session.identity.incarnation, session.openedWallMs - this.#wallOffset)
     })
   }
@@ -77,7 +77,7 @@ export class LastHour {
   ended(session: Session): void {
     const path = pathOf(session.identity)
     if (this.#histories.get(path)?.session === session)
-      this.#change(path, (history) => Object.assign(history, this.#seen(history), { session: undefined }))
+      this.#change(path, (history) => Object.assign(history, this.#seenOf(history), { session: undefined }))
   }
 
   /** Adds a sample. For a process without a session, `start` gives its id and the Unix time of its start. */
@@ -93,6 +93,7 @@ export class LastHour {
   lost(cause: Loss['cause'], more: Partial<Loss> = {}): void {
     const { clock, memberName: member } = this.#options
     const loss = { cause, member, fromMs: clock.wall() - limits.seriesMs, untilMs: clock.wall(), ...more }
+    // Keep only the newest loss caused by the memory limit.
     const others = this.#recentLosses().filter((one) => cause !== 'limit' || one.cause !== 'limit')
     this.#losses = [...others, loss].slice(-limits.seriesLossesMax)
   }
@@ -101,7 +102,7 @@ export class LastHour {
     const { clock, memberName: member } = this.#options
     const offset = this.#wallOffset
     const history = this.#histories.get(path)
-    const seen = history && this.#seen(history)
+    const seen = history && this.#seenOf(history)
     const points = (history?.series.all() ?? [])
       .filter(({ at }) => clock.monotonic() - at <= limits.seriesMs)
       .map(({ at, metric, ...figures }) => ({
@@ -142,13 +143,13 @@ export class LastHour {
   /** Saves the samples, and resolves with the file's length. If the disk fails, it rejects and the old file stays. */
   async save(file: string, isFinal: boolean): Promise<number> {
     const { clock } = this.#options
-    // Save in eviction order.
+    // Save the least recently seen instance first, so that loading restores the eviction order.
     const names = [...this.#histories].sort(([, a], [, b]) => a.seenAt - b.seenAt)
     const times = { wallMs: clock.wall(), at: clock.monotonic() }
     const header: Header = { v: 1, ...times, names: names.length, isFinal, losses: this.#recentLosses() }
     const savedOf = (path: string, history: InstanceHistory): SavedHistory => ({
       path,
-      ...this.#seen(history),
+      ...this.#seenOf(history),
       ...history.series.saved(),
     })
     let length = 0
@@ -192,6 +193,7 @@ export class LastHour {
       })
       count++
     }
+    // Missing lines mean that the whole hour may be lost. After a crash, only the time since the last save is lost.
     if (header?.names !== count) this.lost('crash')
     else if (!header.isFinal) this.lost('crash', { fromMs: header.wallMs })
   }
@@ -206,7 +208,7 @@ export class LastHour {
   }
 
   /** Returns an instance's configs: from the ledger while it has a session, otherwise from the stored copy. */
-  #seen({ session, configs, configsAt, seenAt }: InstanceHistory): Seen {
+  #seenOf({ session, configs, configsAt, seenAt }: InstanceHistory): Seen {
     if (!session) return { configs, configsAt, seenAt }
     const now = Math.round(this.#options.clock.monotonic())
     const live = this.#options.configsOf(session).map(({ name, revision, wantedRevision, state, reason }) => ({
@@ -216,7 +218,7 @@ export class LastHour {
       state,
       reason: reason.slice(0, limits.eventTextChars),
     }))
-    // A process that dies at its start has not asked for its configs yet.
+    // A process that crashes at start-up has requested no configs yet, so keep those of its predecessor.
     const isEarly = live.length === 0 && this.#options.clock.wall() - session.openedWallMs < limits.seriesMs
     return {
       ...(isEarly && configs.length > 0 ? { configs, configsAt } : { configs: live, configsAt: now }),

@@ -48,6 +48,7 @@ export function mergeHour(sources: HourSources): Omit<SeriesResponse, keyof Last
   return { points, metric, startsMs, lagMeasured, losses: lossesOf(sources), ...lastConfigs(sources) }
 }
 
+/** Returns the configs last seen by a member, or those in the final state if that is clearly newer. */
 function lastConfigs({ parts, final }: HourSources): LastConfigs {
   const [newest] = parts
     .flatMap(({ kept }) => kept ?? [])
@@ -68,12 +69,12 @@ function lastConfigs({ parts, final }: HourSources): LastConfigs {
 /** Returns the periods in which a member lost samples, except those that other samples fully cover. */
 function lossesOf({ parts, members, nowMs }: HourSources): Loss[] {
   const oldestMs = nowMs - limits.seriesMs
-  const ofOlder = members
+  const olderReleaseLosses = members
     .filter((member) => !parts.some(({ kept }) => kept?.member === member))
     .map((member): Loss => ({ member, cause: 'release', fromMs: oldestMs, untilMs: nowMs }))
   // Every member reports a removal.
   const distinct = groupBy(
-    [...parts.flatMap(({ kept }) => kept?.losses ?? []), ...ofOlder],
+    [...parts.flatMap(({ kept }) => kept?.losses ?? []), ...olderReleaseLosses],
     ({ member, cause, fromMs }) => `${member} ${cause === 'crash' ? fromMs : cause}`,
   )
   return Array.from(distinct.values(), ([loss]) => ({ ...loss, fromMs: Math.max(loss.fromMs, oldestMs) })).filter(
@@ -81,6 +82,7 @@ function lossesOf({ parts, members, nowMs }: HourSources): Loss[] {
   )
 }
 
+/** Whether one member's samples span the whole period of the loss without a gap. */
 function covers({ points, kept }: HourPart, { member, cause, fromMs, untilMs }: Loss, oldestMs: number): boolean {
   if (cause === 'crash' && kept?.member === member) return false
   const first = points.findLastIndex(({ wallMs }) => wallMs <= Math.max(fromMs, oldestMs + GAP_MS))

@@ -1,4 +1,6 @@
-/** Takes the profile of a problem at the member of its process, and keeps it while the problem lasts. */
+/**
+ * Profiles a process that has a problem, at the member it is connected to. The profile stays while the problem does.
+ */
 
 import { delay } from '../../base/clock.js'
 import { KeeperError } from '../../base/errors.js'
@@ -98,6 +100,7 @@ export function neededProfiles(store: StoreReader, all: readonly KeptProfile[]):
   return new Set(
     readRecords(store, DEFAULT_NAMESPACE, 'problem').flatMap(({ record: { profile, role, suspects } }) => {
       if (!profile) return []
+      // `suspects` are the changes that may have caused the problem. A baseline must predate the first one listed.
       const before = (baselines.get(role) ?? []).filter(({ revision }) => revision < (suspects[0]?.revision ?? 0))
       return [profile, ...before.slice(0, limits.pastProfilesMax)].map(({ id }) => id)
     }),

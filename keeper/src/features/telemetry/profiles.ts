@@ -26,7 +26,7 @@ type Taken = Omit<ProcessProfile, 'profile' | 'pprof'> & {
 interface ProfileFilter {
   /** Empty: all processes. */
   readonly target: string
-  /** The principals of a client that may not read all names. */
+  /** The client's principals. Set only if the client may not read everything, so that the result must be filtered. */
   readonly reader?: readonly string[]
   /** If false or absent, only CPU profiles match. */
   readonly allKinds?: boolean
@@ -90,13 +90,14 @@ export class Profiles {
       )
   }
 
-  /** Profiles a process with a stream here, and keeps the profile. Never rejects. */
+  /** Profiles a process that is connected to this member, and stores the profile. Never rejects. */
   async takeHere(request: CaptureRequest): Promise<Taken> {
     const { instance } = request
     try {
       const { profile, pprof } = masked(readCaptured(await this.#captures.take(request)), this.#maskOf(instance))
       const { heap, kind, pauseMs } = profile
       const about = { instance, kind: heap ? 'heap' : kind, problem: request.background?.problem } as const
+      // If a heap profile was requested but another kind arrived, do not store it.
       const id = request.heap && !heap ? '' : await this.#keep(about, pprof)
       const original = request.withPprof && { pprof: pprof.toString('base64') }
       return { instance, id, profile: packProfile(profile).toString('base64'), pauseMs, kind, ...original }
@@ -133,7 +134,7 @@ export class Profiles {
 
   /**
    * Returns a stored profile. For a CPU profile it adds baselines: its role's profiles before `beforeRevision`.
-   * Rejects E_NOT_FOUND, E_PERMISSION.
+   * Rejects with E_NOT_FOUND, E_PERMISSION.
    */
   async get(id: string, beforeRevision: number, withPprof: boolean, rights: Rights): Promise<KeptProfileResponse> {
     const { answers, unreachable } = await this.#read.all([id])
@@ -147,7 +148,7 @@ export class Profiles {
     return {
       info: infoOf(found),
       profile: Buffer.from(profile, 'base64'),
-      // The file may have labels of the program, which only a client that may take profiles gets.
+      // The pprof file may contain the program's own labels, so only a client that may take profiles gets it.
       ...(withPprof && rights.may('command', instance) && { pprof: Buffer.from(pprof, 'base64') }),
       ...(await this.before({ target: roleOf(instance), ...readerOf(rights) }, kind ? 0 : beforeRevision)),
     }

@@ -13,7 +13,7 @@ interface Sum<Processes> {
   stallUs?: number
   /** The sum of the RSS differences between consecutive samples. Older members do not send it. */
   rssGrowthBytes?: number
-  /** `cluster/role/instance` of the first processes. */
+  /** The paths of the first `limits.revisionProcessesMax` processes that sent a sample. */
   readonly processes: Processes
   readonly metrics: Record<string, MetricSum>
 }
@@ -24,14 +24,16 @@ type Sums = Map<string, Sum<Set<string>>>
 /** `Sums` as JSON. */
 export type SumList = readonly (readonly [string, Sum<readonly string[]>])[]
 
-/** Sums of samples by config revision and by program version: what a change did to its processes. */
+/** Sums samples by config revision and by program version, to show how a change affected resource usage. */
 export class RevisionSums {
-  /** By config, or by `cluster/role@version`; the one with the newest revision last. */
+  /** Keyed by config name or `cluster/role@version`. The entry that last got a new revision comes last. */
   readonly #all = new Map<string, Sums>()
   #isSaved = true
 
+  /** Adds a sample. `name` is a key of `#all`, and `key` is the revision or version that the process runs. */
   add(name: string, key: string, path: string, sample: Sample, rssGrowthBytes: number = 0): void {
     const sums = this.#sumsOf(name)
+    // A new revision moves the entry to the end of the map, so that it is evicted last.
     if (!sums.has(key) && this.#all.delete(name)) this.#all.set(name, sums)
     const sum = sumOf(sums, key)
     sum.samples++

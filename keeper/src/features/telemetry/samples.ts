@@ -22,13 +22,13 @@ interface Process {
   newest: Sample
   /** When the newest sample arrived, by the monotonic clock. */
   at: number
-  /** The end of its last long stall, and the time since the end of the one before. */
+  /** When the last long stall ended, and how long after the previous stall that was. */
   stall?: { readonly at: number; readonly intervalMs: number }
   /** Config → the revision that the process ran at its last sample. */
   revisions: ReadonlyMap<string, number>
   /** The stall of the sample before the newest. A process that stalls every 11 s has samples without a stall. */
   earlierStallUs: number
-  /** The latest slow sample after the warm-up, and its monotonic time. A normal one clears it after `staysUntil`. */
+  /** The latest slow sample after warm-up, with monotonic times. A normal sample after `staysUntil` clears it. */
   slow?: (Pick<Sample, 'lagUs' | 'stallUs'> & { readonly at: number; readonly staysUntil: number }) | undefined
 }
 
@@ -80,7 +80,7 @@ export class Samples {
     }
     const before = known.revisions
     known.revisions = revisions
-    // Skip start-up, which costs CPU under any config. `Math.abs` allows for the clock of another member.
+    // Skip start-up, which costs CPU under any config. `Math.abs` tolerates clock skew between members.
     const wasStarting = (agoMs: number): boolean =>
       Math.abs(clock.wall() - agoMs - session.openedWallMs) < limits.warmUpMs
     known.earlierStallUs = wasStarting(clock.monotonic() - known.at) ? 0 : known.newest.stallUs
@@ -132,12 +132,13 @@ export class Samples {
     const others = otherMembers(member).map(({ id }) => readMemberName(member.store, id))
     const { answers: parts, unreachable: unreachableMembers } = await this.#series.all(path)
     const members = others.filter((name) => !unreachableMembers.includes(name))
+    // The `lastword` record holds the final state of the instance's last session.
     const final = readRecord(member.store, DEFAULT_NAMESPACE, 'lastword', path)?.record
     const { configs, ...hour } = mergeHour({ parts, members, final, nowMs: clock.wall() })
     return { ...hour, configs: configs.filter(({ name }) => rights.may('read', name)), unreachableMembers }
   }
 
-  /** The sums of a config by revision, and of the role of that name by version; newest first. */
+  /** Returns a config's usage by revision, and the usage by version of the role that its name implies. Newest first. */
   async revisions(name: string): Promise<RevisionsResponse> {
     const { answers, unreachable: unreachableMembers } = await this.#revisions.all(name)
     const revisions = viewsOf(

@@ -31,12 +31,13 @@ export interface SavedSeries {
  * The storage is columnar, because an object for each point takes three times the memory.
  */
 export class Series {
-  /** The name of the process' first metric. Only this metric has a history. */
+  /** The name of the process's first metric. Only this metric has a history. */
   metric: string | undefined
   /** Oldest first. The last one may be older than the hour. */
   starts: readonly Start[] = []
   /** Oldest first: the minutes, then the recent samples. */
   readonly #columns: Record<Field, number[]> = { at: [], cpu: [], rssBytes: [], lagUs: [], stallUs: [], metric: [] }
+  /** How many leading points are downsampled minutes. */
   #minutes = 0
   /** Samples in a row that had metrics, but not `metric`. */
   #misses = 0
@@ -79,6 +80,7 @@ export class Series {
     if (fields.some((field) => columns[field].length !== columns.at.length)) throw new Error('its columns differ')
     this.metric ??= metric
     for (const field of fields) {
+      // Times are shifted. Values of a metric that is no longer the tracked one become NaN.
       const added = field === 'at' ? shiftMs : field === 'metric' && metric !== this.metric ? Number.NaN : 0
       this.#columns[field] = columns[field].map((value) => (value ?? Number.NaN) + added).concat(this.#columns[field])
     }
@@ -89,8 +91,8 @@ export class Series {
   }
 
   /**
-   * The value of the tracked metric. If a new process never reports it, another metric replaces it, because the new
-   * version may lack it. Once a process has reported it, a gap does not replace it.
+   * Returns the value of the tracked metric. If a new process misses that metric in too many samples, its first metric
+   * is tracked instead, because a new version may lack the old one. Once the process has reported it, the metric stays.
    */
   #metricOf({ metrics }: Sample): number {
     const [first] = Object.keys(metrics)
@@ -110,7 +112,10 @@ export class Series {
     return (at[metric.findLastIndex((value) => !Number.isNaN(value))] ?? -Infinity) > (this.starts.at(-1)?.at ?? 0)
   }
 
-  /** Replaces the oldest minute of one process by its means, its longest stall and its greatest memory. */
+  /**
+   * Folds the oldest minute of raw samples into one point: maximum stall and memory, means otherwise. A restart ends
+   * it.
+   */
   #foldMinute(): void {
     const times = this.#columns.at.slice(this.#minutes)
     const [from = 0] = times

@@ -68,14 +68,16 @@ export class ServiceDiscovery implements Route {
   }
 }
 
-/** Live processes, and those that fell silent within the last hour. A process that left cleanly is omitted. */
+/** Lists live processes, and those whose session expired within the last hour. One that left cleanly is omitted. */
 export class KnownProcesses {
   readonly #store: StoreReader
-  /** The processes alive at the last read. A final state is written shortly after the instance record is deleted. */
+  /**
+   * The processes alive at the last read. A final state (`lastword`) is written only after the `instance` is deleted.
+   */
   #alive = new Map<string, ProcessIdentity>()
-  /** The end of a process that was seen alive and has no final state yet. */
+  /** The processes that have disappeared but have no final state yet, each with the time that this was noticed. */
   readonly #vanished = new Map<string, { readonly identity: ProcessIdentity; readonly wallMs: number }>()
-  /** False until there was any process. */
+  /** True once any process, live or ended, has been seen. */
   hasKnown = false
 
   constructor(store: StoreReader) {

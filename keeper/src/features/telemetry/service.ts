@@ -32,6 +32,7 @@ export function telemetryService(context: TelemetryContext, all: Calls): Telemet
     Profile: calls.serverStream(async (request, sink, { rights }) => {
       const { target, seconds, beforeRevision, withPprof } = request
       const paths = selectLive(member.store, target).flatMap(({ path }) => (rights.may('command', path) ? path : []))
+      // Fail only if profiling is off forevery process. Without processes, check the global switch ('').
       const offs = (paths.length > 0 ? paths : ['']).map((path) => switchedOff(member.store, path))
       if (offs.every(Boolean)) throw offs[0]
       const cpu = new Map(

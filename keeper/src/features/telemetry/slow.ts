@@ -51,14 +51,14 @@ export class SlowNotes {
 }
 
 function entryOf(role: string, all: readonly SlowProcess[]): TimelineEntry {
-  const names = all.map(({ instance }) => instance)
+  const instances = all.map(({ instance }) => instance)
   const worstMs = (field: keyof Delays): number => Math.round(Math.max(...all.map((one) => one[field])) / 1_000)
   const [lagMs, stallMs] = [worstMs('lagUs'), worstMs('stallUs')]
   const how = stallMs > limits.slowStallMs ? `stalls for up to ${stallMs} ms` : `is up to ${lagMs} ms late`
   return {
     kind: 'slow',
-    text: `${few(names)} of ${role} slow: the event loop ${how}`,
-    names,
+    text: `${few(instances)} of ${role} slow: the event loop ${how}`,
+    names: instances,
     about: role,
   }
 }

@@ -35,7 +35,7 @@ export function switchedOff(store: StoreReader, process: string): KeeperError | 
   )
 }
 
-/** The widest switch that is off for a process that the client may read. */
+/** Returns the widest record that turns profiling off for processes that the client may read. */
 export const offFor = (store: StoreReader, rights: Rights): ProfilingRecord | undefined =>
   readSwitches(store).find(({ below }) => rights.may('read', below) || rights.mayBelow('read', below))?.record
 

@@ -47,7 +47,7 @@ export interface HourPoint extends Omit<Sample, 'metrics'> {
 export interface HourPart {
   readonly points: readonly HourPoint[]
   readonly metric: string
-  /** Absent from members before 0.11.0, which have only the samples of a live session. */
+  /** What outlives a session. Absent from members before 0.11.0, which have only the samples of a live session. */
   readonly kept?: {
     readonly member: string
     readonly starts: readonly { readonly id: string; readonly wallMs: number }[]
@@ -79,7 +79,10 @@ export interface TakenProfile {
 export interface ProblemProfiler {
   /** Why keepers may not profile the process by themselves; undefined if they may. */
   refusal(instance: string): string | undefined
-  /** Resolves with a kept profile, which is of another process if the key had one already. Rejects with the reason. */
+  /**
+   * Resolves with a stored profile. If the key already has one, that is reused, even if it is of another process.
+   * Rejects with the reason why no profile was taken.
+   */
   take(capture: ProblemCapture, signal: AbortSignal): Promise<TakenProfile>
   /** Whether a CPU profile of the role from before the revision may exist. True if any keeper does not answer. */
   mayHaveBefore(role: string, revision: number): Promise<boolean>

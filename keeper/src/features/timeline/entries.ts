@@ -28,7 +28,7 @@ type EntryMaker = (event: Event, path: string) => Omit<NewEntry, 'namespace'> | 
 
 /** The entries for the changes of one revision of the system keyspace. */
 export function entriesOf(events: readonly Event[]): NewEntry[] {
-  // A clean leave or a replacement writes a record in the same revision. Its deletions must not be logged as a loss.
+  // A clean leave or a replacement also writes a `lastword` or `instance` record. Its deletions are then no loss.
   const ended = new Set(
     events.flatMap(({ type, kv }) => {
       const { kind, path } = recordPath(kv.key)
@@ -43,6 +43,10 @@ export function entriesOf(events: readonly Event[]): NewEntry[] {
   })
 }
 
+/**
+ * The entry makers by record kind. `lastword` is the final state of a session, `life` is a process's lifecycle state,
+ * and `seat` is the publisher lease of a source.
+ */
 const entryMakers: Readonly<Record<string, EntryMaker>> = {
   instance: (event) => (event.type === 'put' ? joined(event) : undefined),
   lastword: (event) => (event.type === 'put' ? left(event) : undefined),
@@ -66,7 +70,7 @@ const leftBy = { left: 'left', expired: 'fell silent', replaced: 'gave way to a 
 
 function left({ kv, prevKv }: Event): Omit<NewEntry, 'namespace'> | undefined {
   const { identity, why, reason, endedWallMs } = decodeRecord('lastword', kv.value)
-  // An agent reports an exit with its reason. The process' keeper then adds its configs to the record.
+  // An agent reports an exit with its reason. A keeper later adds the configs to the record, which is not a new exit.
   if (reason && prevKv && decodeRecord('lastword', prevKv.value).endedWallMs === endedWallMs) return undefined
   if (why === 'replaced' && isAgentsSession(identity)) return undefined
   if (reason && why === 'expired') return ofProcess('left', 'exited', pathOf(identity), reason)

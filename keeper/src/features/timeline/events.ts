@@ -109,6 +109,7 @@ function shownTo(rights: Rights, entry: TimelineEntry): TimelineEntry[] {
   if (kind === 'refused' && principalOf(author) === rights.principal) return [entry]
   if ((kind === 'problem' || kind === 'resolved') && about === undefined) return [entry]
   if (kind === 'member' || kind === 'leader' || kind === 'gap' || rights.may('read', about ?? '')) return [entry]
+  // The entry has no single subject, so show only the configs among its names that the client may read.
   const readable = about === undefined ? names.filter((name) => name.includes('/') && rights.may('read', name)) : []
   if (readable.length === 0) return []
   if (readable.length === names.length) return [entry]

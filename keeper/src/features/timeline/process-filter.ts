@@ -35,6 +35,7 @@ export function processFilter(
   const role = path && roleOf(path)
   const isMeant = (one: string): boolean =>
     (!role || roleOf(one) === role) && (!labels.instance || instanceOf(one) === labels.instance)
+  // Include running instances, placed ones, and ended ones (`lastword` is the final state of a session).
   const known = (['instance', 'placement', 'lastword'] as const)
     .flatMap((kind) => readPaths(store, namespace, kind, ...(role ? [role] : [])))
     .filter(isMeant)
@@ -55,6 +56,7 @@ export function processFilter(
   const isAbout = ({ kind, about = '', names = [] }: TimelineEntry): boolean => {
     if (kind === 'process-rejected' || kind === 'process-failed') return names.some((name) => instances.has(name))
     if (kind === 'stopped' || kind === 'started') return names.some((name) => roles.has(name) || isMeant(name))
+    // An entry concerns the whole role if its list of names is truncated or has no bare instance name.
     const isOfWholeRole =
       !labels.instance || hasMoreNames({ names }) || names.every((name) => name.split('/').length !== 1)
     if (roles.has(about) && isOfWholeRole) return true
@@ -68,7 +70,7 @@ export function processFilter(
   }
 }
 
-/** Returns the configs that the processes read. If none reported any, it returns all in whose audience they are. */
+/** Returns the configs that the processes read. If they reported none, returns every config whose audience has one. */
 function configsOf(store: StoreReader, namespace: string, paths: readonly string[], live: readonly string[]): string[] {
   const ended = paths.flatMap((path) => configsRead(readRecord(store, namespace, 'lastword', path)?.record))
   if (live.length + ended.length > 0) return [...live, ...ended]

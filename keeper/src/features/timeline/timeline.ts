@@ -75,7 +75,10 @@ export function surplusEvents(store: StoreReader, namespace: string, agreedMs = 
   return (young < 0 ? kvs : kvs.slice(0, young)).map(({ key }) => key)
 }
 
-/** If the next record to trim is recent, returns the keys of old crash loop repeats to delete instead. */
+/**
+ * Keeps a crash loop from pushing recent history out. If the next record to trim is recent, returns the keys of old
+ * records that only repeat a crash loop, to be deleted instead.
+ */
 function loopRecords(store: StoreReader, namespace: string, nextTrimmed: Uint8Array | undefined): Uint8Array[] {
   const [newest] = eventsAfter(store, namespace, startOfLast(store, namespace, 1))
   if (

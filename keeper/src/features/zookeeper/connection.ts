@@ -1,4 +1,4 @@
-/** One client's socket. Its requests are served in order: one that waits for the cluster blocks the later ones. */
+/** One ZooKeeper client's connection. Requests are served in order, so one that waits for Raft blocks later ones. */
 
 import type { Socket } from 'node:net'
 import { asKeeperError, KeeperError } from '../../base/errors.js'
@@ -98,7 +98,7 @@ export class Connection implements Watcher {
     if (this.#session ? isOverdue(this.#session, now) : now - this.#openedAt > limits.zkConnectMs) this.close()
   }
 
-  /** Sends what is written and ends the connection. The session lives on. */
+  /** Flushes the output and closes the connection. The session stays open. */
   close(): void {
     if (this.#isClosed) return
     const { watches, renewals, bySession, clock } = this.#host
@@ -123,7 +123,9 @@ export class Connection implements Watcher {
     this.close()
   }
 
+  /** Runs when the client may have lost a permission. Closes the connection if it may not read a watched path. */
   #checkRights(): void {
+    // Time 0 makes the check of its ephemeral nodes due at once, unless that check is already scheduled.
     this.#checkOwnedAt ??= 0
     const lost = this.#host.watches.pathsOf(this).find((path) => !this.client.may('read', path))
     if (lost === undefined) this.client.identify().catch((thrown: unknown) => this.#fail(thrown))
@@ -202,7 +204,7 @@ export class Connection implements Watcher {
   async #connect(request: ConnectRequest): Promise<void> {
     const host = this.#host
     await this.client.identify()
-    // A client that has given up may have resumed its session elsewhere.
+    // Skip a client that has disconnected while queued, because it may have resumed its session elsewhere.
     const granted = await admit(host, request, () => this.#isClosed || this.socket.readableEnded)
     if (this.#isClosed) return
     if (!granted) {
@@ -210,6 +212,7 @@ export class Connection implements Watcher {
       return this.close()
     }
     const { session, attachment, timeoutMs, renewedAt } = granted
+    // Another connection has taken over the session meanwhile.
     if (host.member.store.tree.session(session)?.attachment !== attachment) return this.close()
     this.#session = { session, attachment, timeoutMs, renewedAt, dueSince: undefined, onRenewed: () => this.#serve() }
     // A client that resumes a session sends its credentials afterwards, so delay the check.
@@ -253,6 +256,7 @@ export class Connection implements Watcher {
     if (isCheckDue && !needNoRights.has(this.#input.peekInt(TYPE_OFFSET))) this.#checkOwned(session.session)
     renewals.touch(session, now)
     if (!mayAnswer(session, now)) {
+      // The lease must be renewed before any answer. A lone ping can wait for the next batch of renewals.
       const isOnlyPing = this.#input.bytes === 4 + HEADER_BYTES && this.#input.peekInt(TYPE_OFFSET) === Op.ping
       if (!isOnlyPing) renewals.hurry(session)
       return
@@ -298,8 +302,9 @@ export class Connection implements Watcher {
 
   #takeWrites(): WriteRequest[] {
     const writes: WriteRequest[] = []
-    const enough = this.#input.bytes - limits.zkTurnBytes
-    while (writes.length < limits.zkTurnRequests && this.#input.bytes > enough && this.#isWriteNext())
+    // Take about `zkTurnBytes` of input: stop when only this many bytes remain.
+    const stopAtBytes = this.#input.bytes - limits.zkTurnBytes
+    while (writes.length < limits.zkTurnRequests && this.#input.bytes > stopAtBytes && this.#isWriteNext())
       writes.push(readWrite(this.#takeRequest(), this.client))
     return writes
   }
@@ -340,7 +345,7 @@ export class Connection implements Watcher {
 
   async #afterLogin(isAccepted: boolean): Promise<void> {
     if (isAccepted) return await yieldToEventLoop()
-    // Some clients retry for ever, and each new connection renews the session.
+    // Check now: some clients retry a failed login forever, and each new connection would renew the session.
     if (this.#session) this.#checkOwned(this.#session.session)
     this.close()
   }

@@ -45,7 +45,9 @@ export class Credentials {
   readonly #sasl: SaslLogin
   /** The last path that the client used below each top-level node. */
   readonly #used = { read: new Map<string, string>(), write: new Map<string, string>() }
-  /** The most recently used distinct paths. They do not suffice alone, because one scan replaces them all. */
+  /**
+   * The most recently used distinct paths. `#used` is needed too, because one scan of the tree replaces all of these.
+   */
   readonly #recent = { read: new Set<string>(), write: new Set<string>() }
   #proof: Proof
   /** Undefined until `identify` has resolved. */
@@ -74,13 +76,15 @@ export class Credentials {
     return principal.startsWith(AT_PORT) ? ANONYMOUS : principal
   }
 
-  /** The principals to match against a planned access file. Empty if the client's token is invalid but tolerated. */
+  /**
+   * The principals to match against a planned access file. Empty if the client sent a token that proved no identity.
+   */
   get principals(): readonly string[] {
     const hasBadToken = this.#proof.token !== undefined && !/^(?:token|role):/.test(this.principal)
     return hasBadToken ? [] : (this.#rights?.principals ?? [])
   }
 
-  /** Its principals, for messages. */
+  /** The client's principals as text, for messages. */
   get name(): string {
     return visible([...new Set(this.#rights?.principals.map(withoutHash))].join(' + ').slice(0, 200))
   }
@@ -109,7 +113,7 @@ export class Credentials {
     return [...this.#used[permission].values(), ...this.#recent[permission]]
   }
 
-  /** Logs and counts a request that `may` has refused. Gives the code of its answer. */
+  /** Logs and counts a request that `may` has refused. Returns the ZooKeeper error code for the response. */
   refuse(permission: 'read' | 'write', path: string): number {
     const isUnsure = this.identities.some(({ scheme }) => scheme === 'digest')
     const step = `${isUnsure ? 'check its password, or ' : ''}give it a line in _keeper/access.yaml`
@@ -133,7 +137,7 @@ export class Credentials {
     this.#unfollow = rights.onChange(this.#onChange)
   }
 
-  /** `addauth`. Resolves false for wrong credentials, and rejects when the keeper cannot tell. */
+  /** Serves `addauth`. Resolves with false for wrong credentials. Rejects if they cannot be checked right now. */
   async add(scheme: string, secret: Buffer): Promise<boolean> {
     if (scheme === 'digest') return await this.#addDigest(secret)
     if (scheme !== 'keeper') return this.identities.some((identity) => identity.scheme === scheme)
@@ -181,7 +185,7 @@ export class Credentials {
     return this.identities.filter(({ scheme }) => scheme === 'digest' || scheme === 'sasl' || scheme === 'x509')
   }
 
-  /** Adds a digest identity. As in ZooKeeper any password is accepted, but only the JAAS one gives `digest:USER`. */
+  /** Adds a digest identity. As in ZooKeeper, any password is accepted. The JAAS file's also grants `digest:USER`. */
   #addDigest(secret: Buffer): Promise<boolean> {
     const { users, superDigest = '' } = this.#options
     const [user = ''] = secret.toString().split(':', 1)

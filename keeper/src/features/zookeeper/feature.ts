@@ -14,11 +14,11 @@ import { proposeTree } from './propose.js'
 import { ShutOutSurvey } from './shut-out.js'
 
 export interface ZooKeeperFeature extends Feature {
-  /** Opens the port, if there is one, and gives its `host:port`. Rejects E_ADDRESS_IN_USE. */
+  /** Opens the port, if there is one, and resolves with its `host:port`. Rejects with E_ADDRESS_IN_USE. */
   listen(): Promise<string | undefined>
   /** Serves a connection that did not come through the port. */
   accept(socket: Socket): void
-  /** Warnings that name the connected clients, at all members, that this access file would shut out. */
+  /** Returns warnings that name the clients, connected to any member, that would lose access under these lines. */
   shutOutBy(lines: readonly AccessLine[]): Promise<string[]>
 }
 
@@ -48,7 +48,9 @@ const reaper = (platform: Platform): Controller => ({
   open: ({ signal }) => ({ reconcile: () => reap(platform, signal).then(() => limits.zkReapMs) }),
 })
 
-/** Deletes empty containers and expired TTL nodes. Apply checks each again, because a client's write may race. */
+/**
+ * Deletes empty containers and expired TTL nodes. The state machine rechecks each, because a client may write first.
+ */
 async function reap(platform: Platform, signal: AbortSignal): Promise<void> {
   const { member, clock } = platform
   for (let after: string | undefined = ''; after !== undefined; await delay(clock, 0, signal)) {

@@ -37,6 +37,7 @@ export interface HandshakeContext extends Pick<Platform, 'member' | 'clock' | 'r
 }
 
 export function readConnect(from: JuteReader): ConnectRequest {
+  // Skip the protocol version.
   from.int()
   return {
     lastZxid: from.long(),
@@ -57,7 +58,7 @@ export function writeConnected(to: JuteWriter, request: ConnectRequest, granted:
 
 const hashOf = (password: Uint8Array): Buffer => createHash('sha256').update(password).digest()
 
-/** Queues for `grantSession`, which costs a write. The wait is long, because the protocol has no "retry after". */
+/** Queues a call of `grantSession`, which costs a Raft write. The wait is long: the protocol has no "retry after". */
 export function admit(
   context: HandshakeContext,
   request: ConnectRequest,
@@ -117,6 +118,7 @@ async function resume(context: HandshakeContext, { session, password }: ConnectR
   const known = member.store.tree.session(session)
   if (!known || context.barred.has(session) || !timingSafeEqual(hashOf(password), known.passwordHash)) return undefined
   const renewedAt = clock.monotonic()
+  // `renewLeases` returns the leases that it could not renew.
   if ((await member.renewLeases('system', [session])).length > 0) return undefined
   const { attached } = await proposeTree(context, 'system', { kind: 'attach', session })
   return { ...(attached as Attached), timeoutMs: known.timeoutMs, password, renewedAt }

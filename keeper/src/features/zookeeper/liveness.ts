@@ -20,7 +20,7 @@ export interface Lease {
   readonly timeoutMs: number
   /** When the last confirmed renewal was sent. */
   renewedAt: number
-  /** Since when a renewal is due and not confirmed. */
+  /** When the pending renewal became due; undefined if none is pending. */
   dueSince: number | undefined
   onRenewed(): void
 }

@@ -51,7 +51,7 @@ export class ZooKeeperPort {
     const mutual = options.tlsMode !== 'on' && tls?.mutual === true
     const report = (error: KeeperError, socket: Socket): void => this.#report(error, socket)
     this.#server = newListener({ tls, mutual, report, accept: (socket) => this.accept(socket) })
-    this.#server.prependListener('connection', (socket: Socket) => this.#count(socket))
+    this.#server.prependListener('connection', (socket: Socket) => this.#admitSocket(socket))
     this.#host = {
       ...platform,
       mutual,
@@ -95,7 +95,7 @@ export class ZooKeeperPort {
     return this.#options.users?.has(name) ?? false
   }
 
-  /** Starts listening. Rejects E_ADDRESS_IN_USE, E_INVALID_ARGUMENT. */
+  /** Starts listening. Rejects with E_ADDRESS_IN_USE, E_INVALID_ARGUMENT. */
   async open(): Promise<void> {
     const { logger } = this.#platform
     const { host, port } = this.#options.listen
@@ -127,7 +127,8 @@ export class ZooKeeperPort {
     await new Promise((resolve) => this.#server.close(resolve))
   }
 
-  #count(socket: Socket): void {
+  /** Counts a new socket against the budget of file descriptors, and destroys it if the budget is used up. */
+  #admitSocket(socket: Socket): void {
     const most = Math.min(limits.zkConnectionsMax, ownShares.sessions - this.#options.streams())
     if (this.#sockets.size >= most) {
       this.#report(new KeeperError('E_TOO_MANY', `this keeper has room for ${most} connections: see ulimit -n`), socket)

@@ -47,7 +47,7 @@ export function answerRead(xid: number, type: number, from: JuteReader, to: Jute
   to.end()
 }
 
-/** ClickHouse reads these to find out whether the server is its own, and tolerates no error but NoNode. */
+/** ClickHouse reads these paths to detect its own server, ClickHouse Keeper. It tolerates only the error NoNode. */
 const probes = /^\/keeper(?:\/(?:api_version|feature_flags|availability_zone|config))?$/
 
 /** The answer to a read that the access file does not allow. */
@@ -98,6 +98,7 @@ function getChildren(path: string, isWatched: boolean, context: ReadContext, wit
 function multiRead(from: JuteReader, context: ReadContext): Answer {
   const operations = from.operations((type) => {
     if (type !== Op.getData && type !== Op.getChildren) throw new Malformed(`type ${type} in a multiRead`)
+    // Read and ignore the watch flag.
     const [path] = [from.text(), from.boolean()]
     return { type, path }
   })
@@ -176,6 +177,7 @@ const changedSince =
     return node[field] > seen ? type : undefined
   }
 
+/** The lists of `setWatches` in wire order: data watches, watches for a missing node, and child watches. */
 const oneShotLists: readonly WatchList[] = [
   { kind: Watch.data, missed: changedSince('mzxid', EventType.dataChanged) },
   { kind: Watch.data, missed: (node) => node && EventType.created },

@@ -29,7 +29,7 @@ const forPort = (lines: readonly AccessLine[]): AccessLine[] =>
     return on.length > 0 ? { ...line, on } : []
   })
 
-/** Returns the user that a line names, if only the JAAS file can authenticate that user. */
+/** Returns the user of a `sasl:USER` or `digest:USER` line. Only the JAAS file can authenticate such a user. */
 const userOf = ({ who, may }: AccessLine): string | undefined =>
   may.length > 0 ? /^(?:sasl|digest):([^:*]+)$/.exec(who)?.[1] : undefined
 

@@ -24,7 +24,7 @@ export class Meter {
   /** The last request, and the last answer. */
   readonly last = { type: 0, xid: 0, zxid: 0, answeredAt: 0 }
   readonly #port: Traffic
-  /** The chunks of the requests that wait, each with the offset of its end in the stream. */
+  /** When each buffered chunk of input arrived, with the stream offset of its end. */
   readonly #chunks: { readonly end: number; readonly at: number }[] = []
   /** When the requests in flight arrived. */
   #arrivals: number[] = []
@@ -51,6 +51,7 @@ export class Meter {
     this.own.received++
     this.#port.received++
     this.last.type = type
+    // Pings and other special requests have negative xids.
     if (xid > 0) this.last.xid = xid
   }
 

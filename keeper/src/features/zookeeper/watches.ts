@@ -26,6 +26,7 @@ export interface Watcher {
 
 type WatchLimits = Readonly<Record<'zkWatchBytesMax' | 'zkConnectionWatchBytesMax', number>>
 
+/** Estimates the memory that a watch on the path uses. */
 const bytesOf = (path: string): number => 300 + path.length
 
 export class Watches {

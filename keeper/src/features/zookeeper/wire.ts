@@ -167,6 +167,7 @@ export class JuteReader {
   operations<T>(read: (type: number) => T): T[] {
     const items: T[] = []
     for (;;) {
+      // The third field of an operation's header is an error code, which requests do not use.
       const [type, isDone] = [this.int(), this.boolean(), this.int()]
       if (isDone) return items
       if (items.push(read(type)) > limits.zkMultiOperationsMax)
@@ -274,6 +275,7 @@ export class JuteWriter {
   }
 
   stat(node: Znode): this {
+    // `cversion` counts creates plus deletes of children, and the deletes are `creates - children`.
     const cversion = 2 * node.creates - node.children
     this.long(node.czxid).long(node.mzxid).long(node.ctime).long(node.mtime)
     this.int(node.version).int(cversion).int(node.aversion).id(node.owner)

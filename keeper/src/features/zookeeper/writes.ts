@@ -112,6 +112,7 @@ function writeMulti(to: JuteWriter, types: readonly number[], { code, written }:
       const resultType = type === Op.createContainer || type === Op.createTtl ? Op.create2 : type
       writeResult(to.int(resultType).boolean(false).int(Code.ok), type, written[at] as Written)
     } else {
+      // Operations before the failed one report ok, and those after it report runtimeInconsistency.
       const own = at < written.length ? Code.ok : at === written.length ? code : Code.runtimeInconsistency
       to.int(-1).boolean(false).int(own).int(own)
     }

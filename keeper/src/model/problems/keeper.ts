@@ -5,7 +5,7 @@ import { groupBy } from '../../base/lists.js'
 import type { Problem } from '../records/problem.js'
 import { problemOf } from './list.js'
 
-/** A subset of `StatusResponse`, so that it also works with the status of a keeper that has no problem list. */
+/** A subset of `StatusResponse`. It omits the problem list, so the status of an older keeper fits too. */
 export interface KeeperState {
   readonly memberName: string
   readonly noLeaderSinceMs: number | string
@@ -46,7 +46,7 @@ export function problemsOfKeeper(state: KeeperState): Problem[] {
       'warning',
       warnings.filter((warning) => !isOfCertificate(warning)),
     ),
-    // A parked change set is no fault of its files.
+    // A parked change set only waits for approval, so it is not reported as a refused source.
     ...state.sources
       .filter(({ lastError, lastErrorCode }) => lastError && lastErrorCode !== 'E_PARKED')
       .map(({ source, lastError }) => problemOf('source-refused', source, { reason: lastError })),

@@ -7,7 +7,7 @@ import { problemKinds } from '../records/problem.js'
 import type { Cause } from '../records/process.js'
 import { DEFAULT_NAMESPACE } from '../records.js'
 
-/** The cluster version that the list needs. An older leader keeps none, and an older member reports nothing. */
+/** The cluster version that the list needs. An older leader stores no problems, and an older member reports none. */
 export const problemsSince = 8
 
 /** The kind of problem that an unhealthy process has. */
@@ -21,18 +21,21 @@ export const kindsByCause: Readonly<Record<Cause, ProblemKind>> = {
   hung: 'blocked',
 }
 
-/** The path of a problem's record: there is one for each kind and role, host, keeper or source. */
+/**
+ * The path of a problem's record. There is one record per kind and subject. The subject is the problem's role if it
+ * has one, and otherwise a host, keeper or source. `no-leader` has a single record.
+ */
 export const problemPath = ({ kind, role, subject }: Pick<Problem, 'kind' | 'role' | 'subject'>): string =>
   `${kind}/${role || (kind === 'no-leader' ? '' : subject.slice(-200))}`
 
 export const worstFirst = <One extends Pick<Problem, 'kind' | 'count'>>(problems: readonly One[]): One[] =>
   problems.toSorted((a, b) => problemKinds.indexOf(a.kind) - problemKinds.indexOf(b.kind) || b.count - a.count)
 
-/** The open problems of a namespace, the worst first. Those of keepers and hosts lie in the default namespace. */
+/** The open problems of a namespace, the worst first. Problems of keepers and hosts are in the default namespace. */
 export const readProblems = (store: StoreReader, namespace: string = DEFAULT_NAMESPACE): ProblemRecord[] =>
   worstFirst(readRecords(store, namespace, 'problem').flatMap(({ record }) => (record.endedMs ? [] : record)))
 
-/** Builds a problem that belongs to no role. */
+/** Builds a problem that belongs to no role. Its `suspects`, the changes that may have caused it, start empty. */
 export const problemOf = (kind: Problem['kind'], subject: string, more: Partial<Problem> = {}): Problem => ({
   kind,
   subject,

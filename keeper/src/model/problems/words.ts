@@ -24,7 +24,7 @@ export interface Wording {
   readonly command?: readonly string[]
 }
 
-/** The pieces of a phrase, with its parts in their places. */
+/** Picks the singular or plural form of a phrase, and returns its pieces with `parts` in place of `{0}`, `{1}`. */
 export function filled<Shown>(phrase: string, isOne: boolean, parts: readonly Shown[]): (string | Shown)[] {
   const [one = '', many = one] = phrase.split('|')
   return (isOne ? one : many).split(/\{(\d)\}/).map((piece, at) => (at % 2 ? (parts[Number(piece)] as Shown) : piece))
@@ -58,6 +58,7 @@ const afterGoodRun: Sentence = [
   { name: 'keeper restart' },
 ]
 const resume = ['keeper', 'control', 'resume']
+// A brake is an automatic pause of deployments, after many hosts fell silent or after a restore.
 const liftBrakes = ['keeper', 'control', 'lift-brakes']
 
 const isOfRoleFile = ({ subject }: Problem): boolean => subject.startsWith('_keeper/')

@@ -38,17 +38,17 @@ export interface TokenRecord {
   readonly wallMs: number
   readonly endsMs: number
   readonly revokedMs?: number
-  /** Made by `keeper access init`: it may do all, whatever the access file says. */
+  /** Set if `keeper access init` made the token. It then has every permission, whatever the access file says. */
   readonly init?: true
 }
 
 /**
- * `/default/credential/<hash>`: the token of one process. Its principal is `role:<cluster>/<role>`. It ends with the
- * record.
+ * `/default/credential/<hash>`: the token of one process. Its principal is `role:<cluster>/<role>`. The token is
+ * valid until the record is deleted.
  */
 export interface CredentialRecord {
   readonly v: 1
-  /** `cluster/role/instance`: it may join as this process, and as no other. */
+  /** `cluster/role/instance`: the token's holder may join as this process, and as no other. */
   readonly process: string
 }
 
@@ -56,8 +56,8 @@ export interface CredentialRecord {
 export const tokenHash = (token: string): string => createHash('sha256').update(token).digest('hex')
 
 /**
- * The proven principal in an author as `Rights.sign` wrote it: `token:ci` of `alice (token:ci)`. Empty when it has
- * none.
+ * Extracts the principal from an author that `Rights.sign` wrote: `alice (token:ci)` gives `token:ci`. Returns an
+ * empty string if the author has no principal.
  */
 export const principalOf = (author: string): string =>
   /(?:^| \()((?:token|cert|role):[^()]+)\)?$/.exec(author)?.[1] ?? ''

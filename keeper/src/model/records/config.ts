@@ -16,7 +16,10 @@ export interface ConfigOverlay {
   /** JSON pointer of the patch in its file; absent when it is the whole file. */
   readonly at?: string
   readonly when: Readonly<Record<string, string>>
-  /** Set if the overlay belongs to a config that this one references. It then only marks where that value differs. */
+  /**
+   * Set if the overlay belongs to another config, which this config references. The overlay then patches nothing here.
+   * It only marks the labels for which the referenced value differs.
+   */
   readonly of?: string
 }
 
@@ -31,7 +34,7 @@ export interface SecretUse {
 export interface ConfigFile {
   readonly path: string
   readonly hash: string
-  /** How it is read, where its extension does not say so: `properties-flat`. */
+  /** The file's format, if its extension does not imply it: `properties-flat`. */
   readonly format?: string
 }
 
@@ -53,10 +56,10 @@ export interface ConfigRecord {
   readonly variants: readonly ConfigVariant[]
   readonly files: readonly ConfigFile[]
   /**
-   * Plain names of the configs of its source whose values it takes by `${ref:…}`, sorted; absent when it takes none.
+   * The configs of the same source that this config references by `${ref:…}`, sorted. Absent if there are none.
    */
   readonly refs?: readonly string[]
-  /** Absent when it names none. */
+  /** The secrets that the config references. Absent if there are none. */
   readonly secrets?: readonly SecretUse[]
   readonly schemaHash?: string
   /** Set on the record of a config that was removed; its variants are empty. */
@@ -65,7 +68,7 @@ export interface ConfigRecord {
   readonly spreadMs?: number
   /** Set for a rollout: the revision that processes keep until their step; 0 for a new config. */
   readonly stagedFrom?: number
-  /** The running rollout, if the role file was edited during it. It then differs from that of `changeSet`. */
+  /** Set if the role file was edited during a rollout. It names that rollout, while `changeSet` names the edit. */
   readonly stagedBy?: { readonly id: string; readonly revision: number }
   readonly changeSet: string
 }
@@ -80,7 +83,7 @@ export interface HistoryRecord {
   readonly wallMs: number
   /** `apply`, `watch`, `rollback`, … */
   readonly action: string
-  /** The approval, if a guard had parked it. */
+  /** The approval, if a guard had parked the change set. */
   readonly approved?: Verdict
 }
 
@@ -107,27 +110,27 @@ export interface ChangeSetRecord {
   readonly approved?: Verdict
 }
 
-/** One publish of a source's folder: its location (`host:/path`), its digest, and its commit if it has one. */
+/** One publish of a source directory (a "tree"): its location (`host:/path`), its digest, and any Git commit. */
 export interface PublishedTree {
   readonly place: string
-  /** SHA-256 over all names and their digests. */
+  /** SHA-256 over all config names and their digests. */
   readonly tree: string
   readonly gitCommit: string
   readonly author: string
   readonly wallMs: number
 }
 
-/** `/<ns>/source/<source>`: what a source last published: name → digest of its compiled config (not what is live). */
+/** `/<ns>/source/<source>`: the digest of each config as the source last published it. The live value may differ. */
 export interface SourceRecord {
   readonly v: 1
   readonly published: Readonly<Record<string, string>>
   /** For each prefix (the first segment of config names) that the source owns: since when, and who claimed it. */
   readonly since?: Readonly<Record<string, { readonly wallMs: number; readonly author: string }>>
-  /** Its recent publishes, newest first, at most limits.sourceTreesMax. A folder that equals an older one is stale. */
+  /** The recent publishes, newest first, at most `sourceTreesMax`. A directory that equals an older one is stale. */
   readonly trees?: readonly PublishedTree[]
 }
 
-/** `/<ns>/seat/<source>`: the member that publishes the source's watched directory. Bound to that member's lease. */
+/** `/<ns>/seat/<source>`: the lease of the one member that publishes the source's watched directory. */
 export interface PublisherLeaseRecord {
   readonly v: 1
   readonly member: number
@@ -136,7 +139,7 @@ export interface PublisherLeaseRecord {
   readonly sinceWallMs: number
 }
 
-/** `/<ns>/hold/<name>`: a rollback, undo or edit keeps sources from changing the name. */
+/** `/<ns>/hold/<name>`: set by a rollback, undo or edit. It keeps sources from changing the config. */
 export interface HoldRecord {
   readonly v: 1
   readonly author: string
@@ -146,19 +149,19 @@ export interface HoldRecord {
   readonly action?: string
 }
 
-/** Why a change set waits: for a person, or for the end of a `rollout` or a `hold`. */
+/** Why a change set is parked: it needs approval, or waits for the end of a `rollout` or a `hold`. */
 export interface Guard {
   readonly kind: 'removes' | 'empties' | 'affects' | 'rollout' | 'hold'
-  /** What it waits for: the id of the rollout, or the name of the held config. */
+  /** What the change set waits for: the id of the rollout, or the name of the held config. */
   readonly behind?: string
   readonly message: string
 }
 
-/** The effects of a rollback, an undo or an edit, besides the new values. */
+/** The effects of an intervention (a rollback, an undo or an edit), besides the new values. */
 export interface ParkedIntervention {
-  /** Names that it holds. */
+  /** The configs that the intervention puts on hold. */
   readonly holds: readonly string[]
-  /** The id of the change set that it undoes. */
+  /** The id of the change set that the intervention undoes. */
   readonly undoes?: string
   /** Revision at which an edit was compiled: no config of its source may have been published since. */
   readonly compiledAt?: number
@@ -171,13 +174,14 @@ export interface PendingRecord {
   readonly source: string
   /** The hash of a JSON blob: the compiled configs, or for an intervention the config records. */
   readonly content: string
-  /** What it changes, each with the revision that was live. */
+  /** The configs that the change set changes, each with the revision that was live. */
   readonly changes: readonly { readonly name: string; readonly kind: string; readonly fromRevision: number }[]
   readonly guards: readonly Guard[]
   readonly author: string
   readonly reason: string
   readonly action: string
   readonly gitCommit: string
+  /** The location of the source directory, `host:/path`. */
   readonly place: string
   readonly takeover: boolean
   readonly release: readonly string[]

@@ -12,7 +12,7 @@ export interface LifeRecord {
   /** Set if the process is disconnected while its keeper is alive. */
   readonly away?: true
   readonly needsSlot?: true
-  /** The epoch of the slot that it holds; in `standby`, of the one that it last gave back. */
+  /** The epoch of the slot that the process holds. In `standby`, the epoch of the slot that it last released. */
   readonly epoch?: number
   readonly slot?: number
   /** Why its start failed. */
@@ -32,7 +32,7 @@ export interface SlotRecord {
   readonly v: 1
   readonly epoch: number
   readonly instance: string
-  /** Empty: the holder is known to have ended. */
+  /** The holder's session. Empty if the holder is known to have ended. */
   readonly session: string
   readonly incarnation: string
   readonly ttlMs: number
@@ -51,7 +51,7 @@ export interface StoppedRecord {
   readonly wallMs: number
   /** Set if the process stops without draining. */
   readonly atOnce?: true
-  /** Set if an agent, not an operator, drains the process before it ends it. The record has that process's lease. */
+  /** Set if an agent, not an operator, drains the process before ending it. The record then has the process's lease. */
   readonly byAgent?: true
 }
 
@@ -85,11 +85,11 @@ export interface CommandRecord {
   /** The id of the call that began the attempt, so that a retry of that call begins no new one. */
   readonly call: string
   readonly name: string
-  /** As it was written. */
+  /** The target as the client wrote it. */
   readonly target: string
   /** JSON; empty: none. */
   readonly args: string
-  /** How many run it at a time; 0: all. */
+  /** How many targets run the command at a time; 0 means all. */
   readonly atOnce: number
   /** How long each process may go without progress. */
   readonly timeoutMs: number
@@ -116,7 +116,7 @@ export interface AnswerEntry {
   readonly result?: string
 }
 
-/** `/<ns>/answer/<id>/<revision>`: a batch of responses to a command. The newest of each process counts. */
+/** `/<ns>/answer/<id>/<revision>`: a batch of responses to a command. Each process's newest response counts. */
 export interface AnswerRecord {
   readonly v: 1
   readonly attempt: number
@@ -137,14 +137,14 @@ export interface ServesRecord {
   readonly wallMs: number
 }
 
-/** `/<ns>/handling/<cluster>/<role>`: what a role handles, also while none of its processes is there. */
+/** `/<ns>/handling/<cluster>/<role>`: the events and schedules that a role handles. It outlives the processes. */
 export interface HandlingRecord {
   readonly v: 1
-  /** `kind` or `kind role` → the revision after which events are for the role. */
+  /** Keyed by `kind` or `kind role`. The role gets only the events after the given revision. */
   readonly events: Readonly<Record<string, number>>
   /** The principals of one of its processes. They decide which events are queued while the role has no process. */
   readonly principals?: readonly string[]
-  /** `timeZone cron` → the time of its last firing, or of its beginning. */
+  /** Keyed by `timeZone cron`. The time of the schedule's last firing, or of its creation if it has not fired. */
   readonly schedules: Readonly<Record<string, number>>
 }
 
@@ -173,14 +173,14 @@ export interface TaskRecord {
   readonly v: 1
   readonly event: HandlerEvent
   readonly next?: HandlerEvent
-  /** Grows each time that it is given to a process. */
+  /** Grows each time that the event is given to a process. */
   readonly attempt: number
-  /** The session of the process that handles it; absent while it is queued. */
+  /** The session of the process that handles the event; absent while the event is queued. */
   readonly session?: string
-  /** When the process got it. */
+  /** When the process got the event. */
   readonly sinceWallMs?: number
   readonly failures?: number
-  /** Why it waits. */
+  /** Why the event is still queued. */
   readonly reason?: string
   readonly notBeforeWallMs?: number
 }
@@ -190,8 +190,10 @@ export const taskTitle = ({ event }: TaskRecord): string =>
   event.schedule ?? [event.kind, event.instance ?? event.configs?.[0] ?? event.problem?.kind ?? ''].join(' ').trim()
 
 /**
- * A pause of automation. `/<ns>/paused/control`: an operator paused it. `…/brake`: so many hosts are silent that Keeper
- * replaces no processes. `…/restore`: after a restore, processes keep the programs that they were running.
+ * A pause of automation. There are three:
+ * - `/<ns>/paused/control`: an operator ran `keeper control pause`.
+ * - `/<ns>/paused/brake`: too many hosts are silent at once, so Keeper replaces no processes.
+ * - `/<ns>/paused/restore`: after a restore, processes keep the programs that they were running.
  */
 export interface PausedRecord {
   readonly v: 1

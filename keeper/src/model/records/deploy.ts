@@ -32,7 +32,7 @@ export interface HostRecord {
   readonly labels: Labels
   /** Its host name as the kernel has it. */
   readonly machine: string
-  /** `no agent`: only its processes answer. `lost`: silent for so long that processes were replaced. */
+  /** `no agent`: only the host's processes answer. `lost`: silent for so long that its processes were replaced. */
   readonly state: 'up' | 'no agent' | 'silent' | 'lost'
   /** When `state` began. For a lost host: when it fell silent. */
   readonly sinceWallMs: number
@@ -62,16 +62,16 @@ export interface PlacementRecord {
   readonly leaving?: true | undefined
   /** The host to which the instance moves, once that host has passed a preflight check of the program. */
   readonly movesTo?: string | undefined
-  /** The hosts that it has left because this program kept failing there, and when it left the last. */
+  /** The hosts that the instance left because this program kept failing there, and when it left the last one. */
   readonly failedOn?: { readonly hosts: readonly string[]; readonly wallMs: number } | undefined
-  /** An operator asked for a restart that has not begun: who and why. */
+  /** Who requested a restart, and why. Set until that restart begins. */
   readonly restart?: string | undefined
   readonly job?: JobState | undefined
   /** Set if the previous generation ended in a crash loop. */
   readonly wasCrashing?: true | undefined
-  /** The store epoch in which it was written. Default: 1. */
+  /** The store epoch in which this record was written. Default: 1. */
   readonly storeEpoch?: number
-  /** After a restore: the `deployed` label of a process whose program is not the snapshot's. It keeps its configs. */
+  /** After a restore: the `deployed` label of a process that runs another program than the snapshot has. */
   readonly keptRevision?: number | undefined
   /** When its agent reported it running after a restore. Set only if its program needs a restart to read new files. */
   readonly claimedWallMs?: number | undefined
@@ -91,7 +91,7 @@ export const isKept = ({ keptRevision, revision }: PlacementRecord): boolean => 
 /** `/default/run/<cluster>/<role>/<instance>`: the newest report of the agent on the instance's host. */
 export interface RunRecord extends Omit<Report, 'path' | 'ended'> {
   readonly v: 1
-  /** The first of its exits that followed each other closely, by the keeper's clock. */
+  /** When the current series of closely spaced exits began, by the keeper's clock. */
   readonly failingSinceWallMs?: number
   /** When its `probeFault` was first reported, by the keeper's clock. */
   readonly probeFaultWallMs?: number

@@ -13,12 +13,12 @@ export interface JobRunRecord {
   readonly v: 1
   /** The time that `deploy.at` gave, or that of `keeper restart`. */
   readonly firingWallMs: number
-  /** Who asked for it, if not the schedule. */
+  /** Who requested the run; absent for a scheduled run. */
   readonly cause?: string | undefined
   /** The host of the last attempt. */
   readonly host: string
   readonly attempts: number
-  /** By the host's clock, if its agent reported them. For skipped firings, the end is the last firing. */
+  /** By the host's clock, if its agent reported these times. For skipped firings, the end is the last firing. */
   readonly startedWallMs?: number | undefined
   readonly endedWallMs?: number | undefined
   readonly result: JobResult | 'stopped' | 'skipped'
@@ -33,7 +33,7 @@ export interface Attempts {
   readonly failures: number
   readonly startedWallMs?: number | undefined
   readonly endedWallMs?: number | undefined
-  /** Why the last ended attempt ended. */
+  /** The reason for the end of the last finished attempt. */
   readonly reason: string
   readonly hasTimedOut?: boolean | undefined
 }

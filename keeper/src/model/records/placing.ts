@@ -5,7 +5,7 @@ import type { Ability, Program, TrialResult } from '@keeper/agent'
 /** The cluster version for these records. An older leader would move an instance away from its data. */
 export const placingSince = 9
 
-/** `/default/ability/<host>`: what its agent can run. An agent from before 0.6.0 has none. */
+/** `/default/ability/<host>`: what the host's agent can run. Agents before 0.6.0 do not report this. */
 export interface AbilityRecord extends Ability {
   readonly v: 1
   /** The store epoch in which the agent reported this. */
@@ -18,7 +18,9 @@ export interface AbilityRecord extends Ability {
  */
 export interface TrialRecord {
   readonly v: 1
-  /** When it was asked for. A result of an earlier trial with this path has another time in its id. */
+  /**
+   * When the trial was requested. The time is part of the trial's id, so a result of an earlier trial is told apart.
+   */
   readonly wallMs: number
   readonly program: Program
   readonly result?: Omit<TrialResult, 'id'>
@@ -32,10 +34,10 @@ export const roleOfTrial = (path: string): string => path.split('/').slice(1, 3)
 
 export const trialId = (path: string, { wallMs }: TrialRecord): string => `${path}@${wallMs}`
 
-/** `/default/pin/<cluster>/<role>/<instance>`: the host of a data folder. It outlives placement, role and host. */
+/** `/default/pin/<cluster>/<role>/<instance>`: the host with the instance's data. It outlives placement, role, host. */
 export interface PinRecord {
   readonly v: 1
   readonly host: string
-  /** Set once the agent has reported the folder. From then on it refuses to start the instance without it. */
+  /** Set once the agent has reported the data folder. The agent then refuses to start the instance if it is missing. */
   readonly isMade?: true
 }

@@ -5,6 +5,7 @@ export const problemKinds = [
   'no-leader',
   'quota',
   'disk-low',
+  // Too many hosts fell silent at once, so Keeper has paused the replacement of processes.
   'brake',
   'restored',
   'crashing',
@@ -47,9 +48,9 @@ export interface Change {
   readonly action: string
   readonly author: string
   readonly reason: string
-  /** The config that matters here, or else the first. */
+  /** The changed config that is relevant to the problem, or else the first changed config. */
   readonly name: string
-  /** How many more it changed. */
+  /** How many other configs the change set changed. */
   readonly others: number
 }
 
@@ -61,11 +62,11 @@ export interface Suspect extends Change {
 
 /** Fields that only some kinds of problem have. */
 export interface ProblemFacts {
-  /** For a config: the wanted revision, the one that the first process runs, and how many of the role read it. */
+  /** For a config: the wanted revision, the revision that the first process runs, and how many processes read it. */
   readonly config?: { readonly wanted: number; readonly runs: number; readonly of: number }
   /** For a keeper: its address, and how many more voters may fail. */
   readonly keeper?: { readonly peer: string; readonly spare: number }
-  /** The slots or processes that the role shall have. */
+  /** The number of slots or processes that the role should have. */
   readonly wanted?: number
   /** The revision of a rollout. */
   readonly rollout?: number
@@ -86,7 +87,7 @@ export interface ProblemProfile {
   readonly instance: string
   /** The keeper that has the profile. */
   readonly member?: string
-  /** Profiles of the role from before this revision may be kept; 0: there is nothing to compare with. */
+  /** CPU profiles of the role from before this revision may exist as baselines. 0 means that there are none. */
   readonly beforeRevision: number
   /** Why there is no profile, or no comparison. */
   readonly reason: string
@@ -106,19 +107,19 @@ export interface Problem extends ProblemFacts {
   readonly processes: readonly string[]
   /** The number of all processes, slots or events concerned. */
   readonly count: number
-  /** Newest first. */
+  /** The changes that may have caused the problem, newest first. */
   readonly suspects: readonly Suspect[]
   /** The revision of the first suspect, as `r12`, while it can be undone. It is computed on reading, never stored. */
   readonly undo?: string | undefined
   readonly profile?: ProblemProfile | undefined
 }
 
-/** `/<ns>/problem/<kind>/<role or subject>`: it stays for a short time after its end, because it may come back. */
+/** `/<ns>/problem/<kind>/<role or subject>`. The record stays briefly after the problem ends, in case it recurs. */
 export interface ProblemRecord extends Problem {
   readonly v: 1
   /** The store epoch of its revisions, because revision numbers repeat after a restore. */
   readonly storeEpoch: number
-  /** The keeper that reports it about itself. */
+  /** Set if a keeper reports the problem about itself: that keeper's name. */
   readonly member?: string | undefined
   readonly endedMs?: number | undefined
 }

@@ -6,9 +6,9 @@ export interface SessionRecord {
   readonly identity: ProcessIdentity
   /** SHA-256 of the secret, hex. */
   readonly secretHash: string
-  /** Counts the session's streams. A stream with a lower number is fenced. */
+  /** The number of the session's newest stream. A stream with a lower number is fenced. */
   readonly attachment: number
-  /** The process's number for the connection attempt that attached; absent if it does not count attempts. */
+  /** The process's own number for the connection attempt of that stream. Absent if the process sends none. */
   readonly attempt?: number
   /** Member with the newest stream. */
   readonly member: number
@@ -26,7 +26,7 @@ export interface InstanceRecord {
   readonly principals?: readonly string[]
 }
 
-/** `/<ns>/lastword/<cluster>/<role>/<instance>`: what an ended process last ran with. */
+/** `/<ns>/lastword/<cluster>/<role>/<instance>`: how the instance's last session ended, and with which configs. */
 export interface FinalStateRecord {
   readonly v: 1
   readonly identity: ProcessIdentity

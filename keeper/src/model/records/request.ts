@@ -13,7 +13,7 @@ export interface RequestRecord {
   readonly v: 1
   readonly method: string
   readonly wallMs: number
-  /** The response, without its revision. That is the revision of this record. */
+  /** The response, without its revision. The response's revision is the one at which this record was written. */
   readonly answer: unknown
   /** Set in place of an answer when the request was refused. */
   readonly refused?: { readonly code: ErrorCode; readonly message: string; readonly details: Record<string, unknown> }

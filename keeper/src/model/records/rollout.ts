@@ -9,19 +9,21 @@ export interface RoleRollout {
   readonly role: string
   /** The configs of the change set that are meant for the role, and its role file if that changes. */
   readonly names: readonly string[]
-  /** The instances of each step. The last step is also for all that are not named. Emptied when the rollout ends. */
+  /** The instances of each step. The last step also covers all unlisted instances. Emptied when the rollout ends. */
   readonly turns: readonly (readonly string[])[]
-  /** How many instances `turns` named. Once the rollout is done, it includes new ones and omits those that left. */
+  /** How many instances `turns` listed. Once the rollout is done, it includes new ones and omits those that left. */
   readonly processes: number
-  /** How many were silent when the last step ended. */
+  /** How many instances were silent when the last step ended. */
   readonly silent?: number
   /** How many steps have begun. */
   readonly step: number
   /** When the newest step began. */
   readonly stepWallMs?: number
-  /** The instances that were unhealthy before their step, and why. If they stay so, the change is not to blame. */
+  /**
+   * The instances that were unhealthy before their step, and why. If they stay unhealthy, the change is not at fault.
+   */
   readonly unhealthy?: Readonly<Record<string, Cause | undefined>>
-  /** Set if the old program opened its own session. A process of the new one that does not then counts as hung. */
+  /** Set if the old program opened its own session. A process of the new program without a session counts as hung. */
   readonly mustJoin?: true
   readonly watchMs: number
   /** A process that takes longer to apply its configs is late. */
@@ -50,7 +52,7 @@ export interface RolloutRecord {
   readonly author: string
   readonly reason: string
   readonly wallMs: number
-  /** The configs that are reverted with it: all of the change set but the access file. */
+  /** The configs that a revert of the rollout restores: all in the change set, except the access file. */
   readonly names: readonly string[]
   readonly roles: readonly RoleRollout[]
   readonly ended?: RolloutEnd

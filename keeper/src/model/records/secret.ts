@@ -7,7 +7,7 @@ import type { Sealed } from '../../base/sealing.js'
 export interface SecretRecord {
   readonly v: 1
   readonly sealed: Sealed
-  /** How many values it has had. */
+  /** How many values the secret has had. */
   readonly version: number
   readonly author: string
   readonly reason: string
@@ -17,7 +17,7 @@ export interface SecretRecord {
 /** No former value is stored before this cluster version. */
 export const retiredSince = 10
 
-/** A former value of a secret, and the time in which it was the present one. */
+/** A former value of a secret, and the period in which it was current. */
 export interface RetiredValue {
   readonly sealed: Sealed
   readonly fromWallMs: number

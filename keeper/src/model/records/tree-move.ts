@@ -6,9 +6,9 @@ import { shellWord } from '../../base/safe-text.js'
 export const movePurposes = ['rehearsal', 'move', 'export'] as const
 export type MovePurpose = (typeof movePurposes)[number]
 
-/** Why a subtree serves no client. */
+/** Why a subtree is closed, so that it refuses all clients. */
 export interface Closure {
-  /** Names one run of the command. A later run takes the subtree over, which fences the earlier one. */
+  /** The id of one execution of the import or export command. A later run takes over and fences the earlier one. */
   readonly run: string
   /** The last request of this run that was applied. */
   readonly step: number
@@ -22,7 +22,7 @@ export interface Closure {
   readonly isPartial: boolean
 }
 
-/** A move that has completed. An import of a path above it leaves its subtree out. */
+/** A completed move. A later import of an ancestor path leaves this subtree out. */
 export interface Moved {
   /** A later zxid on a node of the source shows that a client still writes there. */
   readonly sourceZxid: number

@@ -14,7 +14,10 @@ export const operatingKeysSince = 9
 const rolledOutPartOf = ({ deploy }: RoleSpec): string =>
   JSON.stringify(deploy && [{ ...deploy.program, logs: undefined }, deploy.schedule !== undefined])
 
-/** Marks the drafts that change only operating keys of a role file, while a rollout of that role or file runs. */
+/**
+ * Marks the drafts of role files that change only operating keys while a rollout runs. That rollout either contains
+ * the role file itself, or rolls other configs out to the role.
+ */
 export function markOperating(
   view: StagingView,
   { drafts, blobs }: Pick<Change, 'drafts' | 'blobs'>,

@@ -1,7 +1,7 @@
 import type { PlannedRollout } from '@keeper/proto'
 import type { RoleRollout } from '../records/rollout.js'
 
-/** The steps of a rollout, as `keeper plan` and `keeper apply` show them. */
+/** Returns the steps of a rollout, as `keeper plan` and `apply` show them. `turns` has the instances of each step. */
 export function wireRollout({ role, turns, watchMs, restarts }: RoleRollout): PlannedRollout {
   const { count = 0, atOnce = 1, drainMs = 0 } = restarts ?? {}
   return {

@@ -44,7 +44,8 @@ export class Rollout implements Stored<RolloutRecord> {
 
   /**
    * True if a process with these labels should have the change. If the program changes, the configs follow the program
-   * that the process runs, even after the rollout ends. A reader without a role gets config `name` in the last step.
+   * that the process runs, even after the rollout ends. A reader without a role gets the config `name` only once every
+   * role that receives this config has reached its last step.
    */
   reaches(labels: Labels, name = ''): boolean {
     if (labels.cluster === undefined || labels.role === undefined)
@@ -58,6 +59,7 @@ export class Rollout implements Stored<RolloutRecord> {
   isNewProgram(role: string, revision: number): boolean {
     const { restarts } = this.part(role) ?? {}
     if (!restarts || revision === this.revision || restarts.sameAs.includes(revision)) return true
+    // Revisions in `restored` date from before a restore, so they only look newer.
     return revision > this.revision && !restarts.restored?.includes(revision)
   }
 }
@@ -120,7 +122,7 @@ export function stagedOf(store: StoreReader, namespace: string, newest: ConfigRe
   return rollout && { rollout, before: history && { record: history.record.config, modRevision: newest.stagedFrom } }
 }
 
-/** Reads a config once. The result gives the revision that a process with some labels is meant to have. */
+/** Reads a config once. Returns a function that gives the revision that a process with given labels should have. */
 export function meantConfig(
   store: StoreReader,
   namespace: string,

@@ -32,7 +32,7 @@ export interface StagingView {
   readonly namespace: string
   readonly revision: number
   readonly clusterVersion: number
-  /** The programs that read by HTTP, once for each config. Empty unless the members were asked. */
+  /** The programs that read by HTTP, with one entry per config read. Empty unless the members were queried. */
   readonly readers: readonly { readonly name: string; readonly labels: Labels }[]
   config(name: string): Stored<ConfigRecord> | undefined
   /** Ascending. */
@@ -40,7 +40,7 @@ export interface StagingView {
   historyAt(name: string, revision: number): HistoryRecord | undefined
   blob(hash: string): Uint8Array | undefined
   rollouts(): readonly Rollout[]
-  /** The names of the configs that role files became. */
+  /** The config names of all role files. */
   roleFiles(): readonly string[]
   slotHolders(role: string): ReadonlySet<string>
   /** The instances that are unhealthy. */
@@ -72,13 +72,17 @@ export interface Staging {
 
 export interface Change {
   readonly drafts: readonly Draft[]
-  /** What the change set leaves out because the names are held. */
+  /** The drafts that the change set omits because their configs are held. */
   readonly heldDrafts: readonly Draft[]
   readonly processes: readonly Labels[]
-  /** Values that the store may lack. */
+  /** The new values by hash, which the store may not have yet. */
   readonly blobs: ReadonlyMap<string, Uint8Array>
 }
 
+/**
+ * Plans the rollouts of a change set. `approved` is set if it was parked and has been approved. `beside` lets it take
+ * effect at once while a rollout that would block it is running.
+ */
 export function planStaging(
   view: StagingView,
   change: Change,
@@ -94,6 +98,7 @@ export function planStaging(
   const guards = [
     ...blocking.map(rolloutGuard),
     ...holdGuards(changes, change.heldDrafts),
+    // `changes` omits the operating drafts. If there are any, recompute with them, because they may lower `count`.
     ...(drafts.length < change.drafts.length ? deployGuards(view, change) : changes.flatMap(shrinkGuards)),
   ]
   const problems = [
@@ -121,7 +126,7 @@ function roleChanges(view: StagingView, { drafts, blobs }: Pick<Change, 'drafts'
   })
 }
 
-/** The earlier revisions of the role file that have the new program, also those that a restore has lost. */
+/** The earlier revisions of the role file that have the new program, including those that a restore has lost. */
 function revisionsOfProgram(view: StagingView, { role, after }: RoleChange): number[] {
   const name = roleFileName(role)
   const isNew = (program: Program | undefined): boolean => programOf(program) === programOf(after.deploy?.program)
@@ -164,7 +169,7 @@ function rolloutOf(view: StagingView, change: RoleChange, live: readonly Labels[
   const restarting = new Set(Array.from({ length: count }, (_, at) => `${own.role}-${at}`))
   const unhealthy = view.unhealthy(role)
   const joins = live.some((labels) => labels.cluster === own.cluster && labels.role === own.role)
-  // Placed instances without a session count too. If the program joins, any of them may be between two sessions.
+  // Include placed instances without a session: unhealthy ones, or all if the program joins (they may be reconnecting).
   const absent = after.deploy?.schedule ? [] : [...hosts.keys()].filter((name) => joins || unhealthy.has(name))
   const deployed = [...restarting, ...absent]
   const readable = new Set(drafts.flatMap(({ record }) => (record.removed ? [] : record.name)))
@@ -175,12 +180,13 @@ function rolloutOf(view: StagingView, change: RoleChange, live: readonly Labels[
       .map((labels): [string, Labels] => [labels.instance ?? '', labels]),
   )
   // A process whose values stay the same would prove nothing in the first step.
-  const notices = (labels: Labels) =>
+  const isAffected = (labels: Labels) =>
     restarting.has(labels.instance ?? '') ||
     drafts.some(({ record, before }) => hashFor(before?.record, labels) !== hashFor(record, labels))
-  const processes = [...known.values()].filter(notices)
+  const processes = [...known.values()].filter(isAffected)
   if (processes.length === 0) return undefined
   const hasJoined = processes.some((labels) => labels[DEPLOYED_LABEL] !== undefined)
+  // A `deployed` label above the current revision can only date from before a restore.
   const restored = [...new Set(processes.map((labels) => Number(labels[DEPLOYED_LABEL])))].filter(
     (one) => one > view.revision,
   )
@@ -249,7 +255,7 @@ function shrinkGuards({ role, before, after }: RoleChange): Guard[] {
   return [{ kind: 'removes', message }]
 }
 
-/** The guards of a rollback, an undo or an edit that takes processes away from the agents. */
+/** The guards for a change that lowers a role's `count` or removes its `deploy`. */
 export const deployGuards = (view: StagingView, change: Pick<Change, 'drafts' | 'blobs'>): Guard[] =>
   roleChanges(view, change).flatMap(shrinkGuards)
 

@@ -30,7 +30,7 @@ export function turnsOf(
     const selector = step.includes('=') ? parseLabels('rollout.steps', step) : undefined
     const more = selector ? 0 : Math.ceil(amountOf(step, processes.length)) - (processes.length - rest.length)
     const taken = new Set(rest.filter(({ labels }, at) => (selector ? matches(selector, labels) : at < more)))
-    // A mistyped label must not send the change to everybody at once.
+    // If the first step's labels match nobody, take one process, so that a typo cannot send the change to all at once.
     if (selector && turns.length + taken.size === 0 && rest[0]) taken.add(rest[0])
     if (taken.size > 0) turns.push(Array.from(taken, ({ name }) => name))
     rest = rest.filter((process) => !taken.has(process))

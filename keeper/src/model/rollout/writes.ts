@@ -10,7 +10,7 @@ import type { Writes } from '../writes.js'
 import type { Rollout } from './record.js'
 import type { Draft, Staging, StagingView } from './staging.js'
 
-/** Writes the rollout before its first step, which the leader begins. Deletes the oldest ended ones. */
+/** Writes a new rollout, whose first step the leader begins later. Also deletes the oldest ended rollouts. */
 export function writeBeginning(
   writes: Writes,
   view: StagingView,
@@ -44,7 +44,10 @@ export function writeBeginning(
     writes.delete(recordKey(namespace, 'rollout', record.id))
 }
 
-/** Replaces some roles of a rollout if it is unchanged, and adds a timeline entry with the text `what` for each. */
+/**
+ * Replaces the progress of some roles in a rollout, provided that its record is unchanged. Adds a timeline entry with
+ * the text `what` for each of these roles. If `by` is a `RolloutEnd` (it has `as`), the rollout also ends.
+ */
 export function writeRollout(
   writes: Writes,
   rollout: Rollout,

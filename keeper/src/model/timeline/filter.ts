@@ -59,7 +59,10 @@ export function searchFor(search = ''): (text: string) => boolean {
 
 type LedgerRow = Pick<ProcessIdentity, 'cluster' | 'role' | 'instance'> & { readonly name: string }
 
-/** The fields of an `EventsRequest` for a name, path or role. The keeper filters, because it knows ended processes. */
+/**
+ * Builds the fields of an `EventsRequest` that select an instance, a path or a role. The keeper does the filtering,
+ * because it also knows the processes that have ended.
+ */
 export function processRequest(process: string, ledger: readonly LedgerRow[]): { process: string; configs: string[] } {
   const selector = parseSelector(process)
   const rows = ledger.filter(({ cluster, role, instance }) => selects(selector, { cluster, role, instance }))

@@ -29,6 +29,7 @@ export interface CrashLoop {
 export type Folded<One extends Line> = One & { readonly bad: boolean; readonly loop?: CrashLoop }
 
 const EXITS_MIN = 3
+/** The kinds of lines that report a step in a process's lifecycle. */
 const lifeKinds = ['joined', 'active', 'draining', 'slot', 'lost', 'left']
 const badKinds = ['problem', 'refused', 'process-rejected', 'process-failed', 'gap', 'lost', 'slow']
 
@@ -61,6 +62,7 @@ interface ExitStreak {
   readonly process: string
   readonly first: Line
   last: Line
+  /** The index of `last` among the lines. */
   lastAt: number
   exits: number
   reason: string

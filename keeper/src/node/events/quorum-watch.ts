@@ -12,7 +12,7 @@ export interface Outage {
   readonly silent: readonly MemberId[]
 }
 
-/** Tracks since when this member has had no leader, and so no quorum. Permits stale reads meanwhile. */
+/** Tracks how long this member has been without a leader, and thus without a quorum. Allows stale reads meanwhile. */
 export class QuorumWatch {
   readonly #member: Pick<Member, 'linearizableRead' | 'memberList' | 'status'>
   readonly #clock: Clock

@@ -1,8 +1,8 @@
 import type { ConfState, Entry, MemberId } from '../../raft/types.js'
 
 /**
- * The byte count resets at each new term and at each multiple of this index, so a restarted member gets back in
- * step.
+ * The byte count resets at each new term, and at each log index that is a multiple of this number. So a restarted
+ * member soon counts like the others again.
  */
 const COUNTED_ENTRIES = 8_192
 

@@ -31,8 +31,9 @@ export interface LeaseAgesParts {
  */
 export class LeaseAges {
   readonly #parts: LeaseAgesParts
-  /** A clock that runs only while there is a leader, and each lease's last renewal on that clock. */
+  /** A clock that runs only while there is a leader. */
   #servedMs = 0
+  /** Each lease's last renewal, on the `#servedMs` clock. */
   readonly #renewedAt = new Map<bigint, number>()
   #leader: MemberId | 'self' | undefined
   /** How long the current leader has been known. */
@@ -125,6 +126,7 @@ export class LeaseAges {
         // This member's own age includes renewals that arrived during the requests.
         const own = this.of(id)
         const ageAt = (member: MemberId) => (member === self ? own : Number(answers.get(member)?.[at] ?? 0n))
+        // `jointCommitted` returns the greatest value that a majority has reached, here an age instead of a log index.
         return [id, Math.min(own, jointCommitted(voters, votersOutgoing, ageAt))]
       }),
     )

@@ -31,7 +31,7 @@ export interface LessorTimes {
   readonly confirmMs: number
   /** A longer time without a tick or a quorum is a stall, and does not count for leases. */
   readonly gapMs: number
-  /** Time for an owner to reconnect after a stall. A lease gets it once between two renewals. */
+  /** Extra time for a lease's owner to reconnect after a stall. A lease gets it at most once between two renewals. */
   readonly graceMs: number
   readonly expiriesPerTickMax: number
 }
@@ -170,6 +170,7 @@ export class Lessor {
       const lease = this.#host.store.lease(keyspace, result.id)
       if (!lease) continue
       this.#schedule(keyspace, lease.id, lease.ttlSeconds * 1000)
+      // If this entry granted the lease, it is a new one. An expiring lease with the same id must not block renewals.
       if (lease.grantedWallMs === wallMs) this.#expiring[keyspace].delete(lease.id)
     }
   }
@@ -195,6 +196,7 @@ export class Lessor {
     const check = async () => {
       await this.#host.nextTurn()
       await this.#host.confirmLeading()
+      // After a stall the deadlines are still known. Only a new leader needs the ages.
       if (this.#stalledAt !== undefined) return
       const ids = keyspaces.flatMap((keyspace) => [...this.#host.store.leases(keyspace)].map(({ id }) => id))
       ages = await this.#host.agesOf(ids)
@@ -235,11 +237,11 @@ export class Lessor {
 
   #addStall(keyspace: Keyspace, id: bigint, ttlMs: number, stalledAt: MonotonicMs): void {
     const dueAt = this.#due[keyspace].dueAt(id)
-    // Its revocation is in flight.
+    // A lease without a deadline is already being revoked.
     if (dueAt === undefined) return
     const graceMs = this.#graced[keyspace].has(id) ? 0 : this.#times.graceMs
     const leftMs = dueAt - stalledAt
-    // A lease with more than its TTL was renewed since the stall began.
+    // More than the TTL is left only if the lease was renewed after the stall began. That does not use up its grace.
     if (leftMs <= ttlMs) this.#graced[keyspace].add(id)
     this.#schedule(keyspace, id, Math.min(ttlMs, leftMs + graceMs))
   }

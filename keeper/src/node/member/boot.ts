@@ -29,7 +29,7 @@ export async function loadEngine(options: MemberOptions, settings: Settings): Pr
   const recovering = recovered.condition === 'recovering' && !(await isRepaired(options, confState))
   const store = options.createStore?.(reader) ?? createStore({ reader })
   const { index, term } = recovered.flush
-  // Opening the disk verified every record, and kept the ones that the store needs where it could.
+  // Opening the disk has read every record. Reuse the records if the disk kept them in memory, or else read them again.
   if (index > 0) await store.load(index, term, keptRecords(options.disk) ?? newestRecords(reader))
   const log = loadLog(recovered, confState)
   return { raw: newRawNode(log, options, settings), log, store, confState, recovering }

@@ -38,7 +38,7 @@ export class PeerRequests {
     this.#parts = parts
   }
 
-  /** Resolves with the answer. Rejects E_UNSUPPORTED, E_TIMEOUT, E_CONNECTION, and the other member's error. */
+  /** Resolves with the answer. Rejects with E_UNSUPPORTED, E_TIMEOUT, E_CONNECTION, and the other member's error. */
   ask(to: MemberId, topic: Topic, body: Uint8Array, timeoutMs: number = limits.peerAskTimeoutMs): Promise<Uint8Array> {
     const version = this.#parts.clusterVersion()
     // A new cluster serves before it has a version. If it has an older member, that member refuses the topic itself.

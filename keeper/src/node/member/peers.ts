@@ -163,7 +163,7 @@ export class Peers implements PeerReceiver {
     if (incoming) raw.step(incoming)
   }
 
-  /** True if `id` was removed. Such a member needs a notice, or it may request votes for ever. */
+  /** True if `id` was removed. Such a member needs a notice, or it may request votes forever. */
   #isRemoved(id: MemberId): boolean {
     return !this.#parts.state.takesPart(id) && wasRemoved(this.#parts.store, id)
   }

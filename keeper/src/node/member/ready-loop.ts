@@ -94,6 +94,7 @@ export class ReadyLoop {
     const durable = this.#host.persist(entries, hardState, ready.mustSync)
     // If the code below throws, this rejection must not go unhandled.
     durable?.catch(() => {})
+    // Apply the entries that are already durable during the write. The new entries are applied after it.
     const firstNewIndex = entries[0]?.index ?? Number.POSITIVE_INFINITY
     const opening = this.#host.readable()
     if (opening) await opening

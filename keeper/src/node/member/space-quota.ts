@@ -40,8 +40,8 @@ const isAuthenticated = (principal: string): boolean => principal.includes(':') 
  * members with free space are not a majority. So one full disk of three costs redundancy, not writes.
  * A leader with a low disk transfers leadership if a majority has space.
  *
- * Stored data has no owner, so the client that filled the store is unknown. So that one client cannot block all
- * others, there is a reserve: extra space above the quota, of which each authenticated principal may use a small part.
+ * Stored data has no owner, so the client that filled the store is unknown. A reserve keeps that client from blocking
+ * all others. The reserve is extra space above the quota, and each authenticated principal may use a small part of it.
  */
 export class SpaceQuota {
   readonly #parts: SpaceQuotaParts
@@ -151,7 +151,7 @@ export class SpaceQuota {
 
   /**
    * Transfers leadership to the most up-to-date member that has reported free space. A missing report does not count
-   * as space, or members with low disks would pass leadership around for ever.
+   * as space, or members with low disks would pass leadership around forever.
    */
   #transferIfLow(): void {
     const { raw, space, wake } = this.#parts

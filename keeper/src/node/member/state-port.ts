@@ -23,7 +23,7 @@ export interface StatePortParts {
   readonly decided: (index: number, refused?: KeeperError) => void
   /** Called when this leader is no longer a voter. `removal` is set unless it stays as a learner. */
   readonly stepsDown: (removal: KeeperError | undefined) => void
-  /** Called when this voter was removed while it did not lead. Other members may still need its vote. */
+  /** Called when this voter was removed while it was not the leader. Other members may still need its vote. */
   readonly lingers: (removal: KeeperError) => void
   /** Called with the other members that a change removed. */
   readonly left: (ids: readonly MemberId[]) => void
@@ -160,7 +160,7 @@ export class StatePort {
     const { raw, wake, fault, logger } = this.#parts
     this.#sending.set(message.to, message)
     const report = (outcome: 'finished' | 'failed') => {
-      // A newer snapshot aborts the one before. Raft would take that failure for the newer one's, and start a third.
+      // A newer snapshot aborts this one. Do not report that: Raft would blame the newer snapshot, and start a third.
       if (this.#sending.get(message.to) !== message) return
       this.#sending.delete(message.to)
       try {
@@ -193,7 +193,7 @@ export class StatePort {
     try {
       return await this.#parts.disk.stageSnapshot(watched())
     } catch (thrown) {
-      // A lack of space does not halt it either, because smaller writes may still succeed.
+      // A lack of space does not halt the member either, because smaller writes may still succeed.
       const noRoom = thrown instanceof KeeperError && thrown.code === 'E_NO_SPACE'
       if (noRoom) this.#stuckAt = this.#parts.store.appliedIndex
       if (thrown !== broken && !noRoom) this.#parts.fault(thrown)

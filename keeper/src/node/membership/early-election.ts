@@ -13,7 +13,7 @@ export interface EarlyElectionHost {
   campaignFailed(): boolean
   /** True if this member's election failed because others voted for another candidate. */
   votesSplit(): boolean
-  /** Asks for pre-votes, unless this member may not. */
+  /** Requests pre-votes, unless this member is recovering, halted or stopping. */
   campaign(): void
 }
 

@@ -69,7 +69,8 @@ export class Leadership {
   }
 
   /**
-   * Resolves when a quorum confirmed, after the call, that this member leads in the present term. Rejects E_NOT_LEADER.
+   * Resolves when a quorum confirmed, after the call, that this member leads in the present term. Rejects with
+   * E_NOT_LEADER.
    */
   async confirmLeading(): Promise<void> {
     const { raw, halted, confirm } = this.#parts

@@ -13,7 +13,7 @@ export interface MembershipParts {
   readonly silenceMs: number
   /** Timeout of a membership change or a leadership transfer. */
   readonly timeoutTicks: number
-  /** Rejects E_NOT_LEADER. */
+  /** Rejects with E_NOT_LEADER. */
   readonly confirmLeading: () => Promise<void>
   readonly successor: () => MemberId | undefined
   readonly closed: () => KeeperError | undefined
@@ -97,7 +97,7 @@ export class Membership {
     const refusal = closed()
     if (refusal) throw refusal
     if (raw.role !== 'leader') throw new KeeperError('E_NOT_LEADER', 'this member does not lead')
-    // A leader that was removed, or is transferring leadership, cannot propose.
+    // A leader that was removed, or is transferring leadership, cannot propose. It falls back to a leadership check.
     if (raw.propose(noData) !== 'ok') return await confirmLeading()
     const known = this.#entries.applied({ index: raw.lastIndex, term: raw.term })
     wake()

@@ -76,7 +76,9 @@ export class Recovery {
    */
   applied(index: number): void {
     this.#applied = index
-    if (this.#target === undefined || index < this.#target || this.#finishing || !this.#host.pledge()) return
+    if (this.#target === undefined || index < this.#target || this.#finishing) return
+    const hasPledged = this.#host.pledge()
+    if (!hasPledged) return
     this.#finishing = true
     this.#host.markClean().then(
       () => {

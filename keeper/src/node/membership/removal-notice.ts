@@ -19,9 +19,9 @@ export interface RemovalNoticesParts {
 const pollMs = 100
 
 /**
- * Sends removed members the notice of their removal. The leader sends it once a quorum of the rest knows that the
- * removal is committed. A member that does not know it yet asks the old members for votes, and may need the vote of the
- * removed one. All members remember the removed ones for a while, because the leader may change.
+ * Tells removed members that they were removed. The leader sends this notice once a quorum of the remaining members
+ * knows that the removal is committed. Until a member knows that, it uses the old configuration, and may need the
+ * removed member's vote. Every member remembers the removed members for a while, because the leader may change.
  */
 export class RemovalNotices {
   readonly #parts: RemovalNoticesParts
@@ -61,7 +61,7 @@ export class RemovalNotices {
     this.#isPolling = false
   }
 
-  /** Notifies the members that wait. False when the others do not know yet. */
+  /** Sends the pending notices. Returns false if a quorum is not yet known to have learned of the removals. */
   async #notify(): Promise<boolean> {
     const { othersKnow, takesPart, send } = this.#parts
     const ids = [...this.#leaving.keys()]

@@ -27,8 +27,9 @@ export class Shutdown {
   }
 
   /**
-   * Hands leadership to the most up-to-date member. Proposals wait meanwhile and go to the new leader. If the successor
-   * could not commit without this member, because a third one is only just returning, this one leads for a moment more.
+   * Transfers leadership to the most up-to-date member. Proposals wait meanwhile, and go to the new leader. The
+   * transfer is delayed briefly if the others could not commit without this member, because one of them is still
+   * reconnecting.
    */
   async handOver(): Promise<void> {
     const { leadership, raw, wake, othersTimeoutMs } = this.#parts

@@ -99,7 +99,7 @@ async function* readRecords(blocks: AsyncGenerator<Block>): AsyncGenerator<State
   if (!ended) throw bad('its end is missing')
 }
 
-/** The blocks, each with its sum checked. */
+/** Yields the blocks, and verifies the checksum of each. */
 async function* readBlocks(pieces: AsyncIterable<Uint8Array>): AsyncGenerator<Block> {
   let buffered = Buffer.alloc(0)
   let begun = false

@@ -27,7 +27,7 @@ export function epochAfter({ storeEpoch }: Pick<SnapshotHeader, 'storeEpoch'>, w
   )
 }
 
-/** A store epoch is drawn at random from this number of values per second. */
+/** Each second of wall time has this many possible store epochs. `mintEpoch` picks one at random. */
 const EPOCHS_PER_SECOND = 4096
 
 /**

@@ -55,7 +55,7 @@ function endOfPiece(bytes: Uint8Array, from: number): number {
 /** On average, one position in `limits.blobPieceBytes` is a boundary. */
 const SHIFT = 32 - Math.log2(limits.blobPieceBytes)
 
-/** A number for each byte. They must never change, or new values would share no piece with stored ones. */
+/** A fixed number for each byte value. If these changed, new blobs would share no piece with stored ones. */
 const GEARS = gears()
 
 function gears(): Int32Array {

@@ -16,9 +16,9 @@ export class Forwarding {
   readonly #incarnation: string
   readonly #timeoutTicks: number
   readonly #sent = new Map<string, { readonly group: Group; readonly term: number; ticksLeft: number }>()
-  /** Ids accepted in `#takenTerm`, oldest first. */
-  readonly #taken = new Set<string>()
-  #takenTerm = 0
+  /** Ids accepted in `#acceptedTerm`, oldest first. */
+  readonly #acceptedIds = new Set<string>()
+  #acceptedTerm = 0
   #sequence = 0
   #count = 0
 
@@ -119,11 +119,12 @@ export class Forwarding {
   }
 
   #isNew(id: string, term: number): boolean {
-    if (term !== this.#takenTerm) this.#taken.clear()
-    this.#takenTerm = term
-    if (this.#taken.has(id)) return false
-    this.#taken.add(id)
-    if (this.#taken.size > rememberedMax) for (const oldest of this.#taken) return this.#taken.delete(oldest)
+    if (term !== this.#acceptedTerm) this.#acceptedIds.clear()
+    this.#acceptedTerm = term
+    if (this.#acceptedIds.has(id)) return false
+    this.#acceptedIds.add(id)
+    if (this.#acceptedIds.size > rememberedMax)
+      this.#acceptedIds.delete(this.#acceptedIds.values().next().value as string)
     return true
   }
 }

@@ -21,7 +21,7 @@ export class GroupCommit {
   /** When the oldest waiting proposal began to wait. */
   #since: MonotonicMs | undefined
   #cancel: CancelTimer | undefined
-  /** Entries that this leader appended and that are not applied, and the commands in them. */
+  /** The entries that this leader has appended but not applied, each with its number of commands. */
   readonly #rounds: { readonly index: number; readonly count: number; readonly at: MonotonicMs }[] = []
   #inFlight = 0
   /** The recent peak of proposals in flight or waiting. */

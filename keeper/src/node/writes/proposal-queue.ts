@@ -18,12 +18,12 @@ export interface Bundle {
 
 /** Bytes for an entry's header: format, timestamp, random seed and command count. */
 const batchHeaderBytes = 64
-/** The most that the commands of one entry may take. */
+/** The size limit for the commands of one entry. */
 export const commandsBytesMax = limits.entryBytesMax - batchHeaderBytes
 
 export interface Group {
   readonly bundles: readonly Bundle[]
-  /** Commands in them. */
+  /** The number of commands in the bundles. */
   readonly count: number
 }
 
@@ -33,7 +33,7 @@ export const groupOf = (bundles: readonly Bundle[]): Group => ({
 })
 
 /**
- * Proposals on their way to the log, in order. Proposals that come during an append become one entry, cut at
+ * Queues proposals for the log, in order. Proposals that arrive during an append share the next entry, up to
  * `entryBytesMax`.
  */
 export class ProposalQueue {
@@ -46,7 +46,7 @@ export class ProposalQueue {
     this.#timeoutTicks = timeoutTicks
   }
 
-  /** Commands that wait. */
+  /** The number of queued commands. */
   get count(): number {
     return this.#commands
   }

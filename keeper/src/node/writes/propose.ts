@@ -21,7 +21,7 @@ export interface BlobProposer extends Proposer {
   readonly store: Pick<StoreReader, 'hasBlob' | 'clusterVersion'>
 }
 
-/** Writes a blob in chunks; writing one that is there already changes nothing. */
+/** Writes a blob in chunks. Writing a blob that is already stored changes nothing. */
 export async function putBlob(proposer: Proposer, principal: string, hash: string, bytes: Uint8Array): Promise<void> {
   const chunks = Math.max(1, Math.ceil(bytes.length / limits.blobChunkBytes))
   for (let chunk = 0; chunk < chunks; chunk++) {
@@ -32,7 +32,7 @@ export async function putBlob(proposer: Proposer, principal: string, hash: strin
   }
 }
 
-/** Small blobs that are proposed concurrently. */
+/** How many small blobs are proposed concurrently. */
 export const BLOBS_IN_FLIGHT = 64
 
 /**
@@ -103,7 +103,8 @@ async function putPieces(
     await proposer.flushed?.()
   }
   for (const piece of piecesIn(bytes)) {
-    if (hashes.push(piece.hash) > limits.blobPiecesMax) break
+    hashes.push(piece.hash)
+    if (hashes.length > limits.blobPiecesMax) break
     if (missingBytes + piece.length > limits.blobChunkBytes) await put()
     if (!proposer.store.hasBlob(piece.hash)) {
       missing.push(piece)

@@ -15,12 +15,12 @@ interface Placed {
   readonly term: number
   readonly offset: number
   readonly waiter: Waiter
-  /** Ticks without leadership after which the outcome is given up as unknown. */
+  /** Remaining ticks until the outcome is reported as unknown. It counts down only while this member does not lead. */
   ticksLeft: number
 }
 
 /**
- * Applied entries whose results a follower keeps, in case the leader reports a proposal's position after the apply.
+ * How many applied entries a follower keeps the results of. The leader may report a proposal's position only later.
  */
 const recentEntriesMax = 256
 

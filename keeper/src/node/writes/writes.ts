@@ -138,12 +138,12 @@ export function countsForQuota(body: CommandBody): boolean {
     return body.edits.some(isGrowingEdit) || countsForQuota({ kind: 'txn', keyspace: 'system', txn: body.txn })
   if (body.kind !== 'txn') return growing.includes(body.kind)
   const operations = [...body.txn.success, ...body.txn.failure].flatMap(growingOperations)
-  return body.keyspace === 'system' ? !operations.every(isVital) : operations.length > 0
+  return body.keyspace === 'system' ? !operations.every(isAllowedWhenFull) : operations.length > 0
 }
 
 const growing: readonly CommandBody['kind'][] = ['leaseGrant', 'blobPut', 'blobCompose']
 
-const isVital = (operation: Operation): boolean =>
+const isAllowedWhenFull = (operation: Operation): boolean =>
   operation.kind === 'leaseGrant' || (operation.kind === 'put' && isWrittenWhenFull(operation.key))
 
 function growingOperations(operation: Operation): readonly Operation[] {
@@ -155,7 +155,7 @@ type Propose = (command: Command) => Promise<CommandResult>
 
 /** Chunks of one command that are in flight at once. */
 const chunksInFlightMax = 4
-/** Attempts per command. An identical concurrent command may consume the blob first. */
+/** Attempts per command. A retry is needed if an identical concurrent command consumes the blob first. */
 const attemptsMax = 3
 
 /**
@@ -176,6 +176,7 @@ async function proposeSpilled(command: Command, encoded: Uint8Array, propose: Pr
   }
 }
 
+/** Writes the bytes as a blob. Returns the result of a refused chunk, or undefined on success. */
 async function putChunks(
   bytes: Uint8Array,
   hash: string,

@@ -43,7 +43,7 @@ export const normalEntry = (term: number, index: number, text = ''): Entry => ({
 /** A log whose entries have these terms, from index 1 on. */
 export const logOfTerms = (...terms: readonly number[]): Entry[] => terms.map((term, at) => normalEntry(term, at + 1))
 
-/** One member with its disk; applies at once and keeps what it applied. */
+/** One member with an in-memory disk. It applies committed entries at once, and records them in `applied`. */
 export class TestMember {
   readonly id: MemberId
   readonly storage: MemoryStorage
@@ -71,7 +71,7 @@ export class TestMember {
     this.raw = this.#start()
   }
 
-  /** Handles one Ready whole; the messages it sends. */
+  /** Processes one Ready completely, and returns the messages to send. */
   processReady(): readonly Message[] {
     const ready = this.raw.ready()
     if (ready.hardState) this.storage.setHardState(ready.hardState)
@@ -83,7 +83,7 @@ export class TestMember {
     return ready.messages
   }
 
-  /** Everything this member has to do until it waits for others; the messages it sends. */
+  /** Processes Readys until there are none, and returns the messages to send. */
   settle(): Message[] {
     const messages: Message[] = []
     while (this.raw.hasReady()) messages.push(...this.processReady())
@@ -129,7 +129,7 @@ export class TestMember {
   }
 }
 
-/** Members and a network that delivers everything at once, but for links that are cut. */
+/** Members on a network that delivers every message at once, except to and from isolated members. */
 export class Cluster {
   readonly members = new Map<MemberId, TestMember>()
   readonly #isolated = new Set<MemberId>()
@@ -143,7 +143,7 @@ export class Cluster {
     for (const id of ids) this.members.set(id, new TestMember(id, confState(ids), options, logs?.[id - 1], term))
   }
 
-  /** Adds a member with an empty log, which knows with whom the cluster began. */
+  /** Adds a member with an empty log and the cluster's initial configuration. */
   add(id: MemberId, options: Options = {}): TestMember {
     const member = new TestMember(id, this.#initial, options)
     this.members.set(id, member)
@@ -164,7 +164,7 @@ export class Cluster {
     this.#isolated.clear()
   }
 
-  /** Delivers until nobody has anything to do; what was delivered. */
+  /** Delivers messages until every member is idle, and returns the delivered messages. */
   settle(): Message[] {
     const delivered: Message[] = []
     for (let round = this.#collect(); round.length > 0; round = this.#collect()) {

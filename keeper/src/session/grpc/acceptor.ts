@@ -38,9 +38,9 @@ export function createAcceptor(options: AcceptorOptions): Server {
 }
 
 /**
- * Queues accepted connections during a burst. The kernel's backlog is FIFO, so an operator would wait there behind the
- * whole burst. This queue drains the backlog, which is cheap. Then it serves one connection per event-loop iteration:
- * alternately the newest and the oldest.
+ * Queues accepted connections during a burst. The kernel's backlog is FIFO, so an operator's client would wait there
+ * behind the whole burst. This queue first accepts the whole backlog, which is cheap. Then it serves one connection per
+ * event-loop iteration, alternating between the newest and the oldest.
  */
 class ConnectionQueue {
   readonly #options: AcceptorOptions
@@ -67,6 +67,7 @@ class ConnectionQueue {
     if (!this.#isListening()) for (const { socket } of this.#waiting.splice(0)) socket.destroy()
     this.#options.onBacklog()
     const isDue = this.#options.clock.monotonic() - this.#servedAt >= limits.acceptOnlyMs
+    // While connections still arrive, prefer accepting them, and serve only one per `acceptOnlyMs`.
     if (!this.#hasAccepted || isDue) this.#serveOne()
     this.#hasAccepted = false
     this.isBusy = this.#waiting.length > 0

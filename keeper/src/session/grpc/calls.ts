@@ -27,7 +27,7 @@ import { ERROR_TRAILER, publicError, statusBytes, wireStatus } from './wire-stat
 export interface Caller {
   readonly principal: string
   readonly rights: Rights
-  /** The method that it calls, as the table of permissions names it: `Kv.Range`. */
+  /** The called method, as the permission table names it: `Kv.Range`. */
   readonly operation: string
   /** Aborts when the client is gone, and when the call is done. Watches and timers of the handler end with it. */
   readonly signal: AbortSignal
@@ -37,7 +37,7 @@ export interface Caller {
 
 /** Where a streaming handler writes. */
 export interface Sink<Response> {
-  /** False when the client is slow: wait for `writable` before more. */
+  /** Returns false if the client is slow. Wait for `writable` before sending more. */
   send(message: Response): boolean
   /** Resolves when the stream has drained. Rejects when the client is gone. */
   writable(): Promise<void>
@@ -198,7 +198,7 @@ export function callerOf(rights: Rights, path: string, id: string | undefined, s
   return { ...caller, request: { id: principal === ANONYMOUS ? id : `${id}@${principal}`, method: path } }
 }
 
-/** `Kv.Range` of `/keeper.v1.Kv/Range`. */
+/** Converts a gRPC path to an operation name: `/keeper.v1.Kv/Range` gives `Kv.Range`. */
 export const operationOf = (path: string): string => path.slice(path.lastIndexOf('.') + 1).replace('/', '.')
 
 const filteredSink = <Response>(sink: Sink<Response>, { rights, operation }: Caller): Sink<Response> => ({

@@ -3,10 +3,10 @@ import { type Server, ServerCredentials } from '@grpc/grpc-js'
 import { KeeperError } from '../../base/errors.js'
 
 /**
- * The HTTP/2 server that grpc-js makes for itself and that never listens: grpc-js serves every 'stream' that is emitted on
- * it. grpc-js has no public way to accept a stream of another server. So this function captures the result of
- * `http2.createServer`, which grpc-js calls once, synchronously, for a connection injector. Throws E_INTERNAL at start if a
- * version of grpc-js does it differently.
+ * Returns the HTTP/2 server that grpc-js creates internally. That server never listens, but grpc-js serves every
+ * 'stream' event emitted on it. grpc-js has no public way to accept another server's stream. So this function captures
+ * the result of `http2.createServer`, which grpc-js calls once, synchronously, for a connection injector. Throws
+ * E_INTERNAL at start-up if the installed grpc-js works differently.
  */
 export function innerServer(server: Server): http2.Http2Server {
   const original = http2.createServer

@@ -27,13 +27,13 @@ import { publicError, statusTrailers } from './wire-status.js'
 
 export interface GrpcListenerOptions {
   readonly address: HostPort
-  /** Without it the address must be loopback or `insecure` set. */
+  /** Without TLS, the address must be loopback, or `insecure` must be set. */
   readonly tls?: Certificates | undefined
   readonly insecure: boolean
   /** Serves every path but the session stream. */
   readonly server: Server
   readonly accept: (connection: Connection, rights: Rights) => StreamHandler
-  /** More connections wait for their handshake. */
+  /** Called while connections are queued for their handshake. */
   readonly onBacklog?: () => void
   /** Default: open to all. */
   readonly access?: Gate | undefined
@@ -62,14 +62,16 @@ export class GrpcListener implements StreamHost {
   readonly #inner: Http2Server
   readonly #server: NetServer
   readonly #connections = new Map<ServerHttp2Session, ConnectionState>()
-  /** Connections without a call, the longest idle first. A new one has until the next ping for its first call. */
+  /** Connections without a call, the longest idle first. A new connection is added only at the next ping round. */
   readonly #idle = new Set<ServerHttp2Session>()
   readonly #sessions = new Shares()
   readonly #streams = new Set<SessionStream>()
+  /** Streams that this side has ended, each with the deadline for the client to end its side. */
   readonly #lingering = new Map<SessionStream, number>()
   /** The clients of the calls that grpc-js serves, by CALL_NUMBER. */
   readonly #callers = new Map<string, Rights>()
   #calls = 0
+  /** The file descriptors that another port uses; see `lend`. */
   #lent = 0
   #lingerTimer: CancelTimer | undefined
   #pingTimer: CancelTimer | undefined
@@ -94,7 +96,7 @@ export class GrpcListener implements StreamHost {
     this.#server.on('close', () => http.emit('close'))
   }
 
-  /** Begins to listen; gives the port. Rejects E_ADDRESS_IN_USE, E_INVALID_ARGUMENT. */
+  /** Starts listening, and resolves with the port. Rejects with E_ADDRESS_IN_USE or E_INVALID_ARGUMENT. */
   listen(): Promise<number> {
     const { host, port } = this.#options.address
     return new Promise((resolve, reject) => {
@@ -157,7 +159,7 @@ export class GrpcListener implements StreamHost {
   }
 
   #connected(session: ServerHttp2Session): void {
-    // It was accepted just before the listener closed.
+    // The connection was accepted just before the listener closed.
     if (!this.#server.listening) return void session.destroy()
     const state: ConnectionState = { isPingPending: false, bytesRead: 0, calls: 0 }
     this.#connections.set(session, state)
@@ -194,7 +196,7 @@ export class GrpcListener implements StreamHost {
     const rights = await access
       .identify({ socket, mutual: tls?.mutual ?? false, token: bearerToken(headers.authorization) })
       .catch((thrown) => this.publicError(thrown))
-    // The client has reset it already, so an answer would throw.
+    // The client has already reset the stream, so responding would throw.
     if (stream.destroyed || stream.closed) return
     if (rights instanceof KeeperError) return refuse(stream, rights)
     const attaches = headers[':path'] === ATTACH_PATH

@@ -59,7 +59,7 @@ export class LocalCalls {
     return this.#run(by, service, method, [request], take)
   }
 
-  /** Sends a stream of requests. Gives all answers. */
+  /** Sends a stream of requests, and resolves with all responses. */
   async exchange<Service extends ServiceName, Method extends MethodOf<Service, 'bidi'>>(
     by: LocalCaller,
     service: Service,

@@ -11,7 +11,7 @@ export class PartialMessage {
   #bytes = Buffer.allocUnsafeSlow(64)
   #length = 0
 
-  /** The message without its prefix, once all of it is here. */
+  /** The message without its prefix; undefined until it is complete. */
   get message(): Buffer | undefined {
     return this.#length >= PREFIX_BYTES && this.#length === this.#wanted
       ? this.#bytes.subarray(PREFIX_BYTES, this.#length)

@@ -14,7 +14,7 @@ const OK_TRAILERS = { 'grpc-status': '0' }
 export interface StreamHost {
   /** Converts a thrown value into an error that the client may see. */
   publicError(thrown: unknown): KeeperError
-  /** This side has ended the stream: resets it if the client does not end its side within `ms`. */
+  /** Called when the server has ended the stream. Resets the stream unless the client ends its side within `ms`. */
   linger(stream: SessionStream, ms: number): void
   closed(stream: SessionStream): void
 }
@@ -108,7 +108,7 @@ export class SessionStream implements Connection {
     this.end()
   }
 
-  /** Gives up on a client that does not read the rest, or goes on sending after the trailers (RFC 9113, 8.1). */
+  /** Resets the stream of a client that does not read the rest, or keeps sending after the trailers (RFC 9113, 8.1). */
   reset(): void {
     if (this.#state !== 'closed')
       this.#stream.close(this.#trailersSent ? constants.NGHTTP2_NO_ERROR : constants.NGHTTP2_CANCEL)

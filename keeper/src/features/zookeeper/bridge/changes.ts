@@ -42,6 +42,7 @@ export function checkChange(parts: WriterOptions, { namespace, records, blob }: 
     const record = changed.get(name) ?? live
     const result = obstacleAt(store.tree, line.to) ?? configs.render(line, record, blob)
     if (typeof result === 'string') return [`the bridge cannot write ${line.to}: ${result}`]
+    // Warn once: when the line is new, or when the config gets its first overlay.
     const missesOverlays = !line.labels && record?.overlays.some(({ when }) => Object.keys(when).length > 0)
     return missesOverlays && (isNew || live?.overlays.length === 0)
       ? [`${line.to} gets ${name} without its overlays: choose them by \`labels\` in the bridge's line`]

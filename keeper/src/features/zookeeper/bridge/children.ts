@@ -69,6 +69,7 @@ export class Children {
     const parsed = parseChild(this.format, name, isLarge ? null : tree.data(path, node))
     const sinceMs = node.ctime
     if (node.origin === 'bridge')
+      // The bridge's children for roles are ephemeral, so they have an owner. Its other nodes register no address.
       return { address: (node.owner !== 0n && parsed?.address) || NO_ADDRESS, path, owner: 'bridge', sinceMs }
     const owner = node.lifetime === 'ephemeral' ? 'session' : 'nobody'
     const leftOut = `the child ${name.slice(0, 80)} is left out`

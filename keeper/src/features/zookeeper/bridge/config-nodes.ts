@@ -44,7 +44,7 @@ export class ConfigNodes {
     const result = this.#wanted(line)
     const fault = typeof result === 'string' && { fault: result }
     const node = tree.node(line.to)
-    // A node that keeps its last value still gets ACL updates.
+    // If there is no new value, the node keeps its data but still gets ACL updates.
     const data = result instanceof Uint8Array ? result : node && tree.data(line.to, node)
     if (!data) return { ...fault }
     const acl = aclFor(tree, line.to, line.readers)
@@ -75,7 +75,7 @@ export class ConfigNodes {
     const blob: Blobs = (hash) => store.blob(hash)
     const newest = readRecord(store, DEFAULT_NAMESPACE, 'config', name)?.record
     const { rollout, before } = stagedOf(store, DEFAULT_NAMESPACE, newest) ?? {}
-    // Even the last step can be reverted, so only the end of a rollout counts.
+    // Keep the previous value until the rollout is done, because even its last step can be reverted.
     const isRollingOut =
       rollout?.record.ended?.as !== 'done' && rollout?.record.roles.some(({ names }) => names.includes(name))
     if (!isRollingOut) return this.render(line, newest, blob)

@@ -15,9 +15,9 @@ import { BridgeWriter, type WriterOptions, writerWatches } from './writer.js'
 export interface BridgeFeature extends Feature {
   readonly registry: Registry
   readonly checkChange: CheckChange
-  /** Returns the bridge's faults. Only the leader knows those of its writes. */
+  /** Returns the bridge's faults. Write faults are known only on the leader. */
   faults(): BridgeFault[]
-  /** The nodes that lack the value of one of these configs. The name of the bridge file selects all nodes. */
+  /** Returns the nodes that lack the current value of a named config. Naming the bridge file checks all configs. */
   unbridged(namespace: string, names: readonly string[]): Unbridged[]
 }
 

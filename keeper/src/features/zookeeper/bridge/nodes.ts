@@ -11,7 +11,7 @@ export function aclFor(tree: TreeReader, path: string, readers: readonly string[
       const [scheme = '', id = ''] = reader.split(/:(.*)/s)
       return { scheme, id, permissions: Permission.read }
     })
-  // An ancestor that the bridge made has only a copy of an ACL, until a client sets one.
+  // Skip ancestors that the bridge created, whose ACL is only a copy, unless a client has set it (`aversion` > 0).
   const nearest = ['/', ...ancestorsOf(path)]
     .map((above) => tree.node(above))
     .findLast((node) => node && (node.origin !== 'ancestor' || node.aversion > 0))

@@ -16,10 +16,10 @@ export class RoleNodes {
   readonly line: RoleLine
   readonly #roster: Roster
   /** The instances to read again. */
-  readonly #names = new Set<string>()
+  readonly #staleInstances = new Set<string>()
   /** The addresses whose child may be out of date. */
-  readonly #addresses = new Set<string>()
-  /** Addresses to plan again at the next recheck: their edit may have failed, or a foreign node is in the way. */
+  readonly #staleAddresses = new Set<string>()
+  /** Addresses to plan again at the next recheck, each with any fault. The edit may have failed, or be blocked. */
   readonly #unsettled = new Map<string, string | undefined>()
   /** The active processes that are disconnected or unhealthy. */
   readonly #excluded = new Set<string>()
@@ -35,19 +35,19 @@ export class RoleNodes {
     for (const name of this.#roster.processes.keys()) this.#classify(name)
   }
 
-  /** Marks an instance to be read again. Without a name it marks all. */
+  /** Marks an instance to be read again. Without an argument it marks all. */
   processChanged(name?: string): void {
-    for (const one of name === undefined ? this.#roster.processes.keys() : [name]) this.#names.add(one)
+    for (const one of name === undefined ? this.#roster.processes.keys() : [name]) this.#staleInstances.add(one)
   }
 
   childChanged(address: string): void {
-    this.#addresses.add(address)
+    this.#staleAddresses.add(address)
   }
 
   /** Rechecks state that changes without an event: after a crash loop a process becomes healthy by time alone. */
   recheck(): void {
-    for (const name of this.#excluded) this.#names.add(name)
-    for (const address of this.#unsettled.keys()) this.#addresses.add(address)
+    for (const name of this.#excluded) this.#staleInstances.add(name)
+    for (const address of this.#unsettled.keys()) this.#staleAddresses.add(address)
   }
 
   faults(): string[] {
@@ -64,24 +64,24 @@ export class RoleNodes {
     if (!isDeepStrictEqual(acl, this.#acl)) {
       this.#acl = acl
       this.#mark(this.#roster.processes.keys())
-      for (const address of children.addresses()) this.#addresses.add(address)
+      for (const address of children.addresses()) this.#staleAddresses.add(address)
     }
     this.#readProcesses()
-    if (this.#addresses.size === 0 || isClosedAt(tree, anyChild)) return { edits: [], hasMore: false }
-    const edits = [...this.#addresses].slice(0, limits.zkStepNodes).flatMap((address) => {
-      this.#addresses.delete(address)
+    if (this.#staleAddresses.size === 0 || isClosedAt(tree, anyChild)) return { edits: [], hasMore: false }
+    const edits = [...this.#staleAddresses].slice(0, limits.zkStepNodes).flatMap((address) => {
+      this.#staleAddresses.delete(address)
       return this.#planAddress(tree, address, children.at(address), acl)
     })
-    return { edits, hasMore: this.#addresses.size > 0 }
+    return { edits, hasMore: this.#staleAddresses.size > 0 }
   }
 
   #readProcesses(): void {
-    if (this.#names.size + this.#addresses.size === 0) return
-    for (const name of this.#names) {
-      for (const address of this.#roster.read(name)) this.#addresses.add(address)
+    if (this.#staleInstances.size + this.#staleAddresses.size === 0) return
+    for (const name of this.#staleInstances) {
+      for (const address of this.#roster.read(name)) this.#staleAddresses.add(address)
       this.#classify(name)
     }
-    this.#names.clear()
+    this.#staleInstances.clear()
     const listed = this.#excluded.size > 0 ? this.#roster.list() : []
     const known = listed.map(({ slot: _, away, ...one }) => ({ instance: { ...one, role: this.line.role }, away }))
     const picksExcluded = choosable(known).some(({ name }) => this.#excluded.has(name))
@@ -91,7 +91,7 @@ export class RoleNodes {
 
   #mark(names: Iterable<string>): void {
     for (const name of names)
-      for (const address of this.#roster.processes.get(name)?.addresses ?? []) this.#addresses.add(address)
+      for (const address of this.#roster.processes.get(name)?.addresses ?? []) this.#staleAddresses.add(address)
   }
 
   #classify(name: string): void {
@@ -110,7 +110,7 @@ export class RoleNodes {
     return address === undefined || isAnyAddress(parseHostPort(address).host) ? undefined : address
   }
 
-  /** The newest process that may be picked at an address. */
+  /** Returns the newest process at the address that service discovery may return. */
   #pickedAt(address: string): RosterProcess | undefined {
     const isPicked = ({ presence }: RosterProcess): boolean =>
       presence.state === 'active' && (!presence.away || this.#picksExcluded) && this.#addressOf(presence) === address
@@ -137,6 +137,7 @@ export class RoleNodes {
   #putOf(address: string, process: RosterProcess, own: readonly string[], acl: Acl): BridgePut {
     const { print, sequential } = childFormats[this.line.format]
     const { name, data } = print(address, process, this.line)
+    // A sequential child that already exists keeps its numbered path.
     const numbered = sequential ? own[0] : undefined
     const path = numbered ?? `${this.line.to}/${name}`
     return {

@@ -37,7 +37,7 @@ export class BridgeWriter implements Reconciler {
   #byConfig: ReadonlyMap<string, readonly ConfigLine[]> = new Map()
   #byPath: ReadonlyMap<string, ConfigLine> = new Map()
   #byRole: ReadonlyMap<string, readonly RoleNodes[]> = new Map()
-  /** The lines for the next round. */
+  /** The lines to process in the next round. */
   #due = new Set<ConfigLine | RoleNodes>()
   /** The `config` lines whose node is out of date, each with its fault if it has one. */
   readonly #unsettled = new Map<ConfigLine, string | undefined>()
@@ -83,7 +83,7 @@ export class BridgeWriter implements Reconciler {
       await this.#deleteOrphans()
       this.#recheck()
     }
-    // The next round begins with the new file.
+    // The bridge file changed meanwhile. Start the next round in 1 ms, with the new lines.
     if (registry.lines !== this.#lines) return 1
     const roles = [...this.#due].filter((one) => one instanceof RoleNodes)
     const configs = [...this.#due].filter((one) => 'config' in one).slice(0, limits.bridgeConfigsPerRound)
@@ -132,10 +132,10 @@ export class BridgeWriter implements Reconciler {
   #recheck(): void {
     const { member, clock } = this.#options.platform
     const { tree } = member.store
-    const isDoubtful = (line: ConfigLine): boolean =>
+    const mayBeStale = (line: ConfigLine): boolean =>
       this.#unsettled.has(line) || !isDeepStrictEqual(tree.node(line.to)?.acl, aclFor(tree, line.to, line.readers))
     for (const nodes of this.#roles()) nodes.recheck()
-    this.#markDue([...this.#roles(), ...[...this.#byPath.values()].filter(isDoubtful)])
+    this.#markDue([...this.#roles(), ...[...this.#byPath.values()].filter(mayBeStale)])
     this.#nextRecheckAt = clock.monotonic() + limits.bridgeLookMs
   }
 
@@ -149,6 +149,7 @@ export class BridgeWriter implements Reconciler {
 
   /** Writes the nodes one at a time, because rendering a config takes time. */
   async #writeConfigs(lines: readonly ConfigLine[]): Promise<void> {
+    // Mark all lines first, so that the recheck retries the remaining ones if a write throws.
     for (const line of lines) this.#unsettled.set(line, this.#unsettled.get(line))
     for (const line of lines) await this.#writeConfig(line)
   }

@@ -71,7 +71,10 @@ export function closeSubtree(tx: Tx, root: string, closing: Closing): TreeMoveRe
   return record
 }
 
-/** Whether a run may replace another. A rehearsal may not replace a move, and none may exclude a partial import. */
+/**
+ * Whether a new run may take over from `old`. It needs the same purpose, or must be a move. If `old` has imported
+ * some nodes, the new run may exclude only paths that `old` excluded too.
+ */
 const mayTakeOver = (old: Closure, { purpose, excluded }: Closing): boolean =>
   (purpose === old.purpose || purpose === 'move') &&
   (!old.isPartial || excluded.every((path) => old.excluded.some((other) => isWithin(path, other))))
@@ -88,13 +91,14 @@ export function importStep(tx: Tx, { root, run, step, zxid, nodes, deletes }: Im
   const [record, closure] = runOf(tx, { root, run })
   if (step === 0 || closure.purpose === 'export')
     throw new KeeperError('E_INVALID_ARGUMENT', 'expected a step from 1 on, in the run of an import')
+  // A retried step has been applied already.
   if (step <= closure.step) return
   const subtree = { root, excluded: closure.excluded }
-  const stray =
+  const outsidePath =
     deletes.find((path) => !isInSubtree(path, subtree)) ??
     nodes.find(({ path }) => !isInSubtree(path, subtree) && !isWithin(root, path))?.path
-  if (stray !== undefined)
-    throw new KeeperError('E_INVALID_ARGUMENT', `${stray.slice(0, 200)} is not closed for this run`)
+  if (outsidePath !== undefined)
+    throw new KeeperError('E_INVALID_ARGUMENT', `${outsidePath.slice(0, 200)} is not closed for this run`)
   const large = nodes.find(({ data }) => (data?.length ?? 0) > limits.zkRequestBytesMax)
   if (large) throw new KeeperError('E_TOO_LARGE', `${large.path} has over ${limits.zkRequestBytesMax} bytes`)
 
@@ -123,7 +127,7 @@ export function openSubtree(tx: Tx, { root, run, aborted, nodes, discarded, sour
   note(tx, root, closure, facts.filter(Boolean).join(', '))
 }
 
-/** Opens the exported nodes that a move has brought back. Those that it left out stay closed. */
+/** Reopens the exported nodes that the move `back` has imported again. The nodes that it excluded stay closed. */
 function endExports(tx: Tx, back: Subtree): void {
   const staying = new Map<string, Closure>()
   for (const { path, record } of tx.list('tree-move')) {

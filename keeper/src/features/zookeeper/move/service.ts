@@ -128,7 +128,7 @@ export const listNodes = (tree: TreeReader, root: string, after: string, limit: 
     return { path, origin, ephemeral: lifetime === 'ephemeral', ctime: String(node.ctime), aversion, creates, ...zxids }
   })
 
-/** Throws if `root` overlaps a move or a bridged node. Older clients import without a run, and check neither. */
+/** Throws if `root` overlaps a move or a bridged node. Older clients send no run id, and do not check this. */
 function expectNoMove(store: StoreReader, root: string): void {
   const taken = [...readMoves(store).map((move) => move.root), ...store.tree.bridged()]
   const found = taken.find((path) => isWithin(path, root) || isWithin(root, path))
