@@ -29,8 +29,8 @@ export interface KeeperOptions {
   /** Publishes even if another source owns the prefixes, or the directory is older than the last published one. */
   readonly configTakeover?: boolean
   /**
-   * Share (0..1) of the live processes above which a change of the directory waits for approval. Default: 25 %, from 10
-   * processes on.
+   * A change of the directory waits for approval if it affects more than this share (0..1) of the live processes. The
+   * default is 25 %, and applies from 10 processes on.
    */
   readonly maxAffected?: number
   /** The members of a new keeper cluster and their peer addresses, including this one. Default: this one alone. */
@@ -41,7 +41,7 @@ export interface KeeperOptions {
   readonly heartbeatIntervalMs?: number
   /** The minimum election timeout; the actual one is up to twice as long. Default: 600. */
   readonly electionTimeoutMs?: number
-  /** The address of the port for other members. Port 0 selects a free port, as for the next two. */
+  /** The address of the port for other members. In all three `listen` addresses, port 0 selects a free port. */
   readonly listenPeer: HostPort
   readonly listenClient: HostPort
   readonly listenHttp: HostPort
@@ -66,9 +66,9 @@ export interface KeeperOptions {
   /** The keys that encrypt and decrypt secrets. */
   readonly sealingKeys?: SealingKeys
   readonly logger?: Logger
-  /** Called with the names of the members that this one waits for, and with none once it can serve. */
+  /** Called with the names of the members that this one waits for, and with an empty list once it can serve. */
   readonly onWaiting?: (names: readonly string[]) => void
-  /** Aborts the start while it waits for other members. `startKeeper` then rejects E_STOPPED. */
+  /** Aborts the start while it waits for other members. `startKeeper` then rejects with E_STOPPED. */
   readonly signal?: AbortSignal
 }
 
@@ -90,7 +90,7 @@ export interface RunningKeeper {
   onOutcome(listener: (outcome: SourceOutcome) => void): () => void
   /** Calls the listener for each change set that is published through this member. */
   onPublished(listener: (published: Published) => void): () => void
-  /** Creates a token with which the process `cluster/role/instance` may join. It replaces its previous token. */
+  /** Creates a token with which the process `cluster/role/instance` may join. It replaces that process's last token. */
   credentialFor(process: string): string
   /** Returns the mask that hides the secrets of the process `cluster/role/instance`. */
   maskOf(process: string): Masking

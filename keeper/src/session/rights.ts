@@ -22,17 +22,17 @@ export interface Rights {
   may(permission: Permission, name: string): boolean
   /** The names on which the access file grants the permission. Each includes all names below it. */
   names(permission: Permission): readonly string[]
-  /** Whether any line of the access file lists this secret, source or strategy in `on`. */
+  /** Whether any line of the access file lists this secret, source or strategy in its `on` key. */
   isReserved(name: string): boolean
   /** Whether the client has the permission on any name that begins with `folder`. */
   mayBelow(permission: Permission, folder: string): boolean
-  /** As `may`. Throws E_PERMISSION, E_UNAUTHENTICATED. */
+  /** Checks like `may`, but throws E_PERMISSION or E_UNAUTHENTICATED if the permission is missing. */
   require(permission: Permission, name: string): void
-  /** Logs and counts a refusal that does not come from `require` or `ask`. Gives it back. */
+  /** Logs and counts a refusal that does not come from `require` or `ask`. Returns the same error. */
   refused(error: KeeperError): KeeperError
   /**
    * Checks the permission that an operation needs: `Kv.Range`, `frame hello`, `call kv.watch`, `http /metrics`.
-   * Without `request`, the permission on any name is enough. Throws as `require`.
+   * Without `request`, the permission on any name is enough. Throws the same errors as `require`.
    */
   ask(operation: string, request?: unknown): void
   /** Returns the response without the parts that the client may not read. */
@@ -59,7 +59,7 @@ export interface Proof {
 export interface Gate {
   /** True if there is an access file, or the keeper was started with `--closed`. */
   readonly isEnforced: boolean
-  /** Rejects E_TLS, E_UNAUTHENTICATED, E_TOO_MANY. */
+  /** Rejects with E_TLS, E_UNAUTHENTICATED or E_TOO_MANY. */
   identify(proof: Proof): Promise<Rights>
   /**
    * Returns the rights of principals that were authenticated earlier, perhaps by another member. With `lines`, it

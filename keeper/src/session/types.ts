@@ -10,9 +10,9 @@ import type { ProcessIdentity } from '../model/records/process.js'
 /** A ServerFrame as protobuf bytes, without gRPC's prefix. It is serialized once for all sessions that get it. */
 export interface EncodedFrame {
   readonly bytes: Uint8Array
-  /** What follows `bytes`: views of a large value, which is not copied to be sent. */
+  /** The rest of the frame, after `bytes`. These are views of a large value, so that sending does not copy it. */
   readonly rest?: readonly Uint8Array[]
-  /** `bytes` after gRPC's prefix: made at the first send, kept for the next. */
+  /** gRPC's prefix followed by `bytes`. The first send builds it, and later sends reuse it. */
   prefixed?: Uint8Array
 }
 
@@ -52,7 +52,7 @@ export interface Subscribed {
   readonly absent: string[]
   /** Configs of which the process has the newest value already. */
   readonly current: string[]
-  /** How many will be pushed. */
+  /** How many configs will be pushed. */
   pending: number
 }
 
@@ -76,8 +76,8 @@ export interface LedgerEntry {
   readonly current: boolean
   readonly connected: boolean
   /**
-   * Id of the member that has the process's newest stream. For a process at another member, this member has only a row
-   * of state `unknown`. A query of all members replaces it with the row of that member.
+   * Id of the member that has the process's newest stream. For a process at another member, the local row has the
+   * state `unknown`. A query of all members replaces that row with the other member's row.
    */
   readonly member: number
   /** Set if the live value was not sent yet, so `state` describes the previous value. */
@@ -121,6 +121,7 @@ export interface InstanceEntry {
   readonly lagMs: number
   /** Time since the process's last frame; Infinity if none has arrived since this keeper started. */
   readonly silentMs: number
+  /** How many configs the process has, and for how many of them it has applied the live value. */
   readonly configs: number
   readonly configsCurrent: number
 }

@@ -20,16 +20,18 @@ export interface Stores {
 /** The result of examining a data folder. */
 export interface Findings {
   readonly mark: Mark
+  /** The slot of the mark file that holds `mark`. */
   readonly slot: 0 | 1
   readonly state: FoundState
   readonly log: FoundLog
   readonly damage: Damage | undefined
+  /** An append that only the mark has, and that must be replayed into the log. */
   readonly redo: Redo | undefined
   readonly hardState: HardState
   readonly notes: readonly string[]
 }
 
-/** Reads and verifies everything. Rejects E_DATA_VERSION, E_DISK. */
+/** Reads and verifies the state, the log and the marks. Rejects with E_DATA_VERSION or E_DISK. */
 export async function examine(raw: RawDisk, stores: Stores, keep: Keep): Promise<Findings> {
   const found = await newestMark(raw)
   const { mark, slot } = found ?? { mark: emptyMark, slot: 1 as const }
@@ -64,8 +66,10 @@ function emptied(state: FoundState, mark: Mark): FoundState {
 /** The append that is in the mark but missing from the log. Reports damage if it does not continue the log. */
 function redoFor(log: FoundLog, state: FoundState, mark: Mark): { redo?: Redo; damage?: Damage } {
   const { manifest } = state
-  if (!mark.redo || mark.head.sequence <= (log.head?.sequence ?? 0) || mark.head.epoch !== manifest.logEpoch) return {}
+  const isMarkAhead = mark.head.sequence > (log.head?.sequence ?? 0)
+  if (!mark.redo || !isMarkAhead || mark.head.epoch !== manifest.logEpoch) return {}
   const before = mark.head.lastIndex - mark.redo.count
+  // A `chain` is an entry's checksum, which also covers all entries before it.
   const chain = before === manifest.index ? manifest.chain : log.chains[before - manifest.index - 1]
   if (chain === mark.redo.chainBefore) return { redo: mark.redo }
   return { damage: { reason: 'hole', detail: `entry ${before}, on which the newest append rests, is not in the log` } }

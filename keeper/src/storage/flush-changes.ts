@@ -18,6 +18,7 @@ interface Change {
   readonly key: Uint8Array
   /** Absent for a delete. */
   readonly value?: Uint8Array
+  /** True if the store knows that the key is not on disk yet. */
   readonly fresh?: boolean
 }
 
@@ -53,7 +54,7 @@ export class FlushChanges {
   /** True on the first attempt. On a retry, a key that the store marked as new (`fresh`) may already be on disk. */
   readonly #isFirstAttempt: boolean
   readonly #written: Written = new Map()
-  /** The records of a slice. */
+  /** The buffer for the encoded records of the current slice. */
   readonly #records = new ByteWriter(16 * 1024)
   #count = 0
   #sum = 0
@@ -117,6 +118,7 @@ export class FlushChanges {
     this.#sum = addToSum(this.#sum, sum)
     this.#count++
     const bytes = record.length
+    // A new small record needs no entry, because the checksum cache keeps only large records.
     if (!this.#isFresh(change) || isLarge(bytes)) this.#written.set(textOf(key), { key, sum, bytes })
     return { type: 'put', key, value: record }
   }

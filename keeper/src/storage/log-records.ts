@@ -27,7 +27,7 @@ export function readEntry(reader: ByteReader): Entry {
 /** The end of the log and the hard state. `sequence` counts synced appends. */
 export interface LogHead {
   readonly sequence: number
-  /** The log epoch. It is incremented when the whole log is replaced. Entries of another one count as deleted. */
+  /** The log epoch. It is incremented when the whole log is replaced. Entries of other epochs count as deleted. */
   readonly epoch: number
   readonly hardState: HardState
   readonly lastIndex: number

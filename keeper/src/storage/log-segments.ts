@@ -47,13 +47,14 @@ export class LogSegments {
   constructor(raw: RawLog, { segments, end }: Pick<FoundLog, 'segments' | 'end'>) {
     const isUsed = (segment: (typeof segments)[number]): segment is UsedSegment => segment.header !== undefined
     const upTo = end?.number ?? 0
-    // Never reuse a number at or below a stale segment past the log's end, or recovery could replay that segment.
-    const notReady = Math.max(upTo, ...segments.filter(isUsed).map(({ number }) => number))
+    // A stale segment may lie past the log's end. New records must go into segments with greater numbers, or recovery
+    // could replay the stale segment after them.
+    const lastWrittenNumber = Math.max(upTo, ...segments.filter(isUsed).map(({ number }) => number))
     this.#raw = raw
     this.#used = segments.filter(isUsed).filter(({ number }) => number <= upTo)
-    this.#ready = segments.filter(({ number }) => number > notReady)
+    this.#ready = segments.filter(({ number }) => number > lastWrittenNumber)
     this.#obsolete = segments.filter(
-      (one) => one.number <= notReady && !this.#used.some(({ number }) => number === one.number),
+      (one) => one.number <= lastWrittenNumber && !this.#used.some(({ number }) => number === one.number),
     )
     this.#numberMax = segments.at(-1)?.number ?? 0
     this.#current = this.#used.at(-1)
@@ -95,6 +96,7 @@ export class LogSegments {
     const done = this.#raw.write(current.number, at, bytes).then(() => {
       this.#at = end
       this.#link = written.sum
+      // Only a segment's first record puts the segment into use.
       if (at > 0) return
       this.#used.push({ ...current, header })
       void this.preallocate()
@@ -103,7 +105,8 @@ export class LogSegments {
   }
 
   /**
-   * Prepares the next segment if none is ready. Never rejects: the append that needs it retries and gets the error.
+   * Prepares the next segment if none is ready. Never rejects: after a failure, the append that needs the segment
+   * tries again and gets the error.
    */
   preallocate(): Promise<void> {
     if (this.#ready.length > 0) return Promise.resolve()

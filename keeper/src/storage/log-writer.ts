@@ -9,6 +9,7 @@ import type { WriteGate } from './write-gate.js'
 /** The entry just before the log's first: the last one that the state flush covers. */
 export interface LogBase {
   readonly index: number
+  /** The entry's checksum, which also covers all entries before it. */
   readonly chain: number
 }
 
@@ -44,7 +45,7 @@ export class LogWriter {
   /** True if the next append starts a new log in a fresh segment. */
   #startsNewLog = false
   #queue: Waiting[] = []
-  #pump: Promise<void> | undefined
+  #writeLoop: Promise<void> | undefined
 
   constructor(
     parts: { segments: LogSegments; marks: MarkWriter; gate: WriteGate },
@@ -76,7 +77,7 @@ export class LogWriter {
     this.#submit(append.entries)
     return new Promise((resolve, reject) => {
       this.#queue.push({ ...append, resolve, reject })
-      this.#pump ??= this.#run()
+      this.#writeLoop ??= this.#run()
     })
   }
 
@@ -87,7 +88,7 @@ export class LogWriter {
 
   /** Resolves when no write is queued or in flight. Never rejects. */
   async idle(): Promise<void> {
-    while (this.#pump) await this.#pump
+    while (this.#writeLoop) await this.#writeLoop
     await this.#segments.idle()
   }
 
@@ -148,6 +149,7 @@ export class LogWriter {
   #submit(entries: readonly Entry[]): void {
     let last = this.#submitted
     for (const [at, { index }] of entries.entries()) {
+      // The first entry may overwrite a suffix of the log, but no flushed entry. The others must follow without a gap.
       const fits = at === 0 ? index > this.#base.index && index <= last + 1 : index === last + 1
       if (!fits) throw new KeeperError('E_INTERNAL', `entry ${index} appended to a log that ends at ${last}`)
       last = index
@@ -155,10 +157,10 @@ export class LogWriter {
     this.#submitted = last
   }
 
-  /** Writes until the queue is empty. It starts synchronously, because the caller's next work would delay it. */
+  /** Writes until the queue is empty. The first write starts synchronously, so that no other work can delay it. */
   async #run(): Promise<void> {
     while (this.#queue.length > 0) await this.#writeGroup(takeGroup(this.#queue))
-    this.#pump = undefined
+    this.#writeLoop = undefined
   }
 
   async #writeGroup(group: readonly Waiting[]): Promise<void> {
@@ -196,11 +198,11 @@ export class LogWriter {
   #begin(
     { entries, hardState, first }: { entries: readonly Entry[]; hardState: HardState; first: number },
     chainBefore: number,
-    endedAt: number,
+    previousLastIndex: number,
   ): ReturnType<LogSegments['begin']> & { readonly head: LogHead } {
     const [sequence, lastIndex] = [this.#sequence + 1, first + entries.length - 1]
     const head = { sequence, epoch: this.#epoch, hardState, lastIndex }
-    return this.#segments.begin({ head, chainBefore, entries }, endedAt)
+    return this.#segments.begin({ head, chainBefore, entries }, previousLastIndex)
   }
 }
 
@@ -215,8 +217,8 @@ function takeGroup(queue: Waiting[]): Waiting[] {
 }
 
 /**
- * Merges appends; a later one replaces the suffix of an earlier one. The result is also valid if some are already
- * in the log.
+ * Merges appends into one. Where their indexes overlap, the later append replaces the earlier one's entries. The
+ * result is also valid if some of the appends are already in the log.
  */
 export function merge(group: readonly Append[]): Append {
   if (group.length === 1 && group[0]) return group[0]

@@ -25,13 +25,13 @@ import { MARK_SLOT_BYTES, type RawDisk } from './types.js'
  * both writes are durable. A batch too large for a slot is written to the log first and marked afterwards; at that
  * size the bytes cost more than the second sync.
  *
- * Median latency (ext4 on an SSD, one writer): 0.22 ms for one synced write, 0.24 ms for two parallel ones; 0.30 and
- * 0.43 ms with three members on one machine. Marks inside the log file would save that 0.1 ms, but a log restored from
- * an old copy would look complete. The file has a fixed size, so a sync writes no metadata. Its two slots alternate,
- * so a torn write damages only the newer mark.
+ * Median latency (ext4 on an SSD, one writer) is 0.22 ms for one synced write, and 0.24 ms for two parallel ones. With
+ * three members on one machine it is 0.30 and 0.43 ms. Marks inside the log file would save that 0.1 ms, but a log
+ * restored from an old copy would look complete. The mark file has a fixed size, so a sync writes no metadata. Its two
+ * slots alternate, so a torn write damages only the newer mark.
  *
- * So any single fault in the state, the log or this file is detected or repaired. Losing both the newest mark and the
- * tail that it describes is not.
+ * So any single fault in the state, the log or the mark file is detected or repaired. The loss of both the newest mark
+ * and the log tail that it describes goes undetected.
  */
 export interface Mark {
   /** Counts writes of marks: the higher of two is the newer. */
@@ -142,7 +142,10 @@ export class MarkWriter {
     this.#slot = slot
   }
 
-  /** Resolves when a mark with this change is durable. The bytes of `redo` must not change until it is replaced. */
+  /**
+   * Resolves when a mark with this change is durable. A change without the key `redo` keeps the previous `redo`. The
+   * caller must not modify the bytes of a `redo` until a later update replaces it.
+   */
   update(change: Partial<Omit<Mark, 'number' | 'redo'>> & { redo?: Redo | undefined }): Promise<void> {
     const { redo, ...rest } = 'redo' in change ? change : { ...change, redo: this.#mark.redo }
     const { redo: _old, ...mark } = this.#mark
@@ -155,7 +158,7 @@ export class MarkWriter {
     return this.#next
   }
 
-  /** Writes the current mark. The write starts synchronously, because the caller's next work would delay it. */
+  /** Writes the current mark. The write starts synchronously, so that no other work can delay it. */
   #begin(): Promise<void> {
     const writing = this.#write()
     this.#current = writing

@@ -10,11 +10,11 @@ import type { Condition, Home, Identity, MemberDisk, RawDb, RawDisk, RawLog, Raw
 export interface OpenOptions {
   /** The expected owner. Absent fields are not checked. A new folder needs a cluster id. */
   readonly identity: Pick<Identity, 'memberId' | 'memberName'> & Partial<Identity>
-  /** Make a new folder's files when there are none (the default). */
+  /** Whether to initialize a folder that has no data yet. Default: true. */
   readonly create?: boolean
-  /** The `Home` of a new folder. Default: a cluster of one, and no folder id. */
+  /** The folder id and the cluster's founders, for a new folder. Default: a cluster of one, and no folder id. */
   readonly home?: Home
-  /** Condition of a new folder: `recovering` for that of a member whose disk was lost. */
+  /** The condition of a new folder. Pass `recovering` if the member has lost its disk. Default: `clean`. */
   readonly condition?: Condition
   /** Keeps staged snapshots that are not installed, for a caller that will continue with them. Default: drop them. */
   readonly keepStaged?: boolean
@@ -27,16 +27,20 @@ export interface OpenOptions {
  * E_DATA_FOREIGN, E_DATA_VERSION, E_CORRUPT (member.json, or a database that does not open), E_NOT_FOUND (nothing
  * there and not to be created), E_DISK, E_NO_SPACE.
  *
- * - An append that is missing from the log but has a copy in the mark file (see marks.ts) is replayed: `clean`.
- * - A lost flush whose entries are all still in the log is rebuilt from them: `clean`, with a note.
- * - Any other loss or checksum mismatch: `recovering`, written to member.json before this resolves. A damaged state
- *   is returned as an empty one at index 0. Nothing on disk is deleted before the first write, so that a single
- *   voter's folder can still be examined.
+ * The member's condition depends on what is found:
+ * - An append is missing from the log, but the mark file has a copy (see marks.ts). It is replayed, and the member
+ *   stays `clean`.
+ * - A flush was lost, but the log still has all its entries. The flush is rebuilt from them, and the member stays
+ *   `clean`, with a note.
+ * - After any other loss or checksum mismatch the member is `recovering`. That is written to member.json before this
+ *   resolves. A damaged state is returned as an empty one at index 0. Nothing on disk is deleted before the first
+ *   write, so that a single voter's folder can still be examined.
  */
 export async function openMemberDisk(raw: RawDisk, options: OpenOptions): Promise<MemberDisk> {
   await raw.open()
   try {
     const stores = { log: await raw.log(), state: await raw.state() }
+    // The side file is member.json. It has `forming` if the folder is claimed, but belongs to no cluster yet.
     const bytes = await raw.readSide()
     const found = bytes && decodeSide(bytes)
     const side = found && !('forming' in found) ? found : await createFolder(raw, stores, options)

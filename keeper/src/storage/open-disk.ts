@@ -34,6 +34,7 @@ export class OpenDisk implements MemberDisk {
   /** The repair that must run before the first write to a damaged folder. */
   #repair: (() => Promise<void>) | undefined
   readonly #stateDamaged: boolean
+  /** The records that `OpenOptions.keep` selected, until `kept` hands them out or the state changes. */
   #kept: KeyAndValue[] | undefined
   /** The tail of the promise chain that serializes work on the state. */
   #stateWork: Promise<unknown> = Promise.resolve()
@@ -113,6 +114,7 @@ export class OpenDisk implements MemberDisk {
   }
 
   async *stateRecords(): AsyncGenerator<{ key: Uint8Array; value: Uint8Array }> {
+    // A damaged state counts as empty until it is repaired.
     if (this.#stateDamaged && this.#repair) return
     yield* (await this.#state.snapshot()).records
   }
@@ -140,6 +142,7 @@ export class OpenDisk implements MemberDisk {
     return { freeBytes: Number.POSITIVE_INFINITY, low: false }
   }
 
+  /** This method and the next do nothing, because this class never reopens its folder or waits for space. */
   opening(): undefined {}
 
   waitNoMore(): void {}
@@ -150,13 +153,14 @@ export class OpenDisk implements MemberDisk {
     await this.#raw.close()
   }
 
+  /** Runs `work` after all earlier work on the state, and after the repair if one is pending. */
   #onState<T>(work: () => Promise<T>): Promise<T> {
     const repair = this.#repair
     this.#repair = undefined
     const before = repair ? this.#blocking(this.#stateWork.then(repair)) : this.#stateWork.catch(() => {})
     const done = before.then(work)
     this.#stateWork = done
-    // the caller handles the failure; the chain must not count as unhandled
+    // The caller handles the failure. This only prevents an unhandled rejection.
     done.catch(() => {})
     return done
   }

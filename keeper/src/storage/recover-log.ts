@@ -34,7 +34,7 @@ export interface FoundLog {
 export interface LogEnd {
   readonly number: number
   readonly at: number
-  /** Sum of the last record. */
+  /** Checksum of the last record. It seeds the checksum of the next record. */
   readonly link: number
 }
 
@@ -67,8 +67,9 @@ async function readHeaders(raw: RawLog): Promise<FoundSegment[]> {
 }
 
 /**
- * Candidate segments for the start of the scan, best first. The best is the newest segment whose predecessors the
- * flush fully covers, but its first record may be torn. The last resort is the oldest segment.
+ * Returns the positions in `used` at which the scan may start, best first. The best is the newest segment whose
+ * predecessors the flush fully covers. Its first record may be torn, so older segments follow as fallbacks. The last
+ * resort is the oldest segment.
  */
 function starts(used: readonly FoundSegment[], flush: Manifest): number[] {
   const good = [...used.keys()].reverse().filter((at) => {
@@ -96,6 +97,7 @@ class Scan {
 
   async read(raw: RawLog, segments: readonly FoundSegment[]): Promise<void> {
     for (const { number, bytes, header } of segments) {
+      // Stop at a segment that does not continue the last record: its `link` must be that record's checksum.
       if (!header || (this.end && header.link !== this.end.link)) return
       const content = Buffer.from(await raw.read(number, 0, bytes))
       if (!this.#readSegment(number, content, header.link)) return
@@ -127,6 +129,7 @@ class Scan {
     const kept = Math.max(0, first - (this.entries[0]?.index ?? first))
     this.entries.length = Math.min(this.entries.length, kept)
     this.chains.length = this.entries.length
+    // Skip the entries that the flush already covers.
     const skipped = Math.max(0, index + 1 - first)
     if (this.entries.length === 0) this.#chainBefore = skipped === 0 ? chainBefore : (chains[skipped - 1] ?? 0)
     for (let at = skipped; at < entries.length; at++) {
@@ -162,6 +165,7 @@ export function compareHead(
   mark: Mark,
 ): Damage | undefined {
   const sequence = head?.sequence ?? 0
+  // The log may lack the newest append if the mark has a copy of it, because recovery replays that copy.
   const redone = mark.redo && sequence === mark.head.sequence - 1
   if (sequence < mark.head.sequence && !redone)
     return { reason: 'lost-tail', detail: `append ${mark.head.sequence} was durable, the log knows ${sequence}` }

@@ -23,11 +23,11 @@ export interface Damage {
 }
 
 export interface FoundState {
-  /** The newest flush; the empty one when there is none or it is damaged. */
+  /** The manifest of the newest flush; `emptyManifest` if there is none or it is damaged. */
   readonly manifest: Manifest
-  /** Checksum of its record: the next flush links to it. */
+  /** Checksum of the manifest's record. The next manifest stores it as its `link`. */
   readonly manifestSum: number
-  /** The greatest manifest number and generation on disk. New ones must be greater. */
+  /** The greatest manifest number and generation on disk (see state-records.ts). New ones must be greater. */
   readonly numberMax: number
   readonly generationMax: number
   /** Checksums of the live generation's records. */
@@ -50,7 +50,7 @@ export async function catchDamage(read: () => Promise<Damage | undefined>): Prom
 /** Returns true if the record with this store key should be kept in memory. */
 export type Keep = (key: Uint8Array) => boolean
 
-/** Reads the manifests and every record of the live generation. Rejects E_DATA_VERSION, E_DISK. */
+/** Reads the manifests and every record of the live generation. Rejects with E_DATA_VERSION or E_DISK. */
 export async function readState(db: RawDb, keep: Keep): Promise<FoundState> {
   const scanned: Scanned = { sums: new RecordSums(), kept: [] }
   let state: FoundState = { manifest: emptyManifest, manifestSum: 0, numberMax: 0, generationMax: 0, ...scanned }
@@ -116,7 +116,7 @@ async function verifyRecords(
 
 /**
  * Opens a view of the last flush. One iterator reads the manifest and its records, so a later flush cannot mix in.
- * Rejects E_CORRUPT.
+ * Rejects with E_CORRUPT.
  */
 export async function snapshotView(db: RawDb): Promise<SnapshotView> {
   const all = db.iterate({ low: allManifests.low, high: generationRange(2 ** 32 - 2).high })

@@ -134,7 +134,7 @@ class ReopeningDisk implements MemberDisk {
       const staged = await disk.stageSnapshot(this.#counted(records))
       return { ...staged, discard: () => this.#discard(disk, staged) }
     } catch (thrown) {
-      // the folder may have been closed meanwhile, to be opened again with more room
+      // The error may also come from a reopen, which closes the folder while the snapshot is being written.
       const reopened = disk !== this.#disk || this.#reopening !== undefined
       if (!isFull(thrown) && !reopened) throw thrown
       if (!reopened) this.#noteFull(disk, thrown)
@@ -281,10 +281,10 @@ class ReopeningDisk implements MemberDisk {
     if (hardState.term < this.#term) throw fault(`term ${this.#term} was acknowledged, ${hardState.term} is there`)
     const last = this.#last
     if (!last || last.index <= flush.index) return
-    // Unacknowledged entries of a newer term may have replaced it.
+    // The acknowledged entry may be gone only if unacknowledged entries of a newer term have replaced it.
     const stored = entries[last.index - flush.index - 1]
-    if (stored ? stored.term < last.term : (entries.at(-1)?.term ?? 0) <= last.term)
-      throw fault(`entry ${last.index} was acknowledged and is not there`)
+    const isLost = stored ? stored.term < last.term : (entries.at(-1)?.term ?? 0) <= last.term
+    if (isLost) throw fault(`entry ${last.index} was acknowledged and is not there`)
   }
 
   // -- snapshots and reads
@@ -314,6 +314,7 @@ class ReopeningDisk implements MemberDisk {
     return this.#disk.reader
   }
 
+  /** Runs `read`, and runs it again if a reopen interrupted it. */
   async #reading<T>(read: (disk: MemberDisk) => Promise<T>): Promise<T> {
     for (;;) {
       await this.#reopening

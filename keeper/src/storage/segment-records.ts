@@ -8,10 +8,14 @@
  *         format version · head · checksum of the entry before the first (u32) · number of entries
  *     zeros up to the end of the last written page; then old content
  *
- * Segments are recycled, so a valid record of an earlier use may follow the last record. Two things expose it: each
- * record's checksum is seeded with the previous record's (the link), and the head's sequence number increases by one.
- * The record's checksum covers all but the entries. These have their own checksum chain, which ends in the head. So
- * each byte is checksummed once, and every entry has a checksum that marks.ts and flushes can refer to.
+ * The head is the log's end and the hard state after the append (see log-records.ts).
+ *
+ * Segments are recycled, so a valid record of an earlier use may follow the last record. Two checks detect such a
+ * stale record: each record's checksum is seeded with the previous record's checksum (the link), and the head's
+ * sequence number increases by one.
+ *
+ * A record's checksum covers everything but the entries. The entries have their own checksum chain, whose last value
+ * is in the head. So each byte is checksummed once, and every entry has a checksum that marks.ts and flushes can use.
  */
 
 import { crc32 } from '../base/checksum.js'
@@ -35,7 +39,7 @@ export interface SegmentHeader {
   readonly epoch: number
   /** The log's last index when this segment was started. */
   readonly lastIndex: number
-  /** Sum of the last record before it. */
+  /** Checksum of the last record before this segment. */
   readonly link: number
 }
 
@@ -68,13 +72,13 @@ export interface NewRecord {
   /** Checksum of the entry before the first. */
   readonly chainBefore: number
   readonly entries: readonly Entry[]
-  /** Sum of the record before. */
+  /** Checksum of the previous record. */
   readonly link: number
 }
 
 /** The result of encoding an append. */
 export interface WrittenRecord {
-  /** Sum of the record: the link for the next. */
+  /** Checksum of the record. It is the `link` of the next record. */
   readonly sum: number
   readonly head: LogHead
   /** Checksum of each entry. */
@@ -105,7 +109,7 @@ export function writeRecord(writer: ByteWriter, { head, chainBefore, entries, li
   return { sum, head: whole, chains, entryBytes: bytes.subarray(entriesFrom, tailFrom) }
 }
 
-/** Zeros up to the end of the page: it is written whole, so that the kernel never has to read it first. */
+/** Pads with zeros to the end of the page, so that the kernel need not read the page before writing it. */
 export const padToPage = (writer: ByteWriter, at: number, segmentBytes: number): ByteWriter => {
   const end = at + writer.length
   return writer.zeros(Math.min(segmentBytes, Math.ceil(end / PAGE_BYTES) * PAGE_BYTES) - end)
@@ -121,11 +125,11 @@ export interface FoundRecord {
   readonly entries: readonly Entry[]
   readonly chains: readonly number[]
   readonly sum: number
-  /** Where the next one would begin. */
+  /** The offset at which the next record would begin. */
   readonly end: number
 }
 
-/** The record at `at` that follows one whose sum is `link`; undefined when none does. Throws E_DATA_VERSION. */
+/** Reads the record at `at`; undefined unless it is valid and follows the checksum `link`. Throws E_DATA_VERSION. */
 export function readRecord(bytes: Buffer, at: number, link: number): FoundRecord | undefined {
   if (at + PREFIX_BYTES > bytes.length) return undefined
   const end = at + bytes.readUInt32LE(at)

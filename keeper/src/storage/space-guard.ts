@@ -30,7 +30,9 @@ export class SpaceGuard {
   readonly #parts: SpaceGuardParts
   #space: DiskSpace = { freeBytes: Number.POSITIVE_INFINITY, low: false }
   #thresholds = spaceThresholds(Number.POSITIVE_INFINITY)
+  /** Bytes written since the last measurement. */
   #written = 0
+  /** The size of the ballast file; 0 if there is none. */
   #ballast = 0
   /** True if the disk was full since the last check, so the `ample` threshold applies. */
   #wasFull = false
@@ -54,10 +56,10 @@ export class SpaceGuard {
   /** Checks once, and then periodically. */
   async start(): Promise<void> {
     await this.check()
-    this.#arm()
+    this.#scheduleCheck()
   }
 
-  /** Counts `bytes` that are about to be written, and measures free space early after many. */
+  /** Counts `bytes` that are about to be written. Measures free space early once they add up to half the headroom. */
   wrote(bytes: number): void {
     this.#written += bytes
     if (this.#written > this.#thresholds.room / 2) void this.check()
@@ -70,8 +72,8 @@ export class SpaceGuard {
   }
 
   /**
-   * Call before `next` bytes of state are written. Reserves the space that opening the folder needs afterwards, even if
-   * other programs fill the disk. If the disk lacks that space, the state is written all the same, because the flush
+   * Call before `next` bytes of state are written. It reserves the space that a later open of the folder needs, so that
+   * other programs cannot take that space. If the disk lacks the space, the state is still written, because the flush
    * lets the member truncate its log.
    */
   reserve(next: number): Promise<void> {
@@ -106,13 +108,13 @@ export class SpaceGuard {
     await Promise.all([this.#work, this.#reserving])
   }
 
-  #arm(): void {
+  #scheduleCheck(): void {
     if (this.#closed) return
     this.#cancel = this.#parts.clock.setTimer(limits.diskCheckIntervalMs, () => {
       this.#work = this.check()
         .then(() => (this.#reserved ? undefined : this.reserve(0)))
         .then(() => this.#keepBallast())
-        .finally(() => this.#arm())
+        .finally(() => this.#scheduleCheck())
     })
   }
 
@@ -123,6 +125,7 @@ export class SpaceGuard {
     if (!found) return
     const { freeBytes, totalBytes } = found
     this.#thresholds = spaceThresholds(totalBytes)
+    // Hysteresis: a disk that was low or full stays low until free space reaches `ample`.
     const low = freeBytes < (this.#space.low || this.#wasFull ? this.#thresholds.ample : this.#thresholds.low)
     this.#wasFull = false
     if (low !== this.#space.low)

@@ -24,12 +24,12 @@ export interface Manifest {
   readonly link: number
   readonly index: number
   readonly term: number
-  /** Checksum of the entry at `index`: the first entry after it must follow it. */
+  /** Checksum of the log entry at `index`. The checksum chain of the next entry must continue from it. */
   readonly chain: number
   readonly generation: number
   readonly logEpoch: number
   readonly confState: ConfState
-  /** Live records of the generation, and the sum of their checksums modulo 2^48. */
+  /** The number of live records in the generation, and the sum of their checksums modulo 2^48. */
   readonly count: number
   readonly sum: number
 }

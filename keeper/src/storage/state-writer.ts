@@ -29,7 +29,7 @@ interface Totals {
   readonly sum: number
 }
 
-/** A generation of records that no manifest names yet. */
+/** A snapshot's records, written under a new generation (key prefix) that no manifest names yet. */
 interface Staged extends StagedSnapshot {
   readonly generation: number
   readonly totals: Totals
@@ -43,7 +43,7 @@ async function* unchanged(manifest: Manifest): Changes {
 /** The state on disk at startup. */
 type Start = Pick<FoundState, 'manifest' | 'manifestSum' | 'numberMax' | 'generationMax' | 'sums'>
 
-/** Writes the state: flush by flush, or all at once from a snapshot. One call at a time. */
+/** Writes the state: flush by flush, or all at once from a snapshot. Calls must not overlap. */
 export class StateWriter {
   readonly #db: RawDb
   readonly #marks: MarkWriter
@@ -115,7 +115,7 @@ export class StateWriter {
     await this.#switchTo({ ...manifest, generation, logEpoch: this.#log.epoch + 1 })
   }
 
-  /** Records the current flush in the mark file (see marks.ts), in case that names a newer flush that was lost. */
+  /** Records the current flush in the mark file (see marks.ts). The file may still name a newer flush that was lost. */
   async mark(): Promise<void> {
     await this.#gate.run(() => this.#marks.update(this.#marked()))
   }
@@ -134,7 +134,7 @@ export class StateWriter {
       await this.#gate.run(() => this.#db.clear(generationRange(generation + 1, this.#generationMax)))
   }
 
-  /** The state of the last flush, one consistent view, whatever is flushed meanwhile. */
+  /** Opens a consistent view of the last flush. Later flushes do not affect it. */
   snapshot(): Promise<SnapshotView> {
     return snapshotView(this.#db)
   }
@@ -146,14 +146,14 @@ export class StateWriter {
         return generation()
       },
       getSync: (key) => {
-        const whole = stateKey(this.#manifest.generation, key)
-        const record = this.#db.getSync(whole)
-        return record && unseal(whole, record).body
+        const diskKey = stateKey(this.#manifest.generation, key)
+        const record = this.#db.getSync(diskKey)
+        return record && unseal(diskKey, record).body
       },
       get: async (key) => {
-        const whole = stateKey(this.#manifest.generation, key)
-        const record = await this.#db.get(whole)
-        return record && unseal(whole, record).body
+        const diskKey = stateKey(this.#manifest.generation, key)
+        const record = await this.#db.get(diskKey)
+        return record && unseal(diskKey, record).body
       },
       iterate: ({ low, high, ...rest }) => {
         const { generation } = this.#manifest
@@ -199,11 +199,11 @@ export class StateWriter {
     let bytes = 0
     const write = () => this.#gate.run(() => this.#db.batch(operations, { sync: true }))
     for await (const { key, value } of records) {
-      const whole = stateKey(generation, key)
-      const { record, sum } = seal(whole, value)
-      operations.push({ type: 'put', key: whole, value: record })
+      const diskKey = stateKey(generation, key)
+      const { record, sum } = seal(diskKey, value)
+      operations.push({ type: 'put', key: diskKey, value: record })
       totals = { count: totals.count + 1, sum: addToSum(totals.sum, sum) }
-      bytes += asBuffer(whole).length + record.length
+      bytes += asBuffer(diskKey).length + record.length
       if (bytes < limits.snapshotBatchBytes) continue
       await write()
       operations = []

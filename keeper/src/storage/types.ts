@@ -30,7 +30,7 @@ export interface RawDb {
   getSync(key: Uint8Array): Uint8Array | undefined
   /** The values in the order of `keys`, from one consistent view. */
   getMany(keys: readonly Uint8Array[]): Promise<readonly (Uint8Array | undefined)[]>
-  /** Over a consistent view taken at the call: low ≤ key < high. */
+  /** Iterates over low ≤ key < high, in a consistent view taken at the call. */
   iterate(range: {
     low?: Uint8Array
     high?: Uint8Array
@@ -60,7 +60,7 @@ export interface RawLog {
   readonly segmentBytes: { readonly min: number; readonly max: number }
   /** All segments, ordered by number, except any whose creation a crash interrupted. */
   segments(): Promise<readonly RawSegment[]>
-  /** `count` bytes from `at`; fewer where the segment ends before. */
+  /** Reads `count` bytes at offset `at`; fewer if the segment ends first. */
   read(number: number, at: number, count: number): Promise<Uint8Array>
   /**
    * Overwrites bytes within a segment, durably. Calls must not overlap. After a crash, each sector holds either its
@@ -79,20 +79,20 @@ export const MARK_SLOT_BYTES = 64 * 1024
 
 /** Everything storage needs of a data folder. */
 export interface RawDisk {
-  /** Takes the folder's lock. Rejects E_DATA_LOCKED. */
+  /** Takes the folder's lock. Rejects with E_DATA_LOCKED. */
   open(): Promise<void>
   /** The database of the state. */
   state(): Promise<RawDb>
   log(): Promise<RawLog>
   /** The side file's bytes; undefined if there is none. */
   readSide(): Promise<Uint8Array | undefined>
-  /** Replaced atomically and fsynced (file and folder) when it resolves. */
+  /** Replaces the side file atomically. Resolves once the file and its folder are synced. */
   writeSide(bytes: Uint8Array): Promise<void>
   /** Both slots of the mark file; undefined where nothing was ever written. */
   readMarks(): Promise<readonly [Uint8Array | undefined, Uint8Array | undefined]>
   /** Durably overwrites one slot with at most MARK_SLOT_BYTES. A crash can damage only this slot. */
   writeMark(slot: 0 | 1, bytes: Uint8Array): Promise<void>
-  /** The file system that this folder is on. May be asked before `open`. */
+  /** Returns the free and total space of the folder's file system. May be called before `open`. */
   space(): Promise<{ readonly freeBytes: number; readonly totalBytes: number }>
   /**
    * Keeps a filler file of size `bytes`, to be deleted when the disk is full. 0 deletes it. May be called before
@@ -101,8 +101,8 @@ export interface RawDisk {
   setBallast(bytes: number): Promise<void>
   /**
    * Grows the reserve file, so that the state can be opened on a full disk after `next` more bytes are written.
-   * Returns false, without growing it, if less than `leave` bytes would stay free. Only `open` deletes it. Rejects
-   * with E_NO_SPACE or E_DISK.
+   * Returns false, without growing the file, if less than `leave` bytes would stay free. Only `open` deletes the file.
+   * Rejects with E_NO_SPACE or E_DISK.
    */
   reserve(wanted: { readonly next: number; readonly leave: number }): Promise<boolean>
   close(): Promise<void>
@@ -144,7 +144,8 @@ export interface Recovered {
   readonly flush: { readonly index: number; readonly term: number; readonly confState: ConfState }
   /**
    * While `recovering`, the member must not vote, campaign or acknowledge. `reason` then says why: `lost-tail` (the
-   * marks know of a later synced entry), `hole`, `bad-sum` or `lost-disk`.
+   * mark file records a synced append that the log lacks), `hole` (data is missing), `bad-sum` (a checksum mismatch) or
+   * `lost-disk`.
    */
   readonly condition: Condition
   readonly reason?: string
@@ -163,14 +164,14 @@ export interface SnapshotView {
   readonly confState: ConfState
   /** Number of records. */
   readonly count: number
-  /** In key order, each verified; rejects E_CORRUPT at the end when some are missing. To be iterated once. */
+  /** The verified records in key order. Iterate only once. Rejects with E_CORRUPT at the end if some are missing. */
   readonly records: AsyncIterable<{ key: Uint8Array; value: Uint8Array }>
 }
 
 /** A snapshot's records on disk, not yet installed. Install or discard it exactly once. */
 export interface StagedSnapshot {
   readonly count: number
-  /** Drops it. Not synced: what a crash leaves behind is dropped at the next start. */
+  /** Deletes the records. The deletion is not synced, so the next start deletes what a crash leaves behind. */
   discard(): Promise<void>
 }
 
@@ -185,20 +186,21 @@ export interface DiskSpace {
 export interface MemberDisk {
   readonly recovered: Recovered
   /**
-   * Entries and hard state in one atomic write; durable (fsync) when it resolves. Entries at or below the last index
-   * replace the suffix. Calls made during a write share the next one. A hard state that only moves `commit` is
-   * written with the next entries, because Raft may forget it. Rejects E_DISK,
-   * E_NO_SPACE; after a failed write every later one rejects E_DISK.
+   * Writes entries and hard state atomically, and resolves once they are synced. Entries at or below the last index
+   * replace the log's suffix. Calls made during a write share the next write. A hard state that only moves `commit` is
+   * written with the next entries, because Raft may forget it. Rejects with E_DISK or E_NO_SPACE. After a failed write,
+   * every later write rejects with E_DISK.
    */
   append(batch: { readonly entries: readonly Entry[]; readonly hardState?: HardState }): Promise<void>
   /**
-   * One atomic synced batch; only after it may the log be truncated. Waits for the entries it covers to be durable
-   * here. Rejects with E_NO_SPACE if it does not fit. Nothing was written then, and the same flush may be retried.
+   * Writes the state's changes in one atomic, synced batch, after which the log may be truncated. It first waits until
+   * the entries that the flush covers are durable here. Rejects with E_NO_SPACE if the flush does not fit. Nothing was
+   * written then, and the same flush may be retried.
    */
   flush(flush: StateFlush, confState: ConfState): Promise<void>
   /** Drops entries at or below `index`, which must not lie above the last verified flush. */
   truncateLog(index: number): Promise<void>
-  /** All records of the last flush, verified one by one; rejects E_CORRUPT. */
+  /** Yields all records of the last flush, verified one by one. Rejects with E_CORRUPT. */
   stateRecords(): AsyncIterable<{ key: Uint8Array; value: Uint8Array }>
   /**
    * The records that `OpenOptions.keep` selected at open, in key order. Each is released as it is yielded. Undefined

@@ -9,7 +9,7 @@ import { asDiskError } from './files/disk-errors.js'
 export class WriteGate {
   #cause: KeeperError | undefined
 
-  /** Rejects with what `write` threw (E_DISK, E_NO_SPACE, E_CORRUPT); once that happened, always E_DISK. */
+  /** Runs `write`, and rejects with its error (E_DISK, E_NO_SPACE, E_CORRUPT). Later calls then reject with E_DISK. */
   async run<T>(write: () => Promise<T>): Promise<T> {
     this.check()
     try {

@@ -17,6 +17,7 @@ export interface EntryContext {
   readonly index: number
   readonly term: number
   readonly wallMs: number
+  /** Returns the next candidate for an id that the store must choose, such as a lease id. */
   readonly nextId: () => bigint
   /** True if the command continues a large delete; see stepped-deletes.ts. */
   readonly isContinuation?: boolean
@@ -105,11 +106,12 @@ export function execute(
     e: EntryContext,
   ) => Outcome
   const outcome = executor(body, state, change, entry)
+  // A revoked system lease may belong to a session in ZooKeeper's tree, which must end with it.
   if (keyspaceOf(body) === 'system') for (const id of change.revoked) endTreeSession(id, state.tree, change)
   return outcome
 }
 
-/** The keyspace whose revision a command's result gives. */
+/** Returns the keyspace whose revision is reported in the command's result. */
 export const keyspaceOf = (body: CommandBody): Keyspace => ('keyspace' in body ? body.keyspace : 'system')
 
 /** True if the command may write. Only such commands are deduplicated. */

@@ -32,7 +32,7 @@ import type { Keyspace, StatePut, StateReader } from './types.js'
 /** Formats of the meta record. Format 1 is written until the cluster version reaches `smallStateSince`. */
 const META_FORMATS = [1, 2]
 const META_KEY = Buffer.of(META)
-/** Number of the meta record in the hash; no table has it. */
+/** The table number under which the meta record enters the state hash. No real table has this number. */
 const META_TABLE = 0
 const EMPTY = Buffer.alloc(0)
 
@@ -98,7 +98,7 @@ export class State {
     return new State(newShared(reader), { user: freshSide, system: freshSide, clusterVersion: 0 })
   }
 
-  /** The state that flushes left behind. Throws E_CORRUPT when its hash is not the one that was flushed with it. */
+  /** Loads the flushed state. Throws E_CORRUPT if its hash differs from the hash that was flushed with it. */
   static async load(
     reader: StateReader,
     records: AsyncIterable<{ key: Uint8Array; value: Uint8Array }>,
@@ -116,6 +116,7 @@ export class State {
     if (!meta) throw new KeeperError('E_CORRUPT', 'the state has no meta record')
     loader.finish()
     const state = new State(shared, decodeMeta(meta))
+    // The meta record begins with a format byte and the state hash as 16 hex digits.
     const flushed = new ByteReader(meta).raw(17).subarray(1).toString('latin1')
     if (state.hash() !== flushed)
       throw new KeeperError('E_CORRUPT', `state hash ${state.hash()}, but ${flushed} was flushed`)
@@ -145,7 +146,7 @@ export class State {
     return dirtyBytes(this.#tables) + this.user.history.deletedBytes + this.system.history.deletedBytes
   }
 
-  /** Bytes of large chunks of blobs that no flush has taken. */
+  /** Bytes of the large blob chunks that no flush has taken yet. */
   freshLargeBytes(): number {
     return this.#tables.blobChunks.overflow.freshLargeBytes
   }
@@ -227,6 +228,7 @@ function decodeMeta(bytes: Uint8Array): Meta {
   const from = new ByteReader(bytes)
   const format = from.byte()
   if (!META_FORMATS.includes(format)) throw new KeeperError('E_DATA_VERSION', `meta record has format ${format}`)
+  // Skip the state hash, which `State.load` checks.
   from.raw(16)
   const readSide = () => ({
     revision: from.uint(),

@@ -40,7 +40,7 @@ export interface StoreOptions {
 export interface Store extends StateMachine {
   /** Bytes of blobs in memory; the others lie on disk. */
   heldBlobBytes(): number
-  /** `hash()` from scratch. */
+  /** Recomputes `hash()` from all records, to check the incremental hash. */
   recomputeHash(): string
   /** Resolves when the history collector has finished reading. The next flush deletes what it found. */
   settled(): Promise<void>
@@ -57,7 +57,7 @@ class MvccStore implements Store {
   #halted: KeeperError | undefined
   /** True while a snapshot is being loaded, so disk and memory have different states. */
   #loading = false
-  /** Collected for the entry that is being applied. */
+  /** This field and the next describe the entry that is being applied. */
   #treeEvents: TreeEvent[] = []
   #hasLargeRevision = false
 
@@ -241,16 +241,18 @@ class MvccStore implements Store {
     }
   }
 
+  /** Runs a command, unless it is a retry whose result is stored. */
   #run(command: Command, entry: EntryContext, events: Event[]): CommandResult {
     const { requestId, body } = command
     if (!requestId || !isMutating(body)) return this.#attempt(body, entry, events)
     const { dedup, deletes, journal } = this.#state
-    const before = deletes.deletedBy(requestId)
-    const known = before === 0 ? dedup.find(requestId) : undefined
+    // Above 0 only if the command continues a large delete (see stepped-deletes.ts). That is not a retry.
+    const deletedSoFar = deletes.deletedBy(requestId)
+    const known = deletedSoFar === 0 ? dedup.find(requestId) : undefined
     if (known === 'forgotten') return this.#failed(body, forgotten(requestId.sequence))
     if (known) return known.ok ? { ...known, repeated: true } : known
-    const step = this.#attempt(body, before === 0 ? entry : { ...entry, isContinuation: true }, events)
-    const result = deletes.count(requestId, before, step)
+    const step = this.#attempt(body, deletedSoFar === 0 ? entry : { ...entry, isContinuation: true }, events)
+    const result = deletes.count(requestId, deletedSoFar, step)
     if (!hasMore(result)) dedup.record(requestId, result, entry.index, this.#state.clusterVersion >= smallStateSince)
     journal.length = 0
     return result
@@ -264,7 +266,7 @@ class MvccStore implements Store {
       const outcome = execute(body, this.#state, change, entry)
       return this.#commit(body, change, outcome, events)
     } catch (thrown) {
-      if (!(thrown instanceof KeeperError) || ownFaults.has(thrown.code)) throw thrown
+      if (!(thrown instanceof KeeperError) || localFaults.has(thrown.code)) throw thrown
       rollback(journal)
       return this.#failed(body, thrown)
     }
@@ -302,6 +304,7 @@ class MvccStore implements Store {
     if (change.events.length > 0) {
       keyspace.revision = change.revision
       meter.add(change.revision, history.append(change.events, change.packed))
+      // A large revision's events are too many to return. Readers get them from `eventsSince`.
       if (change.packed?.length) this.#hasLargeRevision = true
       else for (const event of change.events) events.push(event)
     }
@@ -318,8 +321,8 @@ class MvccStore implements Store {
   }
 }
 
-/** Faults of this member, which the others may not have: never a command's result. */
-const ownFaults: ReadonlySet<ErrorCode> = new Set([
+/** Errors of this member alone. They halt it and never become a command's result, which must be equal everywhere. */
+const localFaults: ReadonlySet<ErrorCode> = new Set([
   'E_HALTED',
   'E_INTERNAL',
   'E_CORRUPT',
@@ -331,7 +334,7 @@ const ownFaults: ReadonlySet<ErrorCode> = new Set([
 const forgotten = (sequence: number) =>
   new KeeperError('E_REQUEST_FORGOTTEN', `request ${sequence} is below its session's low-water mark`)
 
-/** Throws E_HALTED for what a newer version wrote, E_INVALID_ARGUMENT for what is no command. */
+/** Decodes a blob's command. Throws E_HALTED if a newer version wrote it, and E_INVALID_ARGUMENT if it is invalid. */
 function decodeInner(bytes: Uint8Array): Command {
   let command: Command
   try {

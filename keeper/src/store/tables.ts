@@ -37,12 +37,13 @@ export type TableName = keyof typeof numbers
 export type Tables = { readonly [name in TableName]: PagedMap }
 
 const names = Object.keys(numbers) as TableName[]
+/** The first key byte of a page's record, and of an overflow value's record. */
 const PAGE = 0x70
 const VALUE = 0x62
 /** First byte of the meta record's key; see state.ts. */
 export const META = 0x6d
 
-/** Creates the tables. Only blob chunks are evicted from memory, because they have all config values and files. */
+/** Creates the tables. Only blob chunks are evicted from memory, because they hold the bulk: configs and files. */
 export const createTables = (hash: StateHash, journal: Journal, reader: StateReader): Tables =>
   Object.fromEntries(
     names.map((name) => {
@@ -78,7 +79,7 @@ export function tablesFlushed(tables: Tables): void {
 /** Logical bytes of all tables. */
 export const tableBytes = (tables: Tables): number => names.reduce((sum, name) => sum + tables[name].bytes, 0)
 
-/** About how many bytes of them the next flush writes. */
+/** Approximately how many bytes of the tables the next flush writes. */
 export const dirtyBytes = (tables: Tables): number => names.reduce((sum, name) => sum + tables[name].dirtyBytes, 0)
 
 export function addTables(tables: Tables, hash: StateHash): void {
@@ -124,7 +125,7 @@ function* tablePuts(taken: readonly TakenRecord[]): Generator<StatePut> {
 
 const newestKinds = [VALUE, META, PAGE]
 
-/** True if the record is needed to load a store. All are but history, which stays on disk. */
+/** True if the record is needed to load a store. That is every record except history, which stays on disk. */
 export const isNewest = (key: Uint8Array): boolean => newestKinds.includes(key[0] as number)
 
 /** The records of a flush that a store is loaded from. */

@@ -60,7 +60,8 @@ export type CommandBody =
       readonly bytes: Uint8Array
     }
   /**
-   * Composes a blob of pieces, which are kept as long as it exists. Each must be complete, and not composed itself.
+   * Composes a blob of pieces, which are kept as long as the blob exists. Each piece must be a complete blob that is
+   * not composed itself.
    */
   | { readonly kind: 'blobCompose'; readonly hash: string; readonly pieces: readonly string[] }
   | { readonly kind: 'blobDelete'; readonly hashes: readonly string[] }
@@ -107,7 +108,7 @@ export type Compare =
       readonly comparison: Comparison
       readonly operand: Uint8Array
     }
-  /** True when the blob is whole. */
+  /** True if the blob is stored and complete. */
   | { readonly target: 'blob'; readonly hash: string }
   /** True when the entry's Raft term is `term`. It keeps a deposed leader's queued writes from taking effect. */
   | { readonly target: 'term'; readonly term: number }
@@ -125,7 +126,7 @@ export interface PutOperation {
   readonly key: Uint8Array
   readonly value: Uint8Array
   readonly lease: bigint
-  /** Append the transaction's revision to the key, 16 decimal digits: explicit history records. */
+  /** Appends the transaction's revision to the key as 16 decimal digits, so that each write makes a new record. */
   readonly revisionSuffix: boolean
   readonly prevKv: boolean
   readonly ignoreValue: boolean
@@ -156,7 +157,8 @@ export interface RangeRequest {
   readonly minCreateRevision?: number
   readonly maxCreateRevision?: number
   /**
-   * Size limit of the result, which has at least one key and sets `more` if cut. Not for sorted or filtered ranges.
+   * The size limit of the result. The result still has at least one key, and sets `more` if it was cut. Do not use
+   * this with sorted or filtered ranges.
    */
   readonly bytesMax?: number
   /** Returns `count` as 0, so that a read of history can stop at the limit. Not for sorted or filtered ranges. */
@@ -191,7 +193,7 @@ export type CommandResult =
       readonly revision: number
       readonly succeeded: boolean
       readonly results: readonly OperationResult[]
-      /** The result of an earlier execution of this request. A large result lacks its key-values. */
+      /** Set if this is the stored result of an earlier execution of the request. A large one lacks its key-values. */
       readonly repeated?: true
       readonly tree?: TreeResult
     }
@@ -242,7 +244,7 @@ export interface StatePut {
 export interface StateFlush {
   readonly appliedIndex: number
   readonly appliedTerm: number
-  /** Made one by one during the iteration, the same every time, so that the writer need not hold all of them. */
+  /** Generated lazily, so that the writer need not hold all of them. Every iteration yields the same records. */
   readonly puts: Iterable<StatePut>
   readonly deletes: readonly Uint8Array[]
   /** Approximate size of `puts`; absent or 0 if unknown. */
@@ -282,12 +284,12 @@ export interface StoreReader {
   get(keyspace: Keyspace, key: Uint8Array): KeyValue | undefined
   /** The newest versions only: throws E_UNSUPPORTED for an older `revision`; see `rangeAt`. */
   range(keyspace: Keyspace, request: RangeRequest): RangeResult
-  /** As `range`, at any revision not compacted. Rejects E_COMPACTED, E_FUTURE_REVISION. */
+  /** Like `range`, but at any uncompacted revision. Rejects with E_COMPACTED or E_FUTURE_REVISION. */
   rangeAt(keyspace: Keyspace, request: RangeRequest): Promise<RangeResult>
   /**
    * Yields the events for keys in the range, in order, from revision `from` to the newest one when iteration begins.
    * Revisions come whole, except that a large user revision comes in parts. The compacted revision can still be read.
-   * Rejects E_COMPACTED.
+   * Rejects with E_COMPACTED.
    */
   eventsSince(
     keyspace: Keyspace,
@@ -317,7 +319,7 @@ export interface StoreReader {
   bytesInUse(): number
 }
 
-/** The whole store, for the node that applies. */
+/** The store with its write methods, for the Raft node that applies entries. */
 export interface StateMachine extends StoreReader {
   /** Applies one committed entry; throws E_HALTED at a command or format it does not know, before changing anything. */
   apply(entry: { index: number; term: number; data: Uint8Array }): AppliedEntry
@@ -329,8 +331,8 @@ export interface StateMachine extends StoreReader {
   /** Call once the result of the last `takeFlush` is durable. */
   flushed(): void
   /**
-   * Approximate unflushed bytes of current state and deleted versions. Other history is about as large as its
-   * entries.
+   * Approximate unflushed bytes of current state and deleted versions. The rest of the history is not counted, because
+   * it is about as large as the log entries that produced it.
    */
   unflushedBytes(): number
   /** The part of `unflushedBytes` that is in large blob chunks. */

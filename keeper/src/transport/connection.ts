@@ -151,6 +151,7 @@ export class Connection {
     const endedBefore = this.#isClosed
     this.#buffered = undefined
     try {
+      // Stop if a frame makes the handler close the connection. Frames that arrived before a close are all delivered.
       for (const found of buffered) if (this.#isClosed === endedBefore) this.#handler.onFrame(found)
     } catch (thrown) {
       this.refuse(thrown)

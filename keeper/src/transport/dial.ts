@@ -41,7 +41,8 @@ export const dialTimeoutMs = (electionTimeoutMs = 0): number =>
 
 /**
  * Calls `onTimeout` if the TCP connection is not established within `connectTimeoutMs`, if that is set. TCP's own
- * retries (1 s, 2 s, 4 s, …) would find a healed network late. DNS lookups and stalls of this process do not count.
+ * retries (1 s, 2 s, 4 s, …) would find a healed network late. The timeout starts after the DNS lookup. A stall of
+ * this process does not cause a timeout.
  */
 export function armConnectTimeout(
   socket: Pick<Socket, 'connecting' | 'once'>,
@@ -52,6 +53,7 @@ export function armConnectTimeout(
   const check = () => {
     if (socket.connecting) onTimeout()
   }
+  // The extra zero timer lets a pending `connect` event run first.
   const wait = () => void clock.setTimer(connectTimeoutMs, () => clock.setTimer(0, check))
   if (isIP(parseHostPort(address).host)) wait()
   else socket.once('lookup', wait)
@@ -62,6 +64,7 @@ export function armConnectTimeout(
  * connection without a message.
  */
 async function diagnoseTls({ address, tls }: DialOptions, error: KeeperError): Promise<KeeperError> {
+  // Probe only if this side used no TLS, and the peer closed the connection without a socket error.
   if (tls || error.code !== 'E_CONNECTION' || error.cause !== undefined) return error
   const trouble = await tlsTrouble(address, undefined, limits.peerDialTimeoutMs)
   return trouble === undefined ? error : new KeeperError('E_TLS', trouble)

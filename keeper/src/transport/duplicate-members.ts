@@ -34,6 +34,7 @@ const rememberedMax = 64
  */
 export class Displacement {
   readonly #clock: Clock
+  /** The times of the first and the latest refusal in the current unbroken series. */
   #since = 0
   #last = Number.NEGATIVE_INFINITY
 

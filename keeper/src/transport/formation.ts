@@ -67,10 +67,11 @@ export const formationTopic = 'form'
 
 /**
  * Finds or forms the cluster of a member with an empty data folder. A new cluster forms only when all founders have
- * answered, which proves that none holds an older one. The cluster id derives from the folders' random ids, which are
- * recorded. A member that later returns with another folder has lost its disk, and must recover before it votes.
+ * answered, which proves that none of them holds an older cluster. The cluster id derives from the random ids of the
+ * founders' data folders, and those ids are recorded. A member that later returns with another folder has lost its
+ * disk, and must recover before it votes.
  *
- * Rejects E_CLUSTER_FOREIGN (another list of members, or two clusters), E_MEMBER_UNKNOWN, E_STOPPED.
+ * Rejects with E_CLUSTER_FOREIGN (another list of members, or two clusters), E_MEMBER_UNKNOWN or E_STOPPED.
  */
 export async function findCluster(options: FormationOptions): Promise<Formed> {
   const formation = new Formation(options)
@@ -80,8 +81,8 @@ export async function findCluster(options: FormationOptions): Promise<Formed> {
 class Formation {
   readonly #options: FormationOptions
   /**
-   * This member and those that answered in this round. Earlier answers do not count, because a folder may be gone
-   * since.
+   * This member and the members that answered in this round, by name. Answers of earlier rounds do not count, because
+   * a member may have lost its data folder since.
    */
   #answered = new Map<string, KnownFounder>()
   /** The last error per peer address. */

@@ -24,6 +24,7 @@ export const frameKinds = [
 ] as const
 export type FrameKind = (typeof frameKinds)[number]
 
+/** The header's size: 8 bytes for length and CRC, and 1 for the kind. */
 const HEADER = 9
 const numbers = new Map(frameKinds.map((kind, at) => [kind, at]))
 

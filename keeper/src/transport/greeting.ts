@@ -1,7 +1,7 @@
 /**
- * The handshake between keepers: challenge, hello, welcome. The listener sends a nonce that the dialler must echo,
- * so a delayed hello of a dead process cannot pass for its successor's. The frames are JSON, because they are rare
- * and newer keepers may add fields.
+ * The handshake between keepers: challenge, hello, welcome. The listener sends a nonce that the dialler must echo.
+ * So a delayed hello from a dead process cannot be mistaken for a hello from the restarted process. The frames are
+ * JSON, because they are rare and newer keepers may add fields.
  */
 
 import { decodeText, encodeText } from '../base/codec.js'

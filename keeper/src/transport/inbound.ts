@@ -62,8 +62,8 @@ export class Inbound {
 
   #checkRaft(message: Message): void {
     const { hello, own, check } = this.#parts
-    // A forwarded MsgTransferLeader carries the transfer target in `from`, not the sender.
     if (message.to !== own) throw new KeeperError('E_FRAME_GARBAGE', `${message.type} for member ${message.to}`)
+    // MsgTransferLeader is exempt, because a forwarded one carries the transfer target in `from`, not the sender.
     if (message.from !== hello.from && message.type !== 'MsgTransferLeader')
       throw new KeeperError('E_FRAME_GARBAGE', `${message.type} in the name of member ${message.from}`)
     check(message)

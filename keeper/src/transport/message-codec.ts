@@ -48,7 +48,7 @@ function writeConfState(writer: ByteWriter, confState: ConfState): void {
 }
 
 function readConfState(reader: ByteReader): ConfState {
-  const ids = () => repeat(reader, 1, () => reader.uint())
+  const ids = () => readList(reader, 1, () => reader.uint())
   return { voters: ids(), learners: ids(), votersOutgoing: ids(), learnersNext: ids(), autoLeave: reader.boolean() }
 }
 
@@ -86,7 +86,7 @@ export function readRaftMessage(reader: ByteReader): Message {
   const flags = reader.byte()
   const head = { to: reader.uint(), from: reader.uint(), term: reader.uint() }
   const place = { logTerm: reader.uint(), index: reader.uint(), commit: reader.uint(), rejectHint: reader.uint() }
-  const entries = repeat(reader, 4, () => readEntry(reader))
+  const entries = readList(reader, 4, () => readEntry(reader))
   const context = flags & flag.context ? Uint8Array.from(reader.bytes()) : undefined
   const snapshot = flags & flag.snapshot ? readSnapshot(reader) : undefined
   return {
@@ -109,7 +109,7 @@ interface Codec<K extends Kind> {
   read(reader: ByteReader): Of<K>
 }
 
-const leases = (reader: ByteReader): bigint[] => repeat(reader, 8, () => reader.int64())
+const leases = (reader: ByteReader): bigint[] => readList(reader, 8, () => reader.int64())
 function writeLeases(writer: ByteWriter, ids: readonly bigint[]): void {
   writer.uint(ids.length)
   for (const id of ids) writer.int64(id)
@@ -208,7 +208,7 @@ export function readPeerMessages(reader: ByteReader): PeerMessage[] {
 }
 
 /** Reads a counted list. Rejects a count that the remaining bytes cannot hold, before anything is allocated. */
-function repeat<T>(reader: ByteReader, bytesEach: number, read: () => T): T[] {
+function readList<T>(reader: ByteReader, bytesEach: number, read: () => T): T[] {
   const count = reader.uint()
   if (count * bytesEach > reader.remaining) throw garbage(`${count} items announced, ${reader.remaining} bytes left`)
   return Array.from({ length: count }, read)

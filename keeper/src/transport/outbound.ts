@@ -13,10 +13,11 @@ export interface OutboundParts {
   readonly random: Random
   /** Connects and handshakes. Returns undefined if the peer's address is not known. */
   dial(signal: AbortSignal): Promise<Connection> | undefined
-  /** An established connection broke. */
+  /** Called when an established connection broke. */
   lost(): void
-  /** Messages were dropped. */
+  /** Called when a dial failed or messages were dropped. */
   unreachable(): void
+  /** Called with the error of a failed dial. */
   refused(error: KeeperError): void
 }
 
@@ -52,7 +53,7 @@ export class Outbound {
   send(messages: readonly PeerMessage[], atOnce = false): void {
     if (this.#mustDrop()) this.#parts.unreachable()
     else if (this.#connection) this.#connection.send(encode(messages), atOnce)
-    else this.#wait(encode(messages))
+    else this.#enqueue(encode(messages))
   }
 
   /** Starts dialling, unless it is connected, dialling or backing off. */
@@ -61,7 +62,7 @@ export class Outbound {
     const dialled = this.#parts.dial(this.#abort.signal)
     if (!dialled) {
       const missed = this.#waiting.length > 0
-      this.#drop()
+      this.#clearWaiting()
       if (missed) this.#parts.unreachable()
       return
     }
@@ -87,7 +88,7 @@ export class Outbound {
     this.#abort.abort(reason)
     this.#connection?.close(reason)
     this.#connection = undefined
-    this.#drop()
+    this.#clearWaiting()
   }
 
   /** True while backing off, or while the send queue is full. */
@@ -96,7 +97,7 @@ export class Outbound {
     return this.#state === 'pausing' || this.#waitingBytes > limits.peerWaitingBytesMax
   }
 
-  #wait(bytes: Buffer): void {
+  #enqueue(bytes: Buffer): void {
     this.#waiting.push(bytes)
     this.#waitingBytes += bytes.length
     this.connect()
@@ -112,7 +113,7 @@ export class Outbound {
       onClosed: () => this.#broke(connection),
     })
     const waiting = this.#waiting
-    this.#drop()
+    this.#clearWaiting()
     for (const bytes of waiting) connection.send(bytes)
   }
 
@@ -130,9 +131,10 @@ export class Outbound {
 
   #failed(error: KeeperError): void {
     if (this.#abort.signal.aborted) return
-    this.#drop()
+    this.#clearWaiting()
     this.#parts.refused(error)
     this.#parts.unreachable()
+    // If the peer connected to this member during the dial, it is reachable again, so retry without a backoff.
     if (this.#peerDialledIn) this.#endPause()
     else this.#pause(true)
   }
@@ -155,7 +157,7 @@ export class Outbound {
     return mean * (0.5 + this.#parts.random.unit())
   }
 
-  #drop(): void {
+  #clearWaiting(): void {
     this.#waiting = []
     this.#waitingBytes = 0
   }

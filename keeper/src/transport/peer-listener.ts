@@ -34,7 +34,7 @@ export class PeerListener {
   readonly #options: PeerListenerOptions
   readonly #server: Server
   /** Connections that have not sent a hello. */
-  readonly #greeting = new Set<Connection>()
+  readonly #awaitingHello = new Set<Connection>()
   readonly #questions = new Map<string, QuestionHandler>()
   #acceptor: Acceptor | undefined
 
@@ -46,7 +46,7 @@ export class PeerListener {
     this.#server.maxConnections = limits.peerConnectionsMax
   }
 
-  /** Resolves when the port is open. Rejects E_ADDRESS_IN_USE, E_INVALID_ARGUMENT. */
+  /** Resolves when the port is open. Rejects with E_ADDRESS_IN_USE or E_INVALID_ARGUMENT. */
   static async open(options: PeerListenerOptions): Promise<PeerListener> {
     const listener = new PeerListener(options)
     await new Promise<void>((resolve, reject) => {
@@ -76,7 +76,7 @@ export class PeerListener {
   async close(): Promise<void> {
     this.#acceptor = undefined
     const closed = new Promise<void>((resolve) => this.#server.close(() => resolve()))
-    for (const connection of this.#greeting) connection.close(new KeeperError('E_STOPPED', 'this keeper stops'))
+    for (const connection of this.#awaitingHello) connection.close(new KeeperError('E_STOPPED', 'this keeper stops'))
     await closed
   }
 
@@ -86,7 +86,7 @@ export class PeerListener {
     const nonce = Buffer.from(random.bytes(16)).toString('hex')
     const cleanUp = () => {
       cancel()
-      this.#greeting.delete(connection)
+      this.#awaitingHello.delete(connection)
     }
     const onFrame = (found: Frame) => {
       if (found.kind === 'question') {
@@ -101,7 +101,7 @@ export class PeerListener {
       connection.refuse(new KeeperError('E_TIMEOUT', 'no hello came')),
     )
     this.#makeRoom()
-    this.#greeting.add(connection)
+    this.#awaitingHello.add(connection)
     const reason = socket instanceof TLSSocket ? certificateRejection(socket) : undefined
     if (reason)
       connection.refuse(new KeeperError('E_TLS', `this keeper does not take the other’s certificate: ${reason}`))
@@ -110,8 +110,8 @@ export class PeerListener {
 
   /** At the limit, closes the oldest connection without a hello, so that idle ones cannot keep members out. */
   #makeRoom(): void {
-    const [oldest] = this.#greeting
-    if (oldest && this.#greeting.size >= limits.peerGreetingsMax)
+    const [oldest] = this.#awaitingHello
+    if (oldest && this.#awaitingHello.size >= limits.peerGreetingsMax)
       oldest.refuse(new KeeperError('E_TOO_MANY', 'too many connections that do not say who they are'))
   }
 
@@ -122,8 +122,8 @@ export class PeerListener {
     if (!this.#acceptor) throw new KeeperError('E_UNAVAILABLE', 'this keeper is starting or stopping')
     try {
       this.#acceptor(hello, connection)
-      // Allow large frames for a snapshot. A chunk has at least one record, and before cluster version 6 the whole
-      // history of a delete is one record.
+      // Allow large frames for a snapshot, because a chunk holds at least one whole record. Before cluster version 6,
+      // one record holds the whole history of a delete, however large.
       connection.admit(hello.purpose === 'snapshot' ? limits.snapshotBlockBytesMax : limits.peerFrameBytesMax)
     } catch (thrown) {
       this.#options.logger.warn({ from: hello.name, error: thrown }, 'a peer was refused')

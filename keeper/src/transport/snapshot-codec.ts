@@ -85,7 +85,7 @@ export function readEnd(body: Buffer): End {
   return { chunks: reader.uint(), records: reader.uint(), sum: reader.uint32() }
 }
 
-/** Acknowledges that all chunks below `next` went to the disk. `whole`: the snapshot is complete. */
+/** Acknowledges that the disk writer has taken all chunks below `next`. `whole` means the snapshot is complete. */
 export const takenFrame = (next: number, whole: boolean): Buffer =>
   frame('snapshotTaken', new ByteWriter(16).uint(next).boolean(whole).finish())
 

@@ -59,9 +59,10 @@ export class SnapshotReceiver {
     connection.handOver({
       onFrame: (found) => this.#onFrame(found),
       onClosed: () => {
-        if (this.#connection === connection) this.#wait()
+        if (this.#connection === connection) this.#awaitResume()
       },
     })
+    // On a resumed transfer, repeat the last acknowledgement, which the sender may have missed.
     if (this.#next > 0) connection.send(takenFrame(this.#nextToWrite, this.#isComplete))
   }
 
@@ -74,7 +75,7 @@ export class SnapshotReceiver {
     this.#onDone()
   }
 
-  #wait(): void {
+  #awaitResume(): void {
     this.#connection = undefined
     this.#cancelWait = this.#clock.setTimer(limits.snapshotResumeMs, () =>
       this.abort(new KeeperError('E_CONNECTION', `the snapshot of member ${this.#from} did not go on`)),
@@ -90,7 +91,7 @@ export class SnapshotReceiver {
 
   #begin(body: Buffer): void {
     const { number, message } = readBegin(body)
-    this.#inOrder(number)
+    this.#expectInOrder(number)
     this.#check(message)
     this.#next = 1
     this.#sum = addSum(0, body)
@@ -111,7 +112,7 @@ export class SnapshotReceiver {
 
   #chunk(body: Buffer): void {
     const { number, records } = readChunk(body)
-    this.#inOrder(number)
+    this.#expectInOrder(number)
     if (this.#arrived.length > limits.snapshotWindowChunks)
       throw new KeeperError('E_TOO_MANY', 'more chunks of a snapshot than its window allows')
     this.#next++
@@ -133,7 +134,7 @@ export class SnapshotReceiver {
     this.#wake()
   }
 
-  #inOrder(number: number): void {
+  #expectInOrder(number: number): void {
     if (number !== this.#next || this.#ended)
       throw new KeeperError('E_FRAME_ORDER', `chunk ${number} of a snapshot where ${this.#next} was due`)
   }

@@ -20,9 +20,10 @@ export interface SnapshotSenderParts {
 export class SnapshotSender {
   readonly #parts: SnapshotSenderParts
   readonly #writer = new ChunkWriter()
-  /** Frames that were not acknowledged: the first has number `#first`. */
+  /** The frames of the unacknowledged chunks. The first of them is chunk number `#first`. */
   #window: Buffer[] = []
   #first = 0
+  /** The end frame, once all chunks were sent. It is sent again after a reconnect. */
   #end: Buffer | undefined
   #connection: Connection | undefined
   #isComplete = false

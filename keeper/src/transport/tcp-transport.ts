@@ -21,7 +21,7 @@ export interface OwnIdentity {
   readonly id: MemberId
   readonly name: string
   readonly folder: string
-  /** Where the others reach it; empty when it does not know. */
+  /** The address at which the other members reach this one; empty if it is not known. */
   readonly address: string
 }
 
@@ -54,12 +54,13 @@ export class TcpTransport implements Transport {
   readonly #inbound = new Map<MemberId, Inbound>()
   /** Snapshots that come in, by sender and transfer. */
   readonly #snapshots = new Map<string, SnapshotReceiver>()
-  /** Each sender's last superseded transfer. It must not resume and displace the newer one. */
+  /** Each sender's last superseded snapshot transfer. That transfer must not resume and displace the newer one. */
   readonly #superseded = new Map<MemberId, string>()
   /** The addresses that members announced in their hellos. */
   readonly #announcedAddresses = new Map<MemberId, string>()
   readonly #incarnations = new Incarnations()
   readonly #displacement: Displacement
+  /** A random id of this process, new at each start. */
   readonly #incarnation: string
   readonly #stop = new AbortController()
   #receiver: PeerReceiver | undefined
@@ -187,7 +188,8 @@ export class TcpTransport implements Transport {
         'E_CLUSTER_FOREIGN',
         `${own.name} is of cluster ${own.clusterId}, ${hello.name} of ${hello.clusterId}`,
       )
-    // A wrong DNS answer can make a member dial itself. E_MEMBER_DUPLICATE would make it exit.
+    // A wrong DNS answer can make a member dial itself. That needs its own error, because E_MEMBER_DUPLICATE would
+    // make the member exit.
     if (hello.from === own.id && hello.incarnation === this.#incarnation)
       throw new KeeperError(
         'E_MEMBER_UNKNOWN',
@@ -218,7 +220,7 @@ export class TcpTransport implements Transport {
     else {
       this.#acceptMessages(hello, connection)
       connection.send(welcomeFrame({ protocol: peerProtocol, features }))
-      // a peer that reaches this member can probably be reached
+      // A peer that reaches this member can probably be reached too.
       this.#outboundTo(hello.from).peerConnected()
     }
   }

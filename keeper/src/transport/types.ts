@@ -15,6 +15,7 @@ export type PeerMessage =
   | { readonly kind: 'proposed'; readonly id: string; readonly place: EntryPlace }
   /** The proposal was not appended and never will be. */
   | { readonly kind: 'refused'; readonly id: string; readonly code: string; readonly message: string }
+  /** Asks the leader to renew leases. The response `renewed` lists the leases that the leader does not know. */
   | {
       readonly kind: 'renew'
       readonly id: string
@@ -22,7 +23,7 @@ export type PeerMessage =
       readonly leases: readonly bigint[]
     }
   | { readonly kind: 'renewed'; readonly id: string; readonly unknown: readonly bigint[] }
-  /** From a member that lost data: the leader discards its acknowledgements, and answers with `recoverIndex`. */
+  /** Sent by a member that lost data. The leader discards that member's acknowledgements, and sends `recoverIndex`. */
   | { readonly kind: 'recover'; readonly id: string; readonly lastIndex: number }
   | { readonly kind: 'recoverIndex'; readonly id: string; readonly index: number; readonly term: number }
 
@@ -62,8 +63,8 @@ export interface PeerReceiver {
 }
 
 /**
- * Sends messages to the other members. Once a message of a member's newer process has been delivered, none of an
- * older process is, because the member may have lost the state that those messages describe.
+ * Sends messages to the other members. Once a message from a restarted member has been delivered, no message from
+ * before that restart is delivered any more, because the member may have lost the state that those messages describe.
  */
 export interface Transport {
   start(receiver: PeerReceiver): void

@@ -47,7 +47,10 @@ export const now = (): number => Date.now() + clockOffsetMs
 /** The parameters of a route. */
 export type QueryOf<Route extends RouteName> = { readonly [Name in ParameterOf<Route>]?: Query[string] }
 
-/** `Given`, if `Wanted` has all its fields. TypeScript checks that only in literals, not in spreads or variables. */
+/**
+ * Rejects fields of `Given` that `Wanted` lacks. TypeScript itself checks for excess fields only in literals, not in
+ * spreads or variables.
+ */
 export type Exact<Given, Wanted> = Given & NoInfer<Record<Exclude<KeyOf<Given>, keyof Wanted>, never>>
 type KeyOf<Given> = Given extends unknown ? keyof Given : never
 
@@ -59,6 +62,7 @@ async function send(url: string, init: RequestInit = {}): Promise<Response> {
   const headers = { ...init.headers, ...(settings.token && { authorization: `Bearer ${settings.token}` }) }
   const response = await fetch(url, { ...init, headers, cache: 'no-store' })
   const offsetMs = Date.parse(response.headers.get('date') ?? '') - Date.now()
+  // The Date header is only precise to a second and arrives late, so a small offset is ignored.
   clockOffsetMs = Math.abs(offsetMs) > 5_000 ? offsetMs : 0
   if (response.status < 400) return response
   const isJson = response.headers.get('content-type')?.includes('json')
@@ -118,6 +122,7 @@ export function useDetail<Name extends keyof Details, Given extends QueryOf<Name
       (thrown) => {
         const error = asApiError(thrown)
         setLoaded((old) => ({ ...(isRetryable(error) && old), error }))
+        // A value that differs from `key` makes the effect run again, which retries the request.
         if (isRetryable(error)) setTimeout(() => end(`failed at ${Date.now()}`), retryMs)
         else end(key)
       },
@@ -169,7 +174,10 @@ export interface Live extends Loaded<LiveViews[keyof LiveViews] & { readonly sum
   readonly readMs?: number
 }
 
-/** Follows a live view by long polls, with the parameters of `given` that it takes. An error keeps the last data. */
+/**
+ * Follows a live view by long polls. It sends only those parameters of `given` that the view's route takes. An error
+ * keeps the last data, unless the user must log in.
+ */
 export function useLive(page: string, name: keyof LiveViews, given: Query): Live {
   const query = Object.fromEntries(routeParameters[name].map((parameter) => [parameter, given[parameter]]))
   const [live, setLive] = useState<Live>({})

@@ -18,12 +18,14 @@ export interface FunctionTime extends ComparedFunction {
 
 /** A node of the call tree: one function under one chain of callers. */
 export interface Call {
+  /** The function that is called. */
   readonly of: FunctionTime
   readonly parent: Call | undefined
   readonly children: Map<FunctionTime, Call>
   readonly depth: number
-  /** Its left edge in the flame graph. */
+  /** The node's left edge in the flame graph, in the unit of `total`. */
   start: number
+  /** The amount spent in this call and its callees: in this profile, and in the baseline profile. */
   total: number
   totalBefore: number
 }
@@ -32,12 +34,12 @@ export interface CallTree {
   readonly root: Call
   /** All nodes in breadth-first order. */
   readonly calls: readonly Call[]
-  /** The program's own functions first, by the growth of their cost. */
+  /** The program's own functions come first, ordered by how much their cost grew from the baseline. */
   readonly functions: readonly FunctionTime[]
 }
 
 const zero = { self: 0, total: 0, cost: 0 }
-const whole: FunctionTime = { name: '', file: '', line: 0, place: '', own: false, ...zero, before: zero }
+const rootFunction: FunctionTime = { name: '', file: '', line: 0, place: '', own: false, ...zero, before: zero }
 
 const newCall = (of: FunctionTime, parent?: Call): Call => ({
   of,
@@ -52,7 +54,7 @@ const newCall = (of: FunctionTime, parent?: Call): Call => ({
 export function callTreeOf(profile: Stacks, before: Stacks = { ...profile, frames: [], stacks: [] }): CallTree {
   const functions = compareFunctions(before, profile).map((one) => ({ ...one, place: placeOf(frameOf(one)) }))
   const byKey = new Map(functions.map((one) => [keyOf(frameOf(one)), one]))
-  const root = newCall(whole)
+  const root = newCall(rootFunction)
   const add = (one: Stacks, field: 'total' | 'totalBefore'): void => {
     const known = one.frames.map((frame) => byKey.get(keyOf(frame)))
     for (const [stack, value] of one.stacks) {
@@ -71,6 +73,7 @@ export function callTreeOf(profile: Stacks, before: Stacks = { ...profile, frame
   add(later, 'total')
   add(earlier, 'totalBefore')
   const calls = [root]
+  // A breadth-first walk: the loop also visits the children that it appends.
   for (const call of calls) {
     let { start } = call
     for (const child of calleesOf(call)) {

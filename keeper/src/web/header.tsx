@@ -34,6 +34,7 @@ const keys = [
 
 const element = (selector: string): HTMLElement | null => document.querySelector(selector)
 
+/** Moves the focus by `step` table rows, to the row's first visible link or button. */
 function moveInRows(step: number): void {
   const rows = [...document.querySelectorAll('main table:not(.map) tbody tr')]
   const links = rows.flatMap(
@@ -68,6 +69,7 @@ const noNames = { configs: [], processes: [] }
 
 const namesLike = (q: string): Promise<LiveViews['names']> => getView('names', { q }).catch(() => noNames)
 
+/** Returns the link for text in the "Go to" field: a revision, an exact config or process, or else a search. */
 async function hrefFor(text: string): Promise<string> {
   if (/^r\d+$/.test(text)) return hrefOf('timeline', text)
   const { configs, processes } = await namesLike(text)

@@ -11,11 +11,12 @@ export interface LogLine {
 /** The last lines of a log that arrives in pages. Its memory is bounded, however long a line is. */
 export class LogTail {
   readonly #decoder = new TextDecoder()
-  #whole: LogLine[] = []
-  #open: LogLine = { text: '', cut: 0 }
+  /** The complete lines, and the last line while its newline has not arrived. */
+  #complete: LogLine[] = []
+  #partial: LogLine = { text: '', cut: 0 }
 
   get lines(): LogLine[] {
-    return this.#open.text === '' ? [...this.#whole] : [...this.#whole, this.#open]
+    return this.#partial.text === '' ? [...this.#complete] : [...this.#complete, this.#partial]
   }
 
   /** Appends a page, which may end inside a line or a character. Returns the number of lines that it completed. */
@@ -23,18 +24,18 @@ export class LogTail {
     const [first = '', ...others] = this.#decoder.decode(page, { stream: true }).split('\n')
     this.#extend(first)
     for (const piece of others) {
-      this.#whole.push(this.#open)
-      this.#open = { text: '', cut: 0 }
+      this.#complete.push(this.#partial)
+      this.#partial = { text: '', cut: 0 }
       this.#extend(piece)
     }
-    this.#whole = this.#whole.slice(-consoleLogLines)
+    this.#complete = this.#complete.slice(-consoleLogLines)
     return others.length
   }
 
   #extend(piece: string): void {
-    const { text, cut } = this.#open
+    const { text, cut } = this.#partial
     const kept = piece.slice(0, consoleLogLineChars - text.length)
-    this.#open = { text: text + kept, cut: cut + piece.length - kept.length }
+    this.#partial = { text: text + kept, cut: cut + piece.length - kept.length }
   }
 }
 

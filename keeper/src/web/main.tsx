@@ -77,7 +77,9 @@ function App(): VNode {
   const id = hrefOf(address.view, address.name)
   const live = useLive(id, route, given)
   const { data, error, readMs } = live
+  // The action whose dialog is open, if any.
   const [intent, ask] = useState<Intent>()
+  // The keeper does not answer (status 0), is overloaded or fails. The page then keeps showing its last data.
   const isCutOff = error !== undefined && (error.status === 0 || error.status >= 429)
   const badge = isCutOff ? '?' : data?.summary.problems
   useEffect(() => {

@@ -70,6 +70,7 @@ export function shownProblem(problem: Problem): Shown {
     advice: [
       advice.map((one) => <p>{translate(one)}</p>),
       commandOf(command),
+      // A blocked process's profile is shown only if one was actually taken.
       (problem.kind !== 'blocked' || problem.profile?.id) && profileOf(problem),
       view && view[0] !== location.hash && see(view[0], t(view[1])),
     ],

@@ -51,9 +51,9 @@ export interface AgentAbility {
   readonly folders: readonly string[]
   readonly bindings?: AgentBindingList | undefined
   readonly memoryBytes: number
-  /** the names that have a data folder here */
+  /** the instances that have a data folder here */
   readonly data: readonly string[]
-  /** the names whose exits are stored here */
+  /** the instances whose exits are stored here */
   readonly exits?: AgentPathList | undefined
 }
 
@@ -136,7 +136,7 @@ export interface AgentFollow {
   readonly features: readonly string[]
 }
 
-/** The live session that holds a name. */
+/** The live session of an instance. */
 export interface AgentHolder {
   /** its id, in decimal */
   readonly session: string
@@ -163,7 +163,7 @@ export type AgentHolderState = 'joined' | 'ready' | 'busy'
 
 /** The complete list of what a host should have. */
 export interface AgentInventory {
-  /** all names that have an order */
+  /** all instances that have an order */
   readonly paths: readonly string[]
   /** the roles that the keepers deploy; processes of other roles keep running */
   readonly roles: readonly string[]
@@ -232,19 +232,19 @@ export interface AgentMessage {
   readonly order?: AgentOrder | undefined
   /** comes after the orders that it lists */
   readonly inventory?: AgentInventory | undefined
-  /** comes before the order of its name */
+  /** comes before the order of its instance */
   readonly secrets?: AgentSecrets | undefined
   readonly ask?: AgentAsk | undefined
 }
 
-/** The desired state of one name on this host. */
+/** The desired state of one instance on this host. */
 export interface AgentOrder {
   readonly path: string
   readonly want: AgentOrderWant
   /** a process of another generation is stopped and started again */
   readonly generation: number
   readonly program: AgentProgram
-  /** The revision of the role file. As the label `deployed` it keeps this process from getting a newer program's configs. */
+  /** The revision of the role file. The process gets it as the label `deployed`, which keeps the process from getting the configs of a newer program. */
   readonly revision: number
   /** exit code 0 ends the generation */
   readonly isJob: boolean
@@ -256,9 +256,9 @@ export interface AgentOrder {
   readonly stopMs: number
   /** the cause of a stop or of the new generation, for people */
   readonly why: string
-  /** the live session with this name, if there is one */
+  /** the live session of this instance, if there is one */
   readonly holder?: AgentHolder | undefined
-  /** set if the name is pinned to this host */
+  /** set if the instance is pinned to this host */
   readonly pin?: AgentOrderPin | undefined
   /** set if the keepers were restored from a snapshot */
   readonly storeEpoch?: number | undefined
@@ -266,7 +266,7 @@ export interface AgentOrder {
   readonly wantsStack?: boolean | undefined
 }
 
-/** Whether the data folder of a pinned name exists yet. */
+/** Whether the data folder exists yet, for an instance that is pinned to this host by that folder. */
 export type AgentOrderPin = 'new' | 'made'
 
 export type AgentOrderWant = 'run' | 'leave' | 'stop' | 'kill'
@@ -327,17 +327,17 @@ export type AgentQuestionKind = 'logs' | 'usage' | 'report' | 'delete-data' | 'e
 
 /** The actual state of a host. At most one report is in flight, so an older report never overwrites a newer one. */
 export interface AgentReport {
-  /** only the names that changed */
+  /** only the instances that changed */
   readonly runs: readonly AgentRun[]
   /** the complete list */
   readonly fetched: readonly AgentFetched[]
-  /** sent when it changed, and only if the inventory has `trials` */
+  /** the host's capabilities; sent on change, if the inventory has `trials` */
   readonly ability?: AgentAbility | undefined
   /** sent on the same conditions as `ability` */
   readonly trials: readonly AgentTrialResult[]
 }
 
-/** The actual state of one name. It replaces the previous report of that name. */
+/** The actual state of one instance. It replaces the previous report of that instance. */
 export interface AgentRun {
   readonly path: string
   readonly generation: number
@@ -359,11 +359,11 @@ export interface AgentRun {
   readonly exits: readonly AgentExit[]
   /** of this generation */
   readonly job?: AgentJobReport | undefined
-  /** Why the process needs a restart for a changed file. The keepers order it when the role's `away` limit allows. */
+  /** Why the process needs a restart for a changed file. The keepers order it when the restart budget (`away`) allows. */
   readonly restartFor?: string | undefined
-  /** For a program without the SDK: the newest revision of its role file whose keys the agent has tried. */
+  /** For a program without the SDK: the newest revision of its role file whose settings the agent has tried to apply. */
   readonly revision?: number | undefined
-  /** why those keys do not work; the process keeps its previous keys */
+  /** why those settings do not work; the process keeps its previous settings */
   readonly keysFault?: string | undefined
   readonly ended?: AgentEndedSession | undefined
   /** why the `up` probe fails, for a program that has its own session */
@@ -372,7 +372,7 @@ export interface AgentRun {
 
 export type AgentRunState = 'placed' | 'fetching' | 'failed' | 'launching' | 'running' | 'backoff' | 'stopping' | 'stopped' | 'done'
 
-/** The secret values in the configs of a name, which the agent masks in its files. */
+/** The secret values in the configs of an instance, which the agent masks in its files. */
 export interface AgentSecrets {
   readonly path: string
   readonly values: readonly string[]
@@ -443,7 +443,7 @@ export interface ChosenInstance {
   readonly slot?: HeldSlot | undefined
 }
 
-/** The results of `CommandRun`. The first message is a receipt: part 0 without answers. When all processes have answered, the answers follow, again from part 0. A part replaces the part with its number and all later ones, because a repeated call sends them again. */
+/** The results of `CommandRun`. The first message is a receipt: part 0 without answers. When all processes have answered, the answers follow, again from part 0. A repeated call sends the parts again. So on receiving part N, discard the earlier copies of part N and of all later parts. */
 export interface CommandAnswers {
   readonly part: number
   readonly answers: readonly InstanceAnswer[]
@@ -545,7 +545,7 @@ export interface HandlersWork {
   readonly task?: HandlerTask | undefined
 }
 
-/** An event for this process to handle. The process responds with `HandlersDone`. It answers a duplicate of an attempt again, but does not run it again. */
+/** An event for this process to handle. The process responds with `HandlersDone`. If the same attempt arrives twice, the process repeats its response, but does not run the handlers again. */
 export interface HandlerTask {
   readonly task: string
   readonly attempt: number
@@ -587,10 +587,10 @@ export interface KeptExit {
   readonly omittedBefore: number
 }
 
-/** The stored exits of one name. */
+/** The stored exits of one instance. */
 export type KeptExitList = readonly KeptExit[]
 
-/** Follows a `Life` with the state DRAINING. It is answered when other processes no longer pick this one. */
+/** Sent after a `Life` with the state DRAINING. It is answered when other processes no longer pick this one. */
 export type LifeHidden = Record<string, never>
 
 /** The lifecycle state of a process. */

@@ -41,6 +41,7 @@ export interface Api {
   readonly port: number
   /** HTTP/2 connections and attached session streams. */
   stats(): { connections: number; streams: number }
+  /** Lowers the connection limit of the port, so that another port can use these file descriptors. */
   readonly lend: GrpcListener['lend']
   /** Notifies the clients that watch health if readiness has changed. */
   refreshHealth(): void
@@ -51,8 +52,8 @@ export interface Api {
 }
 
 /**
- * The client port: sessions, the features' services, health and reflection on one address. Rejects E_INSECURE_LISTEN,
- * E_ADDRESS_IN_USE, E_INVALID_ARGUMENT.
+ * Starts the client port, which serves sessions, the features' services, health and reflection on one address.
+ * Rejects with E_INSECURE_LISTEN, E_ADDRESS_IN_USE or E_INVALID_ARGUMENT.
  */
 export async function startApi(options: ApiOptions): Promise<Api> {
   const { hub, clock, logger, address, tls, insecure = false } = options

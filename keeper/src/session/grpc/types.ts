@@ -3,9 +3,9 @@ import type { Calls } from './calls.js'
 
 /** Receives the input of one session stream. */
 export interface StreamHandler {
-  /** One message's bytes, without gRPC's prefix. A thrown KeeperError ends the stream with it. */
+  /** Receives one message's bytes, without gRPC's prefix. If it throws a KeeperError, that error ends the stream. */
   onFrame(bytes: Uint8Array): void
-  /** The stream is over: by the peer, a reset, or the network. Called once. */
+  /** Called once, when the peer, a reset or a network failure ends the stream. */
   onClosed(): void
 }
 

@@ -27,7 +27,7 @@ interface QueueEntry {
   noticeAt: number
 }
 
-/** A token bucket lets clients skip the queue under light load: its capacity and its refill rate. */
+/** A token bucket lets clients skip the queue under light load. These are its capacity and its refill rate. */
 const BYPASS_TOKENS_MAX = 20
 const BYPASS_TOKENS_PER_SECOND = 5
 const WINDOW_GROWTH = 1.25
@@ -39,14 +39,17 @@ export class AdmissionQueue {
   readonly #limits: SessionLimits
   /** In the order of admission: resuming clients, clients with a fixed timeout, the rest. */
   readonly #lanes = [new Set<QueueEntry>(), new Set<QueueEntry>(), new Set<QueueEntry>()] as const
+  /** The admissions in flight: these clients have left the queue, and their sessions are being opened. */
   readonly #entering = new Set<QueueEntry>()
   /** The limit on admissions in flight. */
   #window: number
   #bypassTokens = BYPASS_TOKENS_MAX
   #refilledAt: number
   #isTicking = false
+  /** True if `yieldToBacklog` was called since the last tick. */
   #hasBacklog = false
   #sweptAt = Number.NEGATIVE_INFINITY
+  /** When an admission last succeeded. */
   #enteredAt = Number.NEGATIVE_INFINITY
   /** When a client last had to wait, or when the last refused client will retry. */
   #crowdedUntil = Number.NEGATIVE_INFINITY
@@ -64,10 +67,10 @@ export class AdmissionQueue {
     return this.#lanes.reduce((sum, lane) => sum + lane.size, 0)
   }
 
-  /** How many clients of a burst are known to wait. At least 1 during a burst: more may wait for their handshake. */
+  /** How many clients of a burst are known to wait. At least 1 during a burst, as more may await their handshake. */
   get crowd(): number {
-    const lasts = this.#clock.monotonic() < this.#crowdedUntil + this.#limits.crowdOverMs
-    return lasts ? Math.max(1, this.waiting + this.#entering.size) : 0
+    const isBurst = this.#clock.monotonic() < this.#crowdedUntil + this.#limits.crowdOverMs
+    return isBurst ? Math.max(1, this.waiting + this.#entering.size) : 0
   }
 
   add(applicant: Applicant): void {
@@ -77,13 +80,17 @@ export class AdmissionQueue {
       this.#admit(entry)
       return
     }
-    this.#lanes[applicant.isReturning ? 0 : applicant.maxWaitMs === undefined ? 2 : 1].add(entry)
+    const [resuming, withTimeout, others] = this.#lanes
+    if (applicant.isReturning) resuming.add(entry)
+    else if (applicant.maxWaitMs !== undefined) withTimeout.add(entry)
+    else others.add(entry)
     if (!this.#isTicking) this.#tickLater()
   }
 
   /**
-   * Slows admission, because connections wait for their handshake. They cannot get progress reports yet, and an
-   * operator may be among them. Each needs one event-loop iteration, so the queue leaves the loop to them for a while.
+   * Slows admission, because a backlog of connections waits for the handshake. Those connections cannot get progress
+   * reports yet, and an operator may be among them. Each handshake needs one event-loop iteration, so the queue leaves
+   * the event loop to the handshakes for a while.
    */
   yieldToBacklog(): void {
     this.#hasBacklog = this.#isTicking
@@ -126,7 +133,10 @@ export class AdmissionQueue {
     else this.#isTicking = false
   }
 
-  /** The limit on admissions in flight. During a backlog it is just enough to confirm that admission still works. */
+  /**
+   * Returns the limit on admissions in flight. During a handshake backlog the limit is just enough to confirm that
+   * admission still works, unless a queued client has already waited for `backlogYieldMs`.
+   */
   #allowed(): number {
     const { admissionBatchMin, backlogYieldMs, helloQueueMs } = this.#limits
     const now = this.#clock.monotonic()
@@ -150,9 +160,9 @@ export class AdmissionQueue {
     if (now - this.#sweptAt < SWEEP_EVERY_MS) return
     this.#sweptAt = now
     const { queuedEveryMs, queuedWithinMs } = this.#limits
-    const moves = now - this.#enteredAt < queuedWithinMs
+    const isQueueMoving = now - this.#enteredAt < queuedWithinMs
     const reportProgress = (entry: QueueEntry, ahead: number): void => {
-      if (!moves || now < entry.noticeAt) return
+      if (!isQueueMoving || now < entry.noticeAt) return
       entry.noticeAt = now + queuedEveryMs
       entry.applicant.reportProgress?.(ahead)
     }

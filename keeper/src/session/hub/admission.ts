@@ -130,7 +130,8 @@ export class Admission {
     if (thrown instanceof RangeError) return garbageNumber(thrown)
     const error = asKeeperError(thrown)
     if (error.code === 'E_INTERNAL') this.#options.logger.error({ err: error }, 'a session could not be opened')
-    // The client asked for a session, not for a proposal, so it need not know whether the proposal was applied.
+    // Most retryable errors become E_UNAVAILABLE. The client asked for a session, not for a proposal, so it need not
+    // know whether the proposal was applied.
     return error.kind.retry && error.code !== 'E_TOO_MANY' && error.code !== 'E_STOPPED'
       ? new KeeperError('E_UNAVAILABLE', error.message, error.details, { cause: error })
       : error

@@ -13,7 +13,7 @@ type WireInstance = Omit<InstanceEntry, 'sessionId' | 'silentMs'> & {
 export class ClusterInstances {
   readonly #rows: ClusterRows<WireInstance>
 
-  /** `own`: the processes that this member knows of. */
+  /** `own` returns the processes that this member knows of. */
   constructor(options: ClusterRowsOptions, own: () => readonly InstanceEntry[]) {
     this.#rows = new ClusterRows(options, {
       topic: 'push.instances',

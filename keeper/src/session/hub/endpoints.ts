@@ -28,7 +28,7 @@ export class AddressBook {
     return this.#members().filter((member) => member.id !== this.#ownId)
   }
 
-  /** The name of a member; its id where it has no name yet. */
+  /** Returns the name of a member, or its id if it has no name yet. */
   nameOf(id: number): string {
     return this.#members().find((member) => member.id === id)?.name || String(id)
   }

@@ -13,7 +13,7 @@ export class SessionFeatures implements Required<Omit<SessionFeature, 'frames' |
   readonly #handlers = new Map<string, FrameHandler>()
   #calls: CallHandlers = {}
 
-  /** Throws E_INTERNAL when another feature has one of its frames already. */
+  /** Registers a feature. Throws E_INTERNAL if another feature already handles one of its frames or calls. */
   add(feature: SessionFeature): void {
     for (const [kind, handler] of Object.entries(feature.frames ?? {})) {
       if (this.#handlers.has(kind)) throw new KeeperError('E_INTERNAL', `two features handle ${kind} frames`)
@@ -41,7 +41,7 @@ export class SessionFeatures implements Required<Omit<SessionFeature, 'frames' |
   opened(session: Session, hello: CheckedHello): Partial<Welcome> {
     try {
       const parts = this.#all.map((feature) => feature.opened?.(session, hello) ?? {})
-      // Each feature has bits of its own.
+      // `serves` is a bit mask of what this keeper supports. Each feature contributes its own bits.
       const serves = parts.reduce<number>((bits, part) => bits | Number(part.serves ?? 0), Serves.typed)
       return Object.assign({}, ...parts, { serves })
     } catch (thrown) {

@@ -21,13 +21,13 @@ export interface FrameHandlersOptions {
 
 export class FrameHandlers {
   readonly #options: FrameHandlersOptions
-  readonly #own: Partial<Record<FrameKind, FrameHandler>>
+  readonly #builtIn: Partial<Record<FrameKind, FrameHandler>>
   readonly #leaderless = new Leaderless()
 
   constructor(options: FrameHandlersOptions) {
     const { requests, table } = options
     this.#options = options
-    this.#own = {
+    this.#builtIn = {
       heartbeat: (session, frame) => frame.heartbeat && this.#heartbeat(session, frame.heartbeat),
       requests: (session, frame) =>
         session.stream && frame.requests && requests.take(session.stream, session, frame.requests),
@@ -41,10 +41,11 @@ export class FrameHandlers {
     if (!stream || session.leaving) return
     const { parts, requests } = this.#options
     session.heardAt = parts.clock.monotonic()
-    const own = frame.kind && this.#own[frame.kind]
-    const handler = own ?? (frame.kind && parts.features.handlerOf(frame.kind))
+    const builtIn = frame.kind && this.#builtIn[frame.kind]
+    const handler = builtIn ?? (frame.kind && parts.features.handlerOf(frame.kind))
     if (handler) {
       session.rights.ask(`frame ${frame.kind}`, frame)
+      // Heartbeats and requests carry no free text, so they have no secrets to mask.
       if (frame.kind !== 'heartbeat' && frame.kind !== 'requests') parts.features.mask(session, frame)
       handler(session, frame)
     } else {
@@ -52,7 +53,7 @@ export class FrameHandlers {
       const message = `this keeper does not serve ${what} frames`
       requests.refuse(stream, new KeeperError('E_UNSUPPORTED', message, { frame: what }))
     }
-    if (handler && !own) this.#renewIfDue(session)
+    if (handler && !builtIn) this.#renewIfDue(session)
   }
 
   /** Renews the session's lease after a feature's frame, which counts as a heartbeat. Renewals are rate-limited. */

@@ -25,11 +25,12 @@ const SECRET_BYTES = 16
 export interface Held {
   readonly storeEpoch: number
   readonly revision: number
-  /** SHA-256 of the canonical JSON, hex; '' for nothing. */
+  /** SHA-256 of the canonical JSON, in hex; '' if the process has no value. */
   readonly hash: string
   readonly state: StateNumber
   readonly reason: string
   readonly atUnixMs: number
+  /** Set if an agent delivered the config to a program that reads files. */
   readonly taken: Taken | undefined
 }
 
@@ -43,6 +44,7 @@ export interface CheckedHello {
   readonly resume?: { readonly id: bigint; readonly secret: Uint8Array }
   /** The process's own number for this connection attempt; 0 if it does not number them. */
   readonly attempt: number
+  /** True if the process has had a session before. */
   readonly hadSession: boolean
   readonly clusterId: string
   readonly subscriptions: readonly string[]

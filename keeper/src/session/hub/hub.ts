@@ -33,14 +33,15 @@ export interface Attached {
 
 export interface HubStats {
   readonly streams: number
-  /** Sessions with a stream here, or that had one and did not end. */
+  /** Sessions whose newest stream is or was at this member, and that have not ended. */
   readonly sessions: number
   /** Sessions at all members, according to the store. */
   readonly sessionsEverywhere: number
   /** Frames that arrived on an ended stream, since the start. */
   readonly lateFrames: number
-  /** Hellos since the start, and those that wait to be admitted. */
+  /** Hellos received since the start. */
   readonly hellos: number
+  /** Hellos that wait to be admitted. */
   readonly hellosWaiting: number
   /** A lower bound on the processes of a connection burst that still wait to join here; 0 without a burst. */
   readonly crowd: number
@@ -115,9 +116,9 @@ export class SessionHub {
   attach(connection: Connection, rights: Rights = allRights): Attached {
     const stream = new ClientStream(this.#host, connection, rights)
     // The listener has already enforced the per-principal limit for authenticated clients, so they count as 0 here.
-    const own = (): number => (rights.principal === ANONYMOUS ? this.#streams.size : 0)
+    const anonymousStreams = (): number => (rights.principal === ANONYMOUS ? this.#streams.size : 0)
     if (this.#draining) stream.goodbye(this.#stopped())
-    else if (!hasRoom(this.#parts.limits.sessionsMax, this.#streams.size, own))
+    else if (!hasRoom(this.#parts.limits.sessionsMax, this.#streams.size, anonymousStreams))
       stream.goodbye(new KeeperError('E_TOO_MANY', `a member serves at most ${this.#parts.limits.sessionsMax} streams`))
     else this.#streams.add(stream)
     return stream
@@ -128,7 +129,7 @@ export class SessionHub {
     this.#queue.yieldToBacklog()
   }
 
-  /** Which configs the process of a session runs with. */
+  /** Returns the configs that the session's process runs with. */
   configsOf(session: Session): readonly LedgerEntry[] {
     return this.#parts.features.configs(session)
   }
@@ -156,8 +157,9 @@ export class SessionHub {
   }
 
   /**
-   * Takes no more streams, and says goodbye to each as soon as its requests are answered. Each process is given its own
-   * time to reconnect: soon where there are other members, else after about `reconnectAfterMs`. Sessions live on.
+   * Refuses new streams, and says goodbye to each open stream as soon as its requests are answered. Each process gets
+   * a random reconnect delay: a short one if there are other members, otherwise about `reconnectAfterMs`. The sessions
+   * do not end.
    */
   drain({ reconnectAfterMs }: { reconnectAfterMs: number }): void {
     this.#draining = true
@@ -223,6 +225,7 @@ export class SessionHub {
     session.heardAt = clock.monotonic()
     session.renewedAt = session.heardAt
     session.stream = stream
+    // Only a new session has a secret here. A resumed session's lease may be about to expire, so renew it.
     if (!opened.secret) this.#renewals.add(session.id)
     stream.open(session, () => {
       stream.control({ welcome: { ...this.#welcome(session, hello, opened), ...welcome } })

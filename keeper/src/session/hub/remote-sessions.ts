@@ -32,7 +32,7 @@ export class RemoteSessions {
     return this.#sessions.values()
   }
 
-  /** `id` is the decimal text that ends the record's key. */
+  /** `id` is the session id in decimal, as in the last segment of the record's key. */
   put(namespace: string, id: string, record: SessionRecord, since: number): void {
     this.#sessions.set(id, { namespace, id: BigInt(id), record, since })
   }

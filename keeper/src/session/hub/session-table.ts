@@ -73,8 +73,8 @@ export class SessionTable {
 
   /**
    * Handles the end of another member's session. That member writes the final state: how the process ended, and its
-   * configs. In case it is down, the leader writes a minimal one after a grace period. That record keeps the process
-   * from taking its instance name back from a newer process.
+   * configs. That member may be down, so the leader writes a minimal final state after a grace period. A stored final
+   * state keeps the ended process from taking its instance name back from a newer process.
    */
   lostElsewhere(namespace: string, { identity }: SessionRecord): void {
     const { member, clock, limits, log, logger } = this.#parts

@@ -12,7 +12,7 @@ export interface RenewalsOptions {
   readonly batchMs: number
   /** Called when neither the leader nor the local store has the lease, so the session has ended. */
   onUnknown(id: bigint): void
-  /** Called before a batch is sent. The result is called once a quorum has confirmed the batch. */
+  /** Called before a batch is sent. The returned function is called once a quorum has confirmed the batch. */
   mark?(ids: readonly bigint[]): () => void
 }
 
@@ -37,7 +37,8 @@ export class Renewals {
     const confirmed = this.#options.mark?.(ids)
     try {
       const unknown = await member.renewLeases('system', ids)
-      // Where the store here still has the lease, it was just granted, or the log is about to revoke it.
+      // The leader does not know these leases. If the local store still has one, the lease was just granted, or a log
+      // entry is about to revoke it. Neither case needs a report.
       for (const id of unknown) if (!member.store.lease('system', id)) onUnknown(id)
       confirmed?.()
     } catch (err) {

@@ -3,7 +3,7 @@ import type { MemberStatus } from '../../node/types.js'
 
 /** A member counts as leaderless when its leader has not responded for this long. */
 const LEADER_SILENCE_MS = 400
-/** A log that grew within this time is being written to. */
+/** The log counts as growing if an entry was applied within this time. */
 const GROWS_MS = 200
 
 type LeaderStatus = Pick<MemberStatus, 'leader' | 'role' | 'unansweredMs' | 'appliedIndex' | 'isStuck'>
@@ -11,10 +11,10 @@ type LeaderStatus = Pick<MemberStatus, 'leader' | 'role' | 'unansweredMs' | 'app
 /**
  * Measures how long this member has been without a leader. Heartbeat responses carry the result.
  *
- * Normally the result is the elapsed time, because an election may end it soon. A member that is cut off from the
- * others reports twice the time, so that its processes leave sooner. A leader is cut off if no quorum responds. A
- * follower is cut off if it gets no response although the log grows. A member that cannot catch up counts as
- * leaderless, because its processes would get no new assignment or config.
+ * Normally the result is the elapsed time, because an election may soon produce a leader. A member that is cut off
+ * from the others reports twice that time, so that its processes move to another member sooner. A leader is cut off if
+ * no quorum responds. A follower is cut off if it gets no response although the log grows. A member that cannot catch
+ * up (`isStuck`) counts as leaderless, because its processes would get no new assignment or config.
  */
 export class Leaderless {
   #since: MonotonicMs | undefined
@@ -22,7 +22,7 @@ export class Leaderless {
   #applied = 0
   #grewAt: MonotonicMs | undefined
 
-  /** Milliseconds; 0 with a leader. */
+  /** Returns the leaderless time to report, in milliseconds; 0 if the member has a leader. */
   durationMs({ leader, role, unansweredMs, appliedIndex, isStuck }: LeaderStatus, now: MonotonicMs): number {
     if (appliedIndex !== this.#applied) this.#grewAt = now
     this.#applied = appliedIndex

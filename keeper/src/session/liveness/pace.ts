@@ -20,11 +20,12 @@ export class Pace {
     return Math.floor(Math.min(this.#limits.heartbeatIntervalMs, ttlMs / BEATS_PER_TTL))
   }
 
+  /** A process with a call in flight leaves a keeper that ignores a heartbeat for this long. */
   silenceMs(ttlMs: number): number {
     return Math.min(this.#limits.heartbeatSilenceMs, Math.ceil(ttlMs / 2))
   }
 
-  /** Mean of a random wait, so that the streams of this member do not reach another one at the same instant. */
+  /** The mean of a random wait before a reconnect, so that this member's processes do not all reconnect at once. */
   reconnectDelayMs(ttlMs: number): number {
     const spreadMs = Math.min(this.readmissionMs() / 2, ttlMs * RECONNECT_SHARE_MAX)
     return Math.round(Math.max(this.#limits.reconnectDelayMs, spreadMs))

@@ -10,11 +10,14 @@ export function watchReturns(
   clock: Pick<Clock, 'monotonic'>,
   { returningCrowdMin, returningCrowdMs, returningCrowdMsMax }: SessionLimits,
 ): () => void {
+  // The times of the most recent reconnects. A burst is `returningCrowdMin` reconnects within `pauseMs`.
   const times: number[] = []
+  // When the current burst began, and when its postponement runs out.
   let [beganAt, endsAt] = [0, Number.NEGATIVE_INFINITY]
   return () => {
     const now = clock.monotonic()
-    const oldest = times.push(now) >= returningCrowdMin ? times.shift() : undefined
+    times.push(now)
+    const oldest = times.length >= returningCrowdMin ? times.shift() : undefined
     if (now >= endsAt) beganAt = now
     // Slow mass reconnects come in waves. So the tolerated pause grows with the time since the first wave.
     const pauseMs = Math.min(Math.max(now - beganAt, returningCrowdMs), returningCrowdMsMax)

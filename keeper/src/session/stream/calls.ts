@@ -19,14 +19,14 @@ import type { Session } from './session.js'
 
 /** The output of a call that sends several results. */
 export interface CallStream<M extends Method> {
-  /** Aborts when the caller's stream is over, and when it cancels the call. */
+  /** Aborts when the caller's stream ends, or when the caller cancels the call. */
   readonly signal: AbortSignal
-  /** False when the process is slow: wait for `writable` before more. */
+  /** Sends a partial result. Returns false if the process reads slowly: then wait for `writable` before the next. */
   send(part: Plain.Responses[M]): boolean
   writable(): Promise<void>
 }
 
-/** Answers a call. What it returns is the response of the last result. */
+/** Handles a call. The returned value is sent as the call's last result. */
 export type CallHandler<M extends Method> = (
   session: Session,
   request: Plain.Requests[M],

@@ -81,7 +81,7 @@ export class ClientStream implements OutboundStream {
     this.#stopPermissionChecks = askWhileOpen(this.rights, 'frame hello', identity, (refusal) => this.goodbye(refusal))
   }
 
-  /** Tells a client that has no welcome yet that the queue moves. */
+  /** Reports to a client that waits for its welcome how many clients are ahead of it in the admission queue. */
   queued(ahead: number): void {
     if (this.#phase === 'opening') this.control({ queued: { ahead, nextWithinMs: this.#host.limits.queuedWithinMs } })
   }

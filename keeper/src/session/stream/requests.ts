@@ -20,6 +20,7 @@ export interface RequestsOptions {
 interface Pending {
   inFlight: number
   replies: Reply[]
+  /** Set by `finish`, and called once every request is answered. While it is set, new requests are ignored. */
   onIdle?: () => void
   /** Called when all replies are sent: more requests can be executed. */
   onSent: (() => void)[]
@@ -165,7 +166,10 @@ function takeFrameOfReplies(replies: Reply[]): Reply[] {
   return replies.splice(0, 1).map(errorIfTooLarge)
 }
 
-/** Replaces a reply too large for a frame with an error. Only a transaction has one, and it is already committed. */
+/**
+ * Replaces a reply that is too large for a frame with an error. Only a transaction can have such a reply, and that
+ * transaction is already committed.
+ */
 function errorIfTooLarge(reply: Reply): Reply {
   if (roughSize(reply) <= limits.replyBytesMax) return reply
   // The estimate is several times too high for many small keys.

@@ -61,13 +61,13 @@ export class SessionLog {
     this.#random = random
   }
 
-  /** The session's record as applied here. */
+  /** Returns the session's record from the local store. */
   session(namespace: string, id: bigint): SessionRecord | undefined {
     const kv = this.#get(sessionKey(namespace, id))
     return kv && decodeRecord('session', kv.value)
   }
 
-  /** The process that has the instance's name, as applied here. */
+  /** Returns the record of the process that currently runs as this instance, from the local store. */
   instance(namespace: string, identity: ProcessIdentity): InstanceRecord | undefined {
     const kv = this.#get(instanceKey(namespace, identity))
     return kv && decodeRecord('instance', kv.value)
@@ -75,7 +75,8 @@ export class SessionLog {
 
   /**
    * Opens a session: writes its lease, session record and instance record. Any earlier session of the instance ends.
-   * Rejects as `Member.propose`, or E_UNAVAILABLE when every attempt conflicts with another process of that name.
+   * Rejects with the errors of `Member.propose`, or with E_UNAVAILABLE if every attempt conflicts with another process
+   * that joins as the same instance.
    */
   open(joining: JoiningSession, ttlSeconds: number): Promise<Opened> {
     const secret = this.#random.bytes(16)
@@ -86,7 +87,7 @@ export class SessionLog {
   /**
    * Resumes a session on a new stream, and increments `attachment`, the count of its streams. Rejects with
    * E_SESSION_UNKNOWN, E_UNAUTHENTICATED (wrong secret, or another process's session), E_FENCED (a newer process has
-   * its instance name), and like `open`.
+   * its instance name), or the errors of `open`.
    */
   async attach(joining: JoiningSession, id: bigint, secret: Uint8Array): Promise<Opened> {
     // A lagging member catches up first, so that it does not refuse a live session.
@@ -94,7 +95,7 @@ export class SessionLog {
     return this.#attempt(joining, () => this.#planAttach(joining, id, secret))
   }
 
-  /** Ends a session and keeps its final state. False when it was gone already. */
+  /** Ends a session and stores its final state. Returns false if the session had already ended. */
   async leave(
     joining: Pick<JoiningSession, 'namespace' | 'principal'>,
     id: bigint,
@@ -112,7 +113,10 @@ export class SessionLog {
     return result.ok && result.succeeded
   }
 
-  /** Writes a minimal final state for an ended session, unless one of this process or a later one is stored. */
+  /**
+   * Writes a minimal final state for an ended session. It writes nothing if a final state of this process or a later
+   * one is stored, or if the process has joined again.
+   */
   async writeBareFinalState(namespace: string, identity: ProcessIdentity, endedWallMs: number): Promise<void> {
     const key = recordKey(namespace, 'lastword', identity.cluster, identity.role, identity.instance)
     const kv = this.#get(key)
@@ -184,13 +188,14 @@ export class SessionLog {
   /** Throws E_FENCED if a process whose session ended tries to take its instance name back from a newer process. */
   #refuseReturn({ namespace, identity, hadSession }: JoiningSession, holder: KeyValue | undefined): void {
     if (!holder || decodeRecord('instance', holder.value).identity.incarnation === identity.incarnation) return
-    if (hadSession) throw newerHasName()
+    if (hadSession) throw newerProcessError()
     // Older SDKs do not send `hadSession`. For them a stored final state is the evidence.
     const kv = this.#get(recordKey(namespace, 'lastword', identity.cluster, identity.role, identity.instance))
-    if (kv && decodeRecord('lastword', kv.value).identity.incarnation === identity.incarnation) throw newerHasName()
+    if (kv && decodeRecord('lastword', kv.value).identity.incarnation === identity.incarnation)
+      throw newerProcessError()
   }
 
-  /** Refuses a delayed hello whose process has since joined elsewhere. Replacing that session would fence it. */
+  /** Refuses a delayed hello whose process has since joined elsewhere. Otherwise the hello would fence that session. */
   #refuseDelayed({ namespace, identity, attempt }: JoiningSession, holder: KeyValue | undefined): void {
     const current = holder && this.session(namespace, holder.lease)
     if (current?.identity.incarnation !== identity.incarnation) return
@@ -206,7 +211,7 @@ export class SessionLog {
     const { namespace, identity, attempt } = joining
     const key = sessionKey(namespace, id)
     const kv = this.#get(key)
-    if (!kv) throw this.#whyGone(namespace, identity)
+    if (!kv) throw this.#endedSessionError(namespace, identity)
     const before = decodeRecord('session', kv.value)
     checkOwner(before, identity, secret)
     if (attempt > 0 && attempt < (before.attempt ?? 0)) throw newerStream()
@@ -225,14 +230,14 @@ export class SessionLog {
    * Returns the error for resuming an ended session. It is E_FENCED if a newer process has the instance name. Otherwise
    * the old process would open a new session, and the two would replace each other for ever.
    */
-  #whyGone(namespace: string, identity: ProcessIdentity): KeeperError {
+  #endedSessionError(namespace: string, identity: ProcessIdentity): KeeperError {
     const holder = this.instance(namespace, identity)
     return holder && holder.identity.incarnation !== identity.incarnation
-      ? newerHasName()
+      ? newerProcessError()
       : new KeeperError('E_SESSION_UNKNOWN', 'the session ended or never was')
   }
 
-  /** Returns an agent's principals for its instance record. The scheduler looks up by them what its host may run. */
+  /** Returns an agent's principals for its instance record. The scheduler uses them to check what the host may run. */
   #principalsOf({ identity, principals }: JoiningSession): Pick<InstanceRecord, 'principals'> {
     const isAgent = `${identity.cluster}/${identity.role}` === AGENT_ROLE
     return isAgent && this.#member.store.clusterVersion() >= hostRightsSince ? { principals } : {}
@@ -318,4 +323,4 @@ const leadershipChanged = new Set(['E_PROPOSAL_DROPPED', 'E_UNCERTAIN', 'E_NOT_L
 export const newerStream = () =>
   new KeeperError('E_FENCED', 'a newer stream of this session took over', { by: 'attachment' })
 
-const newerHasName = () => new KeeperError('E_FENCED', 'a newer process has this instance name')
+const newerProcessError = () => new KeeperError('E_FENCED', 'a newer process has this instance name')

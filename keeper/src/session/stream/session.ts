@@ -54,7 +54,9 @@ export class Session {
   beat = 0
   /** The sequence number of the newest heartbeat whose lease renewal a quorum confirmed. */
   confirmedBeat = 0
+  /** The event-loop lag that the process reported in its last heartbeat. */
   lagMs = 0
+  /** When the last frame arrived. */
   heardAt = 0 as MonotonicMs
   /** When a renewal of its lease was last queued. */
   renewedAt = 0 as MonotonicMs

@@ -24,7 +24,7 @@ export interface PublishedVariant {
   readonly revision?: number
 }
 
-/** One config to publish; its base alone if only `value` is given. */
+/** One config to publish. If only `value` is given, the config has a base value and no overlays. */
 export interface Publication {
   readonly value?: unknown
   readonly variants?: readonly PublishedVariant[]
@@ -243,7 +243,7 @@ export class LogMember implements Member {
     return undefined
   }
 
-  /** Answered by the other member of the log at once, if it listens. */
+  /** Calls the handler that member `to` has registered for the topic. Rejects if there is none. */
   async ask(to: number, topic: string, body: Uint8Array): Promise<Uint8Array> {
     const answer = this.#log.members.find((member) => member.#id === to)?.answerers.get(topic)
     if (!answer) throw new KeeperError('E_CONNECTION', `member ${to} is not there`)

@@ -15,7 +15,7 @@ import type { SessionHub } from '../hub/hub.js'
 import { allRights, type Rights } from '../rights.js'
 import type { Connection, EncodedFrame } from '../types.js'
 
-/** All of a frame, in one buffer. */
+/** Returns all bytes of a frame in one buffer. */
 export const bytesOf = ({ bytes, rest = [] }: EncodedFrame): Buffer => Buffer.concat([bytes, ...rest])
 
 export class TestConnection implements Connection {
@@ -39,7 +39,7 @@ export class TestConnection implements Connection {
     this.#writable = listener
   }
 
-  /** The peer reads all that is queued, and goes on as `stalled` says. */
+  /** Simulates that the peer reads everything queued. It does not change `stalled`. */
   drain(): void {
     this.queuedBytes = 0
     this.#writable?.()
@@ -155,7 +155,7 @@ function pushesOf(frames: readonly ServerFrame__Output[]): Push__Output[] {
   return pushes
 }
 
-/** A serialized Push as the frame it would have been. */
+/** Wraps a serialized Push in a ServerFrame, as if the push had not been split into chunks. */
 function asPushFrame(push: Buffer): Buffer {
   const length: number[] = []
   for (let rest = push.length; ; rest = Math.floor(rest / 128)) {

@@ -21,7 +21,7 @@ export class TestHub extends SessionHub {
     this.add(this.configs)
   }
 
-  /** Rows of one config, counted. */
+  /** Counts the ledger rows of one config by state. */
   summary(name: string) {
     const rows = this.configs.ledger({ name })
     const count = (test: (row: LedgerEntry) => boolean) => rows.filter(test).length
@@ -60,7 +60,7 @@ export function makeHub(member: LogMember, clock: ManualClock, options: Partial<
   })
 }
 
-/** One member and its hub; `log.members` has the others of `names`. */
+/** Creates a log with one member for each of `names`, and a hub on the first member. */
 export function makeHubAndLog(options: Partial<TestOptions> = {}, names: readonly string[] = ['n1']): Fixture {
   const clock = new ManualClock()
   const log = new SharedLog(clock, names)

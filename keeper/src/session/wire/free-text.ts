@@ -22,10 +22,11 @@ const dataFields: ReadonlySet<string> = new Set([
 /** Whether the sender may have truncated the text. SDKs truncate by bytes, between characters; agents by characters. */
 function isAtLimit(text: string): boolean {
   const spare = limits.reasonBytesMax - Buffer.byteLength(text)
+  // A UTF-8 character has up to 4 bytes, so a cut between characters leaves up to 3 bytes unused.
   return (spare >= 0 && spare < 4) || text.length === limits.agentReasonChars
 }
 
-/** One text of a process without its secrets. */
+/** Returns a process's text with its secrets masked. */
 export function maskedText(text: string, masking: Masking): string {
   if (masking instanceof KeeperError) return `hidden, because it may hold a secret: ${masking.message}`
   return masking ? masking.text(text, isAtLimit(text)) : text

@@ -31,7 +31,7 @@ export function checkConfigName(name: string, limits: SessionLimits): void {
   for (const segment of name.split('/')) checkSegment('config name segment', segment, limits)
 }
 
-/** Free text of a client that a keeper stores and shows: bounded, printable; may be empty. Throws E_BAD_NAME. */
+/** Checks client text that a keeper stores and shows. It must be short and printable. Throws E_BAD_NAME. */
 export function checkText(what: string, text: string, limits: SessionLimits): void {
   if (bytesOf(text) > limits.labelBytesMax) bad(what, `is longer than ${limits.labelBytesMax} bytes`)
   if (control.test(text)) bad(what, 'has a control character')
@@ -56,6 +56,7 @@ export function checkMap(
 
 /** At most `bytesMax` bytes of a client's reason, cut at a character. */
 export function cutReason(reason: string, bytesMax: number): string {
+  // A UTF-16 code unit takes at most 3 bytes in UTF-8, so a short reason needs no byte count.
   if (reason.length <= bytesMax / 3 || bytesOf(reason) <= bytesMax) return reason
   return Buffer.from(reason)
     .subarray(0, bytesMax)

@@ -1,4 +1,4 @@
-/** What a SessionHub is built from. All its effects go through these. */
+/** The options of a SessionHub. The hub does I/O, reads time and draws random numbers only through them. */
 
 import type { Reply, RequestBatch__Output } from '@keeper/proto'
 import type { Clock } from '../../base/clock.js'
@@ -28,7 +28,10 @@ export interface SessionHubOptions {
   /** Cryptographically secure, except in the simulator. */
   readonly random: Random
   readonly logger: Logger
-  /** Executes requests that all wait for the same thing. Resolves with one reply for each, in any order. */
+  /**
+   * Executes a batch whose requests all wait for the same thing: nothing, a quorum or the log. Resolves with the
+   * replies, in any order. A request without a reply is executed again; see `RequestsOptions.execute`.
+   */
   readonly executeRequests: (session: SessionView, batch: RequestBatch__Output) => Promise<readonly Reply[]>
   /** Which namespaces are served here; `default` alone when absent. */
   readonly namespaces?: (namespace: string) => boolean

@@ -33,7 +33,8 @@ export class BatchMemory {
   /** Writes a batch of size `bytes`. The caller must not use it afterwards. */
   async write(db: Database, batch: Batch, bytes: number, options: { sync: boolean }): Promise<void> {
     const { _write } = batch as Reusable
-    // Only the public `write` rejects on a closed database; `_write` would crash the process.
+    // Use the public `write` unless the batch can be reused and its size is worth keeping. Use it on a closed database
+    // too: `write` rejects there, while `_write` would crash the process.
     if (!_write || db.status !== 'open' || bytes < limits.batchKeptBytesMin || bytes > limits.batchKeptBytesMax)
       return await batch.write(options)
     try {

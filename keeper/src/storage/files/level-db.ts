@@ -23,7 +23,7 @@ export interface LevelDbOptions {
   /** LevelDB writes a table block by block, with a system call for each. */
   readonly blockSize: number
   readonly compression: boolean
-  /** Tables of 2 MiB, each mapped into memory while it is open. */
+  /** Limits mapped memory too, because each open table (2 MiB) is mapped into memory. */
   readonly maxOpenFiles: number
 }
 
@@ -183,7 +183,7 @@ export async function writeAheadBytes(folder: string): Promise<number> {
   return sizes.reduce((sum: number, size) => sum + (size ?? 0), 0)
 }
 
-/** These reads are large, and the caller keeps what it needs: LevelDB caches nothing. */
+/** Read options that bypass LevelDB's cache, because these reads are large and the caller keeps what it needs. */
 const uncached = { keyEncoding: 'view', valueEncoding: 'view', fillCache: false } as const
 
 const nothing = new Uint8Array(0)
@@ -200,6 +200,7 @@ async function* records(iterator: Fetching, folder: string): AsyncGenerator<{ ke
   // Prefetch: LevelDB reads on its own thread while the previous records are consumed.
   const ahead = () => {
     const fetching = iterator.nextv(FETCH_RECORDS)
+    // Avoid an unhandled rejection if the consumer stops early. The `await` below still sees the error.
     fetching.catch(() => {})
     return fetching
   }

@@ -15,7 +15,7 @@ import { TableVerifier } from './table-verifier.js'
 const KILOBYTE = 1024
 const MEGABYTE = 1024 * KILOBYTE
 
-/** Few tables are open: what was read once, at the start or by a compaction, need not stay mapped into memory. */
+/** `maxOpenFiles` is low, because a table that the start or a compaction has read need not stay mapped into memory. */
 const stateOptions: LevelDbOptions = {
   writeBufferSize: 2 * MEGABYTE,
   blockSize: 16 * KILOBYTE,
@@ -32,7 +32,7 @@ const stateOptions: LevelDbOptions = {
  *     marks          where the log ends, in two slots that are overwritten in place; see marks.ts
  *     ballast        filler, deleted when the disk is full; see reopening-disk.ts
  *     reserve        filler, deleted when LevelDB has no space to open `state/`; see `open`
- *     holder         pid of the last process that opened it; only for messages, the lock is LevelDB's
+ *     holder         pid of the last process that opened the folder; only for error messages, as LevelDB has the lock
  */
 export class LevelDisk implements RawDisk {
   readonly folder: string
@@ -51,8 +51,8 @@ export class LevelDisk implements RawDisk {
 
   /**
    * Opens the folder. LevelDB needs space to open, because it first converts its write-ahead log into tables. On a
-   * full disk, deleting the ballast and then the reserve provides that space. The space of the old log then becomes
-   * the next reserve.
+   * full disk, deleting the ballast and then the reserve provides that space. LevelDB then deletes its write-ahead log,
+   * and the freed space becomes the next reserve.
    */
   async open(): Promise<void> {
     if (await this.#tryOpen()) return

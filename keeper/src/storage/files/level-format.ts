@@ -10,6 +10,7 @@ import { KeeperError } from '../../base/errors.js'
 /** The manifest is a log of blocks of this size. A record header never spans two blocks. */
 const LOG_BLOCK_BYTES = 32 * 1024
 const LOG_HEAD_BYTES = 7
+/** Record types: 1 is a whole record; 2, 3 and 4 are the first, a middle and the last fragment of a record. */
 const FIRST_OR_WHOLE = new Set([1, 2])
 const LAST_OR_WHOLE = new Set([1, 4])
 
@@ -18,7 +19,7 @@ export function liveTables(manifest: Buffer): Set<number> {
   const live = new Set<number>()
   for (const edit of logRecords(manifest)) {
     const { added, deleted } = readEdit(new ByteReader(edit))
-    // an edit may move a table from one level to the next
+    // Delete before adding, because an edit that moves a table to the next level lists the table in both.
     for (const number of deleted) live.delete(number)
     for (const number of added) live.add(number)
   }
@@ -135,9 +136,10 @@ function* blockValues(typed: Buffer): Generator<Buffer> {
   const restarts = block.readUInt32LE(block.length - 4)
   const reader = new ByteReader(block.subarray(0, block.length - 4 * (restarts + 1)))
   while (reader.remaining > 0) {
+    // An entry has three lengths (shared key prefix, rest of the key, value), the rest of the key, and the value.
     reader.uint()
-    const [own, value] = [reader.uint(), reader.uint()]
-    reader.skip(own)
+    const [keyRestLength, value] = [reader.uint(), reader.uint()]
+    reader.skip(keyRestLength)
     yield reader.raw(value)
   }
 }
@@ -150,6 +152,7 @@ function uncompressed(bytes: Buffer): Buffer {
   while (reader.remaining > 0) {
     const tag = reader.byte()
     const kind = tag & 3
+    // Kind 0 is a literal. Kinds 1, 2 and 3 copy `count` bytes from `back` bytes earlier in the output.
     if (kind === 0) {
       const literal = reader.raw(literalLength(tag >>> 2, reader))
       literal.copy(whole, length)

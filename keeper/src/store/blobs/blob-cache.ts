@@ -1,7 +1,7 @@
 import { limits } from '../../base/limits.js'
 import { asBuffer } from '../pages/page.js'
 
-/** Number of weak references to large blobs. */
+/** The limit on weak references to large blobs. */
 const REMEMBERED_MAX = 64
 
 /** An LRU cache of blobs, with weak references to large ones. Keys are content hashes, so no entry goes stale. */

@@ -24,7 +24,7 @@ export interface BlobTables {
 type BlobPut = Extract<CommandBody, { kind: 'blobPut' }>
 type BlobCompose = Extract<CommandBody, { kind: 'blobCompose' }>
 
-/** Most running hashes kept for incomplete blobs. Dropping one only costs re-reading the blob's chunks. */
+/** The limit on running hashes of incomplete blobs. Dropping one only costs re-reading the blob's chunks. */
 const SUMS_MAX = 64
 
 const EMPTY = Buffer.alloc(0)
@@ -50,7 +50,8 @@ export class Blobs {
   }
 
   /**
-   * Lets the cache serve a blob from the caller's immutable bytes while those are alive, which avoids a second copy.
+   * Lets the cache serve a large blob from the caller's immutable bytes until they are garbage-collected. This avoids
+   * a second copy.
    */
   lend(hash: string, bytes: Uint8Array): void {
     if (bytes.length > limits.blobCachedBytesMax && this.bytesOf(hash) === bytes.length)
@@ -63,7 +64,7 @@ export class Blobs {
     if (!manifest?.whole) return undefined
     const known = this.#cache.get(hash)
     if (known) return known
-    const blob = this.#whole(hashBytes(hash), manifest)
+    const blob = this.#assemble(hashBytes(hash), manifest)
     // Do not cache a piece, because it is read only once, for a comparison.
     return manifest.users > 0 ? blob : this.#cache.add(hash, blob)
   }
@@ -109,7 +110,7 @@ export class Blobs {
     if (old) this.delete(hash)
     const keys = pieces.map(hashBytes)
     const bytes = this.#bytesOfPieces(keys)
-    for (const piece of distinct(keys)) this.#count(piece, 1)
+    for (const piece of distinct(keys)) this.#addReferences(piece, 1)
     this.#tables.blobChunks.put(chunkKey(key, 0), Buffer.concat(keys), undefined, true)
     this.#tables.blobs.put(
       key,
@@ -140,7 +141,7 @@ export class Blobs {
     this.#sums.delete(hash)
     const manifest = this.#manifest(key)
     if (!manifest || manifest.users > 0) return
-    if (manifest.composed) for (const piece of distinct(this.#pieceKeys(key))) this.#count(piece, -1)
+    if (manifest.composed) for (const piece of distinct(this.#pieceKeys(key))) this.#addReferences(piece, -1)
     this.#tables.blobs.delete(key)
     for (const chunk of this.#tables.blobChunks.keys(key, prefixEnd(key))) this.#tables.blobChunks.delete(chunk)
   }
@@ -176,11 +177,11 @@ export class Blobs {
   }
 
   #finish(key: Buffer, hash: string, manifest: Manifest): boolean {
-    const right = this.#sumOf(key, hash, manifest) === hash
-    if (right) this.#tables.blobs.put(key, encodeManifest({ ...manifest, whole: true }))
+    const hashMatches = this.#sumOf(key, hash, manifest) === hash
+    if (hashMatches) this.#tables.blobs.put(key, encodeManifest({ ...manifest, whole: true }))
     else this.delete(hash)
     this.#sums.delete(hash)
-    return right
+    return hashMatches
   }
 
   #sumOf(key: Buffer, hash: string, { chunks }: Manifest): string {
@@ -196,7 +197,7 @@ export class Blobs {
     return bytes && decodeManifest(bytes)
   }
 
-  #whole(hash: Uint8Array, { chunks, bytes, composed }: Manifest): Buffer {
+  #assemble(hash: Uint8Array, { chunks, bytes, composed }: Manifest): Buffer {
     if (chunks === 1 && !composed) return this.#onlyChunk(hash)
     const whole = Buffer.allocUnsafeSlow(bytes)
     let end = 0
@@ -237,7 +238,7 @@ export class Blobs {
   }
 
   /** Adjusts a piece's reference count. */
-  #count(piece: Buffer, more: number): void {
+  #addReferences(piece: Buffer, more: number): void {
     const manifest = this.#manifest(piece)
     if (manifest) this.#tables.blobs.put(piece, encodeManifest({ ...manifest, users: manifest.users + more }))
   }
@@ -275,7 +276,7 @@ interface Manifest {
   readonly composed: boolean
 }
 
-/** Encodes a manifest. It omits the unused fields for pieces, so that the bytes match those of older members. */
+/** Encodes a manifest. It omits `users` and `composed` when both are unset, to match the bytes of older members. */
 function encodeManifest({ chunks, received, bytes, whole, users, composed }: Manifest): Buffer {
   const to = new ByteWriter(32).uint(chunks).uint(received).uint(bytes).boolean(whole)
   if (users > 0 || composed) to.uint(users).boolean(composed)

@@ -10,9 +10,9 @@ import type { CommandBody } from '../types.js'
 export const CLUSTER_VERSION = 12
 
 /**
- * From this version on the state is smaller. One record has the results of consecutive plain puts, and the history
- * omits optional index records. All members must change the format at the same log entry, so the `clusterVersion`
- * command makes the switch.
+ * From this version on the state is smaller. The dedup table stores the results of consecutive single puts in one
+ * record (see dedup.ts), and the history omits optional index records. All members must change the format at the same
+ * log entry, so the `clusterVersion` command makes the switch.
  */
 export const smallStateSince = 4
 
@@ -20,8 +20,8 @@ export const smallStateSince = 4
 export const steppedDeletesVersion = 5
 
 /**
- * From this version on the history stores a large revision in parts. Only the size of its response then limits a
- * user's transaction.
+ * From this version on the history stores a large revision in parts. A user's transaction may then delete any amount
+ * of data, as long as its response fits the size limit.
  */
 export const historyPartsSince = 6
 

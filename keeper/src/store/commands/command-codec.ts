@@ -99,7 +99,7 @@ const bodies: { readonly [K in Kind]: BodyCodec<K> } = {
   },
 }
 
-/** Codes on disk and wire: append only. Code 7 is reserved: nothing writes it. */
+/** The index of a kind is its code on disk and on the wire, so only append. Code 7 is reserved: nothing writes it. */
 const kinds: readonly Kind[] = [
   'txn',
   'leaseGrant',
@@ -147,14 +147,14 @@ function expectEnd(from: ByteReader): void {
   if (from.remaining > 0) throw new KeeperError('E_CORRUPT', `${from.remaining} bytes behind the last command`)
 }
 
-/** One command alone: what a blob for `blobExecute` holds. Throws E_TOO_LARGE for transactions nested too deeply. */
+/** Encodes one command, as the content of a blob for `blobExecute`. Throws E_TOO_LARGE for too deep nesting. */
 export function encodeCommand(command: Command): Buffer {
   const to = new ByteWriter(sizeHint(command.body)).byte(COMMAND_FORMAT)
   writeCommand(to, command, command.body)
   return to.finish()
 }
 
-/** Room that is enough for a small write, so that the writer need not grow. */
+/** Estimates the encoded size of a command, so that the writer need not grow for a small write. */
 function sizeHint(body: CommandBody): number {
   let bytes = 128
   if (body.kind === 'txn')
@@ -163,7 +163,7 @@ function sizeHint(body: CommandBody): number {
   return bytes
 }
 
-/** Throws E_HALTED for an unknown format or kind, E_CORRUPT for what is no command. */
+/** Throws E_HALTED for an unknown format or kind, and E_CORRUPT for malformed bytes. */
 export function decodeCommand(bytes: Uint8Array): Command {
   const from = new ByteReader(bytes)
   expectFormat(from)
@@ -178,7 +178,7 @@ export interface EncodedCommands {
   readonly bytes: Uint8Array
 }
 
-/** Commands for `joinBatch`. Throws as `encodeCommand`. */
+/** Encodes commands for `joinBatch`. Throws like `encodeCommand`. */
 export function encodeForBatch(commands: readonly Command[]): EncodedCommands {
   const to = new ByteWriter(commands.reduce((sum, { body }) => sum + sizeHint(body), 0))
   for (const command of commands) writeCommand(to, command, command.body)
@@ -214,7 +214,7 @@ export function openBatch(bytes: Uint8Array): EncodedCommands {
   return { count, bytes: bytes.subarray(begin) }
 }
 
-/** Throws as `decodeCommand`. */
+/** Throws like `decodeCommand`. */
 export function decodeBatch(bytes: Uint8Array): CommandBatch {
   const from = new ByteReader(bytes)
   expectFormat(from)

@@ -1,8 +1,11 @@
 /**
- * Stores the results of each session's requests, so that a retry has no second effect. Three bounds apply: the
- * session's low-water mark, the results per session, and the total of sessions and bytes (LRU eviction). The client has
- * received all results below its low-water mark. A plain put is a transaction whose only result is a put without a
- * previous value.
+ * Stores the results of each session's requests, so that a retry has no second effect. Three bounds apply:
+ * - The session's low-water mark. The client has received all results below that sequence number.
+ * - A limit on the results per session.
+ * - Limits on the number of sessions and on total bytes. The least recently used session is evicted.
+ *
+ * A plain put is a transaction whose only result is a put without a previous value. A run is a series of plain puts
+ * with consecutive sequence numbers and revisions. The results of a run share one row.
  */
 
 import { ByteReader, ByteWriter } from '../../base/codec.js'
@@ -16,9 +19,9 @@ import { decodeResult, encodeResult, encodeRun, isPlainPut, resultsIn } from './
 export interface DedupTables {
   /** Session → its row. */
   readonly dedupSessions: PagedMap
-  /** Entry index of the last use, then session → nothing. */
+  /** Entry index of the last use, then session → nothing. This is the order of eviction. */
   readonly dedupOrder: PagedMap
-  /** Session, then sequence → result, or a run of them of which this is the first; see result-codec.ts. */
+  /** Session, then sequence → one result, or the run that begins at this sequence; see result-codec.ts. */
   readonly dedupResults: PagedMap
 }
 
@@ -27,7 +30,7 @@ interface SessionRow {
   lowWater: number
   /** Rows in `dedupResults`. */
   results: number
-  /** Entry index at about its last use. */
+  /** The entry index of the session's last use, accurate to `TOUCH_ENTRIES`. */
   touched: number
 }
 
@@ -35,7 +38,7 @@ interface SessionRow {
 const TOUCH_ENTRIES = 1_024
 /** The low-water mark advances only in steps of at least this size, so that results are dropped in batches. */
 const LOW_WATER_STEP = 64
-/** Number of cached session rows. */
+/** The limit on cached session rows. */
 const CACHED_MAX = 16_384
 const EMPTY = Buffer.alloc(0)
 
@@ -103,6 +106,7 @@ export class Dedup {
     if (index - row.touched >= TOUCH_ENTRIES) this.#touch(cached, index)
     if (id.lowWater - row.lowWater >= LOW_WATER_STEP) this.#forgetBelow(id.lowWater, cached)
     if (row.results > limits.dedupResultsPerSession) this.#forgetBelow(this.#endOfFirst(session), cached)
+    // Evict other sessions until the tables are within their limits.
     while (this.#full() && this.#evictOldest(session));
   }
 
@@ -216,7 +220,7 @@ export class Dedup {
     )
   }
 
-  /** Forgets the session longest unused; false when only `current` is left. */
+  /** Evicts the least recently used session other than `current`. Returns false if there is none. */
   #evictOldest(current: Uint8Array): boolean {
     let oldest: Buffer | undefined
     this.#tables.dedupOrder.scan(EMPTY, undefined, (page, slot) => {

@@ -7,14 +7,17 @@ import type { CommandResult, KeyValue, OperationResult } from '../types.js'
 import { readCode, readList } from './codec-helpers.js'
 
 const RESULT_FORMAT = 1
-/** Results of plain puts whose sequences and revisions both count up: how many, and the first one's revision. */
+/**
+ * A run has the results of plain puts (see `isPlainPut`) with consecutive sequence numbers and revisions. It is
+ * encoded as their count and the first revision.
+ */
 const RUN_FORMAT = 2
 const formats = [undefined, RESULT_FORMAT, RUN_FORMAT] as const
 const kinds = ['put', 'delete', 'range', 'txn', 'leaseGrant', 'leaseRevoke'] as const
 
 /**
- * The result as bytes. Over `limits.dedupResultBytesMax` it is cut: no previous values, and a range says
- * `more: true` with its count and without its kvs.
+ * Encodes a result. A result above `limits.dedupResultBytesMax` is shortened: it loses its previous values, and a
+ * range keeps its count, loses its kvs and gets `more: true`.
  */
 export function encodeResult(result: CommandResult): Buffer {
   const whole = write(result)

@@ -1,6 +1,7 @@
 /**
- * Large deletes as cluster version 5 executes them: in steps, or not at all. This code serves logs of that version, and
- * clusters that still have such a member. Its results, error texts included, enter the state hash and must not change.
+ * Large deletes as cluster version 5 executes them: a lone range delete runs in steps, and any other large delete is
+ * refused. This code serves logs of that version, and clusters that still have a member of that version. Its results,
+ * error texts included, enter the state hash and must not change.
  */
 
 import { ByteReader, ByteWriter } from '../../base/codec.js'
@@ -12,27 +13,28 @@ import type { PagedMap } from '../pages/paged-map.js'
 import type { CommandResult, KeyValue, OperationResult, RequestId, Txn } from '../types.js'
 import { TxnBudget, tooLarge } from './txn-budget.js'
 
-/** The most that one revision deletes. */
-const WHOLE = { keys: 10_000, bytes: 32 * 1024 * 1024 }
+/** The limit on what one revision may delete. */
+const REVISION_MAX = { keys: 10_000, bytes: 32 * 1024 * 1024 }
+/** What one step of a larger delete removes. */
 const STEP = { keys: 1_000, bytes: 2 * 1024 * 1024 }
-/** Abandoned deletes are forgotten beyond this number. */
+/** The limit on unfinished deletes that are tracked, because a client may abandon its delete. */
 const IN_PROGRESS_MAX = 1_000
 
 /** Also bounds the keys and bytes that a transaction deletes or replaces. Throws E_TOO_LARGE. */
 export class SteppedBudget extends TxnBudget {
-  readonly #left = { ...WHOLE }
+  readonly #left = { ...REVISION_MAX }
 
   override expectDelete(keyspace: KeyspaceState, range: KeyRange): void {
     if (keyspace.fits(range, this.#left)) return
     throw tooLarge(
-      `it would delete more than ${WHOLE.keys} keys or ${WHOLE.bytes} bytes: delete a range alone, without compares and previous values`,
+      `it would delete more than ${REVISION_MAX.keys} keys or ${REVISION_MAX.bytes} bytes: delete a range alone, without compares and previous values`,
     )
   }
 
   override replaced(kvs: readonly KeyValue[], deleted: boolean): void {
     if (deleted) this.#left.keys -= kvs.length
     for (const { value } of kvs) this.#left.bytes -= value.length
-    if (this.#left.bytes < 0) throw tooLarge(`it would replace more than ${WHOLE.bytes} bytes`)
+    if (this.#left.bytes < 0) throw tooLarge(`it would replace more than ${REVISION_MAX.bytes} bytes`)
   }
 
   protected override sizeOf(kv: KeyValue): number {
@@ -52,7 +54,7 @@ export function deleteStep(
   if (!isAlone || operation?.kind !== 'delete' || !operation.rangeEnd || operation.prevKv) return undefined
   expectKey(operation.key)
   const range = keyRange(operation)
-  if (!isContinuation && keyspace.fits(range, WHOLE)) return undefined
+  if (!isContinuation && keyspace.fits(range, REVISION_MAX)) return undefined
   const deleted = keyspace.deleteFirst(range, change, STEP).length
   return { kind: 'delete', deleted, prevKvs: [], ...(keyspace.read(range, 1).length > 0 && { more: true }) }
 }

@@ -19,7 +19,7 @@ export class TxnBudget {
   /** A hook for `SteppedBudget`, called with the versions that a put or a delete replaced. */
   replaced(_kvs: readonly KeyValue[], _deleted: boolean): void {}
 
-  /** A key-value's size in the response: a tag and a varint for each field, and the same for the whole. */
+  /** A key-value's protobuf size in the response. Each field, and the message itself, adds a tag and a varint. */
   protected sizeOf({ key, value, createRevision, modRevision, version, lease }: KeyValue): number {
     let bytes = key.length + value.length + (lease === 0n ? 0 : LEASE_BYTES)
     for (const number of [key.length, value.length, createRevision, modRevision, version]) bytes += fieldBytes(number)

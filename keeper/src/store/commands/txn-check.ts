@@ -6,7 +6,7 @@ import { compareBytes, type KeyRange, keyRange } from '../keys/key-range.js'
 import { expectKey } from '../keys/keyspace.js'
 import type { Keyspace, Operation, Txn } from '../types.js'
 
-/** The key that a put writes: known once the transaction's revision is. */
+/** Returns the key that a put writes. With `revisionSuffix`, that key depends on the transaction's revision. */
 export type KeyOf = (put: Extract<Operation, { kind: 'put' }>) => Uint8Array
 
 /** The system keyspace allows more operations, because a change set of any size is one transaction. */
@@ -28,7 +28,7 @@ export function mutates(txn: Txn): boolean {
   return txn.success.some(operationMutates) || txn.failure.some(operationMutates)
 }
 
-/** True if the branch could write a key twice, which a single plain operation cannot. */
+/** True if the branch could write a key twice: it has several operations, or a nested transaction. */
 const canOverlap = (branch: readonly Operation[]): boolean => branch.length > 1 || branch[0]?.kind === 'txn'
 
 const operationMutates = (operation: Operation): boolean =>
@@ -74,7 +74,10 @@ function duplicate(key: string): KeeperError {
   return new KeeperError('E_DUPLICATE_KEY', `written twice: ${Buffer.from(key, 'latin1').toString('utf8')}`)
 }
 
-/** Keys written by a branch. A key may be put by both branches of one nested transaction, and not otherwise twice. */
+/**
+ * Returns the keys that a branch writes. Throws E_DUPLICATE_KEY if a key is put twice, or both put and deleted. The
+ * two branches of one nested transaction may put the same key, because only one of them runs.
+ */
 function checkOverlaps(branch: readonly Operation[], keyOf: KeyOf): Written {
   const written: Written = { puts: new Set(), deletes: new IntervalSet() }
   for (const operation of branch) if (operation.kind === 'delete') written.deletes.add(keyRange(operation))
@@ -119,6 +122,7 @@ class IntervalSet {
 
   has(key: Uint8Array): boolean {
     const at = this.#firstEndingFrom(key)
+    // Check two ranges, because `high` is exclusive and the first range may end exactly at `key`.
     for (const range of this.ranges.slice(at, at + 2))
       if (compareBytes(range.low, key) <= 0 && (range.high === undefined || compareBytes(key, range.high) < 0))
         return true

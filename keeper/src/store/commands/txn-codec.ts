@@ -4,7 +4,7 @@ import type { ByteReader, ByteWriter } from '../../base/codec.js'
 import type { Compare, Comparison, DeleteOperation, Operation, PutOperation, RangeRequest, Txn } from '../types.js'
 import { expectDepth, natural, readCode, readCount, readList, unknown } from './codec-helpers.js'
 
-/** Codes on disk and wire, all of them: append only. */
+/** In each of these lists, an item's index is its code on disk and on the wire. So only append to them. */
 const targets = ['version', 'createRevision', 'modRevision', 'lease', 'value', 'blob', 'term'] as const
 const comparisons: readonly Comparison[] = ['equal', 'greater', 'less', 'notEqual']
 const operations = ['put', 'delete', 'range', 'txn', 'leaseGrant', 'leaseRevoke'] as const
@@ -94,7 +94,7 @@ function readOperation(from: ByteReader, depth: number): Operation {
 
 const flag = (set: boolean, bit: number) => (set ? 1 << bit : 0)
 
-/** Flags that this version does not know change what a command means. */
+/** Reads `known` flag bits. Throws E_HALTED for a higher bit, because an unknown flag changes what a command means. */
 function readFlags(from: ByteReader, known: number): number {
   const flags = from.uint()
   if (flags >= 1 << known) throw unknown('flags', flags)

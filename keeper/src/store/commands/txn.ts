@@ -92,6 +92,7 @@ const executors: Executors = {
     return { kind: 'delete', deleted, prevKvs }
   },
   range: ({ range }, { keyspace, change, budget }) => {
+    // Once the transaction has written, its reads see the new revision.
     const now = change.events.length > 0 ? change.revision : keyspace.revision
     if (range.revision > 0 && range.revision !== now) refusePastRead(range.revision, keyspace)
     const result = keyspace.range(budget ? { ...range, bytesMax: budget.answerBytes } : range, now)
@@ -151,6 +152,7 @@ function holds(compare: Compare, context: TxnContext): boolean {
     ? context.keyspace.read(range, Number.POSITIVE_INFINITY)
     : [context.keyspace.get(compare.key)].filter((kv) => kv !== undefined)
   const verdict = verdicts[compare.comparison]
+  // A missing key compares as if its numbers were 0. A compare of its value always fails.
   if (kvs.length === 0) return compare.target !== 'value' && verdict(orderOf(compare, absent))
   return kvs.every((kv) => verdict(orderOf(compare, kv)))
 }

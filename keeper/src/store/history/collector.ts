@@ -23,7 +23,7 @@ interface DeleteBatch {
 export class Collector {
   readonly #keyspace: Keyspace
   readonly #reader: StateReader
-  /** The revision up to which pointers are deleted from disk. Chunks that end below it are deleted too. */
+  /** Pointers up to this revision are deleted from disk, and so are the chunks that end below this revision. */
   #collected: number
   /** Parts before this key are deleted, or in a flush that the reader does not see yet. */
   #nextPart: Uint8Array
@@ -41,7 +41,7 @@ export class Collector {
     return this.#collected
   }
 
-  /** Deletes for the flush that is being made. */
+  /** Hands out the keys that the next flush must delete. Empty if no batch is ready. */
   take(): readonly Uint8Array[] {
     const batch = this.#ready
     this.#ready = undefined
@@ -110,7 +110,7 @@ export class Collector {
       const keysOf = (await this.#isSparse(left)) ? pointedKeys : endedKeys
       for (const { record, revision } of left)
         for (const ended of keysOf(record)) deletes.push(pointerKey(keyspace, ended, revision))
-      // the events of revision `upTo` can still be watched
+      // Keep the chunk that contains revision `upTo`, because that revision's events can still be watched.
       if (first + records.length <= upTo) deletes.push(Buffer.from(key))
       bytes += value.length
       if (deletes.length > BATCH_KEYS || bytes > BATCH_BYTES) return { upTo: last, deletes }
@@ -119,9 +119,10 @@ export class Collector {
   }
 
   /**
-   * True if the chunk was written with sparse pointers (see `pointedKeys`). The disk does not record that. A chunk from
-   * before `smallStateSince` has all pointers, except for revisions already compacted when it was written. So this
-   * probes for the first and the last optional pointer.
+   * True if the chunk was written in the sparse format, which omits optional pointers (see `pointedKeys`). The disk
+   * does not record the format. A chunk from before `smallStateSince` has all pointers, except those of revisions that
+   * were already compacted when it was written. So this method looks up the first and the last optional pointer, and
+   * the chunk is sparse if neither exists.
    */
   async #isSparse(records: readonly { readonly record: Uint8Array; readonly revision: number }[]): Promise<boolean> {
     const optionalPointer = ({ record, revision }: (typeof records)[number]): Buffer | undefined => {

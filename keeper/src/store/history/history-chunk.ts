@@ -30,15 +30,15 @@ export interface HistoryChunk {
   readonly end: number
   readonly bytes: number
   readonly full: boolean
-  /** Appends the record of revision `end`, and returns its size. `packed` precedes `events`. */
+  /** Appends the record of revision `end`, and returns its size. `packed` has the revision's earlier events. */
   append(events: readonly Event[], packed?: readonly Part[]): number
   /** Undefined for a revision without parts. */
   parts(revision: number): readonly Buffer[] | undefined
-  /** A view; valid until the next append. */
+  /** Returns a view of the revision's record, which is valid until the next append. */
   record(revision: number): Buffer
   /**
-   * The chunk's records for a flush: the chunk itself, and pointers for the versions that ended after `compacted`.
-   * For `sparse`, see `pointedKeys`.
+   * Returns the database records for a flush: the chunk itself, its parts, and pointers for the versions that were
+   * replaced or deleted after `compacted`. `sparse` omits the optional pointers; see `pointedKeys`.
    */
   puts(keyspace: Keyspace, compacted: number, sparse: boolean): Iterable<StatePut>
 }

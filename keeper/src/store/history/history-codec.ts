@@ -3,8 +3,11 @@
  * - `e` + first revision: a chunk with the events of consecutive revisions, each with the previous version.
  * - `k` + key + revision: a pointer, which says that this revision replaced or deleted a version of the key.
  *
- * A key's value at revision R is the previous version in its first event after R, or else its newest version. That
- * event is found by its pointer or, if the pointer was omitted, by walking back from a later event of the key.
+ * To read a key at revision R, find the key's first event after R, and take the previous version from that event. If
+ * there is no such event, take the key's newest version. A pointer leads to the event. The sparse format omits most
+ * pointers, so a reader may have to walk back from a later event of the key.
+ *
+ * A version has "ended" once it is replaced or deleted.
  */
 
 import { ByteReader, type ByteWriter } from '../../base/codec.js'
@@ -98,6 +101,7 @@ function readVersion(from: ByteReader, key: Uint8Array, modRevision: number): Ke
 export function writeHistory(to: ByteWriter, events: readonly Event[]): void {
   to.byte(HISTORY_FORMAT).uint(events.length)
   for (const event of events) {
+    // Flags: 1 for a put, 2 if the event has a previous version.
     to.byte((event.type === 'put' ? 1 : 0) | (event.prevKv ? 2 : 0)).bytes(event.kv.key)
     if (event.type === 'put') writeVersion(to, event.kv)
     if (event.prevKv) writeVersion(to.uint(event.prevKv.modRevision), event.prevKv)
@@ -119,8 +123,9 @@ export function readChunk(chunk: Uint8Array): Buffer[] {
 export const endedKeys = (record: Uint8Array): Buffer[] => onceEach(keysEnded(record, false))
 
 /**
- * The ended keys that need a pointer in the sparse format. Most versions can be found through the next version's
- * record. A deleted one has no next version, and every `POINTED_EVERY`th gets a pointer to keep the walk short.
+ * Returns the ended keys that need a pointer in the sparse format. Most versions can be found through the next
+ * version's record. A deleted version has no next one, so it needs a pointer. Every `POINTED_EVERY`th version gets
+ * one too, which keeps the walk short.
  */
 export const pointedKeys = (record: Uint8Array): Buffer[] => onceEach(keysEnded(record, true))
 
@@ -141,11 +146,13 @@ function keysEnded(record: Uint8Array, sparse: boolean): Buffer[] {
   for (let left = from.uint(); left > 0; left--) {
     const flags = from.byte()
     const key = from.bytes()
-    if (flags & 1) skipVersion(from)
-    if (!(flags & 2)) continue
+    const isPut = (flags & 1) !== 0
+    const hasPrevious = (flags & 2) !== 0
+    if (isPut) skipVersion(from)
+    if (!hasPrevious) continue
     from.uint()
     const version = skipVersion(from)
-    if (!sparse || !(flags & 1) || version % POINTED_EVERY === 0) keys.push(key)
+    if (!sparse || !isPut || version % POINTED_EVERY === 0) keys.push(key)
   }
   return keys
 }
@@ -159,7 +166,7 @@ function skipVersion(from: ByteReader): number {
   return version
 }
 
-/** Views on `record`. Throws E_DATA_VERSION, E_CORRUPT. */
+/** Decodes a revision's events. Their bytes are views of `record`. Throws E_DATA_VERSION or E_CORRUPT. */
 export function readHistory(keyspace: Keyspace, revision: number, record: Uint8Array): Event[] {
   const from = new ByteReader(record)
   const format = from.byte()

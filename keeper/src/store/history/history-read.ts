@@ -51,17 +51,19 @@ interface Change {
 }
 
 interface Step {
-  /** Newest versions that are not newer than the revision. */
+  /** The current versions that have not changed since the requested revision. */
   readonly kvs: KeyValue[]
   /** Where the next step begins; undefined at the end. */
   readonly next: Uint8Array | undefined
   /** Key → its first change after the revision, as far as memory knows. */
   readonly changed: Map<string, Change>
+  /** The pointers on disk for this step's keys. */
   readonly disk: AsyncIterable<{ key: Uint8Array; value: Uint8Array }>
 }
 
 /**
- * `range` at an uncompacted past revision. `past` is called at each step, because a snapshot may replace the state.
+ * Reads a range at an uncompacted past revision. `past` is called at each step, because a snapshot may replace the
+ * state.
  */
 export async function rangeAt(past: () => Past, reader: StateReader, request: RangeRequest): Promise<RangeResult> {
   past().keyspace.expectReadable(request.revision)
@@ -87,15 +89,16 @@ function takeStep({ keyspace, history }: Past, reader: StateReader, range: KeyRa
   const newest = readNewest(keyspace, range, revision, changed)
   const low = pointerBound(keyspace.keyspace, range.low)
   const bound = pointerBound(keyspace.keyspace, newest.next ?? range.high)
+  // If memory has too many pointers in the range, end the step after the key of the pointer at the limit.
   const cut = history.pointerAt(low, bound, STEP_POINTERS)
   const next = cut ? after(readPointer(cut).key) : newest.next
   const high = cut ? pointerBound(keyspace.keyspace, next) : bound
-  for (const pointer of history.pointers(low, high)) note(changed, readPointer(pointer), revision)
+  for (const pointer of history.pointers(low, high)) noteChange(changed, readPointer(pointer), revision)
   return { kvs: newest.kvs, next, changed, disk: reader.iterate({ low, high }) }
 }
 
 /** Keeps the first change of each key after `revision`. */
-function note(changed: Map<string, Change>, change: Change, revision: number): void {
+function noteChange(changed: Map<string, Change>, change: Change, revision: number): void {
   if (change.revision <= revision) return
   const name = keyText(change.key)
   const known = changed.get(name)
@@ -122,7 +125,7 @@ function readNewest(
     if (createRevision > revision) return true
     const key = Buffer.from(keyView(page, slot))
     if (modRevision > revision) {
-      note(changed, { key, revision: modRevision }, revision)
+      noteChange(changed, { key, revision: modRevision }, revision)
       return true
     }
     const payload = kv.valueAt(page, slot)
@@ -144,7 +147,7 @@ async function finishStep(
   for await (const record of disk) {
     const change = readPointer(record.key)
     if (next && compareBytes(change.key, next) >= 0) break
-    note(changed, change, revision)
+    noteChange(changed, change, revision)
     if (++followed === STEP_POINTERS) next = after(change.key)
   }
   const isWithin = ({ key }: { readonly key: Uint8Array }) => !next || compareBytes(key, next) < 0
@@ -170,7 +173,8 @@ async function versionsAt(
     // Sort by revision, so that changes in the same chunk are read together.
     for (const change of left.toSorted((one, other) => one.revision - other.revision)) {
       const before = await versionBefore(change)
-      // a delete leaves a pointer, so without one the key did not exist before its creation
+      // The key did not exist at `revision`. Had an earlier version been deleted since, the delete would have left a
+      // pointer, and the walk would have started there.
       if (!before || before.createRevision > revision) continue
       if (before.modRevision <= revision) found.push(before)
       else further.push({ key: change.key, revision: before.modRevision })
@@ -188,7 +192,7 @@ function versionReader(past: () => Past, reader: StateReader): (change: Change) 
     const name = keyText(key)
     if (last?.revision === revision && last.versions.has(name)) return last.versions.get(name)
     for await (const events of eventsOf(past, reader, revision, await recordOf(revision), keyRange({ key }))) {
-      // The first event of a key counts, because a second one found what the first one put.
+      // Reversed, so that a key's first event wins. A second event's previous version is from this same revision.
       last = { revision, versions: new Map(events.reverse().map(({ kv, prevKv }) => [keyText(kv.key), prevKv])) }
       if (last.versions.has(name)) return last.versions.get(name)
     }

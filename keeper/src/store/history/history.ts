@@ -1,6 +1,7 @@
 /**
- * Recent history that may not be on disk yet. A record stays here until the flush after the one that wrote it, so a
- * reader always finds a revision here or on disk. `collector.ts` deletes history below `compacted`.
+ * Recent history that may not be on disk yet. Each revision has one record with its events, and consecutive records
+ * form a chunk. A record stays here until the flush after the one that wrote it, so a reader always finds a revision
+ * here or on disk. `collector.ts` deletes history below `compacted`.
  */
 
 import { lazily } from '../pages/lazily.js'
@@ -20,16 +21,17 @@ export class History {
   readonly #keyspace: Keyspace
   /** Revision of the next record. */
   #next: number
-  /** In order and without gaps; the last one may still grow. */
+  /** The chunks in order, without gaps. The last one may still grow. */
   #chunks: HistoryChunk[] = []
-  /** How many of them the last flush took. */
+  /** How many of `#chunks` the last flush took. */
   #taken = 0
   /** Bytes of large revisions and of records that begin with a delete, since the last flush. */
   #deletedBytes = 0
   /** Pointers from each key to the revisions here that replaced or deleted it. Built on the first read of the past. */
   #pointers: PagedMap | undefined
+  /** `#pointers` is complete up to this revision. */
   #indexed = 0
-  /** Parts of the revision after `#indexed` whose pointers are made. */
+  /** How many parts of the next revision are already in `#pointers`. A large revision has several parts. */
   #indexedParts = 0
 
   constructor(keyspace: Keyspace, revision: number) {
@@ -47,7 +49,7 @@ export class History {
     return this.#deletedBytes
   }
 
-  /** Appends the next revision's record, and returns its size. `packed` precedes `events`. */
+  /** Appends the next revision's record, and returns its size. `packed` has the revision's earlier events. */
   append(events: readonly Event[], packed?: readonly Part[]): number {
     let last = this.#chunks.length > this.#taken ? this.#chunks.at(-1) : undefined
     if (!last || last.full) {
@@ -131,6 +133,7 @@ export class History {
       const ended = record ? endedKeys(record) : []
       for (const key of ended) this.#pointers.put(pointerKey(this.#keyspace, key, revision), EMPTY)
       made += 1 + ended.length
+      // The index is never rolled back, so discard its undo log.
       this.#pointers.journal.length = 0
       this.#indexedParts = (this.#indexedParts + 1) % records.length
       if (this.#indexedParts === 0) this.#indexed++

@@ -26,7 +26,7 @@ const EVENT_FRAMING_BYTES = 24
 export const eventBytes = ({ kv, prevKv }: Event): number =>
   kv.key.length + kv.value.length + (prevKv?.value.length ?? 0)
 
-/** Encodes at least one event. */
+/** Encodes events as one part. `events` must not be empty. */
 export function packPart(events: readonly Event[]): Part {
   const to = new ByteWriter(events.reduce((sum, event) => sum + eventBytes(event) + EVENT_FRAMING_BYTES, 0))
   writeHistory(to, events)

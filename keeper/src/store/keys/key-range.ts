@@ -32,7 +32,7 @@ export class Page {
     return this.kvs.length >= this.#limit
   }
 
-  /** Takes the next one, unless it is full. */
+  /** Adds a key-value, unless the count or the byte limit is reached. */
   add(kv: KeyValue): void {
     this.#bytes -= sizeOf(kv)
     if (this.#bytes < 0 && this.kvs.length > 0) this.#limit = this.kvs.length
@@ -68,7 +68,7 @@ export function needsAll(request: RangeRequest): boolean {
   return sorted || filters.some(([name]) => request[name] !== undefined && request[name] !== 0)
 }
 
-/** How many records of the range to read; one more than asked for tells whether there are more. */
+/** How many records of the range to read. Reading one beyond the limit shows whether there are more. */
 export const readLimit = (request: RangeRequest): number =>
   request.countOnly ? 0 : request.limit > 0 && !needsAll(request) ? request.limit + 1 : Number.POSITIVE_INFINITY
 
@@ -92,7 +92,7 @@ function keepWanted(kvs: readonly KeyValue[], request: RangeRequest): KeyValue[]
   return kvs.filter((kv) => wanted.every(([name, passes]) => passes(kv, request[name] as number)))
 }
 
-/** As etcd: a target other than the key without an order sorts ascending. */
+/** Sorts as etcd does: if the request has a sort target but no order, the order is ascending. */
 function sort(kvs: KeyValue[], request: RangeRequest): void {
   const order = orders[request.sortTarget ?? 'key']
   if (request.sortOrder === 'descend') kvs.sort((left, right) => order(right, left))

@@ -15,7 +15,7 @@ import type { Event, Keyspace, KeyValue, Lease, RangeRequest, RangeResult } from
 import { finishRange, isSingle, type KeyRange, keyRange, Page, readLimit } from './key-range.js'
 import { decodeKv, decodeLease, encodeKv, encodeLease, idBytes, type LeaseRow, prefixEnd, readId } from './kv-codec.js'
 
-/** Its tables; see tables.ts. */
+/** The tables of one keyspace; see tables.ts. */
 export interface KeyspaceTables {
   readonly kv: PagedMap
   readonly leases: PagedMap
@@ -37,7 +37,7 @@ export interface Change {
   readonly treeEvents: TreeEvent[]
   /** Leases that the command has ended. */
   readonly revoked: bigint[]
-  /** Candidates for ids that the store must choose. */
+  /** Returns the next candidate for an id that the store must choose, such as a lease id. */
   readonly nextId: () => bigint
 }
 
@@ -101,6 +101,7 @@ export class KeyspaceState {
       throw new KeeperError('E_TOO_LARGE', `value of ${value.length} bytes, limit ${limits.valueBytesMax}`)
     const old = this.tables.kv.get(key)
     const previous = old && decodeKv(key, old)
+    // `#leaseRow` throws if the lease does not exist.
     if (lease !== 0n) this.#leaseRow(lease)
     const { revision } = change
     const kv: KeyValue = {
@@ -143,6 +144,7 @@ export class KeyspaceState {
 
   /** Deletes the lease and its keys, in key order. Throws E_LEASE_NOT_FOUND. */
   revoke(id: bigint, change: Change): void {
+    // `#leaseRow` throws if the lease does not exist.
     this.#leaseRow(id)
     const prefix = idBytes(id)
     const takeEntries = () => takeRecords(this.tables.leaseKeys, prefix, prefixEnd(prefix), PART)
@@ -179,7 +181,7 @@ export class KeyspaceState {
     return this.tables.leaseKeys.keys(prefix, prefixEnd(prefix), limit).map((entry) => entry.subarray(8))
   }
 
-  /** Throws E_COMPACTED below and E_FUTURE_REVISION above what can be read; 0 stands for now. */
+  /** Throws E_COMPACTED or E_FUTURE_REVISION unless the revision can be read. 0 means the newest revision. */
   expectReadable(revision: number): void {
     if (revision > this.revision)
       throw new KeeperError('E_FUTURE_REVISION', `revision ${revision}, newest ${this.revision}`)
@@ -187,7 +189,7 @@ export class KeyspaceState {
       throw new KeeperError('E_COMPACTED', `revision ${revision} is compacted up to ${this.compacted}`)
   }
 
-  /** Throws E_COMPACTED when it was done before, E_FUTURE_REVISION. */
+  /** Throws E_COMPACTED if the revision is already compacted, and E_FUTURE_REVISION if it does not exist yet. */
   compact(revision: number): void {
     if (revision <= this.compacted) throw new KeeperError('E_COMPACTED', `already compacted up to ${this.compacted}`)
     this.expectReadable(revision)

@@ -3,8 +3,9 @@
 import { ByteReader, ByteWriter } from '../../base/codec.js'
 import type { KeyValue } from '../types.js'
 
-/** A row of the kv table: the revisions, then the value. Same bytes as ByteWriter's, in one allocation. */
+/** Encodes a row of the kv table: the metadata, then the value. It writes ByteWriter's format in one allocation. */
 export function encodeKv(kv: KeyValue): Buffer {
+  // The lowest bit says whether a lease id follows. The other bits are the version.
   const flagged = kv.version * 2 + (kv.lease === 0n ? 0 : 1)
   const sizes = uintSize(kv.createRevision) + uintSize(kv.modRevision) + uintSize(flagged)
   const bytes = Buffer.allocUnsafe(sizes + (kv.lease === 0n ? 0 : 8) + kv.value.length)

@@ -34,7 +34,7 @@ function restore({ map, key, old }: RecordStep): void {
   else map.delete(key)
 }
 
-/** The table, a flag and two lengths. */
+/** The estimated overhead of a packed step: the table number, a flag and two lengths. */
 const STEP_FRAMING_BYTES = 10
 
 /** Packs the newest record steps into one buffer, because objects for millions of them would exhaust the heap. */

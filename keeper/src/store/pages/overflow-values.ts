@@ -5,7 +5,7 @@
 
 /** Reads flushed values from disk. */
 export interface ValueSource {
-  /** Binds the source to the current state. A later snapshot reuses the ids for other values. */
+  /** Binds the source to the current state on disk, because a later snapshot reuses the ids for other values. */
   begin(): void
   /** Throws E_UNAVAILABLE while the disk cannot be read, E_CORRUPT. */
   read(id: number): Buffer
@@ -22,11 +22,12 @@ export class OverflowValues {
   readonly #inMemory = new Map<number, Buffer>()
   /** Id → size, for values that are only on disk. */
   readonly #onDisk = new Map<number, number>()
-  /** Not taken by a flush yet. */
+  /** The values that no flush has taken yet. */
   readonly #fresh = new Map<number, Buffer>()
   #freshLargeBytes = 0
-  /** Taken by the flush in progress. */
+  /** The ids of the values that the flush in progress writes. */
   #taken: number[] = []
+  /** The ids of dropped values that the next flush must delete from disk. */
   #freed: number[] = []
 
   constructor(source?: ValueSource) {
@@ -76,7 +77,8 @@ export class OverflowValues {
     this.#inMemory.delete(id)
     this.#onDisk.delete(id)
     this.#freshLargeBytes -= largeBytes(this.#fresh.get(id)?.length ?? 0)
-    if (!this.#fresh.delete(id)) this.#freed.push(id)
+    const wasUnflushed = this.#fresh.delete(id)
+    if (!wasUnflushed) this.#freed.push(id)
   }
 
   /** What a flush has to write and to delete. */

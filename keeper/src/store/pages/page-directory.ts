@@ -1,6 +1,6 @@
 /**
- * Finds the page that holds a key. It has two levels, so that a split moves few pointers. It compares one string
- * per page.
+ * Finds the page that holds a key. The directory has two levels, groups and pages, so that a page split moves few
+ * array elements. A search compares the key only with fences, which are the lower bounds of the pages.
  */
 
 import { emptyPage, keyText, keyView, type Page } from './page.js'
@@ -9,7 +9,10 @@ const GROUP_PAGES_MAX = 256
 
 interface Group {
   readonly pages: Page[]
-  /** Per page, as `keyText`: > every key of the page before, ≤ every key in it (but for the very first page). */
+  /**
+   * The fence of each page, as `keyText`. A fence is greater than every key of the previous page, and at most the first
+   * key of its own page. Only the very first page may hold keys below its fence.
+   */
   readonly fences: string[]
 }
 
@@ -30,7 +33,7 @@ export class PageDirectory {
     return this.#groups.length === 0
   }
 
-  /** The last page whose fence is ≤ `key`, or the very first. Not for an empty directory. */
+  /** Finds the last page whose fence is ≤ `key`, or else the very first page. The directory must not be empty. */
   locate(key: Uint8Array): PagePosition {
     const text = keyText(key)
     const group = lastAtMost(this.#groupFences, text)
@@ -67,7 +70,7 @@ export class PageDirectory {
     }
   }
 
-  /** The first page of an empty directory. */
+  /** Creates the first page of an empty directory. */
   begin(id: number): PagePosition {
     this.#insertGroup(0, { pages: [emptyPage(id)], fences: [''] })
     return { group: 0, page: 0 }
@@ -111,7 +114,7 @@ export class PageDirectory {
   }
 }
 
-/** The last fence ≤ `text`; 0 when there is none. */
+/** Returns the index of the last fence ≤ `text`; 0 if there is none. */
 function lastAtMost(fences: readonly string[], text: string): number {
   let low = 1
   let high = fences.length

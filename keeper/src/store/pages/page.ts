@@ -2,6 +2,7 @@
  * A page: sorted records packed into one buffer and edited in place. A flush writes its bytes up to `used`.
  * Format: a version byte, then per record: varint key length, varint tag, key, value. The tag is twice the value's
  * length, or 1 for an overflow value, which is stored outside the page and represented by its six-byte id.
+ * Names in this file call an overflow value "big". A slot is the index of a record in its page.
  */
 
 import { KeeperError } from '../../base/errors.js'
@@ -69,7 +70,7 @@ export function keyView(page: Page, slot: number): Buffer {
   return page.bytes.subarray(start, start + keyLength(page, slot))
 }
 
-/** A key as text in the same order: strings compare faster than bytes in many buffers. */
+/** Converts a key to a string that sorts in the same order. Comparing strings is faster than comparing buffers. */
 export const keyText = (key: Uint8Array): string => asBuffer(key).toString('latin1')
 
 export const asBuffer = (bytes: Uint8Array): Buffer =>
@@ -124,7 +125,7 @@ export function slotsUpTo(page: Page, key: Uint8Array): number {
   return slot < page.offsets.length && compareKey(page, slot, key) === 0 ? slot + 1 : slot
 }
 
-/** Replaces the record at `slot` (or inserts before it) by key and value, or by a reference to value `big`. */
+/** Replaces the record at `slot`, or inserts before it. If `big` > 0, that overflow id is stored, not `value`. */
 export function writeRecord(
   page: Page,
   slot: number,
@@ -182,7 +183,7 @@ export function splitPage(page: Page, slot: number, into: Page): void {
   page.offsets = page.offsets.slice(0, slot)
   page.used = from
   // Trim the buffer, because with ascending inserts this page never grows again.
-  if (!page.shared) own(page, from)
+  if (!page.shared) reallocate(page, from)
 }
 
 /** Appends all records of `next`, whose keys are greater, to `page`. */
@@ -224,18 +225,19 @@ const DOUBLING_BYTES_MAX = 4 * 1024
 const capacityFor = (bytes: number): number =>
   bytes <= DOUBLING_BYTES_MAX ? 1 << (32 - Math.clz32(bytes - 1)) : (bytes + (bytes >>> 4) + 511) & ~255
 
-function own(page: Page, capacity: number): void {
+/** Copies the page into a new buffer of its own. */
+function reallocate(page: Page, capacity: number): void {
   const bytes = Buffer.allocUnsafeSlow(capacity)
   page.bytes.copy(bytes, 0, 0, page.used)
   page.bytes = bytes
   page.shared = false
 }
 
-/** Makes the `oldSize` bytes at `start` `size` bytes long; their content is not defined then. */
+/** Resizes the span of `oldSize` bytes at `start` to `size` bytes. The span's content is then undefined. */
 function resize(page: Page, start: number, oldSize: number, size: number): void {
   const used = page.used + size - oldSize
-  if (used > page.bytes.length) own(page, capacityFor(used))
-  else if (page.shared) own(page, used > page.used ? capacityFor(used) : page.used)
+  if (used > page.bytes.length) reallocate(page, capacityFor(used))
+  else if (page.shared) reallocate(page, used > page.used ? capacityFor(used) : page.used)
   if (size !== oldSize) page.bytes.copyWithin(start + size, start + oldSize, page.used)
   page.used = used
 }

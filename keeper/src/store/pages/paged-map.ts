@@ -174,7 +174,7 @@ export class PagedMap {
 
   /**
    * Removes keys with low ≤ key < high (no `high`: all from `low` on), page by page, and returns their number. `choose`
-   * limits the removal and must write the journal. Without it, all are removed and cannot be rolled back.
+   * limits the removal and must write the journal. Without `choose`, the whole range goes and cannot be rolled back.
    */
   drop(low: Uint8Array, high: Uint8Array | undefined, choose: Choose = (_page, _from, end) => end): number {
     let dropped = 0
@@ -230,7 +230,7 @@ export class PagedMap {
     return keys
   }
 
-  /** What changed since the last call. The pages' bytes stay as they are while the caller writes them. */
+  /** Returns the changes since the last call. Later edits copy a page first, so the caller can write its bytes. */
   takeChanges(): TableChanges {
     const pages = [...this.#dirty]
     const fresh = pages.map(({ stored }) => !stored)
@@ -362,7 +362,7 @@ export class PagedMap {
     this.#dirty.add(page)
   }
 
-  /** Splits a full page in the middle. After an insert at the end it moves only that record, to keep pages full. */
+  /** Splits a full page in the middle. After an insert at the end, only the new record moves, so pages stay full. */
   #split(at: PagePosition, slot: number): void {
     const page = this.#directory.at(at)
     const { length } = page.offsets

@@ -1,9 +1,10 @@
 /**
- * The hash over all state: a sum of one 64-bit number (two 32-bit lanes) per record, so that it costs only what
- * changes and depends neither on order nor on page layout. It finds members that drifted apart; it is no defence
- * against somebody who forges collisions.
+ * The hash over all state. It is the sum of one 64-bit number (two 32-bit lanes) per record. So an update costs only
+ * as much as the changed records, and the hash depends neither on their order nor on the page layout. It detects
+ * members whose states have diverged. It is not cryptographic, so it does not protect against forged collisions.
  */
 
+// The hash of the record in progress. `#record` seeds both lanes, and `mix` updates them.
 let laneA = 0
 let laneB = 0
 

@@ -26,7 +26,7 @@ export function takeRecords(
   map.drop(low, high, (page, from, end) => {
     const to = Math.min(end, from + most.keys - taken.length)
     if (to === from) return from
-    // one copy for all records of the page: a buffer for each would cost more than the rest
+    // Copy the page's records in one piece, because allocating a buffer for each would dominate the cost.
     const begin = page.offsets[from] as number
     const copy = Buffer.from(page.bytes.subarray(begin, recordEnd(page, to - 1)))
     for (let slot = from; slot < to; slot++) {

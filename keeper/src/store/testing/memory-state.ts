@@ -19,7 +19,7 @@ import type {
   Txn,
 } from '../types.js'
 
-/** The records of all flushes, ordered; reads see the moment of their call. */
+/** An in-memory disk with the records of all flushes. An iteration sees the records as they were at its call. */
 export class MemoryState implements StateReader {
   readonly records = new Map<string, Buffer>()
   generation = 0
@@ -44,7 +44,7 @@ export class MemoryState implements StateReader {
     return this.#replay(keys.slice(0, range.limit ?? keys.length).map((key) => [key, this.records.get(key) as Buffer]))
   }
 
-  /** What `load` takes. */
+  /** Returns all records, as input for `Store.load`. */
   all(): AsyncIterable<{ key: Uint8Array; value: Uint8Array }> {
     return this.#replay([...this.records])
   }
@@ -56,7 +56,7 @@ export class MemoryState implements StateReader {
 
 const hex = (bytes: Uint8Array): string => Buffer.from(bytes).toString('hex')
 
-/** A store fed one entry after the other. */
+/** A store on an in-memory disk, with helpers that apply one entry per call. */
 export class TestStore {
   readonly disk = new MemoryState()
   store: Store = createStore({ reader: this.disk })
@@ -143,12 +143,12 @@ export const range = (key: string, rangeEnd?: string, options: Partial<RangeRequ
   ...options,
 })
 
-/** `key=value@create/mod/version` with `#lease` when there is one. */
+/** Formats a key-value as `key=value@create/mod/version`, followed by `#lease` if it has a lease. */
 export const show = (kv: KeyValue | undefined): string =>
   kv === undefined
     ? 'none'
     : `${decodeText(kv.key)}=${decodeText(kv.value)}@${kv.createRevision}/${kv.modRevision}/${kv.version}${kv.lease === 0n ? '' : `#${kv.lease}`}`
 
-/** `put a=1@2/2/1 was none`. */
+/** Formats an event, as in `put a=1@2/2/1 was none`. */
 export const showEvent = (event: Event): string =>
   `${event.type} ${event.type === 'put' ? show(event.kv) : `${decodeText(event.kv.key)}@${event.kv.modRevision}`} was ${show(event.prevKv)}`

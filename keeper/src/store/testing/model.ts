@@ -29,7 +29,7 @@ export class Model {
     return this.states[this.revision] as ModelState
   }
 
-  /** Applies puts and deletes of distinct keys as one revision; none when nothing changes. */
+  /** Applies puts and deletes of distinct keys as one revision. If nothing changes, the revision stays the same. */
   write(changes: readonly (readonly [key: string, value: string | undefined, lease: bigint])[]): void {
     const state = new Map(this.now)
     const revision = this.revision + 1

@@ -1,4 +1,7 @@
-/** Whether an ACL permits something. Apply depends on it, so a change of these rules needs a new cluster version. */
+/**
+ * Evaluates ZooKeeper ACLs. The state machine uses these rules when it applies entries, so changing them needs a new
+ * cluster version.
+ */
 
 import { type Acl, type Identity, Permission } from './types.js'
 
@@ -22,7 +25,7 @@ function isInNetwork(address: string, network: string): boolean {
   return range.bits === 0 || (host.address ^ range.address) >>> (32 - range.bits) === 0
 }
 
-/** `10.0.0.1` or `10.0.0.0/8`; undefined for anything else. */
+/** Parses an address such as `10.0.0.1`, or a network such as `10.0.0.0/8`. Returns undefined for anything else. */
 export function parseNetwork(text: string): { readonly address: number; readonly bits: number } | undefined {
   const match = /^(\d{1,3})\.(\d{1,3})\.(\d{1,3})\.(\d{1,3})(?:\/(\d{1,2}))?$/.exec(text)
   if (!match) return undefined

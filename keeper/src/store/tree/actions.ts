@@ -112,8 +112,8 @@ function expectAttached(tree: Tree, { session, attachment }: Attached): void {
 }
 
 /**
- * Throws E_TREE_CLOSED if the operation's path is closed for a migration. A create of an existing ancestor of an open
- * subtree passes: it then fails with NodeExists, as ZooKeeper recipes expect.
+ * Throws E_TREE_CLOSED if the operation's path is closed for a migration. There is one exception: creating a node
+ * that exists and is an ancestor of an open subtree. That create fails with NodeExists, as ZooKeeper recipes expect.
  */
 function expectOpen(tree: Tree, operation: TreeOperation): void {
   if (operation.kind === 'refused') return
@@ -146,7 +146,7 @@ function applyRequest(
     }
     written.push(result)
   }
-  // A later request of this command rolls back to here.
+  // Commit this request, so that a later request of the same command rolls back only its own changes.
   journal.length = 0
   tree.zxid = step.zxid
   return { zxid: step.zxid, code: Code.ok, written }
@@ -163,7 +163,7 @@ function begin(storeEpoch: number, { tree, system }: State, change: Change): voi
     tree.add('/zookeeper/quota', empty, none)
     tree.zxid = 1
   } else if (storeEpoch > tree.storeEpoch) {
-    // Clients have seen changes that the restored tree lacks.
+    // The store was restored. End all sessions and raise the zxid, because clients have seen changes that it lacks.
     for (const id of tree.sessionIds()) system.keyspace.revoke(id, change)
     tree.zxid += Math.min(storeEpoch - tree.storeEpoch, EPOCH_STEP_MAX) * ZXIDS_PER_EPOCH
   }

@@ -28,7 +28,7 @@ function writeList<T>(to: ByteWriter, list: readonly T[], write: (item: T) => vo
   return to
 }
 
-/** Versions are signed 32-bit numbers. Adding one makes −1 a single byte. */
+/** Versions are signed 32-bit numbers. They are written plus one, so that the common −1 takes a single byte. */
 const writeVersion = (to: ByteWriter, version: number): ByteWriter => to.uint((version + 1) >>> 0)
 const readVersion = (from: ByteReader): number => (from.uint() - 1) | 0
 

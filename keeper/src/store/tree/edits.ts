@@ -10,8 +10,8 @@ import { ancestorsOf, parentOf } from './tree.js'
 import { BRIDGE_OWNER, type BridgePut, EventType, type ImportedZnode, type TreeEdit, type Znode } from './types.js'
 
 /**
- * True if the edit counts against the quota. An ephemeral node of the bridge, which represents a process, does not:
- * ZooKeeper clients must see a failover even when the store is full.
+ * True if the edit counts against the quota. The bridge's ephemeral nodes, which represent processes, do not count,
+ * because ZooKeeper clients must see a failover even when the store is full.
  */
 export const isGrowingEdit = (edit: TreeEdit): boolean =>
   (edit.kind === 'bridgePut' && !edit.ephemeral) || (edit.kind === 'import' && edit.nodes.length > 0)
@@ -26,6 +26,7 @@ export function applyEdit(edit: TreeEdit, step: Step): void {
   else if (edit.kind === 'import') importNodes(edit.nodes, edit.root, step)
   else if (edit.kind === 'bridgePut') putBridged(edit, step)
   else {
+    // Both kinds of delete remove only a leaf: `delete` one without an owner, `bridgeDelete` one of the bridge.
     const node = tree.node(edit.path)
     if (!node || node.children > 0) return
     const mayDelete = edit.kind === 'delete' ? !isOwned(node) : node.origin === 'bridge' && !tree.isClosed(edit.path)
@@ -40,7 +41,8 @@ function putBridged(edit: BridgePut, step: Step): void {
   let parent = tree.node('/') as Znode
   for (const above of ancestorsOf(edit.path)) {
     const found = tree.node(above)
-    if (found ? isOwned(found) : tree.isClosed(above)) return
+    const isBlocked = found ? isOwned(found) : tree.isClosed(above)
+    if (isBlocked) return
     parent =
       found ??
       createIn(parent, above, { ...newZnode(zxid, wallMs, parent.acl), origin: 'ancestor' }, new Uint8Array(), step)
@@ -61,7 +63,10 @@ function createIn(parent: Znode, path: string, node: Znode, data: Uint8Array | n
   return node
 }
 
-/** Writes imported nodes. An existing node is overwritten, so that a retry does no harm. Throws E_CONFLICT. */
+/**
+ * Writes the imported nodes of the subtree `root`, and its missing ancestors. An existing node of the subtree is
+ * overwritten, so that a retry does no harm. Throws E_CONFLICT.
+ */
 export function importNodes(nodes: readonly ImportedZnode[], root: string, step: Step): void {
   const { tree } = step
   for (const { path, node, data } of nodes) {
@@ -72,10 +77,11 @@ export function importNodes(nodes: readonly ImportedZnode[], root: string, step:
         `cannot import ${path}: its parent is missing, or a session or the bridge owns the place`,
       )
     if (!old) {
-      // An imported parent has counted this child already.
+      // Below `root` the parent was imported too, so its `creates` counter already includes this child.
       if (path.length > root.length) addChild(parent, path, node, data, step)
       else createIn(parent, path, node, data, step)
     } else if (path.length >= root.length || old.origin === 'ancestor') {
+      // Above `root`, only a placeholder that the bridge created (origin `ancestor`) is overwritten.
       const creates = old.origin === 'ancestor' ? Math.max(old.creates, node.creates) : node.creates
       tree.delete(path, old)
       tree.add(path, { ...node, creates, children: old.children }, data)

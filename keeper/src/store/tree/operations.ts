@@ -42,7 +42,9 @@ export function applyOperation(operation: TreeOperation, writer: Writer, step: S
   if (!permits(node.acl, needed[operation.kind], writer.identities)) return Code.noAuth
   if (!matches(version, operation.kind === 'setAcl' ? node.aversion : node.version)) return Code.badVersion
   if (operation.kind === 'check') return { path, node }
+  // The bridge mirrors Keeper's own data into the tree. Its nodes are read-only for clients.
   if (node.origin === 'bridge') return Code.noAuth
+  // Record that a client has changed a node that an import or the bridge created.
   if (node.origin !== 'client') node.origin = 'edited'
   if (operation.kind === 'setData') setData(path, node, operation.data, step)
   else if (operation.kind === 'setAcl') setAcl(path, node, operation.acl, step)
@@ -66,7 +68,7 @@ const matches = (wanted: number, version: number): boolean => wanted === -1 || w
 /** Increments a 32-bit version. It skips −1, which means any version. */
 const nextVersion = (version: number): number => (version === -2 ? 0 : (version + 1) | 0)
 
-/** Java's `%010d` of a 32-bit counter. */
+/** Formats the suffix of a sequential node, as Java's `%010d` formats a 32-bit counter. */
 export function sequenceOf(creates: number): string {
   const number = creates | 0
   return number < 0 ? `-${String(-number).padStart(9, '0')}` : String(number).padStart(10, '0')
@@ -135,6 +137,7 @@ function deleteIfPermitted(path: string, version: number, { identities }: Writer
   if (!matches(version, node.version)) return Code.badVersion
   if (node.children > 0) return Code.notEmpty
   if (node.origin === 'bridge') return Code.noAuth
+  // Deleting a lasting child counts as a client's edit of an imported parent.
   if (parent.origin === 'import' && node.lifetime !== 'ephemeral')
     step.tree.put(parentOf(path), { ...parent, origin: 'edited' })
   deleteLeaf(path, step)

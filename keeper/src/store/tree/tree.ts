@@ -1,4 +1,4 @@
-/** The tables of ZooKeeper's tree. They are empty until the tree is used, and then add nothing to the state hash. */
+/** The tables of ZooKeeper's tree. While the tree is unused they are empty, so they add nothing to the state hash. */
 
 import { ByteReader, ByteWriter } from '../../base/codec.js'
 import { KeeperError } from '../../base/errors.js'
@@ -24,7 +24,7 @@ export const isWithin = (path: string, root: string): boolean =>
 export const isInSubtree = (path: string, { root, excluded }: Subtree): boolean =>
   isWithin(path, root) && !isWithin(path, '/zookeeper') && !excluded.some((other) => isWithin(path, other))
 
-/** From `/` down to the parent. */
+/** Returns the ancestors of a path, from `/` down to the parent. */
 export function ancestorsOf(path: string): string[] {
   const ancestors: string[] = []
   for (let at = path; at !== '/'; at = parentOf(at)) ancestors.push(parentOf(at))
@@ -44,7 +44,7 @@ const ownerRange = (session: bigint | undefined): [low: Buffer, high: Buffer | u
   session === undefined ? [idBytes(1n), undefined] : [idBytes(session), idBytes(session + 1n)]
 
 export class Tree implements TreeReader {
-  /** No rollback restores these two: change them when nothing can fail any more, then call `saveCounters`. */
+  /** A rollback does not restore `zxid` and `storeEpoch`. Change them last, then call `saveCounters`. */
   zxid = 0
   storeEpoch = 0
   readonly #tables: Tables
@@ -144,7 +144,10 @@ export class Tree implements TreeReader {
     return this.#tables.treeBridged.keys(EMPTY, undefined).map(String)
   }
 
-  /** Closes the subtree at `root` to clients during a migration. If `excluded` is undefined, it reopens the subtree. */
+  /**
+   * Closes the subtree at `root` to clients during a migration, except for the subtrees in `excluded`. If `excluded` is
+   * undefined, it reopens the subtree. An export (`byExport`) and an import close the same root independently.
+   */
   setClosed(root: string, excluded: readonly string[] | undefined, byExport = false): void {
     const table = this.#tables.treeClosed
     const key = Buffer.from(`${Number(byExport)}${root}`)

@@ -66,7 +66,7 @@ export interface Znode {
   /** Children that were ever created: the next sequence number. */
   creates: number
   children: number
-  /** −1 for null, which clients tell from empty data. */
+  /** −1 if the data is null. Clients distinguish null from empty data. */
   dataLength: number
   lifetime: Lifetime
   origin: Origin
@@ -85,7 +85,7 @@ export interface CreateOperation {
   readonly lifetime: Lifetime
   readonly ttlMs: number
   readonly sequential: boolean
-  /** The proposer found the path invalid. ZooKeeper reports a missing parent first, which only apply knows. */
+  /** True if the proposer found the path invalid. Apply reports it, since a missing parent takes precedence. */
   readonly badPath: boolean
 }
 
@@ -95,7 +95,7 @@ export type TreeOperation =
   | { readonly kind: 'delete' | 'check'; readonly path: string; readonly version: number }
   | { readonly kind: 'setData'; readonly path: string; readonly version: number; readonly data: Uint8Array | null }
   | { readonly kind: 'setAcl'; readonly path: string; readonly version: number; readonly acl: Acl }
-  /** The proposer refused it. An earlier operation of the same multi may still fail first. */
+  /** An operation that the proposer refused. It keeps its place, as an earlier one of the multi may fail first. */
   | { readonly kind: 'refused'; readonly code: number }
 
 /** One connection of a session. Each new connection has a higher `attachment`, which fences the older ones. */
@@ -128,7 +128,7 @@ export type TreeAction =
       readonly identities: readonly Identity[]
       readonly requests: readonly (readonly TreeOperation[])[]
     } & Attached)
-  /** `reap` deletes those that have expired. `clear` deletes the subtrees, or as much of them as one step may. */
+  /** `reap` deletes the nodes that have expired. `clear` deletes the subtrees, up to `zkStepNodes` nodes at a time. */
   | { readonly kind: 'reap' | 'clear'; readonly paths: readonly string[] }
   /** Writes nodes of the subtree `root` and its missing ancestors, parents first, and raises the zxid to `zxid`. */
   | { readonly kind: 'import'; readonly root: string; readonly zxid: number; readonly nodes: readonly ImportedZnode[] }
@@ -151,7 +151,7 @@ export interface BridgePut {
   readonly sequential: boolean
 }
 
-/** Keeper's own edits of the tree. The bridge's are skipped at a node that it does not own, and in a closed subtree. */
+/** Keeper's own edits of the tree. A bridge edit is skipped in a closed subtree, and at a node of another origin. */
 export type TreeEdit =
   | BridgePut
   /** `delete` spares a node with children, an ephemeral node and a node of the bridge. */
@@ -170,7 +170,7 @@ export interface Written {
 export interface RequestOutcome {
   readonly zxid: number
   readonly code: number
-  /** One for each operation. After a failure, those before the failed one, which were rolled back. */
+  /** One item per operation. After a failure it lists the operations before the failed one, which were rolled back. */
   readonly written: readonly Written[]
 }
 
@@ -190,7 +190,7 @@ export interface NodeEvent {
 /** `detached`: the session ended, or has a new connection. */
 export type TreeEvent = NodeEvent | { readonly type: 'detached'; readonly session: bigint }
 
-/** Its id is that of its lease in the system keyspace. */
+/** A ZooKeeper session. Its id is the id of its lease in the system keyspace. */
 export interface TreeSession {
   readonly attachment: number
   readonly timeoutMs: number
@@ -216,8 +216,8 @@ export interface TreeReader {
   isClosed(path: string): boolean
   isWhollyClosed(): boolean
   /**
-   * Throws E_TREE_CLOSED. With `allowAncestors`, ancestors of an excluded subtree count as open, because recipes
-   * access them.
+   * Throws E_TREE_CLOSED if the path is closed. With `allowAncestors`, the existing ancestors of an excluded subtree
+   * count as open, because ZooKeeper recipes access them.
    */
   expectOpen(path: string, allowAncestors?: boolean): void
   /** Paths of the ephemeral nodes of a session, or of all sessions. */

@@ -3,14 +3,15 @@ import { once } from 'node:events'
 import { createServer } from 'node:net'
 
 /**
- * Above the ranges that tests give to agents, and below the ports that the kernel gives to connections and to port 0.
+ * The range lies above the ports that tests give to agents, and below the kernel's ephemeral ports.
  */
 const PORT_FIRST = 23_000
 const PORTS = 9_000
 
 /**
- * A TCP port of loopback for a server that must know its port before it listens, or keep it across a restart.
- * No other caller on this machine gets it while this process lives: a UDP socket of the same number is the lock.
+ * Returns a free loopback TCP port, for a server that must know its port before it listens, or keep it across a
+ * restart. No other caller on this machine gets the port while this process lives, because this process keeps a UDP
+ * socket on the same port number as a lock.
  */
 export async function freePort(): Promise<number> {
   for (let tries = 0; tries < PORTS; tries++) {

@@ -11,12 +11,13 @@ export interface Parcel {
 }
 
 /**
- * Decides a parcel's fate. Call `deliver` once, twice or never, but not synchronously, because the sender is still
- * running. Call `lost` instead to report the loss to the sender.
+ * Decides whether and when a parcel arrives. Call `deliver` once, twice or never, but not synchronously, because the
+ * sender is still running. Call `lost` instead to report the loss to the sender.
  */
 export type Carrier = (parcel: Parcel, deliver: () => void, lost: () => void) => void
 
 interface Attachment {
+  /** Identifies one `connect` call, which stands for one process. A later call gets a greater number. */
   readonly incarnation: number
   readonly receiver: PeerReceiver
 }
@@ -26,7 +27,7 @@ export class LocalNetwork {
   readonly #carrier: Carrier
   readonly #attached = new Map<MemberId, Attachment>()
   /** `from>to` → the newest incarnation of the sender whose message was delivered. */
-  readonly #heard = new Map<string, number>()
+  readonly #newestDelivered = new Map<string, number>()
   /** Snapshots in flight: the receiver, and the callback that fails the sender. */
   readonly #snapshotsInFlight = new Set<{ readonly to: MemberId; readonly lost: () => void }>()
   #incarnations = 0
@@ -96,8 +97,8 @@ export class LocalNetwork {
 
   #accepts(parcel: Parcel, incarnation: number): boolean {
     const path = `${parcel.from}>${parcel.to}`
-    if (incarnation < (this.#heard.get(path) ?? 0)) return false
-    this.#heard.set(path, incarnation)
+    if (incarnation < (this.#newestDelivered.get(path) ?? 0)) return false
+    this.#newestDelivered.set(path, incarnation)
     return true
   }
 

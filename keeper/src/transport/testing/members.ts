@@ -105,11 +105,12 @@ export class TestPeer {
     return `127.0.0.1:${this.listener.port}`
   }
 
-  /** Adds peers to the address book. An address may be that of a `Wire`. */
+  /** Adds peers to the address book. An address may be that of a `Wire`, the TCP proxy in wires.ts. */
   meet(...others: readonly { id: MemberId; peer: string }[]): void {
     this.book.learn(others.map(({ id, peer }) => ({ id, name: `n${id}`, peer })))
   }
 
+  /** Sends a Raft heartbeat. The test recognizes it by its `commit` value. */
   say(to: MemberId, commit: number): void {
     this.transport.send(to, [{ kind: 'raft', message: heartbeat(this.id, to, commit) }])
   }

@@ -16,7 +16,10 @@ interface Chart {
 /** A line breaks when three samples are missing. */
 const gapMs = 35_000
 
-/** Does the line connect these points? Points older than five minutes are a minute apart. */
+/**
+ * True if the line connects a point to the point `before` it. Points older than five minutes are a minute apart, so
+ * the allowed gap is a minute longer for them.
+ */
 const continues = ({ first, wallMs }: SeriesPoint, before: SeriesPoint | undefined): boolean =>
   !first &&
   before !== undefined &&
@@ -41,13 +44,14 @@ export function Charts({ points, metric, changes, lagMeasured, startsMs }: Detai
   const end = now()
   // Shorten the time axis for a young process, which would be a mere dot on an axis of an hour.
   const spanMs = ([4, 20].find((minutes) => end - (points[0]?.wallMs ?? 0) < minutes * minuteMs) ?? 60) * minuteMs
+  // Converts a time to a horizontal position, in percent of the width.
   const x = (ms: number): number => 100 - ((end - ms) / spanMs) * 100
   const tickMs = spanMs / 4
   const ticks = [0, 1, 2, 3]
     .map((back) => (Math.floor(end / tickMs) - back) * tickMs)
     .filter((ms) => x(ms) > 5 && x(ms) < 95)
   const marks = changes.filter(({ wallMs }) => x(wallMs) > 0)
-  // Omit a label that would overlap a newer one.
+  // Omit a label that is too near the left edge, or that would overlap a newer label.
   const labelled = marks.filter(
     ({ wallMs }, at) => x(wallMs) > 8 && x(marks[at - 1]?.wallMs ?? Infinity) - x(wallMs) > 18,
   )
@@ -79,6 +83,7 @@ export function Charts({ points, metric, changes, lagMeasured, startsMs }: Detai
         <p>
           {title}
           <b>
+            {/* Show the sample's time if the cursor selects it, or if the newest sample is stale. */}
             {(cursor !== undefined || end - shown.wallMs > gapMs) && `${dateTime(shown.wallMs).slice(11)}\u2002`}
             {measured.includes(shown) ? format(shown[field]) : '–'}
           </b>

@@ -32,14 +32,18 @@ function stackView({ kind, error, blockedMs, threads, omittedThreads }: StackTra
   )
 }
 
-/** Shows a button that takes a process's stack. For a hung process it does so at once: a pause cannot harm it. */
+/**
+ * Shows a button that takes a process's stack. The stack of a hung process is taken without a click, because the pause
+ * cannot harm that process.
+ */
 export function Stack({ path, isHung }: { readonly path: string; readonly isHung: boolean }): VNode {
   const [{ data, error, isBusy }, follow] = useRequest<ActionResult>()
   const take = (): void => follow(act('stack', { target: path, reason: '' }))
-  const isDue = useRefusal('stack', path) === '' && isHung
+  // `useRefusal` returns '' if the user may perform the action.
+  const takesAtOnce = useRefusal('stack', path) === '' && isHung
   useEffect(() => {
-    if (isDue) take()
-  }, [isDue])
+    if (takesAtOnce) take()
+  }, [takesAtOnce])
   return (
     <section>
       <GuardedButton action="stack" target={path} isBusy={isBusy} onClick={take}>
@@ -56,7 +60,7 @@ const exitsShown = 3
 const exitView = (
   { wallMs, reason, host, planned, log, stack, omittedBefore }: Exit,
   isOpen: boolean,
-  isWhole: boolean,
+  hasAllData: boolean,
 ): VNode => (
   <div key={wallMs}>
     <details open={isOpen}>
@@ -74,7 +78,7 @@ const exitView = (
               .trimEnd()
               .split('\n')
               .map((line) => <div>{plainLine(line)}</div>)
-          : t(isWhole ? 'It wrote nothing.' : 'No log line of it can be read.')}
+          : t(hasAllData ? 'It wrote nothing.' : 'No log line of it can be read.')}
       </div>
     </details>
     {omittedBefore > 0 && <p class="dim">{t('{0} more are not shown.', omittedBefore)}</p>}
@@ -86,8 +90,8 @@ export function Exits({ path, version }: { readonly path: string; readonly versi
   const [showsAll, setShowsAll] = useState(false)
   const { exits = [], missing = [] } = data ?? {}
   if (exits.length + missing.length === 0 && (!error || error.status === 404)) return null
-  const lastBad = exits.find(({ planned }) => !planned)
-  const shown = exits.filter((exit, at) => showsAll || at < exitsShown || exit === lastBad)
+  const lastUnplanned = exits.find(({ planned }) => !planned)
+  const shown = exits.filter((exit, at) => showsAll || at < exitsShown || exit === lastUnplanned)
   return (
     <section class="exits">
       <h2>
@@ -101,7 +105,7 @@ export function Exits({ path, version }: { readonly path: string; readonly versi
           {text}
         </p>
       ))}
-      {shown.map((exit) => exitView(exit, exit === lastBad, missing.length === 0))}
+      {shown.map((exit) => exitView(exit, exit === lastUnplanned, missing.length === 0))}
       {shown.length < exits.length && (
         <button type="button" class="act" onClick={() => setShowsAll(true)}>
           {t('Show all {0} exits', exits.length)}

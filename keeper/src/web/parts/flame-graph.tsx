@@ -50,6 +50,7 @@ function paint(canvas: HTMLCanvasElement, zoom: Call, { tree, chosen, search, is
     context.globalAlpha = opacity
     context.fillStyle = css(call.of.own ? '--line' : '--soft')
     context.fill()
+    // Tint the box by how much the call grew from the baseline profile.
     context.globalAlpha = opacity * Math.min(1, grown * 2.5) * Number(css('--grown'))
     context.fillStyle = css('--change-fill')
     context.fill()
@@ -80,6 +81,7 @@ export function FlameGraph(props: Props): VNode {
   const onClick = (event: MouseEvent): void => {
     const call = callAt(event)
     if (!call) return
+    // A click zooms in on a call. A click on the zoomed call zooms out to its caller.
     setZoom(call === zoom ? (call.parent ?? call) : call)
     onChoose(call)
   }
@@ -102,6 +104,7 @@ export function FlameGraph(props: Props): VNode {
     else return
     event.preventDefault()
   }
+  // The canvas ends at the deepest call that is wide enough to see: more than 1/500 of the zoomed call.
   const rows = Math.min(rowsMax, (tree.calls.findLast(({ total }) => total > zoom.total / 500)?.depth ?? 0) + 1)
   return (
     <canvas

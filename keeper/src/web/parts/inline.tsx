@@ -40,7 +40,7 @@ export function shortList(
   ]
 }
 
-/** The status icon. Each health has a shape as well as a colour. `fine` is blank. */
+/** The status icon. Each health value has its own shape as well as a colour. The icon for `fine` is blank. */
 export const mark = (health: Health): VNode => <span class={`k ${health}`} aria-hidden="true" />
 
 export const processState = ({ health, condition }: ProcessRow): VNode => (

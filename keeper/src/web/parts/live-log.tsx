@@ -19,6 +19,7 @@ interface Log {
 /** Polls the end of a log. If it falls behind it skips to the end, which bounds the cost of a very busy log. */
 function useLog(name: string, isPaused: boolean): Log {
   const [log, setLog] = useState<Log>({})
+  // These variables belong to the polling closure below, which keeps them from the render that started it.
   let [tail, cursor, linesRead] = [new LogTail(), '', 0]
   let wasBehind = false
   usePolling([name, isPaused], 0, async (isWanted) => {
@@ -30,6 +31,7 @@ function useLog(name: string, isPaused: boolean): Log {
       linesRead += tail.add(Uint8Array.from(atob(page.base64), (char) => char.charCodeAt(0)))
       const isFlood = linesRead > 2 * consoleLimits.consoleLogLines
       if (isWanted()) setLog({ lines: tail.lines, isFlood: isFlood || wasBehind })
+      // Fetch the next page at once, unless the log grows too fast. Then start over at its end, without a cursor.
       if (page.more && !isFlood) return 0
       linesRead = 0
       wasBehind = page.more

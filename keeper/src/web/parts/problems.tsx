@@ -113,6 +113,7 @@ export function Problems({ problems }: { readonly problems: readonly Problem[] }
               <span class="q">{t('To do')}</span>
               <div>
                 {advice}
+                {/* Offer each undo only once, in the first row that has it. */}
                 {target && !rowsAbove.some(({ undo }) => undo === target) && (
                   <>
                     <p>{t('If you decide to take {0} back:', target)}</p>

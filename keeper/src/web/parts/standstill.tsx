@@ -1,4 +1,4 @@
-/** One line for something that is paused, stopped, held, parked or drained. */
+/** Shows a standstill, which is something that is paused, stopped, held, parked or drained, as one line. */
 
 import type { ComponentChildren, VNode } from 'preact'
 import type { Standstill } from '../../features/console/types.js'
@@ -8,7 +8,7 @@ import { person, sentence, t } from '../words.js'
 import { configLink, mark, mono } from './inline.js'
 import { ago } from './time.js'
 
-/** For each kind of halt: its description, and the action that ends it. */
+/** For each kind of standstill: its description, and the action that ends it. */
 const standstills: Readonly<Record<Standstill['kind'], (name: string) => [ComponentChildren, Intent['name']?]>> = {
   paused: () => [t('Slots, events and schedules are paused.'), 'control-resume'],
   stopped: (name) => [sentence('{0} is stopped.', mono(name)), 'start'],

@@ -38,7 +38,7 @@ export const when = (ms: number): VNode =>
     <span class="dim">{t('not recorded')}</span>
   )
 
-/** The start time of a process. For one that has exited or is stopping, the time of its last state change. */
+/** Shows when a process started. If it has no session and is not running, it shows the last state change instead. */
 export const startOf = ({ member, state, startedUnixMs }: ProcessRow): VNode => (
   <>
     {t(member || state === 'running' ? 'started' : 'last change')} {when(startedUnixMs)}
@@ -47,6 +47,7 @@ export const startOf = ({ member, state, startedUnixMs }: ProcessRow): VNode => 
 
 /** Appends the page's time zone to a typed time or date that has none, so that the keeper does not use its own. */
 export function withZone(text = ''): string {
+  // Match text that ends in a time without a zone (`14:05`, `3 pm`), or that is a date, `today` or `yesterday`.
   if (!/(?:(?:^|[T\s])\d\d?:\d\d[:.\d]*|\d ?[ap]m|^\d{4}-\d\d-\d\d|^today|^yesterday)$/i.test(text)) return text
   const minutes = offsetMinutes(now())
   return `${text} ${minutes < 0 ? '-' : '+'}${new Date(Math.abs(minutes) * 60_000).toISOString().slice(11, 16)}`

@@ -10,7 +10,7 @@ import { ActionForm, Following, outcomeOf } from './outcome.js'
 import { planView, pullInstructions } from './plan.js'
 
 const previewed: readonly Intent['name'][] = ['undo', 'approve', 'rollback', 'scale']
-const ofProcess: readonly Intent['name'][] = ['restart', 'stop', 'start']
+const processActions: readonly Intent['name'][] = ['restart', 'stop', 'start']
 
 function Preview({ name, ...query }: Omit<Intent, 'hung'>): VNode {
   const { data, error } = useDetail('preview', { action: name, ...query })
@@ -25,13 +25,15 @@ export function ActionDialog({ intent, onClose }: { readonly intent: Intent; rea
   const isReady = /^\d{1,9}$/.test(typed)
   const [restarts, setRestarts] = useState(true)
   const [restarting, follow] = useRequest<unknown>()
+  // Hung processes need a restart to apply an undo. `useRefusal` returns '' if the user may restart them.
   const mayRestart = useRefusal('restart', hung[0] ?? '') === '' && hung.length > 0
   const onDone = (done: ActionResult, reason: string): void => {
     setResult(done)
     if (done.changed && mayRestart && restarts)
       follow(Promise.all(hung.map((target) => act('restart', { target, reason }))))
   }
-  const followed = ofProcess.includes(name) ? [request.target] : restarting.data ? hung : []
+  // The processes whose state is shown afterwards: the action's target, or the hung ones that were restarted.
+  const followed = processActions.includes(name) ? [request.target] : restarting.data ? hung : []
   const title = titleOf(intent)
   return (
     <Dialog title={title} onClose={onClose}>

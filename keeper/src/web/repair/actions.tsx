@@ -83,6 +83,7 @@ export const actions = {
   },
 } as const satisfies Partial<Record<ActionName, { command: readonly string[]; label: Phrase; effect: Phrase }>>
 
+/** An action that the user has chosen, and has yet to confirm in its dialog. */
 export interface Intent {
   readonly name: keyof typeof actions
   readonly target: string
@@ -96,12 +97,15 @@ export interface Intent {
 
 export const titleOf = ({ name, target, revision }: Intent): string => t(actions[name].label, target, `r${revision}`)
 
-/** The dialog belongs to the page, not to its button, so that new data neither closes it nor changes its target. */
+/**
+ * `ask` opens an action's dialog. The dialog belongs to the page, not to its button, so that new data neither closes
+ * the dialog nor changes its target.
+ */
 export const ActionContext = createContext({ isLoggedIn: false, lastChange: 0, ask: (_intent: Intent): void => {} })
 
 export const useLogin = (): boolean => useContext(ActionContext).isLoggedIn
 
-/** The rows of a table share a request. */
+/** The permission checks in flight, so that buttons with the same action and target share one request. */
 const inFlight = new Map<string, Promise<Details['permission']>>()
 
 /** Why the user may not do the action: empty if it is allowed, undefined until the keeper has answered. */
@@ -113,7 +117,7 @@ function usePermission(action: ActionName, target: string): Details['permission'
   const key = JSON.stringify([action, target, settings.token])
   const [answers, setAnswers] = useState<Readonly<Record<string, Details['permission']>>>({})
   useEffect(() => {
-    // Without an answer the button works, because the keeper checks the action itself.
+    // If the check fails, enable the button anyway, because the keeper checks the permission again for the action.
     const request = inFlight.get(key) ?? getDetail('permission', { action, target }).catch(() => ({}))
     inFlight.set(key, request)
     void request.then((answer) => {
@@ -135,7 +139,7 @@ function refusalOf(permission: Details['permission'] | undefined): string | unde
 interface GuardedProps {
   readonly action: ActionName
   readonly target: string
-  /** The whole name of a button in a table. Such a button has the cause of a refusal as a tooltip. */
+  /** The accessible name of a button with a short text, as in a table. With it, a refusal is shown in short form. */
   readonly label?: string | undefined
   readonly isBusy?: boolean | undefined
   readonly onClick: () => void
@@ -165,7 +169,7 @@ export function GuardedButton({ action, target, label, isBusy, onClick, children
   )
 }
 
-/** `short` is its text in a row that names the target already. */
+/** A button that opens an action's dialog. `short` replaces its text in a row that already names the target. */
 export function ActionButton({ short, ...intent }: Intent & { readonly short?: Phrase }): VNode {
   const { ask } = useContext(ActionContext)
   return (
@@ -180,7 +184,7 @@ export function ActionButton({ short, ...intent }: Intent & { readonly short?: P
   )
 }
 
-/** A button after a login, and else the command. */
+/** Shows a button for the action if the user is logged in, and otherwise the equivalent command. */
 export function Action({ name, target, hung, reason }: Intent & { readonly reason?: string }): VNode {
   if (useLogin()) return <ActionButton name={name} target={target} hung={hung} />
   return keeperCommand(...actions[name].command, ...(target ? [target] : []), ...(reason ? ['--reason', reason] : []))

@@ -1,4 +1,4 @@
-/** The console's config editor. The keeper plans (dry-runs) each draft, and the user must see that to publish. */
+/** The console's config editor. The keeper plans (dry-runs) each draft, and publishing needs that plan. */
 
 import type { VNode } from 'preact'
 import { useMemo, useState } from 'preact/hooks'
@@ -92,7 +92,7 @@ function Conflict({ name, draft, live, saveDraft }: ConflictProps): VNode {
   const entry = useDetail('history', { name }, live.revision).data?.entries.find(
     ({ revision }) => revision === live.revision,
   )
-  const both = useMemo(() => merged(draft, live), [draft, live])
+  const mergedText = useMemo(() => merged(draft, live), [draft, live])
   return (
     <div role="alert">
       <p class="wrong b">
@@ -101,11 +101,11 @@ function Conflict({ name, draft, live, saveDraft }: ConflictProps): VNode {
         {entry?.reason && quoted(entry.reason)}
       </p>
       <TextDiff before={editorText(draft.base)} after={editorText(live)} />
-      {both === undefined && (
+      {mergedText === undefined && (
         <p>{t('You changed the same lines. If you keep your text, the plan shows what it overwrites.')}</p>
       )}
-      <button type="button" class="act" onClick={() => saveDraft({ base: live, text: both ?? draft.text })}>
-        {t(both === undefined ? 'Keep my text' : 'Merge both changes')}
+      <button type="button" class="act" onClick={() => saveDraft({ base: live, text: mergedText ?? draft.text })}>
+        {t(mergedText === undefined ? 'Keep my text' : 'Merge both changes')}
       </button>
     </div>
   )

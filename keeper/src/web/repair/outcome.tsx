@@ -45,7 +45,7 @@ export function ActionForm({ name, request, title, isReady, onDone, children }: 
   const [work, follow] = useRequest<void>()
   const error = sentId === requestId ? work.error : undefined
   const isUncertain = error && isRetryable(error)
-  // Configs.Release records no reason.
+  // A release needs no reason, because the call Configs.Release records none.
   const needsReason = name !== 'release'
   const submit = (event: Event): void => {
     event.preventDefault()
@@ -101,7 +101,7 @@ function Arriving({ revision }: { readonly revision: number }): VNode {
     try {
       const data = await getDetail('arrival', { revision })
       setLoaded({ data })
-      // Each request reads all processes of the change, so a large change is polled less often.
+      // Each request reads all affected processes, so the interval grows by 1 ms per process.
       return data.replacedBy ? undefined : (data.done ? arrivedPauseMs : 500) + data.processes
     } catch (thrown) {
       const error = asApiError(thrown)
@@ -129,7 +129,8 @@ function arrivalView(
       </p>
     )
   const isSuspectOf = ({ suspects }: Problem): boolean => suspects[0]?.revision === revision
-  // A hang that this change caused has it as its first suspect (likeliest cause). Other hangs do not count against it.
+  // Processes that merely hang do not make the change a failure. If the change caused a hang, it is the first suspect
+  // (likeliest cause) of a problem, and that does count.
   const isOnlyHung = missing.length > 0 && missing.every(({ hangs }) => hangs)
   const hasFailures = (failed > 0 && !isOnlyHung) || problems.some(isSuspectOf)
   const hasNoProblems = problems.length + missing.length === 0

@@ -29,6 +29,7 @@ export function TextField({ label, text, diagnostics, onInput }: Props): VNode {
     area.current?.setSelectionRange(at, at)
     area.current?.scrollTo(0, ((line - 3) / lines.length) * area.current.scrollHeight)
   }
+  // Show only the first diagnostic of each line.
   const marked = diagnostics.filter(({ line }, at) => diagnostics.findIndex((one) => one.line === line) === at)
   return (
     <>

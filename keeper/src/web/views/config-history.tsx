@@ -13,6 +13,7 @@ import { bytes, count, milliseconds, percent, person, t } from '../words.js'
 
 type Props = ViewProps<'config'> & { readonly entries: readonly HistoryEntry[] }
 
+/** The two revisions to compare: those in the URL, or else the newest and the one before it. */
 function compared({ query, entries }: Props): { from: number; to: number } {
   const to = Number(query.to) || (entries[0]?.revision ?? 0)
   return { to, from: Number(query.from) || (entries.find(({ revision }) => revision < to)?.revision ?? 0) }
@@ -65,6 +66,7 @@ function ChangedValues({
   )
 }
 
+/** Shows the mean resource usage and metrics of a process under each revision of the config. */
 function Figures({ name }: { readonly name: string }): VNode | null {
   const { data, error } = useDetail('revisions', { name }, sampleTick())
   if (!error && !data?.revisions.length && !data?.unreachable.length) return null

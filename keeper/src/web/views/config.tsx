@@ -82,6 +82,7 @@ function ConfigList({ name, query: { q }, data: { summary, unfinished } }: Props
 
 const pathOf = ({ cluster, role, instance }: LedgerRow): string => `${cluster}/${role}/${instance}`
 
+/** Lists the processes that have not applied the live value. */
 function exceptionTable({ progress, exceptions }: Props['data']): VNode {
   const unknown = progress.groups.find(({ standing }) => standing === 'unknown')?.count ?? 0
   const more = progress.processes - progress.applied - unknown - exceptions.length
@@ -104,6 +105,7 @@ function exceptionTable({ progress, exceptions }: Props['data']): VNode {
   )
 }
 
+/** Shows the live value. The URL parameter `as` selects the variant of an instance or of a set of labels. */
 function LiveValue({ name, query: { as = '' }, data: { summary, progress } }: Props): VNode {
   const [typed, setTyped] = useState<string>()
   // Also reload when the progress changes, because a rollout step changes values without a change set.

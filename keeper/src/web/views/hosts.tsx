@@ -38,6 +38,7 @@ export function Hosts({ data, query }: ViewProps<'hosts'>): VNode {
       <h1>
         {t('{0} host|{0} hosts', data.total)} <small>{t('{0} without an answer from the agent', data.down)}</small>
       </h1>
+      {/* The brake suspends the replacement of processes after many hosts have stopped responding. */}
       {data.brake && [
         <p class="lead wrong">{t('The brake is on: {0}', data.brake)}</p>,
         <Action name="control-resume" target="" />,

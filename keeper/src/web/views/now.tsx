@@ -14,15 +14,22 @@ import { useEvents } from './timeline.js'
 
 /** The opening sentence. It names the change that preceded most problems, or else the last change. */
 function lead({ problems, lastChange }: LiveViews['problems']): ComponentChildren {
+  // A problem's `before` is the change that most likely caused it.
   const changes = problems.flatMap(({ before }) => before ?? [])
-  const followers = (revision: number): number => changes.filter((one) => one.revision === revision).length
-  const [change] = changes.toSorted((a, b) => followers(b.revision) - followers(a.revision))
+  const problemsAfter = (revision: number): number => changes.filter((one) => one.revision === revision).length
+  const [change] = changes.toSorted((a, b) => problemsAfter(b.revision) - problemsAfter(a.revision))
   if (change) {
     const phrase =
       problems.length === 1
         ? 'It began after {1}, which {2} published {3}.'
         : '{0} of them began after {1}, which {2} published {3}.'
-    return sentence(phrase, followers(change.revision), changeLink(change), person(change.author), ago(change.wallMs))
+    return sentence(
+      phrase,
+      problemsAfter(change.revision),
+      changeLink(change),
+      person(change.author),
+      ago(change.wallMs),
+    )
   }
   return lastChange && sentence('The last change was {0}, {1}.', changeLink(lastChange), ago(lastChange.wallMs))
 }
@@ -40,6 +47,7 @@ function Counts(): VNode {
       )
     return countsMs
   })
+  // The problem `unread` means that the keeper could not read the data.
   const unread = data?.problems.find(({ kind }) => kind === 'unread')
   if (error || unread)
     return (
@@ -86,6 +94,7 @@ export function Now({ data }: ViewProps<'problems'>): VNode {
             {rolloutState(rollout)}
           </p>
         ))}
+        {/* Standstills are things that are paused, stopped, held, parked or drained. Skip a pause listed above. */}
         {data.standstills
           .filter(({ kind }) => kind !== 'paused' || !problems.some((one) => one.kind === kind))
           .map(standstillLine)}

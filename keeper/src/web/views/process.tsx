@@ -82,7 +82,7 @@ export function Process({ name, data }: ViewProps<'process'>): VNode {
       <>
         <h1>{t(summary.hasAccessFile ? 'No process {0} runs that you may read.' : 'No process {0} runs.', name)}</h1>
         {name.split('/').length === 3 ? (
-          <Evidence path={name} data={data} />
+          <InstanceDetails path={name} data={data} />
         ) : (
           <Events path={name} lastEvent={summary.lastEvent} />
         )}
@@ -144,7 +144,7 @@ export function Process({ name, data }: ViewProps<'process'>): VNode {
       ) : (
         <>
           {commands(process)}
-          <Evidence path={process.path} data={data} />
+          <InstanceDetails path={process.path} data={data} />
         </>
       )}
     </>
@@ -187,7 +187,7 @@ const lastHour = (series: Details['series']): VNode => (
 )
 
 /** The stack, charts, exits, log, configs, profiles and events of an instance. Its process may be gone. */
-function Evidence({
+function InstanceDetails({
   path,
   data: {
     matches: [process],
@@ -197,6 +197,7 @@ function Evidence({
 }: Pick<ViewProps<'process'>, 'data'> & { readonly path: string }): VNode {
   const { data, error } = useDetail('series', { name: path }, `${summary.lastChange} ${sampleTick()}`)
   if (error?.status === 403) return <div>{errorLine(error)}</div>
+  // `blocked`: its event loop is blocked. `away`: it is disconnected.
   const isHung = process?.condition === 'blocked' || process?.condition === 'away'
   return (
     <>

@@ -37,6 +37,7 @@ const growthColumn = (revision: number): Column<FunctionTime> => ({
   ),
 })
 
+/** Returns the formatter for a profile's amounts. `kind` is set only for profiles other than time and heap. */
 const formatOf = ({ heap, kind }: Stacks): ((amount: number) => string) =>
   kind === 'mutex' ? (us) => milliseconds(us / 1_000) : kind ? count : heap ? bytes : percent
 
@@ -63,20 +64,22 @@ function summarySentence(
   )
 }
 
-/** What the figures measure, and what they miss. */
-function notesOf(profile: Stacks, whole: number): string {
+/** Returns notes on what the profile measures and what it misses. */
+function notesOf(profile: Stacks, busyShare: number): string {
   const { wall, heap, kind, samples, externalBytes, pauseMs, pauseTotalMs, pauseUnknown } = profile
-  const [isTime, isNode, cores] = [!heap && !kind, !profile.frames.some(isGo) && !kind, coresOf(profile)]
+  const isTime = !heap && !kind
+  const isNode = !profile.frames.some(isGo) && !kind
+  const cores = coresOf(profile)
   return [
     isTime &&
       wall &&
       t(
         'Busy {0} of the wall time; CPU {1}; {2} samples.',
-        percent(whole),
+        percent(busyShare),
         cores === undefined ? t('unknown') : t('{0} of a core', percent(cores)),
         samples,
       ),
-    isTime && !wall && t('CPU {0} of a core; {1} samples.', percent(whole), samples),
+    isTime && !wall && t('CPU {0} of a core; {1} samples.', percent(busyShare), samples),
     isTime &&
       isWaiting(profile) &&
       t('Much of this time is waiting: in a synchronous call, or for a CPU on a busy host.'),
@@ -94,7 +97,7 @@ function notesOf(profile: Stacks, whole: number): string {
     .join(' ')
 }
 
-/** Shows the change that splits profile and baseline, or the problem's likely cause, with undo and edit buttons. */
+/** Shows the change between baseline and profile, or else the problem's likely cause, with undo and edit buttons. */
 const changeLine = (change: Change): VNode => (
   <div class="standstill">
     <p>
@@ -110,7 +113,7 @@ const changeLine = (change: Change): VNode => (
   </div>
 )
 
-/** Offers an undo only while it would change something. */
+/** Offers an undo only if its preview adds or changes a config. */
 function WorkingUndo({ revision }: { readonly revision: number }): VNode | null {
   const target = `r${revision}`
   const { data } = useDetail('preview', { action: 'undo', target }, useContext(ActionContext).lastChange)
@@ -133,8 +136,10 @@ function OneProfile({
   const { functions } = tree
   const format = formatOf(profile)
   const isTime = !profile.heap && !profile.kind
+  // `revision` is the change before which the baseline was taken (0: none). `suspect` is a problem's likely cause.
   const change = changes.find((one) => one.revision === (revision || suspect))
   const found = functions.filter((one) => matches(one, search))
+  // Without a search, hide functions below 1 % of the total.
   const shown = found
     .filter((one) => search || Math.max(one.total, one.before.cost) >= tree.root.total / 100)
     .slice(0, functionsShown)

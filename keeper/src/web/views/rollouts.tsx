@@ -12,7 +12,7 @@ import { progressWords } from './config.js'
 export const rolloutTitle = ({ have, processes, role, revision }: Rollout): string =>
   t('{0} of {1} {2} has {3}|{0} of {1} {2} have {3}', have, processes, role, `r${revision}`)
 
-/** What holds the rollout up. */
+/** Describes what a rollout is waiting for. `braked` means that too many hosts or processes do not respond. */
 export function rolloutState({
   state,
   stateBy,

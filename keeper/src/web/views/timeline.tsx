@@ -57,6 +57,7 @@ function Field({
   )
 }
 
+/** True if the user has scrolled down, has the focus in the list, or has selected text. */
 const isReading = (): boolean =>
   scrollY > 40 || document.querySelector('.log:focus-within') !== null || getSelection()?.isCollapsed === false
 
@@ -64,7 +65,7 @@ export function Timeline({ name, query, data: { summary } }: ViewProps<'summary'
   const chosen = Number(name.replace('r', '')) || 0
   const { kind, q, process } = query
   const fold = query.every || chosen ? 'none' : 'loops'
-  // A link to a revision also shows what came right after it.
+  // A link to a revision also shows the 20 revisions after it.
   const filter = {
     kind,
     q,
@@ -75,14 +76,15 @@ export function Timeline({ name, query, data: { summary } }: ViewProps<'summary'
     until: query.until ?? (chosen && chosen + 20),
   }
   const { data, error } = useEvents(filter, summary.lastEvent)
-  // The list is frozen while the user scrolls, focuses or selects in it.
+  // New events are held back while the user reads the list, so that it does not move. `shown` keeps the old list.
   const shown = useRef<{ lines: EventPage | undefined; search: string }>()
+  // Forces a render after `showWaiting` has reset `shown`.
   const [, setClicks] = useState(0)
   const search = searchOf(filter)
-  const isOther =
-    shown.current?.search !== search ||
-    (shown.current.lines?.events[0]?.revision ?? 0) >= (data?.events[0]?.revision ?? 0)
-  if (!shown.current?.lines || isOther || filter.until || !isReading()) shown.current = { lines: data, search }
+  const isNewFilter = shown.current?.search !== search
+  const hasNewEvents = (data?.events[0]?.revision ?? 0) > (shown.current?.lines?.events[0]?.revision ?? 0)
+  const holdsBack = !isNewFilter && hasNewEvents && !filter.until
+  if (!shown.current?.lines || !holdsBack || !isReading()) shown.current = { lines: data, search }
   const { lines } = shown.current
   const waiting = data?.events.filter(({ revision }) => revision > (lines?.events[0]?.revision ?? 0)).length ?? 0
   const showWaiting = (): void => {

@@ -75,7 +75,7 @@ func (AgentOrder_Want) EnumDescriptor() ([]byte, []int) {
 	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{2, 0}
 }
 
-// Whether the data folder of a pinned name exists yet.
+// Whether the data folder exists yet, for an instance that is pinned to this host by that folder.
 type AgentOrder_Pin int32
 
 const (
@@ -237,7 +237,7 @@ const (
 	AgentQuestion_KIND_LOGS        AgentQuestion_Kind = 1 // answered with `logs`
 	AgentQuestion_KIND_USAGE       AgentQuestion_Kind = 2 // answered with `usage`
 	AgentQuestion_KIND_REPORT      AgentQuestion_Kind = 3 // report the data folders; answered once the keepers have the report
-	AgentQuestion_KIND_DELETE_DATA AgentQuestion_Kind = 4 // delete a data folder; answered as KIND_REPORT
+	AgentQuestion_KIND_DELETE_DATA AgentQuestion_Kind = 4 // delete a data folder; answered like KIND_REPORT
 	AgentQuestion_KIND_EXITS       AgentQuestion_Kind = 5 // answered with `exits`
 )
 
@@ -617,7 +617,7 @@ type AgentMessage_Inventory struct {
 }
 
 type AgentMessage_Secrets struct {
-	Secrets *AgentSecrets `protobuf:"bytes,3,opt,name=secrets,proto3,oneof"` // comes before the order of its name
+	Secrets *AgentSecrets `protobuf:"bytes,3,opt,name=secrets,proto3,oneof"` // comes before the order of its instance
 }
 
 type AgentMessage_Ask struct {
@@ -632,15 +632,15 @@ func (*AgentMessage_Secrets) isAgentMessage_Kind() {}
 
 func (*AgentMessage_Ask) isAgentMessage_Kind() {}
 
-// The desired state of one name on this host.
+// The desired state of one instance on this host.
 type AgentOrder struct {
 	state      protoimpl.MessageState `protogen:"open.v1"`
 	Path       string                 `protobuf:"bytes,1,opt,name=path,proto3" json:"path,omitempty"`
 	Want       AgentOrder_Want        `protobuf:"varint,2,opt,name=want,proto3,enum=keeper.v1.AgentOrder_Want" json:"want,omitempty"`
 	Generation uint64                 `protobuf:"varint,3,opt,name=generation,proto3" json:"generation,omitempty"` // a process of another generation is stopped and started again
 	Program    *AgentProgram          `protobuf:"bytes,4,opt,name=program,proto3" json:"program,omitempty"`
-	// The revision of the role file. As the label `deployed` it keeps this process from getting a newer program's
-	// configs.
+	// The revision of the role file. The process gets it as the label `deployed`, which keeps the process from getting
+	// the configs of a newer program.
 	Revision      uint64          `protobuf:"varint,5,opt,name=revision,proto3" json:"revision,omitempty"`
 	IsJob         bool            `protobuf:"varint,6,opt,name=is_job,json=isJob,proto3" json:"is_job,omitempty"` // exit code 0 ends the generation
 	Job           *AgentJobRules  `protobuf:"bytes,7,opt,name=job,proto3,oneof" json:"job,omitempty"`
@@ -648,8 +648,8 @@ type AgentOrder struct {
 	StartMs       uint64          `protobuf:"varint,9,opt,name=start_ms,json=startMs,proto3" json:"start_ms,omitempty"`                 // the timeout for the start
 	StopMs        uint64          `protobuf:"varint,10,opt,name=stop_ms,json=stopMs,proto3" json:"stop_ms,omitempty"`                   // the timeout for the stop
 	Why           string          `protobuf:"bytes,11,opt,name=why,proto3" json:"why,omitempty"`                                        // the cause of a stop or of the new generation, for people
-	Holder        *AgentHolder    `protobuf:"bytes,12,opt,name=holder,proto3,oneof" json:"holder,omitempty"`                            // the live session with this name, if there is one
-	Pin           *AgentOrder_Pin `protobuf:"varint,13,opt,name=pin,proto3,enum=keeper.v1.AgentOrder_Pin,oneof" json:"pin,omitempty"`   // set if the name is pinned to this host
+	Holder        *AgentHolder    `protobuf:"bytes,12,opt,name=holder,proto3,oneof" json:"holder,omitempty"`                            // the live session of this instance, if there is one
+	Pin           *AgentOrder_Pin `protobuf:"varint,13,opt,name=pin,proto3,enum=keeper.v1.AgentOrder_Pin,oneof" json:"pin,omitempty"`   // set if the instance is pinned to this host
 	StoreEpoch    *uint64         `protobuf:"varint,14,opt,name=store_epoch,json=storeEpoch,proto3,oneof" json:"store_epoch,omitempty"` // set if the keepers were restored from a snapshot
 	WantsStack    *bool           `protobuf:"varint,15,opt,name=wants_stack,json=wantsStack,proto3,oneof" json:"wants_stack,omitempty"` // the old process is unhealthy: call `AgentStack` before stopping it
 	unknownFields protoimpl.UnknownFields
@@ -1505,7 +1505,7 @@ func (x *AgentJobRules) GetRetryForMs() float64 {
 	return 0
 }
 
-// The live session that holds a name.
+// The live session of an instance.
 type AgentHolder struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Session       string                 `protobuf:"bytes,1,opt,name=session,proto3" json:"session,omitempty"` // its id, in decimal
@@ -1654,7 +1654,7 @@ func (x *AgentHolderSlot) GetIncarnation() string {
 // The complete list of what a host should have.
 type AgentInventory struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
-	Paths         []string               `protobuf:"bytes,1,rep,name=paths,proto3" json:"paths,omitempty"`         // all names that have an order
+	Paths         []string               `protobuf:"bytes,1,rep,name=paths,proto3" json:"paths,omitempty"`         // all instances that have an order
 	Roles         []string               `protobuf:"bytes,2,rep,name=roles,proto3" json:"roles,omitempty"`         // the roles that the keepers deploy; processes of other roles keep running
 	Fetch         []*AgentWantedArtefact `protobuf:"bytes,3,rep,name=fetch,proto3" json:"fetch,omitempty"`         // artefacts to fetch ahead of their rollouts
 	Trials        *AgentTrialList        `protobuf:"bytes,4,opt,name=trials,proto3,oneof" json:"trials,omitempty"` // absent while any keeper is older than 0.6.0
@@ -1818,7 +1818,7 @@ func (x *AgentTrial) GetProgram() *AgentProgram {
 	return nil
 }
 
-// The secret values in the configs of a name, which the agent masks in its files.
+// The secret values in the configs of an instance, which the agent masks in its files.
 type AgentSecrets struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Path          string                 `protobuf:"bytes,1,opt,name=path,proto3" json:"path,omitempty"`
@@ -2294,9 +2294,9 @@ func (x *AgentUsage) GetIsSuspended() bool {
 // The actual state of a host. At most one report is in flight, so an older report never overwrites a newer one.
 type AgentReport struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
-	Runs          []*AgentRun            `protobuf:"bytes,1,rep,name=runs,proto3" json:"runs,omitempty"`             // only the names that changed
+	Runs          []*AgentRun            `protobuf:"bytes,1,rep,name=runs,proto3" json:"runs,omitempty"`             // only the instances that changed
 	Fetched       []*AgentFetched        `protobuf:"bytes,2,rep,name=fetched,proto3" json:"fetched,omitempty"`       // the complete list
-	Ability       *AgentAbility          `protobuf:"bytes,3,opt,name=ability,proto3,oneof" json:"ability,omitempty"` // sent when it changed, and only if the inventory has `trials`
+	Ability       *AgentAbility          `protobuf:"bytes,3,opt,name=ability,proto3,oneof" json:"ability,omitempty"` // the host's capabilities; sent on change, if the inventory has `trials`
 	Trials        []*AgentTrialResult    `protobuf:"bytes,4,rep,name=trials,proto3" json:"trials,omitempty"`         // sent on the same conditions as `ability`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -2360,7 +2360,7 @@ func (x *AgentReport) GetTrials() []*AgentTrialResult {
 	return nil
 }
 
-// The actual state of one name. It replaces the previous report of that name.
+// The actual state of one instance. It replaces the previous report of that instance.
 type AgentRun struct {
 	state       protoimpl.MessageState `protogen:"open.v1"`
 	Path        string                 `protobuf:"bytes,1,opt,name=path,proto3" json:"path,omitempty"`
@@ -2376,11 +2376,11 @@ type AgentRun struct {
 	Restarts    uint64                 `protobuf:"varint,11,opt,name=restarts,proto3" json:"restarts,omitempty"`                   // in this generation, since the last stop of a process that had stayed up
 	Exits       []*AgentExit           `protobuf:"bytes,12,rep,name=exits,proto3" json:"exits,omitempty"`                          // the last few, oldest first
 	Job         *AgentJobReport        `protobuf:"bytes,13,opt,name=job,proto3,oneof" json:"job,omitempty"`                        // of this generation
-	// Why the process needs a restart for a changed file. The keepers order it when the role's `away` limit allows.
+	// Why the process needs a restart for a changed file. The keepers order it when the restart budget (`away`) allows.
 	RestartFor *string `protobuf:"bytes,14,opt,name=restart_for,json=restartFor,proto3,oneof" json:"restart_for,omitempty"`
-	// For a program without the SDK: the newest revision of its role file whose keys the agent has tried.
+	// For a program without the SDK: the newest revision of its role file whose settings the agent has tried to apply.
 	Revision      *uint64            `protobuf:"varint,15,opt,name=revision,proto3,oneof" json:"revision,omitempty"`
-	KeysFault     *string            `protobuf:"bytes,16,opt,name=keys_fault,json=keysFault,proto3,oneof" json:"keys_fault,omitempty"` // why those keys do not work; the process keeps its previous keys
+	KeysFault     *string            `protobuf:"bytes,16,opt,name=keys_fault,json=keysFault,proto3,oneof" json:"keys_fault,omitempty"` // why those settings do not work; the process keeps its previous settings
 	Ended         *AgentEndedSession `protobuf:"bytes,17,opt,name=ended,proto3,oneof" json:"ended,omitempty"`
 	ProbeFault    *string            `protobuf:"bytes,18,opt,name=probe_fault,json=probeFault,proto3,oneof" json:"probe_fault,omitempty"` // why the `up` probe fails, for a program that has its own session
 	unknownFields protoimpl.UnknownFields
@@ -2836,8 +2836,8 @@ type AgentAbility struct {
 	Folders       []string               `protobuf:"bytes,4,rep,name=folders,proto3" json:"folders,omitempty"`                                  // the agent's --allow-dir
 	Bindings      *AgentBindingList      `protobuf:"bytes,5,opt,name=bindings,proto3,oneof" json:"bindings,omitempty"`
 	MemoryBytes   uint64                 `protobuf:"varint,6,opt,name=memory_bytes,json=memoryBytes,proto3" json:"memory_bytes,omitempty"`
-	Data          []string               `protobuf:"bytes,7,rep,name=data,proto3" json:"data,omitempty"`         // the names that have a data folder here
-	Exits         *AgentPathList         `protobuf:"bytes,8,opt,name=exits,proto3,oneof" json:"exits,omitempty"` // the names whose exits are stored here
+	Data          []string               `protobuf:"bytes,7,rep,name=data,proto3" json:"data,omitempty"`         // the instances that have a data folder here
+	Exits         *AgentPathList         `protobuf:"bytes,8,opt,name=exits,proto3,oneof" json:"exits,omitempty"` // the instances whose exits are stored here
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -3723,7 +3723,7 @@ func (x *KeptExit) GetOmittedBefore() uint32 {
 	return 0
 }
 
-// The stored exits of one name.
+// The stored exits of one instance.
 type KeptExitList struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Items         []*KeptExit            `protobuf:"bytes,1,rep,name=items,proto3" json:"items,omitempty"` // oldest first

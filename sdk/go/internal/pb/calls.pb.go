@@ -275,7 +275,7 @@ func (x *LockRelease) GetEpoch() uint64 {
 	return 0
 }
 
-// Follows a `Life` with the state DRAINING. It is answered when other processes no longer pick this one.
+// Sent after a `Life` with the state DRAINING. It is answered when other processes no longer pick this one.
 type LifeHidden struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	unknownFields protoimpl.UnknownFields
@@ -898,8 +898,8 @@ func (x *HandlerFence) GetAttempt() uint64 {
 }
 
 // The results of `CommandRun`. The first message is a receipt: part 0 without answers. When all processes have
-// answered, the answers follow, again from part 0. A part replaces the part with its number and all later ones, because
-// a repeated call sends them again.
+// answered, the answers follow, again from part 0. A repeated call sends the parts again. So on receiving part N,
+// discard the earlier copies of part N and of all later parts.
 type CommandAnswers struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Part          uint32                 `protobuf:"varint,1,opt,name=part,proto3" json:"part,omitempty"`
@@ -1402,8 +1402,8 @@ func (x *StrategyAnswer) GetReason() string {
 	return ""
 }
 
-// An event for this process to handle. The process responds with `HandlersDone`. It answers a duplicate of an attempt
-// again, but does not run it again.
+// An event for this process to handle. The process responds with `HandlersDone`. If the same attempt arrives twice, the
+// process repeats its response, but does not run the handlers again.
 type HandlerTask struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Task          string                 `protobuf:"bytes,1,opt,name=task,proto3" json:"task,omitempty"`

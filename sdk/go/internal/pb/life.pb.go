@@ -260,7 +260,8 @@ func (x *CommandInfo) GetSchemaJson() string {
 	return ""
 }
 
-// The desired state of a process. The keeper sends it after the first `life` and at each change. It replaces the last.
+// The desired state of a process. The keeper sends it after the first `life` and at each change. Each assignment
+// replaces the previous one.
 type Assignment struct {
 	state          protoimpl.MessageState `protogen:"open.v1"`
 	Stopped        bool                   `protobuf:"varint,1,opt,name=stopped,proto3" json:"stopped,omitempty"`                   // drain, then stop, and stand by
@@ -269,8 +270,8 @@ type Assignment struct {
 	Slot           uint32                 `protobuf:"varint,4,opt,name=slot,proto3" json:"slot,omitempty"`
 	Epoch          uint64                 `protobuf:"varint,5,opt,name=epoch,proto3" json:"epoch,omitempty"`                                             // the slot's fencing token; 0: the process has no slot
 	KeepWhenCutOff bool                   `protobuf:"varint,6,opt,name=keep_when_cut_off,json=keepWhenCutOff,proto3" json:"keep_when_cut_off,omitempty"` // keep running when no keeper responds
-	// This and the next two fields limit the time without progress. A keeper without bit 8 of `Welcome.serves` sends 0
-	// for the defaults: 60, 30 and 15 s.
+	// This and the next two fields limit how long a start, a drain and a stop may go without progress. A keeper without
+	// bit 8 of `Welcome.serves` sends 0 for the defaults: 60, 30 and 15 s.
 	StartMs       uint32 `protobuf:"varint,7,opt,name=start_ms,json=startMs,proto3" json:"start_ms,omitempty"`
 	DrainMs       uint32 `protobuf:"varint,8,opt,name=drain_ms,json=drainMs,proto3" json:"drain_ms,omitempty"`
 	StopMs        uint32 `protobuf:"varint,9,opt,name=stop_ms,json=stopMs,proto3" json:"stop_ms,omitempty"`

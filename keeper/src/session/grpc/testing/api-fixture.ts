@@ -216,6 +216,7 @@ export function failureOf(error: grpc.ServiceError): Failure {
 export class Stream<Response> {
   readonly call: grpc.ClientReadableStream<unknown> | grpc.ClientDuplexStream<object, unknown>
   readonly #messages: Response[] = []
+  /** Set once the call has ended. It throws the call's failure, or returns undefined after a normal end. */
   #end: (() => Response | undefined) | undefined
   #wake: () => void = () => {}
 
@@ -225,8 +226,8 @@ export class Stream<Response> {
       this.#messages.push(message as Response)
       this.#wake()
     })
-    call.on('error', (error: grpc.ServiceError) => this.#over(failureOf(error)))
-    call.on('end', () => this.#over(undefined))
+    call.on('error', (error: grpc.ServiceError) => this.#finish(failureOf(error)))
+    call.on('end', () => this.#finish(undefined))
   }
 
   async next(): Promise<Response | undefined> {
@@ -256,7 +257,7 @@ export class Stream<Response> {
     this.call.cancel()
   }
 
-  #over(failure: Failure | undefined): void {
+  #finish(failure: Failure | undefined): void {
     // A failed call emits both `error` and `end`. The error takes precedence.
     setImmediate(() => {
       this.#end ??= () => {

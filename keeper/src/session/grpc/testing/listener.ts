@@ -1,4 +1,4 @@
-/** The gRPC port with a handler of the test's own. */
+/** Opens a gRPC port for tests. It records the attached streams and their messages, and opens no sessions. */
 
 import { Server } from '@grpc/grpc-js'
 import { systemClock } from '../../../base/clock.js'
@@ -10,6 +10,7 @@ import { GrpcListener, type GrpcListenerOptions } from '../grpc-listener.js'
 export interface Attached {
   readonly connection: Connection
   readonly messages: Buffer[]
+  /** How many times `onClosed` was called. */
   closed: number
 }
 
