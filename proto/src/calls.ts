@@ -1,4 +1,4 @@
-/** Converts the calls of a session between plain values and the messages `Call` and `Result`. */
+/** Converts the calls of a session between plain values (see plain.ts) and the messages `Call` and `Result`. */
 
 import type { Call, Call__Output, Result, Result__Output } from './gen/messages.js'
 import { methods, type Requests, type Responses } from './gen/plain.js'

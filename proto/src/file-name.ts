@@ -16,6 +16,7 @@ export function contentInName(value: string): string | undefined {
   if (/[\r\n]/.test(value)) return 'the text of a file'
   if (/^[\w+/-]{22,}={1,2}\s*$/.test(value) && !existsSync(value)) return 'a key'
   const parts = value.split(/[/\\]/)
+  // A path segment that looks random counts as a key, unless the path up to that segment exists.
   const isKey = (part: string, at: number): boolean =>
     part.split(/[_-]/).some(looksRandom) && !existsSync(parts.slice(0, at + 1).join('/'))
   return parts.some(isKey) ? 'a key' : undefined

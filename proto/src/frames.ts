@@ -45,6 +45,7 @@ export const kvWatchResponse: Codec<KvWatchResponse, KvWatchResponse__Output> = 
 }
 export const status: Codec<Status, Status__Output> = { encode: encodeStatus, decode: decodeStatus }
 
+// Protobuf tags: the field number, shifted left by 3, plus the wire type (0: varint, 2: length-delimited).
 // Field numbers of session.proto: ServerFrame.push = 2; Push.store_epoch = 1, .revision = 2, .changes = 3;
 // ConfigChange.value = 4; ServerFrame.chunk = 3; PushChunk.total_bytes = 1, .offset = 2, .bytes = 3.
 const SERVER_FRAME_PUSH = (2 << 3) | 2

@@ -80,7 +80,7 @@ const responses: JsonAdapters<Responses> = {
   },
 }
 
-/** A question as strategies get it: `near` and `except` are absent where they are empty. */
+/** Converts a discovery question for a custom strategy: `near` and `except` are left out if they are empty. */
 export function sparseQuestion({ near, except, key, ...rest }: Requests['discover.ask']): SparseQuestion {
   return {
     ...rest,
@@ -102,6 +102,7 @@ export interface SparseQuestion {
 }
 
 const jsonBytes = (value: unknown): Buffer => Buffer.from(JSON.stringify(value) ?? '')
+/** Validates a value and fills in its defaults, by converting it to a message of `type` and back. */
 const checked = (type: string, value: unknown, write = fromPlain): unknown => toPlain(type, write(type, value))
 
 /**
@@ -118,7 +119,7 @@ export const jsonCalls: CallForm = {
     return checked(methods[method][1], requests[method]?.read(json) ?? json, write) as Requests[M]
   },
   writeResult(method, response) {
-    // An older agent treats a result without a value as a lost report.
+    // `agent.report` gets the value `true`, because an older agent treats a result without a value as a lost report.
     if (response === undefined) return { value: jsonBytes(method === 'agent.report' || undefined) }
     if (method === 'kv.watch') return { value: kvWatchResponse.encode(response as Responses['kv.watch']) }
     return { value: jsonBytes(responses[method]?.write(response) ?? response) }

@@ -4,7 +4,7 @@ import type { Long } from '@grpc/proto-loader'
 import type { Methods } from './gen/methods.js'
 import type { services } from './services.js'
 
-/** Services with calls. Sessions have a stream of their own. */
+/** The services with ordinary RPCs. `sessions` is left out, because it has only the session stream. */
 export type ServiceName = Exclude<keyof typeof services, 'sessions'>
 
 /** Which sides of a call send a stream. */

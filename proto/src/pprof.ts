@@ -33,12 +33,13 @@ export interface Profile {
   readonly kind?: 'goroutine' | 'mutex'
 }
 
-/** A protobuf message as a list of its fields, from number 1 on. An array is a repeated field. */
+/** A protobuf message as a list of its fields, from number 1 on. An array is a repeated field; `[]` skips a number. */
 type Message = { readonly fields: readonly (Value | readonly Value[])[] }
 type Value = number | string | Message
 
 const message = (...fields: Message['fields']): Message => ({ fields })
 
+/** WireWriter writes from back to front. So the last field comes first, and each value precedes its length and tag. */
 function write(writer: WireWriter, { fields }: Message): void {
   for (let number = fields.length; number > 0; number--)
     for (const value of [fields[number - 1] ?? []].flat().reverse()) {
@@ -53,6 +54,7 @@ function write(writer: WireWriter, { fields }: Message): void {
     }
 }
 
+/** For each kind of profile: the name of its count column ('' for none), its value's type and unit, and its period. */
 const units = {
   cpu: { counted: 'samples', type: ['cpu', 'nanoseconds'], period: 1e9 / 97 },
   wall: { counted: 'samples', type: ['wall', 'nanoseconds'], period: 1e9 / 97 },
@@ -70,6 +72,7 @@ export function pprofOf(profile: Profile, wallType: 'wall' | 'cpu' = 'wall'): Bu
   const { wall, cpuMs, pauseMs, pauseTotalMs, pauseUnknown, externalBytes, mainPackage } = profile
   const facts = { wall, cpuMs, pauseMs, pauseTotalMs, pauseUnknown, externalBytes, mainPackage }
   const strings = new Map([['', 0]])
+  // Returns the index of a string in pprof's string table, and adds the string if it is new.
   const text = (one: string): number => strings.get(one) ?? strings.set(one, strings.size).size - 1
   const { counted, type, period } = units[kind ?? (heap ? 'heap' : wall ? wallType : 'cpu')]
   const valueType = message(text(type[0]), text(type[1]))
@@ -81,7 +84,7 @@ export function pprofOf(profile: Profile, wallType: 'wall' | 'cpu' = 'wall'): Bu
   })
   const locations = frames.map(([, , line], at) => message(at + 1, [], [], message(at + 1, Math.max(0, line))))
   const perUnit = samples / (stacks.reduce((sum, [, value]) => sum + value, 0) || 1)
-  // The counts add up to `samples`, whatever the rounding.
+  // Each stack gets a share of `samples` in proportion to its value. Rounding the running sum keeps the total exact.
   let [sum, given] = [0, 0]
   const sampleList = stacks.map(([stack, value]) => {
     sum += value

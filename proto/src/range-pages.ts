@@ -2,11 +2,13 @@ import type { RangeRequest } from './gen/keeper/v1/RangeRequest.js'
 import type { RangeResponse__Output } from './gen/keeper/v1/RangeResponse.js'
 
 const noEnd = Buffer.alloc(0)
+/** A key with this zero byte appended is the smallest key after it. */
 const afterKey = Buffer.alloc(1)
 
 /**
  * Reads a whole range at one revision, page by page. A keeper limits each page by bytes and keys and sets `more`. The
- * next page begins after the last key. The last page has `more` if `limit` ended the range. Only the first has `count`.
+ * next page begins after the last key. The last page has `more` if `limit` cut the range short. Only the first page
+ * has `count`.
  */
 export async function* rangePages(
   request: RangeRequest,
@@ -21,7 +23,8 @@ export async function* rangePages(
     if (Number(revision) === 0) revision = page.revision
     given += page.kvs.length
     const last = page.kvs.at(-1)
-    if (!page.more || !last || given >= limit || (request.rangeEnd ?? noEnd).length === 0) return
+    const isSingleKey = (request.rangeEnd ?? noEnd).length === 0
+    if (!page.more || !last || given >= limit || isSingleKey) return
     next = {
       ...request,
       withoutCount: true,

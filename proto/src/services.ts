@@ -39,9 +39,11 @@ const typesIn = ({ fields = {}, nested = {} }: DescriptorNode): string[] => [
   ...Object.values(nested).flatMap(typesIn),
 ]
 
+/** Loads one method with only the types that it needs, by wrapping it in a dummy service named `Only`. */
 function loadMethod(packageName: string, signature: Signature): MethodDefinition<object, object> {
   const parts = partsOf(packageName)
   const needed = new Set([signature.requestType, signature.responseType])
+  // The loop also visits the names that it adds, so it finds indirect dependencies too.
   for (const name of needed) for (const type of typesIn(parts[name] ?? {})) needed.add(type)
   const types = Object.fromEntries(Object.entries(parts).filter(([name]) => needed.has(name)))
   const { Only } = load({ nested: { ...types, Only: { methods: { signature } } } })

@@ -26,6 +26,6 @@ const textOf = (bytes: Buffer): string => bytes.toString(bytes[0] === 0xff ? 'ut
 
 export const isLoopback = (host: string): boolean => /^(?:localhost|::1|(?:::ffff:)?127(?:\.\d{1,3}){3})$/i.test(host)
 
-/** The `authorization` header. A token is left out where others could read it: without TLS beyond loopback. */
+/** The `authorization` header. The token is sent only over TLS or to a loopback address, so others cannot read it. */
 export const tokenHeader = (token: string | undefined, endpoint: string, isTls: boolean): { authorization?: string } =>
   token !== undefined && (isTls || isLoopback(parseEndpoint(endpoint).host)) ? { authorization: `Bearer ${token}` } : {}

@@ -3,7 +3,7 @@
 import { WireReader } from './wire-reader.js'
 import { WireWriter } from './wire-writer.js'
 
-/** A list or map of a message while it is read. */
+/** The writable form of a message's list or map, which the decoder fills. */
 export type Mutable<T> = T extends readonly (infer Item)[] ? Item[] : { -readonly [Key in keyof T]: T[Key] }
 
 export const noBytes: Buffer = Buffer.alloc(0)
@@ -24,6 +24,7 @@ export function encode<Message>(write: (writer: WireWriter, message: Message) =>
 export const decode = <Output>(read: (reader: WireReader, end: number) => Output, bytes: Uint8Array): Output =>
   read(new WireReader(bytes), bytes.length)
 
+// The protobuf tags of a map entry's key (field 1) and value (field 2), both length-delimited.
 const KEY = 10
 const VALUE = 18
 
@@ -47,6 +48,7 @@ export function readMessageEntry<Value>(
   into: Record<string, Value>,
   read: (reader: WireReader, end: number) => Value,
 ): void {
+  // Reading zero bytes gives the default message, for an entry without a value.
   let [key, value] = ['', read(reader, reader.at)]
   while (reader.at < end) {
     const tag = reader.varint()

@@ -51,6 +51,7 @@ export class WireReader {
     }
     const begin = this.#at
     let value = 0
+    // Up to 7 bytes (49 bits) fit a number exactly. A longer varint is read again as a bigint.
     for (let scale = 1; scale < 2 ** 49; scale *= 0x80) {
       const byte = buffer[this.#at] ?? throwTruncated()
       this.#at++
@@ -138,6 +139,7 @@ export class WireReader {
     if (this.#at !== end) throw new RangeError('a field reaches past the end of its message')
   }
 
+  /** Advances by `bytes`, and returns the offset at which they begin. */
   #forward(bytes: number): number {
     const at = this.#at
     if (at + bytes > this.#buffer.length) throwTruncated()

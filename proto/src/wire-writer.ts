@@ -25,10 +25,10 @@ export class WireWriter {
   /** Returns the written bytes, and resets the writer. */
   finish(): Buffer {
     const [buffer, at] = [this.#buffer, this.#at]
-    const kept = buffer.length === SCRATCH_BYTES
-    if (!kept) this.#buffer = Buffer.allocUnsafeSlow(SCRATCH_BYTES)
+    const isScratch = buffer.length === SCRATCH_BYTES
+    if (!isScratch) this.#buffer = Buffer.allocUnsafeSlow(SCRATCH_BYTES)
     this.#at = SCRATCH_BYTES
-    if (!kept) return buffer.subarray(at)
+    if (!isScratch) return buffer.subarray(at)
     const whole = Buffer.allocUnsafe(SCRATCH_BYTES - at)
     whole.set(buffer.subarray(at))
     return whole
@@ -95,7 +95,10 @@ export class WireWriter {
     for (const byte of bytes.reverse()) this.byte(byte)
   }
 
-  /** Writes eight bytes, signed or not; for 0 nothing, and returns false. Throws RangeError for an unsafe number. */
+  /**
+   * Writes eight bytes, signed or unsigned. Writes nothing and returns false for 0. Throws RangeError for a number that
+   * is not a safe integer.
+   */
   fixed64(value: Long): boolean {
     if (value === 0 || value === '0' || value === 0n) return false
     if (typeof value === 'number' && !Number.isSafeInteger(value)) throw new RangeError(`not a safe integer: ${value}`)
@@ -135,6 +138,7 @@ export class WireWriter {
     this.varint(length)
   }
 
+  /** A fast path: writes a short string and returns true if it is ASCII. Otherwise the write position stays. */
   #ascii(value: string): boolean {
     if (this.#at < SHORT_STRING) this.#grow(SHORT_STRING)
     const buffer = this.#buffer

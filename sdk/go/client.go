@@ -92,6 +92,8 @@ func (k *Client) join(ctx context.Context) error {
 	defer k.session.Waiting()()
 	k.session.Start()
 	expired := make(chan struct{}, 1)
+	// By default, a process without last good values keeps waiting while a keeper queues it. A negative timeout never
+	// expires.
 	expire := func() { expired <- struct{}{} }
 	switch timeout := k.settings.JoinTimeout; {
 	case timeout == 0 && !k.store.Found:
@@ -143,7 +145,8 @@ func (k *Client) notJoined(last error) error {
 // The exit code is 0 if service returns nil, or the context's error after a signal. It is 2 for a wrong option or variable,
 // and 1 for any other error.
 //
-// A fenced process stays until a signal comes. A supervisor would restart it, and it would then fence the newer process.
+// A fenced process does not exit until a signal comes. If it exited, a supervisor would restart it, and the restarted
+// process would fence the newer one.
 func Main(service func(ctx context.Context, k *Client) error, with ...Option) {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	context.AfterFunc(ctx, stop)
@@ -166,6 +169,7 @@ func serve(ctx context.Context, service func(context.Context, *Client) error, wi
 	} else if errors.Is(err, ErrInvalidArgument) {
 		failure = 2
 	}
+	// A cancellation that a signal caused is a clean exit.
 	if err == nil || ctx.Err() != nil && errors.Is(err, context.Canceled) {
 		return 0
 	}
@@ -198,8 +202,10 @@ func (k *Client) Close() error {
 		k.handlers.stop()
 		settle(&k.commands.running, &k.handlers.running)
 		k.locks.endAll("the client is closing", ErrClosed)
-		// A leave would free the lock of a holder that still works. Without it the lock lasts until the TTL is over.
-		k.session.Close(ErrClosed, settle(&k.locks.working))
+		// Sending leave frees all locks at once, so it is sent only if every lock holder has returned.
+		// Otherwise the locks last until the TTL is over.
+		holdersReturned := settle(&k.locks.working)
+		k.session.Close(ErrClosed, holdersReturned)
 		k.cancel(ErrClosed)
 		settle(&k.configs.busy)
 		k.group.Wait(context.Background())

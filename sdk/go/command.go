@@ -81,7 +81,8 @@ func (h CommandHandle[Args, Result]) Handle(
 	return k.registered(k.commands.handle(h.name, handler))
 }
 
-// registered logs a failed registration, because programs tend to drop that error. Its remove is never nil.
+// registered logs a failed registration, because programs tend to drop that error. The function that it returns is
+// never nil.
 func (k *Client) registered(remove func(), err error) (func(), error) {
 	if err != nil {
 		k.log.Error("a registration failed", "error", err)
@@ -166,7 +167,7 @@ const (
 	Failed AnswerState = "failed"
 	// Refused means that the command did not run.
 	Refused AnswerState = "refused"
-	// Unknown means that the process was lost or late. The command may have run.
+	// Unknown means that the process was lost or timed out. The command may have run.
 	Unknown AnswerState = "unknown"
 )
 
@@ -215,7 +216,8 @@ func answerOf[Result any](sent *pb.InstanceAnswer) Answer[Result] {
 	answer, code := Answer[Result]{Instance: sent.Instance, State: Unknown, Reason: sent.GetReason()}, fault.Uncertain
 	switch sent.State {
 	case pb.AnswerState_ANSWER_STATE_DONE:
-		if answer.State = Done; sent.ResultJson == "" {
+		answer.State = Done
+		if sent.ResultJson == "" {
 			return answer
 		}
 		if result, err := decode.JSON[Result]([]byte(sent.ResultJson)); err != nil {
@@ -243,6 +245,7 @@ func (k *Client) send(ctx context.Context, name string, target Target, args stri
 	if target.name == "" && len(target.labels) == 0 || how.atOnce < 0 || timeout < 0 {
 		return nil, fault.Invalid("command %s needs a target, and neither AtOnce nor CommandTimeout may be negative", name)
 	}
+	// each is the timeout for each target process.
 	each := timeout
 	if deadline, has := ctx.Deadline(); has {
 		each = min(each, time.Until(deadline))
@@ -265,6 +268,7 @@ func (k *Client) send(ctx context.Context, name string, target Target, args stri
 			mu.Lock()
 			defer mu.Unlock()
 			part := result.GetCommandRun()
+			// After a reconnect the keeper sends the parts again. A repeated part replaces the old one and all later ones.
 			parts = append(parts[:min(uint32(len(parts)), part.GetPart())], part.GetAnswers())
 		},
 	})

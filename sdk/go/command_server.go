@@ -32,13 +32,13 @@ type commands struct {
 	mu       sync.Mutex
 	stream   *session.Stream
 	handlers map[string]*commandHandler
-	admits   bool
-	leaving  bool
-	waiting  []*pb.Command // until the process takes part in its role
-	known    map[string]*execution
-	active   map[*execution]bool
-	answered list.List // of *execution, the oldest first
-	bytes    int       // the total size of the answers in answered
+	admits   bool                  // commands run when they arrive
+	leaving  bool                  // admit(false) was called, which is final
+	waiting  []*pb.Command         // queued until the process takes part in its role
+	known    map[string]*execution // running and answered commands, by execution.key
+	active   map[*execution]bool   // the running commands
+	answered list.List             // of *execution, the oldest first
+	bytes    int                   // the total size of the answers in answered
 }
 
 type commandHandler struct {
@@ -49,14 +49,14 @@ type commandHandler struct {
 // execution is one run of a handler, and then its answer.
 type execution struct {
 	key            string            // the id without its attempt
-	content        [sha256.Size]byte // of kind and payload
-	id             string            // of the newest attempt
+	content        [sha256.Size]byte // the hash of the command's kind and payload
+	id             string            // the id of the newest attempt
 	attempt        uint64
 	timeout        time.Duration
 	timer          *time.Timer
 	late           bool // the newest attempt has timed out
 	cancel         context.CancelCauseFunc
-	share          float64
+	share          float64   // the reported progress, from 0 to 1
 	progressSentAt time.Time // when progress was last sent
 
 	answer    *pb.CommandAck // without an id
@@ -106,7 +106,7 @@ func (c *commands) announce() {
 	c.k.life.setCommands(all)
 }
 
-// attach sets the stream, or nil. Its keeper sends all unanswered commands again.
+// attach sets the stream, or nil. It clears the queue, because the next keeper sends all unanswered commands again.
 func (c *commands) attach(stream *session.Stream) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -118,7 +118,8 @@ func (c *commands) admit(admits bool) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	c.leaving = c.leaving || !admits
-	if c.admits = !c.leaving; c.admits {
+	c.admits = !c.leaving
+	if c.admits {
 		for _, command := range c.waiting {
 			c.take(command)
 		}
@@ -169,9 +170,10 @@ var errCancelled = fmt.Errorf("the keepers cancelled the command: %w", context.C
 func (c *commands) cancel(id string) {
 	key, attempt := splitID(id)
 	switch run := c.known[key]; {
+	// The attempt is unknown, or it retries a failed command and has not started.
 	case run == nil || run.answer != nil && attempt > run.attempt && !run.succeeded:
 		c.ack(id, refusal("it was cancelled before it ran"))
-	case attempt < run.attempt:
+	case attempt < run.attempt: // A newer attempt has replaced this one.
 	case run.answer != nil:
 		c.ack(id, run.answer)
 	case attempt == run.attempt:
@@ -179,11 +181,14 @@ func (c *commands) cancel(id string) {
 	}
 }
 
+// take starts a command that is new, has other arguments, or retries a failure.
+// Any other repeat shares the existing execution and its answer.
 func (c *commands) take(command *pb.Command) {
 	key, attempt := splitID(command.Id)
 	content := sha256.Sum256(append([]byte(command.Kind+"\x00"), command.Payload...))
 	run := c.known[key]
-	if run == nil || run.content != content || run.answer != nil && !run.succeeded && attempt > run.attempt {
+	retriesFailure := run != nil && run.answer != nil && !run.succeeded && attempt > run.attempt
+	if run == nil || run.content != content || retriesFailure {
 		c.start(&execution{key: key, content: content, id: command.Id, attempt: attempt}, command)
 		return
 	}
@@ -227,6 +232,7 @@ func (c *commands) start(run *execution, command *pb.Command) {
 		c.progress(run, share, text)
 	}))
 	run.cancel, run.timeout, c.active[run] = cancel, clock.Millis(command.TimeoutMs), true
+	// The timer is created unarmed. restartTimer arms it if the command has a timeout.
 	run.timer = time.AfterFunc(math.MaxInt64, func() {
 		c.mu.Lock()
 		defer c.mu.Unlock()
@@ -249,7 +255,7 @@ func (c *commands) start(run *execution, command *pb.Command) {
 		answer := &pb.CommandAck{State: ackApplied, Result: result}
 		switch _, panicked := err.(*work.Panic); {
 		case err == nil:
-		case succeeded:
+		case succeeded: // The handler succeeded, but encoding its result failed.
 			answer = &pb.CommandAck{State: ackFailed, Reason: fault.Reason("done, but its result cannot be sent: " + fault.ReasonOf(err))}
 		case errors.Is(err, ErrRejected):
 			answer = refusal("%s", fault.ReasonOf(err))
@@ -271,7 +277,9 @@ func (c *commands) start(run *execution, command *pb.Command) {
 func (c *commands) progress(run *execution, share float64, text string) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if share = min(share, 1); !(share > run.share) || run.answer != nil || run.late {
+	share = min(share, 1)
+	hasAdvanced := share > run.share // false for NaN
+	if !hasAdvanced || run.answer != nil || run.late {
 		return
 	}
 	thousandths := func(share float64) uint32 { return uint32(math.Round(share * 1000)) }
@@ -285,16 +293,20 @@ func (c *commands) progress(run *execution, share float64, text string) {
 	}
 }
 
-// finish sends the answer and remembers it. Past the limit in bytes, the oldest commands are forgotten sooner.
+// finish remembers the answer, and sends it unless the attempt has timed out or another execution has replaced this
+// one. It forgets the oldest answers when their number or total size exceeds the limit.
 func (c *commands) finish(run *execution, answer *pb.CommandAck) {
-	if run.answer = answer; !run.late && c.known[run.key] == run {
+	run.answer = answer
+	if !run.late && c.known[run.key] == run {
 		c.ack(run.id, answer)
 	}
 	size := func(answer *pb.CommandAck) int { return len(answer.Result) + len(answer.Reason) }
 	c.answered.PushBack(run)
-	for c.bytes += size(answer); c.answered.Len() > limits.CommandsRemembered || c.bytes > limits.AnswerBytes; {
+	c.bytes += size(answer)
+	for c.answered.Len() > limits.CommandsRemembered || c.bytes > limits.AnswerBytes {
 		oldest := c.answered.Remove(c.answered.Front()).(*execution)
-		if c.bytes -= size(oldest.answer); c.known[oldest.key] == oldest {
+		c.bytes -= size(oldest.answer)
+		if c.known[oldest.key] == oldest {
 			delete(c.known, oldest.key)
 		}
 	}

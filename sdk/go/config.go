@@ -43,7 +43,7 @@ func (h ConfigHandle[T]) Watch(ctx context.Context, k *Client, validators ...fun
 	}}
 	bounded := k.session.BoundedOutsideQueue
 	if k.store.Found {
-		bounded = session.Bounded // A last good value is better than a longer wait.
+		bounded = session.Bounded // Time in a keeper's queue counts too: a last good value is better than a longer wait.
 	}
 	ctx, cancel := bounded(ctx, limits.Timeout)
 	defer cancel()
@@ -147,15 +147,15 @@ type watcher struct {
 	name   string
 	decode func([]byte) (any, error)
 	ready  chan error
-	last   atomic.Pointer[loaded] // for snapshots that lack it
+	last   atomic.Pointer[loaded] // the newest value, for snapshots that lack this watcher
 
 	// Under configs.mu:
-	value  any // the decoded form of its entry's held value, or else of the stored one
+	value  any // decoded from entry.held, or from entry.stored while the config has no current value
 	closed bool
 }
 
 type loaded struct {
 	value   any
-	version int // grows with each value that has other bytes
+	version int // grows each time that the config's content changes
 	status  ConfigStatus
 }

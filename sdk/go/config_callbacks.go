@@ -17,7 +17,7 @@ type changeSet struct {
 	stream               *session.Stream // nil for the first call of OnValue, which answers no push
 	storeEpoch, revision uint64
 	values               map[*entry]uint64 // entry.swaps of each config when this set was swapped in
-	named                []*entry          // configs that the ack must name
+	named                []*entry          // configs that the ack must list explicitly
 	waiting              int               // listeners that have not finished
 	failure              string
 	slow                 *time.Timer
@@ -45,6 +45,7 @@ func (c *configs) done(set *changeSet, failure string) {
 		set.slow.Stop()
 	}
 	kept, replaced := set.split()
+	// No ack is sent if later sets replaced every value, or if the first call of OnValue succeeded.
 	if len(kept) == 0 || set.stream == nil && set.failure == "" {
 		return
 	}
@@ -56,10 +57,12 @@ func (c *configs) done(set *changeSet, failure string) {
 		if e.state != ackRejected {
 			e.report(state, set.failure)
 		}
+		// A value whose callback failed is not a last good value, so the previous one is saved again.
 		if state == ackFailed && e.before != nil {
 			c.save(e, e.before)
 		}
-		// A new stream knows nothing of the push.
+		// The ack lists each config that is not applied.
+		// After a reconnect it lists all configs, because the new stream did not send the push.
 		if (e.state != ackApplied || c.stream != set.stream) && !slices.Contains(named, e) {
 			named = append(named, e)
 		}
@@ -112,24 +115,28 @@ func (c *configs) listen(watchers []*watcher, initial bool, call func(context.Co
 
 // notify runs the listeners of a set that was swapped in.
 func (c *configs) notify(set *changeSet) {
-	set.waiting = 1
+	set.waiting = 1 // notify counts itself, so that the set cannot complete before all listeners have started.
 	for _, l := range c.listeners {
 		if !slices.ContainsFunc(l.watchers, func(w *watcher) bool { _, has := set.values[c.entries[w.name]]; return has }) {
 			continue
 		}
 		set.waiting++
 		unseen := l.unseen(c.snapshot())
+		// The listener is already running with the current values, so that run completes this set too.
 		if l.cancel != nil && len(unseen) == 0 {
 			l.running = append(dropReplaced(l.running), set)
 			continue
 		}
-		if l.queued = append(dropReplaced(l.queued), set); l.cancel == nil {
+		l.queued = append(dropReplaced(l.queued), set)
+		if l.cancel == nil {
 			c.run(l)
 		} else if !slices.ContainsFunc(l.changed, func(w *watcher) bool { return !slices.Contains(unseen, w) }) {
+			// Every config of the current run has a newer value.
 			l.cancel(errSuperseded)
 		}
 	}
 	if set.waiting > 1 {
+		// If the callbacks are slow, an interim ack reports that the push was received.
 		set.slow = time.AfterFunc(limits.ReceivedAfter, func() {
 			c.mu.Lock()
 			defer c.mu.Unlock()
@@ -180,7 +187,8 @@ func (c *configs) run(l *listener) {
 	c.busy.Guard(func() error { return l.call(ctx, next, previous, given) }, func(err error) {
 		failure := ""
 		if err != nil && ctx.Err() == nil {
-			if failure = fault.ReasonOf(err); secret {
+			failure = fault.ReasonOf(err)
+			if secret {
 				err = errors.New("the value holds secrets, so only `keeper ledger` shows why")
 			}
 			logFailure(c.k.log, "a callback of a config failed", err, "configs", names)
@@ -188,7 +196,8 @@ func (c *configs) run(l *listener) {
 		cancel(nil)
 		c.mu.Lock()
 		defer c.mu.Unlock()
-		if finish(failure); len(l.queued) > 0 {
+		finish(failure)
+		if len(l.queued) > 0 {
 			c.run(l)
 		}
 	})

@@ -69,8 +69,11 @@ func (c *configs) apply(stream *session.Stream, push *pb.Push) {
 		}
 	}()
 	if len(changes) == 0 {
+		// The push has nothing new, so the ack repeats the outcome that was reported before.
 		state, reason := ackApplied, ""
-		if at := slices.IndexFunc(stale, func(e *entry) bool { return e.state != ackApplied && e.state != 0 }); at >= 0 {
+		if at := slices.IndexFunc(stale, func(e *entry) bool {
+			return e.state != ackApplied && e.state != pb.AckState_ACK_STATE_UNSPECIFIED
+		}); at >= 0 {
 			state, reason = stale[at].state, stale[at].reason
 		}
 		c.ack(push.StoreEpoch, push.Revision, state, reason, stale)
@@ -93,7 +96,8 @@ func (c *configs) apply(stream *session.Stream, push *pb.Push) {
 		changes, decoded)
 }
 
-// resolve expands the changes of a push. It returns the newer values, and the configs that have no newer one.
+// resolve expands the deltas of a push. changes are the values that are newer than the current ones.
+// stale are the configs that have no watcher, or whose pushed value is not newer.
 func (c *configs) resolve(push *pb.Push) (changes []*change, stale []*entry, err error) {
 	for _, sent := range push.Changes {
 		e := c.entries[sent.Name]
@@ -162,8 +166,8 @@ func (c *configs) check(one *change, decoded map[*watcher]any) (err error) {
 	return nil
 }
 
-// rejection is the error for the log and for Watch. User code may quote a secret, so its text is then left out.
-// The keepers get that text, because they know the secrets and mask them.
+// rejection builds the error for the log and for Watch. If the value holds secrets, it omits the validator's message,
+// which may quote one. The keepers still get that message, because they know the secrets and mask them.
 func rejection(name string, value *lastgood.Value, err error) error {
 	text := fault.ReasonOf(err)
 	if misfit, ok := err.(*decode.Misfit); ok && value.Secret {
@@ -196,7 +200,8 @@ func (c *configs) swap(set *changeSet, changes []*change, decoded map[*watcher]a
 	set.values = map[*entry]uint64{}
 	for _, one := range changes {
 		e := one.entry
-		if e.removed = one.removed; one.removed {
+		e.removed = one.removed
+		if one.removed {
 			if e.held == nil && e.stored != nil {
 				e.held, e.fromDisk = e.stored, true
 			}
@@ -229,7 +234,7 @@ func (c *configs) save(e *entry, value *lastgood.Value) {
 	c.k.store.Change(limits.SaveDelay, func(state *lastgood.State) { state.Configs[e.name] = value })
 }
 
-// ack answers a push. entries are the configs that it names.
+// ack answers a push. entries are the configs that the ack lists explicitly.
 func (c *configs) ack(storeEpoch, revision uint64, state pb.AckState, reason string, entries []*entry) {
 	ack := &pb.Ack{StoreEpoch: storeEpoch, Revision: revision, State: state, Reason: reason, AtUnixMs: uint64(time.Now().UnixMilli())}
 	for _, e := range entries {
@@ -258,7 +263,7 @@ func (e *entry) report(state pb.AckState, reason string) {
 	e.state, e.reason, e.at = state, reason, time.Now()
 }
 
-// describe names a value of the config, or none, with the last report.
+// describe builds the HeldConfig of a config: the version of value, which may be nil, and the last ack state.
 func (e *entry) describe(value *lastgood.Value) *pb.HeldConfig {
 	held := &pb.HeldConfig{Name: e.name, State: e.state, Reason: e.reason, AtUnixMs: uint64(max(0, e.at.UnixMilli()))}
 	if value != nil {
@@ -273,6 +278,8 @@ func (c *configs) named(e *entry) *pb.HeldConfig {
 	if value == nil {
 		return nil
 	}
+	// A value from another keeper cluster is not reported. The exception is a deployed process whose value predates
+	// a restore from a snapshot.
 	_, isDeployed := c.k.settings.Identity.Labels["deployed"]
 	if value.ClusterID != c.clusterID && !(isDeployed && value.StoreEpoch < c.storeEpoch) {
 		return nil

@@ -20,7 +20,7 @@ import (
 
 // configs holds the subscriptions and their values.
 //
-// All work that runs validators goes through a queue, one job at a time. A job releases the mutex while they run.
+// All work that runs validators goes through a queue, one job at a time. A job releases the mutex while validators run.
 // Only jobs add watchers, so a value that passed all validators still passes when it is swapped in.
 type configs struct {
 	k       *Client
@@ -46,22 +46,24 @@ type configs struct {
 type entry struct {
 	name     string
 	watchers []*watcher
-	held     *lastgood.Value // what the process runs with
-	stored   *lastgood.Value // a last good value that has passed the validators, while nothing is held
-	version  int             // counts the held values with other bytes
-	swaps    uint64          // counts the change sets that named it
-	fromDisk bool
+	held     *lastgood.Value // the current value, which the process runs with
+	stored   *lastgood.Value // a last good value that has passed the validators; set only while held is nil
+	version  int             // grows each time that the content of held changes
+	swaps    uint64          // counts the change sets that included this config
+	fromDisk bool            // held is a last good value that no keeper has confirmed
 	removed  bool
-	// saved is the value in the last-good file. before replaces it there if the callbacks fail.
+	// saved is the value in the last-good file. before is the value that was saved before it, and is restored if a
+	// callback fails.
 	saved, before *lastgood.Value
 
+	// The config's last ack.
 	state  pb.AckState
 	reason string
 	at     time.Time
 
 	subscribeID uint64      // the id of its subscribe on this stream; 0 for the hello
 	helloState  pb.AckState // the state that the hello reported
-	// inHello says that the newest hello named it.
+	// inHello says that the newest hello subscribed to this config.
 	inHello bool
 }
 
@@ -75,7 +77,8 @@ func (c *configs) snapshot() Snapshot { return *c.current.Load() }
 
 // enqueue adds a job, which runs with the mutex held. The caller must hold the mutex.
 func (c *configs) enqueue(job func()) {
-	if c.queue = append(c.queue, job); c.working {
+	c.queue = append(c.queue, job)
+	if c.working {
 		return
 	}
 	c.working = true
@@ -140,6 +143,7 @@ func (c *configs) watch(ctx context.Context, w *watcher) error {
 
 // add gives a watcher the value that its config has, or subscribes.
 func (c *configs) add(w *watcher) {
+	// validate releases the mutex, so the loop starts over if the entry was dropped meanwhile.
 	for !w.closed {
 		e := c.entries[w.name]
 		isNew := e == nil || len(e.watchers) == 0
@@ -184,10 +188,12 @@ func (c *configs) add(w *watcher) {
 func (c *configs) subscribe(e *entry) {
 	c.lastSubscribeID++
 	frame := &pb.Subscribe{Id: c.lastSubscribeID, Names: []string{e.name}}
+	// The old entry has no watchers left. Cancelling its subscription makes the keeper start afresh.
 	if old := c.entries[e.name]; old != nil && old != e {
 		frame.Cancel = frame.Names
 	}
-	if c.entries[e.name] = e; e.state == pb.AckState_ACK_STATE_UNSPECIFIED && e.stored != nil {
+	c.entries[e.name] = e
+	if e.state == pb.AckState_ACK_STATE_UNSPECIFIED && e.stored != nil {
 		e.report(ackApplied, "")
 	}
 	if held := c.named(e); held != nil {
@@ -248,6 +254,7 @@ func (c *configs) publish(entries ...*entry) {
 	}
 	c.current.Store(&Snapshot{values})
 	for _, w := range watchers {
+		// The first value of a watcher ends the wait in Watch.
 		if w.last.Swap(values[w]) == nil {
 			w.ready <- nil
 		}
@@ -351,10 +358,12 @@ func (c *configs) answer(result *pb.SubscribeResult) {
 		if e == nil {
 			continue
 		}
+		// The keeper cannot fill in the config's secrets, so the last good value is used.
 		if code := fault.Code(err); code == fault.SecretKey || code == fault.SecretUnknown {
 			c.takeStored(e)
 		}
-		if e.fail(err); e.held != nil {
+		e.fail(err)
+		if e.held != nil {
 			c.k.log.Warn("the keepers refuse a config; it keeps its value", "config", e.name, "error", err)
 		} else {
 			c.unsubscribe(e)
@@ -371,7 +380,8 @@ func (c *configs) lost() {
 func (c *configs) unreachable() {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if c.offline = c.stream == nil; c.offline {
+	c.offline = c.stream == nil
+	if c.offline {
 		for _, e := range c.entries {
 			c.takeStored(e)
 		}

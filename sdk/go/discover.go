@@ -23,7 +23,7 @@ func WithoutLoad() DiscoverOption { return func(p *Peers) { p.withLoad = false }
 // Discover follows the instances of a role, given as cluster/role. It returns when it has their list.
 // ctx bounds only that wait; without a deadline it lasts 10 s.
 //
-// If no keeper answers, the list is that of an earlier run, or empty. It fills when one does.
+// If no keeper answers, the list is that of an earlier run, or empty. It is updated once a keeper answers.
 func (k *Client) Discover(ctx context.Context, role string, options ...DiscoverOption) (*Peers, error) {
 	if err := checkRole(role); err != nil {
 		return nil, err
@@ -61,7 +61,8 @@ func checkRole(role string) error {
 // The first call after a change makes that snapshot.
 // The list stays as it is while the keepers are unreachable.
 //
-// Only active instances are picked, and none with [Instance.Away], unless more than half of the active ones have it.
+// Only active instances are picked. Disconnected ones ([Instance.Away]) are skipped, unless more than half of the
+// active instances are disconnected.
 type Peers struct {
 	discovery *discovery
 	role      *followed
@@ -147,10 +148,10 @@ type followed struct {
 	shown atomic.Pointer[edition]
 	known chan struct{} // closed with the first edition
 
-	users, loadUsers int
+	users, loadUsers int       // the number of open Peers, and of those that want updates of load
 	peers            *peerList // the list from this stream; nil before its first complete list
 	slots            uint32
-	isSaved          bool
+	isSaved          bool // a non-empty list has been passed to the last-good store
 }
 
 // edition is one version of a role's list. Its view is built at the first read.
@@ -169,6 +170,7 @@ func (f *followed) show(list *peerList) {
 
 // apply takes a frame. Once the list is complete, it publishes the list and returns its length.
 func (f *followed) apply(presence *pb.Presence) (count int, isShown bool) {
+	// The wire carries the number of slots plus 1. The value 0 leaves the number as it is.
 	if presence.Slots > 0 {
 		f.slots = presence.Slots - 1
 	}
@@ -193,6 +195,7 @@ func (d *discovery) presence(presence *pb.Presence) {
 		return
 	}
 	if count, isShown := f.apply(presence); isShown {
+		// The first non-empty list is saved soon. Later changes are saved less often.
 		delay := limits.SavePeers
 		if !f.isSaved {
 			f.isSaved, delay = count > 0, limits.SaveDelay
@@ -229,10 +232,11 @@ func (d *discovery) follow(role string, p *Peers) error {
 func (d *discovery) unfollow(p *Peers) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	if d.count(p, -1); p.role.users == 0 {
+	d.count(p, -1)
+	if p.role.users == 0 {
 		delete(d.roles, p.role.name)
 		d.k.store.Change(limits.SavePeers, func(state *lastgood.State) {
-			// The list is normally kept, because a closing program's next run starts with it.
+			// The saved list is kept for the program's next run, unless too many lists are saved.
 			if len(state.Roles) > limits.Roles {
 				delete(state.Roles, p.role.name)
 			}
@@ -244,7 +248,8 @@ func (d *discovery) unfollow(p *Peers) {
 func (d *discovery) count(p *Peers, delta int) {
 	f := p.role
 	wasFollowed, hadLoad := f.users > 0, f.loadUsers > 0
-	if f.users += delta; p.withLoad {
+	f.users += delta
+	if p.withLoad {
 		f.loadUsers += delta
 	}
 	if wasFollowed != (f.users > 0) || hadLoad != (f.loadUsers > 0) {
@@ -271,7 +276,8 @@ func (d *discovery) attach(stream *session.Stream) {
 func (d *discovery) unreachable() {
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	if d.offline = d.stream == nil; d.offline {
+	d.offline = d.stream == nil
+	if d.offline {
 		for _, f := range d.roles {
 			d.showStored(f)
 		}

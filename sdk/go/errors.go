@@ -32,7 +32,7 @@ var (
 	ErrInvalidArgument = fault.New(fault.InvalidArgument, "invalid argument")
 	// ErrLeaseNotFound says that a lease has expired, or never existed.
 	ErrLeaseNotFound = fault.New(fault.LeaseNotFound, "the lease has expired, or never existed")
-	// ErrLockLost says that another process holds the lock, or may.
+	// ErrLockLost says that another process holds the lock, or may hold it by now.
 	ErrLockLost = fault.New(fault.LockLost, "the lock is lost")
 	// ErrNotFound says that a config or a strategy does not exist.
 	ErrNotFound = fault.New(fault.NotFound, "not found")
@@ -40,7 +40,7 @@ var (
 	ErrPermission = fault.New(fault.Permission, "not permitted")
 	// ErrRejected says that a value did not pass decoding or validation. A command handler wraps it to refuse a command.
 	ErrRejected = fault.New(fault.Rejected, "rejected")
-	// ErrSlotLost says that another process holds the slot, or may.
+	// ErrSlotLost says that another process holds the slot, or may hold it by now.
 	ErrSlotLost = fault.New(fault.SlotLost, "the slot is lost")
 	// ErrStoreEpoch says that the cluster was restored from a snapshot, so a watch cannot go on.
 	ErrStoreEpoch = fault.New(fault.StoreEpoch, "the cluster was restored")

@@ -21,8 +21,8 @@ import (
 // handlers serves strategies, events and schedules through one long-lived call.
 type handlers struct {
 	k       *Client
-	running work.Group // tasks, until their outcome is reported
-	choices atomic.Int32
+	running work.Group   // tasks, until their outcome is reported
+	choices atomic.Int32 // the number of strategy calls that are running
 
 	mu      sync.Mutex
 	all     []*eventHandler
@@ -30,7 +30,7 @@ type handlers struct {
 	serving bool
 	stopped bool
 	tasks   map[string]*task
-	lists   map[string]*Peers // of the roles that strategies were asked about
+	lists   map[string]*Peers // the peer lists of the roles that strategies were asked about
 }
 
 // eventHandler has a filter, a schedule or a strategy.
@@ -50,12 +50,12 @@ func (h *eventHandler) matches(event *pb.HandlerEvent) bool {
 	return h.filter != nil && h.filter.Kind == event.Kind && (h.filter.Role == nil || *h.filter.Role == event.GetRole())
 }
 
-// task is the newest attempt at a task.
+// task is the newest attempt at a task. A task is one event or schedule firing that the keepers gave to this process.
 type task struct {
 	event     string
 	attempt   uint64
 	outcome   *pb.HandlersDone       // nil while it runs
-	succeeded map[*eventHandler]bool // in any attempt at this event
+	succeeded map[*eventHandler]bool // the handlers that succeeded in any attempt at this event; a retry skips them
 }
 
 func (h *handlers) add(handler *eventHandler) (remove func(), err error) {
@@ -217,7 +217,8 @@ func (h *handlers) choose(ctx context.Context, asked *pb.StrategyQuestion) ([]st
 	return names, nil
 }
 
-// choosable keeps a role's list from its first use on. It keeps only some lists, because any caller can name roles.
+// choosable returns the instances of a role that may be picked. It keeps following the role afterwards, but only up to
+// a limit, because remote callers can ask about any number of roles.
 func (h *handlers) choosable(ctx context.Context, role string) ([]Instance, error) {
 	peers, err := h.k.Discover(ctx, role)
 	if err != nil {
@@ -238,19 +239,20 @@ func (h *handlers) begin(sent *pb.HandlerTask) {
 	defer h.mu.Unlock()
 	t := &task{event: sent.Event.Id, attempt: sent.Attempt, succeeded: map[*eventHandler]bool{}}
 	switch known := h.tasks[sent.Task]; {
-	case known == nil || known.event != t.event:
-	case known.attempt == t.attempt && known.outcome != nil:
+	case known == nil || known.event != t.event: // A new event.
+	case known.attempt == t.attempt && known.outcome != nil: // A repeat of a finished attempt: report it again.
 		h.running.Add(+1)
 		h.k.group.Go(func() { h.report(known) })
 		return
-	case known.attempt == t.attempt:
+	case known.attempt == t.attempt: // A repeat of a running attempt.
 		return
-	default:
+	default: // A retry.
 		t.succeeded = known.succeeded
 	}
 	if h.stopped {
 		return
 	}
+	// Forget finished tasks until there is room.
 	for name, old := range h.tasks {
 		if len(h.tasks) < limits.TasksRemembered {
 			break
@@ -261,6 +263,7 @@ func (h *handlers) begin(sent *pb.HandlerTask) {
 	h.tasks[sent.Task] = t
 	h.running.Add(+1)
 
+	// waiting counts the running handlers, plus one for this function until it has started them all.
 	outcome, waiting := &pb.HandlersDone{Task: sent.Task, Attempt: sent.Attempt, Event: t.event}, 1
 	done := func() {
 		if waiting--; waiting == 0 {
@@ -305,7 +308,8 @@ func (h *handlers) run(handler *eventHandler, sent *pb.HandlerTask, done func(er
 	fence.Store(&pb.HandlerFence{Task: sent.Task, Attempt: sent.Attempt})
 	ctx, event := context.WithValue(h.k.ctx, fenceKey{}, fence), eventOf(proto.CloneOf(sent.Event))
 	work.Guard(func() error { return handler.fn(ctx, event) }, func(err error) {
-		if fence.Store(nil); err != nil {
+		fence.Store(nil)
+		if err != nil {
 			logFailure(h.k.log, "an event handler failed", err, "kind", event.Kind, "event", event.ID)
 		}
 		done(err)

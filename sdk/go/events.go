@@ -20,7 +20,7 @@ type Event struct {
 	// ID stays the same when the event goes to another process. Pass it to [CommandID], with a suffix for each further command.
 	ID   string
 	Kind string
-	// Role is cluster/role. It and the other fields are set where the kind has them.
+	// Role is cluster/role. It and the fields below are set only for the kinds of event that have them.
 	Role, Instance, Host string
 	Labels               map[string]string
 	Configs              []string
@@ -38,7 +38,7 @@ type Problem struct {
 	Kind, Subject, Title string
 	// Ended is zero while the problem lasts.
 	Since, Ended time.Time
-	// Processes names the first ones concerned, as cluster/role/instance. Count counts all.
+	// Processes lists the first affected processes, as cluster/role/instance. Count is the number of all affected ones.
 	Processes []string
 	Count     int
 }

@@ -13,6 +13,8 @@ import (
 
 // Token is the fencing token of a slot or a lock. Send it with each write, and check it where the write takes effect.
 // As text it is NUMBER:EPOCH.
+//
+// A hold, in this file, is the time during which one process has a slot or a lock.
 type Token struct {
 	// Number is the slot's. It is 0 for a lock.
 	Number int
@@ -95,15 +97,15 @@ func (h Hold) Check(token Token) error {
 // hold is a slot or a lock with a deadline. Confirmed heartbeats extend the deadline. Once ended, it stays ended.
 type hold struct {
 	what   string // such as "slot 2"
-	code   string // of its errors
+	code   string // the error code for a lost hold
 	token  Token
 	now    func() clock.Time
 	cancel context.CancelCauseFunc // ends the work
 	ended  chan struct{}
 
 	mu    sync.Mutex
-	until clock.Time
-	keep  bool // time alone does not end it
+	until clock.Time // the deadline
+	keep  bool       // the hold outlasts its deadline (`whenCutOff: keep`)
 	timer *time.Timer
 	err   error
 }
@@ -168,6 +170,7 @@ func (h *hold) check(token Token) error {
 	if h.expire() != nil || token == h.token {
 		return h.err
 	}
+	// Only a hold with keep gets here after its deadline. A greater epoch proves that another process has the slot.
 	if token.Number == h.token.Number && token.Epoch > h.token.Epoch && h.now() >= h.until {
 		h.finish("a caller knows a later holder", nil)
 		return h.err

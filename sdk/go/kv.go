@@ -32,6 +32,7 @@ func Key(key string) Keys { return Keys{from: key} }
 
 // Prefix selects the keys that begin with prefix. The empty prefix selects all.
 func Prefix(prefix string) Keys {
+	// The range ends at the prefix with its last byte incremented. A byte that overflows is dropped.
 	for end := []byte(prefix); len(end) > 0; end = end[:len(end)-1] {
 		if end[len(end)-1]++; end[len(end)-1] != 0 {
 			return Keys{prefix, string(end)}
@@ -40,7 +41,7 @@ func Prefix(prefix string) Keys {
 	return Between(prefix, "")
 }
 
-// Between selects the keys from one key up to another, which is left out. An empty to is no end.
+// Between selects the keys in the range [from, to). If to is empty, the range has no upper bound.
 func Between(from, to string) Keys { return Keys{cmp.Or(from, "\x00"), cmp.Or(to, noEnd)} }
 
 // LeaseID names a lease. 0 is none.
@@ -113,7 +114,7 @@ func kvOptionsOf(options []KVOption) (o kvOptions) {
 	return o
 }
 
-// allow returns an error if o has more than the options that a call takes.
+// allow returns an error unless o equals taken, which is a copy of o with only the options that the call supports.
 func (o kvOptions) allow(call string, taken kvOptions) error {
 	if o != taken {
 		return fault.Invalid("an option does not apply to %s", call)
@@ -157,6 +158,7 @@ func (kv KV) Range(ctx context.Context, keys Keys, options ...KVOption) (Range, 
 			return Range{}, err
 		}
 		page := reply.GetRange()
+		// Only the first page has the count. It also fixes the revision of the later pages.
 		if !request.WithoutCount {
 			read.Count, read.Revision = int(page.GetCount()), cmp.Or(request.Revision, page.GetRevision(), reply.Revision)
 		}
@@ -298,19 +300,22 @@ func (kv KV) Txn(ctx context.Context, txn Txn) (TxnResult, error) {
 	request := new(pb.TxnRequest)
 	var err error
 	for _, condition := range txn.If {
-		if request.Compares = append(request.Compares, condition.compare); condition.compare == nil {
+		request.Compares = append(request.Compares, condition.compare)
+		if condition.compare == nil {
 			err = fault.Invalid("a transaction has a zero Compare")
 		}
 	}
 	operations := func(ops []Op) (all []*pb.Operation) {
 		for _, op := range ops {
-			if all, err = append(all, op.operation), cmp.Or(err, op.err); op.operation == nil {
+			all, err = append(all, op.operation), cmp.Or(err, op.err)
+			if op.operation == nil {
 				err = fault.Invalid("a transaction has a zero Op")
 			}
 		}
 		return all
 	}
-	if request.Success, request.Failure = operations(txn.Then), operations(txn.Else); err != nil {
+	request.Success, request.Failure = operations(txn.Then), operations(txn.Else)
+	if err != nil {
 		return TxnResult{}, err
 	}
 	reply, err := kv.k.session.Request(ctx, &pb.Request{Body: &pb.Request_Txn{Txn: request}})

@@ -29,7 +29,7 @@ type Change struct {
 // It ends with ctx, when the loop over the changes breaks, or with an error such as [ErrCompacted]. An error, also that of
 // ctx, is the last item of the loop. A caller that never loops must cancel ctx.
 func (kv KV) Watch(ctx context.Context, prefix string, options ...KVOption) (Range, iter.Seq2[Change, error], error) {
-	// The watch opens first, so that a restore between the two cannot pass unseen.
+	// The watch opens before the read, so that it detects a restore from a snapshot between the two.
 	w, err := kv.open(ctx, Prefix(prefix), 0, options)
 	if err != nil {
 		return Range{}, nil, err
@@ -83,7 +83,8 @@ func (kv KV) open(ctx context.Context, keys Keys, revision uint64, options []KVO
 	defer cancel()
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	if w.wait(opening, func() bool { return w.isOpen || w.err != nil }); !w.isOpen {
+	w.wait(opening, func() bool { return w.isOpen || w.err != nil })
+	if !w.isOpen {
 		w.close()
 		if w.err != nil {
 			return nil, w.err
@@ -106,7 +107,8 @@ func (w *watch) wait(ctx context.Context, isOver func() bool) {
 	}
 }
 
-// follow keeps a call open while the reader keeps up.
+// follow keeps the watch's call open. If too many changes are unread, it cancels the call, and sends a new one when the
+// reader has caught up.
 func (w *watch) follow() {
 	ctx, cancel := context.WithCancel(w.ctx)
 	defer cancel()
@@ -182,7 +184,8 @@ func (c Change) size() int {
 func (w *watch) read() (Change, error) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	if w.wait(w.ctx, func() bool { return len(w.unread) > 0 || w.err != nil }); w.ctx.Err() != nil {
+	w.wait(w.ctx, func() bool { return len(w.unread) > 0 || w.err != nil })
+	if w.ctx.Err() != nil {
 		return Change{}, fault.Ended(w.ctx, "the deadline of the watch has passed")
 	} else if len(w.unread) == 0 {
 		return Change{}, w.err

@@ -13,7 +13,8 @@ import (
 	"example.com/keeper/internal/work"
 )
 
-// life holds the desired state from the keepers, and the state that the process reports. run.go has the transitions.
+// life is the lifecycle of the process: the desired state from the keepers, and the state that the process reports.
+// run.go has the transitions.
 type life struct {
 	k    *Client
 	runs work.Group
@@ -23,14 +24,14 @@ type life struct {
 	stream     *session.Stream
 	assignment *pb.Assignment
 	policy     lastgood.Policy
-	alone      bool // it started without a keeper
-	holding    bool
+	alone      bool // the process started without a keeper
+	holding    bool // session.Holding counts this process as having or wanting a slot
 	closing    bool
 	fenced     error
 
 	running, needsSlot bool
 	quitting           bool         // the context of Run has ended
-	current            *Run         // from its start until the process stands by
+	current            *Run         // the run in progress; nil on standby
 	stuck              <-chan error // the result of a function that outlasted its time limits
 
 	state        pb.LifeState
@@ -52,6 +53,7 @@ type goal struct {
 func (l *life) goal() goal {
 	a, r := l.assignment, l.current
 	if r != nil && r.slot.hold != nil && r.slot.Err() != nil {
+		// The running slot is lost.
 		l.lost = max(l.lost, r.slot.Epoch)
 		return goal{atOnce: true}
 	}
@@ -60,13 +62,14 @@ func (l *life) goal() goal {
 		return goal{atOnce: a.AtOnce}
 	case l.isEnding():
 		return goal{}
-	case a == nil:
+	case a == nil: // No assignment has arrived.
 		return goal{run: l.alone && !l.needsSlot && !l.policy.HasSlots}
 	case !a.HasSlots && !l.needsSlot:
 		return goal{run: true}
-	case a.Epoch <= l.lost:
+	case a.Epoch <= l.lost: // No slot is assigned, or only one that the process has given up.
 		return goal{}
 	case !l.isRunning(a.Epoch) && !a.KeepWhenCutOff && clock.Now() >= l.slotEnds(l.k.session.Lease()):
+		// The lease is too old to start in a new slot. A confirmed heartbeat must renew it first.
 		return goal{}
 	}
 	return goal{run: true, hasSlot: true, slot: Slot{Number: int(a.Slot), Of: int(a.Slots), Epoch: a.Epoch}}
@@ -111,7 +114,8 @@ func (l *life) report() {
 // refuseSlot gives up an assigned slot that the process will not start, and reports whether there was one.
 func (l *life) refuseSlot() bool {
 	a := l.assignment
-	if a.GetEpoch() <= l.lost || l.isRunning(a.Epoch) || l.running && !a.Stopped && !l.isEnding() {
+	willStart := l.running && !a.GetStopped() && !l.isEnding()
+	if a.GetEpoch() <= l.lost || l.isRunning(a.Epoch) || willStart {
 		return false
 	}
 	l.lost = a.Epoch
@@ -125,7 +129,8 @@ func (l *life) update() {
 		r.slot.hold.extend(l.slotEnds(lease), l.policy.KeepWhenCutOff)
 		r.stopHold.extend(lease.StopEnds(), l.policy.KeepWhenCutOff)
 	}
-	if holding := l.running && (l.needsSlot || l.policy.HasSlots); holding && !l.holding {
+	holding := l.running && (l.needsSlot || l.policy.HasSlots)
+	if holding && !l.holding {
 		l.holding = true
 		l.k.session.Holding(+1)
 	} else if !holding && l.holding {
@@ -139,7 +144,8 @@ func (l *life) update() {
 func (l *life) loseSlot(why string, cause error, stopToo bool) {
 	if r := l.current; r != nil && r.slot.hold != nil {
 		l.lost = max(l.lost, r.slot.Epoch)
-		if r.slot.hold.end(why, cause); stopToo {
+		r.slot.hold.end(why, cause)
+		if stopToo {
 			r.stopHold.end(why, cause)
 		}
 	}
@@ -164,9 +170,11 @@ func (l *life) assign(a *pb.Assignment) {
 		HasSlots: a.HasSlots, KeepWhenCutOff: a.KeepWhenCutOff, StartMs: a.StartMs, DrainMs: a.DrainMs, StopMs: a.StopMs,
 	}
 	if policy != l.policy {
-		// A process that forgot its role's slots would start alone, so this is written at once.
+		// The policy is saved at once. After a restart without keepers, a process that does not know that its role has
+		// slots would start without one.
 		l.k.store.Change(0, func(state *lastgood.State) { state.Policy = policy })
 	}
+	// The warning about a role without slots is logged once: at the first assignment, or when the role loses its slots.
 	wasUnwarned := l.assignment == nil || l.policy.HasSlots
 	l.assignment, l.policy = a, policy
 	if wasUnwarned {
@@ -224,7 +232,7 @@ func (l *life) setCommands(commands []*pb.CommandInfo) {
 	l.report()
 }
 
-// setShare reports a new load or share of errors. field points into l.
+// setShare stores a new load or error rate, and reports it if it changed. field is &l.load or &l.errors.
 func (l *life) setShare(field *uint32, steps uint32) {
 	l.mu.Lock()
 	defer l.mu.Unlock()

@@ -17,8 +17,9 @@ import (
 // WithLock waits until it has the lock of this name, calls fn, and releases the lock when fn has returned.
 // Goroutines of one process wait for each other, as processes do. The lock is not reentrant.
 //
-// The context of fn ends with ctx, and when the lock is lost. That is at 90 % of the TTL without a keeper, or when the
-// client closes or is fenced. WithLock returns the error of fn. If fn returns nil after a loss, it returns [ErrLockLost].
+// The context of fn ends with ctx, and when the lock is lost. The lock is lost after 90 % of the TTL without a keeper,
+// or when the client closes or is fenced. WithLock returns the error of fn. If fn returns nil after a loss, WithLock
+// returns [ErrLockLost].
 func (k *Client) WithLock(ctx context.Context, name string, fn func(ctx context.Context, hold Hold) error) error {
 	if !settings.IsText(name, limits.LockNameBytes) {
 		return fault.Invalid("lock %.64q: expected a name of 1 to %d bytes without control characters", name, limits.LockNameBytes)
@@ -34,6 +35,7 @@ func (k *Client) WithLock(ctx context.Context, name string, fn func(ctx context.
 	defer cancel(nil)
 	held, err := l.acquire(ctx, name, q, cancel)
 	if err != nil {
+		// The keepers may have granted the lock just before the wait ended. Epoch 0 releases any epoch.
 		l.release(name, q, 0)
 		return err
 	}

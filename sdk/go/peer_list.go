@@ -55,12 +55,14 @@ func newPeerList(role string, list lastgood.List) *peerList {
 
 // apply takes the peers of a frame, and returns how many instances there are.
 func (l *peerList) apply(slots uint32, peers []*pb.Peer) int {
+	// The bits of Peer.Fields, which say what an update sets.
 	const state, load, all, gone = 1, 2, 4, 8
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	l.slots = slots
 	for _, sent := range peers {
 		old := l.byNumber[sent.Number]
+		// The instance has left, or this is a partial update of an unknown instance.
 		if sent.Fields&gone != 0 || sent.Fields&all == 0 && old == nil {
 			delete(l.byNumber, sent.Number)
 			l.reorder(old, nil)

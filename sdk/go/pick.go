@@ -48,7 +48,7 @@ type Instance struct {
 	// Slot is the token of its slot. Its Epoch is 0 if it has none.
 	Slot Token
 
-	firstAddress string // the name of one of several Addresses
+	firstAddress string // the key in Addresses of the address that decides the failure domains
 }
 
 // has reports whether the instance has all the labels.
@@ -62,7 +62,9 @@ func (i *Instance) has(labels map[string]string) bool {
 		case "cluster":
 			value, found = cluster, true
 		case "role":
-			if value, found = i.Role, true; wanted == role {
+			value, found = i.Role, true
+			// The role matches with or without its cluster.
+			if wanted == role {
 				continue
 			}
 		}
@@ -80,7 +82,7 @@ func SlotOf(key string, slots int) int {
 
 // Question is the request to a strategy.
 type Question struct {
-	// Key counts if HasKey is set. The empty key is a key.
+	// Key is valid only if HasKey is set, because the empty string is a valid key.
 	Key    string
 	HasKey bool
 	// Count is how many instances the caller wants; 0 means all.
@@ -122,6 +124,7 @@ type candidate struct {
 	hash uint32
 }
 
+// score is the weight for rendezvous hashing: the candidate with the highest score gets the key.
 func (c candidate) score(key uint32) uint32 { return hash.Mix(key ^ c.hash) }
 
 func newView(all []*listed, slots int) *view {
@@ -129,12 +132,13 @@ func newView(all []*listed, slots int) *view {
 	active, present := 0, 0
 	for _, one := range all {
 		if one.State == Active {
-			if active++; !one.Away {
+			active++
+			if !one.Away {
 				present++
 			}
 		}
 	}
-	// When most instances seem to be away, the fault is more likely the keepers' than theirs.
+	// If most instances seem disconnected, the fault is more likely at the keepers. All active ones may then be picked.
 	takesAway := 2*present < active
 	v.holders = map[int]*Instance{}
 	v.choosable = make([]candidate, 0, active)
@@ -231,6 +235,8 @@ type scatter struct {
 	shared map[failureDomain]int
 }
 
+// over adds instances from ranked until count are chosen. Each step takes the best-ranked of those that share the
+// fewest failure domains with the chosen ones.
 func (s *scatter) over(ranked []*Instance) {
 	if len(s.chosen) >= s.count {
 		return

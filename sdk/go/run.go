@@ -55,7 +55,7 @@ type Run struct {
 	ctx, stopCtx       context.Context
 	cancel, cancelStop context.CancelCauseFunc
 	slot               Slot
-	stopHold           *hold // in a slot: the deadline for stopping
+	stopHold           *hold // with a slot: the deadline by which the function must have stopped
 
 	ready, drain chan struct{}
 	markReady    func()
@@ -77,8 +77,8 @@ func (r *Run) Ready() <-chan struct{} {
 // A share below 0 or above 1 counts as 0 or 1.
 func (r *Run) Progress(share float64) { r.progress.advance(share) }
 
-// StopContext returns a context for cleaning up after the function's own has ended. It ends when the time to stop is over.
-// In a slot that is before a successor can start, so all work must then end at once.
+// StopContext returns a context for cleaning up after the function's own context has ended. It ends when the time to
+// stop is over. With a slot, it ends before a successor can start, so all work must then end at once.
 func (r *Run) StopContext() context.Context {
 	if r.stopHold != nil {
 		return heldContext{r.stopCtx, r.stopHold}
@@ -149,6 +149,7 @@ func (l *life) run(ctx context.Context, needsSlot bool, fn func(context.Context,
 		}
 		began := time.Now()
 		asked, err := l.runOnce(ctx, g, fn)
+		// Run ends if it is being shut down, or if fn has finished its work by itself.
 		if l.fenced == nil && (l.isEnding() || !asked && err == nil) {
 			return err
 		}
@@ -190,7 +191,7 @@ func (l *life) begin(needsSlot bool) error {
 func (l *life) standBy(g goal, retry <-chan time.Time) <-chan time.Time {
 	changed, stuck := l.changed.Next(), l.stuck
 	if stuck != nil && g.hasSlot && retry == nil {
-		// It cannot start, so it must not keep the slot. The wait bounds how often the keepers offer it again.
+		// The last run has not returned, so the process gives the slot back. The wait limits how often it is offered again.
 		l.lost = g.slot.Epoch
 		l.mu.Unlock()
 		select {
@@ -218,12 +219,12 @@ func (l *life) standBy(g goal, retry <-chan time.Time) <-chan time.Time {
 
 var errStopped = fmt.Errorf("the process was stopped: %w", context.Canceled)
 
-// runOnce takes one call of fn through its steps. asked reports that the keepers or the program ended it.
+// runOnce takes one call of fn through its steps. asked reports that the keepers, the program or a lost slot ended it.
 func (l *life) runOnce(ctx context.Context, g goal, fn func(context.Context, *Run) error) (asked bool, err error) {
 	r := l.start(ctx, g, fn)
 	isUnwanted := func(g goal) bool { return !g.run || g.slot.Epoch != r.slot.Epoch }
 	startLimit, _, _ := l.timeLimits()
-	var late error
+	var late error // set if a step exceeds its time limit
 	switch l.step(r, r.ready, startLimit, isUnwanted) {
 	case reached:
 		l.enter(pb.LifeState_LIFE_STATE_ACTIVE, "")

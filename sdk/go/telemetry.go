@@ -49,7 +49,8 @@ func (k *Client) Counter(name string, read func() float64) (remove func(), err e
 			return nil
 		}
 		rate, isFirst := growth(before, total)/now.Sub(then).Seconds(), then.IsZero()
-		if before, then = total, now; isFirst || !isFinite(rate) {
+		before, then = total, now
+		if isFirst || !isFinite(rate) {
 			return nil
 		}
 		return &pb.MetricReading{Kind: &pb.MetricReading_Rate{Rate: rate}}
@@ -74,7 +75,9 @@ func (k *Client) Histogram(name string, read func() []Bucket) (remove func(), er
 		}
 		slices.SortFunc(buckets, func(a, b Bucket) int { return cmp.Compare(a.UpperBound, b.UpperBound) })
 		earlier := before
-		if before = buckets; !slices.EqualFunc(earlier, buckets, func(a, b Bucket) bool { return a.UpperBound == b.UpperBound }) {
+		before = buckets
+		// The first sample, or one whose bounds have changed, has nothing to compare with.
+		if !slices.EqualFunc(earlier, buckets, func(a, b Bucket) bool { return a.UpperBound == b.UpperBound }) {
 			return nil
 		}
 		return &pb.MetricReading{Kind: &pb.MetricReading_Histogram{Histogram: gained(earlier, buckets)}}
@@ -99,6 +102,7 @@ func gained(earlier, buckets []Bucket) *pb.Histogram {
 	return histogram
 }
 
+// growth returns the increase of a counter. A counter that was reset counts from 0.
 func growth(before, total float64) float64 {
 	if total < before {
 		return total
@@ -177,10 +181,12 @@ func (t *telemetry) add(name string, read func() *pb.MetricReading) (remove func
 	}, nil
 }
 
+// follow sets the reader of the load (at is 0) or of the error rate (at is 1). A nil read removes it.
 func (t *telemetry) follow(at int, name string, read func() float64) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	if t.shares[at] = nil; read != nil {
+	t.shares[at] = nil
+	if read != nil {
 		t.shares[at] = &metric{name: name, read: func() *pb.MetricReading { return gauge(min(max(read(), 0), 1)) }}
 	}
 	t.changed.Fire()
@@ -193,6 +199,7 @@ func (t *telemetry) follow(at int, name string, read func() float64) {
 func (t *telemetry) followShares() {
 	ticker := time.NewTicker(limits.ShareEvery)
 	defer ticker.Stop()
+	// The wire encoding is 1 plus the number of steps. 0 means that there is no value.
 	steps := func(reading *pb.MetricReading, steps float64) uint32 {
 		if reading == nil {
 			return 0

@@ -117,7 +117,7 @@ export function wholeOf(what: string, value: unknown, max: number = Number.MAX_S
 export function idOf(what: string, value: unknown): string {
   const isId = typeof value === 'number' ? Number.isSafeInteger(value) : typeof value?.toString === 'function'
   const text = isId ? String(value).trim() || '0' : ''
-  // Other clients may count ids as signed.
+  // Other clients may treat ids as signed, so both the signed and the unsigned 64-bit range are accepted.
   if (!/^-?\d{1,20}$/.test(text) || BigInt(text) >= 2n ** 64n || BigInt(text) < -(2n ** 63n))
     throw invalidArgument(`${what} is ${shown(value)}, not the id of a lease`)
   return text

@@ -10,13 +10,13 @@ export interface ChangeSet<Name extends string> {
   readonly revision: number
   /** Aborts when a newer change set supersedes this one, or the process leaves. */
   readonly signal: AbortSignal
-  /** Names whose value changed. */
+  /** The configs whose value changed. */
   readonly changed: ReadonlySet<Name>
-  /** Names that were removed. They keep their last values. */
+  /** The configs that were removed. They keep their last values. */
   readonly removed: ReadonlySet<Name>
-  /** The current values of all names, changed or not, as one consistent set; undefined where there is none yet. */
+  /** The current values of all configs, changed or not, as one consistent set; undefined where there is none yet. */
   readonly values: Values<Name>
-  /** The values of the changed names before this change set. */
+  /** The values of the changed configs before this change set. */
   readonly previous: Partial<Values<Name>>
 }
 

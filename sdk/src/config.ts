@@ -24,7 +24,7 @@ export type DeepReadonly<T> = T extends Plain
 export interface ConfigOptions<T> {
   /**
    * Throws when this process cannot run with `value`. Pure and synchronous: it runs before anything changes, also for
-   * values that never become live. Returning `false` or a checker's failure also refuses the value.
+   * values that never become live. Returning `false`, or a schema library's failure result, also refuses the value.
    */
   readonly validate?: (value: DeepReadonly<T>) => unknown
   /** How long to wait for the first value, in milliseconds, before E_TIMEOUT. Default: 10 s. Infinity: no limit. */

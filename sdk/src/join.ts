@@ -40,6 +40,7 @@ export async function joinOverGrpc(given: JoinOptions): Promise<KeeperParts> {
   return shareClient(options, () => joinAlone(options))
 }
 
+/** Joins with a new client, when no other module of this process has one to share. */
 async function joinAlone(options: ResolvedOptions): Promise<KeeperParts> {
   const release = holdProcess()
   const runtime = systemRuntime()
@@ -208,6 +209,7 @@ function joined(client: Client, options: JoinedOptions): Promise<void> {
     const stop = client.watch(check)
     signal?.addEventListener('abort', onAbort, { once: true })
     if (signal?.aborted) return onAbort()
+    // A timeout too long for a timer means no limit.
     if (timeoutMs > limits.timerMsMax) return
     const fail = (waitedMs: number) => giveUp(noKeeper(client.connection.error, waitedMs))
     if (hasJoined) cancel = runtime.setTimer(timeoutMs, startOffline)

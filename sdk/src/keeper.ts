@@ -49,7 +49,7 @@ import type { PromMetric } from './telemetry/metrics.js'
 
 /**
  * A process's connection to its keepers. From `join` to `leave` it keeps the event loop alive, as an open socket does.
- * It never exits the process. After `leave`, its methods throw or reject E_STOPPED.
+ * It never exits the process. After `leave`, its methods throw or reject with E_STOPPED.
  */
 export class Keeper {
   /** Key/value operations over the same connection. */
@@ -69,8 +69,8 @@ export class Keeper {
 
   /**
    * Connects to the keepers. Resolves when a keeper has accepted the process or, if none answers, with the last good
-   * values of an earlier run. Rejects E_CONNECTION or E_TLS if there is neither within `joinTimeoutMs` (default: 5 s).
-   * Rejects E_INVALID_ARGUMENT, E_BAD_NAME, E_PERMISSION, E_UNAUTHENTICATED or E_FENCED without a retry.
+   * values of an earlier run. Rejects with E_CONNECTION or E_TLS if there is neither within `joinTimeoutMs` (5 s by
+   * default). Rejects with E_INVALID_ARGUMENT, E_BAD_NAME, E_PERMISSION, E_UNAUTHENTICATED or E_FENCED without a retry.
    *
    * Modules of one process that join with the same options share one connection; it ends when the last of them leaves.
    */
@@ -93,8 +93,9 @@ export class Keeper {
 
   /**
    * Subscribes to a config. Resolves with its first value, from a keeper or, while none answers, from the last run.
-   * Rejects E_NOT_IN_AUDIENCE if it is meant for other processes, and E_REJECTED if `validate` refuses it and there is
-   * no last good value. After `timeoutMs` (default: 10 s) it rejects E_NOT_FOUND if it does not exist, else E_TIMEOUT.
+   * Rejects with E_NOT_IN_AUDIENCE if it is meant for other processes, and E_REJECTED if `validate` refuses it and
+   * there is no last good value. After `timeoutMs` (default: 10 s) it rejects with E_NOT_FOUND if it does not exist,
+   * else E_TIMEOUT.
    *
    * With the module from `keeper types`, the value is typed and an unknown name is a type error. For a name that is
    * built at run time, give the type: `keeper.config<unknown>(name)`.
@@ -231,7 +232,7 @@ export class Keeper {
   /**
    * Sends a command to a role (`push/room`), an instance, or all processes with these labels. Resolves with one answer
    * from each, or `[]` if none matches. The keepers run it, so it continues if this process exits. Repeating an `id`
-   * reaches only the targets that have not answered `done`. Rejects E_TIMEOUT when no keeper accepts it within
+   * reaches only the targets that have not answered `done`. Rejects with E_TIMEOUT when no keeper accepts it within
    * `timeoutMs` (default: 30 s), and E_CONFLICT when the id belongs to another command.
    */
   async command<Result = unknown>(
@@ -268,8 +269,8 @@ export class Keeper {
 
   /**
    * Returns a live list of a role's instances, e.g. of `push/room`, to pick from. With the name of a strategy that some
-   * process serves, `pick` and `pickMany` call that process, and return promises. Rejects E_BAD_NAME for a malformed
-   * role, E_FENCED, and E_TIMEOUT after 10 s without a list.
+   * process serves, `pick` and `pickMany` call that process, and return promises. Rejects with E_BAD_NAME for a
+   * malformed role, E_FENCED, and E_TIMEOUT after 10 s without a list.
    */
   discover(role: string, options?: { readonly strategy?: Strategy }): Promise<Peers>
   discover(role: string, options: { readonly strategy: string }): Promise<AskedPeers>

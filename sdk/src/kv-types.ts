@@ -37,7 +37,7 @@ export class KvEntry {
 }
 
 export interface CallOptions {
-  /** Milliseconds until the call rejects E_TIMEOUT; a write may still take effect. Default: 10 s. */
+  /** Milliseconds until the call rejects with E_TIMEOUT; a write may still take effect. Default: 10 s. */
   readonly timeoutMs?: number
   /** Rejects the call with the signal's reason. A write may still take effect. */
   readonly signal?: AbortSignal

@@ -73,6 +73,7 @@ async function* changesOf(
       if (queue.length > limits.watchQueueMax) pause.abort(paused)
       wake()
     }
+    // A watch from "now" is a barrier: later requests wait until it is open, so that it sees their writes.
     const over = calls
       .call('kv.watch', body, { signal: pause.signal, onPart, standing: true, barrier: next === 0 })
       .then(

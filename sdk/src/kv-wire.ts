@@ -23,9 +23,9 @@ import {
   type Txn,
 } from './kv-types.js'
 
-/** etcd's ranges: an end of one zero byte means "to the last key". */
+/** As in etcd, a range end of one zero byte means that the range has no upper bound. */
 const toTheEnd = Buffer.from([0])
-/** No end: one key. */
+/** An empty range end selects a single key. */
 const none = Buffer.alloc(0)
 
 /** Converts a range to its wire form. Like all `wire…` functions, it throws E_INVALID_ARGUMENT for invalid input. */
@@ -121,7 +121,7 @@ export function wireCompare(condition: Condition): Compare {
 }
 
 export function wireTxn(txn: Txn): TxnRequest {
-  // `hasWork && { … }` is an empty transaction.
+  // `false`, as from `hasWork && { … }`, counts as an empty transaction. Null and undefined fail the check.
   if (txn ?? true) checkObject('a transaction', txn)
   return {
     compares: listOf('compare', txn.compare).map(wireCompare),

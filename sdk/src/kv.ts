@@ -33,8 +33,8 @@ import { limits } from './limits.js'
 
 /**
  * Key/value operations, pipelined over the session's stream. The calls of one tick go out as one frame. After a lost
- * stream a call is resent with the same request id, so that it takes effect once. A call rejects E_TIMEOUT (default:
- * after 10 s) or E_UNCERTAIN when its outcome is unknown, and otherwise with the keeper's error code.
+ * stream a call is resent with the same request id, so that it takes effect once. A call rejects with E_TIMEOUT
+ * (default: after 10 s) or E_UNCERTAIN when its outcome is unknown, and otherwise with the keeper's error code.
  */
 export class Kv {
   readonly #requests: Pick<ClientUse, 'ask'>
@@ -62,7 +62,7 @@ export class Kv {
     return rangeOf(pages)
   }
 
-  /** Writes one key. Rejects E_LEASE_NOT_FOUND if `lease` has ended. */
+  /** Writes one key. Rejects with E_LEASE_NOT_FOUND if `lease` has ended. */
   put(key: Bytes, value: Bytes, options: PutOptions = {}): Promise<PutResult> {
     return this.#requests.ask(() => ({ txn: { success: [wirePut(key, value, options)] } }), putOfReply, options)
   }
@@ -80,7 +80,7 @@ export class Kv {
 
   /**
    * Streams the changes of keys, in order: `for await (const change of keeper.kv.watch({ prefix: 'jobs/' }))`. It
-   * continues without a gap when a keeper fails. Rejects E_COMPACTED when its start revision is no longer stored.
+   * continues without a gap when a keeper fails. Rejects with E_COMPACTED when its start revision is no longer stored.
    */
   watch(range: KeyRange, options: WatchOptions = {}): AsyncIterableIterator<KvChange> {
     return watchKeys(this.#calls, range, options)

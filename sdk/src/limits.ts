@@ -7,12 +7,12 @@ export const limits = {
   sentFrameBytes: 1024 * 1024,
   /** The total size of unanswered requests. Further requests wait. */
   bytesInFlightMax: 8 * 1024 * 1024,
-  /** A push that is reassembled from chunks. */
+  /** The largest push that is reassembled from chunks. */
   pushBytesMax: 64 * 1024 * 1024,
   subscriptionsMax: 1_024,
   /** Validators of one config. Above the limit the oldest is dropped. */
   validatorsMax: 10_000,
-  /** A config name. It equals the keepers' limit. */
+  /** The longest config name. It equals the keepers' limit. */
   nameBytesMax: 512,
   requestsInFlightMax: 1_024,
   reasonBytesMax: 4_096,
@@ -50,12 +50,13 @@ export const limits = {
   quickMoveMs: 500,
   /** A stream that lasts this long resets the doubling of the heartbeat timeout. */
   calmAfterMs: 60_000,
+  /** How often the heartbeat timeout may double. */
   silenceDoublingsMax: 4,
   /** The heartbeat timeout without a pending call, as a share of the TTL, if there are other keepers to try. */
   idleSilenceShare: 1 / 5,
   /** The same share if there is no other keeper. */
   lonelySilenceShare: 2 / 3,
-  /** The shortest heartbeat timeout of a process that is about to lose a slot or a lock. */
+  /** The shortest heartbeat timeout, as a share of the TTL, of a process that is about to lose a slot or a lock. */
   holderSilenceShareMin: 1 / 10,
   /** The heartbeat timeout is at least this multiple of the keeper's slowest recent response time. */
   slownessFactor: 4,
@@ -91,7 +92,7 @@ export const limits = {
   startTimeoutMs: 60_000,
   drainTimeoutMs: 30_000,
   stopTimeoutMs: 15_000,
-  /** The heartbeat interval of a holder whose lease is unconfirmed. */
+  /** The heartbeat interval of a slot or lock holder whose lease has run out without a confirmation. */
   confirmEveryMs: 100,
   /** A process that resumes another's session adds this to the last known attempt number. */
   resumedAttempts: 1_000_000,
@@ -111,7 +112,7 @@ export const limits = {
   profilePartBytes: 48 * 1024,
   /** The timeout of a pick by a strategy in another process. */
   strategyTimeoutMs: 5_000,
-  /** The discovery lists in the last-good file. */
+  /** How many discovery lists the last-good file keeps. */
   listsRememberedMax: 256,
   /** The least interval between saves of changing lists. */
   listsSaveEveryMs: 10_000,
@@ -127,7 +128,7 @@ export const limits = {
   commandsKnownMax: 10_000,
   /** How long `leave` waits for commands and event handlers. It is short, because one may itself await `leave`. */
   handlersEndMs: 3_000,
-  /** Between two attempts to register handlers that the keepers refused. */
+  /** The delay between two attempts to register handlers that the keepers refused. */
   handlersRetryMs: 2_000,
   /** The backoff before `start` is retried. It doubles from the first value to the second. */
   startRetryFirstMs: 1_000,
@@ -149,14 +150,16 @@ export const limits = {
   /** A stream that lasts this long resets the backoff. */
   stableAfterMs: 5_000,
   endpointsMax: 64,
+  /** The limits of the thread that captures the stack of a blocked process (edge/stack-thread.ts). */
   stacks: {
+    /** The interval at which the main thread signals that its event loop runs. */
     beatMs: 500,
     /** The main thread counts as blocked after this many consecutive missed beats. */
     missedBeats: 2,
     /** A main thread that does not pause within this time is in a native call. */
     captureMs: 3_000,
     connectMs: 2_000,
-    /** A keeper answers an offer after 10 s. */
+    /** The timeout of the long poll `Stacks.Offer`, which a keeper answers after 10 s. */
     offerMs: 12_000,
     /** The pause after every keeper has failed. */
     retryMs: 2_000,

@@ -179,7 +179,7 @@ function pathOf<Value>(value: Value): Value | string {
   return Buffer.isBuffer(value) ? value.toString() : value
 }
 
-/** Resolves `stateDir`. A value that is no path gives false and a warning, because the folder is optional. */
+/** Resolves `stateDir`. A value that is not a path gives false and a warning, because the folder is optional. */
 function stateDirOf(given: string | false | undefined, logger: Logger): string | false | undefined {
   const dir = pathOf(given)
   if (dir === undefined || typeof dir === 'string') return fileOf('stateDir', dir)
@@ -240,7 +240,7 @@ function endpointsOf(given: readonly string[] | string | undefined, logger: Logg
   const usable = endpoints.filter(isEndpoint)
   for (const endpoint of endpoints.filter((one) => !isEndpoint(one))) {
     const text = `endpoint ${shown(endpoint)} is not host:port (KEEPER_ENDPOINTS: several are separated by commas)`
-    // A wrong host or port counts like a keeper that is down.
+    // A malformed endpoint is an error. One with only a bad host or port is skipped, unless no usable one is left.
     if (usable.length === 0 || !/^[^\s/,]+:\d{1,5}$/.test(endpoint)) throw invalidArgument(text)
     logger.warn({ endpoint }, `keeper: ${text}`)
   }

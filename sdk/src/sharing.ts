@@ -3,6 +3,7 @@ import type { ResolvedOptions } from './options.js'
 
 /** A client and how many `Keeper`s of this process use it. */
 interface Shared {
+  /** Identifies the instance: namespace, cluster, role and instance name. */
   readonly name: string
   readonly parts: Promise<KeeperParts>
   users: number
@@ -12,14 +13,15 @@ interface Shared {
 const clients = new Map<string, Shared>()
 
 /**
- * Joins, or reuses the client that another module of this process joined with the same options. A second client with
- * the same name would fence the first.
+ * Joins, or reuses the client that another module of this process joined with the same options. A second client for
+ * the same instance would fence the first.
  */
 export async function shareClient(options: ResolvedOptions, join: () => Promise<KeeperParts>): Promise<KeeperParts> {
   const key = keyOf(options)
   for (let other = clients.get(key); other; other = clients.get(key)) {
     const parts = await unlessAborted(other.parts, options.signal).catch(() => undefined)
     options.signal?.throwIfAborted()
+    // That client failed or left during the wait, and another may have replaced it.
     if (clients.get(key) !== other) continue
     if (!parts || parts.client.fencedOut) break
     other.users++
@@ -28,7 +30,7 @@ export async function shareClient(options: ResolvedOptions, join: () => Promise<
   return open(key, nameOf(options), join)
 }
 
-/** Whether two clients of this process have the same name but different options. */
+/** Whether two clients of this process have joined as the same instance with different options. */
 export function isNamedTwice(options: ResolvedOptions): boolean {
   const name = nameOf(options)
   return [...clients.values()].filter((shared) => shared.name === name).length > 1

@@ -13,8 +13,8 @@ import (
 	"google.golang.org/grpc/resolver"
 )
 
-// failuresMax is the number of failed attempts to connect after which calls fail. After the first they wait, because the
-// keepers usually report a dead instance before the second.
+// failuresMax is the number of failed connection attempts after which calls fail. After one failure calls still wait,
+// because the keepers usually report a dead instance before the second attempt fails.
 const failuresMax = 2
 
 func init() { balancer.Register(balancerBuilder{}) }
@@ -150,6 +150,7 @@ type picker struct {
 func (p *picker) Pick(info balancer.PickInfo) (balancer.PickResult, error) {
 	instance, err := p.instanceFor(info.Ctx)
 	if err != nil {
+		// A vacant slot may soon get a holder, so the call waits.
 		if p.role.peers.Slots() > 0 {
 			return balancer.PickResult{}, balancer.ErrNoSubConnAvailable
 		}
@@ -180,6 +181,7 @@ func (p *picker) instanceFor(ctx context.Context) (keeper.Instance, error) {
 	if err != nil || isReady(first) {
 		return first, err
 	}
+	// The picked instance is not connected. Use any connected one, searching from a random position.
 	all := peers.Choosable()
 	for at, from := 0, rand.Int(); at < len(all); at++ {
 		if other := all[(from%len(all)+at)%len(all)]; isReady(other) {

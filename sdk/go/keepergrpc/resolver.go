@@ -98,7 +98,7 @@ func (b *builder) Build(target resolver.Target, conn resolver.ClientConn, option
 		state.Attributes = attributes.New(roleKey{}, &r)
 		for ctx.Err() == nil {
 			changed := r.peers.Changed()
-			// Only a wrong service config makes it fail.
+			// UpdateState fails only for a wrong service config, which was checked above.
 			_ = conn.UpdateState(state)
 			select {
 			case <-changed:

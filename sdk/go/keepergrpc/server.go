@@ -13,8 +13,8 @@ import (
 // TokenHeader is the metadata that carries the token of a slot, as NUMBER:EPOCH.
 const TokenHeader = "keeper-slot"
 
-// UnaryServerInterceptor refuses a call unless this process holds a slot, and holds the one of the call's token if it has
-// one. The refusal has the code Unavailable, and the handler has not run.
+// UnaryServerInterceptor refuses a call if this process holds no slot, or if the call carries the token of another
+// slot or epoch. The refusal has the code Unavailable, and the handler has not run.
 func UnaryServerInterceptor(k *keeper.Client) grpc.UnaryServerInterceptor {
 	return func(ctx context.Context, request any, _ *grpc.UnaryServerInfo, handler grpc.UnaryHandler) (any, error) {
 		if _, err := check(ctx, k); err != nil {
@@ -24,8 +24,8 @@ func UnaryServerInterceptor(k *keeper.Client) grpc.UnaryServerInterceptor {
 	}
 }
 
-// StreamServerInterceptor checks a stream like [UnaryServerInterceptor], at its start and at each message. A stream ends
-// with the slot in which it began.
+// StreamServerInterceptor checks a stream like [UnaryServerInterceptor], at its start and at each message. The stream
+// fails once the process has lost the slot that it held at the start.
 func StreamServerInterceptor(k *keeper.Client) grpc.StreamServerInterceptor {
 	return func(server any, stream grpc.ServerStream, _ *grpc.StreamServerInfo, handler grpc.StreamHandler) error {
 		slot, err := check(stream.Context(), k)

@@ -4,8 +4,8 @@
 //	k := keepers.Join("push/room")
 //	err := keepers.Apply(map[string]string{"push/room.yaml": "maxConnections: 10"})
 //
-// It runs the command that KEEPER_BIN names. Without that variable it runs the built clone that this package lies in, or else
-// keeper from the PATH.
+// It runs the command that KEEPER_BIN names. Without that variable it runs the keeper of the repository that contains
+// this package, if that is built. Otherwise it runs keeper from the PATH.
 package keepertest
 
 import (

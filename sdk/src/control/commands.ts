@@ -48,7 +48,7 @@ export class Commands {
   readonly #deps: CommandsDeps
   readonly #served = new Map<string, Served>()
   /** By id, oldest first. */
-  readonly #known = new Map<string, CommandRun>()
+  readonly #runs = new Map<string, CommandRun>()
   /** Commands that are queued until `begin`; undefined while commands run at once. */
   #waiting: Command__Output[] | undefined = []
   #ending: Promise<unknown> | undefined
@@ -91,7 +91,7 @@ export class Commands {
   /** Aborts the running commands, and queues new ones until the next `begin`. */
   async end(): Promise<void> {
     this.#waiting ??= []
-    const running = [...this.#known.values()].filter(({ ack }) => !ack)
+    const running = [...this.#runs.values()].filter(({ ack }) => !ack)
     for (const { controller } of running) controller.abort(new KeeperClientError('E_STOPPED', 'this process leaves'))
     this.#ending ??= within(this.#deps.runtime, limits.handlersEndMs, Promise.all(running.map(({ ended }) => ended)))
     await this.#ending
@@ -100,6 +100,7 @@ export class Commands {
   receive(command: Command__Output): void {
     const { id, cancel } = command
     const known = this.#runOf(command)
+    // A newer attempt takes over the existing run, and gets its answer.
     if (known && attemptOf(id) > attemptOf(known.wireId)) known.wireId = id
     if (cancel) this.#waiting = this.#waiting?.filter((one) => one.id !== id)
     if (known?.ack) this.#deps.answer({ ...known.ack, id })
@@ -116,7 +117,7 @@ export class Commands {
 
   /** The existing run that answers this attempt; undefined if the command must run. */
   #runOf(command: Command__Output): CommandRun | undefined {
-    const known = this.#known.get(idOf(command.id))
+    const known = this.#runs.get(idOf(command.id))
     if (!known || (!command.cancel && known.digest !== digestOf(command))) return undefined
     const hasFailed = known.ack && !known.isDone
     return hasFailed && attemptOf(command.id) > attemptOf(known.wireId) ? undefined : known
@@ -150,6 +151,7 @@ export class Commands {
           }),
       },
     )
+    // `late` means that the handler timed out. It is still running, so its real result is awaited.
     const ending = outcome.kind === 'late' ? await outcome.ended : outcome
     running.isDone = ending.kind === 'done'
     // The timed-out attempt gets no answer, so the keepers record `unknown`. The result is stored for a retry.
@@ -157,12 +159,13 @@ export class Commands {
     else finish(ackOf(ending))
   }
 
+  /** Stores a run. Above the limit, it forgets the oldest run that is answered or aborted. */
   #remember(id: string, running: CommandRun): void {
-    this.#known.set(id, running)
-    if (this.#known.size <= limits.commandsKnownMax) return
-    for (const [old, { ack, controller }] of this.#known)
+    this.#runs.set(id, running)
+    if (this.#runs.size <= limits.commandsKnownMax) return
+    for (const [old, { ack, controller }] of this.#runs)
       if (ack || controller.signal.aborted) {
-        this.#known.delete(old)
+        this.#runs.delete(old)
         return
       }
   }

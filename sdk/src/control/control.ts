@@ -60,10 +60,13 @@ export class Control {
   readonly discovery: Discovery
   readonly #deps: ControlDeps
   #keeperServesControl = false
+  /** The keeper accepts typed calls, and not only the older JSON form. */
   #isTyped = false
   #live = false
   #isReportScheduled = false
+  /** The JSON of the command list that was last reported on this stream. */
   #reportedCommands = ''
+  /** The number of passed health probes. */
   #probes = 0
   #probeFault = ''
 
@@ -71,7 +74,7 @@ export class Control {
     this.#deps = deps
     const { runtime, log, lease, scope, rememberedPolicy } = deps
     this.metrics = new Metrics(runtime, log)
-    this.shares = new Shares(runtime, () => this.#reportLifeSoon())
+    this.shares = new Shares(runtime, () => this.#reportLifecycleSoon())
     this.#sampler = new Sampler({
       runtime,
       metrics: { read: async () => ({ ...(await this.metrics.read()), ...this.shares.readings }) },
@@ -85,7 +88,7 @@ export class Control {
     this.commands = new Commands({
       runtime,
       answer: (ack) => deps.send({ commandAcks: { acks: [ack] } }),
-      changed: () => this.#reportLifeSoon(),
+      changed: () => this.#reportLifecycleSoon(),
     })
     const { call } = this
     const { remembered } = deps
@@ -120,9 +123,9 @@ export class Control {
       report: ({ state }) => {
         // On standby no program runs, so the probe results are reset.
         if (state === 'standby') [this.#probes, this.#probeFault] = [0, '']
-        this.#reportLife()
+        this.#reportLifecycle()
       },
-      hidden: () => this.#hidden(),
+      hidden: () => this.#waitUntilHidden(),
       lease,
       rememberedPolicy,
       resumedSlot: deps.resumedSlot,
@@ -144,7 +147,7 @@ export class Control {
     if (fault === '') this.#probes++
     if (fault === undefined) this.#probes = 0
     this.#probeFault = cutReason(fault ?? '')
-    this.#reportLife()
+    this.#reportLifecycle()
   }
 
   /** Called when a heartbeat is sent. */
@@ -160,12 +163,13 @@ export class Control {
     if (serves & Serves.telemetry) this.#sampler.start(this.#isTyped)
     this.#keeperServesControl = (serves & Serves.control) !== 0
     this.#reportedCommands = ''
-    this.#reportLife()
+    this.#reportLifecycle()
     if (this.#keeperServesControl) this.discovery.welcomed()
     else this.lifecycle.startAlone()
     this.#deps.calls.welcomed(serves)
   }
 
+  /** Called when the stream to the keeper is lost. */
   away(): void {
     this.#deps.calls.away()
     this.#live = false
@@ -250,16 +254,16 @@ export class Control {
     this.#deps.calls.close(error)
   }
 
-  #reportLifeSoon(): void {
+  #reportLifecycleSoon(): void {
     if (this.#isReportScheduled) return
     this.#isReportScheduled = true
     this.#deps.runtime.defer(() => {
       this.#isReportScheduled = false
-      this.#reportLife()
+      this.#reportLifecycle()
     })
   }
 
-  #reportLife(): void {
+  #reportLifecycle(): void {
     if (!this.#live || !this.#keeperServesControl) return
     const { state, epoch, needsSlot, reason } = this.lifecycle.report
     const { served } = this.commands
@@ -282,7 +286,7 @@ export class Control {
   }
 
   /** Resolves when no process picks this one any more, or after a timeout. */
-  async #hidden(): Promise<void> {
+  async #waitUntilHidden(): Promise<void> {
     if (!this.#live || !this.#keeperServesControl) return
     const over = new AbortController()
     const hidden = this.call('life.hidden', {}, { signal: over.signal }).catch(() => {})

@@ -25,7 +25,7 @@ interface RoleSubscription {
   /** Resolves when the first complete list has arrived. */
   readonly first: Promise<void>
   /** Resolves `first`. */
-  readonly told: () => void
+  readonly resolveFirst: () => void
   hasList: boolean
 }
 
@@ -44,8 +44,8 @@ export class Discovery {
 
   /** The lists for the last-good file: those received in this run, then those from earlier runs. */
   get lists(): ReadonlyMap<string, RememberedPeers> {
-    const told = [...this.#followed.values()].filter(({ hasList }) => hasList)
-    const own = told.map(({ list }): [string, RememberedPeers] => [list.role, list.remembered])
+    const received = [...this.#followed.values()].filter(({ hasList }) => hasList)
+    const own = received.map(({ list }): [string, RememberedPeers] => [list.role, list.remembered])
     const earlier = [...this.#deps.remembered].filter(([role]) => !this.#followed.get(role)?.hasList)
     return new Map([...own, ...earlier].slice(0, limits.listsRememberedMax))
   }
@@ -56,6 +56,7 @@ export class Discovery {
     for (const followed of this.#followed.values()) this.#follow(followed)
   }
 
+  /** Called when the stream to the keeper is lost. */
   away(): void {
     this.#live = false
   }
@@ -65,7 +66,7 @@ export class Discovery {
     if (!followed) return
     const shouldSave = followed.list.update(presence)
     if (presence.more) return
-    followed.told()
+    followed.resolveFirst()
     if (!followed.hasList) this.#deps.listChanged()
     else if (shouldSave) this.#saveLater()
     followed.hasList = true
@@ -74,9 +75,9 @@ export class Discovery {
   /** Empties every list permanently after a newer process replaced this one, because the lists get no more updates. */
   fenced(error: KeeperClientError): void {
     this.#fenced = error
-    for (const { list, told } of this.#followed.values()) {
+    for (const { list, resolveFirst } of this.#followed.values()) {
       list.clear()
-      told()
+      resolveFirst()
     }
   }
 
@@ -95,7 +96,7 @@ export class Discovery {
   }
 
   /**
-   * As `Keeper.discover`. While no keeper answers, it uses the list of an earlier run, if there is one. Rejects
+   * As `Keeper.discover`. While no keeper answers, it uses the list of an earlier run, if there is one. Rejects with
    * E_BAD_NAME, E_FENCED, and E_TIMEOUT when no keeper sends the list.
    */
   async discover(role: string, strategy?: Strategy): Promise<Peers> {
@@ -130,16 +131,16 @@ export class Discovery {
   }
 
   #open(role: string): RoleSubscription {
-    let told = () => {}
+    let resolveFirst = () => {}
     const first = new Promise<void>((resolve) => {
-      told = resolve
+      resolveFirst = resolve
     })
     const list = new PeerList(role, this.#deps.remembered.get(role), {
       needsLoadChanged: () => this.#live && this.#follow(followed),
       listenerFailed: (error) =>
         this.#deps.log.warn({ error }, `keeper: onChange of ${role} failed: ${messageOf(error)}`),
     })
-    const followed: RoleSubscription = { list, id: ++this.#ids, first, told, hasList: false }
+    const followed: RoleSubscription = { list, id: ++this.#ids, first, resolveFirst, hasList: false }
     this.#followed.set(role, followed)
     if (this.#live) this.#follow(followed)
     return followed

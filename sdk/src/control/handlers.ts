@@ -34,6 +34,7 @@ interface Handler {
 /** The newest received attempt of a task. A task is a keeper's request to run the handlers for an event. */
 interface Attempt {
   readonly attempt: number
+  /** The id of the event. */
   readonly id: string
   /** The handlers that have completed its event. */
   readonly done: Set<Handler>
@@ -59,6 +60,7 @@ export class Handlers {
   readonly #running = new Map<string, Attempt>()
   /** One promise for each event in flight. It resolves when the handlers have ended and the result is reported. */
   readonly #inFlight = new Set<Promise<void>>()
+  /** The last error that was logged for the `handlers.serve` call, so that a repeat is not logged. */
   #refusal = ''
   #serving = new AbortController()
   #isUpdateScheduled = false
@@ -201,7 +203,7 @@ export class Handlers {
   async #runDue(task: string, attempt: number, event: WireEvent, done: Set<Handler>): Promise<string | undefined> {
     const due = [...this.#handlers].filter((handler) => !done.has(handler) && isFor(handler, event))
     const failures = await Promise.all(due.map((handler) => this.#run(handler, task, attempt, event, done)))
-    // Another process may still handle an event whose handler was removed here.
+    // If no handler matches any more, the attempt fails, so that another process can handle the event.
     return due.length + done.size === 0 ? 'its handler was removed' : failures.find((one) => one !== undefined)
   }
 

@@ -55,7 +55,7 @@ export class Hold implements Holding {
     if (!Number.isSafeInteger(epoch)) throw invalidArgument(`epoch: expected an integer, got ${String(epoch)}`)
     const { code, what } = this.#options
     this.#loseIfExpired()
-    // A confirmed holder has no successor, so a greater epoch belongs to another slot or lock.
+    // A greater epoch proves a successor only once the lease has expired. Before, it belongs to another slot or lock.
     if (epoch > this.epoch && this.#leftMs <= 0) this.lose(`epoch ${epoch} holds it`)
     if (this.#ended) throw this.#ended
     if (epoch < this.epoch)

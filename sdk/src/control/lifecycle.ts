@@ -54,7 +54,7 @@ interface Active {
  */
 export class Lifecycle {
   readonly #deps: LifecycleDeps
-  #life: Life<StartTask> | undefined
+  #hooks: Life<StartTask> | undefined
   #needsSlot = false
   #state: LifeState = 'joined'
   #reason = ''
@@ -109,8 +109,8 @@ export class Lifecycle {
 
   /** Throws E_INVALID_ARGUMENT when it was called before. */
   run(life: Life<StartTask>, needsSlot: boolean): void {
-    if (this.#life) throw new KeeperClientError('E_INVALID_ARGUMENT', 'run was called before: a process has one life')
-    this.#life = life
+    if (this.#hooks) throw new KeeperClientError('E_INVALID_ARGUMENT', 'run was called before: a process has one life')
+    this.#hooks = life
     this.#needsSlot = needsSlot
     this.#setState(this.#active ? this.#state : 'standby')
     this.#advance()
@@ -139,7 +139,7 @@ export class Lifecycle {
     if (!this.slot && this.#assignment?.epoch !== '0') this.#advance()
   }
 
-  /** Drains and stops, as far as it has started, and ends the commands. Never rejects. */
+  /** Drains and stops the process if it has started, and ends the commands. Never rejects. */
   async leave(): Promise<void> {
     this.#leaving = true
     this.#cancelRetry?.()
@@ -150,7 +150,7 @@ export class Lifecycle {
 
   /** Resets after `leave` while the session continues, so that `run` may be called again. */
   forget(): void {
-    this.#life = undefined
+    this.#hooks = undefined
     this.#needsSlot = false
     this.#leaving = false
     this.#setState('joined')
@@ -170,7 +170,7 @@ export class Lifecycle {
     await this.leave()
   }
 
-  /** Loses the slot to a successor that may run already. With `whenCutOff: keep`, `stop` still gets its full time. */
+  /** Loses the slot to a successor that may be running. With `whenCutOff: keep`, `stop` still gets its full time. */
   #takenOver(reason: string): void {
     if (!this.#policy.keepWhenCutOff) this.#active?.exclusive?.lose(reason)
     this.slot?.lose(reason)
@@ -202,7 +202,7 @@ export class Lifecycle {
     this.#isDue = true
     this.#interrupt()
     this.#warnWithoutSlots()
-    if (this.#isAdvancing || (!this.#life && this.#unstopped.length === 0)) return
+    if (this.#isAdvancing || (!this.#hooks && this.#unstopped.length === 0)) return
     // This needs a flag, because `#run` may re-enter here before it has returned its promise.
     this.#isAdvancing = true
     this.#advancing = this.#deps.outside(() => this.#run())
@@ -213,7 +213,7 @@ export class Lifecycle {
     const why = this.#assignment
       ? !this.#policy.hasSlots && 'its role has none: set `slots` in _keeper/roles/CLUSTER/ROLE.yaml'
       : this.#alone && 'no keeper can give it one'
-    const warning = this.#life && this.takesSlots && why
+    const warning = this.#hooks && this.takesSlots && why
     if (warning && warning !== this.#warning)
       this.#deps.log.warn({}, `keeper: this process stands by, because it needs a slot and ${warning}`)
     this.#warning = warning || ''
@@ -229,7 +229,7 @@ export class Lifecycle {
   #stopped(): KeeperClientError {
     if (this.#isFenced) return new KeeperClientError('E_FENCED', 'another process has the name of this one')
     const { stopped, resized, hasSlots } = this.#assignment ?? {}
-    // A role that gets its first slots, or loses all, does not set `stopped`. That counts as a resize, too.
+    // Without `stopped`, it is a resize if the role now has slots and the process has none, or the reverse.
     const isResized = stopped ? resized : hasSlots === !this.slot
     return isResized && !this.#leaving
       ? new KeeperClientError('E_STOPPED', 'the number of slots changed', { resized: true })
@@ -258,12 +258,12 @@ export class Lifecycle {
       const active = this.#active
       if (active) {
         const stays = goal.runs && !active.controller.signal.aborted && goal.slot?.epoch === active.slot?.epoch
-        // The `stop` of an earlier `start` would end the work of this one, too.
+        // A pending `stop` of an earlier `start` would also end the current work, so the current work is stopped first.
         if (stays && this.#unstopped.length === 0) return
         await this.#end(active, goal.runs || goal.drain)
       } else if (this.#unstopped.length > 0) await this.#stop(this.#unstopped.shift())
       else {
-        if (!this.#life) return
+        if (!this.#hooks) return
         if (!goal.runs || this.#cancelRetry) return this.#decline()
         await this.#begin(goal.slot)
       }
@@ -275,7 +275,7 @@ export class Lifecycle {
     this.#active = { controller, ...(assigned && this.#hold(assigned, controller)) }
     const { slot } = this
     this.#setState('starting')
-    const outcome = await this.#call('start', controller, this.#life, slot)
+    const outcome = await this.#call('start', controller, this.#hooks, slot)
     if (outcome.kind === 'done') {
       this.#failures = 0
       if (!controller.signal.aborted) this.#setState('active')
@@ -292,7 +292,7 @@ export class Lifecycle {
   }
 
   async #stopLateStart({ ended, reason }: Extract<Outcome, { kind: 'late' }>): Promise<void> {
-    const life = this.#life
+    const life = this.#hooks
     if (this.slot) this.#setState('stopping', reason)
     if ((await this.#keepSlotUntil(ended))?.kind === 'done') return await this.#stop(life)
     void ended.then(({ kind }) => {
@@ -334,7 +334,7 @@ export class Lifecycle {
     }
     this.#setState('stopping')
     controller.abort(why)
-    await this.#stop(this.#life)
+    await this.#stop(this.#hooks)
     if (this.#leaving) await this.#deps.endCommands()
     this.#releaseSlot()
     this.#setState('standby')
@@ -347,7 +347,7 @@ export class Lifecycle {
   #call(
     name: 'start' | 'drain' | 'stop',
     controller: AbortController,
-    life: Life<StartTask> | undefined = this.#life,
+    life: Life<StartTask> | undefined = this.#hooks,
     slot?: Slot,
   ): Promise<Outcome> {
     return runTask(this.#deps.runtime, (task) => life?.[name]?.({ ...task, ...(slot && { slot }) }), {

@@ -21,6 +21,7 @@ interface PeerListEvents {
 /** The live list of one role, built from the keeper's `presence` frames. */
 export class PeerList {
   readonly role: string
+  /** The instances, by the number that the keeper gave each. */
   #known = new Map<number, Known>()
   /** A new complete list that is still arriving. The old list is used until it is complete. */
   #staged: Map<number, Known> | undefined
@@ -82,6 +83,7 @@ export class PeerList {
 
   /** Applies a frame. Returns whether the list should be saved, which a change of loads alone does not need. */
   update({ whole, more, peers, slots }: Presence__Output): boolean {
+    // The wire carries the number of slots plus 1. The value 0 leaves the number as it is.
     if (slots > 0) this.#slots = slots - 1
     if (whole) this.#staged = new Map()
     const target = this.#staged ?? this.#known
@@ -151,6 +153,7 @@ export function peersOf(list: PeerList, runtime: Pick<Runtime, 'unit'>, strategy
     if (!strategy) return chooseAmong(list.choosable, ask, list.slots)
     // A copy, because a strategy may sort its list.
     const chosen = strategy([...list.choosable], ask)
+    // Throws if the strategy's result is invalid.
     namesOf(chosen, list.choosable)
     return chosen.slice(0, ask.count)
   }

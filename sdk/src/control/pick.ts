@@ -5,9 +5,9 @@ import { KeeperClientError } from '../errors.js'
 import type { Ask, Instance, Known, Labels, Strategy } from './types.js'
 
 /**
- * Picks instances, best first. With a key the order depends only on the key and the names (rendezvous hashing), so an
- * instance that joins or leaves moves only its own share of the keys. Without a key the less loaded come first.
- * Several picks are spread over zones, hosts and ports.
+ * Picks instances, best first. With a key, the order depends only on the key and the instance names (rendezvous
+ * hashing), so an instance that joins or leaves moves only its own share of the keys. Without a key the less loaded
+ * come first. Several picks are spread over zones, hosts and ports.
  */
 export const scattered: Strategy = (instances, ask) => scatteredAfter([], instances, ask)
 

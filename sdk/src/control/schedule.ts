@@ -52,8 +52,8 @@ function numbersOf(
     const first = from === '*' ? min : numberOf(from)
     const last = from === '*' ? max : to === undefined ? first : numberOf(to)
     const by = step === undefined ? 1 : Number(step)
-    // A step needs a range or `*`.
-    if (last < first || by < 1 || by > max || (step !== undefined && from !== '*' && to === undefined)) throw fail(part)
+    const isStepWithoutRange = step !== undefined && from !== '*' && to === undefined
+    if (last < first || by < 1 || by > max || isStepWithoutRange) throw fail(part)
     return Array.from({ length: Math.floor((last - first) / by) + 1 }, (_, at) => first + at * by)
   })
 }

@@ -31,7 +31,7 @@ export function runTask(
     let best = -1
     const finish = (outcome: Outcome) => {
       cancel()
-      // Later progress must not start the time limit again.
+      // No share exceeds 1, so later progress cannot restart the timeout.
       best = 1
       resolve(outcome)
     }

@@ -15,8 +15,8 @@ export interface Holding {
   /** Aborts when another process may be the holder. Reading `aborted` checks the clock, so it works in a busy loop. */
   readonly signal: AbortSignal
   /**
-   * Throws E_SLOT_LOST or E_LOCK_LOST unless this process is the holder, with the caller's `epoch` if that is given. If
-   * the TTL has passed, a greater epoch also makes this process give up a slot that `whenCutOff: keep` kept.
+   * Throws E_SLOT_LOST or E_LOCK_LOST if this process is not the holder, or if `epoch` is given and is not its epoch.
+   * If the TTL has passed, a greater epoch also makes this process give up a slot that `whenCutOff: keep` kept.
    */
   check(epoch?: number): void
 }
@@ -129,8 +129,8 @@ export interface Peers {
 /** `Peers` for a strategy that another process serves. Each pick is a remote call. */
 export interface AskedPeers extends Omit<Peers, 'pick' | 'pickMany'> {
   /**
-   * The strategy's first choice. Rejects E_NOT_FOUND if no process serves the strategy, E_STRATEGY if its result is
-   * invalid, and E_TIMEOUT.
+   * The strategy's first choice. Rejects with E_NOT_FOUND if no process serves the strategy, E_STRATEGY if its result
+   * is invalid, and E_TIMEOUT.
    */
   pick(key?: string): Promise<Instance | undefined>
   /** Up to `count` instances, best first. Rejects as `pick`. */

@@ -81,7 +81,7 @@ export class Applier {
     return (failure) => {
       done()
       if (failure === undefined) return
-      for (const swap of swaps) if (swap.held) this.#conclude(swap.held, [swap], [failure])
+      for (const swap of swaps) if (swap.held) this.#ackOutcome(swap.held, [swap], [failure])
     }
   }
 
@@ -163,6 +163,7 @@ export class Applier {
       entry.onFed?.(position)
       return { entry, held: entry.held, late, goodBefore }
     })
+    // `onFed` is set for a config that a `Feed` delivers to another program. The feed sends the final ack later.
     if (prepared.some(({ entry }) => entry.onFed)) this.#report(position, 'received', '', [])
     this.#deps.goodChanged()
     for (const { entry } of prepared) if (entry.held) entry.wake()
@@ -175,7 +176,7 @@ export class Applier {
     const progress = new Progress((failures) => {
       cancelReceived()
       this.#timers.delete(cancelReceived)
-      this.#conclude(position, swaps, failures)
+      this.#ackOutcome(position, swaps, failures)
       done()
     })
     this.#deps.configs.deliver({ revision: position.revision, changes }, () => progress.add())
@@ -187,7 +188,7 @@ export class Applier {
   }
 
   /** Acks a push as applied or failed, unless later pushes have replaced all its values. */
-  #conclude(position: Position, swaps: readonly Swap[], failures: readonly string[]): void {
+  #ackOutcome(position: Position, swaps: readonly Swap[], failures: readonly string[]): void {
     const current = swaps.filter(({ entry, held }) => entry.held === held && !entry.onFed)
     if (current.length === 0) return
     const reported: Reported = failures.length > 0 ? 'failed' : 'applied'
@@ -197,6 +198,8 @@ export class Applier {
       if (reported === 'failed' && entry.good === entry.held) entry.good = goodBefore
     }
     if (reported === 'failed') this.#warnFailed(position, reason)
+    // An ack lists a config only if its state differs from the push's: it was withheld, replaced since, or is being
+    // fed.
     const differs = ({ entry, held, late }: Swap): boolean => late || entry.held !== held || entry.onFed !== undefined
     const named = reported === 'failed' ? swaps : swaps.filter(differs)
     this.#report(

@@ -101,6 +101,7 @@ export class Calls {
       checkSize(method, () => write(this.#form))
       const call = new Pending({ ...options, method, write, takePart }, { read, resolve, reject })
       call.isUrgent = !options.standing || options.barrier === true
+      // A connected keeper gets a minimum time to acknowledge the call, even if the caller's timeout is shorter.
       const leastMs = this.#serves === undefined ? 0 : limits.receiptMsMin
       this.#open.add(call, { timeoutMs: Math.max(options.timeoutMs ?? Infinity, leastMs), signal: options.signal })
       if (options.barrier) this.#barriers.add(call)
@@ -115,6 +116,7 @@ export class Calls {
     for (const call of this.#open.pending.values()) this.#send(call)
   }
 
+  /** Called when the stream to the keeper is lost. */
   away(): void {
     this.#serves = undefined
     for (const call of this.#open.pending.values()) {
@@ -133,6 +135,7 @@ export class Calls {
       return
     }
     this.#open.served()
+    // After the last result the call counts as unsent, so that ending it sends no cancel.
     call.sent = more
     if (error) this.#open.fail(call, errorOfStatus(error))
     else if (!more) this.#open.answer(call, result)
@@ -159,6 +162,7 @@ export class Calls {
       )
       return
     }
+    // An older keeper does not acknowledge calls, so there is no acknowledgement to time out on.
     if (!(this.#serves & Serves.receipts)) call.deadlineMs = Infinity
     this.#open.sent(call, this.#runtime.monotonicMs())
     this.#host.send({ calls: { calls: [{ id: call.sequence, ...call.body.write(this.#form) }] } })

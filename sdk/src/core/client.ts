@@ -30,7 +30,7 @@ import { Session } from './session.js'
 
 /**
  * `joining`: before the first welcome. `live`: connected. `away`: disconnected, and retrying. `left`: after `leave`.
- * `fenced`: a newer process took this name, permanently. The lifecycle stops, and configs keep their last values.
+ * `fenced`: a newer process joined as this instance, which is final. The lifecycle stops; configs keep their values.
  */
 export type ConnectionState = 'joining' | 'live' | 'away' | 'fenced' | 'left'
 
@@ -72,7 +72,7 @@ export interface ClientDeps {
   readonly takeUsage?: (() => Usage | undefined) | undefined
   /** Profiles the process; absent where that is forbidden. */
   readonly captureProfile?: CaptureProfile | undefined
-  /** Has this process joined under the same name with other options? */
+  /** Has this process joined twice as the same instance, with different options? */
   isNamedTwice?(): boolean
   readonly resumed?: SlotHolding | undefined
   confirmed?(): void
@@ -96,7 +96,7 @@ export class Client {
   #state: ConnectionState = 'joining'
   #since: Date
   #fencedOut = false
-  /** The first session takes over a predecessor's slot, so its welcome must not end that slot. */
+  /** Set until the first welcome if the process takes over a predecessor's slot, which that welcome must keep. */
   #isClaiming: boolean
   #error: KeeperClientError | undefined
   #clusterId: string

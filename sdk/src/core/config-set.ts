@@ -43,7 +43,7 @@ export class ConfigSet {
 
   /**
    * Adds a reference to a config, and subscribes at the first one. Without a keeper it adopts the last good value.
-   * Throws E_REJECTED if `validate` refuses the current value, and E_TOO_MANY above the limit; it then adds none.
+   * Throws E_REJECTED if `validate` refuses the current value, and E_TOO_MANY above the limit, without adding one.
    */
   want(name: string, validate?: Validate, user: object = this): Entry {
     const before = this.#entries.get(name)
@@ -52,7 +52,8 @@ export class ConfigSet {
     const isRefused = entry.refusal !== undefined && !entry.held
     if (isRefused) entry.askAgain()
     if (validate) entry.validators.add(validate, user)
-    if (entry.wanted++ === 0 || isRefused) this.#deps.subscriptionsChanged()
+    const isFirstReference = entry.wanted++ === 0
+    if (isFirstReference || isRefused) this.#deps.subscriptionsChanged()
     if (this.#away) this.adoptGood(entry)
     return entry
   }
@@ -96,7 +97,7 @@ export class ConfigSet {
     return [...this.#entries.values()].filter((entry) => entry.waiters.size > 0)
   }
 
-  /** The names to be subscribed to, each with the number of its subscription. */
+  /** The names of the configs to subscribe to, each with its `Entry.subscription`. */
   subscriptions(): Map<string, number> {
     return new Map([...this.#entries].map(([name, { subscription }]) => [name, subscription]))
   }

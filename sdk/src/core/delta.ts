@@ -6,7 +6,7 @@ import { hashOf } from './values.js'
 
 const CHECK_BYTES_MIN = 8
 
-/** Expands a delta to the full value. `held` is the current value. Throws E_FRAME_GARBAGE if it is not the base. */
+/** Expands a delta to the full value. Throws E_FRAME_GARBAGE if `held`, the current value, is not the delta's base. */
 export function ofDelta(change: ConfigChange__Output, held: Held | undefined): ConfigChange__Output {
   const { hash, baseHash, delta } = change
   if (held?.hash === hash) return withValue(change, held.bytes, hash)

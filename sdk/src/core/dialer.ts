@@ -41,7 +41,8 @@ export class Dialer {
   #cancelDialMore = none
   /** Attempts that timed out since the last stable stream. */
   #unanswered = 0
-  #greetedAtMs = 0
+  /** When the newest hello was sent. */
+  #helloSentAtMs = 0
   /** The time of the last `queued` frame, or else of the dialer's creation. */
   #progressAtMs: number
   /** A TCP connection was established, but its keeper did not answer the handshake in time. */
@@ -63,7 +64,7 @@ export class Dialer {
   }
 
   get greetedAtMs(): number {
-    return this.#greetedAtMs
+    return this.#helloSentAtMs
   }
 
   /**
@@ -73,7 +74,7 @@ export class Dialer {
    */
   get inQueueAtMs(): number {
     const stage = this.#isConnecting ? this.#chosen?.stage : undefined
-    const isUnanswered = stage !== undefined && this.#now() - this.#greetedAtMs >= limits.backlogAfterMs
+    const isUnanswered = stage !== undefined && this.#now() - this.#helloSentAtMs >= limits.backlogAfterMs
     const atMs = isUnanswered || stage === 'queued' ? this.#now() : this.#leftQueueAtMs
     return Math.min(atMs, this.#progressAtMs + (this.#wasInBacklog ? limits.handshakeMsMax : limits.backlogMsMax))
   }
@@ -137,7 +138,7 @@ export class Dialer {
     this.dropStream()
     this.#chosen = dial
     this.#endpoint = dial.endpoint
-    this.#greetedAtMs = this.#now()
+    this.#helloSentAtMs = this.#now()
     this.#wait(this.#timeoutMs)
     dial.stream.send({ hello: this.#deps.hello() })
   }
@@ -168,7 +169,8 @@ export class Dialer {
 
   #noAnswer(): void {
     const error = new KeeperClientError('E_TIMEOUT', `${this.#endpoint} does not answer`)
-    if (this.#chosen?.stage === 'connected' && this.#now() - this.#greetedAtMs < limits.handshakeMsMax) {
+    // TCP is up, so the keeper may only be busy. Keep the connection, and dial another endpoint in parallel.
+    if (this.#chosen?.stage === 'connected' && this.#now() - this.#helloSentAtMs < limits.handshakeMsMax) {
       this.#wasInBacklog = true
       this.#parallel.push(this.#dial(this.#freeEndpoint()))
       this.#wait(Math.min(limits.connectTimeoutMsMax, this.#timeoutMs * 2 ** this.#parallel.length))

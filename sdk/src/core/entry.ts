@@ -29,6 +29,7 @@ export class Entry {
   removed = false
   /** The keeper reported that there is no such config. */
   absent = false
+  /** The state that the process last acked for this config. `reason` and `reportedAtMs` belong to it. */
   reported: Reported = 'received'
   reason = ''
   reportedAtMs = 0

@@ -96,7 +96,7 @@ export class Feed {
     this.#takeQueued()
   }
 
-  /** Calls `then` with the reason why the program refuses these values, or with undefined. */
+  /** Calls `then` with the reason why the program refuses these values, or with undefined if it accepts them. */
   check(next: ReadonlyMap<Entry, Held | undefined>, then: (refusal: string | undefined) => void): void {
     const check = this.#reader?.check
     const isConcerned = this.#entries.some((entry) => next.get(entry))

@@ -49,6 +49,7 @@ export class Heartbeat {
     this.#intervalMs = intervalMs
     this.#heardAtMs = this.#sentAtMs = this.#now()
     this.#slowestMs = 0
+    // Discards the event-loop lag that was measured before this stream.
     this.#deps.runtime.takeLagMs()
     this.#nextBeat(firstMs)
   }
@@ -141,7 +142,7 @@ export class Heartbeat {
 }
 
 /**
- * Rounds `intervalMs` so that it ends when the wall clock is at a multiple of a twentieth of it. Heartbeats of many
+ * Rounds `intervalMs` so that it ends at a wall-clock multiple of `intervalMs / stepsPerInterval`. Heartbeats of many
  * processes then arrive in groups. That helps, because waking up costs a keeper more than a heartbeat does.
  */
 function aligned(intervalMs: number, wallMs: number): number {

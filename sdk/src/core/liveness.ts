@@ -36,8 +36,8 @@ export interface TimeoutInputs {
 
 /**
  * The heartbeat timeout. It is short if a call is pending and another keeper exists. Otherwise a busy keeper gets more
- * time, because a reconnect would add to its load. For a holder of a slot or lock it ends early enough for another
- * keeper to confirm the lease.
+ * time, because a reconnect would add to its load. For a holder of a slot or lock, the timeout is short enough that
+ * another keeper can still confirm the lease.
  */
 export function heartbeatTimeoutMs(
   lease: LeaseState,
@@ -57,7 +57,7 @@ export function heartbeatTimeoutMs(
 /** How long a session is certain to live after a confirmed heartbeat, allowing for clock drift. */
 export const aliveMs = (ttlMs: number): number => ttlMs * (1 - limits.clockDriftShare)
 
-/** Counts recent heartbeat timeouts. Each doubles the next timeout, so that an overloaded keeper gets fewer hellos. */
+/** Counts recent heartbeat timeouts. Each doubles the next timeout, so that overloaded keepers get fewer reconnects. */
 export class Silences {
   count = 0
   /** The time of the last timeout with a pending call; undefined after the next welcome. */

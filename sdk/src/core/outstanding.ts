@@ -137,7 +137,7 @@ export class Outstanding<Body, Answer> {
     request.caller.reject(error)
   }
 
-  /** Sends a refused request again after a pause. Leaves a keeper that stays unavailable. */
+  /** Sends a refused request again after a backoff. Switches keepers if this one stays unavailable. */
   retry(request: Pending<Body, Answer>, code: string): void {
     request.refused = code
     const meanMs = Math.min(limits.repeatMaxMs, limits.repeatFirstMs * 2 ** Math.min(request.refusals++, 8))

@@ -10,8 +10,8 @@ const readSocketsMs = 1
 
 /**
  * Calls `fire` after `waitMs` in which the event loop was responsive. The wait is cut into slices, and a slice that
- * ends late does not count. A response may lie unread in a socket then, and a blocked process must not take its keeper
- * for dead.
+ * ends late does not count. After such a slice a response may lie unread in a socket, and a blocked process must not
+ * mistake its keeper for dead.
  */
 export function waitWhileResponsive(runtime: Runtime, waitMs: number, fire: () => void): CancelTimer {
   const sliceMs = waitMs / slices

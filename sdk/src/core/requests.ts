@@ -177,6 +177,7 @@ export class Requests {
     this.#requeue(pending)
   }
 
+  /** The lowest sequence that still awaits its reply. The client never retries a lower one. */
   #lowWater(): number {
     return this.#open.pending.keys().next().value ?? this.#open.nextSequence
   }

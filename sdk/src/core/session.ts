@@ -59,7 +59,7 @@ export class Session implements SessionLease {
         this.send({ heartbeat: { sequence, eventLoopLagMs } })
         deps.onBeat()
       },
-      onSilent: () => this.#silent(),
+      onSilent: () => this.#onHeartbeatTimeout(),
       rhythmMs: (intervalMs) => rhythmMs(intervalMs, this.#leaseState),
       timeoutMs: (slowestMs) => this.#heartbeatTimeoutMs(slowestMs),
     })
@@ -75,6 +75,7 @@ export class Session implements SessionLease {
     const { session, ttlMs, confirmedAgoMs } = deps.resumed
     this.#id = BigInt(session?.id ?? 0)
     this.#secret = Buffer.from(session?.secret ?? '', 'base64')
+    // The predecessor may have made further attempts since it saved its count, so the count skips ahead.
     this.#attempts = (session?.attempts ?? 0) + limits.resumedAttempts
     this.#ttlMs = ttlMs
     this.#backoff.setTtl(ttlMs)
@@ -259,7 +260,7 @@ export class Session implements SessionLease {
     this.#deps.onConfirmed()
   }
 
-  #silent(): void {
+  #onHeartbeatTimeout(): void {
     this.#silences.add(this.#deps.runtime.monotonicMs(), this.#deps.isAsking())
     this.#onBroken(new KeeperClientError('E_TIMEOUT', `${this.endpoint} is silent`))
   }
@@ -297,7 +298,7 @@ export class Session implements SessionLease {
       this.#deps.onFenced(error)
       return
     }
-    if (sessionIsLost.has(error.code)) this.#forget()
+    if (sessionIsLost.has(error.code)) this.#forgetSession()
     this.#cancelTimer = this.#deps.runtime.setTimer(this.#waitMs(wasLive, error), () => this.#attempt())
     if (wasLive) this.#deps.onAway(error)
     else this.#deps.onFailed(error)
@@ -316,10 +317,11 @@ export class Session implements SessionLease {
       this.#dialer.forgetTimeouts()
     }
     if (livedMs >= limits.calmAfterMs) this.#silences.forget()
+    // Try another endpoint at once, unless the stream failed soon after it began. E_STOPPED is an orderly end.
     return this.#backoff.next(endpoints.size > 1 && (isStable || code === 'E_STOPPED'), isAsking)
   }
 
-  #forget(): void {
+  #forgetSession(): void {
     this.#id = 0n
     this.#secret = new Uint8Array()
   }

@@ -22,6 +22,7 @@ export class Validators {
   /** Oldest first. Each validator has a reference count for each `Keeper` that registered it. */
   readonly #all = new Map<Validate, Map<object, number>>()
 
+  /** Adds a reference. `user` identifies the registering `Keeper`. Above the limit, the oldest validator is dropped. */
   add(validate: Validate, user: object): void {
     const users = this.#all.get(validate) ?? new Map<object, number>()
     const calls = (users.get(user) ?? 0) + 1
@@ -86,6 +87,7 @@ export function runValidate(name: string, validate: Validate, value: unknown): v
 function refusalOf(result: unknown, value: unknown, validate: object): string | undefined {
   if (result === false) {
     const errors = 'errors' in validate ? textOf(validate.errors) : ''
+    // A validator that returns the config value `false` itself accepts it.
     return value === false && errors === '' ? undefined : errors || answeredFalse
   }
   if (typeof result !== 'object' || result === null || result === value) return undefined
@@ -93,6 +95,7 @@ function refusalOf(result: unknown, value: unknown, validate: object): string | 
   if (Array.isArray(result)) return isError(result[0]) ? messageOf(result[0]) : undefined
   const { success, error, issues }: { success?: unknown; error?: unknown; issues?: unknown } = result
   const reason = isError(error) ? messageOf(error) : textOf(issues)
+  // If the config value has such a key itself, the result may be a copy of the value, and not a library's verdict.
   if (reason !== '' && !has(value, 'error') && !has(value, 'issues')) return reason
   return success === false && !has(value, 'success') ? 'validate answered { success: false }' : undefined
 }

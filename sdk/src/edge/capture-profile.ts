@@ -32,8 +32,8 @@ const idle = new Set(['(idle)', '(program)', '(root)'])
 
 /**
  * Profiles the main thread for `seconds`, or until `signal` aborts. The inspector session runs on the main thread,
- * because a worker that ends after its session aborts the process. Rejects E_REJECTED if a heap profile would cause a
- * long pause that `heap` does not allow.
+ * because Node aborts the process when a worker that had such a session ends. Rejects with E_REJECTED if a heap profile
+ * would cause a long pause that `heap` does not allow.
  */
 export async function captureProfile(seconds: number, signal: AbortSignal, heap?: HeapRequest): Promise<Profile> {
   if (heap && !heap.allowLongPause) refuseLongPause()

@@ -216,7 +216,7 @@ const statusOfReset = (code: number): number =>
         ? GrpcStatus.internal
         : GrpcStatus.unavailable
 
-/** Decodes `grpc-message`. A server that is no keeper may have encoded it badly. */
+/** Decodes `grpc-message`. A server that is not a keeper may have encoded it badly. */
 function unescaped(message: string | string[] | undefined): string {
   const text = String(message ?? '')
   try {

@@ -15,7 +15,7 @@ export interface HostLock {
   close(): void
 }
 
-/** Takes the lock `name`, or gives undefined if it is held. Rejects when the system allows no socket. */
+/** Takes the lock `name`. Resolves with undefined if it is held, and rejects if the system forbids the socket. */
 export function takeHostLock(name: string, on: Platform = platform): Promise<HostLock | undefined> {
   if (on.sockets === 'abstract') return takeAbstract(name)
   return on.sockets === 'pipe' ? listen(`\\\\.\\pipe\\${name}`) : takeFile(join(tmpdir(), name))
@@ -38,7 +38,8 @@ async function takeAbstract(name: string): Promise<HostLock | undefined> {
     padded.close()
   }
   if (unpadded) return { close }
-  // On Node 20 the second socket always collides with the first, so the kernel's list decides.
+  // On Node 20 the second socket always collides with the first. So the kernel's list of sockets shows whether another
+  // process holds the unpadded address.
   const sockets = await readFile('/proc/self/net/unix', 'latin1').catch(() => '')
   if (!sockets.includes(` @${name}\n`)) return { close }
   close()

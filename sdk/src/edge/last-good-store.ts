@@ -21,7 +21,7 @@ export interface LastGoodStore {
   save(memory: Memory): Promise<void>
 }
 
-/** The process that a file belongs to: its incarnations share the file. */
+/** The instance that a file belongs to. All runs of that instance share the file. */
 export interface FileIdentity {
   readonly namespace: string
   readonly cluster: string

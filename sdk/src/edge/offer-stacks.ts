@@ -23,6 +23,7 @@ export function offerStacks(options: ResolvedOptions): StackOffers | undefined {
     return {
       endpoint,
       sendsToken: 'authorization' in tokenHeader('', endpoint, tls !== undefined),
+      // As in tls.ts, a keeper that was not configured may have a certificate for its own address only.
       names: name === undefined ? [] : [name, ...(endpoints.includes(endpoint) ? [] : [placeOf(endpoint).host])],
       servername: name && expecting(name).servername,
     }

@@ -30,6 +30,7 @@ async function takeName(key: string): Promise<string> {
     const hash = createHash('sha256').update(`${key} ${name}`).digest('hex').slice(0, 24)
     try {
       if (await takeHostLock(`keeper-${hash}`)) return name
+      // The system forbids lock sockets, so the name falls back to the pid.
     } catch {
       break
     }

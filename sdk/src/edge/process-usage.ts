@@ -26,7 +26,8 @@ function pending(): Tick {
 function tick(): void {
   const one = pending()
   loop.tickedAt = one.at
-  if (loop.ticks.push(one) >= 2 * limits.loopTicksKept) loop.ticks.splice(0, limits.loopTicksKept)
+  loop.ticks.push(one)
+  if (loop.ticks.length >= 2 * limits.loopTicksKept) loop.ticks.splice(0, limits.loopTicksKept)
 }
 
 /**
@@ -37,10 +38,11 @@ export function processUsage(): { take(): Usage; close(): void } {
   let cpu = process.cpuUsage()
   let takenAt = now()
   let isOpen = true
-  if (loop.users++ === 0)
-    Object.assign(loop, { timer: setInterval(tick, resolutionMs).unref(), tickedAt: takenAt, ticks: [] })
+  const isFirstUser = loop.users++ === 0
+  if (isFirstUser) Object.assign(loop, { timer: setInterval(tick, resolutionMs).unref(), tickedAt: takenAt, ticks: [] })
   return {
     take() {
+      // Records an overdue tick, so that a stall that has just ended counts for this sample.
       if (now() - loop.tickedAt > resolutionMs) tick()
       const last = pending()
       const ticks = [...loop.ticks.slice(loop.ticks.findLastIndex(({ at }) => at <= takenAt) + 1), last]
@@ -59,8 +61,10 @@ export function processUsage(): { take(): Usage; close(): void } {
       }
     },
     close() {
-      if (isOpen && --loop.users === 0 && loop.timer) clearInterval(loop.timer)
+      if (!isOpen) return
       isOpen = false
+      loop.users--
+      if (loop.users === 0 && loop.timer) clearInterval(loop.timer)
     },
   }
 }

@@ -31,6 +31,7 @@ export function leaveOnSignals(keeper: Leavable): void {
 
 const onSignal = Object.assign(
   (signal: NodeJS.Signals): void => {
+    // If the service has its own listener, the service decides when to exit.
     const isOurs = !othersListen(signal)
     const leaving = [...keepers].map((keeper) => keeper.leave(signal))
     stopListening()

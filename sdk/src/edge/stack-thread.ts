@@ -22,7 +22,7 @@ type Load = <Name extends keyof Modules>(name: Name) => Modules[Name]
 export interface Route {
   readonly endpoint: string
   readonly sendsToken: boolean
-  /** With `tls.serverName`: the keeper's certificate must have one of these. */
+  /** With `tls.serverName`: the keeper's certificate must have one of these host names. */
   readonly names: readonly string[]
   readonly servername: string | undefined
 }
@@ -108,7 +108,7 @@ function capture(load: Load, { beats, limits }: ThreadData, beat: number): Promi
   })
 }
 
-/** An `OfferStackRequest` of stacks.proto, with gRPC's prefix. */
+/** Encodes an `OfferStackRequest` of stacks.proto, with gRPC's prefix. */
 function encodeOffer(process: ThreadData['process'], { blockedMs, id = '', frames = [], error = '' }: Offer): Buffer {
   const varint = (value: number): number[] =>
     value < 128 ? [value] : [(value % 128) + 128, ...varint(Math.floor(value / 128))]
@@ -197,6 +197,8 @@ async function watch(load: Load, take: typeof capture, encode: typeof encodeOffe
   for (let answer: Omit<Offer, 'blockedMs'> | undefined; ; ) {
     const route = routes[failures % routes.length]
     let pauseMs: number = limits.beatMs
+    // Polls a keeper while the main thread is blocked. A response with an id requests a stack, which the next call
+    // carries as `answer`.
     if (route && (answer || misses >= limits.missedBeats)) {
       const request = encode(data.process, { ...answer, blockedMs: Math.round(performance.now() - beatAtMs) })
       const id = await send(load, data, route, request).catch(() => undefined)
@@ -205,7 +207,11 @@ async function watch(load: Load, take: typeof capture, encode: typeof encodeOffe
         id && misses >= limits.missedBeats && Atomics.load(beats, 0) === beat
           ? { id, ...(await take(load, data, beat).catch((error: Error) => ({ error: error.message }))) }
           : undefined
-      if (id === undefined && ++failures % routes.length === 0) pauseMs = limits.retryMs
+      if (id === undefined) {
+        failures++
+        const haveAllFailed = failures % routes.length === 0
+        if (haveAllFailed) pauseMs = limits.retryMs
+      }
     }
     if (!answer) await new Promise((resolve) => setTimeout(resolve, pauseMs))
   }

@@ -36,7 +36,7 @@ export class Sampler {
   #dueAtMs = Number.POSITIVE_INFINITY
   #hasStarted = false
   #isTyped = false
-  /** The longest stall between the last sample and a new connection, which the stall may have caused. */
+  /** The longest stall between the last sample and a reconnect. The next sample has it, as it may be the cause. */
   #unsentStallMs = 0
 
   constructor(deps: SamplerDeps) {

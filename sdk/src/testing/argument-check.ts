@@ -8,7 +8,7 @@ type Json = Readonly<Record<string, unknown>>
 interface Keyword {
   /** Whether the test keeper supports this value of the keyword. Throws for an unsupported nested schema. */
   accepts(given: unknown): boolean
-  /** `at` is the path of `value`. */
+  /** Returns the validation error, if any. `given` is the keyword's value, and `at` is the path of `value`. */
   faultOf(given: never, value: unknown, at: string, schema: Json): string | undefined
 }
 

@@ -37,7 +37,7 @@ export class Deliveries {
     this.#open.get(`${sessionId} ${ack.id}`)?.(ack)
   }
 
-  /** Delivers a command, and resolves with the answer. Rejects E_UNSUPPORTED for a schema that it cannot check. */
+  /** Delivers a command, and resolves with the answer. Rejects with E_UNSUPPORTED for a schema that it cannot check. */
   async ask(process: Process, delivery: Delivery): Promise<Answer> {
     const { instance } = process.identity
     if (process.ended) return { instance, state: 'refused', reason: 'it ended before it was asked' }
@@ -56,6 +56,7 @@ export class Deliveries {
       cancel()
       if (timeoutMs > 0) cancel = this.#timers.set(timeoutMs + keeperLimits.commandGraceMs, expire)
     }
+    // Runs after each change. It sends the command once per stream, when the process has reported its commands.
     const advance = (): Outcome | undefined => {
       if (outcome) return outcome
       if (process.ended) return { state: 'unknown', reason: 'it ended while it ran the command' }

@@ -16,7 +16,7 @@ export interface DirectoryConfigs {
 
 /**
  * Compiles a directory with the keeper's own compiler. It runs in another process, because test runners replace timers and
- * module loaders. Rejects E_INVALID_ARGUMENT with the file and line of each error.
+ * module loaders. Rejects with E_INVALID_ARGUMENT with the file and line of each error.
  */
 export function readConfigs(directory: string, labels: Labels): Promise<DirectoryConfigs> {
   return new Promise((done, fail) => {

@@ -24,7 +24,8 @@ export class Idle {
   /** Resolves when the test is idle. Only one caller may wait at a time. */
   async reached(): Promise<void> {
     this.interrupt()
-    for (let turn = 0; turn < turnsMax && this.#quietFor++ < quietTurns; turn++) {
+    for (let turn = 0; turn < turnsMax && this.#quietFor < quietTurns; turn++) {
+      this.#quietFor++
       await new Promise((resolve) => setImmediate(resolve))
       if (this.#work.size === 0) continue
       await Promise.allSettled(this.#work)

@@ -21,6 +21,7 @@ interface Command {
   args: string
   attempt: number
   /** The call that began the newest attempt. */
+  /** The same call repeats after a reconnect. Another call with the same command id is a retry. */
   call: string
   /** By the path of the process. */
   readonly answers: Map<string, Answer>
@@ -49,7 +50,8 @@ export class MemoryCommands {
 
   /** Serves `command.run`. */
   async run({ process, body, send }: OpenCall<'command.run'>): Promise<void> {
-    if (this.#commands.get(body.id)?.call !== body.call) this.#spend(process)
+    const isNewCall = this.#commands.get(body.id)?.call !== body.call
+    if (isNewCall) this.#applyRateLimit(process)
     if (body.handler) this.#deps.events.checkFence(process, body.handler)
     checkRequest(body)
     const to = body.target ?? body.labels
@@ -64,7 +66,8 @@ export class MemoryCommands {
       )
     // This first part is the receipt: the command is accepted.
     sendAnswers([])
-    if (!command.running && command.call !== body.call)
+    const isNewAttempt = command.call !== body.call
+    if (!command.running && isNewAttempt)
       command.running = this.#attempt(command, body, this.#deps.processes.all().filter(isTarget)).finally(() => {
         command.running = undefined
       })
@@ -88,10 +91,10 @@ export class MemoryCommands {
   #commandOf({ id, name, argsJson }: Request): Command {
     const args = checkedArgs(argsJson)
     const command: Command = this.#commands.get(id) ?? { name, args, attempt: 0, call: '', answers: new Map() }
-    // Other arguments may correct a command that failed somewhere.
+    // A retry may change the arguments, unless the command is running or has succeeded on every target.
     const answers = [...command.answers.values()]
-    const isBound = command.running || (answers.length > 0 && answers.every(({ state }) => state === 'done'))
-    if (command.name !== name || (isBound && command.args !== args)) {
+    const areArgsFixed = command.running || (answers.length > 0 && answers.every(({ state }) => state === 'done'))
+    if (command.name !== name || (areArgsFixed && command.args !== args)) {
       const other = command.name === name ? `${name} with other arguments` : command.name
       throw new KeeperClientError('E_CONFLICT', `the id ${id} belongs to the command ${other}: give each its own id`)
     }
@@ -117,7 +120,7 @@ export class MemoryCommands {
   }
 
   /** Applies the rate limit, or throws E_TOO_MANY. It is a token bucket with a burst of two seconds. */
-  #spend(process: Process): void {
+  #applyRateLimit(process: Process): void {
     const perSecond = keeperLimits.commandsPerSecond
     const atMs = this.#deps.timers.nowMs()
     const before = this.#budgets.get(process) ?? { tokens: 2 * perSecond, atMs }

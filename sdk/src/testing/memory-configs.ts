@@ -52,7 +52,7 @@ interface Subscribed {
 /** Configs, subscriptions and acks. */
 export class MemoryConfigs {
   readonly acks: TestAck[] = []
-  /** Subscriptions to these names get this code. */
+  /** By config name: the error code with which subscriptions are refused. */
   readonly refused = new Map<string, string>()
   revision = 0
   readonly #processes: Processes
@@ -88,6 +88,7 @@ export class MemoryConfigs {
     const changes = Object.entries(values).map(([name, value]) => configOf(name, value, revision))
     const changed = changes.filter(({ name, hash, removed }) => {
       const before = this.#configs.get(name)
+      // The removal of an unpublished config counts as a change if a directory may have supplied that config.
       return before ? before.hash !== hash : !removed || this.#files.size > 0
     })
     this.revision = revision

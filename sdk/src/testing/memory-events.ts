@@ -23,12 +23,12 @@ interface Task {
   /** Set while the task waits for a retry or for the rate limit. */
   isPaused?: boolean
   cancelTimer?: CancelTimer
-  /** Set for an event of the test, which gets the outcome in place of a retry. */
+  /** Set for an event that the test played. The test gets the outcome, and a failure is not retried. */
   readonly report?: (reason: string | undefined) => void
 }
 
 const minuteMs = 60_000
-/** A retry after a longer pause does not keep the process running, because a handler may fail for ever. */
+/** Pauses longer than this do not keep Node alive, because a handler may fail for ever. */
 const awaitedPauseMsMax = 4_000
 
 /** Whether a process has a handler for an event. */
@@ -136,12 +136,13 @@ export class MemoryEvents {
         ({ process, body }) => process.role === task.role && handles(body, task.event),
       )
       const running = tasks.filter((one) => one.role === task.role && isRunning(one))
-      if (next && running.length < keeperLimits.eventsAtOnceMax && this.#spend(task)) this.#give(task, next.process)
+      if (next && running.length < keeperLimits.eventsAtOnceMax && this.#passesRateLimit(task))
+        this.#give(task, next.process)
     }
   }
 
   /** Applies the rate limit. Returns false and pauses the task if its subject had too many events in a minute. */
-  #spend(task: Task): boolean {
+  #passesRateLimit(task: Task): boolean {
     const { configs } = task.event
     const about = configs ? `${task.role} config ${configs[0]}` : task.path
     const nowMs = this.#timers.nowMs()

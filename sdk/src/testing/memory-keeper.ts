@@ -42,7 +42,7 @@ export class MemoryKeeper {
     'lock.acquire': (call) => this.#locks.acquire(call),
     'lock.release': (call) => this.#locks.release(call),
     'kv.watch': (call) => this.#kv.watch(call),
-    // Every list has the change already, and no request is in flight between the processes of a test.
+    // Answers at once: every discovery list already hides the draining process.
     'life.hidden': () => {},
     'handlers.serve': async (call) => {
       const replaced = this.#serving.open(call)
@@ -101,6 +101,7 @@ export class MemoryKeeper {
         this.idle.interrupt()
         if (frame.hello) process = this.#hello(stream, frame.hello)
         else if (process?.peer === stream) this.#onFrame(process, stream, calls, frame)
+        // Heartbeats and key-value requests change nothing that the listeners depend on.
         if (!frame.heartbeat && !frame.requests) this.processes.changed()
       },
       onClosed: () => {

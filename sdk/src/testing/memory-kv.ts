@@ -46,7 +46,7 @@ export class MemoryKv {
     })
   }
 
-  /** Serves `kv.watch`. Rejects E_FUTURE_REVISION. */
+  /** Serves `kv.watch`. Rejects with E_FUTURE_REVISION. */
   async watch({ body, signal, send }: OpenCall<'kv.watch'>): Promise<void> {
     const space = this.#space
     let next = Number(body.startRevision) || space.revision + 1

@@ -8,6 +8,7 @@ import type { Process, Processes } from './processes.js'
 /** A fake instance for `peers`. Omitted fields have defaults, and the default state is `active`. */
 export type TestInstance = Pick<Instance, 'name'> & Partial<Omit<Instance, 'role'>>
 
+/** The bit of `Peer.fields` for an entry that sets all fields. */
 const ALL_FIELDS = 4
 const defaults = { state: 'active', labels: {}, addresses: {}, load: 0 } as const
 
@@ -72,6 +73,7 @@ export class MemoryPresence {
 
   #frameOf(role: string): { presence: object; text: string } {
     const slots = this.#scripted.get(role)?.slots ?? this.#slots.countOf(role)
+    // The wire carries the number of slots plus 1.
     const presence = { role, whole: true, peers: this.list(role).map(peerView), slots: slots + 1 }
     return { presence, text: JSON.stringify(presence) }
   }

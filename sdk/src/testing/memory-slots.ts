@@ -78,9 +78,10 @@ export class MemorySlots {
     this.#scripted.set(role, of ?? Math.max(this.countOf(role), slot + 1))
   }
 
-  /** Assigns a slot. An earlier holder that the test assigned keeps it too, so that a test can have two holders. */
+  /** Assigns a slot. If the test gave it to another process before, that one keeps it too, to simulate two holders. */
   give(process: Process, { slot: number, epoch }: TestSlot): void {
     const before = this.#held.get(process)
+    // The process keeps its present hold if it has this slot with the given epoch, or automatically if none is given.
     const isKept = before?.number === number && (epoch === undefined ? !before.isScripted : epoch === before.epoch)
     if (!isKept && epoch !== undefined && epoch <= Math.max(process.epoch, before?.epoch ?? 0))
       throw invalidArgument(
@@ -157,7 +158,7 @@ export class MemorySlots {
     this.#hold(holder, { number, epoch: this.#processes.nextEpoch(), of: this.countOf(holder.role) })
   }
 
-  /** Pairs standbys with free slots. The longest standby comes first, and one whose `start` failed last. */
+  /** Pairs standbys with free slots. The oldest session comes first. Those whose `start` has failed come last. */
   #vacancies(): (readonly [Process, number])[] {
     const standbys = this.#processes
       .all()
@@ -229,5 +230,6 @@ export class MemorySlots {
   }
 }
 
+/** Whether the process has released the slot of this epoch: it reports a later one, or that one while inactive. */
 const hasGivenBack = ({ state, epoch: reported }: Process, epoch: number): boolean =>
   reported > epoch || (reported === epoch && (state === 'standby' || state === 'joined'))

@@ -24,7 +24,7 @@ export class MemoryStrategies {
     this.#timers = timers
   }
 
-  /** Rejects E_NOT_FOUND, E_UNAVAILABLE, E_TIMEOUT, E_STRATEGY. */
+  /** Rejects with E_NOT_FOUND, E_UNAVAILABLE, E_TIMEOUT, E_STRATEGY. */
   async choose(question: Question): Promise<Instance[]> {
     const { role, strategy, count } = question
     const id = ++this.#ids

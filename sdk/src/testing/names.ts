@@ -1,4 +1,4 @@
-/** The names that a keeper refuses. Each check throws E_BAD_NAME. */
+/** Checks names by the same rules as a keeper. Each check throws E_BAD_NAME. */
 
 import type { ProcessIdentity__Output } from '@keeper/proto/wire'
 import { shown } from '../arguments.js'

@@ -38,7 +38,7 @@ export class Process {
   /** The wire encoding: 1 + load × 20, or 0 if not reported. */
   load = 0
   commands: readonly CommandInfo__Output[] = []
-  /** As by `keeper stop`. */
+  /** It was told to stop, as by `keeper stop`. */
   isStopped = false
   ended: 'left' | 'lost' | 'replaced' | undefined
   /** After this time it has certainly stopped working, so others may take its slot and its locks. */

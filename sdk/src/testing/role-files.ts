@@ -23,7 +23,7 @@ function missingFeature(name: string, value: unknown): string | undefined {
 
 const warned = new Set<string>()
 
-/** Warns once for each unsupported feature. It is no error, because a test may use its production directory. */
+/** Warns once for each unsupported feature. It does not throw, because a test may use its production directory. */
 export function warnOfMissingFeatures(configs: readonly (readonly [name: string, value: unknown])[]): void {
   for (const feature of configs.flatMap(([name, value]) => missingFeature(name, value) ?? [])) {
     if (!warned.has(feature)) process.emitWarning(unsupported(feature).message, { code: 'E_UNSUPPORTED' })

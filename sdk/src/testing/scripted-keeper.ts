@@ -22,6 +22,7 @@ export class ScriptedKeeper {
   readonly lines: string[] = []
   readonly client: Client
   readonly keeper: Keeper
+  /** How often the content of the last-good file has changed. */
   goodChanges = 0
   /** Endpoints that refuse connections. */
   readonly down = new Set<string>()

@@ -6,7 +6,7 @@ import type { CancelTimer } from '../runtime.js'
 /** Longer timers never keep Node alive, so a test that forgets `close` exits at most this much later. */
 const awaitedMsMax = 35_000
 
-/** The test keeper's clock. It is the machine's, whatever timers a test fakes. */
+/** The test keeper's clock. It uses real time, even if a test fakes its timers. */
 export class Timers {
   readonly nowMs: () => number = now
   readonly #pending = new Set<CancelTimer>()

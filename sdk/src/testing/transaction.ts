@@ -29,6 +29,7 @@ export function runTxn(space: KeySpace, txn: TxnRequest__Output, checkLease: (id
   checkTxn(txn)
   const succeeded = txn.compares.every((compare) => holds(compare, space.get(compare.key)))
   let roomBytes: number = replyBytesMax
+  // Counts rows against the size limit of the reply, and throws if they exceed it.
   const answered = (rows: Row[]): Row[] => {
     for (const row of rows) roomBytes -= encodedBytes(row)
     if (roomBytes >= 0) return rows

@@ -56,17 +56,20 @@ export interface TestKeeper<Types = Untyped> {
    * call with a slot, only the test assigns this role's slots. A process that needs no slot starts without this call.
    */
   start(keeper: Keeper, slot?: TestSlot): Promise<void>
-  /** Stops a process until `start`. Resolves when its `drain` and `stop` have ended; rejects E_REJECTED if one failed. */
+  /**
+   * Stops a process until `start`. Resolves when its `drain` and `stop` have ended; rejects with E_REJECTED if one
+   * failed.
+   */
   drain(keeper: Keeper): Promise<void>
   /** Takes the slot of a process, which gets none until `start`. Resolves and rejects as `drain`. */
   lose(keeper: Keeper): Promise<void>
-  /** What `discover(role)` gives from now on, in place of the joined processes. `slots` defaults to those of the list. */
+  /** Sets what `discover(role)` gives, in place of the joined processes. `slots` defaults to what the list needs. */
   peers(role: string, list: readonly TestInstance[], options?: { readonly slots?: number }): void
   /** Sends a command to a process that called `run`. Its arguments are not checked against the schema. */
   command(keeper: Keeper, name: string, args?: unknown): Promise<Answer>
   /**
-   * Gives an event to one process of each role that handles it. Resolves when the handlers have ended. Rejects E_REJECTED when
-   * one throws, E_NOT_FOUND when there is none.
+   * Gives an event to one process of each role that handles it. Resolves when the handlers have ended. Rejects with
+   * E_REJECTED if a handler throws, and with E_NOT_FOUND if there is no handler.
    */
   play(event: TestEvent): Promise<void>
   /** As `play`, for the schedules with this cron expression. */

@@ -9,7 +9,7 @@ export interface WireServer {
 }
 
 export interface WirePeer extends Peer {
-  /** Sends bytes that are no frame. */
+  /** Sends bytes that are not a valid frame. */
   garbage(): void
 }
 

@@ -45,6 +45,7 @@ func Normal(expression string) (string, error) {
 			numbers[at] = append(numbers[at], some...)
 		}
 	}
+	// Refuse a date such as February 30. A restricted weekday (parts[4]) lets the schedule fire anyway.
 	const leapYear = 2000
 	day := slices.Min(numbers[2])
 	exists := func(month int) bool {
@@ -73,7 +74,8 @@ func (f field) numbers(text string) (all []int) {
 	if by != "" {
 		step, _ = strconv.Atoi(by)
 	}
-	if first < f.least || last > f.most || step < 1 || step > f.most || by != "" && from != "" && to == "" {
+	stepWithoutRange := by != "" && from != "" && to == ""
+	if first < f.least || last > f.most || step < 1 || step > f.most || stepWithoutRange {
 		return nil
 	}
 	for n := first; n <= last; n += step {
@@ -95,7 +97,9 @@ func (f field) number(text string) int {
 // CheckZone refuses an unknown time zone. On a machine without a database of zones it leaves that to the keepers.
 func CheckZone(zone string) error {
 	_, err := time.LoadLocation(zone)
-	if _, noDatabase := time.LoadLocation("Asia/Shanghai"); zone == "Local" || err != nil && noDatabase == nil {
+	_, probeErr := time.LoadLocation("Asia/Shanghai")
+	hasDatabase := probeErr == nil
+	if zone == "Local" || err != nil && hasDatabase {
 		return fault.Invalid(`%q is no time zone such as "Asia/Shanghai" or "UTC"`, zone)
 	}
 	return nil

@@ -26,7 +26,8 @@ func Hash(value []byte) string {
 func Resolve(change *pb.ConfigChange, pushRevision uint64, base []byte) (*pb.ConfigChange, error) {
 	const checkBytes = 8
 	isBrief := len(change.Check) > 0
-	if change.Removed || !isBrief && change.BaseHash == "" && len(change.Delta) == 0 {
+	isWhole := !isBrief && change.BaseHash == "" && len(change.Delta) == 0
+	if change.Removed || isWhole {
 		return change, nil
 	}
 	whole := &pb.ConfigChange{Name: change.Name, Revision: change.Revision, Secret: change.Secret, Value: base, Hash: Hash(base)}
@@ -39,18 +40,22 @@ func Resolve(change *pb.ConfigChange, pushRevision uint64, base []byte) (*pb.Con
 		}
 		return whole.Hash == change.Hash
 	}
+	// The process already has the new value.
 	if base != nil && matches() {
 		return whole, nil
 	}
 	if base != nil && (isBrief || whole.Hash == change.BaseHash) {
 		value, ok := apply(base, change.Delta)
-		if whole.Value, whole.Hash = value, Hash(value); ok && matches() {
+		whole.Value, whole.Hash = value, Hash(value)
+		if ok && matches() {
 			return whole, nil
 		}
 	}
 	return nil, fault.New(fault.FrameGarbage, "the delta of %s does not fit the value of this process", change.Name)
 }
 
+// apply builds a value from base and a delta. Each instruction begins with a varint n. If n is even, it copies n/2
+// bytes of base from the offset in the next varint. If n is odd, it inserts the n/2 bytes that follow.
 func apply(base, delta []byte) (value []byte, ok bool) {
 	varint := func() uint64 {
 		n, size := binary.Uvarint(delta[:min(len(delta), 8)])
@@ -93,7 +98,8 @@ func (c *Chunks) Add(chunk *pb.PushChunk) (*pb.Push, error) {
 	if size == 0 || chunk.Offset != have || chunk.TotalBytes != c.total || have+size > c.total {
 		return nil, fault.New(fault.FrameGarbage, "a piece of a push is out of order")
 	}
-	if c.bytes.Write(chunk.Bytes); have+size < c.total {
+	c.bytes.Write(chunk.Bytes)
+	if have+size < c.total {
 		return nil, nil
 	}
 	push := new(pb.Push)

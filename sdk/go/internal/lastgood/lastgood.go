@@ -1,7 +1,7 @@
 // Package lastgood keeps on disk what a process needs to start without keepers.
 //
 // The file is one line, plainHeader or sealedHeader, and a body. A plain body is the SHA-256 of the JSON of State, and that JSON.
-// A sealed body is the nonce and the AES-256-GCM of the JSON. Every later release must read this format.
+// A sealed (encrypted) body is the nonce and the AES-256-GCM of the JSON. Every later release must read this format.
 package lastgood
 
 import (
@@ -65,6 +65,7 @@ func (v *Value) IsLater(held *Value) bool {
 		return true
 	case v.StoreEpoch != held.StoreEpoch:
 		return v.StoreEpoch > held.StoreEpoch
+	// Revisions of different keeper clusters cannot be compared, so the new value wins.
 	case held.ClusterID != "" && v.ClusterID != held.ClusterID:
 		return true
 	}
@@ -77,7 +78,7 @@ type List struct {
 	Peers []Peer `json:"peers"`
 }
 
-// Peer is one instance, with the numbers of the wire.
+// Peer is one instance. Its numeric fields are encoded as on the wire.
 type Peer struct {
 	Name         string            `json:"name"`
 	Labels       map[string]string `json:"labels"`
@@ -100,7 +101,7 @@ type Store struct {
 	log  *slog.Logger
 
 	writing        sync.Mutex
-	warned, failed bool
+	warned, failed bool // an unsaved secret has been logged; the last write failed
 
 	mu     sync.Mutex
 	state  State
@@ -119,7 +120,8 @@ func Open(s *settings.Settings) *Store {
 			store.seal, _ = cipher.NewGCMWithRandomNonce(block)
 		}
 		err := store.read()
-		if store.Found = err == nil; err != nil && !errors.Is(err, fs.ErrNotExist) {
+		store.Found = err == nil
+		if err != nil && !errors.Is(err, fs.ErrNotExist) {
 			store.state = State{}
 			s.Log.Warn("ignoring the last good values", "file", store.path, "error", err)
 		}
@@ -207,7 +209,8 @@ func (s *Store) takeLists() {
 
 func (s *Store) writeWithin(delay time.Duration) {
 	due := time.Now().Add(delay)
-	if s.path == "" || s.frozen || !s.due.IsZero() && s.due.Before(due) {
+	isDueSooner := !s.due.IsZero() && s.due.Before(due)
+	if s.path == "" || s.frozen || isDueSooner {
 		return
 	}
 	if s.due = due; s.timer == nil {
@@ -275,7 +278,7 @@ func (s *Store) write(data []byte) error {
 	if err := os.MkdirAll(folder, 0o700); err != nil {
 		return err
 	}
-	// One name for the draft, so that crashes do not pile drafts up. O_EXCL follows no link.
+	// The temporary file has a fixed name, so that crashes leave at most one. O_EXCL does not follow a symbolic link.
 	draft := s.path + ".draft"
 	_ = os.Remove(draft)
 	file, err := os.OpenFile(draft, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600)

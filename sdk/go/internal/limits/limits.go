@@ -7,7 +7,7 @@ import "time"
 const (
 	NameBytes      = 128 // of a cluster, a role or an instance
 	Endpoints      = 64
-	DefaultNames   = 1024 // HOST, HOST-2, HOST-3 …
+	DefaultNames   = 1024 // how many default instance names are tried: HOST, HOST-2, HOST-3 …
 	TokenBytes     = 512
 	CredentialFile = 4 << 20 // of a token, a key, a certificate or a bundle of CAs
 	ReasonBytes    = 4096
@@ -20,23 +20,23 @@ const (
 	FrameOut      = 4<<20 - 1024 // the keepers' limit, less room for the envelope
 	FrameIn       = 9 << 20
 	SocketBuffer  = 8 << 10
-	JoinTimeout   = 5 * time.Second // by default; time in a keeper's queue does not count
-	LeaveWait     = 2 * time.Second // for the keeper to end the stream
-	DialStagger   = 300 * time.Millisecond
-	WelcomeWait   = 2 * time.Second
-	WelcomeSingle = 5 * time.Second // with one endpoint
-	WelcomeMax    = 20 * time.Second
-	BacklogAfter  = time.Second      // an unanswered attempt counts as waiting in a queue from this age
-	BacklogMax    = 30 * time.Second // until this age
-	HandshakeMax  = 2 * time.Minute  // or this one, if TCP is up: a slow keeper needs a minute for 10,000 handshakes
-	BusyStretch   = 4                // the most by which a busy process multiplies a timeout
-	StayAwayMax   = time.Minute
+	JoinTimeout   = 5 * time.Second        // by default; time in a keeper's queue does not count
+	LeaveWait     = 2 * time.Second        // for the keeper to end the stream
+	DialStagger   = 300 * time.Millisecond // between parallel dials of different endpoints
+	WelcomeWait   = 2 * time.Second        // the first timeout for a keeper's welcome
+	WelcomeSingle = 5 * time.Second        // WelcomeWait if there is only one endpoint
+	WelcomeMax    = 20 * time.Second       // the timeout for a welcome doubles up to this
+	BacklogAfter  = time.Second            // an unanswered attempt counts as waiting in a keeper's queue from this age
+	BacklogMax    = 30 * time.Second       // an unanswered attempt stops counting as queued at this age
+	HandshakeMax  = 2 * time.Minute        // BacklogMax once TCP is up: a slow keeper needs a minute for 10,000 handshakes
+	BusyStretch   = 4                      // the most by which a busy process multiplies a timeout
+	StayAwayMax   = time.Minute            // the longest reconnect delay that a keeper may request
 
 	// The means of the waits between two rounds over the endpoints.
 	ReconnectFirst  = 100 * time.Millisecond
 	ReconnectMax    = 2 * time.Second
 	ReconnectUrgent = 400 * time.Millisecond
-	StreamSteady    = 5 * time.Second // a stream of this age resets the waits
+	StreamSteady    = 5 * time.Second // a stream that lasted this long resets the backoff
 )
 
 // Heartbeats.
@@ -45,12 +45,12 @@ const (
 	BeatWaiting      = 250 * time.Millisecond // while a caller waits
 	BeatSteps        = 20                     // heartbeats are aligned to this many instants of an interval
 	BeatsRemembered  = 256
-	OwnPause         = 50 * time.Millisecond // a timer that is later than this means that the process was paused
-	SilenceDoublings = 4
-	BusyAfterQueue   = 10 * time.Second // for this long after queueing, a pending call does not shorten the timeout
-	SilenceForgotten = time.Minute
-	Leaderless       = 5 * time.Second
-	LeaderlessUrgent = 1250 * time.Millisecond
+	OwnPause         = 50 * time.Millisecond   // a timer that is later than this means that the process was paused
+	SilenceDoublings = 4                       // how often the timeout for a heartbeat's reply may double
+	BusyAfterQueue   = 10 * time.Second        // for this long after queueing, a pending call does not shorten the timeout
+	SilenceForgotten = time.Minute             // a stream of this age resets that doubling
+	Leaderless       = 5 * time.Second         // the process leaves a keeper that has had no leader for this long
+	LeaderlessUrgent = 1250 * time.Millisecond // Leaderless while a caller waits, or the process has or wants a slot or lock
 )
 
 // Requests and calls.
@@ -75,9 +75,9 @@ const (
 	Subscriptions   = 1024
 	PushBytes       = 64 << 20
 	PushesQueued    = 1024
-	Validation      = 10 * time.Second // to decode and validate one value
-	ReceivedAfter   = 100 * time.Millisecond
-	PathDepth       = 64 // of the path in a decoding error
+	Validation      = 10 * time.Second       // to decode and validate one value
+	ReceivedAfter   = 100 * time.Millisecond // callbacks that take longer cause an interim ack
+	PathDepth       = 64                     // of the path in a decoding error
 	SaveDelay       = 100 * time.Millisecond
 	SavePeers       = 10 * time.Second
 	StateFile       = 512 << 20
@@ -88,7 +88,7 @@ const (
 	Start        = time.Minute // these three are defaults until the keepers send the role's own
 	Drain        = 30 * time.Second
 	Stop         = 15 * time.Second
-	Hidden       = time.Second
+	Hidden       = time.Second // the wait for discovery to stop listing a draining process
 	RestartFirst = time.Second
 	RestartMax   = 30 * time.Second
 	CloseWait    = 3 * time.Second // for commands, event handlers and holders of locks

@@ -566,7 +566,8 @@ type Hello struct {
 	RequestedTtlMs uint32        `protobuf:"varint,11,opt,name=requested_ttl_ms,json=requestedTtlMs,proto3" json:"requested_ttl_ms,omitempty"` // 0: the default; the keeper clamps it to its limits
 	// Grows with each connection attempt of the process, so that a delayed attempt cannot fence a newer one.
 	Attempt uint64 `protobuf:"varint,12,opt,name=attempt,proto3" json:"attempt,omitempty"`
-	// The process has had a session before. It then cannot take its name back from a process that joined meanwhile.
+	// The process has had a session before. If another process has joined as the same instance since, this hello does
+	// not replace that process.
 	HadSession    bool `protobuf:"varint,13,opt,name=had_session,json=hadSession,proto3" json:"had_session,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -979,7 +980,7 @@ type Welcome struct {
 	Endpoints        []string            `protobuf:"bytes,15,rep,name=endpoints,proto3" json:"endpoints,omitempty"`                   // the client addresses of all members, including this one
 	Current          []string            `protobuf:"bytes,16,rep,name=current,proto3" json:"current,omitempty"`                       // subscribed configs whose newest value the process holds
 	Absent           []string            `protobuf:"bytes,17,rep,name=absent,proto3" json:"absent,omitempty"`                         // subscribed configs that do not exist (yet)
-	SilenceMs        uint32              `protobuf:"varint,18,opt,name=silence_ms,json=silenceMs,proto3" json:"silence_ms,omitempty"` // with a call in flight, leave a keeper that ignores a heartbeat for this long
+	SilenceMs        uint32              `protobuf:"varint,18,opt,name=silence_ms,json=silenceMs,proto3" json:"silence_ms,omitempty"` // with a call in flight, switch keepers if a heartbeat has no reply for this long
 	// Feature bits of the keeper, beyond configs and keys.
 	// 1: it accepts `life`, `command_acks`, `discover` and `calls`.
 	// 2: it accepts `telemetry`.
@@ -1430,8 +1431,8 @@ type ConfigChange struct {
 	// the base from the offset in the next varint. If n is odd, insert the (n-1)/2 bytes that follow.
 	Delta []byte `protobuf:"bytes,9,opt,name=delta,proto3" json:"delta,omitempty"`
 	// The brief form (feature bit 2): the first 8 bytes of the new value's hash. It replaces `hash`, `base_hash` and
-	// `committed_unix_ms`. The base of `delta` is the value that the process runs with, and a `revision` of 0 means the
-	// push's.
+	// `committed_unix_ms`. The base of `delta` is the value that the process runs with. A `revision` of 0 means the
+	// revision of the Push.
 	Check         []byte `protobuf:"bytes,10,opt,name=check,proto3" json:"check,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -1982,8 +1983,8 @@ type Status struct {
 	DetailsJson string                 `protobuf:"bytes,3,opt,name=details_json,json=detailsJson,proto3" json:"details_json,omitempty"` // for people and logs: no rule of the protocol depends on it
 	// The keeper could not try, or does not know the outcome. Send the same request again, here or at another keeper.
 	Retryable bool `protobuf:"varint,4,opt,name=retryable,proto3" json:"retryable,omitempty"`
-	// For E_FENCED: a newer stream of the same session took over, so the process may attach again. Without it E_FENCED is
-	// final.
+	// For E_FENCED: a newer stream of the same session took over, so the process may attach again. Without this flag,
+	// E_FENCED is final.
 	StreamReplaced bool `protobuf:"varint,5,opt,name=stream_replaced,json=streamReplaced,proto3" json:"stream_replaced,omitempty"`
 	unknownFields  protoimpl.UnknownFields
 	sizeCache      protoimpl.SizeCache
@@ -3120,8 +3121,8 @@ func (x *CallBatch) GetCalls() []*Call {
 type Call struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	Id    uint64                 `protobuf:"varint,1,opt,name=id,proto3" json:"id,omitempty"`
-	// With `body` it replaces `request` in SDKs and agents before 0.8.0: a name such as `lock.acquire`, and JSON. The
-	// results then come in `Result.value`.
+	// SDKs and agents before 0.8.0 send `method` and `body` in place of `request`. `method` is a name such as
+	// `lock.acquire`, and `body` is JSON. The results then come in `Result.value`.
 	Method string `protobuf:"bytes,2,opt,name=method,proto3" json:"method,omitempty"`
 	Body   []byte `protobuf:"bytes,3,opt,name=body,proto3" json:"body,omitempty"`
 	Cancel bool   `protobuf:"varint,4,opt,name=cancel,proto3" json:"cancel,omitempty"` // cancel the call with this id

@@ -1,4 +1,4 @@
-// Package profile answers the keepers' orders for profiles with the runtime's own pprof.
+// Package profile answers the keepers' requests for profiles ("orders") with the runtime's own pprof.
 package profile
 
 import (
@@ -36,7 +36,7 @@ type Profiler struct {
 
 type capture struct {
 	kind   pb.ProfileKind
-	users  int
+	users  int // the orders that wait for this capture
 	cancel context.CancelFunc
 	done   chan struct{}
 	data   []byte
@@ -47,6 +47,7 @@ type capture struct {
 func (p *Profiler) Serve(stream context.Context, command *pb.Command) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
+	// A cancellation or a repeat of a running order starts no capture.
 	if cancel := p.orders[command.Id]; cancel != nil || command.Cancel {
 		if cancel != nil && command.Cancel {
 			cancel()
@@ -95,12 +96,14 @@ func (p *Profiler) answer(ctx context.Context, command *pb.Command) {
 	send(&pb.ProfilePart{Data: data, Last: true})
 }
 
-// share waits for the running capture, and starts one if there is none. It is cancelled when its last waiter leaves.
+// share waits for the running capture, and starts one if there is none. A capture is cancelled when its last waiter
+// leaves.
 func (p *Profiler) share(ctx context.Context, order *pb.ProfileOrder) (*capture, error) {
 	if !p.Allowed {
 		return nil, errors.New("this process forbids profiles (keeper.WithoutProfiles or KEEPER_PROFILING=off)")
 	}
 	p.mu.Lock()
+	// A capture without users has been cancelled. Wait until it has ended.
 	for p.running != nil && p.running.users == 0 {
 		ending := p.running
 		p.mu.Unlock()

@@ -10,7 +10,7 @@ import (
 	"example.com/keeper/internal/pb"
 )
 
-// greet says hello on an open stream, and makes it the live one if the keeper welcomes it.
+// greet sends the hello on an open stream. If the keeper welcomes the process, that stream becomes the live one.
 func (s *Session) greet(st *Stream, limit time.Duration) error {
 	s.attempt++
 	known, _ := s.Status()
@@ -61,7 +61,7 @@ func (s *Session) refuseOld(st *Stream, welcome *pb.Welcome) error {
 	s.mu.Lock()
 	s.learn(welcome.Endpoints)
 	s.mu.Unlock()
-	// Only a new session leaves. For a resumed one that would free its slot and locks while the work continues.
+	// Only a new session sends leave. In a resumed session, leave would free the slot and locks while the work continues.
 	if !welcome.Resumed {
 		s.id, s.secret = 0, nil
 		_ = st.call.SendMsg(leaveFrame("the keeper is too old for this SDK"))

@@ -205,7 +205,8 @@ func (s *Session) connect(st *Stream, host string) (net.Conn, error) {
 		if st.ctx.Err() != nil {
 			return nil, context.Cause(st.ctx)
 		}
-		// A keeper without TLS answers with other bytes. One that dies only breaks the connection.
+		// A keeper without TLS responds with bytes that are not TLS. So EOF or a system error means a broken connection
+		// instead.
 		if errors.Is(err, io.EOF) || errors.As(err, new(*os.SyscallError)) {
 			return nil, fault.Wrap(err, fault.Connection, "the connection to %s broke during the TLS handshake: %v", st.endpoint, err)
 		}
@@ -233,7 +234,7 @@ func isLoopback(host string) bool {
 	return strings.EqualFold(host, "localhost") || err == nil && address.IsLoopback()
 }
 
-// sortedCodec writes maps in key order. Picks depend on the first address, so it must not change at a restart.
+// sortedCodec writes maps in key order. Picks depend on a process's first address, which must not change at a restart.
 type sortedCodec struct{}
 
 func (sortedCodec) Name() string { return "proto" }

@@ -18,12 +18,13 @@ import (
 // exchange holds the open requests and calls. Each is driven by its caller's goroutine, which repeats it on every new stream.
 type exchange struct {
 	requests       map[uint64]chan *pb.Reply
-	next, lowWater uint64
+	next, lowWater uint64 // the next request's sequence, and the lowest sequence that still awaits its reply
 	calls          map[uint64]*openCall
 	lastCall       uint64
 	failingSince   clock.Time // since when this keeper has given only retryable errors
 }
 
+// renumber restarts the sequences for a new session, and forgets the requests of the old one.
 func (e *exchange) renumber() {
 	clear(e.requests)
 	e.next, e.lowWater = 1, 1
@@ -145,6 +146,7 @@ func (s *Session) Request(ctx context.Context, request *pb.Request) (*pb.Reply, 
 		} else if st == nil {
 			return nil, s.gaveUp(ctx, sequence != 0, last)
 		}
+		// The request has no sequence in this session. If an earlier session sent it, only a read may be repeated.
 		if e.requests[sequence] != replies {
 			if sequence != 0 && request.GetRange() == nil {
 				s.mu.Unlock()
@@ -165,7 +167,8 @@ func (s *Session) Request(ctx context.Context, request *pb.Request) (*pb.Reply, 
 			if reply.Error == nil {
 				return reply, nil
 			}
-			if last = fault.Of(reply.Error); !reply.Error.Retryable && reply.Error.Code != fault.TooMany {
+			last = fault.Of(reply.Error)
+			if !reply.Error.Retryable && reply.Error.Code != fault.TooMany {
 				return nil, last
 			}
 			backOff(ctx, &tries)
@@ -213,7 +216,7 @@ type Call struct {
 	Request func() *pb.Call
 	// Sent, if set, is called after each send.
 	Sent func()
-	// Part takes each result with more. It runs in the reading goroutine, so it must not block.
+	// Part receives each partial result (Result.More). It runs in the reading goroutine, so it must not block.
 	Part func(*pb.Result)
 	// A Standing call stays open by design, so a missing answer is no sign of a hung keeper.
 	Standing bool
@@ -229,6 +232,7 @@ type openCall struct {
 	result   chan *pb.Result
 }
 
+// insisted lists the error codes that only an Insistent call retries.
 var insisted = []string{fault.NoSpace, fault.TooMany, fault.Timeout, fault.Conflict, fault.Internal}
 
 // Ask makes a call that has one result.

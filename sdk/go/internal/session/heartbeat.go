@@ -29,6 +29,7 @@ func (l Lease) StopEnds() clock.Time { return l.Confirmed + l.TTL*95/100 }
 
 // SlotEnds is the time at which the holder gives up its slot, in a role with this stop timeout.
 func (l Lease) SlotEnds(stop time.Duration, keepWhenCutOff bool) clock.Time {
+	// A short stop timeout is reserved before the lease ends, unless the role keeps its slot while disconnected.
 	if stop <= l.TTL/4 && !keepWhenCutOff {
 		return min(l.Alive(), l.StopEnds()-stop)
 	}
@@ -58,14 +59,14 @@ type pulse struct {
 	lastWall   time.Time  // the same by the wall clock
 	unanswered clock.Time // since when the keeper has been silent after a heartbeat; 0 if it has not
 	sequence   uint64
-	beats      []beat // not yet confirmed
-	slowest    time.Duration
-	silences   int
+	beats      []beat        // not yet confirmed
+	slowest    time.Duration // a decaying maximum of the keeper's response time
+	silences   int           // recent heartbeat timeouts; each one doubles the next timeout
 	lag        time.Duration // the timer's longest delay since the last heartbeat
 
-	holders, waiters int
+	holders, waiters int // the counts of Holding and of Waiting
 	waitingSince     clock.Time
-	hurry            work.Signal
+	hurry            work.Signal // shortens the wait before a reconnect
 }
 
 // Holding adjusts the count of slots and locks that the process has or wants. Above 0, heartbeats are more frequent.
@@ -167,7 +168,8 @@ func (s *Session) beat(now clock.Time) {
 	p := &s.pulse
 	p.sequence++
 	p.beats = append(p.beats[max(0, len(p.beats)+1-limits.BeatsRemembered):], beat{p.sequence, now})
-	if p.last, p.lastWall = now, time.Now(); p.unanswered == 0 {
+	p.last, p.lastWall = now, time.Now()
+	if p.unanswered == 0 {
 		p.unanswered = now
 	}
 	heartbeat := &pb.Heartbeat{Sequence: p.sequence, EventLoopLagMs: uint32(p.lag.Milliseconds())}
@@ -181,7 +183,7 @@ func (s *Session) schedule() {
 	}
 	p, now := &s.pulse, clock.Now()
 	if p.unanswered != 0 && now-p.due > limits.OwnPause && p.due > p.began {
-		return // The timer is overdue, and tick must see that.
+		return // The timer is overdue. Leave due as it is, so that tick detects the pause of this process.
 	}
 	p.due = s.nextBeat(now)
 	if p.unanswered != 0 {
@@ -194,6 +196,7 @@ func (s *Session) schedule() {
 func (s *Session) nextBeat(now clock.Time) clock.Time {
 	p, ttl := &s.pulse, s.lease.TTL
 	interval := p.interval
+	// A holder of a slot or lock sends heartbeats more often as its lease runs out.
 	if p.holders > 0 {
 		switch {
 		case now >= s.lease.Alive():
@@ -223,13 +226,15 @@ func (s *Session) allowedSilence() time.Duration {
 		allowed = min(ttl/5, p.silence)
 	}
 	allowed = work.Doubled(allowed, min(p.silences, limits.SilenceDoublings), ttl)
+	// A holder of a slot or lock gives up sooner, to have time to renew its lease at another keeper.
 	if left := s.lease.Alive() - p.unanswered; p.holders > 0 && left > 0 {
 		allowed = min(allowed, max(left/2, ttl/10))
 	}
 	return allowed
 }
 
-// wasQueuedLately reports whether the keepers were admitting a burst. A process that left would have to queue again.
+// wasQueuedLately reports whether the process recently waited in a keeper's admission queue.
+// If it switched keepers during such a burst, it would have to queue again.
 func (s *Session) wasQueuedLately() bool {
 	last := s.queueWait.last()
 	return last != 0 && clock.Now()-last < limits.BusyAfterQueue
@@ -258,7 +263,8 @@ func (s *Session) heartbeatReply(reply *pb.HeartbeatReply) error {
 	if p.waiters > 0 || p.holders > 0 {
 		leaderlessLimit = limits.LeaderlessUrgent
 	}
-	// Without a leader anywhere, the process must not hop from keeper to keeper at each heartbeat.
+	// The duration is capped by the stream's age. Otherwise, while no keeper has a leader, the process would switch
+	// keepers at each heartbeat.
 	leaderless := min(clock.Millis(reply.LeaderlessMs), clock.Now()-p.began+limits.LeaderlessUrgent/2)
 	moves, lease := leaderless >= leaderlessLimit && s.hasOthers(), s.lease
 	s.schedule()

@@ -18,7 +18,8 @@ type queueWait struct {
 	backlog  bool       // TCP was up, but the keeper did not answer the handshake in time
 }
 
-// last returns when the process last waited in a queue, or 0. Without progress a wait counts for a limited time.
+// last returns when the process last waited in a queue, or 0. If the queue does not move, the result stops advancing
+// after a limit.
 func (p *queueWait) last() clock.Time {
 	last := p.left
 	if now := clock.Now(); p.from != 0 && now >= p.from {

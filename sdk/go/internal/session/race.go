@@ -33,7 +33,7 @@ type racing struct {
 	dialled  clock.Time // when the last dial began
 }
 
-// race dials the endpoints in order, and returns the first stream that opens with the endpoints not yet tried.
+// race dials the endpoints in order. It returns the first stream that opens, and the endpoints that it has not tried.
 func (s *Session) race(endpoints []string, limit time.Duration) (winner *Stream, rest []string) {
 	r := &racing{Session: s, limit: limit, untried: endpoints, outcomes: make(chan outcome)}
 	ticker := time.NewTicker(limits.DialStagger)
@@ -100,7 +100,8 @@ func (r *racing) tick(isBusy bool) {
 			r.untried = r.freeEndpoints()
 		}
 		r.dialNext()
-	// Many processes that join at once must not each dial every busy keeper.
+	// Dial early only after an earlier session, or if TCP got no answer. Otherwise many processes that join at once would
+	// each dial every busy keeper.
 	case r.isUrgent() && (r.hadSession || newest.tcp.isUnanswered()):
 		r.dialNext()
 	}

@@ -26,17 +26,17 @@ import (
 
 const (
 	protocol    = 1
-	briefDeltas = 1 | 2 // of Hello.features
-	takesQueued = 8     // of Hello.features
-	typedCalls  = 8     // of Welcome.serves
-	typedSince  = "0.8.0"
+	briefDeltas = 1 | 2   // bits of Hello.features
+	takesQueued = 8       // a bit of Hello.features
+	typedCalls  = 8       // a bit of Welcome.serves
+	typedSince  = "0.8.0" // the first keeper version with typedCalls
 )
 
 // Handler is the rest of the SDK. Its methods must not block.
 type Handler interface {
 	// Hello adds the subscriptions and the process's current config revisions to a hello.
 	Hello(*pb.Hello)
-	// Welcome restates everything on a new stream. Calls and requests follow when it returns.
+	// Welcome sends the process's state again on a new stream. Calls and requests follow when it returns.
 	Welcome(*Stream, *pb.Welcome)
 	// Frame takes each frame that is not the session's own. An error drops the stream.
 	Frame(*pb.ServerFrame) error
@@ -92,7 +92,7 @@ type Session struct {
 	hadSession     bool
 	requestedDelay time.Duration
 	broken         string           // the endpoint whose stream ended last
-	failures       map[string]error // of this round
+	failures       map[string]error // by endpoint, in this round of connection attempts
 	timedOut       bool             // an endpoint of this round did not answer
 
 	mu        sync.Mutex
@@ -100,7 +100,7 @@ type Session struct {
 	changed   work.Signal
 	live      *Stream
 	leaving   bool
-	learned   []string
+	learned   []string // endpoints that keepers named, beyond the configured ones
 	queueWait queueWait
 	lease     Lease
 	pulse     pulse
@@ -150,6 +150,7 @@ func leaveFrame(reason string) *pb.ClientFrame {
 func (s *Session) run() {
 	defer close(s.done)
 	defer s.closing.Wait(context.Background())
+	// Both count since the last steady stream: all rounds, and the failed rounds in which an endpoint timed out.
 	rounds, silentRounds := 0, 0
 	for s.ctx.Err() == nil {
 		lasted, welcomed := s.round(silentRounds)
@@ -228,7 +229,8 @@ func (s *Session) round(silentRounds int) (lasted time.Duration, welcomed bool) 
 	return 0, false
 }
 
-// ordered returns all endpoints in random order: the last good one first, unless it just broke.
+// ordered returns all endpoints in random order. The last one that worked comes first. The one whose stream ended last
+// comes last, even if it is the same.
 func (s *Session) ordered() []string {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -266,7 +268,8 @@ func (s *Session) failed(endpoint string, err error) {
 	s.log.Debug("no session with a keeper", "endpoint", endpoint, "error", err)
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	// An error from a keeper is more useful than a connection error, so it is kept.
+	// An error from a keeper is more useful than a connection error, so only the first failure of a round or another error
+	// from a keeper replaces it.
 	isFromKeeper := func(err error) bool { return err != nil && fault.Code(err) != fault.Connection }
 	if isFromKeeper(err) || !isFromKeeper(s.status.Err) || len(s.failures) == 1 {
 		s.status.Err = err

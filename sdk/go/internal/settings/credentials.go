@@ -96,7 +96,7 @@ func checkToken(source, token string) error {
 }
 
 // TLS returns the configuration for a connection to host, or nil without TLS.
-// With learned, the endpoint came from another keeper, and its certificate may name host in place of the server name.
+// learned says that another keeper named the endpoint. The certificate may then name host in place of the server name.
 func (c *Credentials) TLS(host string, learned bool) *tls.Config {
 	if !c.secure {
 		return nil
@@ -164,7 +164,7 @@ func (c *Credentials) readTLS() error {
 	return nil
 }
 
-// readText reads a small file as editors and shells save it: UTF-8 or UTF-16, with a byte order mark and blank ends.
+// readText reads a small file in UTF-8 or UTF-16. It removes a byte order mark and surrounding white space.
 func readText(path string) (string, error) {
 	file, err := os.Open(path)
 	if err != nil {

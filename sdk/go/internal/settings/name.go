@@ -15,8 +15,9 @@ import (
 	"example.com/keeper/internal/pb"
 )
 
-// defaultName takes the first of HOST, HOST-2, HOST-3 … that no living process of the role has on this machine.
-// The lock is an abstract socket, which the kernel frees when the process ends. All SDKs use the same one.
+// defaultName picks an instance name: the first of HOST, HOST-2, HOST-3 … that no process of the role has on this
+// machine. It locks the name with an abstract Unix socket, which the kernel frees when the process ends. All SDKs use
+// the same address. Without such sockets the name is HOST-pidN.
 func defaultName(namespace string, id *pb.ProcessIdentity) (name string, release func()) {
 	for n := 1; n <= limits.DefaultNames && runtime.GOOS == "linux"; n++ {
 		if name = id.Host; n > 1 {

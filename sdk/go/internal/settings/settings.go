@@ -124,7 +124,8 @@ func IsText(text string, limit int) bool {
 // IsName reports whether name may be a cluster, a role or an instance.
 func IsName(name string) bool { return IsText(name, limits.NameBytes) && !strings.Contains(name, "/") }
 
-// pairs reads name=value,name=value. Under an agent the program adds to the variable, and otherwise replaces it.
+// pairs reads name=value,name=value from a variable. Under an agent (KEEPER_PROCESS is set), the given pairs are added
+// to those of the variable. Otherwise given, if it is not nil, replaces them.
 func (env environment) pairs(variable string, given map[string]string) (map[string]string, error) {
 	pairs := map[string]string{}
 	if given == nil || env("KEEPER_PROCESS") != "" {
@@ -197,8 +198,9 @@ func (s *Settings) times(given Given, env environment) error {
 	if ttl < 0 && given.TTL < 0 {
 		return fault.Invalid("the TTL is %v: expected %v to %v", ttl, limits.TTLMin, limits.TTLMax)
 	}
-	// Keepers raise or lower a TTL to what they grant.
-	if s.TTL = min(ttl, limits.TTLMax); ttl < 0 {
+	// Keepers clamp the TTL to their own limits. A negative value here means that the variable asked for no limit.
+	s.TTL = min(ttl, limits.TTLMax)
+	if ttl < 0 {
 		s.TTL = limits.TTLMax
 	}
 	timeout, err := env.millis("KEEPER_JOIN_TIMEOUT_MS", given.JoinTimeout)

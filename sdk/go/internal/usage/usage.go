@@ -16,7 +16,7 @@ import (
 type Meter struct {
 	at     time.Time
 	cpu    time.Duration
-	counts [2][]uint64
+	counts [2][]uint64 // the bucket counts at the last sample: scheduler latencies, then GC pauses
 }
 
 // Sample reads the process. The first one of a Meter only sets the baseline.
@@ -53,7 +53,8 @@ func (m *Meter) Sample() *pb.Sample {
 // Micros converts seconds for the wire.
 func Micros(seconds float64) uint32 { return uint32(min(max(seconds, 0)*1e6, math.MaxUint32)) }
 
-// delays returns the p99 and the greatest of what a histogram has gained since the counts before.
+// delays returns the p99 and the maximum of the observations that a histogram has gained since before. It updates
+// before.
 func delays(histogram *metrics.Float64Histogram, before *[]uint64) (p99, longest float64) {
 	if *before == nil {
 		*before = make([]uint64, len(histogram.Counts))
@@ -64,7 +65,8 @@ func delays(histogram *metrics.Float64Histogram, before *[]uint64) (p99, longest
 	}
 	for at, count := range histogram.Counts {
 		if gained := count - (*before)[at]; gained > 0 {
-			if longest = max(0, histogram.Buckets[at]); seen*100 < total*99 {
+			longest = max(0, histogram.Buckets[at])
+			if seen*100 < total*99 {
 				p99 = longest
 			}
 			seen += gained

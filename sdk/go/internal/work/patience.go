@@ -8,6 +8,7 @@ import (
 	"example.com/keeper/internal/limits"
 )
 
+// slices is the number of equal parts into which AfterResponsive divides a wait.
 const slices = 4
 
 // Lateness returns how long after due the caller gets a processor.
@@ -18,7 +19,8 @@ func Lateness(due time.Time) time.Duration {
 }
 
 // AfterResponsive calls fire after wait, counting only time in which this process was responsive.
-// A slice of the wait that ends late does not count, so that a busy process does not take its keeper for dead.
+// A slice of the wait that ends late does not count, so that a busy process does not mistake its keeper for dead.
+// The wait lasts at most about limits.BusyStretch times as long.
 func AfterResponsive(wait time.Duration, fire func()) (stop func()) {
 	ctx, cancel := context.WithCancel(context.Background())
 	began, slice := time.Now(), wait/slices

@@ -34,7 +34,8 @@ func Guard(fn func() error, done func(error)) {
 		}()
 		result := fn()
 		if result != nil {
-			// errors.Is calls the methods of the error. Those of a nil pointer panic, which must happen here.
+			// errors.Is calls the error's methods, which may panic on a nil pointer. Trigger that panic here, where it is
+			// recovered.
 			_ = errors.Is(result, ErrGoexit)
 		}
 		err = result

@@ -11,7 +11,7 @@ export interface SentCall {
   readonly body: Record<string, unknown>
 }
 
-/** A scripted keeper that serves control and sends receipts. */
+/** A scripted keeper with the feature bits `Serves.control` and `Serves.receipts`. */
 export class ScriptedControl extends ScriptedKeeper {
   override welcome(welcome: Parameters<ScriptedKeeper['welcome']>[0] = {}): Promise<void> {
     return super.welcome({ serves: 5, ttlMs, silenceMs: 600, ...welcome })
@@ -64,7 +64,7 @@ export class ScriptedControl extends ScriptedKeeper {
       .map(({ id, state, result, reason }) => `${id} ${state.slice('ACK_STATE_'.length)} ${result}${reason}`.trim())
   }
 
-  /** The newest report of its life: `STANDBY 7`. */
+  /** The newest lifecycle report of the process, as state and epoch: `STANDBY 7`. */
   get life(): string {
     const { state = '', epoch } = this.sent('life').at(-1) ?? {}
     return `${state.slice('LIFE_STATE_'.length)} ${epoch}`

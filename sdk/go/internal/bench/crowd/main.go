@@ -1,5 +1,6 @@
-// Crowd is the Go generator of `npm run bench -- crowd`: many clients in one process.
-// It takes orders and answers in lines of JSON on Node's IPC channel. test/bench/crowd/messages.ts describes them.
+// Crowd is the Go load generator of `npm run bench -- crowd`: many clients in one process.
+// It reads requests and writes responses as lines of JSON on Node's IPC channel. test/bench/crowd/messages.ts describes
+// them.
 package main
 
 import (

@@ -34,7 +34,7 @@ type tally struct {
 	mu      sync.Mutex
 	counts  report
 	clients []*keeper.Client
-	back    map[*welcomes]bool
+	back    map[*welcomes]bool // the clients that have reconnected since the last mark
 }
 
 func now() int64 { return time.Now().UnixMilli() }
@@ -51,6 +51,7 @@ func (t *tally) change(apply func(*report)) {
 	apply(&t.counts)
 }
 
+// mark resets the counts, to begin a new phase of the benchmark.
 func (t *tally) mark() {
 	t.change(func(r *report) {
 		*r = report{JoinedAt: []int64{}, BackAt: []int64{}, Failures: map[string]int{}}
@@ -63,7 +64,7 @@ func (t *tally) joined(k *keeper.Client) {
 }
 
 func (t *tally) report() (encoded json.RawMessage) {
-	// A client may log under its own mutex, so Status is called without the tally's.
+	// A client may log while it holds its own mutex. So Status is called without the tally's mutex, to avoid a deadlock.
 	var clients []*keeper.Client
 	t.change(func(*report) { clients = t.clients })
 	at := map[string]int{}
