@@ -11,6 +11,7 @@ export async function launch(args: readonly string[]): Promise<number> {
   const flags = process.env.KEEPER_NODE_FLAGS?.match(/\S+/g)
   const launcher = Number(process.env.KEEPER_LAUNCHER_PID)
   delete process.env.KEEPER_LAUNCHER_PID
+  // `relaunch` sets the launcher's pid, so the pid is missing only before the restart. `execve` keeps the same pid.
   if (flags && !launcher) return relaunch(flags)
   // This process is a child of the launcher. The launcher cannot forward a SIGKILL, so exit when the launcher dies.
   if (launcher && launcher !== process.pid) followParent(launcher, () => process.kill(process.pid, 'SIGKILL'))

@@ -49,6 +49,7 @@ function bareProgram(env: NodeJS.ProcessEnv): Command {
     .showSuggestionAfterError()
     .showHelpAfterError('(add --help for usage)')
     .configureOutput({
+      // A usage error quotes the argument, which may be a pasted PEM key. The key's text is cut out.
       outputError: (text) => createOutput(false).error(indentedLines(text.replace(/-----BEGIN[^']*/g, '-----BEGIN…'))),
     })
     .exitOverride()
@@ -103,6 +104,7 @@ export async function run(argv: readonly string[]): Promise<number> {
     return exitCodeOf(program)
   } catch (thrown) {
     if (thrown instanceof CommanderError) return thrown.exitCode === 0 ? ExitCode.done : ExitCode.usage
+    // Parsing may have failed, so the output format is read from the raw arguments.
     return report(asKeeperError(thrown), argv.includes('json') || argv.includes('--output=json'))
   }
 }

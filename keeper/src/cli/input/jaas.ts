@@ -11,9 +11,11 @@ interface Token {
   readonly line: number
 }
 
+/** Captures white space or a comment, an opening quote, the quoted text, and a word. Other characters match alone. */
 const lexemes = /(\s+|\/\/.*|\/\*[\s\S]*?(?:\*\/|$))|(["'])((?:(?!\2)[^\\\n]|\\.)*)\2|([\p{L}\p{N}_$*.@-]+)|./gu
 const escapes: Readonly<Record<string, string>> = { a: '\x07', b: '\b', f: '\f', n: '\n', r: '\r', t: '\t', v: '\v' }
 
+/** Resolves Java's backslash escapes, including octal ones. */
 const unescaped = (text: string): string =>
   text.replace(/\\(?:([0-3][0-7]{2}|[0-7]{1,2})|(.))/g, (_all, octal: string | undefined, char: string) =>
     octal ? String.fromCharCode(Number.parseInt(octal, 8)) : (escapes[char] ?? char),
@@ -26,6 +28,7 @@ function* tokensOf(source: string): Generator<Token> {
     if (skipped) line += skipped.split('\n').length - 1
     else yield { kind: text === undefined ? all : 'text', text: text ?? '', line }
   }
+  // The stream never ends, so the parser can always look one token ahead.
   for (;;) yield { kind: 'end', text: '', line }
 }
 

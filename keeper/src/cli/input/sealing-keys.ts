@@ -53,6 +53,7 @@ export async function addSealingKey(file: string): Promise<{ readonly id: string
   const before = await readPrivate(file)
   // Throws if the existing file is not a valid key file.
   readSealingKeys(before, systemRandom)
+  // The first key encrypts. The older keys stay in the file to decrypt existing secrets.
   await writeFile(file, line + before)
   return { id, isFirst: false }
 }

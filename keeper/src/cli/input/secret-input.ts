@@ -21,6 +21,7 @@ export const keepNewlineOption = (): Option =>
 
 /** Removes one trailing newline, which `echo` and editors add. Warns if the secret looks like PEM, which needs it. */
 export function withoutNewline(name: string, bytes: Buffer, output: Pick<Output, 'error'>): Buffer {
+  // Byte 10 is LF, and byte 13 is CR.
   if (bytes.at(-1) !== 10) return bytes
   if (bytes.includes('-----BEGIN '))
     output.error(

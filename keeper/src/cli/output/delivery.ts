@@ -14,6 +14,7 @@ interface Counts {
 /** `3/3 applied`, `3/3 written`, `1/3 applied, 2 signalled`. */
 export function deliverySummary({ applied, processes, written, signalled }: Counts): string {
   const counts = Object.entries({ applied: applied - written - signalled, signalled, written })
+  // Only the first count above zero is printed with the total.
   const [[state, count] = ['applied', 0], ...rest] = counts.filter(([, each]) => each > 0)
   return [`${count}/${processes} ${state}`, ...rest.map((pair) => pair.reverse().join(' '))].join(', ')
 }

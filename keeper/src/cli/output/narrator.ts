@@ -89,6 +89,7 @@ export class Narrator {
 
   /** ` · room-1 stays on r4`, for the config that the file belongs to. */
   #stays(diagnostic: Diagnostic): string {
+    // The config name is the file's path without an overlay suffix (`@…`), `.schema` and the extension.
     const name = diagnostic.file.replace(/(@[^/]*)?(\.schema)?\.[^./]+$/, '')
     const rows = this.#keeper.ledger(name).filter((row) => row.revision > 0)
     const revision = rows[0]?.revision
@@ -152,6 +153,7 @@ function deltaLine(
   const [first, ...rest] = delta.paths
   const change =
     first && pathChange({ pointer: first.pointer, beforeJson: first.before ?? '', afterJson: first.after ?? '' })
+  // A changed config without a changed path in its base value differs only in its overlays.
   const what = delta.kind === 'changed' ? (change ?? 'overlays') : delta.kind
   const more = delta.kind === 'changed' && rest.length > 0 ? ` (+${rest.length} more)` : ''
   return `${paint(output, 'bold', `r${revision}`)} ${delta.name}  ${what}${more}${outcomeOf(output, rows, elapsed)}`

@@ -53,6 +53,7 @@ const marks: Record<string, readonly [string, 'green' | 'yellow' | 'red' | 'dim'
  */
 export function configLines(output: Output, config: PlannedConfig__Output, withAudience = true): string[] {
   const [mark, colour] = marks[config.kind] ?? ['~', 'yellow']
+  // Revision 0 means that the config has no published value yet.
   const from = config.fromRevision === '0' ? '' : `  r${config.fromRevision}`
   const audience = config.kind === 'added' ? `  ${audienceOf(config)}` : ''
   const more = config.outcomesTotal - config.outcomes.length
@@ -83,6 +84,7 @@ function outcomeLines(
 ): string[] {
   // A base that no process uses is shown only when it changes.
   if (isBase && outcome.processes === 0 && !outcome.changed) return []
+  // If these processes lose the config, name the overlays that they had before.
   const overlays = outcome.hasValue ? outcome.overlays : outcome.overlaysBefore
   const head = isBase ? '' : `${overlays.map(fileOf).join(' + ') || 'the base'}: `
   const shown = outcome.paths.slice(0, pathsShown).map((path) => `    ${pathChange(path)}`)
@@ -118,6 +120,7 @@ function obstacles(output: Output, { holds, guards, refusals }: PlanSummary__Out
     ),
     ...guards.map(
       ({ kind, message }) =>
+        // A `rollout` or `hold` guard waits for that rollout or hold to end. Every other guard waits for approval.
         `${paint(output, 'yellow', 'guard')} · ${kind === 'rollout' || kind === 'hold' ? `an apply ${message}` : `${message}: an apply waits for \`keeper approve\``}`,
     ),
     ...refusals.flatMap(({ code, message }) => [

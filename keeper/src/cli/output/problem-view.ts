@@ -41,6 +41,7 @@ function profileLines({ profile, role }: Problem): string[] {
   const what = kind === 'heap' ? 'heap profile' : 'profile'
   if (state !== 'taken') return [state === 'pending' ? `${what}: being taken` : `no ${what}: ${reason}`]
   const command = ['keeper', 'profile', role, '--id', id, ...(beforeRevision ? ['--before', `r${beforeRevision}`] : [])]
+  // For a profile that was taken, `reason` says why no earlier profile is available for comparison.
   const alone = reason && ` (no comparison: ${reason})`
   return [`${what} of ${instanceOf(instance)}${alone}: ${command.map(shellWord).join(' ')}`]
 }

@@ -43,6 +43,7 @@ export function pathChange(change: { pointer: string; beforeJson: string; afterJ
   const isHidden = before !== after && cut(before) === cut(after)
   const items = isHidden ? changedItems(before, after) : []
   if (items.length > 0) return `${pointer || '/'} ${few(items)}`
+  // The cut may split a surrogate pair, so a leading low surrogate is dropped.
   const shown = (text: string): string =>
     cut(isHidden ? `…${text.slice(same - 20).replace(/^[\udc00-\udfff]/, '')}` : text)
   return `${pointer || '/'} ${shown(before) || '(none)'} → ${shown(after) || '(gone)'}`
@@ -99,6 +100,7 @@ function heldLines(output: Output, { held }: PublishResult__Output): string[] {
 }
 
 function parkedLines(output: Output, { id, guards }: { id: string; guards: readonly string[] }): string[] {
+  // A dry run parks nothing, so its change set has no id.
   const head = id === '' ? 'would be parked' : 'parked'
   const lines = guards.map((guard) => `${paint(output, 'yellow', head)} · ${guard}`)
   if (id === '') return lines
@@ -113,6 +115,7 @@ function deltaLines(output: Output, result: PublishResult__Output): string[] {
     const paths = delta.paths.map(pathChange)
     const what = delta.kind === 'changed' ? (paths[0] ?? 'overlays') : delta.kind
     const more = delta.kind === 'changed' && paths.length > 1 ? `  (+${paths.length - 1} more)` : ''
+    // For a role file that starts a rollout, show the number of restarts instead of the number of readers.
     const reaches =
       result.rollouts.find(({ role }) => delta.name === `_keeper/roles/${role}`)?.restarts ?? delta.reaches
     const reach = reaches === 1 ? '1 process' : `${reaches} processes`

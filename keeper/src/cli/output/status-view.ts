@@ -88,6 +88,7 @@ function suspendedLines(
   const { pausedBy = '', pausedMs = '0', reason = '', profilingOff } = automation ?? {}
   const pause = { author: pausedBy, wallMs: pausedMs, reason }
   const rows = [
+    // An empty `pausedBy` means that automation is not paused.
     ...(pausedBy === '' ? [] : [row('paused', pause, 'control', 'keeper control resume')]),
     ...(profilingOff ? [row('switched off', profilingOff, 'profiles', 'keeper profile on')] : []),
     ...stopped.map((one) => row('stopped', one, targetOf(one), `keeper start ${targetOf(one)}`)),
@@ -95,6 +96,7 @@ function suspendedLines(
     ...parked.map((one) => row(`parked ${one.action}`, one, one.name, `keeper approve ${one.name}`)),
   ]
   if (rows.length === 0) return []
+  // The table only aligns the columns, so its empty heading is dropped.
   const [, ...lines] = table(['', '', ''], rows)
   return lines.map((line) => paint(output, 'yellow', line))
 }

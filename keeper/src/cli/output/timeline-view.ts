@@ -57,6 +57,7 @@ export class TimelineView {
   #flush(): void {
     this.#cancelTimer?.()
     const [all, from] = [[...this.#printed, ...this.#pending], this.#pending[0]?.revision ?? Infinity]
+    // Printed events are folded again so that a crash loop counts all its exits. Only the new lines are printed.
     const lines = (this.#folds ? foldLoops(all) : all.map(unfolded)).filter(({ revision }) => revision >= from)
     for (const line of lines.slice(Math.max(0, lines.length - (this.#backlogLimit ?? Infinity)))) {
       this.#print(line)

@@ -4,6 +4,7 @@ import { placeOf } from '../../base/profile/ranking.js'
 interface Node {
   readonly name: string
   readonly where: string
+  /** The sum of the samples in this function and its callees: microseconds in a CPU profile. */
   us: number
   readonly children: Map<number, Node>
 }
@@ -14,6 +15,7 @@ export function flameGraph({ frames, stacks }: AddedProfile, title: string): str
   for (const [stack, us] of stacks) {
     root.us += us
     let node = root
+    // A stack lists its innermost frame first. A frame is `[name, file, line]`.
     for (const frame of [...stack].reverse()) {
       const found = frames[frame] ?? ['', '', 0]
       const where = placeOf(found)

@@ -3,6 +3,7 @@ import { visible } from '../../base/safe-text.js'
 
 const ESCAPE = '\x1b'
 const colours = new RegExp(`${ESCAPE}\\[[\\d;:]{0,64}m`, 'g')
+/** Matches a CR or an incomplete colour code at the end of a page. The next page may complete it. */
 const unfinished = new RegExp(`(?:\\r|${ESCAPE}(?:\\[[\\d;:]{0,64})?)$`)
 
 /** Strips colours from a log and escapes other control characters. Line ends, tabs and zero-width joiners are kept. */

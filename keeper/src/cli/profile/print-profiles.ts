@@ -128,6 +128,7 @@ const inlining =
 
 function timeNotes(all: AddedProfile): string[] {
   const [busy, cores] = [wholeOf(all), coresOf(all)]
+  // Both figures are shares of one core: `busy` for the sampled functions, `cores` for the whole process.
   const isElsewhere = cores !== undefined && cores - busy > 0.25
   return [
     isElsewhere &&
@@ -163,6 +164,7 @@ function memory(all: AddedProfile): Measure {
     externalBytes === null
       ? ''
       : ` Such memory ${externalBytes < 0 ? 'shrank' : 'grew'} by ${megabytes(Math.abs(externalBytes))}.`
+  // The summary names growth outside the heap only if it exceeds both 1 MB and the growth of the heap.
   const outside =
     externalBytes && externalBytes > Math.max(1e6, bytes) ? `, and ${megabytes(externalBytes)} outside the heap` : ''
   const buffers = `The bytes of Buffers and ArrayBuffers lie outside the heap, and count for no function.${growth}`

@@ -22,6 +22,7 @@ export class RevisionUsage {
   constructor(answer: RevisionsResponse__Output) {
     const all = [...answer.revisions, ...answer.versions]
     const metrics = all.map(metricsOf)
+    // 0 if a metric is equal in all rows, and near 1 if it differs widely. `|| 0` replaces the NaN of 0 / 0.
     const spread = (name: string): number => {
       const values = metrics.flatMap((one) => one[name] ?? []).map(Math.abs)
       return 1 - Math.min(...values) / Math.max(...values) || 0
@@ -87,6 +88,7 @@ export class RevisionUsage {
       const used = this.#byRevision.get(revision)
       const isLive = at === 0
       if (isLive || !used || removed) return []
+      // `entries` is newest first, so `at - 1` is the change that replaced this revision.
       const wasRolledBack = isRevert(entries[at - 1])
       return wasRolledBack || isClearlyWorse(used, now) ? [] : used
     })
@@ -157,6 +159,7 @@ function isClearlyWorse(now: Usage, before: Usage): boolean {
   const [metrics, earlier] = [metricsOf(now), metricsOf(before)]
   const grew = (value = 0, old = Infinity, noise = 0) => value > old * 1.5 + noise
   return (
+    // `cpu` is in thousandths, so its noise margin is 2 percentage points.
     grew(now.cpu, before.cpu, 20) ||
     grew(now.lagUs, before.lagUs, 20_000) ||
     (before.stallUs > 0 && grew(now.stallUs, before.stallUs, 500_000)) ||

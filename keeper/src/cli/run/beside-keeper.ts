@@ -57,6 +57,7 @@ export class BesideKeeper {
     child.once('close', (code, signal) => {
       for (const timer of this.#timers) clearTimeout(timer)
       if (this.#isStopped) return
+      // A run that lasted longer than `runCalmMs` resets the backoff.
       if (performance.now() - startedAt > limits.runCalmMs) this.#backoffMs = limits.runPauseFirstMs
       const how = signal === null ? `exit code ${code}` : signal
       logger.warn({ file, code, signal }, `${file} ended (${how}): it starts again in ${this.#backoffMs / 1_000} s`)

@@ -9,6 +9,7 @@ import type { Masking } from '../../session/wire/free-text.js'
 export function passMasked(output: Readable, maskingOf: () => Masking, write: (bytes: Buffer | string) => void): void {
   let held: Buffer = Buffer.alloc(0)
   output.on('data', (chunk: Buffer) => {
+    // `masking` is an error if the secrets are unavailable, and undefined if there is nothing to mask.
     const [masking, bytes] = [maskingOf(), Buffer.concat([held, chunk])]
     const page =
       masking instanceof KeeperError

@@ -117,6 +117,7 @@ const editableAcl = (node: Znode, parent: Znode): Acl =>
 export function contentOf(store: StoreReader, root: string): SnapshotContent & { readonly findings: Finding[] } {
   const { tree } = store
   const exported: string[] = []
+  // The root, and the paths below it that a closure excludes. Each one that is still open gets a warning.
   const parts = [root]
   for (const { root: other, closure } of readMoves(store)) {
     if (closure?.isPartial && (isWithin(other, root) || isInSubtree(root, { ...closure, root: other })))
@@ -134,6 +135,7 @@ export function contentOf(store: StoreReader, root: string): SnapshotContent & {
   )
   const where = (test: (node: Znode) => boolean): string[] =>
     all.filter(({ node }) => test(node)).map(({ path }) => path)
+  // A bridge node mirrors a config or a process. Only the node of a process has an owner session.
   const isProcess = ({ origin, owner }: Znode): boolean => origin === 'bridge' && owner !== 0n
   const owners = all.flatMap(({ node }) => (node.lifetime === 'ephemeral' ? [node.owner] : []))
   return {

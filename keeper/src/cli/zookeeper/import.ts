@@ -94,6 +94,7 @@ async function setUp(
   })
   const request = { root, sourceSession: String(reader.session) }
   const inspected = await context.client.call('zookeeper', 'Inspect', request).catch((thrown: unknown) => {
+    // Keepers before 0.10.0 lack `Inspect`. The import works without it, except with `--exclude`.
     if (asKeeperError(thrown).code !== 'E_UNSUPPORTED' || excluded.length > 0) throw thrown
     return undefined
   })
@@ -190,6 +191,7 @@ async function run(setup: Setup): Promise<number> {
   // Read and check everything first, so that a refused import closes nothing.
   const first = await source.read()
   await checkedPlanOf(setup, first)
+  // A rehearsal only warns about changes in the source. A move checks for them later, and fails on any.
   const changed = options.replace ? [] : await sleep(POLL_MS).then(() => source.changedSince(first))
   const { copy, plan, ...written } = await (setup.inspected
     ? copyClosed(setup, first)
@@ -238,6 +240,7 @@ async function copyClosed(setup: Setup, first: Copy): Promise<Outcome> {
     const isUsedHere = before?.hasMoved || ['E_TREE_WRITTEN', 'E_TREE_EXISTS', 'E_TREE_MOVED'].includes(code)
     const reopens = isUsedHere && !before?.closedFor && !partial && !target.hasWritten
     const isOpen = reopens && (await target.open({ aborted: true }).then(Boolean, () => false))
+    // E_CONFLICT may mean that another command took over the subtree, so this command's closure is not reported.
     if (!isOpen && code !== 'E_CONFLICT') context.output.error(closureText(subtree.root, closure))
     throw thrown
   }
@@ -265,6 +268,7 @@ async function readUnused(setup: Setup, first: Copy): Promise<Copy> {
   let copy = first
   if (copy.ephemerals.length > 0)
     context.output.error(`waiting up to ${timeoutMs / 1000} s: ${sessionsText(copy.ephemerals)}`)
+  // Wait until the known ephemeral nodes are gone, then read again, because new ones may have appeared.
   for (; copy.ephemerals.length > 0; copy = await source.read())
     for (let live = copy.ephemerals; live.length > 0; live = await source.existing(live)) {
       if (performance.now() >= deadline) throw new KeeperError('E_TREE_IN_USE', sessionsText(live))

@@ -58,6 +58,7 @@ export function planImport(copy: Copy, listed: readonly Listed[], options: PlanO
     pathsOf(persistent.filter((node) => isWritten(node, sourceNodes.get(node.path), options.isAhead))),
   )
   const deletes = pathsOf(persistent).filter((path) => !sourceNodes.has(path) && path !== '/')
+  // Existing nodes that block a first import. The tree's root and nodes that exist only as ancestors do not block it.
   const occupants = persistent.filter(({ path, origin }) => path !== '/' && origin !== 'ancestor' && !needed.has(path))
 
   const writes = copy.nodes
@@ -80,6 +81,7 @@ export function planImport(copy: Copy, listed: readonly Listed[], options: PlanO
     exists: options.replaces ? [] : pathsOf(occupants.slice(0, 1)),
     [force ? 'discarded' : 'written']: [...written],
     'below-bridge': where(({ path }) => isBridged(parentOf(path))),
+    // The children of a hidden node were not read, so the list of deletes would be wrong.
     deleted: copy.hidden.length > 0 ? [] : deletes.filter((path) => !written.has(path)),
     bridged: pathsOf(bridged),
     'bridged-acl': pathsOf(
@@ -110,6 +112,7 @@ const isCopyOf = (own: Listed | undefined, { stat, data }: SourceNode, creates: 
 /** True if Keeper's node holds a client's write that the source lacks. */
 function isWritten(node: Listed, source: SourceNode | undefined, isAhead: boolean): boolean {
   if (node.origin === 'import' || node.origin === 'ancestor') return false
+  // `/` always exists. It counts as written only after its data or ACL has changed.
   const isRoot = node.path === '/' && node.origin === 'client'
   if (isRoot && Number(node.mzxid) === 0 && node.aversion === 0) return false
   if (!source) return true
@@ -118,6 +121,7 @@ function isWritten(node: Listed, source: SourceNode | undefined, isAhead: boolea
   const { czxid, ctime, aversion, mzxid, pzxid } = source.stat
   const isSameNode = Number(node.czxid) === czxid && Number(node.ctime) === ctime && node.aversion === aversion
   if (!isSameNode || (isAhead && node.origin === 'edited')) return true
+  // If Keeper is ahead, only a greater zxid is a write on Keeper. Otherwise any difference counts as one.
   const lacks = (own: string, inSource: number): boolean =>
     isAhead ? Number(own) > inSource : Number(own) !== inSource
   return lacks(node.mzxid, mzxid) || (!isRoot && lacks(node.pzxid, pzxid))

@@ -109,6 +109,7 @@ export class ZooKeeperReader {
     socket.setTimeout(limits.importTimeoutMs, () => socket.destroy(new Error('no answer in time')))
     socket.once('connect', () => {
       this.#state = 'greeted'
+      // Fields: protocol version, last seen zxid, timeout, session id (0 for a new session), password, read-only flag.
       const hello = new JuteWriter().begin().int(0).long(this.zxid).int(sessionTimeoutMs)
       this.#write(hello.id(0n).buffer(Buffer.alloc(16)).boolean(false))
     })
@@ -148,6 +149,7 @@ export class ZooKeeperReader {
     }
     const [xid, zxid, code] = [from.int(), from.long(), from.int()]
     const waiter = this.#pending.get(xid)
+    // The responses to pings and to the login have no waiter.
     if (!waiter) return
     this.#pending.delete(xid)
     this.#attempts = 0

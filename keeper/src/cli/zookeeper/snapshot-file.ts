@@ -58,6 +58,7 @@ function* piecesOf({ sessions, nodes }: SnapshotContent): Generator<Buffer> {
   yield to.text(END).take()
 }
 
+/** The `ephemeralOwner` field, in which ZooKeeper also marks container and TTL nodes. */
 function ownerOf({ lifetime, owner, ttlMs }: Znode): bigint {
   if (lifetime === 'container') return CONTAINER_OWNER
   return lifetime === 'ttl' ? TTL_OWNER + BigInt(ttlMs) : owner

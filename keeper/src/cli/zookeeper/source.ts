@@ -150,6 +150,7 @@ export class Source {
     if (!isValidPath(path)) throw new KeeperError('E_INVALID_ARGUMENT', `${path.slice(0, 200)} is no valid path`)
     // The stat is read before the ACL and the children, so it also shows a change between these requests.
     const [value, rules] = await Promise.all([this.#ask(Op.getData, path), this.#ask(Op.getAcl, path)])
+    // Undefined means that the node was deleted. Null means NoAuth, and is handled below.
     if (value === undefined || rules === undefined) return undefined
     const [data = null, acl] = [value?.buffer(), rules?.acl()]
     // The node is hidden if a read got NoAuth, or if ZooKeeper has masked the hash of a digest in its ACL as `x`.

@@ -15,6 +15,7 @@ import { bytesOf } from './source.js'
 export class Target {
   readonly #context: Context
   readonly #subtree: Subtree
+  /** Identifies this command in each request that closes, writes or opens the subtree. */
   readonly #run = randomUUID()
   #step = 0
 
@@ -95,6 +96,7 @@ export async function abortMove(context: Context, root: string, source?: string)
     throw new KeeperError('E_NOT_FOUND', `no ${command} has closed ${root}: keeper status lists the closed paths`)
   }
   const target = new Target(context, move)
+  // Closing again takes over the earlier command's closure. `partial` is true if an import has written nodes.
   const { partial } = await target.close(move.closedFor as MovePurpose, source ?? '')
   const imported = partial ? (await target.list()).filter(({ origin }) => origin === 'import') : []
   const deletes = imported.map(({ path }) => path).filter((path) => isInSubtree(path, move))
@@ -119,6 +121,7 @@ function* sizedBatches<Item>(items: readonly Item[], sizeOf: (item: Item) => num
   if (batch.length > 0) yield batch
 }
 
+/** Splits the writes into requests. A batch has each node's first piece of data; later pieces are sent one by one. */
 function* requestsOf(writes: readonly PlannedNode[]): Generator<ImportedNode[]> {
   for (const batch of sizedBatches(writes, bytesOf)) {
     yield batch.map((node) => pieceOf(node, 0))

@@ -30,7 +30,9 @@ export function requireAudiences(
   for (const [config, name, effect] of [...rolloutEffects(change), ...change.records.flatMap(secretEffects)]) {
     // A config may always affect the cluster in its own name, which is its default audience.
     if (config.split('/')[0] === name.split('/')[0] || rights.may('publish', name)) continue
+    // If this change set publishes the settings too, their publisher is this client.
     const publisher = hasSettings ? rights : publisherOf(store, gate, change.namespace, config)
+    // Refuse only if the settings' publisher is known and may publish the config, but not in the foreign cluster.
     if (!publisher?.may('publish', config) || publisher.may('publish', name)) continue
     const message = `${rights.principal} lacks the permission publish on a cluster in the audience of ${config}, where it would ${effect}: name only your own clusters in \`audiences\`, or let an administrator publish ${SETTINGS_CONFIG}`
     throw rights.refused(new KeeperError('E_PERMISSION', message))
@@ -49,6 +51,7 @@ const rolloutEffects = ({ operations }: Change): AudienceEffect[] =>
 function secretEffects({ name, secrets, audience }: ConfigRecord): AudienceEffect[] {
   if (!secrets || audience.nobody) return []
   const { cluster, role = '' } = audience.labels
+  // An audience without a `cluster` label reaches every cluster, and the name '' means all names.
   const names = cluster ? [cluster].flat().flatMap((one) => [role].flat().map((below) => `${one}/${below}`)) : ['']
   return names.map((one) => [name, one, 'hand out a secret'])
 }

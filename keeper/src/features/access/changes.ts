@@ -31,6 +31,7 @@ export interface ChangeContext {
 /** Implements `CheckChange`. */
 export function checkChange(context: ChangeContext, change: Change): string[] {
   const { rights, records, namespace, waitedFor } = change
+  // An administrator, who has `all` on all names (''), needs no further check. Nor do the keeper's own changes.
   if (rights && !rights.may('all', '')) requireRights(context, rights, change)
   if (waitedFor) recheckSecrets(context, waitedFor, change)
   const file = records.find(({ name, removed }) => name === ACCESS_CONFIG && !removed)
@@ -70,10 +71,13 @@ const mayAct = (rights: Rights, permission: Permission): boolean =>
   rights.mayBelow(permission, '') || (permission === 'publish' && rights.mayBelow('deploy', ''))
 
 function requireEffect(rights: Rights, permission: Permission, { names, anyOf, or, what }: Effect): void {
+  // A plan needs only `read`, and a client that may publish a name may also plan it.
   const other = permission === 'read' ? 'publish' : or
   const may = (name: string): boolean => rights.may(permission, name) || (!!other && rights.may(other, name))
+  // The first name that the client lacks. With `anyOf`, one permitted name means that it lacks none.
   const name = anyOf && names.some(may) ? undefined : names.find((one) => !may(one))
   if (name === undefined) return
+  // `require` throws an error that shows the name. The errors below are for a client that may not read the name.
   if (rights.may('read', name)) rights.require(permission, name)
   // `_keeper/NAME` other than the settings needs the permission `all`, so it gets a separate message.
   if (!/^_keeper\/(?!settings)[^/]+$/.test(name)) throw lacks(rights, permission, what)
@@ -84,6 +88,7 @@ function requireEffect(rights: Rights, permission: Permission, { names, anyOf, o
 /** Rechecks the secrets of a parked change set, because a secret may have passed to another team meanwhile. */
 function recheckSecrets({ store, gate }: ChangeContext, author: string, { records, namespace }: Change): void {
   const rights = gate.rightsOf([principalOf(author)])
+  // Only the configs that the author may still publish are checked.
   const own = records.filter(({ name }) => rights.may('publish', name))
   requireSecrets(store, rights, 'publish', { records: own, namespace })
 }

@@ -33,6 +33,7 @@ export class Client implements Rights, Requester {
 
   /** `currentGrants` returns the client's current permissions, or the reason why its credentials are invalid. */
   constructor(principals: readonly string[], authority: Authority, currentGrants: () => Grants | KeeperError) {
+    // A certificate without a usable name proves no principal.
     this.principal = principals[0] ?? 'cert:'
     this.principals = principals
     this.#authority = authority
@@ -87,7 +88,9 @@ export class Client implements Rights, Requester {
     return error
   }
 
+  /** Throws unless the rule in table.ts allows the operation. Without `request`, no names are checked. */
   ask(operation: string, request?: unknown): void {
+    // `maySome('all')` is true only for an administrator.
     if (this.maySome('all')) return
     const { needs, check } = table[operation] ?? unlisted
     if (needs === 'nothing' && this.principal === ANONYMOUS) return
@@ -97,6 +100,7 @@ export class Client implements Rights, Requester {
     if (needs !== 'nothing' && !needs.some((one) => grants.hasSome(one))) throw lacks(this, needs[0])
   }
 
+  /** Returns the response without the parts that this client may not read. */
   show<Response>(operation: string, response: Response): Response {
     if (this.maySome('all')) return response
     const show = table[operation]?.show

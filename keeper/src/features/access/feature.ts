@@ -128,6 +128,7 @@ export function accessFeature(
     },
     linesAfter({ records, blob }) {
       const file = records.find(({ name }) => name === ACCESS_CONFIG)
+      // Without an access file, a closed keeper admits nobody (no lines), and any other keeper admits everybody.
       if (file?.removed) return closed ? [] : undefined
       return file && linesOf(blob(file.variants[0]?.hash ?? ''))
     },

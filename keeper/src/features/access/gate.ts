@@ -169,6 +169,7 @@ export class AccessGate implements Gate, Authority {
   async #catchUpAfterStart(): Promise<void> {
     const isEmpty = this.store.clusterVersion() === 0
     // Without a leader a member answers from its local state, so that `keeper status` can report the fault.
+    // A `leader` of 0 means that no leader is known.
     if (!isEmpty && this.#options.member.status().leader === 0) return
     if (!(await this.#catchUp()) && isEmpty)
       throw new KeeperError('E_UNAVAILABLE', 'this keeper has not received the state of its cluster yet')
@@ -205,6 +206,7 @@ export class AccessGate implements Gate, Authority {
       return atPort.length === 0 ? this.#anonymous : new Client(atPort, this, () => this.#grantsOf(atPort))
     const principals = [...certificate.principals, ...atPort]
     const grants = this.#grantsOf(principals)
+    // An administrator has every permission, including `agent`, but its certificate is not tracked as a host's.
     if (grants.hasSome('agent') && !grants.isAdmin) this.#noteHost(certificate, socket)
     return new Client(principals, this, () => this.#refusalOf(certificate) ?? this.#grantsOf(principals))
   }
@@ -233,6 +235,7 @@ export class AccessGate implements Gate, Authority {
     return new Client([principal, ...atPort], this, currentGrants)
   }
 
+  /** Finds the hash among the credentials of processes, then among the tokens. A process may always join as itself. */
   #holderOf(hash: string, atPort: readonly string[] = []): { principal: string; grants: Grants } | undefined {
     const process = readRecord(this.store, DEFAULT_NAMESPACE, 'credential', hash)?.record.process
     if (process !== undefined) {

@@ -16,6 +16,7 @@ const agentLines = (lines: readonly AccessLine[], host: string, principals: read
 
 /** The first of these lines whose `on` covers the role. `on` means here what it means for every other permission. */
 const lineFor = (own: readonly AccessLine[], role: string): AccessLine | undefined =>
+  // The line is rewritten to grant `deploy` to everybody, because for `agent` `Grants` covers hosts and ignores `on`.
   own.find((line) => new Grants([{ ...line, who: '*', may: ['deploy'] }], ['']).lineFor('deploy', role))
 
 /** The line that lets the host of a principal run a role. */
@@ -31,8 +32,10 @@ const principalsNamed = (host: string): string[] => [`token:${host}`, `cert:${ho
  */
 function rightsBy(lines: readonly AccessLine[], host: string, principals: readonly string[]): HostRights {
   const proven = agentLines(lines, host, principals)
+  // `shutOutBy` is a deny line, which overrides every line that admits the agent.
   const isLetIn = proven.length > 0 && !new Grants(lines, principals).shutOutBy
   const own = proven.length > 0 ? proven : agentLines(lines, host, principalsNamed(host))
+  // Undefined means that no role is barred: the host has no line, or one of its lines has no `on`.
   const on = own.length > 0 && own.every((line) => line.on) ? own.flatMap((line) => line.on ?? []) : undefined
   const covered = new Map<string, boolean>()
   const bars = (role: string): boolean => {
@@ -55,6 +58,7 @@ export function hostRule(gate: AccessGate): HostRule {
       known = { generation, hosts: new Map() }
     const key = JSON.stringify([host, principals])
     const rights =
+      // The host of an administrator, who has `all` on all names (''), may run every role.
       known.hosts.get(key) ?? (gate.rightsOf(principals).may('all', '') ? unlimited : rightsBy(lines, host, principals))
     known.hosts.set(key, rights)
     return rights

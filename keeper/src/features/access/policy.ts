@@ -26,6 +26,7 @@ export class Grants {
 
   /** Returns the line that grants the permission on this name or on a parent of it; undefined if none does. */
   lineFor(asked: Permission, askedName: string): AccessLine | undefined {
+    // Some names need another permission than the one asked for: publishing a role file needs `deploy`, for example.
     const [permission, name] = needed(asked, askedName)
     const lines = this.#lines.get(permission)
     if (!lines) return undefined
@@ -67,6 +68,7 @@ function linesFor(lines: readonly AccessLine[], principals: readonly string[]): 
     if (!who.startsWith(AT_PORT)) return principals.some((one) => fits(who, one))
     if (!networks.has(line)) networks.set(line, networkBits(who.slice(AT_PORT.length)))
     const network = networks.get(line)
+    // Both values are strings of bits, so an address is in a network if it starts with the network's bits.
     return network !== undefined && bits?.startsWith(network)
   })
 }

@@ -48,11 +48,13 @@ export class RevocationLists {
 const INTEGER = 0x02
 const SEQUENCE = 0x30
 const VERSION = 0xa0
+/** The ASN.1 tags of UTCTime and GeneralizedTime. */
 const TIMES: readonly (number | null)[] = [0x17, 0x18]
 
 /** Returns the id by which a revocation list names a DER certificate: its issuer and serial number. */
 export function revocationIdOf(certificate: Buffer): string {
   const fields = signedPartOf(certificate)
+  // The fields are: version (optional), serial number, signature algorithm, issuer.
   if (fields.peek() === VERSION) take(fields, VERSION)
   const serial = take(fields, INTEGER)
   take(fields, SEQUENCE)
@@ -61,6 +63,7 @@ export function revocationIdOf(certificate: Buffer): string {
 
 function revokedBy(list: Buffer): string[] {
   const fields = signedPartOf(list)
+  // The fields are: version (optional), signature algorithm, issuer, one or two times, revoked entries (optional).
   if (fields.peek() === INTEGER) take(fields, INTEGER)
   take(fields, SEQUENCE)
   const issuer = take(fields, SEQUENCE).toString('base64')

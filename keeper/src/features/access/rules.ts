@@ -48,6 +48,7 @@ export function lacks(
  * A target without any match gets the same refusal as one that matches only hidden processes.
  */
 export function requireTarget(asker: Requester, permission: Permission, target: string | Labels): void {
+  // The name '' means all names.
   if (asker.may(permission, '')) return
   const named = typeof target === 'string' ? parseSelector(target).path : undefined
   const isSeen = (path: string): boolean => asker.may('read', path) || asker.may(permission, path)
@@ -68,6 +69,7 @@ export function requireJoin({ cluster = '', role = '', instance = '' }: Labels, 
   else if (!mayJoin({ cluster, role, instance }, asker)) throw lacks(asker, 'join', `${cluster}/${role}`)
 }
 
+/** Whether the client may join as this process. A slash in the cluster or role could imitate another path. */
 export const mayJoin = ({ cluster = '', role = '', instance = '' }: Labels, asker: Requester): boolean =>
   !`${cluster}${role}`.includes('/') && asker.may('join', `${cluster}/${role}/${instance}`)
 
@@ -81,6 +83,7 @@ export interface ConfigRequest {
 /** Throws unless a process may get the config. The error does not reveal whether a foreign config exists. */
 export function requireAudience({ namespace, name, labels }: ConfigRequest, asker: Requester): void {
   const [cluster, role] = name.split('/')
+  // A process may always ask for the configs of its own role, and for those in its cluster's `common`.
   if (cluster === labels.cluster && (role === labels.role || role === 'common')) return
   const config = readRecord(asker.store, namespace, 'config', name)?.record
   if (!config || !inAudience(config.audience, labels)) asker.require('read', name)

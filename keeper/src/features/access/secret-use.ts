@@ -21,6 +21,7 @@ export function requireSecrets(
   permission: Permission,
   { records, namespace }: { readonly records: readonly ConfigRecord[]; readonly namespace: string },
 ): void {
+  // A client with the permission on all names ('') may use every secret.
   if (rights.may(permission, '')) return
   let users: ReadonlyMap<string, readonly string[]> | undefined
   const mayOn = (name: string): boolean => rights.may(permission, name) || rights.may('publish', name)
@@ -33,6 +34,7 @@ export function requireSecrets(
         throw lacks(rights, permission, `secret:${name}`)
       }
       users ??= usersOf(store, namespace)
+      // A secret that no config references yet is free. Otherwise the client needs a permission on one such config.
       if (users.get(name)?.some(mayOn) === false)
         throw lacks(rights, permission, `the configs that have the secret ${name}`)
     }

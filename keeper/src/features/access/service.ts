@@ -52,15 +52,19 @@ function verdict(gate: AccessGate, tokens: Tokens, { who, action, name }: CheckA
   if (tokens.valid().some((token) => token.init && `token:${token.name}` === who))
     return { allowed: true, reason: 'the token of `keeper access init` may do all' }
   const { lines = [] } = gate
+  // Every client of the ZooKeeper port also has an `ip:` principal, which makes the lines for `anonymous` match.
   const grants = new Grants(lines, kindOf(name) === 'zk' ? [who, AT_PORT] : [who])
+  // `shutOutBy` is a deny line. Without one, a source or its own file may be allowed through the source's configs.
   if (isOfSource(name) && !grants.shutOutBy) {
     if (!gate.rightsOf([who]).may(permission, name))
       return { allowed: false, reason: `no line gives ${who} ${permission} on ${name}, by name or by its source` }
+    // `may` has allowed the name, and no line names it, so the permission comes from its source.
     if (!grants.lineFor(permission, name))
       return { allowed: true, reason: 'by the permission on its source, or on all configs of that source' }
   }
   // For `agent`, the name is a host or a role. Only a role has a slash in its name.
   const isAboutRole = permission === 'agent' && name.includes('/')
+  // `found` is the deciding line: the deny line if there is one, otherwise the line that grants the permission.
   const found = grants.shutOutBy ?? (isAboutRole ? lineForHost(lines, who, name) : grants.lineFor(permission, name))
   if (found) {
     const line = lines.indexOf(found) + 1
@@ -71,6 +75,7 @@ function verdict(gate: AccessGate, tokens: Tokens, { who, action, name }: CheckA
       reason: `${grants.shutOutBy ? 'shut out ' : ''}by line ${line} of the list: ${text}`,
     }
   }
+  // A process that an agent starts gets a credential for its role, so it joins without a line.
   if (permission === 'join' && who === `role:${name}`)
     return { allowed: true, reason: 'by the credential of its agent' }
   const [missing, on] = needed(permission, name)

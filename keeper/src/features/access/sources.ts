@@ -41,6 +41,7 @@ export const isOfSource = (name: string): boolean => name.startsWith(SOURCE) || 
  * permission in all of them.
  */
 export function mayOnSource(asker: SourceRequester, grants: Grants, permission: Permission, name: string): boolean {
+  // A permission on all names ('') covers every source.
   if (grants.lineFor(permission, '')) return true
   const named = name.startsWith(SOURCE) ? name.slice(SOURCE.length) : qualifierOf(name)
   if (named !== undefined) return mayOnWholeSource(asker, grants, permission, named)
@@ -55,11 +56,13 @@ export function forbiddenSource(asker: SourceRequester, grants: Grants, use: Sou
   const { namespace, source, names, takeover, permission } = use
   const catalog = catalogOf(asker.store)
   const takenPrefixes = takeover ? new Set(names.flatMap((name) => (isOwnFile(name) ? [] : prefixOf(name)))) : []
+  // This source, and each source that loses a prefix to it, need `source:NAME` if an access line names them.
   const named = [source, ...[...takenPrefixes].flatMap((prefix) => catalog.ownerOf(namespace, prefix) ?? [])]
     .map((one) => `${SOURCE}${one}`)
     .filter((name) => asker.isReserved(name))
   const permissions: Permission[] = permission === 'read' ? ['read', 'publish', 'deploy'] : ['publish', 'deploy']
   const lacked = named.find((name) => !permissions.some((one) => grants.lineFor(one, name)))
+  // If an access line names this source, that check is final. Otherwise the permissions on its configs decide.
   if (lacked !== undefined || asker.isReserved(`${SOURCE}${source}`)) return lacked
   return permissions.some((one) => mayPublishAs(asker, grants, one, use)) ? undefined : `${SOURCE}${source}`
 }
@@ -95,6 +98,7 @@ function mayPublishAs(asker: SourceRequester, grants: Grants, permission: Permis
   const isPermitted = (name: string): boolean => covers(grants, permission, name)
   if (here && here.configs.length > 0) {
     if (here.configs.some(isPermitted)) return true
+    // A client that may change only a shared file may use the source too, but may not add a prefix to it.
     const addsNothing = use.names.every((name) => isOwnFile(name) || here.prefixes.has(prefixOf(name)))
     return addsNothing && here.ownFiles.some((name) => qualifierOf(name) === undefined && isPermitted(name))
   }

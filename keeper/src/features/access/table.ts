@@ -79,6 +79,7 @@ const config: Rule = {
 
 const ledger: Rule = {
   needs: ['read'],
+  // An empty name asks for all configs, and `show` filters those.
   check: ({ name }: Wire.LedgerRequest__Output, asker) => name === '' || asker.require('read', name),
   show: views.ledger,
 }
@@ -88,6 +89,7 @@ const edit: Rule = {
   check: ({ header }: Wire.EditRequest__Output, asker) => header && asker.require('publish', header.name),
 }
 
+/** The rule for an apply or a plan. It requires `permission` on each config whose hold the request releases. */
 const releasing = (needs: Rule['needs'], permission: Permission): Rule => ({
   needs,
   check({ header }: Wire.ApplyRequest__Output, asker) {
@@ -100,6 +102,7 @@ function requireKnown(names: readonly string[], asker: Requester): void {
   for (const name of names) if (!asker.may('publish', name) && !asker.may('undo', name)) asker.require('read', name)
 }
 
+/** A client that may join as any process may discover every role. Other clients need `read` on the role. */
 const discovery = <Request>(roleOf: (request: Request) => string): Rule => ({
   needs: ['read', 'join'],
   check: (request: Request, asker) => asker.maySome('join') || asker.require('read', roleOf(request)),
@@ -110,6 +113,7 @@ const lock: Rule = {
   check: ({ name }: Plain.LockAcquire, asker) => asker.require('write', `kv:${name}`),
 }
 
+/** The rule for storing or removing a secret. */
 const storing: Rule = {
   needs: ['publish', 'write'],
   check: ({ name }: Body, asker) => asker.may('write', `secret:${name}`) || asker.require('publish', `secret:${name}`),
@@ -145,6 +149,7 @@ export const table: Readonly<Record<string, Rule>> = {
   source: { needs: ['read', 'publish', 'deploy'], check: (use: SourceUse, asker) => asker.requireSource(use) },
   'Changes.Follow': {
     needs: ['read', 'publish', 'deploy', 'undo'],
+    // A request without names needs the permission on all names ('').
     check: ({ names }: Wire.FollowRequest__Output, asker) => requireKnown(names.length > 0 ? names : [''], asker),
     show: views.followed,
   },
@@ -207,6 +212,7 @@ export const table: Readonly<Record<string, Rule>> = {
   'Access.RevokeToken': admin,
   'Access.Check': {
     needs: ['read', 'publish', 'undo', 'approve', 'write', 'command', 'deploy', 'join', 'agent'],
+    // A client may ask about itself. Only an administrator may ask about another principal.
     check: ({ who }: Wire.CheckAccessRequest__Output, asker) => who === asker.principal || asker.require('all', ''),
   },
 
@@ -301,6 +307,7 @@ export const table: Readonly<Record<string, Rule>> = {
   'http config': {
     needs: ['read', 'join'],
     check(wanted: ConfigRequest & { instance: string }, asker) {
+      // A process of a role gets the configs in whose audience it is. Any other client needs `read`.
       if (mayJoin(wanted.labels, asker) && wanted.labels.role) return requireAudience(wanted, asker)
       asker.require('read', wanted.name)
       if (wanted.instance !== '') requireTarget(asker, 'read', { instance: wanted.instance })

@@ -56,6 +56,7 @@ export class Tokens {
           'E_CONFLICT',
           `there is a token ${name}: choose another name, or \`keeper token revoke ${name}\``,
         )
+      // The token of `keeper access init` is exempt from the limit, so that an operator can always regain access.
       if (valid.length >= limits.tokensMax && !init)
         throw new KeeperError('E_TOO_MANY', `there are ${limits.tokensMax} tokens already`)
       const record: TokenRecord = { v: 1, ...token, wallMs: tx.wallMs, endsMs: tx.wallMs + ttlMs }

@@ -41,6 +41,7 @@ export function followed({ settling }: Wire.FollowView, asker: Requester): Wire.
 }
 
 export function status(view: Wire.StatusResponse, asker: Requester): Wire.StatusResponse {
+  // A client that may read all names ('') sees everything.
   if (asker.may('read', '')) return view
   const parked = (view.parked ?? []).filter(({ name = '' }) => {
     const changes = readRecord(asker.store, DEFAULT_NAMESPACE, 'pending', name)?.record.changes
@@ -86,6 +87,7 @@ export const changeSets = ({ sets = [] }: Wire.ChangeSetsResponse, asker: Reques
 export const pending = ({ sets = [] }: Wire.PendingResponse, asker: Requester): Wire.PendingResponse => ({
   sets: sets.flatMap((set) => {
     const names = readable(asker, set.names)
+    // `changes` counts all configs of the set. If some are hidden, so are the guards' messages, which may name them.
     if (names.length === set.changes) return [set]
     const guards = (set.guards ?? []).map(({ kind = '' }) => ({ kind, message: kind }))
     return names.length > 0

@@ -25,6 +25,7 @@ export function blame(
   schema: Json | undefined,
 ): Blame {
   const reported = new Set<string>()
+  // Also records the key, so it returns true only once for each key.
   const isNew = (key: string) => !reported.has(key) && reported.add(key) !== undefined
   return (set, faults) =>
     faults.flatMap((fault): Finding[] => {
@@ -42,6 +43,7 @@ export function blame(
       ]
     })
 
+  /** `anchor` is the pointer to show in the file. `isExact` means that this file set the faulty value itself. */
   function sourceOf(fault: SchemaFault, set: readonly number[]): { file: string; anchor?: string; isExact: boolean } {
     for (const index of set.toReversed()) {
       const overlay = overlays[index]

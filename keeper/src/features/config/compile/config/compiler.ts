@@ -87,6 +87,7 @@ export class IncrementalCompiler {
       const known = units.get(group.name)
       if (known?.group === group && known.accepts(context)) continue
       const unit = ConfigUnit.restore(group, context, this.#saved?.get(group.name)) ?? ConfigUnit.read(group, context)
+      // A config with references is compiled below, after the configs that it references.
       if (unit.refNames.length === 0) unit.compile(units)
       units.set(group.name, unit)
     }
@@ -155,6 +156,7 @@ interface RefOrder {
 function orderByRefs(units: ReadonlyMap<string, ConfigUnit>): RefOrder {
   const order: ConfigUnit[] = []
   const circles = new Map<string, readonly string[]>()
+  // Depth-first search. `open` marks the configs on the current path, so a reference to one of them closes a cycle.
   const state = new Map<ConfigUnit, 'open' | 'done'>()
   for (const root of units.values()) {
     if (root.refNames.length === 0 || state.has(root)) continue

@@ -119,6 +119,7 @@ class Variants {
     const { overlays, schema, refs } = this.#reader
     const merged = set.reduce<Json>((value, index) => {
       const overlay = overlays[index]
+      // An index beyond the config's own overlays belongs to a referenced config, and only affects `resolve`.
       return overlay ? mergePatch(value, overlay.value) : value
     }, this.#base.value)
     if (refs.length === 0) return schema ? this.#checked(schema, copy(merged), set) : merged
@@ -132,6 +133,7 @@ class Variants {
 
   #checked(schema: ConfigSchema, draft: Json, set: readonly number[], resolved?: Resolved): Json {
     const { value, faults } = schema.check(draft)
+    // `isCertain` drops the faults that may vanish once a secret or a process placeholder is filled in.
     const known = faults
       .filter((fault) => isCertain(fault, at(value, fault.pointer)))
       .flatMap((fault) => (resolved ? this.#throughRef(fault, resolved, set) : fault))

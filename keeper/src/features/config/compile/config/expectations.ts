@@ -135,6 +135,7 @@ function valueFaults({ expect: expected = null }: ConfigTest, test: string, outc
 const wholeFaults = (expected: Json, value: Json, pointer: string): Remark[] =>
   diffValues(expected, value).map(({ pointer: path, before, after }) => ({
     rule: 'test/value',
+    // `before` is the expected value. An unexpected key has no place in the test, so the remark points at `expect`.
     pointer: before === undefined ? pointer : pointer + path,
     message: `${path || 'the value'}: expected ${shown(before)}, got ${shown(after)}`,
   }))

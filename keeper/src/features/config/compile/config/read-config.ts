@@ -131,6 +131,7 @@ export class ConfigReader {
     const written = parseOnce(file.bytes, cacheKind, () => parseBytes({ file, format }, check))
     const parsed = withIndexedLists(written, format, this.schema?.source)
     const { value = null, remarks } = parsed
+    // Drop the parser's doubts about whether a value is meant as text where the schema expects a string.
     const open = remarks.filter(
       ({ rule, pointer = '' }) => rule !== textDoubtRule || !this.#isText(kind, value, pointer),
     )

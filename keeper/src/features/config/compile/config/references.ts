@@ -78,6 +78,7 @@ const isShared = (name: string): boolean => name.startsWith('_shared/')
 /** Returns an error if some process may get the config `reader` but not the config `target` that it references. */
 function audienceError(reader: string, target: string, { settings, labels }: ConfigContext) {
   if (target === ACCESS_CONFIG) return { rule: 'ref/audience', message: 'no config may take from the access file' }
+  // Every config may reference a shared file. So a shared file may reference only configs that every process may get.
   if (isShared(target)) return undefined
   const seenBy = isShared(reader) ? { labels: {}, nobody: true } : settings.audienceOf(reader)
   const may = settings.audienceOf(target)

@@ -37,6 +37,7 @@ const causes: readonly (readonly [formats: RegExp, line: RegExp, cause: string])
   [/env/, /^\s*(?:set\s|\$env:)/i, 'delete the "set" or "$env:" of Windows shells'],
 ]
 
+/** The error rules for which a cause is guessed. The excluded YAML rules are not syntax errors. */
 const syntaxRules = /\/syntax$|^value\/top-level$|^yaml\/(?!duplicate-key|alias|documents|merge|indent$)/
 /** No cause is guessed for a longer line, because a program probably wrote it. */
 const lineCharsMax = 500
@@ -60,6 +61,7 @@ export function withCauses(format: string, text: string, parsed: Parsed): Parsed
   if (/\r./.test(text.split('\n', number).at(-1) ?? ''))
     return { remarks: [{ ...first, message: `${strayReturn} (${first.message})` }, ...others] }
   const line = text.split(/\r?\n|\r/, number).at(-1) ?? ''
+  // A top-level text without `:` or `=` is no mistyped `key: value`, so none of the causes applies.
   if (line.length > lineCharsMax || (first.rule === 'value/top-level' && !/[:=：]/.test(line))) return parsed
   const cause = causes.find(([formats, pattern]) => formats.test(format) && pattern.test(line))?.[2]
   return cause ? { remarks: [{ ...first, message: `${cause} (${first.message})` }, ...others] } : parsed

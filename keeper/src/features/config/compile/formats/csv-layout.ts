@@ -28,6 +28,7 @@ const separatorLine = /^"?sep=([^"\r\n])"?[,;\t ]*(?:[\r\n]|$)/i
 export function layoutOf(text: string): CsvLayout {
   const [line = '', named] = separatorLine.exec(text) ?? []
   const samples = (named === undefined ? separators : [named]).map((one) => sampleOf(text, one, line.length))
+  // 1 if the separator gives a table of several columns, otherwise 0. Such separators rank first, then the widest.
   const splits = (sample: Sample): number => Number(sample.isTable && sample.width > 1)
   const [best, next] = samples.toSorted((a, b) => splits(b) - splits(a) || b.width - a.width) as [Sample, Sample?]
   if (named === undefined && isOneColumn(best, samples[0] as Sample)) {
@@ -83,6 +84,7 @@ function titleRemarks(text: string, best: Sample, samples: readonly Sample[]): R
 /** Returns the rows from the real header on, if a later row looks like the header; otherwise undefined. */
 function tableBelowTitle({ rows }: Sample): Sample['rows'] | undefined {
   const counts = rows.map((row) => row.filter((cell) => !isEmpty(cell)).length)
+  // The candidate header is the first row with the most filled cells. A title row above it has at most two.
   const at = counts.indexOf(Math.max(...counts))
   const table = rows.slice(at)
   const [header = []] = table

@@ -36,6 +36,7 @@ const offsetOf = (row: readonly Cell[]): number => row[0]?.offset ?? 0
 /** Returns the column names, with '' for an unnamed one. Whitespace counts as a name if the column has values. */
 function namesOf(header: readonly Cell[], scanner: CsvScanner): string[] {
   const names = header.map((cell) => (isEmpty(cell) ? '' : cell.text))
+  // Header cells that hold only white space: text → column index.
   const blank = new Map(header.flatMap((cell, at) => (isEmpty(cell) && cell.text !== '' ? [[cell.text, at]] : [])))
   for (let row = scanner.row(); row && blank.size > 0; row = scanner.row())
     for (const [name, at] of blank) if (row[at]?.text.trim()) names[at] = name

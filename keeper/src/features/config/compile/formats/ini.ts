@@ -29,6 +29,7 @@ export function parseIni(text: string, onPlace?: OnPlace): Parsed {
     .flat()
     .filter(hasContent)
     .map((line): Entry => [line])
+  // `entries` is Python's reading, and `lines` is Git's. Git's is used only if it alone has no errors (`areKeys`).
   if (read(lines).remarks.some(isError)) return read(entries, onPlace)
   const areKeys = read(entries).remarks.some(isError)
   const parsed = read(areKeys ? lines : entries, onPlace)
@@ -40,6 +41,7 @@ export function parseIni(text: string, onPlace?: OnPlace): Parsed {
   return { ...parsed, remarks: [warning('ini/indent', indented.offset, message), ...parsed.remarks] }
 }
 
+/** A header, or a key's line, followed by the lines that continue it. */
 type Entry = [Line, ...Line[]]
 
 const hasContent = ({ content }: Line): boolean => content !== ''

@@ -78,6 +78,7 @@ class JsonParser {
     return value
   }
 
+  /** `key` is the offset of the value's key, or of the value itself if it has no key. */
   #value(pointer: string, key: number, depth: number): Json {
     const char = this.#text[this.#at]
     this.#onPlace?.(pointer, key, this.#at)
@@ -153,6 +154,7 @@ class JsonParser {
     let escaped = false
     for (let end = start + 1; end < this.#text.length; end++) {
       const code = this.#text.charCodeAt(end)
+      // 0x5c is the backslash, and 0x22 is the double quote.
       if (code === 0x5c) {
         escaped = true
         end++
@@ -189,6 +191,7 @@ class JsonParser {
     while (this.#hasComments && this.#match(commentPattern) !== undefined)
   }
 
+  /** Whether a trailing comma precedes `end`. Only JSONC, the variant with comments, allows that. */
   #endsAfterComma(end: string): boolean {
     return this.#hasComments && this.#text[this.#at] === end
   }

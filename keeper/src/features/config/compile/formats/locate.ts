@@ -40,11 +40,13 @@ function locateIn(findings: readonly Finding[], source: LocatableText | undefine
     const place = found === undefined ? undefined : places.get(found)
     return diagnostic(
       finding,
+      // If the pointer is not in the file, the finding goes to the value of the nearest container that is.
       place && lines.position(finding.spot === 'key' && found === exact ? place.key : place.value),
     )
   })
 }
 
+/** True if a finding has only a pointer, so its line must be found by parsing the file. */
 const isUnplaced = ({ line, offset, pointer, anchor }: Finding): boolean =>
   line === undefined && offset === undefined && (pointer ?? anchor) !== undefined
 

@@ -96,6 +96,7 @@ function printYaml(value: Json): string {
 function printToml(value: Json): string {
   const table = objectFor('TOML', value)
   for (const [path, leaf] of leaves(table, []))
+    // A null in a list cannot be left out, because the later items would shift.
     if (leaf === null && typeof path.at(-1) === 'number') throw cannotHold('TOML', `the null at ${pointerOf(path)}`)
   return `${toml().stringify(table).trimEnd()}\n`
 }

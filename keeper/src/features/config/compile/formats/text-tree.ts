@@ -44,6 +44,7 @@ export class TextTree {
       return
     }
     if (++this.#values > limits.valuesPerFileMax) {
+      // Only the first value over the limit is reported.
       if (this.#values === limits.valuesPerFileMax + 1) this.remarks.push(tooManyValues(key))
       return
     }
@@ -71,9 +72,11 @@ export class TextTree {
 
   /** Creates the group at `path` if it is missing. */
   group(path: readonly string[], offset: number): void {
+    // `#parentOf` creates every group above the last name, so an empty last name is added.
     this.#parentOf([...path, ''], offset)
   }
 
+  /** Creates the groups above the last name of `path`. After an error it returns no `object`. */
   #parentOf(path: readonly string[], offset: number): { object?: Mutable; name: string; pointer: string } {
     let object = this.#root
     let pointer = ''

@@ -50,6 +50,7 @@ class TomlScanner {
       if (isArray && index === keys.length - 1) this.#tables.set(pointer, (this.#tables.get(pointer) ?? 0) + 1)
       const count = this.#tables.get(pointer)
       if (count === undefined) return
+      // A path through an array of tables continues in the array's latest table.
       pointer = child(pointer, count - 1)
       this.#place(pointer, key.offset, offset)
     })

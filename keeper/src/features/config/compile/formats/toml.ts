@@ -23,6 +23,7 @@ export function parseToml(text: string, onPlace?: OnPlace, onLiteral?: OnLiteral
   }
   if (onPlace) tomlPlaces(text, onPlace)
   const remarks = impossibleDates(text)
+  // The second pass runs only for `onLiteral`, or for a time that is finer than milliseconds.
   const literals = onLiteral || /:\d\d\.\d{4}/.test(text) ? literalsOf(text) : undefined
   const value = jsonOf(table, '', 0, { remarks, literals, onLiteral })
   return remarks.length === 0 ? { value, remarks } : { remarks }
@@ -90,6 +91,7 @@ function scalarOf(given: bigint | number | Date, pointer: string, { remarks, lit
   const value = typeof given === 'object' ? timeText(given, literal ?? '') : Number(given)
   if (onLiteral) return onLiteral(literal ?? String(value), value)
   if (typeof value === 'string') return value
+  // A float is passed in exponent form, so that it is not checked as an integer literal.
   const message = numberProblem(typeof given === 'number' ? given.toExponential() : String(given), value)
   if (message) remarks.push({ rule: 'value/number', pointer, message })
   return value

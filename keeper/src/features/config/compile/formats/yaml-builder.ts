@@ -41,6 +41,7 @@ export class YamlBuilder {
   readonly #anchors = new Map<string, Built & { readonly chars: number }>()
   /** Total expanded size of the aliases so far. */
   readonly #aliased = { values: 0, chars: 0 }
+  /** True once a limit is exceeded. No further node is built. */
   #stopped = false
 
   constructor(text: string, onPlace: OnPlace | undefined, onLiteral: OnLiteral | undefined) {
@@ -53,6 +54,7 @@ export class YamlBuilder {
     return this.#node(root, '', offsetOf(root)).value
   }
 
+  /** `key` is the offset of the node's key, or of the node itself if it has no key. */
   #node(node: unknown, pointer: string, key: number): Built {
     if (this.#stopped) return nothing
     this.#onPlace?.(pointer, key, offsetOf(node))
@@ -164,6 +166,7 @@ export class YamlBuilder {
       this.#warn(key, 'yaml/indent', pointer, 'the line is indented with a no-break or wide space: write plain spaces')
     const node = value ?? key
     if (!lacksSpace(plainText(node))) return
+    // A value such as `host:80` on its key's line is normal. Warn only for a lone key or a value on a later line.
     if (node === key || this.#text.slice(offsetOf(key), offsetOf(value)).includes('\n'))
       this.#warn(node, textDoubtRule, pointer, 'this is one text: quote it, unless a space is missing behind the colon')
   }

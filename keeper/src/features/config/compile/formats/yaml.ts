@@ -44,6 +44,7 @@ const tooLarge: Parsed = {
 
 /** Counts before parsing, because a larger syntax tree would exhaust the compiler's memory. */
 function hasTooManyScalars(text: string): boolean {
+  // Each scalar needs at least two characters with its separator, so a shorter text cannot exceed the limit.
   if (text.length < 2 * limits.yamlScalarsMax) return false
   const { CST, Lexer } = yaml()
   let count = 0

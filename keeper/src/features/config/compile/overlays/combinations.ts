@@ -46,6 +46,7 @@ function split(
   wanted: readonly (string | undefined)[],
   has: readonly string[] | undefined,
 ): readonly Candidates[] {
+  // `named` maps each required value to the overlays that match it. `others` are the overlays that ignore this label.
   const named = new Map<string, number[]>()
   const others: number[] = []
   for (const at of candidates) {

@@ -19,6 +19,7 @@ export function byPrecedence(whens: readonly When[], order: readonly string[]): 
     const differing = left.findIndex((label, at) => label !== right[at])
     if (differing < 0) return left.length - right.length || compareText(keyOf(a), keyOf(b))
     const [mine, other] = [left[differing] ?? '', right[differing]]
+    // If `right` has run out of labels, `left` has more and is stronger.
     return other === undefined ? 1 : compareLabels(mine, other)
   }
   return whens.map((_, at) => at).sort(compare)

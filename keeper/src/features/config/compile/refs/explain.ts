@@ -118,6 +118,7 @@ interface FoundLayer {
 function layersOf(config: Explainable, set: readonly number[], pointer: string, source: ExplainSource): FoundLayer[] {
   const own = set.toReversed().flatMap((index) => config.overlays[index] ?? [])
   const layers = [
+    // An overlay with `of` belongs to a referenced config, so it is no layer of this one.
     ...own.flatMap((overlay) => (overlay.of === undefined ? overlayLayer(config, overlay, pointer, source) : [])),
     ...baseLayer(config, pointer, source),
   ]
@@ -141,6 +142,7 @@ function overlayLayer(
 }
 
 function baseLayer(config: Explainable, pointer: string, source: ExplainSource): FoundLayer[] {
+  // The first file of a config is its base.
   const [first] = config.files
   if (!first) return []
   const file = readSource(config, first.path, source)
@@ -228,6 +230,7 @@ function refsOf(
     // The reference is the whole value, so the pointer goes on inside its target.
     const rest = one.text === text ? strongest.rest : ''
     const own = source.sourceOf?.(config.name)
+    // A source's own file, such as one in `_shared/`, may be stored under a name that includes the source.
     const names = own !== undefined && isOwnFile(one.name) ? [qualifiedName(one.name, own), one.name] : [one.name]
     const name = names.find((stored) => source.config(stored) && source.sourceOf?.(stored) === own)
     const pointer = one.pointer + rest

@@ -37,9 +37,11 @@ export function withProcessValues(
   }
   const fill = (text: string): string | number => {
     const refs = placeholdersIn(text).filter((one) => one.kind === 'process')
+    // A placeholder that is the whole string keeps the type of its value, so a port stays a number.
     if (refs[0]?.text === text) return lookUp(refs[0])
     const ends = [0, ...refs.map(({ at, text }) => at + text.length)]
     const pieces = refs.map((ref, index) => text.slice(ends[index], ref.at) + lookUp(ref))
+    // In a replacement string, `$$` stands for one `$`.
     return [...pieces, text.slice(ends.at(-1))].join('').replaceAll(dollar, '$$')
   }
   const part = JSON.stringify(partOf(JSON.parse(masked)))

@@ -85,6 +85,7 @@ class RefWalk {
     if (refs.length === 0) return text
     this.spots.set(pointer, text)
     const [only] = refs
+    // A reference that is the whole string keeps the type of its value. Inside a longer string it becomes text.
     if (only && only.text === text) {
       const value = this.#found(only, pointer)
       return value === undefined ? text : copy(value)

@@ -42,6 +42,7 @@ function newTarget(config: CompiledConfig, blobs: Blobs, pointer: string): RefTa
   const listed = [...relevant]
   const overlays = listed.map((index): ConfigOverlay => {
     const overlay = config.overlays[index] as ConfigOverlay
+    // `of` names the config that owns the overlay. It is already set if this config got the overlay by a reference.
     return { ...overlay, of: overlay.of ?? config.name }
   })
   const texts = Array.from(bySet.values(), ({ text }) => text)

@@ -48,6 +48,7 @@ function typed(schemas: readonly JsonObject[], value: Json): Json {
   const read = value.includes('${') ? value : schemas.reduce<Json>(typedBy, value)
   if (read !== value || mayBeText) return read
   const text = value.trim()
+  // `1` and `0` become booleans only here, after the schemas have had the chance to read them as numbers.
   if (types.includes('boolean') && (text === '1' || text === '0')) return text === '1'
   const isJson = (types.includes('object') && text.startsWith('{')) || (types.includes('array') && text.startsWith('['))
   return (isJson ? parseJson(text).value : undefined) ?? value
@@ -112,6 +113,7 @@ function list(text: string): Json | undefined {
       : undefined
   if (json !== undefined) return json
   // `[::1]:80, [::2]:80` is a list of addresses.
+  // The pattern matches only broken JSON, and lets such a list pass.
   if (/^\[\s*["'{]|^\[[^\]]*,|^\{\s*"/.test(text)) return undefined
   const items = text.split(/,|\n/).map((item) => item.trim())
   if (text.includes('\n')) return items.filter((item) => item !== '')
