@@ -66,7 +66,7 @@ const percent = (share: number): string => `${Number((share * 100).toFixed(2))} 
 
 const healthOf = ({ exits, errors, errorsOfOthers, silent, braked }: RolloutView__Output): string[] => [
   `exits ${exits}`,
-  // A negative error rate means that the rate is unknown.
+  // A negative error rate means that no process reports one.
   ...(errors >= 0
     ? [`errors ${percent(errors)}${errorsOfOthers >= 0 ? `, others ${percent(errorsOfOthers)}` : ''}`]
     : []),

@@ -75,7 +75,7 @@ export async function printExits(
     .call('stacks', 'Exits', { namespace, target, orOld: true })
     .catch(needsNewKeeper('--exits'))
   warnIfStale(output, oldSinceMs)
-  // `missing` describes the exits that could not be fetched. In that case, do not claim that no exit is kept.
+  // `missing` lists the data that is unavailable. If it has entries, do not claim that no exit is kept.
   if (exits.length > 0 || missing.length === 0) printExitList(output, instance, exits.reverse(), lines)
   for (const part of missing) output.error(visible(part))
   return ExitCode.done

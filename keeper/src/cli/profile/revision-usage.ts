@@ -159,7 +159,7 @@ function isClearlyWorse(now: Usage, before: Usage): boolean {
   const [metrics, earlier] = [metricsOf(now), metricsOf(before)]
   const grew = (value = 0, old = Infinity, noise = 0) => value > old * 1.5 + noise
   return (
-    // `cpu` is in thousandths, so its noise margin is 2 percentage points.
+    // `cpu` is in thousandths of a core, so its noise margin is 2% of a core.
     grew(now.cpu, before.cpu, 20) ||
     grew(now.lagUs, before.lagUs, 20_000) ||
     (before.stallUs > 0 && grew(now.stallUs, before.stallUs, 500_000)) ||

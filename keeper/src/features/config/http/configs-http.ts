@@ -128,6 +128,7 @@ export class ConfigsHttp implements Route {
     const reader = readerOf(question)
     const look = this.#lookupFor(question, rights)
     const first = look()
+    // A client that names its process gets a ledger row. `after` or its ETag tells which revision it has.
     if (reader && !('error' in first)) push.readers.onRequest(reader, question.after ?? revisionOfTag(tags[0]))
     const isChanged = changeTestFor(question, tags, this.#context)
     const seen = isChanged(first)
@@ -138,6 +139,7 @@ export class ConfigsHttp implements Route {
           question.waitMs,
           response,
         )
+    // No result means that the long poll ended without a change.
     if (!seen) return notModified(first)
     // One of Keeper's own files may move to another source during the wait, so access is checked again.
     if (isOwnFile(question.name)) rights.ask('http config', question)
@@ -152,6 +154,7 @@ export class ConfigsHttp implements Route {
   #answer(name: string, look: Lookup): Answer {
     if ('error' in look) return look.answer
     const { etag, revision, namesSecrets } = look
+    // HTTP never delivers secrets. `keeper-secrets: unopened` says that the value still has its `${secret:…}` text.
     const headers = { etag, 'keeper-revision': String(revision), ...(namesSecrets && { 'keeper-secrets': 'unopened' }) }
     return valueAnswer(this.#bodies.of(name, look), headers)
   }
@@ -205,6 +208,7 @@ function changeTestFor(
 const readerOf = ({ namespace, name, labels }: ConfigQuery): Reader | undefined =>
   isNamed(labels) ? { namespace, name, labels } : undefined
 
+/** The revision in an ETag, `"STORE_EPOCH.REVISION.HASH"`; 0 for any other tag. */
 const revisionOfTag = (tag = ''): number => Number(/^"\d+\.(\d{1,15})\./.exec(tag)?.[1] ?? 0)
 
 const notModified = (look: Lookup): Answer =>

@@ -40,9 +40,11 @@ function applyAck(outbox: Outbox, ack: PushAck, onRefused: OnRefused = () => {})
   return true
 }
 
+/** The number of the oldest push of `revision` that an ack with `state` can advance; 0 if there is none. */
 function oldestWaiting(outbox: Outbox, revision: number, state: StateNumber): number {
   let oldest = 0
   for (const { push, pushRevision, state: currentState } of outbox.subscriptions) {
+    // `push` is 0 if no push carried the config. A state only moves forward, and a state after `received` is final.
     if (pushRevision !== revision || push === 0 || currentState >= state || currentState > State.received) continue
     if (oldest === 0 || push < oldest) oldest = push
   }
@@ -54,6 +56,7 @@ function recordAck(subscription: Subscription, ack: PushAck): void {
   subscription.reason = ack.reason || subscription.reason
   subscription.atUnixMs = ack.atUnixMs
   subscription.interest.ledgerDirty = true
+  // `failed` means that the process took the value and a callback then failed, so it runs the new value too.
   if (ack.state !== State.applied && ack.state !== State.failed) return
   subscription.runHash = subscription.hash
   subscription.runRevision = subscription.revision

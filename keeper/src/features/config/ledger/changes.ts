@@ -66,6 +66,7 @@ export class ChangePolls {
     this.#cancelIdle()
     this.#cancelIdle = this.#clock.setTimer(this.#pollMs * STICKY_POLLS, () => this.close())
     if (this.#stop) return
+    // Changes were not tracked while nobody listened, so every version that a caller knows must become stale.
     this.#version++
     this.#stop = this.#ledger.listen((change) => this.#changed(change))
   }

@@ -96,6 +96,7 @@ export class ClusterLedger {
     let version = 0
     while (!signal.aborted && otherMembers(member).some((other) => other.id === id)) {
       const before = version
+      // A failed poll gives version -1. That counts as one change, because the member's rows become `unknown`.
       version = await this.#changed.at(id, { version, ...(names && { names }) }, timeoutMs).catch(() => -1)
       if (version !== before && !signal.aborted) onChange()
       await delay(clock, limits.ledgerPollPauseMs, signal).catch(() => {})

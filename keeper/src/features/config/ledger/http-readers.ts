@@ -88,8 +88,10 @@ export class Readers {
     if (!row && !this.#hasCapacity(reader))
       throw new KeeperError('E_TOO_MANY', `a member lists at most ${this.#options.limits.httpReadersMax} readers`)
     // Ignore a stale report: the process already has a newer revision.
+    // A row in the state `sent` is exempt, because the process has not confirmed that revision.
     if (row && row.revision > report.revision && row.state !== 'sent') return
     const wanted = this.#target(reader)
+    // An ack has no hash. It is taken from the live value or from the row, if that has the reported revision.
     const hash = wanted.revision === report.revision ? wanted.hash : row?.revision === report.revision ? row.hash : ''
     this.#set(reader, { ...report, hash })
   }

@@ -80,6 +80,7 @@ export class Ledger {
 
   /** Processes joined or left at some member, so the rows of all configs may have changed. */
   changedAll(): void {
+    // Without listeners `#notify` never runs to clear the flag, so it is not set.
     this.#hasAllChanged = this.#listeners.size > 0
     this.changed()
   }

@@ -25,6 +25,7 @@ export function deltaOf(
   values: ValueSource,
 ): ConfigDelta {
   const live = before?.record.removed ? undefined : before?.record
+  // The first variant is the base value. `paths` covers only that, while `reaches` includes the overlays.
   const [from, to] = [live?.variants[0]?.hash, after.variants[0]?.hash]
   return {
     name: after.name,

@@ -5,6 +5,7 @@ import type { CompiledConfig } from '../compile/types.js'
 /** The transitive closure of `names` under `next`. */
 export function reach(names: Iterable<string>, next: (name: string) => readonly string[]): Set<string> {
   const found = new Set(names)
+  // Iterating a Set also visits the items that are added meanwhile.
   for (const name of found) for (const one of next(name)) found.add(one)
   return found
 }

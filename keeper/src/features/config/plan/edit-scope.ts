@@ -52,6 +52,7 @@ export async function compileEdit(view: PublishView, request: Edit): Promise<Com
     ...alone,
     diagnostics: visibleDiagnostics(found, edited, mayRead),
   })
+  // `code` means that the compiler exceeded a limit and gave no result.
   if (alone.code !== undefined) return refusal(alone.diagnostics)
   if (alone.diagnostics.filter(isError).length >= limits.diagnosticsMax - 1) {
     // The diagnostics were truncated, so `refs` is incomplete. Assume that the edit refers to every config.
@@ -59,6 +60,7 @@ export async function compileEdit(view: PublishView, request: Edit): Promise<Com
     for (const name of scope.keys()) refs.push(name)
   }
   if (!refs.every(mayRead)) {
+    // The live files are compiled in the same way, to find the references that existed before the edit.
     const forbidden = newRefs(await compile(treeOf(edited, [])), alone).filter(({ name }) => !mayRead(name))
     if (forbidden.length > 0) return refusal(forbidden.map(({ diagnostic }) => diagnostic))
   }

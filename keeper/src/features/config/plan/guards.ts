@@ -32,6 +32,7 @@ function removals(drafts: readonly Draft[], processes: readonly Labels[]): Guard
     .filter(({ record, before }) => record.removed || (before && !sameAudience(before.record, record)))
     .map(({ record, before }) => ({
       name: record.name,
+      // `hashFor` gives '' for a process that does not get the config.
       holders: processes.filter((labels) => hashFor(before?.record, labels) !== '' && hashFor(record, labels) === '')
         .length,
     }))
@@ -79,6 +80,7 @@ function tooManyAffected(
       drafts.some(({ record, before }) => hashFor(before?.record, labels) !== hashFor(record, labels)) &&
       !staged.has(`${labels.cluster}/${labels.role}`),
   ).length
+  // The guard applies only if both limits are met: at least `atLeast` processes, and more than `share` of all.
   if (affected < atLeast || affected <= processes.length * share) return []
   const percent = Math.round((100 * affected) / processes.length)
   const message = `reaches ${affected} of ${processes.length} live processes (${percent} %), more than ${round(100 * share)} %`

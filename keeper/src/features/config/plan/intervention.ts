@@ -73,6 +73,7 @@ function writeIntervention(
   for (const name of holds) writeHold(writes, view, name, options)
   if (compiledAt !== undefined) writes.expectUnwritten(recordRange(view.namespace, 'config'), view.revision)
   const names = new Set(drafts.map(({ record }) => record.name))
+  // Delete each parked intervention that changes one of the same configs. If this one was parked, that includes it.
   for (const { record } of view.pending()) {
     if (!record.intervention || !record.changes.some(({ name }) => names.has(name))) continue
     writes.delete(recordKey(view.namespace, 'pending', record.id))

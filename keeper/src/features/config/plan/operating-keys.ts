@@ -36,6 +36,7 @@ export function withOperatingKeys(
   const [before, from, to] = [valueIn(old), valueIn(rolledOut), valueIn(live)]
   const edits = [
     ...differences([], from, to).filter(([[key]]) => key !== 'deploy'),
+    // `deploy` is compared key by key, and only if the old file had it. Otherwise the revert removes all of it.
     ...(below(before, 'deploy') ? differences(['deploy'], below(from, 'deploy'), below(to, 'deploy')) : []),
   ]
   if (edits.length === 0) return old
@@ -52,6 +53,7 @@ export function withOperatingKeys(
       sourceText(bytesOf(file.hash)),
     )
     if (text !== undefined) return { ...file, hash: add(encodeText(text)) }
+    // The text cannot be edited in place, so a JSON file with the new value replaces it.
     return { path: `${old.name}.json`, hash: add(encodeText(`${JSON.stringify(value, undefined, 2)}\n`)) }
   })
   const variants = old.variants.map((one, at) => (at === 0 ? { ...one, hash: add(canonicalJson(value)) } : one))

@@ -60,6 +60,7 @@ function plainNames(
   const sourceOf = sourceFinder(view)
   const { prefixes } = ownersOf(view)
   const wanted = new Set(output.configs.flatMap(({ name }) => (isOwnFile(name) ? [] : prefixOf(name))))
+  // True unless `other` is another source that still has configs after this publish.
   const releasesName = (other: string | undefined): boolean => {
     const record = other === undefined || other === source ? undefined : view.source(other)?.record
     const names = Object.keys(record?.published ?? {})

@@ -47,6 +47,7 @@ export function planParking(
   const known = view.pending().find(({ record }) => isReplacedBy(record, plan, options))
   if (known && hasSameEffect(view, known.record, content.hash, plan, options)) {
     if (!known.record.rejected) return { id: known.record.id, writes, content }
+    // A client may park a rejected change set again. A watched directory may not, because it resubmits by itself.
     if (options.action === 'watch') throw declined(known.record)
   }
   const record = pendingRecord(content.hash, plan, options)
@@ -140,6 +141,7 @@ function makeRoom(writes: Writes, view: PublishView, known: Stored<PendingRecord
   const others = view.pending().filter(({ record }) => record.id !== known?.record.id)
   if (known) writes.delete(recordKey(view.namespace, 'pending', known.record.id))
   if (others.length < limits.pendingMax) return
+  // At the limit, the oldest rejected change set is dropped. Without one, the author's share of the limit decides.
   const oldest = others.filter(({ record }) => record.rejected).sort(byAge)[0]
   const own = (): number => others.filter(({ record }) => isBy(record.author, author)).length
   if (oldest) writes.delete(recordKey(view.namespace, 'pending', oldest.record.id))
@@ -186,6 +188,7 @@ export function planApproval(
   const { record } = findPending(view, id)
   if (record.rejected) throw declined(record)
   if (record.wallMs < wallMs - limits.pendingAgeMs) throw pendingStale(record, `it is older than ${days} days`)
+  // If the change set waits for a rollout, approval publishes it while that rollout still runs (`beside`).
   const beside = record.guards.some(({ kind }) => kind === 'rollout')
   const options = { ...optionsOf(record), wallMs, beside, approved: { author, reason, wallMs } }
   const plan = planParked(view, record, options)

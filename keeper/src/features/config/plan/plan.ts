@@ -71,6 +71,7 @@ function expectTargets(
   drafts: readonly Draft[],
   published: Proposal['published'],
 ): void {
+  // A bulk change set gets no condition for each config.
   if (drafts.length > BULK_CONFIGS) return
   const own = new Set(drafts.map(({ record }) => record.name))
   const refs = new Set(drafts.flatMap(({ record }) => record.refs ?? []))

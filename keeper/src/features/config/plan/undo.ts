@@ -63,6 +63,7 @@ export function findChangeSet(
     revision === undefined ? record.id.startsWith(which) : modRevision === Number(revision),
   )
   const [only] = found
+  // An exact id wins. A text that is both a name and the start of an id is refused as ambiguous.
   if (only?.record.id === which) return only
   if (known.some(({ record }) => isMeant(record))) {
     if (!only) return newestNotUndone(known, which, isMeant)
@@ -97,6 +98,7 @@ function newestNotUndone(
   isMeant: (record: ChangeSetRecord) => boolean,
 ): Stored<ChangeSetRecord> {
   const undone = new Set<string>()
+  // `known` is newest first. An undo that was itself undone is skipped, so its target counts again.
   for (const changeSet of known) {
     const { id, undoes } = changeSet.record
     if (undone.has(id)) continue
@@ -141,6 +143,7 @@ function draftOf(
   if (!live) return []
   const old = recordBefore(view, target, name)
   if (old && contentOf(old) !== contentOf(live.record)) requireBlobs(view, old, `before r${target.modRevision}`)
+  // `stagedBy` marks a role file that was edited during its rollout. The undo keeps those edits, such as `count`.
   const rolledOut = live.record.stagedBy && view.historyAt(name, target.modRevision)?.config
   const wanted =
     old && !old.removed && rolledOut ? withOperatingKeys(view, { old, rolledOut, live: live.record }, blobs) : old

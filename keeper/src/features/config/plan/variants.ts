@@ -22,6 +22,7 @@ export function carryRevisions(
       ? before.variants.filter((old) => old.overlays.join() === variant.overlays.join())
       : before.variants.filter((old) => someProcessGetsBoth(next, variant.overlays, before, old.overlays))
     const unchanged = oldVariants.length > 0 && oldVariants.every((old) => old.hash === variant.hash)
+    // An old revision of 0 stands for the revision of the live record.
     const revision = unchanged ? Math.max(...oldVariants.map((old) => old.revision || live.modRevision)) : 0
     return { overlays: variant.overlays, hash: variant.hash, revision }
   })

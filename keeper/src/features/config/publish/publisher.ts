@@ -274,6 +274,7 @@ export class Publisher {
     this.#writer.check({ rights: request.rights, namespace, permission: 'approve' }, writes)
     if (request.request) writes.answer(namespace, by.wallMs, request.request, { answer: record })
     if (await this.#writer.propose(request.principal ?? 'system', writes)) return record
+    // The conflict may come from a retry of this same request, whose stored answer then counts.
     const meanwhile = answered()
     if (meanwhile) return meanwhile
     throw new KeeperError('E_CONFLICT', `somebody decided about ${record.id} at the same time`)

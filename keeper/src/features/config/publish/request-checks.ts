@@ -18,6 +18,7 @@ export function checkRollback(request: Pick<RollbackRequest, 'name' | 'author' |
 }
 
 export function checkUndo(request: Pick<UndoRequest, 'changeSet' | 'author' | 'reason'>): void {
+  // An empty text selects the newest change set.
   if (request.changeSet !== '') checkName('change set', request.changeSet)
   checkText(request)
 }

@@ -91,6 +91,7 @@ export class ChangeSetWriter {
 
   async #run(write: WriteRequest): Promise<{ readonly result: PublishResult; readonly isRepeated?: boolean }> {
     const { member } = this.#options
+    // True once an attempt of this call may have been applied. A result found later then counts as this call's own.
     let uncertain = false
     for (let attempt = 0; attempt < limits.publishAttemptsMax; attempt++) {
       if (attempt > 0) await this.#backOff(write, attempt)
@@ -127,6 +128,7 @@ export class ChangeSetWriter {
     const { member, clock } = this.#options
     const view = viewOf(member.store, write.namespace, this.#labelsOf(write.namespace), clock.wall())
     const first = await hidingSecrets(write, () => write.plan(view))
+    // Fetching the HTTP readers asks every member, so it is done only if the first plan needs them.
     const readers = first.wantsReaders ? await this.#options.readers() : []
     const plan = readers.length > 0 ? await write.plan({ ...view, readers }) : first
     const [problem] = plan.problems
@@ -148,6 +150,7 @@ export class ChangeSetWriter {
       records,
       blob,
     })
+    // Permissions are checked first, because a problem's message may name configs that the client may not read.
     if (problem) throw problem
     const surveyed = await this.#options.surveyChange?.({ records, blob })
     const result = await this.#execute(write, view, plan)
@@ -199,6 +202,7 @@ export class ChangeSetWriter {
       ...stepsOf(plan.rollouts),
     }
     const answer = new Writes()
+    // The revision is not known yet. It is later read from the stored result's own record.
     storeResult(answer, write, { ...result, revision: 0 })
     const txn = {
       compares: [...plan.compares, ...answer.compares, ...(write.guardedBy ?? [])],

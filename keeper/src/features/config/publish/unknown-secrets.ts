@@ -12,6 +12,7 @@ export async function hidingSecrets<Plan>(
   } catch (error) {
     const missing = error instanceof KeeperError && error.code === 'E_SECRET_UNKNOWN' ? error.details.missing : []
     for (const name of (missing as string[]).map((one) => `secret:${one}`))
+      // A secret that an access line names is hidden, unless the client may read it or may act on all names ('').
       if (rights?.isReserved(name) && !rights.may(permission, '') && !rights.may('read', name))
         rights.require(permission, name)
     throw error

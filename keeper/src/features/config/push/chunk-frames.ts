@@ -41,6 +41,7 @@ export class ChunkFrames implements Frames {
 function withSmallJoined(parts: Parts, smallBytesMax: number): Parts {
   const joined: Parts[number][] = []
   let small: Uint8Array[] = []
+  // The final `undefined` flushes the last run of small parts.
   for (const part of [...parts, undefined]) {
     if (part instanceof Uint8Array && part.length < smallBytesMax) {
       small.push(part)

@@ -125,6 +125,7 @@ export class ConfigPush implements SessionFeature {
       for (const one of subscriptions)
         if (!one.current && one.listed) yield { namespace: session.namespace, row: one.entry() }
     const namespace = DEFAULT_NAMESPACE
+    // The full ledger is queried only if an HTTP reader is behind. It omits readers that also have a session.
     for (const name of new Set(this.readers.active(namespace).map((reader) => reader.name)))
       if (this.readers.entries(namespace, name, new Set()).some(({ current }) => !current))
         for (const row of this.ledger({ name })) if (row.reader && !row.current) yield { namespace, row }
@@ -151,6 +152,7 @@ export class ConfigPush implements SessionFeature {
     const isKnown = hello.clusterId === '' || hello.clusterId === clusterId || outbox.keepsConfigs
     const held = new Map(isKnown ? hello.held : [])
     // An SDK before 0.5.0 lists its values from before a restore only in its first hello after that restore.
+    // `attachment` counts the streams of this session, so a value above 1 means that the process has reconnected.
     if (outbox.keepsConfigs && session.attachment > 1)
       for (const name of hello.subscriptions) if (!held.has(name)) held.set(name, unnamedValue)
     const subscribed = subscribe(this.#parts, outbox, hello.subscriptions, held)

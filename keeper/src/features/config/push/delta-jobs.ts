@@ -41,6 +41,7 @@ export class DeltaJobs {
   /** The first job is being worked on. */
   #jobs: Job[] = []
   #isArmed = false
+  /** The time used of the current slice, by all jobs together. */
   #spentMs = 0
 
   constructor(options: DeltaJobsOptions) {
@@ -73,6 +74,7 @@ export class DeltaJobs {
   /** Starts a job. Most finish at once, because a few changed lines take less than a slice. */
   #begin(job: Job): Target | undefined {
     this.#jobs.push(job)
+    // Work at once if no other job waits and the slice has time left. Otherwise, or if unfinished, a timer continues.
     if (this.#jobs.length > 1 || this.#spentMs >= this.#options.sliceMs || !this.#workOn(job)) this.#arm()
     return this.#results.get(job.target)?.get(job.baseHash)
   }

@@ -281,6 +281,7 @@ class BlockTable {
     let filled = 1
     for (let at = from; at + BLOCK_BYTES <= to; at += BLOCK_BYTES) {
       const place = this.#slotOf(hashAt(this.#base, at))
+      // The table stores offset + 1, because 0 marks an empty slot.
       if (this.#table[place] === 0) this.#table[place] = at + 1
       if (filled++ % BLOCKS_PER_STEP === 0) yield
     }

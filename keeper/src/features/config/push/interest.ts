@@ -143,6 +143,7 @@ export class Interest<S extends Subscriber> {
 
   #read(wallMs = 0): void {
     const kv = this.#source.store.get('system', recordKey(this.namespace, 'config', this.name))
+    // A record that was deleted from the store is treated as a removed config, so that its subscribers are told.
     const gone = this.#record && !kv
     if (gone && this.#record) this.#record = { ...this.#record, removed: true, variants: [] }
     else this.#record = kv && decodeRecord('config', kv.value)

@@ -97,6 +97,7 @@ class NamespaceMasks {
         .flatMap(({ secret, fromMs, untilMs }) =>
           this.#valuesOf(secret).filter((value) => value.fromWallMs <= untilMs && value.untilWallMs >= fromMs),
         )
+      // Each encryption has its own nonce, so the nonce identifies a value without decrypting it.
       const distinct = new Map(values.map((value) => [value.sealed.nonce, value]))
       const key = [...distinct.keys()].sort().join()
       return cached(this.#byValues, key, limits.masksMax, () => this.#maskOf([...distinct.values()]))
@@ -117,6 +118,7 @@ class NamespaceMasks {
     const { member, clock } = this.#deps
     this.#byLabels.clear()
     this.#present.clear()
+    // An empty `kind` means that the whole store was replaced.
     if (kind === '' || kind === 'config') this.#uses.changed(kind === '' ? undefined : path)
     if (kind !== 'secret') return
     this.#byValues.clear()

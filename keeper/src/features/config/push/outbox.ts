@@ -75,6 +75,7 @@ export class Outbox {
     if (this.dueAt > 0) return
     const node = this.#missing(cache, now)
     this.waitsSince = (node ? 0 : this.waitsSince || now) as MonotonicMs
+    // No node means that a delta is still being computed. The root is the empty set: the process lacks nothing.
     if (!node || node === cache.root) return
     const frames = cache.frames(node)
     this.#markSent(node.revision, nowUnixMs)
@@ -101,6 +102,7 @@ export class Outbox {
     return first
   }
 
+  /** The process's fixed position in a delivery window, as a fraction of the window. */
   #share(): number {
     const { cluster, role, instance } = this.session.identity
     return shareOf(`${cluster}/${role}/${instance}`)
@@ -186,6 +188,7 @@ export class Subscription implements Subscriber {
   state: StateNumber = State.unknown
   reason = ''
   atUnixMs = 0
+  /** For a program without the SDK: whether its file was only `written`, or the program was also `signalled`. */
   taken: Taken | undefined
 
   constructor(outbox: Outbox, interest: Interest<Subscription>) {

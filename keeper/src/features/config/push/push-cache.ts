@@ -113,6 +113,7 @@ export class PushCache {
    * smaller, in the brief form if asked for. Undefined while the difference is being made.
    */
   from(baseHash: string, target: Target, brief = false): Target | undefined {
+    // `opened` is a value with its secrets filled in. It is not in the store, so no delta can be computed for it.
     if (target.kind !== 'value' || target.opened || baseHash === '') return target
     const sent = this.#deltas.from(baseHash, target)
     return brief && sent?.delta ? this.#briefFormOf(sent, sent.delta) : sent
@@ -126,6 +127,7 @@ export class PushCache {
 
   /** Clears the cache if it exceeds `bytesMax`. */
   trim(): void {
+    // The empty set keeps all delta jobs running.
     if (this.#bytes > this.#options.bytesMax) this.clear(new Set())
   }
 

@@ -32,6 +32,7 @@ interface Period {
 
 const namesOf = ({ secrets = [], removed }: ConfigRecord): string[] => (removed ? [] : secrets.map(({ name }) => name))
 
+/** A key for which processes get which secrets. Revisions in a row with the same key form one period. */
 const shapeOf = (record: ConfigRecord): string =>
   JSON.stringify([record.audience, namesOf(record), record.overlays.length > 0 && [record.overlays, record.variants]])
 
@@ -94,6 +95,7 @@ export class SecretUses {
     const live = readRecord(this.#store, this.#namespace, 'config', name)?.record
     // Most revisions name no secret, and need no decoding.
     const revisions = kvs
+      // The revision after one with secrets is kept too, because it ends that period.
       .filter(({ value }, at) => contains(value, '"secrets"') || contains(kvs[at - 1]?.value, '"secrets"'))
       .map(({ value }) => decodeRecord('history', value))
       .flatMap(({ config, wallMs }) => (config.name === name ? [{ record: config, wallMs }] : []))

@@ -93,6 +93,7 @@ function filled(value: Json, secrets: ReadonlyMap<string, Decrypted>): Pick<Fill
     typeof part === 'string' ? part.replace(secretPlaceholder, `${marker}$1${marker}`) : part,
   )
     .split(marker)
+    // After the split, the pieces at odd indices are the names of secrets.
     .map((piece, at) => (at % 2 === 0 ? piece : jsonOf(piece)))
     .join('')
   const salts = [...secrets.values()].map(({ salt }) => salt).join()

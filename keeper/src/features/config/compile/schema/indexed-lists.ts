@@ -71,6 +71,7 @@ function valueOfItems(items: Items, depth: number, report: Report): Json {
   const groups = new Map<number, Items>()
   for (const item of items) {
     const index = item.indices[depth]
+    // This key has no further index, so it is the value itself, and no other key may share its indices.
     if (index === undefined) {
       const other = items.find((one) => one !== item)
       if (other) report(other, 'error', `and ${item.key} set the same item: keep one of them`)

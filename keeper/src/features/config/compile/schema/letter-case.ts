@@ -14,6 +14,7 @@ export function letterCaseRemarks(schema: Json, value: Json, at: string): Remark
   walkSchema(schema, schema, firstItems(value), (schemas, part, path) => {
     if (!isObject(part)) return part
     const names = new Set(schemas.flatMap(({ properties }) => (isObject(properties) ? Object.keys(properties) : [])))
+    // The properties of the schema that this object lacks: case-folded name → declared name.
     const absent = new Map([...names].filter((name) => !Object.hasOwn(part, name)).map((name) => [folded(name), name]))
     for (const key of Object.keys(part)) {
       const name = absent.get(folded(key))

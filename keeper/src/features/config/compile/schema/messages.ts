@@ -110,11 +110,13 @@ const silent = new Set(['if', '$ref', '$dynamicRef'])
 /** Ajv's errors with readable messages. The errors in the branches of an anyOf or oneOf become one. */
 export function faultsOf(all: readonly ErrorObject[]): SchemaFault[] {
   const errors = all.slice(0, limits.diagnosticsMax + 1)
+  // A oneOf with `passingSchemas` failed because several branches matched, so it has no branch errors to fold.
   const isComposite = (error: ErrorObject) => composites.has(error.keyword) && !error.params.passingSchemas
   const outers = errors.flatMap((error, index) => (isComposite(error) ? [{ error, index }] : []))
   const inner = new Map(outers.map(({ error, index }) => [error, innerOf(error, index, errors)]))
   const folded = new Set([...inner.values()].flat())
   return errors
+    // An error with `propertyName` is a detail of a `propertyNames` error, which is reported instead.
     .filter((error) => !silent.has(error.keyword) && error.propertyName === undefined && !folded.has(error))
     .map((error) => {
       const branches = inner.get(error)
@@ -152,6 +154,7 @@ function faultOf(error: ErrorObject): SchemaFault {
 }
 
 function noneOf(error: ErrorObject, inner: readonly ErrorObject[]): SchemaFault {
+  // True if every branch failed only on the type of this value. The message can then list the types.
   const here = inner.every((one) => one.keyword === 'type' && one.instancePath === error.instancePath)
   const types = [...new Set(inner.flatMap((one) => typeText((one.params as Params).type, one)))]
   const reasons = [...new Set(inner.map((one) => faultOf(one)).map((one) => `${one.pointer} ${one.message}`.trim()))]

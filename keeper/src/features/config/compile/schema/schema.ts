@@ -77,6 +77,7 @@ export class SchemaCompiler {
     } catch (thrown) {
       return invalidSchema(
         '',
+        // A RangeError is a stack overflow.
         thrown instanceof RangeError
           ? endlessRecursionMessage
           : thrown instanceof Error
@@ -132,6 +133,7 @@ const anyText = (): boolean => true
 function allowUnknownFormats(ajv: Ajv, schema: Json, pointer = ''): Remark[] {
   if (typeof schema !== 'object' || schema === null) return []
   return Object.entries(schema).flatMap(([key, value]): Remark[] => {
+    // Skip data such as a `default`, unless the key is only the user's name for a property or definition.
     if (dataKeywords.test(key) && !namingKeywords.test(pointer)) return []
     if (key !== 'format' || typeof value !== 'string') return allowUnknownFormats(ajv, value, child(pointer, key))
     if (!ajv.formats[value]) ajv.addFormat(value, anyText)
@@ -166,6 +168,7 @@ function configSchema(source: Json, unitSchema: Json | undefined, validate: Vali
       try {
         return { value: converted, faults: validate(converted) ? [] : faultsOf(validate.errors ?? []) }
       } catch (thrown) {
+        // A RangeError is a stack overflow.
         if (!(thrown instanceof RangeError)) throw thrown
         return {
           value: converted,

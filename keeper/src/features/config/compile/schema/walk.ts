@@ -44,6 +44,7 @@ export const schemasBelow = (root: Json, schemas: Schemas, container: Json | und
   )
 
 function ofItem({ items, prefixItems, additionalItems }: JsonObject, index: number): Json | undefined {
+  // In draft-07, an array in `items` describes a tuple. In 2020-12, `prefixItems` does.
   return isArray(items) ? (items[index] ?? additionalItems) : (list(prefixItems)[index] ?? items)
 }
 

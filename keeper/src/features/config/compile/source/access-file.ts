@@ -33,6 +33,7 @@ export const accessSchema: object = {
       },
       as: text('^[^/*]+/[^/*]+$', 'The role that `join` is for: push/room.'),
     },
+    // A line whose `may` contains `join` needs `as`.
     if: { properties: { may: { type: 'array', items: { not: { const: 'join' } } } } },
     else: { required: ['as'] },
   },

@@ -53,6 +53,7 @@ export const bridgeSchema: object = {
   items: { type: 'object', additionalProperties: false, required: ['format'], properties },
 }
 
+/** One form of a line. `needs` lists its required keys, and `takes` its optional keys. */
 interface LineKind {
   readonly needs: readonly string[]
   readonly takes: readonly string[]
@@ -74,6 +75,7 @@ export function isForeignToBridge(source: string, value: Json | undefined): bool
   if (value?.length === 0) return false
   const written = value ? JSON.stringify(value) : source
   const hasKey = (names: string): boolean => new RegExp(`\\b(?:${names})["']? ?:`, 'i').test(written)
+  // A bridge file has at least two of these three kinds of keys.
   return ['config|role', 'to|from', 'format'].filter(hasKey).length < 2
 }
 

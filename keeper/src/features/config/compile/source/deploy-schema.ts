@@ -77,6 +77,7 @@ export const deployProperties = {
         },
         {
           required: ['from'],
+          // An https URL needs `sha256`.
           if: { properties: { from: { type: 'string', pattern: '^(?!https:)' } } },
           else: { required: ['sha256'] },
         },
@@ -261,6 +262,7 @@ export function deployFaults(name: string, value: Json): SchemaFault[] {
   }
   for (const [key, port] of [
     ['up', up?.split('/')[0]],
+    // A `pprof` with a colon is a URL. Otherwise it names a port.
     ['pprof', pprof?.includes(':') ? undefined : pprof],
   ])
     if (port !== undefined && !Object.hasOwn(ports, port)) refuse(`/${key}`, `deploy.ports has no port named ${port}`)

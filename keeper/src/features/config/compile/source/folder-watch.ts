@@ -41,6 +41,7 @@ export class FolderWatch implements FolderFollower {
   readonly #options: FolderWatchOptions
   /** By real path. */
   readonly #watches = new Map<string, WatchedFolder>()
+  /** The real paths that `follow` got since the last `done`. */
   #seen = new Set<string>()
 
   constructor(options: FolderWatchOptions) {

@@ -51,6 +51,7 @@ async function commitIn(gitDir: string): Promise<string> {
   if (hash.test(head)) return head
   const ref = /^ref: (.+)$/.exec(head)?.[1]?.trim() ?? ''
   if (!refName.test(ref)) return ''
+  // A linked worktree shares its branches with the main repository, whose folder `commondir` names.
   const common = await textOf(join(gitDir, 'commondir'))
   for (const folder of [gitDir, ...(common === '' ? [] : [resolve(gitDir, common)])]) {
     const loose = await textOf(join(folder, ref))

@@ -124,6 +124,7 @@ function newPrefixes(name: string, seen: Set<string>): string[] {
   const fresh: string[] = []
   for (let end = name.length; end > 0; end = name.lastIndexOf('/', end - 1)) {
     const prefix = name.slice(0, end)
+    // The loop goes from the longest prefix to the shortest, so all remaining prefixes are in `seen` too.
     if (seen.has(prefix)) break
     seen.add(prefix)
     fresh.push(prefix)

@@ -22,6 +22,7 @@ export type Naming =
   | { readonly kind: 'ignored'; readonly why: string }
   | { readonly kind: 'refused'; readonly remark: Remark }
 
+/** Vim creates a file named `4913` to test whether a folder is writable. */
 const editorTempFiles = /~$|\.sw[a-z]$|^#.*#$|\.(?:bak|orig|rej|tmp|old|dpkg-\w+|rpm\w+)$|^4913$/i
 
 /**
@@ -82,6 +83,7 @@ function nameOfKeeper(path: string, segment: string): Naming {
   }
 }
 
+/** Files that document the access file or give an example of it. They are ignored rather than refused. */
 const aboutAccess = /\.(?:md|rst|adoc|html|pdf|log|sh)$|\.(?:example|sample|template)(?:\.|$)/i
 
 /**

@@ -170,6 +170,7 @@ class TreeWalk {
     try {
       await this.#visit(path, name, join(folders.at(-1) ?? this.root, name), folders)
     } catch (thrown) {
+      // ENOENT means that the entry was deleted after its folder was listed.
       if (codeOf(thrown) !== 'ENOENT') this.#problem(path, 'read/file', `cannot be read: ${reasonOf(thrown)}`)
     }
   }

@@ -33,6 +33,7 @@ class RoleParser {
     const parsed = parseConfig(this.#format, text, this.#indexOf)
     if (parsed.value === undefined) return parsed
     const value = this.#restore(parsed.value, '')
+    // No warning about a number is needed where the text is kept. `<<` merge steps are not part of the final pointer.
     const remarks = parsed.remarks.filter(
       ({ rule, pointer = '' }) =>
         rule !== 'yaml/number-like' || !textPointer.test(pointer.replace(/\/<<(?:\/\d+)?/g, '')),
@@ -54,6 +55,7 @@ class RoleParser {
         Object.entries(value).map(([key, part]) => [key, this.#restore(part, child(pointer, key))]),
       )
     if (typeof value !== 'string' || !isTextFormat(this.#format) || !containerPointer.test(pointer)) return value
+    // A text such as `"a", "b"` is a list without its brackets.
     const json = parseJson(/^\s*"/.test(value) ? `[${value}]` : value, undefined, this.#indexOf).value
     return isArray(json) || isObject(json) ? this.#restore(json, pointer) : value
   }

@@ -18,6 +18,7 @@ export class UnfinishedFiles {
   /** Files that were renamed into place and not written since. They are whole. */
   readonly #renamed = new Set<string>()
   #unfinished = new Map<string, UnfinishedFile>()
+  /** When the current wait began. All its delays together last at most `settleUnfinishedMsMax`. */
   #since: MonotonicMs | undefined
 
   /** Takes each event of the file system for a config file. */
@@ -86,6 +87,7 @@ const blockBytes = 4_096
 
 /** How long the file must stay unchanged before it counts as complete. 0 if it does not look truncated. */
 function settleDelayMs(path: string, before: Content, after: Content): number {
+  // Strong signs of truncation get `settleCutMs`, and weak signs get `settleShortMs`.
   if (!after?.length) return limits.settleCutMs
   // A truncated JSON file fails to parse, so it needs no delay.
   if (/\.jsonc?$/i.test(path)) return 0
@@ -93,6 +95,7 @@ function settleDelayMs(path: string, before: Content, after: Content): number {
   if (after.length % blockBytes === 0 || (lacksFinalNewline && (!before || before.at(-1) === lineFeed)))
     return limits.settleCutMs
   if (!before) return limits.settleShortMs
+  // The new content is a prefix of the old content.
   if (Buffer.compare(after, before.subarray(0, after.length)) === 0) return limits.settleCutMs
   return linesOf(after) < linesOf(before) || (lacksFinalNewline && after.length < before.length)
     ? limits.settleShortMs

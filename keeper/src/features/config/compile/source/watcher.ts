@@ -87,6 +87,7 @@ class TreeWatcher implements TreeWatch {
   /** The tree of the newest reading or scan, settled or not. */
   #seen: SourceTree | undefined
   #last: Reading | undefined
+  /** The message of the problem that was last reported. Undefined while the directory is healthy. */
   #problem: string | undefined
   #isClosed = false
   /** The queue that serializes reads of the directory. */
@@ -110,6 +111,7 @@ class TreeWatcher implements TreeWatch {
   flush(): Promise<void> {
     if (this.#isClosed) return Promise.resolve()
     const isQuiet = this.#changes === undefined
+    // The path '' means the whole tree. If events are being debounced, the flush waits for their read.
     this.#touch('')
     if (isQuiet) void this.#enqueue(() => this.#readAndEmit())
     return new Promise((resolve) => this.#flushes.push(resolve))
@@ -183,6 +185,7 @@ class TreeWatcher implements TreeWatch {
     this.#cancelSettle()
     const reading = await this.#read(changes?.paths ?? new Set())
     if (reading && !this.#isClosed) {
+      // Events that arrived during the read may have made it inconsistent. Read again while the debounce has time left.
       const all = changes && this.#changes && mergeChanges(changes, this.#changes)
       if (all && this.#leftMs(all) > 0) {
         this.#changes = all
@@ -228,6 +231,7 @@ class TreeWatcher implements TreeWatch {
   #onEvent(event: string, path: string): void {
     const name = path.slice(path.lastIndexOf('/') + 1)
     if (this.#isClosed || isUnwatched(path)) return
+    // Kubernetes updates a mount by swapping its `..data` symlink, which may change every file.
     if (path.split('/').some((part) => part.startsWith('..'))) this.#touch('')
     else if (nameOf(path).kind !== 'ignored') {
       this.#unfinished.note(event, path)
@@ -304,6 +308,7 @@ class TreeWatcher implements TreeWatch {
   async #scan(): Promise<void> {
     const [begun, seen] = [this.#clock.monotonic(), this.#seen]
     const tree = await this.#reader.scan().catch(() => undefined)
+    // Use the scan only if no event is pending and no read has finished meanwhile. Otherwise it may be stale.
     if (!this.#changes && this.#seen === seen) {
       if (tree) this.#touchDifferences(tree)
       else this.#touch('')

@@ -27,6 +27,7 @@ export function decodeSource(bytes: Uint8Array): Decoded {
   const head = Buffer.from(bytes.subarray(0, 4)).toString('hex')
   const message = signatures.find(([pattern]) => pattern.test(head))?.[1]
   if (message) return { remark: { rule: 'text/utf8', message } }
+  // UTF-16 shows in its byte order mark, or in the zero byte of a first character from ASCII.
   const encoding = /^(?:fffe|..00)/.test(head) ? 'utf-16le' : /^(?:feff|00)/.test(head) ? 'utf-16be' : 'utf-8'
   let text: string
   try {

@@ -25,6 +25,7 @@ const sizes: Readonly<Record<string, bigint>> = {
 
 interface Unit {
   readonly suffixes: Readonly<Record<string, bigint>>
+  /** The size of one unit in milliseconds or bytes. */
   readonly scale: bigint
   /** For messages. */
   readonly examples: string

@@ -85,6 +85,7 @@ function withDraft07Keywords(source: JsonObject): JsonObject {
   const { $defs, prefixItems, items, dependentSchemas, dependentRequired, ...rest } = source
   const definitions = { ...objectOf(rest.definitions), ...objectOf($defs) }
   const dependencies = { ...objectOf(rest.dependencies), ...objectOf(dependentRequired), ...objectOf(dependentSchemas) }
+  // Draft-07 lacks `unevaluatedProperties`. It equals `additionalProperties` only in a schema that includes no others.
   const isPlain = !schemaListKeywords.some((word) => word in rest) && !('if' in rest) && !('$ref' in rest)
   const closed = isPlain && !('additionalProperties' in rest) ? rest.unevaluatedProperties : undefined
   return {

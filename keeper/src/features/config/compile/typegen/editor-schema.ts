@@ -84,6 +84,7 @@ const wholeOnly = /^(?:required|minProperties|dependencies|if|then|else|not)$/
 const overlayDialect = (whole: string): Dialect => ({
   finish: (schema, pointer) => {
     const { oneOf, ...rest } = pointer === '' ? schema : allowPlaceholders(schema)
+    // A partial object may fit several branches, so `oneOf` becomes `anyOf`.
     const choice = oneOf === undefined ? rest : { ...rest, allOf: [...list(rest.allOf), { anyOf: oneOf }] }
     return isObject(choice.properties) ? { ...choice, properties: deletable(choice.properties) } : choice
   },

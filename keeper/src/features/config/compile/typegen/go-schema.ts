@@ -4,6 +4,7 @@ import { any, type DurationUnit, type GoField, type GoType, plain } from './go-t
 /** A named type that the module declares. */
 export interface GoDeclaration {
   readonly name: string
+  /** The fields of a struct, or the type that this name is declared as. */
   readonly shape: readonly GoField[] | GoType
   readonly isAlias?: boolean
 }
@@ -127,6 +128,7 @@ class GoSchema {
       const struct: GoType = { kind: 'struct', name }
       return this.#open.has(ref) ? { kind: 'pointer', of: struct } : struct
     }
+    // A recursive reference that is not a struct has no name to refer to.
     if (this.#open.has(ref)) return any
     this.#open.add(ref)
     const type = this.#target(ref, path)

@@ -95,6 +95,7 @@ function aligned(fields: readonly GoField[], typeOf = realType, isForSdk = false
 
 /** Returns a field's struct tag. With `keeper:"required"`, the SDK rejects a value that lacks the member. */
 function tag({ key, isOptional }: GoField, isForSdk: boolean): string {
+  // `json:"-"` would omit the field. `json:"-,"` names the key `-`.
   const json = `json:"${key}${isOptional ? ',omitempty' : key === '-' ? ',' : ''}"`
   return `\`${json}${isForSdk && !isOptional ? ' keeper:"required"' : ''}\``
 }

@@ -162,6 +162,7 @@ class SchemaTypes {
   }
 
   #array(schema: JsonObject): string {
+    // `first` are the items of a tuple: an array in `items` in draft-07, or `prefixItems` in 2020-12.
     const first = isArray(schema.items) ? schema.items : list(schema.prefixItems)
     const rest = isArray(schema.items) ? schema.additionalItems : schema.items
     if (first.length === 0) return arrayOf(this.typeOf(rest))

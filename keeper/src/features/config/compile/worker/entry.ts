@@ -9,9 +9,11 @@ import { readCache, writeCache } from './cache-file.js'
 import { type CompileRequest, type CompileResponse, changesBetween, type ThreadData, withChanges } from './messages.js'
 
 const { labels, progress, cacheFile } = workerData as ThreadData
+/** Shared with the main thread. [0] is the index of the current file, or -1. [1] counts the files begun. */
 const progressCounters = new Int32Array(progress)
 let files: ReadonlyMap<string, SourceFile> = new Map()
 let indexOf: ReadonlyMap<string, number> = new Map()
+/** The configs that the main thread has, as of the last successful response. */
 let sent: ReadonlyMap<string, ConfigWithBlobs> = new Map()
 
 const compiler = new IncrementalCompiler(

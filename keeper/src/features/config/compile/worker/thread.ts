@@ -44,6 +44,7 @@ const threadUrl = (): string => {
  */
 export class CompileThread {
   readonly #worker: Worker
+  /** Shared with the thread. [0] is the index of the current file, or -1. [1] grows with each file begun. */
   readonly #progress = new Int32Array(new SharedArrayBuffer(8)).fill(-1)
   /** By path. */
   #files: ReadonlyMap<string, SourceFile> = new Map()
@@ -159,6 +160,7 @@ export class CompileThread {
   #end(path: string, tree: SourceTree): ThreadEnd | KeeperError {
     const failure = this.#failure
     const isMemory = (failure as NodeJS.ErrnoException | undefined)?.code === 'ERR_WORKER_OUT_OF_MEMORY'
+    // An exit that was not requested and has no error is also reported as a lack of memory.
     if (this.#endedBy !== undefined || isMemory || !failure) return new ThreadEnd(this.#endedBy ?? 'memory', path, tree)
     return new KeeperError('E_INTERNAL', `the compiler's thread failed: ${failure.message}`, {}, { cause: failure })
   }
