@@ -17,6 +17,7 @@ import type { ActionName, ActionRequest, ActionResult, Details } from './types.j
 type Permits = (context: RequestContext, target: string) => Promise<Details['permission']>
 
 export interface Action {
+  /** The fields that the request must have. `login` means that the caller must have logged in. */
   readonly needs: readonly ('login' | keyof ActionRequest)[]
   readonly permits: Permits
   readonly run: (context: RequestContext, request: ActionRequest) => Promise<ActionResult>
@@ -29,6 +30,7 @@ const on =
   (namesOf: NamesOf, ...permissions: [Permission, ...Permission[]]): Permits =>
   async (context, target) => {
     const { rights } = context
+    // The empty name stands for all names. An empty result means that the caller lacks no permission.
     if (rights.may('all', '')) return {}
     const name = (await namesOf(target, context)).find((one) => !permissions.some((may) => rights.may(may, one)))
     if (name === undefined) return {}

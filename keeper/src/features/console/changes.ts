@@ -5,6 +5,7 @@ import { roleFileName } from '../../model/role.js'
 import type { Facts } from './facts.js'
 import type { Change } from './types.js'
 
+/** `name` is the config by which the page names the change set. `others` counts its remaining configs. */
 export function changeOf(set: ChangeSetView__Output, name: string = set.names[0] ?? set.removed[0] ?? ''): Change {
   const { action, author, reason, names, removed } = set
   return {

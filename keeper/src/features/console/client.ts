@@ -73,7 +73,7 @@ export class Client {
     return result
   }
 
-  /** Lines of the timeline, newest first. */
+  /** Timeline events, newest first: those after the revision `after`, or the `last` newest. If both are 0, all. */
   async events(after = 0, last = 0, of?: { process: string; configs: string[] }): Promise<TimelineEvent[]> {
     const batches = await this.all('control', 'Events', { after, last, orOld: true, ...of })
     return batches.flatMap(({ events }) => events.map(withNumbers)).reverse()

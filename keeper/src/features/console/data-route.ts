@@ -139,6 +139,7 @@ export class DataRoute implements Route {
       const etag = `"${createHash('sha256').update(body).digest('base64url')}"`
       const headers = { ...noStore, etag, 'keeper-read-ms': overview.facts.nowMs }
       if (!knownTags(request).includes(etag)) return valueAnswer(body, headers)
+      // Overviews are cached, so the same object means that nothing has been read since.
       for (const seen = overview; overview === seen; overview = await this.#overview(exchange, view.depth)) {
         if (clock.monotonic() >= end) return emptyAnswer(304, headers)
         await delay(clock, limits.consoleLookMs, signal)
@@ -163,6 +164,7 @@ export class DataRoute implements Route {
         'the console does this only after a login: set up access, or use the command line',
       )
     const result = await action.run(this.#contextOf({ ...exchange, requestId: asked.requestId }), asked)
+    // A plan changes nothing. After any other action the page must see the new state at once.
     if (!result.plan) for (const readings of Object.values(this.#readings)) readings.refill()
     return valueAnswer(jsonOf(result), noStore)
   }

@@ -53,6 +53,7 @@ async function configs({ client, query }: RequestContext<'configs'>): Promise<De
 }
 
 async function value({ client, query }: RequestContext<'value'>): Promise<Details['value']> {
+  // `as` is either labels, such as `zone=bj`, or an instance name.
   const { as = '' } = query
   const viewer = as.includes('=') ? { asLabels: parseLabels('as', as) } : { asInstance: as }
   const { revision, values } = await client.call('changes', 'Explain', {
@@ -110,6 +111,7 @@ async function events({ client, query, nowMs, overview }: RequestContext<'events
   const oddName = process.includes('=') ? process.split('/').at(-1) : undefined
   const ofProcess = process && !oddName ? processRequest(process, (await overview()).facts.ledger) : undefined
   const fold = oneOf(query, 'fold', ['loops', 'none'])
+  // Reads the `last` newest records of the timeline, or all records for 0.
   const read = async (last: number): Promise<TimelineEvent[]> => {
     const lines = (await client.events(after, last, ofProcess)).filter(
       (line) => passes(line) && (!oddName || line.names.includes(oddName)),

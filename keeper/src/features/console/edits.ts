@@ -85,6 +85,7 @@ async function dryRunOf(context: RequestContext<'preview'>): Promise<Planned> {
   if (action === 'rollback')
     return client.call('changes', 'PlanRollback', { name: target, toRevision: wholeNumber(query, 'revision') })
   if (action === 'scale') return scale(context, { target, reason: '', count: wholeNumber(query, 'count') }, true)
+  // The remaining action is `approve`. Its target is a rollout (`r44`) or the id of a parked change set.
   const rollout = (await overview()).facts.rollouts.find(({ revision }) => `r${revision}` === target)
   if (rollout) return { deltas: rollout.names.map((name) => ({ name, kind: 'changed', paths: [] })) }
   return { deltas: (await client.call('control', 'Pending', { id: target })).sets[0]?.deltas ?? [] }
@@ -111,6 +112,7 @@ export async function arrival({ client, query, overview }: RequestContext<'arriv
   const roles = new Set(all.processes.filter(getsIt).map(({ row }) => row.role))
   // Missing heartbeats reveal a hung process before its session expires.
   const blocked = all.processes.filter(({ row }) => row.condition === 'blocked')
+  // Entries with a reason sort first, because only the first entry of each process is shown.
   const missing = [
     ...blocked.filter(getsIt).map(({ row }) => ({ path: row.path, state: row.condition, reason: row.reason })),
     ...view.missing.map((row) => ({ path: pathOf(row), state: row.standing, reason: row.reason })),

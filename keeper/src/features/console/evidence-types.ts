@@ -4,6 +4,7 @@ import type { Sampled } from '../../base/profile/ranking.js'
 
 export interface SeriesPoint {
   readonly wallMs: number
+  /** In cores. */
   readonly cpu: number
   readonly rssBytes: number
   readonly lagMs: number
@@ -31,6 +32,7 @@ export interface Series {
   }[]
   readonly configsMs: number
   readonly unreachable: readonly string[]
+  /** The periods in which a keeper may have lost samples. */
   readonly losses: readonly { readonly member: string; readonly fromMs: number; readonly untilMs: number }[]
 }
 
@@ -86,5 +88,6 @@ export interface Exit {
   readonly planned: boolean
   readonly log: string
   readonly stack: StackTrace | undefined
+  /** How many exits before this one were dropped to save space. */
   readonly omittedBefore: number
 }

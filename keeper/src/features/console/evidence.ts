@@ -20,6 +20,7 @@ const changesOfProcess = async (
 const figuresOf = (
   wire: Pick<SeriesPoint__Output, 'cpu' | 'rssBytes' | 'lagUs' | 'stallUs'>,
 ): Pick<SeriesPoint, 'cpu' | 'rssBytes' | 'lagMs' | 'stallMs'> => ({
+  // The wire format counts thousandths of a core.
   cpu: wire.cpu / 1_000,
   rssBytes: Number(wire.rssBytes),
   lagMs: wire.lagUs / 1_000,
@@ -123,6 +124,7 @@ export async function profile(context: RequestContext<'profile'>): Promise<Detai
     info,
     unreachable: kept.unreachableMembers,
     profile: unpackProfile(kept.profile),
+    // `before` is the sum of the role's CPU profiles from before the requested revision.
     before: kept.before.length > 0 ? addProfiles(kept.before.map((one) => unpackProfile(one.profile))) : undefined,
     changes: (await changesOfProcess(context, info.instance)).filter(({ revision }) => revision <= info.revision),
   }

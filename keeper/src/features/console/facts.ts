@@ -53,6 +53,7 @@ export async function readFacts(client: Client, nowMs: number, depth: Depth): Pr
   }
   const ask = async <Answer>(isPossible: boolean, call: () => Promise<Answer>): Promise<Answer | undefined> =>
     isPossible ? call().catch(failed) : undefined
+  // The gRPC decoder gives 64-bit integers as strings. '0' means that there is a leader.
   const hasLeader = status.noLeaderSinceMs === '0'
   // Roles and samples exist only in the default namespace.
   const hasRoles = client.namespace === DEFAULT_NAMESPACE

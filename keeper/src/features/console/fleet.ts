@@ -90,6 +90,7 @@ export function hostList({ facts: { fleet }, processes }: Fleet, query: Query<'h
       isFound([name, state, ...Object.entries(labels).map((pair) => pair.join('='))].join(' ')),
     )
     .sort(
+      // Hosts that are down come first, then those with the most processes that are not up.
       (a, b) =>
         Number(isDown(b)) - Number(isDown(a)) || b.processes - b.up - (a.processes - a.up) || compare(a.name, b.name),
     )

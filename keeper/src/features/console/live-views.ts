@@ -171,6 +171,7 @@ const orders: Readonly<Record<string, Order>> = {
 /** Returns the process's `zone` label, or `-` if it has none. */
 const zoneOf = ({ labels }: ProcessRow): string => labels.zone || '-'
 
+/** The zone `*` stands for all zones. */
 const isInZone = (row: ProcessRow, zone: string): boolean => zone === '*' || zoneOf(row) === zone
 
 const textOf = ({ path, host, version, condition, member, labels }: ProcessRow): string =>
@@ -201,6 +202,7 @@ function processList({ facts, rows, agents }: Overview, query: Query<'processes'
   }
 }
 
+/** Builds the page's grid of processes, with one row for each role and one column for each zone. */
 function mapOf(rows: readonly ProcessRow[]): Pick<LiveViews['processes'], 'zones' | 'map'> {
   const all = [...new Set(rows.map(zoneOf))].sort(compare)
   const zones = all.length > limits.consoleZonesMax ? ['*'] : all
@@ -261,6 +263,7 @@ const unfinishedOf = ({ ledger }: Facts): ConfigProgress[] =>
 function oneConfig({ facts, problems }: Overview, query: Query<'config'>): LiveViews['config'] {
   const name = query.name ?? problems.find(({ config }) => config)?.subject ?? facts.changeSets[0]?.names.at(-1) ?? ''
   const rows = facts.ledger.filter((row) => row.name === name)
+  // The exceptions are the processes that are known not to run the live value. Those with a reason come first.
   const exceptions = rows
     .filter((row) => !isApplied(row) && row.standing !== 'unknown')
     .sort((a, b) => Number(!a.reason) - Number(!b.reason) || compare(a.instance, b.instance))

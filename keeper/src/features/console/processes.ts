@@ -101,6 +101,7 @@ function rowOf(path: string, reports: Reports, { unreachable, status }: Facts): 
     state,
     condition,
     health,
+    // Show the health check's reason only if the row is wrong or unknown, and the check does not say healthy.
     reason:
       (health !== 'fine' && health !== 'change' && reports.health?.state !== 'healthy' && reports.health?.reason) ||
       life?.reason ||
@@ -113,6 +114,7 @@ function rowOf(path: string, reports: Reports, { unreachable, status }: Facts): 
     configs: ledger.length,
     configsCurrent: ledger.filter(({ current }) => current).length,
     deployed: Boolean(placement),
+    // The epoch is a 64-bit integer, which arrives as a string. '0' means that the process has no slot.
     ...(life && life.epoch !== '0' && { slot: { number: life.slot, epoch: Number(life.epoch) } }),
     ...(usage && { cpu: usage.cpu / 1_000, rssBytes: Number(usage.rssBytes), lagMs: usage.lagUs / 1_000 }),
     ...(placement?.restartDue && { restartDue: true }),

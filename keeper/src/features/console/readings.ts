@@ -29,6 +29,7 @@ interface Reading<Value> {
 export class Readings<Value> {
   readonly #options: ReadingsOptions<Value>
   readonly #all = new Map<string, Reading<Value>>()
+  /** Counts the cached keys of each principal, so that one client cannot use up the limit. */
   readonly #shares = new Shares()
   /** When the budget has recovered from all readings so far. */
   #paidAt = 0
@@ -66,6 +67,7 @@ export class Readings<Value> {
     if (ageMs < limits.consoleAgeMsMin) return false
     // Periodic refreshes use at most half of the budget, so that the rest is available after a change.
     if (ageMs >= Math.max(limits.consoleAgeMsMax, 2 * costMs * this.#all.size)) return true
+    // The budget is overdrawn by more than one burst, so even a change does not cause a read.
     if (this.#paidAt - now > limits.consoleBurstMs) return false
     // Acks arrive after a change without raising the revision, so refresh at doubling intervals after each change.
     return revision !== this.#options.revision() || ageMs >= doneAt - changedAt

@@ -9,6 +9,7 @@ export type * from './action-types.js'
 export type * from './evidence-types.js'
 export type { Change }
 
+/** `change` means that the process is in a transition, such as a start or an update, or was stopped on purpose. */
 export type Health = 'wrong' | 'unknown' | 'change' | 'fine'
 export type Counts = Record<Health, number>
 
@@ -42,8 +43,10 @@ export interface ProcessRow {
   readonly reason: string
   readonly host: string
   readonly labels: Readonly<Record<string, string>>
+  /** The name of the keeper that the process is connected to. */
   readonly member: string
   readonly startedUnixMs: number
+  /** The number of its configs. `configsCurrent` counts those that it runs at the live value. */
   readonly configs: number
   readonly configsCurrent: number
   /** True if an agent runs the process. */
@@ -126,16 +129,21 @@ export interface ConfigProgress {
 export interface Rollout extends Authored {
   readonly role: string
   readonly state: string
+  /** Who paused or ended the rollout. `stateReason` says why, and `stateMs` says when. */
   readonly stateBy: string
   readonly stateReason: string
   readonly waitsFor: string
   readonly revision: number
   readonly stateMs: number
+  /** The number of steps that have begun. */
   readonly step: number
   readonly steps: number
+  /** The number of processes that have the change, out of `processes`. */
   readonly have: number
   readonly processes: number
+  /** The number of unreachable processes, which the rollout skips. */
   readonly silent: number
+  /** How long the current step has been healthy. `watchMs` is how long it must stay healthy. */
   readonly goodMs: number
   readonly watchMs: number
   readonly exits: number
@@ -149,8 +157,10 @@ export interface Rollout extends Authored {
 export interface ParkedSet extends Authored {
   readonly id: string
   readonly names: readonly string[]
+  /** The number of configs that it changes. */
   readonly changes: number
   readonly guards: readonly string[]
+  /** True if the live configs have changed since it was parked, so it cannot be approved. */
   readonly stale: boolean
 }
 
@@ -238,6 +248,7 @@ export interface LiveViews {
   }
   readonly config: {
     readonly progress: ConfigProgress
+    /** Some of the processes that are known not to run the live value. */
     readonly exceptions: readonly LedgerRow[]
     /** The problems that a change of this config most likely caused, except those in `exceptions`. */
     readonly problems: readonly Problem[]
@@ -306,6 +317,7 @@ export interface Details {
   readonly revisions: { readonly revisions: readonly RevisionFigures[]; readonly unreachable: readonly string[] }
   readonly profiles: {
     readonly profiles: readonly ProfileInfo[]
+    /** Who switched profiling off; empty if profiles are allowed. */
     readonly offBy: string
     readonly unreachable: readonly string[]
   }

@@ -93,6 +93,7 @@ export class DiscoverHttp implements Route {
       const seen = wanted.look()
       const found = await this.#find(question)
       const etag = tagOf(found)
+      // `known` has the ETags of `If-None-Match`, where `*` matches any list.
       if (!known.includes(etag) && !known.includes('*'))
         return valueAnswer(Buffer.from(`${JSON.stringify(found)}\n`), { etag })
       const hasChanged = (version: Version) => version !== seen
@@ -101,6 +102,7 @@ export class DiscoverHttp implements Route {
       const next = hasChanged(wanted.look())
         ? wanted.look()
         : await this.#polls.next(wanted, hasChanged, leftMs, response)
+      // `next` is undefined if the wait ended without a change.
       if (next instanceof KeeperError) throw next
       if (next === undefined || leftMs <= 0) return emptyAnswer(304, { etag })
     }

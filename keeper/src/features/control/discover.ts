@@ -35,6 +35,7 @@ export class Discovery {
     if (names) {
       const byName = new Map(known.map(({ instance }) => [instance.name, instance]))
       // Omit an instance that has exited since the strategy chose it.
+      // A `count` of 0 means all.
       return names.slice(0, count || names.length).flatMap((name) => byName.get(name) ?? [])
     }
     const ask = {

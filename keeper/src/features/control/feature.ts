@@ -49,6 +49,7 @@ export function controlFeature(
   const find = (question: DiscoverQuery): Promise<readonly Instance[]> => discovery.find(question)
   const { progressOf, servedCommands } = commands
   const context: OperationsContext = { ...platform, progressOf, servedCommands, discover: find, presence, onResume }
+  // A member answers this call once it has applied `revision` and has sent its pending discovery updates.
   const seen = new MemberCall(member, 'control.seen', async (revision: number) => {
     if (member.store.revision('system') < revision) await member.linearizableRead()
     await presence.batches.sent()

@@ -180,6 +180,7 @@ const stateFields = ({ state, away, slot, epoch }: Presence): PeerView => ({
   epoch,
 })
 
+/** The name of a process's first address; empty if it has only one, because then there is no choice. */
 const firstOfSeveral = ([first = '', second]: readonly string[]): string => (second === undefined ? '' : first)
 
 const wholePeer = ({ number, presence }: Row): PeerView => ({

@@ -36,6 +36,8 @@ export class SessionEnds implements Controller {
     this.#sinceMs = clock.monotonic()
     return {
       changed: ({ kv, prevKv }) => {
+        // A session ends when its `instance` record is deleted, or is rewritten under another lease. A lease's id is
+        // its session's id. After a rewrite, the replaced process may work on until its own lease runs out.
         if (!prevKv || kv?.lease === prevKv.lease) return false
         const atMs = clock.monotonic()
         const trustedMs = kv ? member.leaseRemainingMs('system', prevKv.lease) : 0
@@ -52,8 +54,10 @@ export class SessionEnds implements Controller {
   /** For how long the holder may still work: 0 if it has ended, infinite while its session lives. */
   waitMs({ session, ttlMs }: Holder): number {
     const { member, clock } = this.#actor
+    // An empty `session` means that the holder is known to have ended.
     if (session === '') return 0
     if (hasRecord(member.store, 'session', session)) return Number.POSITIVE_INFINITY
+    // If this member missed the end, it waits a full TTL from the time when it began to observe.
     const { atMs = this.#sinceMs, trustedMs = ttlMs } = this.#ends.get(session) ?? {}
     return Math.max(0, Math.ceil(atMs + trustedMs - clock.monotonic()))
   }

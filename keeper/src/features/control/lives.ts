@@ -96,6 +96,7 @@ export class LifecycleTracker implements Controller {
     const known = this.#of(session)
     const local = known ?? { session, path, life, commands: [], assigned: '', isDisconnected: false }
     const isSame = recordedKeys.every((key) => known?.life[key] === life[key])
+    // `probes` counts the successful probes.
     if (life.probes > local.life.probes) local.probedAt = this.#clock.monotonic()
     local.life = life
     if (!life.sameCommands) local.commands = life.commands
@@ -141,6 +142,7 @@ export class LifecycleTracker implements Controller {
     if (kind === 'life') for (const local of named) this.#due.add(local)
     else for (const local of named) this.#assign(local)
     // A changed role file or a stop of a whole role affects that role's processes. A pause affects all processes.
+    // A `stopped` record is about a whole role if its path has no instance part.
     const role = kind === 'config' ? roleOfFile(path) : kind === 'stopped' && path === roleOf(path) && path
     if (role || kind === 'paused')
       for (const local of this.#local.values()) if (!role || roleOf(local.path) === role) this.#assign(local)
@@ -193,6 +195,7 @@ export class LifecycleTracker implements Controller {
       !isControlPaused(store)
     return {
       stopped: stopped !== undefined || resized,
+      // `resized` also covers a handover: the process stops only in order to release its slot.
       resized: resized && !stopped,
       atOnce: stopped?.atOnce === true,
       reason: stopped ? `${stopped.author}: ${stopped.reason}` : '',
@@ -261,6 +264,7 @@ function withTimes(record: LifeRecord, stored: LifeRecord | undefined, nowMs: nu
   const before = stored?.session === record.session ? stored : undefined
   const lastReason = record.state === 'starting' ? (before?.reason ?? before?.lastReason) : undefined
   const next = { ...record, ...(lastReason !== undefined && { lastReason }) }
+  // Says which of three faults are present: a disconnection, a probe fault, a failed start.
   const troubleOf = (life: LifeRecord | undefined): string =>
     [life?.away, life?.probeFault, life?.reason ?? life?.lastReason].map((one) => one !== undefined).join()
   const sinceWallMs = troubleOf(next) === troubleOf(before) ? before?.sinceWallMs : nowMs

@@ -25,6 +25,7 @@ export const lockReaper = ({ member: { store } }: Actor, ends: SessionEnds): Con
       },
       async reconcile() {
         const checked = new Set(ended)
+        // A lock's record stays after a release. Its `session` is then empty.
         const names = [...sessions].flatMap(([name, session]) => (session !== '' && checked.has(session) ? [name] : []))
         let againInMs = Number.POSITIVE_INFINITY
         for (const batch of batchesOf(names, limits.holdersPerTxnMax)) {

@@ -60,6 +60,7 @@ export class Locks {
     await transact(this.#actor, { principal }, (tx) => {
       const lock = tx.get('lock', name)
       if (lock?.path !== pathOf(identity) || !isProcessOf(lock, String(id), identity.incarnation)) return
+      // The record stays with an empty `session`, which marks the lock as free and keeps its epoch.
       if (lock.session !== '' && (epoch === 0 || epoch === lock.epoch)) tx.set('lock', name, { ...lock, session: '' })
     })
   }
@@ -70,6 +71,7 @@ export class Locks {
     if (before && this.#ends.waitMs(before) > 0) return before
     // A session that has ended or moved to a newer stream meanwhile must not get the lock.
     if (!tx.get('session', String(id))) throw new KeeperError('E_SESSION_UNKNOWN', 'the session of this process ended')
+    // Only a new name counts against the limit. Above it, a reserve is left for clients that have few locks.
     if (
       !before &&
       !hasRoom(limits.locksMax, countRecords(tx.store, DEFAULT_NAMESPACE, 'lock'), () => ownLocks(tx, rights))

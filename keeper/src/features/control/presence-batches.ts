@@ -49,6 +49,7 @@ export class PresenceBatches implements Controller {
     const now = this.#clock.monotonic()
     let nextMs = Number.POSITIVE_INFINITY
     for (const role of this.#waiting) {
+      // This is a token bucket: the role may send once it is less than one full burst away from `#burstReadyAt`.
       const waitMs = (this.#burstReadyAt.get(role) ?? now) - (limits.presenceBurstMax - 1) * pauseMsOf(role) - now
       if (waitMs > 0) nextMs = Math.min(nextMs, Math.ceil(waitMs))
       else this.#send(role)
@@ -66,5 +67,6 @@ export class PresenceBatches implements Controller {
   }
 }
 
+/** The pause grows with the number of followers, because each batch costs one frame for each of them. */
 const pauseMsOf = ({ followerCount }: FollowedRole): number =>
   Math.max(limits.presenceBatchMs, (1_000 * followerCount) / limits.presenceFramesPerSecond)

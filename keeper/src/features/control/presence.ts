@@ -30,6 +30,7 @@ export class PresenceFeed implements Controller {
   /** For each followed role that accepts ZooKeeper registrations: the merged list of registrations and processes. */
   readonly #rosters = new WeakMap<FollowedRole, Roster>()
   readonly #sources: RosterSources
+  /** The last id that was given to an instance. Frames refer to instances by these ids. */
   #numbers = 0
 
   constructor(
@@ -148,6 +149,7 @@ export class PresenceFeed implements Controller {
     if (!role) return
     const roster = this.#rosters.get(role)
     if (roster) {
+      // A change of this process may hide or reveal the ZooKeeper registrations at its addresses.
       const others = roster.read(name).flatMap((address) => roster.namesAt(address))
       this.#update(role, new Set([name, ...others]), (one) => roster.shown(one))
     } else {
@@ -168,6 +170,7 @@ export class PresenceFeed implements Controller {
     const role = this.#roles.get(name)
     if (!role) return
     const roster = this.#rosters.get(role)
+    // Without an address, any registration of the role may have changed.
     if (address === undefined) this.#refreshRole(role)
     else if (roster) this.#update(role, roster.namesAt(address), (one) => roster.shown(one))
   }

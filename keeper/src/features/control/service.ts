@@ -86,6 +86,7 @@ export function operationsService(context: OperationsContext, all: Calls): Omit<
       await member.linearizableRead({ signal })
       const mayRead = ({ path }: { path: string }): boolean => rights.may('read', path)
       const newest = readRecords(member.store, namespace, 'command')
+        // The client must be allowed to read every target, or the target text if no process matched.
         .filter(({ record: { targets, target: path } }) => (targets.length > 0 ? targets : [{ path }]).every(mayRead))
         .sort((a, b) => b.record.wallMs - a.record.wallMs)
         .slice(0, limit || limits.eventsPerPage)
@@ -217,6 +218,7 @@ function setStopped(
   const { store, wallMs } = tx
   const isOwn = (path: string): boolean => rights.may('command', path)
   const found = selectPaths(store, target).filter(isOwn)
+  // `named` is set if the target is the path of a role or an instance, and not a label selector.
   const named = parseSelector(target).path
   const lifted = stopped ? [] : stopsOf(store, target, found).filter(isOwn)
   if (found.length === 0 && lifted.length === 0)
@@ -245,6 +247,7 @@ function stopsOf(store: StoreReader, target: string, found: readonly string[]): 
   const role = all.find((stop) => stop !== target && found.some((path) => path.startsWith(`${stop}/`)))
   if (role) throw new KeeperError('E_CONFLICT', `the whole role ${role} is stopped: \`keeper start ${role}\` starts it`)
   if (parseSelector(target).path) return all.filter((path) => `${path}/`.startsWith(`${target}/`))
+  // A bare instance name that matches no process may still have a stop record.
   return found.length > 0 ? [] : all.filter((path) => path.split('/')[2] === target)
 }
 

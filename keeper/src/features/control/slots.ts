@@ -73,6 +73,7 @@ export const slotController = ({ member: { store } }: Actor, ends: SessionEnds):
   open({ transact }) {
     const due = new Set(readRoleNames(store))
     const fill = async (role: string): Promise<number> => {
+      // `waitMs` stays 0 if the transaction fails, so the role stays due.
       let waitMs = 0
       due.delete(role)
       try {
@@ -101,6 +102,7 @@ function planSlots(tx: Tx, role: string, ends: SessionEnds): number {
   tx.dependOn('config', roleFileName(role))
   const all = readSlots(store, role).map((slot) => {
     const { life, record } = slot
+    // `waitMs` is how long the holder may still work: 0 if the slot is free, and infinite while the holder lives.
     const waitMs = life ? (hasGivenBack(life, record.epoch) ? 0 : Number.POSITIVE_INFINITY) : ends.waitMs(record)
     return { ...slot, waitMs }
   })
@@ -116,6 +118,7 @@ function planSlots(tx: Tx, role: string, ends: SessionEnds): number {
   const next = candidates.slice(0, Math.min(free.length, limits.holdersPerTxnMax))
   // An unhealthy holder is better than none, so it stops only for a standby whose last start did not fail.
   const standbys = candidates.filter(({ life }) => life.reason === undefined).length
+  // `spare` counts the standbys that neither a free slot nor a pending handover needs.
   const spare = standbys - free.length - taken.filter(({ record }) => record.handOver).length
   const handingOver = new Set(
     unhealthy

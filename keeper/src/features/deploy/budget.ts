@@ -44,6 +44,7 @@ export function spendBudget(
   const holdsSlot = ({ life }: DeployedInstance): boolean =>
     hasSlots && life !== undefined && life.state !== 'standby' && life.epoch !== undefined
   const rank = ({ instance, next }: Disruption): number =>
+    // A lower rank goes first. `leaving` marks a move to another host.
     is(instance, 'unhealthy') ? 0 : 1 + (next.leaving ? 0 : 2) + Number(holdsSlot(instance))
   const due = new Set(disruptions.map(({ instance }) => instance))
   const standbys = instances.filter((instance) => !holdsSlot(instance) && !missing.has(instance) && !due.has(instance))
@@ -67,6 +68,7 @@ export function spendBudget(
     // An unhealthy process counts as missing already, but may still serve. So only the starting ones limit its restart.
     if (is(instance, 'unhealthy')) return starting.size < away ? undefined : waitFor(starting, away)
     if (missing.size >= away) return waitFor(missing, away)
+    // Without a spare standby, a slot holder stops only when no instance is missing.
     if (holdsSlot(instance) && spare <= 0 && missing.size > 0) return waitFor(missing, missing.size)
     if (holdsSlot(instance)) spare--
     return undefined

@@ -21,6 +21,7 @@ export type Verdict =
 export const TOO_OLD = 'its agent or a keeper is older than 0.6.0'
 
 function userFault(ability: AbilityRecord, role: string, program: Program): string | undefined {
+  // With `bindings`, the agent allows some users only for certain roles. `shareOf` selects those of this role.
   const { users, defaultUser } = ability.bindings ? shareOf(ability, role) : ability
   const { user = defaultUser } = program
   if (user === undefined) return `deploy.user is missing: its agent allows ${users.join(', ')}`
@@ -63,6 +64,7 @@ export class HostChecks {
     const joinedMs = hosts.get(host)?.sinceWallMs ?? 0
     if (abilities && !abilities.has(host) && Math.abs(nowMs - joinedMs) < limits.hostSettleMs)
       return { state: 'pending', askedWallMs: joinedMs }
+    // An agent that is too old for trials passes without one.
     if (!abilities?.get(host)?.features.includes('trials')) return { state: 'able' }
     const path = trialPath(host, roleOf(instance.path), revision)
     this.neededTrials.set(path, program)

@@ -128,6 +128,7 @@ function folderToDelete(fleet: Fleet, folders: readonly [Folder, ...Folder[]], {
   const folder = folders.find((one) => host === '' || one.host === host)
   if (!folder) throw new KeeperError('E_NOT_FOUND', `${name} has no data folder on ${host}, only on ${hosts}`)
   const { placement } = instanceAt(fleet, folder.path) ?? {}
+  // A placed instance with data needs its folder, unless it is pinned to another host and has left this one.
   if (placement?.program.data && (folder.state !== 'left' || placement.host === folder.host))
     throw conflict(
       `${name} uses its data on ${folder.host}: lower the count of its role, remove the role, or keeper data move ${name} first`,

@@ -194,6 +194,7 @@ export function readInstance(store: StoreReader, path: string, role: Role | unde
       state: holderState(life, role?.hasSlots === true),
       ...slotOf(process, role),
     },
+    // A stop by the agent only drains the current process. It is not an operator's stop.
     stopped: stopped?.byAgent ? undefined : stopped,
     pin: readRecord(store, namespace, 'pin', path)?.record,
     ended: live ? undefined : readRecord(store, namespace, 'lastword', path)?.record,
@@ -207,6 +208,7 @@ function slotOf({ live, life, placement }: Process, role: Role | undefined): Pic
   return { slot: { number: life.slot, epoch: life.epoch ?? 0, of: role?.slots ?? 0, incarnation } }
 }
 
+/** `joined`: no lifecycle is reported. `ready`: active, or a standby whose start did not fail. `busy`: all else. */
 function holderState(life: LifeRecord | undefined, hasSlots: boolean): Holder['state'] {
   if (!life || life.state === 'joined') return 'joined'
   const standsBy = life.state === 'standby' && hasSlots && life.reason === undefined

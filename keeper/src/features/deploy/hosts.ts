@@ -14,6 +14,7 @@ import type { Fleet } from './fleet.js'
 /** Returns the host records that must change. A host is silent if its agent and all its processes lack a session. */
 export function changedHosts(
   { hosts, agents, instances, nowMs }: Fleet,
+  /** False while the cluster version is too old for `principals` in host records. */
   keepsPrincipals = true,
 ): Map<string, HostRecord> {
   const withLiveProcess = new Set(
@@ -25,6 +26,7 @@ export function changedHosts(
   for (const name of [...new Set([...hosts.keys(), ...agents.keys()])].slice(0, limits.hostsMax)) {
     const [before, agent] = [hosts.get(name), agents.get(name)]
     const state = agent ? 'up' : withLiveProcess.has(name) ? 'no agent' : 'silent'
+    // `isSilent` also covers the state `lost`, which must not go back to `silent`.
     if (state === 'silent' && isSilent(before)) continue
     const principals = (agent ?? before)?.principals?.filter((one) => one !== ANONYMOUS) ?? []
     const host: HostRecord = {

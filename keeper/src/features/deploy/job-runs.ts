@@ -23,6 +23,7 @@ export function writeJobRuns(tx: Tx, path: string, before: PlacementRecord, next
     JSON.stringify(next?.job?.[key]) === JSON.stringify(before.job?.[key]) ? [] : (next?.job?.[key] ?? []),
   )
   const isRestore = next !== undefined && next.storeEpoch !== before.storeEpoch
+  // `isDue` is true during a run. The run continues, unless a restore replaced it with another generation.
   const goesOn = next?.job?.isDue === true && !(isRestore && next.generation !== before.generation)
   // jobs.ts records runs that end normally. Here the instance was removed, or the run had ended before a restore.
   if (before.job?.isDue && !goesOn && records.length === 0) {
@@ -39,6 +40,7 @@ export function writeJobRuns(tx: Tx, path: string, before: PlacementRecord, next
   const written = new Map(records.map((one) => [`${path}/${String(one.firingWallMs).padStart(15, '0')}`, one]))
   for (const [key, record] of written) tx.put(recordKey(namespace, 'jobrun', key), 'jobrun', record)
   const others = readPaths(tx.store, namespace, 'jobrun', path).filter((key) => !written.has(key))
+  // The end index is negative, so the slice leaves the newest records, up to `jobRunsKept` with the new ones.
   for (const key of others.slice(0, written.size - limits.jobRunsKept)) tx.delete(recordKey(namespace, 'jobrun', key))
 }
 

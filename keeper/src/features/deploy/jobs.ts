@@ -81,6 +81,7 @@ class JobPlanner {
     const { nowMs, restore } = this.#fleet
     const job = this.#job
     const release = this.#role.releaseFor(instanceOf(path))
+    // A kept placement runs a program that was found after a restore, and that the snapshot does not want.
     const isNewFile = release.revision !== placement.revision || isKept(placement)
     const at = textOf(this.#schedule)
     // A changed schedule starts from now. Otherwise it would fire for a time that has already passed.
@@ -100,11 +101,13 @@ class JobPlanner {
     // An empty step lets the general planner move the job before it fires. A job with data waits for its host instead,
     // and its firing becomes overdue.
     const isHostDown = hosts.get(placement.host)?.state !== 'up' && !placement.program.data
+    // An empty `host` means that the instance is not placed on any host.
     if (placement.host !== '' && (isHostDown || !this.#context.fitsHost)) return {}
     const { passed, next } = this.#firings(nowMs)
     const [firing] = passed
     if (stopped && firing)
       return { next: { ...this.#skip(passed, `stopped by ${stopped.author}`), restart: undefined } }
+    // Of several missed firings, only the newest runs.
     if (passed.length > 1) return { next: this.#skip(passed.slice(0, -1), 'the keepers were down or paused') }
     if (stopped || (!firing && placement.restart === undefined)) {
       const wait = typeof next === 'number' ? `runs at ${new Date(next).toISOString()}` : next
@@ -112,6 +115,7 @@ class JobPlanner {
       return { wait: fault?.kind === 'job-failed' ? `${wait} · its last run failed: ${fault.reason}` : wait }
     }
     const untilWallMs = typeof next === 'number' ? next : undefined
+    // Without a firing, `keeper restart` has asked for this run. `restart` holds its reason.
     const run = { firingWallMs: firing ?? nowMs, cause: firing ? undefined : placement.restart, untilWallMs }
     const job = { ...this.#job, isDue: true, afterWallMs: firing ?? this.#job.afterWallMs, run, skipped: undefined }
     return { next: { ...this.#context.nextGeneration(run.cause ?? 'its time has come'), job } }
@@ -158,6 +162,7 @@ class JobPlanner {
     const { nowMs } = this.#fleet
     const { startedWallMs, endedWallMs } = attemptsHere(this.#instance)
     if (!hasEnded(this.#instance) || startedWallMs === undefined || endedWallMs === undefined) return nowMs
+    // The host's clock may be wrong, so use only the duration that the agent measured.
     return Math.min(nowMs, this.#instance.placement.wallMs + endedWallMs - startedWallMs)
   }
 

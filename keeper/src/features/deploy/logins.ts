@@ -21,6 +21,7 @@ export async function loginFor(
   const { store } = member
   const host = readRecord(store, namespace, 'host', name)?.record
   const placed = readRecords(store, namespace, 'placement').filter(({ record }) => record.host === name)
+  // The role must name this artefact and login. It must also be placed on the host, or fit the host.
   const isGiven = [...readDeployedRoles(store).values()].some(
     (role) =>
       mayRun(role.name) &&

@@ -14,6 +14,7 @@ import type { Masking } from '../../session/wire/free-text.js'
 export interface LogSource {
   readonly host: string
   readonly path: string
+  /** The keys that encrypt the cursor. Without them, the cursor is plain text and carries no withheld bytes. */
   readonly keys: SealingKeys | undefined
   /** Fetches a page from the agent, with a mask that covers all secrets up to the time of that page. */
   read(cursor: string): Promise<{ readonly page: LogPage; readonly masking: Masking }>
@@ -67,6 +68,7 @@ export async function readLogPage(source: LogSource, given: string): Promise<Log
  * begins with the rest of that mask, and the withheld start of the secret is masked too.
  */
 function joined(held: Buffer, page: Buffer): Buffer {
+  // The agent overwrites a secret with the mask's asterisks, and pads it to the secret's length with `FILLER`.
   const [rest = ''] = new RegExp(`^\\*{0,2}${String.fromCharCode(FILLER)}`).exec(page.toString('latin1', 0, 3)) ?? []
   if (held.length === 0 || rest === '') return Buffer.concat([held, page])
   return Buffer.concat([Buffer.from(MASK), page.subarray(rest.length)])

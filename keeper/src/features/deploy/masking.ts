@@ -43,6 +43,7 @@ export function maskedReport(
     trials: trials.filter(({ id }) => mayRun(roleOfTrial(id))),
     fetched: fetched.filter(({ artefact: { role } }) => role === undefined || mayRun(String(role))),
   }
+  // `maskFreeText` changes its argument in place, which is why the content was cloned.
   for (const run of own.runs) maskFreeText(run, () => maskOfInstance(store, masks, host, run.path))
   // A trial is an agent's preflight check of a program.
   for (const trial of own.trials) maskFreeText(trial, () => ofRoles([roleOfTrial(trial.id)]))

@@ -42,6 +42,7 @@ export class Moves {
     this.#leaderForMs = leaderForMs
   }
 
+  /** The host that the instance is tied to by its data; undefined if it may run on any host. */
   pinOf(instance: DeployedInstance): string | undefined {
     const { program } = this.#releaseOf(instance)
     if (instance.pin || !program.data) return pinOf(instance, program)
@@ -65,6 +66,7 @@ export class Moves {
     const known = pin ?? placement?.movesTo
     const choice =
       known && this.#spread.choose({ instance, release, among: (host) => host === known, skipsTrial: true })
+    // A pinned instance takes this answer even without a host. A moving instance may try other hosts.
     if (choice && (choice.host || pin)) return choice
     if (this.#isSettling()) return { host: '', why: 'waits a moment for more agents' }
     return this.#spread.choose({ instance, release, mayFail: !release.program.data })
@@ -101,6 +103,7 @@ export class Moves {
     }
     const obstacle = pin && whyHostRefuses(this.#fleet, this.#role, pin)
     if (obstacle) return { host: '', why: `its data is on ${pin}, which ${obstacle}` }
+    // If the instance has a pin, only the pinned host qualifies.
     const isOther = (host: string): boolean => host !== placement.host && (pin ?? host) === host && among(host)
     return this.#spread.choose({ instance, release: this.#releaseOf(instance), among: isOther })
   }

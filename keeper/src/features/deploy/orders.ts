@@ -65,6 +65,7 @@ export async function sendOrders(
     // A trial is a preflight check of a program that the scheduler requests from a host's agent.
     if (kind === 'trial') return hostOfTrial(path) === host
     const wasHere = paths?.has(path)
+    // An empty kind means that any record may have changed.
     if (kind === '') paths = undefined
     else if (kind === 'placement' && kv && decodeRecord('placement', kv.value).host === host) paths?.add(path)
     else if (kind === 'placement') paths?.delete(path)
@@ -95,6 +96,7 @@ export async function sendOrders(
 /** Returns the secrets to mask in an instance's log, but only if the agent could read them with its credential. */
 function secretsFor(store: StoreReader, masks: ProcessSecrets, host: string, path: string): Message[] {
   const values = masks.present(namespace, labelsOn(store, host, path))
+  // A `stray` placement is known only from the agent's own claim after a restore, so it gets no secrets.
   if (values.length === 0 || readRecord(store, namespace, 'placement', path)?.record.stray) return []
   return [{ secrets: { path, values } }]
 }
@@ -160,6 +162,7 @@ function withLogsOf({ program: { logs } }: Role, program: Program): Program {
   return logs ? { ...program, logs } : rest
 }
 
+/** `want: 'leave'` tells the agent to leave the process alone: it neither stops the process nor starts a new one. */
 function desiredStateOf(
   { leaving, job, why }: PlacementRecord,
   stopped: DeployedInstance['stopped'],

@@ -41,7 +41,9 @@ export function findFolder(fleet: Fleet, path: string, leaderForMs: number): { h
   if (host && others.length > 0)
     return { why: `${few([host, ...others])} each have a data folder for it: ${moveAdvice(path)}` }
   if (host) return { host }
+  // A store epoch above 1 means that the keepers were restored from a snapshot.
   if (storeEpoch > 1 && leaderForMs < limits.claimMs) return { why: 'waits for the agents to name their data folders' }
+  // A host whose `ability` record is from another store epoch has not reported since the restore.
   const unheard = [...hosts.keys()].filter(
     (one) => (abilities?.get(one)?.storeEpoch ?? storeEpoch) !== storeEpoch && !isBarred(fleet, one, roleOf(path)),
   )

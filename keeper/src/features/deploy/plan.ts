@@ -46,6 +46,7 @@ export function plan(fleet: Fleet, leaderForMs = Number.POSITIVE_INFINITY, only?
     const role = fleet.roles.get(roleName)
     const barred = instances.filter(isPlaced).filter(({ placement }) => isBarred(fleet, placement.host, roleName))
     for (const instance of barred) evictions.set(instance.path, role && evicted(instance, fleet.nowMs))
+    // A role with evictions gets no other step until those are written.
     if (barred.length > 0) continue
     if (role) new RolePlanner(fleet, role, { loads, checks }, result, leaderForMs).plan(instances)
     else for (const instance of instances) if (isPlaced(instance)) planAbandoned(fleet, instance, result)
@@ -251,6 +252,7 @@ class RolePlanner {
     const host = this.#fleet.hosts.get(placement.host)
     const whyLeave = this.#moves.whyLeave(instance)
     const isPinned = this.#moves.isPinnedHere(instance)
+    // A job between runs leaves a host that is down or unfit. Clearing `host` makes a later round choose another.
     const mustIdleJobMove =
       placement.job?.isDue === false && ((host?.state !== 'up' && !isPinned) || !this.#moves.mayRunJob(instance))
     if (isPinned && isSilent(host))

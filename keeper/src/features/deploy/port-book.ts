@@ -27,6 +27,7 @@ type InstancesByHost = ReadonlyMap<string, readonly DeployedInstance[]>
 
 export class PortBook {
   readonly #fleet: Fleet
+  /** The instances by their current host (`here`), and by the host that they are moving to (`coming`). */
   #placed: { readonly here: InstancesByHost; readonly coming: InstancesByHost } | undefined
   /** Host → port → the path of the instance that uses it. */
   readonly #portOwners = new Map<string, Map<number, string>>()
@@ -43,6 +44,7 @@ export class PortBook {
     listening: ReadonlySet<number> = new Set(),
   ): string | undefined {
     if (!program.ports) return undefined
+    // A port is free for the instance if it has no owner, or if the instance itself owns it.
     const name = choose(program, (port) => listening.has(port) || (this.#portOwnersOf(host).get(port) ?? path) !== path)
     if (typeof name !== 'string') return undefined
     const range = program.ports[name] ?? ''
@@ -71,6 +73,7 @@ export class PortBook {
     }
     const [here = [], coming = []] = [this.#placed.here.get(host), this.#placed.coming.get(host)]
     for (const instance of here) for (const port of portsOf(instance)) owners.set(port, instance.path)
+    // Instances that have not started here yet will take ports too, so reserve those.
     for (const { path, placement } of [...here.filter((instance) => !currentRun(instance)?.pid), ...coming])
       if (placement) this.take(host, path, placement.program)
     return owners

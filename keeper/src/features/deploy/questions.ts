@@ -41,11 +41,13 @@ export class Questions {
 
   answered(host: string, { id, error, logs, usage, exits }: Plain.AgentAnswer): void {
     const page = logs && { base64: logs.text.toString('base64'), cursor: logs.cursor, more: logs.more }
+    // `true` acknowledges a request that returns no data.
     this.#waiting.get(`${host}/${id}`)?.(error === undefined ? { answer: page ?? usage ?? exits ?? true } : { error })
   }
 
   /** Sends a request to a host's agent. Rejects with E_HOST_SILENT, E_TOO_MANY, or E_NOT_FOUND for an agent's error. */
   async ask<Answer>(host: string, question: Question): Promise<Answer> {
+    // Member id 0 means that no leader is known.
     const isLeaderless = this.#platform.member.status().leader === 0
     const fallback =
       isLeaderless && ['logs', 'exits', 'usage'].includes(question.kind) && this.#fallbackStreams.get(host)

@@ -40,6 +40,7 @@ export async function takeReports(
   const isWithinLimits =
     [given.runs, given.fetched, given.trials].every(isSmall) &&
     JSON.stringify(ability ?? {}).length <= limits.abilityBytesMax
+  // A credential is either empty or 64 hex digits.
   if (!isWithinLimits || !given.runs.every(({ credential }) => /^(?:[0-9a-f]{64})?$/.test(credential))) throw invalid()
   const content = { ...given, runs: [...new Map(given.runs.map((report) => [report.path, report])).values()] }
   await transact(actor, bySystem, (tx) => {
@@ -97,6 +98,7 @@ function writeReport(tx: Tx, host: string, { path, ended, ...report }: Report): 
   const { stray } = tx.get('placement', path) ?? {}
   if (!isDeepStrictEqual(run, before)) tx.set('run', path, run)
   if (run.credential !== before?.credential) {
+    // An agent must not register a credential that already belongs to a process.
     if (run.credential && readRecord(store, namespace, 'credential', run.credential)) throw invalid()
     if (before?.credential) tx.set('credential', before.credential, undefined)
     if (run.credential && !stray) tx.set('credential', run.credential, { v: 1, process: path })
@@ -110,6 +112,7 @@ function writeReport(tx: Tx, host: string, { path, ended, ...report }: Report): 
     (last && last.reason === exit?.reason && last.endedWallMs >= (before?.sinceWallMs ?? 0))
   if (ended && ended.session !== instance?.session) endSlotOf(tx, path, ended.session)
   if (instance && instance.session === ended?.session) {
+    // The agent saw the process of the live session exit. End that session now, instead of waiting for its TTL.
     const { identity } = instance
     const why = ended.wasAsked ? 'left' : 'expired'
     tx.dependOn('instance', path)
@@ -157,6 +160,7 @@ export async function drain(
   { path, session, why }: Plain.AgentDrain,
   signal: AbortSignal,
 ): Promise<void> {
+  // Returns true if nothing is left to wait for. If the process has no stop record yet, it writes one.
   const isDrained = (tx: Tx): boolean => {
     const life = readRecord(tx.store, namespace, 'life', path)?.record
     if (life?.session !== session || !isPlacedOn(tx.store, host, path) || !mayRun(roleOf(path))) return true

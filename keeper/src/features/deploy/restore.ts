@@ -17,6 +17,7 @@ import { writePlacement } from './reports.js'
 import { fits, type Role, readDeployedRoles } from './roles.js'
 import type { Agent } from './types.js'
 
+/** Validates an agent's claim. Its path must be `cluster/role/instance`, and must not begin with `_`. */
 const isOrder = (order: Order): boolean =>
   /^[^/_][^/]*\/[^/]+\/[^/]+$/.test(order.path) &&
   order.program.command.length > 0 &&
@@ -26,6 +27,7 @@ const isOrder = (order: Order): boolean =>
 export async function adopt(actor: Actor, claimant: Agent, follows: readonly Order[]): Promise<void> {
   const { store } = actor.member
   const { storeEpoch } = actor.member.status().identity
+  // Store epoch 1 means that the keepers were never restored.
   if (storeEpoch === 1) return
   const orders = follows.filter((order) => isOrder(order) && order.storeEpoch !== storeEpoch)
   if (orders.length === 0) return
@@ -37,6 +39,7 @@ export async function adopt(actor: Actor, claimant: Agent, follows: readonly Ord
   for (const batch of batchesOf(distinct, limits.claimsPerTxn))
     await transact(actor, bySystem, (tx) => {
       const roles = readDeployedRoles(store)
+      // The filter writes each accepted claim. It keeps the claims whose program the snapshot does not want.
       const kept = batch.filter((order) => {
         if (!claimant.mayRun(roleOf(order.path))) return false
         const before = tx.get('placement', order.path)

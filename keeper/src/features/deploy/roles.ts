@@ -51,6 +51,7 @@ export function readDeployedRole(store: StoreReader, name: string): Role | undef
   const { deploy, away, slots, startMs, stopMs } = specOf(files.newest)
   if (!deploy || !files.newest) return undefined
   const newest = { program: deploy.program, revision: files.newest.modRevision }
+  // `files.before` is the previous role file. It is set only during a rollout that restarts the role.
   const previousDeploy = specOf(files.before).deploy
   const previousRelease = previousDeploy &&
     files.before && { program: previousDeploy.program, revision: files.before.modRevision }
@@ -74,6 +75,7 @@ export function readDeployedRole(store: StoreReader, name: string): Role | undef
     mustJoin: running?.part.mustJoin === true,
     isChangedSince: (instance, wallMs) =>
       running
+        // `turns` lists the instances of each step, and `step` counts from 1. Only the current step's instances count.
         ? running.part.turns[running.part.step - 1]?.includes(instance) === true &&
           (running.part.stepWallMs ?? 0) > wallMs
         : isPublishedSince(store, name, wallMs),

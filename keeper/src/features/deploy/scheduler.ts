@@ -123,11 +123,13 @@ function writePlan(tx: Tx, fleet: Fleet, { steps, lost }: Plan): void {
     if (lost.has(name) && host.state !== 'lost') writeHost(tx, fleet, name, { ...host, state: 'lost' })
   for (const [path, next] of firstOf([...steps], limits.placementsPerTxn)) {
     writePlacement(tx, path, next)
+    // `tx.get` ignores this transaction's own writes, so it returns the placement from before the step.
     const { host = '', leaving } = tx.get('placement', path) ?? {}
     if (next && isBarred(fleet, host, roleOf(path))) noteMove(tx, path, `leaves ${host}`, next.why)
     else if (next?.movesTo && next.leaving && !leaving)
       noteMove(tx, path, `moves from ${next.host} to ${next.movesTo}`, next.why)
   }
+  // `isRestartHeld` marks a process that keeps the files found after a restore. It needs the pause `restore`.
   const isHeldAnew = ([path, next]: [string, PlacementRecord | undefined]): boolean =>
     next?.isRestartHeld === true && !tx.get('placement', path)?.isRestartHeld
   if ([...steps].some(isHeldAnew)) hold(tx)

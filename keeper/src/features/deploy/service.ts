@@ -61,6 +61,7 @@ export function deployService(context: Context, all: Calls): DeployHandlers {
     DataFolders: reading((_context, { after }: DataFoldersRequest__Output, { rights }) =>
       listData(context, after, rights),
     ),
+    // An agent opens this fallback stream while it has no session, so that its logs can be read without a quorum.
     Questions: calls.serverStream(async ({ host }, sink, { signal }) => {
       if (!readRecord(member.store, namespace, 'host', host))
         throw new KeeperError('E_NOT_FOUND', 'there is no such host')
@@ -182,6 +183,7 @@ function restart(
     const instance = readInstance(tx.store, path, undefined)
     if (!roles.has(roleOf(path))) return 'its role has no deploy'
     if (instance.stopped) return `it is stopped: keeper start ${target}`
+    // Keeper cannot restart a process that no agent started, nor a stopped one, unless it is a job between runs.
     return isUnmanaged(instance) || (instance.run?.state === 'stopped' && !instance.placement?.job)
       ? instance.run?.reason
       : undefined

@@ -56,7 +56,9 @@ export class Spread {
   readonly #usesProcessValues = new Map<number, boolean>()
   /** True if the access file excludes a host that would otherwise be a candidate. */
   readonly #isAnyBarred: boolean
+  /** The number of searches in this round that compared several hosts. */
   #searches = 0
+  /** Why the last search found no host; empty if it found one. */
   #lastWhy = ''
 
   /** All roles of a plan share `loads`. `choose` adds each instance that it places to that map. */
@@ -99,6 +101,7 @@ export class Spread {
     if (host === '') return { host, why: this.#lastWhy }
     addLoad(this.#loads, host, search.release)
     this.#checks.ports.take(host, instance.path, search.release.program)
+    // The load and ports are reserved even while the host's trial is pending.
     return rest.why === undefined ? { host } : { host: '', why: rest.why, isPending: true }
   }
 
@@ -152,6 +155,7 @@ export class Spread {
    */
   #rankHosts({ instance, release }: Search, hosts: Spread['candidates']): string[] {
     const wantedBytes = release.program.limits?.memory ?? 0
+    // An instance without a host may already have a live process. Its machine is then preferred.
     const machine = instance.placement?.host ? undefined : instance.holder?.machine
     return hosts
       .map(([host, record]) => {

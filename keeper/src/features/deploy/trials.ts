@@ -42,6 +42,7 @@ export const trialsOf = (store: StoreReader, { host, mayRun }: Agent): Trial[] =
 /** Stores an agent's trial results. It drops a result for a trial that has ended or belongs to another host. */
 export function writeResults(tx: Tx, host: string, results: readonly TrialResult[]): void {
   for (const { id, ...result } of results) {
+    // An id is the trial's path, `@`, and the time of its creation, which tells repeated trials apart.
     const path = id.slice(0, id.lastIndexOf('@'))
     const before = hostOfTrial(path) === host ? readRecord(tx.store, namespace, 'trial', path)?.record : undefined
     if (before && trialId(path, before) === id && !isDeepStrictEqual(before.result, result))

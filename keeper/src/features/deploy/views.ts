@@ -34,6 +34,7 @@ export function hostsView(fleet: Fleet, rights: Rights): HostsResponse {
   // `on` lists the roles that a host, user or folder is restricted to; undefined means no restriction.
   const isShown = (on: readonly string[] | undefined): boolean =>
     !on ||
+    // In a permission check, the empty name stands for all names.
     rights.may('read', '') ||
     on.some((one) => rights.may('read', one) || rights.mayBelow('read', one.replace(/\/?$/, '/')))
   const shown = (ability: AbilityRecord | undefined, kind: 'user' | 'folder'): string[] =>
@@ -44,6 +45,7 @@ export function hostsView(fleet: Fleet, rights: Rights): HostsResponse {
   const counts = new Map([...hosts.keys()].map((name) => [name, { processes: 0, up: 0 }]))
   for (const instance of [...instances.values()].flat()) {
     const count = counts.get(instance.placement?.host ?? '')
+    // A job between two runs (`isDue` is false) has no process, so it is not counted.
     if (!count || instance.placement?.job?.isDue === false || !rights.may('read', instance.path)) continue
     count.processes++
     count.up += Number(isUp(instance, healthIn(fleet, instance)))
@@ -140,6 +142,7 @@ function deployed(instance: DeployedInstance, context: HealthContext, wait: Wait
     instance: instanceOf(path),
     host,
     reachable: context.hosts.get(host)?.state === 'up' && health.state !== 'stopped' && !isUnmanaged(instance),
+    // A program that was kept after a restore belongs to no revision of the role file, so it reports 0.
     revision: placement && !isKept(placement) ? placement.revision : 0,
     health,
     up: isUp(instance, health),

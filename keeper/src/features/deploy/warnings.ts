@@ -31,6 +31,7 @@ export function hostWarnings(store: StoreReader, rule: HostRule, { namespace, re
       const fault = ability && bindingFault(ability, role, deploy.program)
       return [rights.get(name)?.mayRun(role) ? fault && `${name}: ${fault}` : NOT_ADMITTED]
     })
+    // Warn only if some hosts fit the role, and none of them can run it.
     if (faults.length === 0 || faults.includes(undefined)) return []
     return [`${role} has no host: ${faults.find((one) => one !== NOT_ADMITTED) ?? NOT_ADMITTED}`]
   })

@@ -63,6 +63,7 @@ async function wholeResult(store: Reader, position: OperationInTxn, result: Oper
   }
   if (operation.kind === 'range' && result.kind === 'range') {
     const { kvs, more, count } = result.result
+    // A stored result that was stripped of its key-values has `more` set, a count, and no keys.
     const isCut = more && kvs.length === 0 && count > 0 && !operation.range.countOnly
     if (!isCut) return result
     const found = await store.rangeAt('user', { ...operation.range, revision: revisionRead(position, operation.range) })
@@ -88,6 +89,8 @@ function revisionRead({ at, operations, revision }: OperationInTxn, range: Range
   const touches = (operation: Operation): boolean =>
     (operation.kind === 'put' && contains(keyRange(range), operation.key)) ||
     (operation.kind === 'delete' && overlap(keyRange(range), keyRange(operation)))
+  // The read saw the state after the transaction if no later operation wrote to the range. It saw the state before
+  // the transaction if no earlier operation did.
   if (!operations.slice(at + 1).some(touches)) return revision
   if (operations.slice(0, at).some(touches) || revision <= 1)
     throw forgotten(revision, 'it read keys between two writes of them')

@@ -152,6 +152,7 @@ export function createRequestExecutor(
       const reply = request.txn
         ? await requests.txnStep(request.txn, requester)
         : await execute(requests, request, requester)
+      // A request that gets no reply is submitted again. This is how a large delete takes its next step.
       return reply ? [{ ...reply, sequence: request.sequence }] : []
     } catch (thrown) {
       return [refuse(request.sequence, thrown)]
@@ -206,6 +207,7 @@ export function createRequestExecutor(
       for (const [i, outcome] of outcomes.entries()) {
         const [sequence, command] = [sequences[i] as string, commands[i] as Command]
         const done = outcome instanceof KeeperError || !outcome.ok ? undefined : outcome
+        // A large delete that needs more steps gets no reply yet, so that it is submitted again.
         if (done && hasMore(done)) continue
         replies.push(done?.repeated ? await replyToRetry(sequence, command, done) : replyTo(sequence, outcome))
       }
@@ -253,6 +255,7 @@ const writes = (request: Request__Output): request is Write => request.txn !== u
 
 type LatestRead = Request__Output & { readonly range: RangeRequest__Output }
 
+/** Whether a request reads the newest state. That is revision 0, which the gRPC decoder gives as a string. */
 const isLatestRead = (request: Request__Output): request is LatestRead =>
   request.range !== undefined && request.range !== null && request.range.revision === '0'
 

@@ -46,6 +46,7 @@ export function kvService(context: Platform, calls: Calls): KvHandlers {
 function requestIdOf(request: KvTxnRequest__Output, { principal }: Caller): { requestId?: RequestId } {
   const given = id64('session_id', request.sessionId)
   const sequence = uint('sequence', request.sequence)
+  // Without a session id and a sequence number, a retry cannot be recognised.
   if (given === 0n || sequence === 0) return {}
   const owner = principal === ANONYMOUS ? '' : ` ${principal}`
   return { requestId: { session: sessionOf(`unary ${given}${owner}`), sequence, lowWater: 0 } }

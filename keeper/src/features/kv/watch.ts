@@ -39,6 +39,7 @@ export async function watchKeys(
 
 function firstRevision({ member }: Platform, request: KvWatchRequest__Output): number {
   const newest = member.store.revision('user')
+  // A start revision of 0 means from now on. A store epoch of 0 means that the client does not state one.
   const first = uint('start_revision', request.startRevision) || newest + 1
   const epoch = uint('store_epoch', request.storeEpoch)
   const { storeEpoch } = member.status().identity
@@ -66,6 +67,7 @@ class Watch {
   onEvents(events: readonly Event[], changes: Changes): void {
     if (!this.#synced) return
     const [first] = events
+    // An empty batch means that the events must be read from the history, as after a snapshot replaced the store.
     if (!first || !this.#deliver(events.filter((event) => event.kv.modRevision >= this.next))) {
       this.#synced = false
       changes.note()
@@ -110,6 +112,7 @@ class Watch {
 /** Splits events into messages below the client's size limit. */
 function messagesOf(events: readonly Event[], prevKv: boolean): KvEvent[][] {
   const messages: KvEvent[][] = []
+  // The infinite start value makes the first event open a message.
   let bytes = Number.POSITIVE_INFINITY
   for (const event of events) {
     const size = sizeOf(event)

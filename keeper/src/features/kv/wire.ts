@@ -91,6 +91,7 @@ export function rangeToWire(result: RangeResult): RangeResponse {
   return { kvs: kvs.map(keyValueToWire), more: result.more || cut, count: result.count, revision: result.revision }
 }
 
+/** The first key-values that fit one message, and always at least one. `cut` is true if some were left out. */
 function fitting(kvs: readonly KeyValue[]): { kvs: readonly KeyValue[]; cut: boolean } {
   let bytes = 0
   const end = kvs.findIndex((kv) => {

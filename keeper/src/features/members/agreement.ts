@@ -46,6 +46,7 @@ export class Agreement {
 
   /** Throws E_SECRET_KEY if a member lacks the key that this one encrypts with, and so could not serve a new secret. */
   requireOpenable(): void {
+    // A member encrypts with its first key. Its other keys only decrypt.
     const [key] = this.settings.sealingKeys
     const without = key === undefined ? [] : lacking(this.#members(), key)
     if (key === undefined || without.length === 0) return

@@ -50,6 +50,7 @@ export class MemberChanges {
       const { name, peer, learner } = addition
       const id = this.#newId()
       await this.#recordDesired({ id, name, peer }, learner ? 'learner' : 'voter', term, request)
+      // Every new member begins as a learner. `reconcile` promotes a wanted voter once it has caught up.
       await this.#change('addLearnerNode', id)
       return id
     })
@@ -169,6 +170,7 @@ function unfinished(members: readonly MemberView[]): { id: number; type: ChangeT
 }
 
 function nextStep(members: readonly MemberView[], one: MemberView): ChangeType | undefined {
+  // `wanted` is empty if no change was ever requested. `takesPart` means that the member is in the Raft configuration.
   if (one.wanted === '') return undefined
   // A leader that is being removed keeps leading until the others know of the removal.
   if (one.wanted === 'removed') return one.takesPart ? 'removeNode' : undefined

@@ -50,6 +50,7 @@ function status(
     memberId: identity.memberId,
     role: raft.role,
     term: raft.term,
+    // Member id 0 means that no leader is known.
     leader: raft.leader === 0 ? '' : context.hub.nameOf(raft.leader),
     commitIndex: raft.commitIndex,
     appliedIndex: raft.appliedIndex,
@@ -65,6 +66,7 @@ function status(
     noLeaderSinceMs: context.quorum.lostSince,
     waitsFor: raft.leader === 0 ? context.quorum.silent().map((id) => context.hub.nameOf(id)) : [],
     stopped: readRecords(store, namespace, 'stopped')
+      // A stop by an agent only drains one process. It is not an operator's stop.
       .filter(({ record }) => !record.byAgent)
       .map(({ path, record: { author, reason, wallMs } }) => ({
         name: path,
@@ -73,6 +75,7 @@ function status(
         reason,
         wallMs,
       })),
+    // The zxid is 0 until ZooKeeper's tree is written for the first time.
     zookeeper: store.tree.zxid > 0 ? { ...store.tree.size(), zxid: store.tree.zxid, closed } : null,
     logBytes: raft.logBytes,
     bytesInUse: store.bytesInUse(),

@@ -67,6 +67,7 @@ function sealing(members: readonly Announced[]): Disagreement[] {
   const sealers = grouped(members, ({ settings }) => settings.sealingKeys[0] ?? '')
   return [...sealers].flatMap(([key, names]) => {
     const without = lacking(members, key)
+    // An empty key stands for the members that have no key, and so encrypt nothing.
     if (key === '' || without.length === 0) return []
     const text = `sealing keys differ: ${listed(names)} would seal secrets with key ${key}, which ${listed(without)} cannot open`
     return [{ code: 'E_SECRET_KEY', text } as const]

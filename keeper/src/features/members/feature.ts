@@ -38,6 +38,7 @@ export function membersFeature(platform: Platform, options: MembersFeatureOption
       settings: agreement.settings,
     }),
     compare: () => agreement.logChanges(),
+    // A keeper that started alone has no stored founders. It is its own founder.
     founders: home.founders.length > 0 ? home.founders : [alone],
   })
   return {

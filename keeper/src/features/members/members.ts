@@ -193,6 +193,7 @@ export class Members {
 
   async #reconcile(): Promise<void> {
     const { leader, role, condition } = this.#options.member.status()
+    // Do nothing without a leader (id 0), or while this member is recovering, halted or stopped.
     if (leader === 0 || condition !== 'clean') return
     await this.#announce()
     this.#options.compare?.()
@@ -218,6 +219,7 @@ export class Members {
     })
   }
 
+  /** Raises the cluster version to the highest that all members understand. Each states its own in `format`. */
   async #raiseVersion(): Promise<void> {
     const { member, logger } = this.#options
     const formats = new Map(readMembers(member.store).map(({ id, format }) => [id, format]))
@@ -273,6 +275,7 @@ async function answerJoin(
 /** Claims the member for a data folder. Returns true if the member had another folder, which is lost. */
 function claim(tx: Tx, found: MemberView, { name, folder }: JoinRequest): boolean {
   const record = tx.get('member', String(found.id))
+  // `folder` is empty until the member's first start. Another folder may replace it only while the member is silent.
   if (record?.folder === '') tx.set('member', String(found.id), { ...record, folder })
   if (record?.folder === '' || record?.folder === folder) return false
   if (!found.active) return true

@@ -34,6 +34,7 @@ export function viewMembers(member: Member, founders: readonly FoundingMember[])
   const ids = [...entries.keys(), ...[...records.values()].filter(isAdded).map(({ id }) => id)]
   return [...new Set(ids)]
     .map((id): MemberView => {
+      // A member that has neither a record nor a founder's entry is shown under its id.
       const record = records.get(id) ?? foundingRecord({ id, name: String(id), peer: '', folder: '' })
       const { name, peer, clients, version, folder, wanted = '' } = record
       const entry = entries.get(id) ?? { id, ...absent }

@@ -115,10 +115,12 @@ async function openDisk(
 ): Promise<MemberDisk> {
   const { name, random, clock, logger } = options
   const parts = { clock, logger: logger.child({ module: 'storage' }) }
+  // A folder with an `identity` has been used before, so the member simply restarts.
   if (identity)
     return await openReopeningDisk(disk, { identity: { ...identity, memberName: name }, keep: isNewest }, parts)
   const memberId = joined?.id ?? idOfName(name)
   const formed = joined ?? (await findOthers(options, { id: memberId, name, peer, folder }, listener))
+  // `formed` is undefined for a new cluster of one, which makes up its own id.
   const { clusterId, storeEpoch, founders, lostDisk } = formed ?? {
     clusterId: Buffer.from(random.bytes(8)).toString('hex'),
     storeEpoch: 1,

@@ -106,6 +106,7 @@ export class ClusterSymptoms {
     const { member, clock } = this.#actor
     const all = member.memberList()
     const voters = all.filter(({ voter }) => voter)
+    // `spare` is how many more voters may fail before the quorum is lost.
     const spare = voters.filter(({ active }) => active).length - Math.floor(voters.length / 2) - 1
     return all.flatMap(({ id, active, silentMs = 0 }): Symptom[] => {
       const record = active ? undefined : readRecord(member.store, namespace, 'member', String(id))?.record
@@ -159,6 +160,7 @@ export class ClusterSymptoms {
     const { store } = this.#actor.member
     return readRollouts(store, namespace).flatMap(({ revision, record: { ended, names, roles } }) => {
       if (ended?.as !== 'reverted' || ended.author !== 'keeper') return []
+      // A hold belongs to this revert only if it has the revert's timestamp.
       if (!names.some((name) => readRecord(store, namespace, 'hold', name)?.record.wallMs === ended.wallMs)) return []
       const about = { reason: ended.reason, sinceMs: ended.wallMs, facts: { rollout: revision }, count: 0 }
       return roles.map(({ role }): Symptom => ({ kind: 'reverted', subject: role, role, ...about }))

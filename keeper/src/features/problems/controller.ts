@@ -54,6 +54,7 @@ interface Write {
 class Problems implements Reconciler {
   readonly #options: ControllerOptions
   readonly #scope: Scope
+  /** When this leader's term began. */
   readonly #opened: Now
   readonly #processes: ProcessSymptoms
   readonly #cluster: ClusterSymptoms
@@ -146,6 +147,8 @@ class Problems implements Reconciler {
     const opening = [...found].flatMap(([key, { namespace, problem, hasLasted }]) => {
       const before = this.#continued(key)
       const isOtherCrash = !!before && this.#isOtherCrash(namespace, before, problem)
+      // A problem is new if it has no record, is another kind of crash, concerns another rollout, or recurs for another
+      // config revision. Otherwise an ended record is reopened with its old suspects.
       const isNew =
         !before ||
         isOtherCrash ||
@@ -221,6 +224,7 @@ class Problems implements Reconciler {
       const finding = found.get(key)
       const write = (after: ProblemRecord | undefined): Write[] => [{ namespace, before, after }]
       if (finding || before.endedMs) this.#gone.delete(key)
+      // A record from before a restore is deleted, unless `#openings` replaces it in this round.
       if (!this.#continued(key)) return finding?.hasLasted ? [] : write(undefined)
       const writtenAgoMs = now.at - (this.#writtenAt.get(key) ?? this.#opened.at)
       if (before.endedMs) return !finding && writtenAgoMs > limits.problemRelapseMs ? write(undefined) : []
@@ -262,6 +266,7 @@ class Problems implements Reconciler {
   #isInDoubt(record: ProblemRecord, unreachable: ReadonlySet<string>, now: Now): boolean {
     const { store } = this.#options.platform.member
     const { kind, role, member, processes } = record
+    // These kinds follow from records in the store alone, so their evidence is never missing.
     if (kind === 'paused' || kind === 'brake' || kind === 'restored' || kind === 'reverted') return false
     if (member !== undefined) return unreachable.has(member)
     if (now.at - this.#opened.at < limits.problemNewLeaderMs) return true
@@ -284,6 +289,7 @@ class Problems implements Reconciler {
     if (!outage) return []
     const problem = problemOf('no-leader', outage.silent.join(', '), { sinceMs: outage.sinceMs })
     const before = this.#records().get(keyOf(DEFAULT_NAMESPACE, problem))?.record
+    // An earlier round has already recorded this outage.
     if ((before?.endedMs ?? 0) >= outage.sinceMs) return []
     const after = { v: 1, storeEpoch: this.#storeEpoch, ...problem, endedMs: outage.untilMs } as const
     return [{ namespace: DEFAULT_NAMESPACE, before, after }]

@@ -11,6 +11,7 @@ const timeOf = (wallMs: number): string => `${new Date(wallMs).toISOString().sli
 /** Returns the timeline entries for one write of a problem record. An undefined `after` means a deletion. */
 export function entriesOf(before: ProblemRecord | undefined, after: ProblemRecord | undefined): TimelineEntry[] {
   const wasOpen = before !== undefined && !before.endedMs
+  // `sinceMs` identifies one occurrence of a problem. An open record is replaced or deleted only after a restore.
   const isSame = before?.sinceMs === after?.sinceMs
   const entries: TimelineEntry[] = []
   if (wasOpen && !isSame) entries.push(entryOf(before, 'resolved', 'is not followed beyond the restore'))

@@ -97,6 +97,7 @@ const weightOf = ({ symptom: { facts = {} } }: Seen): number =>
 function findingOf(all: readonly [Seen, ...Seen[]], now: Now): Finding {
   const lasted = all.filter(
     ({ symptom: { kind, seenMs }, firstAt, firstSeenMs }) =>
+      // A sampled symptom (`seenMs`) lasts from its first sample to its newest, so a single sample opens no problem.
       (seenMs === undefined ? now.at - firstAt : seenMs - firstSeenMs) >= delayOf(kind),
   )
   const sorted = all.toSorted((a, b) => weightOf(b) - weightOf(a) || a.firstAt - b.firstAt)

@@ -83,6 +83,7 @@ export class MemberReports implements SessionFeature {
 
   report({ counted, processes }: ReportRequest): Report {
     const { memberName: member, quorum } = this.#platform
+    // The 0 leaves out a lost quorum. The leader learns of that from `outage`.
     const own = this.own(0).map(({ kind, subject, role, reason, sinceMs }) => ({
       kind,
       subject,
@@ -137,6 +138,7 @@ export class MemberReports implements SessionFeature {
         role: roleOf(process),
         process,
         reason: kind === 'behind' ? '' : row.reason.slice(0, limits.eventTextChars),
+        // The leader fills in `of`, the number of readers, from the reports of all members.
         facts: { config: { wanted: row.wantedRevision, runs: row.revision, of: 0 } },
         ...(kind !== 'behind' && { sinceMs: row.atUnixMs }),
       })

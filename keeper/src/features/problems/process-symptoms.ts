@@ -77,6 +77,7 @@ export class ProcessSymptoms {
     else if (kind === 'slot') this.#dueSlots.add(roleOf(path))
     else if (path === roleOf(path)) this.#dueRoles.add(path)
     else this.#duePaths.add(path)
+    // An `endedWallMs` of 0 means that the time of the end is not known.
     if (kind === 'instance' && !kv && prevKv && roleOf(path) !== AGENT_ROLE)
       this.#ended.set(path, { identity: decodeRecord('instance', prevKv.value).identity, endedWallMs: 0 })
   }
@@ -176,9 +177,11 @@ export class ProcessSymptoms {
     }
   }
 
+  /** When a process that no agent runs was lost; undefined if it left cleanly, was replaced, or has a known reason. */
   #lostSince(path: string, nowMs: number): number | undefined {
     const final = readRecord(this.#store, namespace, 'lastword', path)?.record
     const ended = this.#ended.get(path)
+    // The stored final state may describe an earlier process of the instance, and not the one that has just ended.
     const lacksFinalState = ended?.identity
       ? ended.identity.incarnation !== final?.identity.incarnation
       : ended !== undefined && ended.endedWallMs > (final?.endedWallMs ?? 0)
@@ -201,6 +204,7 @@ export class ProcessSymptoms {
     const coming = new Map<string, number>()
     for (const [path, { state }] of this.#health) {
       const process = this.#notHealthy.get(path)
+      // A process counts as coming if it starts for the first time on a host, and has not held a slot.
       if (state === 'starting' && process?.placement?.host && !process.life?.epoch && !process.run?.restarts)
         coming.set(roleOf(path), (coming.get(roleOf(path)) ?? 0) + 1)
     }
@@ -223,6 +227,7 @@ function rolesOf(store: StoreReader): (path: string) => RoleSpec {
   }
 }
 
+/** Whether the path is one of the role's deployed instances, which are named `ROLE-0` to `ROLE-(count - 1)`. */
 function isWanted(path: string, { deploy }: RoleSpec): boolean {
   const prefix = `${path.split('/')[1]}-`
   const number = instanceOf(path).startsWith(prefix) ? instanceOf(path).slice(prefix.length) : ''
@@ -240,6 +245,7 @@ function symptomsOf(process: Process, health: Health, { deploy }: RoleSpec): Sym
   const kind = kindOf(process, health)
   if (!kind) return []
   const role = roleOf(process.path)
+  // A probe fault is reported only after several failures, so the problem began earlier.
   const earlierMs = health.cause === 'probe' ? limits.probeFailuresMs : 0
   const sinceMs = kind === 'crashing' ? loopSince(process, health.sinceMs) : health.sinceMs - earlierMs
   const facts = kind === 'not-running' && { facts: { wanted: deploy?.count ?? 0 } }
@@ -283,6 +289,7 @@ export function isRecoveryUnproven(
   nowMs: number,
 ): boolean {
   const lifeSeconds = kind === 'crashing' && /^killed for its memory.*? after ([\d.]+) s/.exec(reason)?.[1]
+  // After a memory kill, the successor must live 1.5 times as long as the killed process did.
   const probationMs =
     kind === 'blocked' ? limits.problemRestartedMs : Math.min(1_500 * Number(lifeSeconds || 0), limits.crashLoopMs)
   const run = probationMs > 0 ? readRecord(store, namespace, 'run', path)?.record : undefined

@@ -118,6 +118,7 @@ export class ProblemProfiles {
     // A leaking process must be profiled after its start-up, and before its heap is large or it is killed again.
     const lifeMs = currentRun(process)?.exits.at(-1)?.ageMs ?? 0
     const isStarting = Math.abs(clock.wall() - startedWallMs) < Math.min(lifeMs / 20, limits.warmUpMs)
+    // Profile for a quarter of the last process's lifetime, and for less after each failed attempt.
     const seconds = Math.min(lifeMs / 4_000, limits.backgroundProfileSeconds) / (1 + failed.length)
     return isStarting ? undefined : { instance: process.path, session, seconds: Math.max(1, Math.floor(seconds)) }
   }

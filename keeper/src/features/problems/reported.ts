@@ -21,6 +21,7 @@ export function reportedSymptoms(
     .flatMap((symptom): Symptom[] => {
       const { kind, namespace = DEFAULT_NAMESPACE, subject, role, process, facts } = symptom
       if (process === undefined) return [symptom]
+      // `state` is undefined for a healthy process.
       const state = namespace === DEFAULT_NAMESPACE ? healthOf(process)?.state : undefined
       // Skip a stopped process, and a lost connection that the process's health already explains.
       if (state === 'stopped' || (kind === 'away' && (state === 'unhealthy' || state === 'starting'))) return []

@@ -13,6 +13,7 @@ import type { Platform } from '../feature.js'
 export function shownProblems({ member, memberName }: Platform, own: readonly Problem[], namespace: string): Problem[] {
   const { store } = member
   const { leader, identity } = member.status()
+  // `format` is the newest cluster version that a member understands; 0 if the member has not reported it yet.
   const older = readRecords(store, DEFAULT_NAMESPACE, 'member')
     .map(({ record }) => record)
     .filter(({ format, wanted }) => format > 0 && format < problemsSince && wanted !== 'removed')
@@ -26,6 +27,7 @@ export function shownProblems({ member, memberName }: Platform, own: readonly Pr
   const all = new Map<string, Problem>([...recorded].filter(([, one]) => one.member !== memberName))
   for (const one of own)
     all.set(problemPath(one), { ...one, sinceMs: recorded.get(problemPath(one))?.sinceMs ?? one.sinceMs })
+  // A key is `KIND/SUBJECT`. The general low-disk alarm has no subject, and gives way to that of a named member.
   if ([...all.values()].some(({ kind, subject }) => kind === 'disk-low' && subject !== '')) all.delete('disk-low/')
   // `spare` is how many more keepers may fail. Without a quorum it is negative.
   for (const [path, one] of all.has('no-leader/') ? all : [])
@@ -42,11 +44,13 @@ export function shownProblems({ member, memberName }: Platform, own: readonly Pr
 export function shownTo(rights: Rights, store: StoreReader, problem: Problem): Problem[] {
   const mayRead = (name: string): boolean => rights.may('read', name)
   const { kind, role, subject, config } = problem
+  // The client must be allowed to read the role, and also the subject if that is a config or a ZooKeeper path.
   if (
     (role !== '' && !mayRead(role)) ||
     ((config || subject.startsWith('zk:/') || subject === ACCESS_CONFIG) && !mayRead(subject))
   )
     return []
+  // The empty name stands for all names. Other clients must be allowed to read every cluster of the source.
   if (kind === 'source-refused' && !mayRead('')) {
     // The errors of a source may quote any of its files.
     const prefixes = Object.keys(readRecord(store, DEFAULT_NAMESPACE, 'source', subject)?.record.since ?? {})

@@ -56,6 +56,7 @@ export class Suspects {
       .slice(0, limits.suspectsMax)
   }
 
+  /** The change set that the problem itself names: the revision that a process refuses, or the rollout. */
   #own({ config, rollout, subject, role }: ProblemScope): Suspect | undefined {
     const revision = config?.wanted ?? rollout
     if (revision === undefined) return undefined
@@ -104,6 +105,7 @@ export class Suspects {
       const affected = rollout && !rollout.record.ended ? all.filter((one) => rollout.hasTurn(role, one.instance)) : all
       const reaching = [...names, ...removed].filter(
         (name) =>
+          // A refusal of one config can only be caused by a change of that config.
           (!config || kind === 'behind' || name === subject) && this.#reaches(name, set.revision, role, affected),
       )
       // Prefer a config that existed before. A newly added config is a suspect only for a shorter time.
@@ -143,6 +145,7 @@ export class Suspects {
   #secrets({ sinceMs }: ProblemScope, affected: readonly Affected[]): Suspect[] {
     return readRecords(this.#store, this.#namespace, 'secret').flatMap(({ path: name, kv, record }) => {
       const { version, wallMs, author, reason } = record
+      // The first version of a secret replaced no value, so it is no suspect.
       if (version < 2 || wallMs > sinceMs || sinceMs - wallMs > limits.suspectAgeMs) return []
       this.#withSecrets ??= readConfigs(this.#store, this.#namespace).flatMap((one) =>
         one.record.secrets ? one.record : [],

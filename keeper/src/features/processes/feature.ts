@@ -72,6 +72,7 @@ async function list(
 ): Promise<ProcessList> {
   const selector = target === '' ? undefined : parseSelector(target)
   // Only the default namespace has roles and samples.
+  // `isWhole` adds lifecycles, placements, usage and health to the sessions.
   const isWhole = !sessionsOnly && ['', DEFAULT_NAMESPACE].includes(namespace)
   const oldSinceMs = isWhole ? await platform.quorum.read({ orOld, signal }) : 0
   const [{ instances, unreachableMembers }, lives, placements, usage] = await Promise.all([
@@ -104,6 +105,7 @@ function healthView(store: StoreReader, path: string, life: ProcessView | null, 
   const [process, role] = [readProcess(store, path), readRole(store, roleOf(path))]
   // An instance that registered through ZooKeeper's protocol has no health check. It is healthy while a quorum exists.
   if (!process.live && life?.labels?.via === registeredLabels.via) {
+    // Without a quorum, `ledSinceMs` is infinite.
     const withoutQuorum = moment.ledSinceMs > moment.nowMs ? readHealth(store, process, moment, role) : undefined
     return {
       state: 'healthy',

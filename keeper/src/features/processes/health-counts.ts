@@ -87,6 +87,7 @@ export class HealthCounts implements Controller {
     const roles = this.#roles
     if (!roles || (kind === 'config' && roleOfFile(path) === undefined)) return
     const role = roleOf(path)
+    // A path without an instance part belongs to a record about the whole role, such as a stop.
     if (kind === 'host' || kind === 'config' || path === role) {
       this.#roles = undefined
       return

@@ -46,6 +46,7 @@ function afterStep(
     const others = names.filter((name) => name !== standIn)
     return at === part.step ? [[standIn], others] : [others]
   })
+  // `passedOver` counts the silent processes that an operator chose to skip. It shrinks when they come back.
   const passedOver = Math.min(part.passedOver ?? 0, silent)
   const all = isAtLastStep(part) ? processes + added : turns.flat().length
   return { ...part, turns, silent, passedOver, unhealthy: isAtLastStep(part) ? {} : unhealthy, processes: all }
@@ -201,6 +202,7 @@ export const waitingChanges = ({ member: { store }, configs }: ControllerOptions
       }
       const next = readRecords(store, namespace, 'pending')
         .sort((a, b) => a.kv.createRevision - b.kv.createRevision)
+        // A guard without `behind` needs an approval, so its change set never resumes here.
         .find(({ record }) => !record.rejected && record.guards.every(isOver))
       if (!next || isControlPaused(store)) return undefined
       await configs.resume(next.record.id, termCondition(scope))

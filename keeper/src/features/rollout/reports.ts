@@ -152,6 +152,7 @@ function standingOf(
     const refusal = `${refused.state === 'failed' ? 'failed on' : 'refused'} ${isNamed ? '' : `${refused.name}: `}${refused.reason}`
     return { state: 'refused', refusal: refusal.slice(0, limits.eventTextChars) }
   }
+  // A program that reads by HTTP (`reader`) sends no acknowledgement, so it has the value once it was sent.
   const open = changed.find(
     (row) => !isSent(row) || (!row.reader && (row.state === 'sent' || row.state === 'received')),
   )
@@ -159,6 +160,7 @@ function standingOf(
   return { state: open.dueUnixMs ? 'spread' : 'due' }
 }
 
+/** Whether the process was sent the wanted value. `lacking` is set while a push is outstanding. */
 const isSent = (row: LedgerEntry): boolean => (row.reader ? row.revision >= row.wantedRevision : !row.lacking)
 
 /** Whether the process refused the wanted value. If it runs that value, a `rejected` refers to an earlier one. */

@@ -23,7 +23,9 @@ export interface Progress {
   readonly blockedMs: number
   readonly braked: boolean
   readonly exits: number
+  /** The mean error rate of the processes with the change, from 0 to 1; -1 if none reports one. */
   readonly errors: number
+  /** The same for the processes without the change. */
   readonly errorsOfOthers: number
 }
 
@@ -77,9 +79,11 @@ export class RoleWatch {
   judge(rollout: Rollout, part: RoleRollout, observed: Observed): Judgement {
     const { nowMs } = observed
     const all = this.standings.of(rollout, part, observed)
+    // The instances that the steps name come first in `all`.
     const named = all.slice(0, part.processes)
     const [have, others] = [inState(all, 'has'), inState(all, 'old')]
     const [errors, errorsOfOthers] = [meanErrors(have), meanErrors(others)]
+    // A rate of -1 means that no process reports one, so there is nothing to compare.
     const isWorse = errorsOfOthers >= 0 && errors > ERRORS_FACTOR * errorsOfOthers + ERRORS_MARGIN
     this.#worseSinceMs = isWorse ? (this.#worseSinceMs ?? nowMs) : undefined
     const worse = `errors are ${percent(errors)} with the change, ${percent(errorsOfOthers)} without it`
@@ -90,6 +94,7 @@ export class RoleWatch {
     const { ledSinceMs } = observed.moment
     const isAfterOutage =
       ledSinceMs > rollout.record.wallMs && observed.moment.nowMs - ledSinceMs < limits.rolloutRecoveryMs
+    // While failures are excused, they do not revert the rollout, and exits are not counted.
     const isExcused = nowMs < this.#excusedUntilMs || (isAfterOutage && observed.deployed.length > 0)
     if (isExcused) this.standings.excuse(all)
     const awaited = common ?? awaitedOf(rollout, part, observed, all)
@@ -104,6 +109,7 @@ export class RoleWatch {
         observed.fetching.fault ??
         (isExcused ? undefined : (all.find(({ fault }) => fault)?.fault ?? curesNothing(all))) ??
         (nowMs - (this.#worseSinceMs ?? nowMs) >= limits.rolloutErrorsMs ? worse : undefined),
+      // Step 0 comes before any process gets the change, so it has no watch period.
       isStepOver: !waitReason && (part.step === 0 || goodMs >= part.watchMs),
       standIn: part.step > 0 && have.length === 0 ? standInOf(part, others) : undefined,
       unhealthy: Object.fromEntries([
@@ -165,6 +171,7 @@ function commonFailure({ record }: Rollout, { step }: RoleRollout, all: readonly
   const isRecent = ({ unhealthy }: Standing): boolean => (unhealthy?.sinceMs ?? 0) > record.wallMs
   const unchanged = all.filter((one) => one.isUnchanged && (!one.unhealthy || isRecent(one)))
   const failing = unchanged.filter(({ unhealthy }) => unhealthy)
+  // `isAlike` is true if a process with the change fails too. Otherwise there is nothing to excuse.
   const isAlike = all.some(
     ({ isUnchanged, state, unhealthy, fault }) => !isUnchanged && state !== 'absent' && (unhealthy || fault),
   )
@@ -250,6 +257,7 @@ function brakeOf(
   const counted = silent.length - passedOver
   const areMany = !isDeployed && counted >= BRAKE_SILENT_MIN && counted > all.length * BRAKE_SHARE
   // A change that has killed both processes of a role must not count as done.
+  // The brake stays off unless many processes are silent, or all of them.
   if (!areMany && (counted < all.length || counted === 0)) return undefined
   return `${silent.length} of ${all.length} processes are silent${isDeployed ? ' or stopped' : ''} (${few(silent)})`
 }

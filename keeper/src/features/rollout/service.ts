@@ -46,6 +46,7 @@ function matching(
   { namespace, target }: RolloutsRequest__Output,
 ): { rollout: Rollout; parts: RoleRollout[] }[] {
   return readRollouts(store, namespace || DEFAULT_NAMESPACE).flatMap((rollout) => {
+    // A target is a role, or else a whole rollout: by revision, by id, or empty for all.
     const isWhole = ['', `r${rollout.revision}`, rollout.record.id].includes(target)
     const parts = rollout.record.roles.filter(({ role }) => isWhole || role === target)
     return parts.length > 0 ? [{ rollout, parts }] : []
@@ -89,6 +90,7 @@ function viewOf(
     watchMs,
     names: part.names.slice(0, limits.eventNamesMax),
     state: ended?.as ?? (paused ? 'paused' : 'running'),
+    // -1 means that no error rate is known.
     errors: -1,
     errorsOfOthers: -1,
     ...(by && { stateBy: by.author, stateReason: by.reason, stateMs: by.wallMs }),
@@ -96,6 +98,7 @@ function viewOf(
   if (ended) return ended.as === 'done' ? { ...view, have: Math.max(0, processes - silent), silent } : view
   const waiting = readRecords(store, DEFAULT_NAMESPACE, 'pending')
     .map((pending) => pending.record)
+    // `behind` names the rollout that a parked change set waits for.
     .filter(({ guards, rejected }) => !rejected && guards.some(({ behind }) => behind === id))
     .map((one) => ({
       id: one.id,
@@ -154,9 +157,11 @@ async function pause(context: ServiceContext, request: PauseRolloutRequest__Outp
     if (!found)
       throw new KeeperError('E_NOT_FOUND', `no rollout of ${target} is under way: see \`keeper rollout --all\``)
     const parts = found.parts.map(({ paused: before, ...part }): RoleRollout => {
+      // Either the permission `undo` or the permission `publish` on the role is enough.
       if (!caller.rights.may('undo', part.role)) caller.rights.require('publish', part.role)
       if (paused) return { ...part, paused: before ?? by }
       const seen = progress[`${found.rollout.record.id} ${part.role}`]
+      // Resuming skips the silent processes only if the brake alone, and no operator's pause, halted the rollout.
       return seen?.braked && !before ? { ...part, passedOver: seen.silent } : part
     })
     writeRollout(tx, found.rollout, parts, `is ${paused ? 'paused' : 'resumed'} by ${by.author}`, by)

@@ -102,6 +102,7 @@ export class Standings {
       const [report, run] = [reports.get(instance), deployed.get(instance)]
       const unhealthy = observed.unhealthy.get(instance)
       if (report && report.state !== 'old' && !report.isUnchanged) this.#concerned.add(instance)
+      // `isProgram`: the change gives this instance a new program, and not only new configs.
       const isProgram = part.restarts !== undefined && run !== undefined
       const isConcerned = isProgram || named.has(instance) || this.#concerned.has(instance)
       // A smaller `count` has removed the instance.
@@ -114,6 +115,7 @@ export class Standings {
       const base = { instance, isSilent: isSilent && isConcerned, unhealthy, run, provenMs, errors: report?.errors }
       const isReached = rollout.hasTurn(part.role, instance)
       const lacksProgram = isProgram && !rollout.isNewProgram(part.role, run.revision)
+      // The process lacks the change: no step has reached it, it has the old program, or it is not affected.
       if (!isReached || lacksProgram || !isConcerned) {
         const state = isAbsent || (isReached && !isConcerned) ? 'absent' : isReached ? 'due' : 'old'
         const fault = state === 'due' ? run?.wait?.fault : undefined
@@ -123,6 +125,7 @@ export class Standings {
       const isUnchanged = run?.awaitsRestart === true
       const wasUnhealthy = causes.has(instance) && isAsBefore(causes.get(instance), unhealthy?.cause, exits)
       const isUnjoined = part.mustJoin === true && run?.health.reason === NOT_CHECKED
+      // `keys` is the agent's test of the changed settings of the role file.
       const keys = part.names.includes(roleFileName(part.role)) ? run?.keys : undefined
       const fault =
         keys?.fault ??
@@ -136,6 +139,7 @@ export class Standings {
         ) ??
         (isUnjoined ? joinFault(run, part, observed) : undefined) ??
         this.#lateness(instance, isUnchanged ? undefined : report, part, observed.nowMs)
+      // A process without a report counts as applied only if its health is not checked at all.
       const isApplied = report ? report.state === 'has' : run?.health.reason === NOT_CHECKED
       const isHealthy =
         isApplied && !keys?.isPending && !isUnjoined && !unhealthy && !isUnchanged && (!run?.reachable || run.up)

@@ -80,6 +80,7 @@ export class Secrets {
       if (!before && mustExist) throw new KeeperError('E_SECRET_UNKNOWN', `there is no secret ${name}`)
       const own = (): number =>
         readRecords(tx.store, by.namespace, 'secret').filter(({ record }) => isBy(record.author, by.principal)).length
+      // Only a new name counts against the limit. Above it, a reserve is left for clients that have few secrets.
       if (!before && !hasRoom(limits.secretsMax, countRecords(tx.store, by.namespace, 'secret'), own))
         throw new KeeperError('E_TOO_MANY', `there may be ${limits.secretsMax} secrets`)
       const version = (before?.version ?? 0) + 1
@@ -118,6 +119,7 @@ export class Secrets {
     const { revision } = await commit(this.#options, by, (tx) => {
       if (!tx.get('secret', name)) throw new KeeperError('E_SECRET_UNKNOWN', `there is no secret ${name}`)
       const users = secretUses(tx.store, by.namespace).get(name)
+      // A config that the client may not read blocks the removal too, but the error does not name it.
       const usedBy = users?.filter(mayRead) ?? []
       if (users)
         throw new KeeperError('E_SECRET_IN_USE', `${usedBy.join(', ') || 'a hidden config'} names ${name}`, { usedBy })

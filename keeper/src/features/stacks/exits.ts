@@ -46,6 +46,7 @@ export async function readExits(
   const kept = (): string[] =>
     abilities.flatMap(({ record }) => record.exits ?? []).filter((one) => selects(selector, labelsOfPath(one)))
   const present = readable(selectPaths(store, target))
+  // Look among past instances only if no present one matches.
   const [path, ...others] = present.length > 0 ? present : readable([...kept(), ...selectEnded(store, target)])
   if (path === undefined)
     throw new KeeperError('E_NOT_FOUND', `nobody is or was ${target}: \`keeper ps\` lists processes`)

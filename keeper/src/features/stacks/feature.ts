@@ -21,6 +21,7 @@ export function stacksFeature(platform: Platform, options: StacksOptions): Featu
     Take: calls.unary(async ({ target }, { rights, signal }) => {
       await platform.quorum.read({ orOld: true, signal })
       const paths = await ranked(context, stacks, target, rights)
+      // Refuse if profiling is off for every process. The empty path tests the switch for the whole cluster.
       const offs = (paths.length > 0 ? paths : ['']).map(options.switchedOff)
       if (offs.every(Boolean)) throw offs[0]
       const taken = await Promise.all(paths.slice(0, limits.profileProcessesMax).map((path) => stacks.take(path)))
@@ -61,6 +62,7 @@ async function ranked(
   if (all.length < 2) return all
   const blocked = await stacks.blocked()
   const moment = quorum.moment()
+  // The order is: blocked, not healthy, healthy, not running.
   const rankOf = (path: string): number => {
     if (blocked.has(path)) return 0
     const process = readProcess(store, path)

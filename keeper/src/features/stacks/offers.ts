@@ -72,6 +72,7 @@ export class Offers {
         free()
         resolve({ id })
       }
+      // An answer with an empty id ends the poll without asking for a stack.
       const offer = { request: { ...rest, frames: [], error: '' }, answer }
       const cancel = this.#platform.clock.setTimer(limits.stackOfferMs, () => answer(''))
       signal.addEventListener('abort', () => answer(''), { once: true })
@@ -84,6 +85,7 @@ export class Offers {
   take(wanted: StackRequest): Promise<Offered | undefined> {
     const running = this.#captures.get(wanted.path)
     if (running) {
+      // A second caller shares the capture. If the process has not been asked yet, the wait starts again.
       if (running.id === undefined) this.#endIn(Object.assign(running, { holder: wanted.holder }), limits.stackWaitMs)
       return running.result
     }

@@ -6,6 +6,7 @@ import { limits } from '../../base/limits.js'
 import { type Masking, maskedText } from '../../session/wire/free-text.js'
 
 export function shownStack(stack: Plain.ProcessStack, masking: Masking): Plain.ProcessStack {
+  // `masking` is an error if the secrets cannot be decrypted here. No text of the process may then be shown.
   if (masking instanceof KeeperError) return { ...stack, kind: '', threads: [], error: maskedText('', masking) }
   const shown = (text: string): string => maskedText(text, masking).slice(0, limits.stackNameChars)
   const threads: Plain.StackThread[] = []

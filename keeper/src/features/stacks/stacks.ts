@@ -66,6 +66,7 @@ export class Stacks {
     const isProxied = mayBeAgent || sdk.includes(' +program')
     // A process may hang before its first session.
     const mayOffer = !isProxied && (sdk.includes(' +stacks') || (!live && env?.KEEPER_STACKS === 'on'))
+    // `mayGive` is false only for a Node process with stacks off. Its session can only show that it responds.
     const mayGive = mayOffer || isProxied || !isNode(sdk)
     let cancel = (): void => {}
     const found = await new Promise<Found | undefined>((resolve) => {
@@ -99,6 +100,7 @@ export class Stacks {
   async #bySession(path: string, sdk: string, isProxied: boolean): Promise<Found | undefined> {
     const { error, pprof } = await this.#context.goroutines(path)
     if (!error) return { kind: 'goroutines', threads: readGoroutines(Buffer.from(pprof ?? '')) }
+    // These two texts mean that the process answered, but cannot take a goroutine profile.
     if (!/CPU and heap only|gives no goroutine/.test(error)) return isProxied || !isNode(sdk) ? { error } : undefined
     if (isProxied) return { error: WITHOUT_SDK }
     return isOlderNode(sdk) ? { error: `its session answers, but ${OLDER_SDK}` } : { kind: 'responsive' }

@@ -30,6 +30,7 @@ export async function sampleByAgents({ store, hour, isHere, usageAt }: AgentSamp
     const [{ placement }, run] = [process, currentRun(process)]
     if (!placement || run?.state !== 'running' || !isHere(`${AGENT_ROLE}/${placement.host}`)) return []
     const hadSession = run.hasJoined || isProxied(placement.program)
+    // `start` tells the chart of a restart. It is needed only for a program that never has a session.
     const start = hadSession ? undefined : { id: `${placement.host} ${run.pid}`, at: run.sinceWallMs }
     return { path, host: placement.host, start }
   })

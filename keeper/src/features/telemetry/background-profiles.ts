@@ -63,6 +63,7 @@ export class BackgroundProfiles implements Controller {
   async round(onlyRole?: string): Promise<void> {
     const { member, clock, isHere } = this.#options
     const { store } = member
+    // The empty path tests the switch for the whole cluster.
     if (switchedOff(store, '') || member.status().alarms.length > 0) return
     const period = Math.floor(clock.wall() / limits.profileTurnMs)
     const roles = rolesOf(store)
@@ -117,6 +118,7 @@ export class BackgroundProfiles implements Controller {
     this.#running--
     if (error) this.#cooldownUntil.delete(id)
     else if (isHere(path)) this.pauses.set(path, pauseMs)
+    // A process that the profile paused for too long is not profiled in the background again.
     if (pauseMs > limits.profilePauseMsMax) this.#cooldownUntil.set(id, Infinity)
   }
 }

@@ -39,6 +39,7 @@ export class StaggeredDeliveries<Recipient> {
   /** Sorted by descending `dueAt` if `#sorted` is true, so the next delivery is the last element. */
   #waiting: Delivery<Recipient>[] = []
   #sorted = true
+  /** The due time for which the timer is set; infinite if no timer is set. */
   #armedFor = Number.POSITIVE_INFINITY
   #cancel: CancelTimer = () => {}
 

@@ -49,6 +49,7 @@ function classify(outcome: Subscribed, subscription: Subscription): void {
   // The process stays subscribed, and gets the value as soon as there is one.
   if (refusal) outcome.refused.push({ name: interest.name, status: statusOf(refusal) })
   else if (outbox.isDue(subscription)) outcome.pending++
+  // An empty `hash` means that the process has no value of the config.
   else if (group.target.kind === 'value' || hash !== '') outcome.current.push(interest.name)
   else outcome.absent.push(interest.name)
 }
@@ -78,7 +79,9 @@ function recordHeld(subscription: Subscription, held: Held, storeEpoch: number):
   const { target } = subscription.group
   // Processes that hold the same value share one string.
   const hash = held.hash === target.hash ? target.hash : held.hash
+  // `hash` is the value that the process was sent, and `runHash` is the value that it runs with.
   subscription.hash = subscription.runHash = hash
+  // Revisions of another store epoch are not comparable. They become the live revision for an equal value, or else 0.
   subscription.revision = held.storeEpoch === storeEpoch ? held.revision : hash === target.hash ? target.revision : 0
   subscription.runRevision = subscription.revision
   subscription.state = held.state

@@ -43,6 +43,7 @@ export const EXCLUDED = 'excluded'
 /** Does a process that holds (or was sent) the value of `hash`, '' for none, lack `target`? */
 export function lacks(hash: string, target: Target): boolean {
   if (target.kind === 'value') return hash !== target.hash
+  // The process must be told to drop its value if the config was removed, or if it left the audience.
   return target.kind !== 'absent' && hash !== ''
 }
 
@@ -75,6 +76,7 @@ export function targetOf(
   if (groupKey === EXCLUDED) return bare('excluded')
   const variant = variantOf(record, groupKey)
   if (!variant) return bare('removed')
+  // A variant's revision is 0 if the variant got its value in this very record.
   const revision = variant.revision || modRevision
   const value = { name, kind: 'value', hash: variant.hash } as const
   const at = (revision: number): Target => ({ ...value, revision, committedUnixMs: committedMs(revision) })
@@ -94,6 +96,7 @@ export function withSecrets(target: Target, filled: Filled | undefined, secretsR
   const { late: _, ...own } = {
     ...value,
     revision,
+    // The commit time of a secret's revision is not known here, and 0 says so.
     committedUnixMs: revision === target.revision ? target.committedUnixMs : 0,
   }
   return newest > revision ? { ...own, late: { ...own, revision: newest, committedUnixMs: 0 } } : own

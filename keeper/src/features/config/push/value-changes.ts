@@ -76,6 +76,7 @@ export class ValueChanges {
     try {
       const waitedFor = outbox.dueAt
       outbox.pump(cache, clock.wall(), clock.monotonic())
+      // `waitsSince` is 0 unless the process waits for a delta. `dueAt` is 0 unless its push is staggered.
       if (session.connected && outbox.waitsSince > 0) this.#waiting.add(outbox)
       if (outbox.paused && session.takesFrames) this.#scheduleResume(outbox)
       if (outbox.dueAt > 0 && outbox.dueAt !== waitedFor) this.#staggered.add(outbox, outbox.dueAt)
@@ -133,6 +134,7 @@ export class ValueChanges {
         if (isNamed && !changed.has(interest)) changed.set(interest, 'secret')
       }
     } else if (kind === 'placement') {
+      // A new placement may change the process's program, and so end the keeping of its pre-restore configs.
       const outbox = this.#kept.get(path)
       if (outbox) this.updateKeepsConfigs(outbox)
       if (outbox) this.pump(outbox)

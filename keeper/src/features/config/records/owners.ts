@@ -56,8 +56,10 @@ export function sourceFinder(view: PublishView): (name: string) => string | unde
 
 /** Would a source lose all its configs by losing these prefixes? Its own files are then removed too. */
 export function losesAll({ published }: SourceRecord, prefixes: ReadonlySet<string>): boolean {
+  // A source's own files are its settings and its `_shared/` files.
   const configs = Object.keys(published).filter((name) => !isOwnFile(name))
   const isLost = (name: string): boolean => prefixes.has(prefixOf(name))
+  // The access file and the bridge's config do not count as configs that remain.
   return (
     configs.some(isLost) && configs.every((name) => isLost(name) || name === ACCESS_CONFIG || name === BRIDGE_CONFIG)
   )
@@ -90,6 +92,7 @@ export function ownerProblems(
   if (!options.takeover) return rivals.map(notOwner)
   const { seen } = options
   if (!seen) return []
+  // `seen` has the owners when the request arrived. A prefix must not be taken from a source that got it later.
   const lost = rivals.flatMap((rival) => {
     const prefixes = rival.prefixes.filter((prefix) => seen.prefixes.get(prefix) !== rival.source)
     return prefixes.length > 0 ? [takenOver(rival, prefixes)] : []
@@ -107,6 +110,7 @@ function takenOver(rival: Rival, prefixes: readonly string[]): KeeperError {
 function ownTakenOver(own: Stored<SourceRecord> | undefined, seen: Owners, options: PublishOptions): KeeperError[] {
   const last = own?.record.trees?.[0]
   const moved = own && own.modRevision !== seen.sources.get(options.source)
+  // A publish from the same folder (`place`) is no conflict. Without a `place`, folders cannot be told apart.
   if (!moved || !last || !options.place || last.place === options.place) return []
   const message = `source ${options.source} was published from ${last.place} by ${last.author} meanwhile`
   return [new KeeperError('E_TAKEN_OVER', message, { owner: options.source, place: last.place, author: last.author })]
@@ -212,6 +216,7 @@ function stale(last: PublishedTree, how: string): KeeperError {
 function outdatedName(view: PublishView, claimed: Readonly<Record<string, string>>) {
   for (const [name, digest] of Object.entries(claimed)) {
     const older = view
+      // Leave out the last revision, because it is the live one.
       .historyRevisions(name)
       .slice(-1 - limits.staleRevisionsMax, -1)
       .reverse()

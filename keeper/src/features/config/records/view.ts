@@ -21,6 +21,7 @@ function newestChangeSets(store: StoreReader, namespace: string, limit: number):
 function surplusChangeSets(store: StoreReader, namespace: string): number[] {
   const range = recordRange(namespace, 'changeset')
   const { count } = store.range('system', { ...everything, ...range, countOnly: true })
+  // The 1 counts the change set that is about to be written.
   const surplus = Math.min(count + 1 - limits.changeSetsMax, limits.historyTrimsPerPublish)
   if (surplus <= 0) return []
   const { kvs } = store.range('system', { ...everything, ...range, keysOnly: true, limit: surplus })
@@ -66,6 +67,7 @@ export function viewOf(
     roleFiles: () => readRoleNames(store).map(roleFileName),
     slotHolders: (role) =>
       new Set(
+        // A slot record outlives its holder. Its `session` is empty once the holder is known to have ended.
         readRecords(store, namespace, 'slot', role).flatMap(({ record }) => (record.session ? [record.instance] : [])),
       ),
     unhealthy: (role) =>

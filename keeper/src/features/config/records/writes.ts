@@ -31,6 +31,7 @@ export function writeDrafts(
   const { author, reason, wallMs, action, changeSet, undoes } = options
   const names = drafts.filter(({ record }) => !record.removed).map(({ record }) => record.name)
   const removed = drafts.filter(({ record }) => record.removed).map(({ record }) => record.name)
+  // The last argument makes the store append the revision of this transaction to the key.
   writes.put(
     recordKey(view.namespace, 'changeset', ''),
     'changeset',
@@ -111,6 +112,8 @@ function writeDraft(writes: Writes, view: PublishView, draft: Draft, options: Pu
 
 /** Replaces the delivery fields, which a restored old revision may carry, with those of this change set. */
 function withDelivery({ record, before, operating }: Draft, { spreadMs = 0 }: PublishOptions, staged: boolean): Draft {
+  // `stagedFrom` is the revision that processes keep until the rollout reaches them; 0 for a new config.
+  // `operating` is set for a change of a role file that needs no rollout, such as a new `count`.
   const { spreadMs: _spread, stagedFrom: _staged, stagedBy: _by, ...content } = record
   const staging = operating ?? (staged && { stagedFrom: before?.modRevision ?? 0 })
   const delivery = { ...(spreadMs > 0 && { spreadMs }), ...staging }
@@ -192,6 +195,7 @@ function bytesOfOneMore(view: RetainedView, name: string): number | undefined {
     for (const piece of record ? blobsOf(record.config).flatMap((hash) => view.blobPieces(hash)) : []) {
       if (known.has(piece.hash)) continue
       known.add(piece.hash)
+      // The newest revision only fills `known`. Each older one adds the pieces that no newer one has.
       if (at > 0) bytes += piece.bytes
     }
   }

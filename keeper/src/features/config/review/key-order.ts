@@ -26,6 +26,7 @@ export async function keyOrderNotes(view: View, output: CompileOutput): Promise<
   return notes
 }
 
+/** The edited source files, except the schema, of a config whose compiled values all stay the same. */
 function editsWithoutEffect(view: View, config: CompiledConfig): [live: ConfigFile, edited: ConfigFile][] {
   const live = view.config(config.name)?.record
   const values = ({ variants }: Pick<CompiledConfig, 'variants'>): string => variants.map(({ hash }) => hash).join()

@@ -26,6 +26,7 @@ export class ProcessIndex {
   }
 
   #in(audience: Selector): LiveProcess[] {
+    // A label of an audience has one value or a list of values. A group's key is `cluster` or `cluster/role`.
     const { cluster, role } = audience.labels
     const roles = role === undefined ? [''] : [role].flat().map((one) => `/${one}`)
     const keys = cluster === undefined ? [] : [cluster].flat().flatMap((one) => roles.map((rest) => one + rest))

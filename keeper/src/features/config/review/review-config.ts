@@ -27,6 +27,7 @@ export function reviewConfig(
   const next = record.removed ? undefined : record
   const concerned = processes.of(live?.audience, next?.audience)
   const transitions = transitionsOf(live, next, concerned)
+  // The first transition is that of the base value.
   transitions[0]?.processes.push(...restarted)
   for (const transition of transitions)
     if (isChange(transition)) for (const process of transition.processes) onAffected(process)

@@ -47,6 +47,7 @@ interface Planned {
   readonly refusals: readonly KeeperError[]
 }
 
+/** Plans the publish. If a takeover would resolve all refusals, it returns them with the plan of that takeover. */
 function planAnyway(view: PublishView, output: CompileOutput, options: PublishOptions): Planned {
   const source = view.source(options.source)
   const plan = planChangeSet(view, output, source, options)
@@ -71,6 +72,7 @@ function reviewDrafts(
   const affected = new Set<LiveProcess>()
   const blob = (hash: string) => output.blobs.get(hash) ?? view.blob(hash)
   const configs = plan.drafts.map((draft) => {
+    // A role file that changes the number of slots restarts the role's slot holders.
     const resizing = resizingBy(view, draft.record, blob)
     const restarted = resizing ? holdersOf(view, resizing.role, index) : []
     // A comparison keeps parsed values, so each config gets its own.

@@ -57,6 +57,7 @@ export async function apply(
 ): Promise<void> {
   const { header, result } = await gatheredAndPublished(context, requests, caller)
   sink.send({ result })
+  // A `waitShare` of 0 means that the client does not wait.
   if (!result.ok || !result.changed || header.waitShare === 0) return
   const names = (result.deltas ?? []).map((delta) => delta.name ?? '')
   await follow(
@@ -153,6 +154,7 @@ export const wirePath = ({ pointer, before = '', after = '' }: PathDelta): PathC
 export const wireDiagnostics = (diagnostics: readonly Diagnostic[]): WireDiagnostic[] =>
   diagnostics.slice(0, limits.diagnosticsMax).map(({ missingRef: _, ...diagnostic }) => diagnostic)
 
+/** Whether a rollout is still running and restarts the processes of some role. */
 const bringsProgram = (rollout: Rollout | undefined): boolean =>
   rollout !== undefined && !rollout.record.ended && rollout.record.roles.some(({ restarts }) => restarts)
 

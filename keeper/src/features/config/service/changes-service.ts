@@ -28,6 +28,7 @@ export function changesService(context: ConfigContext, calls: Calls): ChangesHan
     }),
     Undo: calls.unary((request, caller) => undo(context, request, caller, {})),
     FindChangeSet: calls.unary(async (request, caller) => {
+      // The check returns the id to use. An empty id stands for the newest change set that the caller may see.
       const id = await requireChangeSet(context, caller, ['undo', 'read'], { ...request, id: request.changeSet })
       await context.member.linearizableRead({ signal: caller.signal })
       const namespace = request.namespace || DEFAULT_NAMESPACE

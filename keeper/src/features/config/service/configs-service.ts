@@ -105,6 +105,7 @@ async function list(
     .filter(({ record }) => record.name.startsWith(prefix))
     .map(({ record, modRevision }) => {
       const entries = rows.filter(({ name }) => name === record.name)
+      // Only a source's own files (its settings and `_shared/` files) are listed with their source.
       const source = isOwnFile(record.name) ? sourceOf(record.name) : undefined
       return {
         name: record.name,
@@ -162,6 +163,7 @@ function historyEntry(revision: number, record: HistoryRecord, delta: ConfigDelt
   }
 }
 
+/** The ledger of one config, or of all configs if `name` is empty. Throws E_NOT_FOUND. */
 async function ledger(context: ConfigContext, request: { name: string; namespace: string }) {
   const { name, namespace } = { ...request, namespace: request.namespace || DEFAULT_NAMESPACE }
   const entries = await ledgerEntries(context, namespace, name === '' ? undefined : [name])

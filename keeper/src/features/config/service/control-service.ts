@@ -58,6 +58,7 @@ const verdictOf = ({ namespace, id, author, reason }: VerdictRequest__Output, ca
   ...requesterOf(caller),
 })
 
+/** Lists all parked change sets if `id` is empty. Otherwise it returns that one change set, with its deltas. */
 function pending({ member }: ConfigContext, { namespace, id }: PendingRequest__Output): PendingSet[] {
   const view = viewOf(member.store, namespace || DEFAULT_NAMESPACE)
   if (id === '') return [...view.pending()].sort(byAge).map(({ record }) => pendingSet(view, record))

@@ -74,6 +74,7 @@ export function effective(store: StoreReader, which: ConfigVersion, viewer: View
   }
   const variant = viewer ? variantFor(record, viewer) : record.variants[0]
   return {
+    // A variant's revision is 0 if the variant got its value in this very record.
     revision: variant?.revision || revision,
     hash: variant?.hash ?? '',
     removed: false,
@@ -125,6 +126,7 @@ export function watchEffective(
 ): () => void {
   const followRollout = () => {
     const record = readRecord(member.store, namespace, 'config', name)?.record
+    // `stagedFrom` is set only if the config was published through a rollout.
     if (record?.stagedFrom === undefined) return undefined
     return systemKeys.listen(recordKey(namespace, 'rollout', rolloutIdOf(record)), changed)
   }

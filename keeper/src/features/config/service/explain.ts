@@ -40,6 +40,7 @@ export function explain({ member }: ConfigContext, request: ExplainRequest__Outp
   const value = bytes && at(JSON.parse(decodeText(bytes)), pointer)
   const pointers = value === undefined ? [pointer] : leavesOf(value, pointer, limits.explainValuesMax)
   const newest = readRecord(store, namespace, 'config', name)?.modRevision ?? 0
+  // If the newest record is not the viewer's, it belongs to a rollout that has not reached the viewer.
   const source = sourceOf(store, namespace, newest > live.modRevision ? newest : 0)
   const asked = { name, ...(labels && { labels }) }
   return {

@@ -27,7 +27,9 @@ interface Goal {
   readonly names: readonly string[]
   readonly revision: number
   readonly selector: Labels
+  /** The share of the processes that must apply the change, from 0 to 1. It counts only if `count` is 0. */
   readonly share: number
+  /** The number of processes that must apply the change. */
   readonly count: number
 }
 
@@ -108,6 +110,7 @@ interface LedgerSummary {
   readonly readers: Readers
   readonly missing: readonly Row[]
   readonly unreachable: readonly number[]
+  /** The number of processes in a burst of joins. They have no ledger rows yet. */
   readonly joining: number
 }
 
@@ -146,6 +149,7 @@ async function readLedger(context: ConfigContext, wanted: Goal, known: ProcessLa
     if (entry.taken && weakest.get(key) !== 'written') weakest.set(key, entry.taken)
     if (standing !== 'applied') missing.push({ entry, standing })
     const appliedAtMs = standing === 'applied' ? entry.atUnixMs : Number.POSITIVE_INFINITY
+    // `own` is undefined for a program that reads by HTTP, because it has no session.
     if (own) readers.set(key, Math.max(appliedAtMs, readers.get(key) ?? 0))
   }
   return { worst, weakest, readers, missing, unreachable, joining }
@@ -173,6 +177,7 @@ function progressOf(
     else all.set(path, one.is === 'broken' ? 'unhealthy' : worse('not yet', standing as Standing))
   }
   const processes = [...all.values()]
+  // Leave out skipped and unhealthy processes, because `unsettled` lists them.
   const missing = ledger.missing.filter(({ entry }) => (all.get(processKey(entry)) ?? 'unhealthy') !== 'unhealthy')
   const unknownRoles = rolesUnknown(unsettled, all)
   const taken = [...ledger.weakest].flatMap(([path, how]) => (all.get(path) === 'applied' ? [how] : []))

@@ -50,6 +50,7 @@ export async function sendFiles(
   const files = liveFiles(
     view,
     (config, itsSource) =>
+      // An empty list of names means all configs, and an empty `source` means all sources.
       (asked.size === 0 || asked.has(config)) && (source === '' || source === itsSource) && rights.may('read', config),
   )
   if (source !== '' && files.length === 0)
@@ -58,6 +59,7 @@ export async function sendFiles(
       `no source ${source} has a config that you may read: \`keeper status\` lists the sources`,
     )
   for (const file of files) {
+    // An empty file is sent too, as one empty piece.
     for (let at = 0; at === 0 || at < file.bytes.length; at += limits.blobChunkBytes) {
       const bytes = Buffer.from(file.bytes.subarray(at, at + limits.blobChunkBytes))
       const last = at + limits.blobChunkBytes >= file.bytes.length

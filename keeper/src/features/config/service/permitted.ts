@@ -23,6 +23,7 @@ export async function requireChangeSet(
   permissions: readonly Permission[],
   { namespace, id }: { readonly namespace: string; readonly id: string },
 ): Promise<string> {
+  // In a permission check, the empty name stands for all names.
   if (rights.may('all', '')) return id
   await member.linearizableRead({ signal })
   // The request is a retry, and its first result is stored.
@@ -44,10 +45,12 @@ type ChangeHistory = Pick<PublishView, 'changeSets' | 'rollouts'>
 
 /** Hides the change sets and rollouts in which the client may not read or undo any config. */
 export function visibleTo(rights: Rights, view: ChangeHistory): ChangeHistory {
+  // A client that may read all names sees everything.
   if (rights.may('read', '')) return view
   const isSeen = (name: string): boolean => rights.may('read', name) || rights.may('undo', name)
   return {
     changeSets(limit) {
+      // Read ten times as many in each pass, until enough are visible or the history ends.
       for (let read = limit; ; read *= 10) {
         const newest = view.changeSets(read)
         const seen = newest.filter(({ record }) => namesOf(record).some(isSeen))

@@ -40,6 +40,7 @@ export async function plan(
   checkCluster(header, clusterId)
   const compiled = await context.compiler.compile(tree)
   await context.member.linearizableRead({ signal })
+  // A comparison with the live configs uses the source that owns them, not the one that the client names.
   const source = header.againstLive ? sourceOfFolder(viewOf(context.member.store, namespace), compiled) : undefined
   const asked = { ...header, source: source ?? header.source, dryRun: true }
   requireDirectory(caller, asked, compiled)

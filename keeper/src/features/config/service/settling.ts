@@ -30,13 +30,14 @@ export interface Judged extends Settling {
   readonly isDeployed: boolean
 }
 
-/** By process path: when each process with a session and a ledger row applied the change; infinite if it has not. */
+/** By the path of each process with a session and a ledger row: when it applied the change; infinite if it has not. */
 export type Readers = ReadonlyMap<string, number>
 
 /** Tracks the health of affected processes. It remembers them, because a process that exits loses its ledger rows. */
 export class SettlingProcesses {
   readonly #platform: Platform
   readonly #followed: Followed
+  /** The paths of all processes that the change has concerned so far. */
   readonly #counted = new Set<string>()
   #last: { readonly judged: ReadonlyMap<string, Judged>; readonly at: number; readonly revision: number } | undefined
 
@@ -101,6 +102,7 @@ function instancesConcerned(
     const { deploy } = readRole(store, role)
     const isWanted = names.includes(roleFileName(role))
     const deployed = deployedPaths(role, deploy?.count ?? 0)
+    // A key of `render` is a config name, optionally followed by `#` and a pointer.
     const rendered = Object.keys(deploy?.program.render ?? {}).map((key) => key.split('#')[0])
     const reads = (): boolean =>
       readingRoles.has(role) ||
@@ -166,6 +168,7 @@ function judgeOf(
 const reachedAt = (live: { startedWallMs: number } | undefined, changedMs: number, appliedAtMs: number): number =>
   live && live.startedWallMs >= changedMs ? changedMs : Math.max(changedMs, appliedAtMs)
 
+/** Deployed instances are numbered from 0, so one is wanted if the number that ends its name is below `count`. */
 const isDeployedInstance = (path: string, { deploy }: RoleSpec): boolean =>
   Number(/-(\d+)$/.exec(path)?.[1]) < (deploy?.count ?? 0)
 

@@ -18,8 +18,11 @@ export function standingOf(
 ): Standing {
   if (silent.has(entry.member)) return 'unknown'
   if (current) return 'applied'
+  // `lacking` means that the process has not been sent the wanted value, so a refusal is about an older value.
   if (!entry.lacking && (entry.state === 'rejected' || entry.state === 'failed')) return entry.state
+  // `since` marks a row that was derived from the log alone, without a report from the process's member.
   if (!entry.connected) return entry.state === 'unknown' && entry.since !== undefined ? 'unknown' : 'away'
+  // `waiting` means that the push is staggered, and its time has not come.
   return entry.lacking && (entry.dueUnixMs ?? 0) > 0 ? 'waiting' : 'not yet'
 }
 

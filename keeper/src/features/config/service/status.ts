@@ -53,6 +53,7 @@ function sources(
       ...publishedStatus(source, stored?.record),
       ...watchStatus(state),
       lastPublishedRevision: Math.max(state?.lastPublishedRevision ?? 0, stored?.kv.modRevision ?? 0),
+      // An intervention (a rollback, an undo or an edit) does not come from the source's files.
       pending: parked.find(({ record }) => record.source === source && !record.intervention)?.record.id ?? '',
       drift: [...(drift.bySource.get(source) ?? [])],
     }

@@ -43,6 +43,7 @@ export class TreeGatherer {
     this.#open = undefined
   }
 
+  /** Records a problem that the client found while it read the directory. */
   problem(problem: Diagnostic): void {
     if (this.#problems.length < limits.diagnosticsMax) this.#problems.push(problem)
   }
@@ -53,6 +54,7 @@ export class TreeGatherer {
     return { files: [...this.#files.values()].sort((a, b) => (a.path < b.path ? -1 : 1)), problems: this.#problems }
   }
 
+  /** Validates the path, and counts the piece against the limits of a directory. */
   #count(path: string, bytes: Uint8Array): void {
     if (path === '' || path.startsWith('/') || path.split('/').includes('..')) {
       throw new KeeperError('E_INVALID_ARGUMENT', `no path in a directory: ${path.slice(0, 256)}`)

@@ -47,6 +47,7 @@ export class BlobCollector {
   readonly #member: Member
   readonly #clock: Clock
   readonly #scope: Scope
+  /** The blobs that the previous round found unreferenced. */
   #unreferenced: ReadonlySet<string> = new Set()
   /** The revision of the deletion list that the previous round found. */
   #seenList = 0
@@ -70,6 +71,7 @@ export class BlobCollector {
     this.#unreferenced = unreferenced
     let deleted = 0
     for (let at = 0; at < doomed.length && !this.#scope.signal.aborted; at += LISTED_MAX) {
+      // Revision 0 requires that no deletion list exists.
       if (!(await this.#replaceList(0, doomed.slice(at, at + LISTED_MAX)))) break
       deleted += await this.#finish()
     }
@@ -79,6 +81,7 @@ export class BlobCollector {
   /** Splits hashes into batches of limited size, because applying a delete reads the blobs that it deletes. */
   #batches(hashes: readonly string[]): string[][] {
     const batches: string[][] = []
+    // The infinite start value makes the first hash open a batch.
     let bytes = Number.POSITIVE_INFINITY
     for (const hash of hashes) {
       bytes += this.#member.store.blobBytes(hash)
@@ -117,6 +120,7 @@ export class BlobCollector {
   /** Returns all blob hashes that records of any namespace reference. Yields to other work between pages. */
   async #referenced(): Promise<Set<string>> {
     const referenced = new Set<string>()
+    // Every record key begins with `/`. The next byte value is `0`, so the range covers all records.
     let key: Uint8Array = Buffer.from('/')
     for (;;) {
       const range = { ...everything, key, rangeEnd: Buffer.from('0'), limit: PAGE_RECORDS }
@@ -136,5 +140,6 @@ function hashesOf(kv: KeyValue, store: Pick<StoreReader, 'blob' | 'hasBlob'>): r
   if (kind === 'history') return blobsOf(decodeRecord('history', kv.value).config)
   if (kind !== 'pending') return []
   const record = decodeRecord('pending', kv.value)
+  // `content` is the hash of the blob that holds the configs of the parked change set.
   return [record.content, ...(store.hasBlob(record.content) ? parkedConfigs(store, record).flatMap(blobsOf) : [])]
 }

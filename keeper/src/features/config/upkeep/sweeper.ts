@@ -132,6 +132,7 @@ function* oldHistory(store: StoreReader, namespace: string, agreedMs: number): G
   }
 }
 
+/** Whether a rollout needs this revision of a role file to continue or to revert. */
 const isNeeded = (store: StoreReader, namespace: string, history: KeyValue): boolean =>
   roleOfFile(nameOf(history)) !== undefined &&
   revisionsNeededBy(readRecord(store, namespace, 'config', nameOf(history))?.record).includes(history.modRevision)

@@ -149,6 +149,7 @@ export class DirectorySource {
   async #publish(tree: SourceTree): Promise<SourceOutcome | undefined> {
     let output: CompileOutput | undefined
     for (let attempt = 0; ; attempt++) {
+      // `condition` is undefined unless this member holds the lease. Its `operand` differs for each acquisition.
       const condition = this.#lease?.condition()
       if (this.#lease && !condition) return this.#standby(this.#lease)
       if (condition && condition.operand !== this.#readFor) return this.#reread(condition)
@@ -230,6 +231,7 @@ export class DirectorySource {
     if ((all || kind === 'source') && path === this.#source && !this.#running) this.#schedulePublish()
     // Records that this source writes itself arrive before its outcome is known. No error is set then, so nothing
     // happens.
+    // A refusal may end when a source, a member or a parked change set is written.
     const others = kind === 'source' || kind === 'member' || (kind === 'pending' && kv !== undefined)
     if ((all || others) && transientRefusals.has(lastErrorCode)) this.#schedulePublish()
   }

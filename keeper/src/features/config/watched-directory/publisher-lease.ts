@@ -93,6 +93,7 @@ export class PublisherLease {
     else if (clock.monotonic() >= this.#passUntil)
       await transact((tx) => {
         if (tx.get('seat', source)) return
+        // The lease id is a random positive 63-bit number. The low bit is set, because 0 means no lease.
         const id = (Buffer.from(random.bytes(8)).readBigUInt64BE() >> 1n) | 1n
         tx.grants.push({ kind: 'leaseGrant', id, ttlSeconds: limits.publisherLeaseTtlSeconds })
         tx.set(

@@ -18,6 +18,7 @@ export class SourceReport {
   #diagnostics: readonly Diagnostic[] = []
   #lastPublishedRevision = 0
   #lastRefusal = ''
+  /** The last logged message. The same message is not logged twice in a row. */
   #logged = ''
 
   constructor(options: SourceReportOptions) {

@@ -88,6 +88,7 @@ export class ArgumentCheck {
     worker.unref()
     this.#worker = worker
     this.#ready = new Promise((resolve) => {
+      // The thread's first message says that it is ready.
       worker.once('message', resolve)
       worker.once('exit', resolve)
     })

@@ -45,6 +45,7 @@ export function connectCommands(actor: Actor, lives: LifecycleTracker): Commands
     progressOf: (id) => progress.leader(id, limits.progressEveryMs).catch(() => []),
     async servedCommands(target) {
       const paths = target === '' ? [] : selectLive(member.store, target).map(({ path }) => path)
+      // Return early, because `servedHere` takes an empty list to mean all processes.
       if (target !== '' && paths.length === 0) return { served: [], unreachableMembers: [] }
       const all = await served.all(paths, limits.membersListPatienceMs)
       return { served: merged(all.answers.flat()), unreachableMembers: all.unreachable }

@@ -82,6 +82,7 @@ export class CommandDelivery implements Controller {
       const reason = ack.reason.slice(0, limits.reasonBytesMax)
       const delivery = open?.get(id)
       if (!delivery) continue
+      // An ack without a final state is a progress report.
       const answer = stateOfAck[String(state)]
       if (answer) {
         open?.delete(id)
@@ -138,6 +139,7 @@ export class CommandDelivery implements Controller {
   }
 }
 
+/** Splits answers into messages of limited size. The progress reports go into a message of their own. */
 const inMessages = (all: Answers): Answers[] => [
   ...inBatches(all.answers).map((answers) => ({ ...all, answers, progress: [] })),
   ...(all.progress.length > 0 ? [{ ...all, answers: [] }] : []),

@@ -51,6 +51,7 @@ export async function beginCommand(actor: Actor, request: CommandRequest): Promi
     const found = selectLive(tx.store, target).filter(({ path }) => rights.may('command', path))
     const answers = before ? readAnswers(tx.store, id) : []
     for (const role of rolesOf(found)) rights.require('command', role)
+    // A client may reuse an id only if it may command every role that the earlier attempts reached.
     if (!rolesOf([...(before?.targets ?? []), ...answers]).every((role) => rights.may('command', role)))
       throw rights.refused(
         new KeeperError('E_PERMISSION', `the id ${id} belongs to a command for other roles: choose another id`),
@@ -152,6 +153,7 @@ export async function cancelCommand(actor: Actor, id: string, author: string, ca
         path.startsWith(id) && rolesOf(record.targets).every((role) => caller.rights.may('command', role)),
     )
     const running = found.filter(({ record }) => record.endedWallMs === undefined)
+    // If the prefix matches several commands, only the running ones count.
     const [only] = found.length > 1 ? running : found
     if (!only) throw new KeeperError('E_NOT_FOUND', `no command ${id} runs`)
     if (running.length > 1)

@@ -127,6 +127,7 @@ export class CommandRunner implements Reconciler {
     for (const target of record.targets) {
       if (asked.size + next.length >= atOnce) break
       if (answered.has(target.path) || asked.has(target.path)) continue
+      // An earlier leader may have sent an inherited command to this target, so the target must get the cancellation.
       if (record.cancelledBy !== undefined && !run.isInherited)
         this.#settle(run, refused(target, `cancelled by ${record.cancelledBy}`))
       else if (!this.#sessionOf(target))
@@ -215,6 +216,7 @@ export class CommandRunner implements Reconciler {
     await this.#scope.transact((tx) => {
       const record = isLast ? tx.get('command', id) : run.record
       if (record?.attempt !== attempt || record.endedWallMs !== undefined) return
+      // The last argument makes the store append the revision of this transaction to the key.
       if (answers.length > 0) tx.put(recordKey(namespace, 'answer', id, ''), 'answer', { v: 1, attempt, answers }, true)
       if (isLast) tx.set('command', id, { ...record, endedWallMs: tx.wallMs })
     })

@@ -25,6 +25,7 @@ export async function runForSession(
   // A call that is repeated on a new stream is not a new command, so it does not count against the rate limit.
   const isRepeated = call && readRecord(platform.member.store, DEFAULT_NAMESPACE, 'command', id)?.record.call === call
   if (!isRepeated) spend(session, platform.clock.monotonic())
+  // `handler` is set if an event handler sends the command. A handler that has been replaced must not send any.
   if (handler) await checkHandler(session, handler)
   const record = await beginCommand(platform, {
     id,

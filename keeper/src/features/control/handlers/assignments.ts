@@ -59,6 +59,7 @@ export function assign(tx: Tx, tasks: Map<string, TaskRecord>, servers: readonly
   let running = 0
   for (const [path, task] of tasks) {
     const holder = servers.find(({ record }) => record.session === task.session)
+    // A task is assigned anew if its holder may no longer see the event, or if the holder's session has ended.
     const isDenied = holder && !eventFor(holder.rights, task.event)
     if (task.session === undefined || isDenied || !hasRecord(tx.store, 'session', task.session))
       waiting.push([path, task])
@@ -81,6 +82,7 @@ export function assign(tx: Tx, tasks: Map<string, TaskRecord>, servers: readonly
         tasks.set(path, { ...unassigned, reason: 'no process of the role has a handler for it' })
       continue
     }
+    // Each config event has a path of its own, so the rate limit counts those events by config name.
     const about = `${roleOf(path)} ${event.configs ? `config ${event.configs[0]}` : path}`
     const times = (recent.get(about) ?? []).filter((at) => now - at < minuteMs)
     if (times.length >= limits.eventsPerMinuteMax && event.kind !== 'schedule') {

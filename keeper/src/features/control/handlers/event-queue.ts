@@ -102,8 +102,10 @@ class EventQueue implements Reconciler {
     role.servers ??= readServers(tx.store, this.#options.access, role.name)
     const tasks = new Map(role.tasks)
     const handling = this.#withoutUnserved(tx, role, role.servers, tasks)
+    // The rights stored in `handling` let events be queued while the role has no process.
     const readers = [...role.servers.map(({ rights }) => rights), rightsIn(this.#options.access, handling)]
     for (const { revision, subject, event } of happened) {
+      // `handling.events` has the revision at which the role first registered each key. Only later events count.
       const isAsked = keysOf(event).some((key) => revision > (handling.events[key] ?? Number.POSITIVE_INFINITY))
       const reader = isAsked ? readers.find((rights) => eventFor(rights, event)) : undefined
       const shown = reader && eventFor(reader, event)
@@ -160,6 +162,7 @@ class EventQueue implements Reconciler {
     const before = tasks.get(path)
     // Handlers use the id for commands, so it must differ between roles, and between subjects of one revision.
     const event = { ...given, id: `${given.id}:${shortHash(`${history}${path}`)}` }
+    // A task has a `session` while a handler runs it.
     if (before?.session !== undefined) tasks.set(path, { ...before, next: event })
     else if (before || tasks.size < limits.eventsWaitingMax)
       tasks.set(path, { v: 1, event, attempt: before?.attempt ?? 0 })

@@ -50,6 +50,7 @@ function lifeEvents({ kv, prevKv }: Event, path: string, store: StoreReader): Su
   if (before?.session === now.session && before.state === now.state) return []
   if (now.state === 'active' || now.state === 'draining')
     return [instanceEvent(`instance.${now.state}`, path, kv.modRevision, labelsOf(store, path))]
+  // A standby reports the epoch of the slot that it last released. Without an epoch, it has released none.
   if (now.state !== 'standby' || now.epoch === undefined) return []
   return freedSlotEvents(
     path,

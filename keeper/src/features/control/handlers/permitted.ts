@@ -11,6 +11,7 @@ export type RightsOf = Pick<Gate, 'rightsOf'>
 export const rightsIn = (access: RightsOf, { principals }: Pick<ServesRecord, 'principals'>): Rights =>
   principals ? access.rightsOf(principals) : allRights
 
+/** A reserved strategy name needs the permission `command` on `strategy:NAME`. Any other name needs none. */
 const mayServe = (rights: Rights, strategy: string): boolean =>
   !rights.isReserved(`strategy:${strategy}`) || rights.may('command', `strategy:${strategy}`)
 
@@ -24,6 +25,7 @@ export const mayAnswer = (rights: Rights, strategy: string, role: string): boole
 /** Removes the names that the client may not read from an event. Returns undefined if the whole event is hidden. */
 export function eventFor(rights: Rights, event: HandlerEvent): HandlerEvent | undefined {
   const { role, configs, problem, schedule } = event
+  // A schedule's firing reveals no name. In a permission check, the empty name stands for all names.
   if (schedule !== undefined || rights.may('all', '')) return event
   const mayRead = (name: string): boolean => rights.may('read', name)
   const shown = {
@@ -33,6 +35,7 @@ export function eventFor(rights: Rights, event: HandlerEvent): HandlerEvent | un
   }
   if (role !== undefined) return mayRead(role) ? shown : undefined
   if (shown.configs) return shown.configs.length > 0 ? shown : undefined
+  // Only a client with the permission `all` may see a problem of the access file.
   if (problem?.subject === ACCESS_CONFIG) return undefined
   if (problem?.subject.startsWith('zk:/')) return mayRead(problem.subject) ? shown : undefined
   if (problem?.kind === 'source-refused') return mayRead(`source:${problem.subject}`) ? shown : undefined
@@ -46,6 +49,7 @@ export function deniedParts(rights: Rights, { strategies, events }: ServesRecord
     const message = `${what} is never called: ${rights.principal} lacks the permission ${lacked}`
     return rights.refused(new KeeperError('E_PERMISSION', message)).message
   }
+  // True if the permission covers all names, or at least one name.
   const maySome = (permission: 'read' | 'command'): boolean =>
     rights.may(permission, '') || rights.mayBelow(permission, '')
   return [

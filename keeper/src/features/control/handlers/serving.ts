@@ -77,6 +77,7 @@ export class Serving implements Controller {
     await transact(this.#platform, bySystem, (tx) => {
       const record = tx.get('task', path)
       if (!record || !isHeldBy(record, session, attempt) || record.event.id !== event) return
+      // A `reason` means that the handler failed. After a success the queued event follows, or the task is deleted.
       if (reason !== undefined)
         tx.set('task', path, failedTask(record, reason.slice(0, limits.reasonBytesMax), tx.wallMs))
       else tx.set('task', path, record.next && { v: 1, event: record.next, attempt: record.attempt })

@@ -94,6 +94,7 @@ export class Strategies {
     for (const [session, until] of this.#late) if (until <= now) this.#late.delete(session)
     const quick = serving.filter(({ session }) => !this.#late.has(session))
     const working = quick.filter(({ path }) => !readStop(store, path))
+    // Use the first list that is not empty.
     const candidates = [working, quick].find(({ length }) => length > 0) ?? serving
     return candidates[this.#roundRobin++ % candidates.length] ?? { path: '', session: '' }
   }

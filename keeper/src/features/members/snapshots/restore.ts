@@ -124,6 +124,7 @@ export async function recoverQuorum(from: string, dataDir: string): Promise<Iden
 }
 
 async function withRemains<T>(dataDir: string, use: (remains: Remains, old: OldState) => Promise<T>): Promise<T> {
+  // Every data folder has the file `marks`. Its modification time serves as the time of the last write.
   const marks = await stat(join(dataDir, 'marks')).catch(() => {
     throw new KeeperError('E_NOT_FOUND', `${dataDir} is no data folder of a keeper`)
   })
@@ -132,6 +133,7 @@ async function withRemains<T>(dataDir: string, use: (remains: Remains, old: OldS
   const disk = await openMemberDisk(new LevelDisk(dataDir), { identity, create: false, keepStaged: true })
   try {
     const { entries, hardState, flush, condition } = disk.recovered
+    // `flush` is the last log entry that the stored state includes.
     const last = entries.at(-1) ?? flush
     const remains: Remains = {
       identity,
@@ -165,6 +167,7 @@ async function build(dataDir: string, identity: Identity, members: readonly Foun
   const founders = members.map((founder) => ({
     ...founder,
     id: idOfName(founder.name),
+    // The other members generate their own folder ids, which are not known here.
     folder: founder.name === identity.memberName ? folder : '',
   }))
   const voters = founders.length > 0 ? founders.map(({ id }) => id) : [identity.memberId]

@@ -27,6 +27,7 @@ export async function* savedState(
     version,
   }
   for await (const piece of encodeSnapshot(header, records))
+    // The total is sent only before the first record.
     yield { ...piece, recordsTotal: piece.records === 0 ? count : 0 }
 }
 
