@@ -84,7 +84,7 @@ export class Agent {
   #inventory: Inventory | undefined
   #ability: Ability | undefined // What this host offers: features, users, folders and memory.
   #fetched: readonly Fetched[] = []
-  /** The report objects that the keepers have already received on this stream. */
+  /** The objects that the keepers have received on this stream. A changed report is a new object, so it is absent. */
   #reported = new WeakSet<object>()
   #reporting: Promise<void> = Promise.resolve()
   #resolveInformed: () => void = () => {}
@@ -277,7 +277,7 @@ export class Agent {
     const supervisor =
       this.#supervisors.get(order.path) ?? this.#supervise(newState(order, this.#host.machine.wallMs()))
     const { saved } = supervisor
-    // After a restore the keepers report an old session from their snapshot. It must not count as a rival holder.
+    // A restored snapshot may name an old session as holder. With '', `reasonToStop` does not take it for a rival.
     if (saved.session && order.storeEpoch !== saved.order.storeEpoch) saved.session = ''
     supervisor.follow(order)
   }
@@ -315,7 +315,7 @@ export class Agent {
     await this.#report()
   }
 
-  /** The orders of the processes that run or are about to start, for `AgentFollow.follows`. */
+  /** The orders of the processes that run or are about to start, up to a size limit. Sent on each new stream. */
   #followed(): Order[] {
     let bytes = 0
     return [...this.#supervisors.values()].flatMap(({ saved: { order, started }, isDismissed }) => {

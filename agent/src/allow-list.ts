@@ -57,6 +57,7 @@ function readBinding(kind: Binding['kind'], value: string): Binding {
   const at = value.lastIndexOf('=')
   if (at < 0) return { kind, name: value, roles: [] }
   const roles = value.slice(at + 1).split(',')
+  // Each entry is `cluster/role`, or `cluster/` for all roles of that cluster.
   if (!roles.every((role) => /^[^/\s*]+\/[^/\s*]*$/.test(role)))
     throw invalidArgument(
       `${options[kind]} ${value}: ${kind === 'folder' ? 'no such folder; ' : ''}after "=" come roles, as in billing/ or push/room,push/gate`,
@@ -84,6 +85,7 @@ function joinBindings(all: readonly Binding[]): Binding[] {
       throw invalidArgument(
         `${options[one.kind]} ${one.name} is given for all roles and for ${one.roles.join()}: remove one`,
       )
+    // Only the first option for a name yields a binding. A name that is open to all roles needs none.
     return same[0] === one && one.roles.length > 0 ? [{ ...one, roles: same.flatMap(({ roles }) => roles) }] : []
   })
 }
@@ -139,7 +141,10 @@ export const pathOf = ({ fd }: { readonly fd: number }): string => `/proc/self/f
 /** The folders that an agent makes in its data folder. */
 const agentFolders = ['processes', 'artefacts', 'private', 'data']
 
-/** Returns why a role may not use this real path, if so. The data folder is off limits even below an allowed one. */
+/**
+ * Returns why a role may not use this real path, if so. The agent's data folder is off limits even below an allowed
+ * folder. Only an allowed folder inside it opens a part of it, and never the agent's own subfolders.
+ */
 export function whyOutOfReach(
   { folders, closed = [] }: Pick<AllowList, 'folders' | 'closed'>,
   dataDir: string,

@@ -34,6 +34,7 @@ const reachOf = (
   { folders, closed = [] }: { folders: readonly string[]; closed?: readonly string[] },
 ): string[] => (closed.length === 0 || isUrl(from) ? [] : [JSON.stringify([folders[0], closed])])
 
+/** The name of one user's copy. The `.uid` suffix tells it from a shared copy. */
 const ownNameOf = (artefact: WantedArtefact, { uid }: User, reach: readonly string[] = []): string =>
   `${nameOf(artefact, artefact.login, artefact.staysFile === true, ...reach)}.${uid}`
 
@@ -61,6 +62,7 @@ export class Artefacts {
     const program = { artefact, ...(named !== undefined && { user: named }) }
     const allowed = role === undefined ? this.#allowed : allowedFor(this.#allowed, role, program)
     const [first, ...others] = usersOf(allowed, artefact)
+    // The next user is tried only if the fetch for the previous one fails.
     return others.reduce(
       (before, user) => before.catch(() => this.#fetch(artefact, user, allowed, onProgress)),
       this.#fetch(artefact, first, allowed, onProgress),
@@ -70,6 +72,7 @@ export class Artefacts {
   /** Removes the artefacts that are not in `used`, except the most recently used ones. Never rejects. */
   prune(used: readonly WantedArtefact[]): Promise<void> {
     const names = used.flatMap((one) => {
+      // A copy's name depends on the role's folders. It is kept under its name both with and without them.
       const reach = reachOf(one, shareOf(offerOf(this.#allowed), one.role ?? ''))
       const own = possibleUsers(this.#allowed, one).flatMap((user) => [
         ownNameOf(one, user),
@@ -106,6 +109,7 @@ export class Artefacts {
     if (onProgress) fetching.listeners.add(onProgress)
     return fetching.done.then(
       () => own,
+      // If the install fails, the older agent's copy is used, although it is still packed.
       (error: unknown) => (hasShared ? shared : Promise.reject(error)),
     )
   }
@@ -115,6 +119,7 @@ export class Artefacts {
     for (const name of await readdir(this.#folder)) {
       const path = join(this.#folder, name)
       if ([...this.#fetching.keys()].some((one) => name.startsWith(one))) continue
+      // A folder's mtime records its last use. `.part` marks an unfinished install or removal.
       if (used.has(name)) await utimes(path, new Date(), new Date())
       else if (name.endsWith('.part')) await removeTree(path)
       else spare.push({ path, usedMs: (await stat(path)).mtimeMs })
@@ -162,7 +167,10 @@ async function giveTo(user: User, folder: string): Promise<void> {
   await chown(folder, user.uid, -1)
 }
 
-/** The users to fetch for. Keepers up to 0.5.0 name no user in a prefetch, so each allowed user is tried. */
+/**
+ * The users to fetch for. A prefetch without `staysFile` comes from keepers up to 0.5.0. They name no user, so each
+ * allowed user is tried.
+ */
 const usersOf = (allowed: AllowList, { user, staysFile }: WantedArtefact): [User, ...User[]] =>
   staysFile === undefined ? (allowed.users as [User, ...User[]]) : [allowedUser(allowed, user)]
 
@@ -188,6 +196,7 @@ export async function closeSharedCopies(
     const path = join(folder, name)
     if (((await stat(path)).mode & 0o001) === 0) continue
     const users = used.flatMap((one) => (sharedNameOf(one) === name ? possibleUsers(allowed, one) : []))
+    // An unused copy goes to the only allowed user, unless that is root. Otherwise only the agent may enter it.
     const [owner, other] = new Set(users.length > 0 ? users : allowed.users)
     if (owner && !other && owner.uid !== 0) await giveTo(owner, path)
     else if (users.length === 0) await chmod(path, 0o700)

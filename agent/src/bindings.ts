@@ -19,6 +19,7 @@ export const isBelow = (folder: string, path: string): boolean => folder === '/'
 /** Returns the `cluster/role` part of the path `cluster/role/instance`. */
 export const roleOfName = (path: string): string => path.split('/', 2).join('/')
 
+/** Whether a binding covers a role. An entry such as `billing/` covers all roles of that cluster. */
 const isFor = ({ roles }: Binding, role: string): boolean =>
   roles.some((one) => (one.endsWith('/') ? role.startsWith(one) : role === one))
 
@@ -32,6 +33,7 @@ const bindingOf = ({ bindings = [] }: Offer, kind: Binding['kind'], name: string
 export function shareOf(offer: Offer, role: string): Share {
   const isOpen = (kind: Binding['kind'], name: string): boolean => {
     const binding = bindingOf(offer, kind, name)
+    // A user or folder without a binding is open to all roles.
     return !binding || isFor(binding, role)
   }
   const users = offer.users.filter((name) => isOpen('user', name))

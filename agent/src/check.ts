@@ -22,6 +22,7 @@ export interface Check {
 /** A failed check: how it ended, and what it printed. The output may contain secrets. */
 export interface Refusal {
   readonly how: string
+  /** The whole output as one part, or its head and tail as two parts if the middle was dropped. */
   readonly output: readonly string[]
 }
 
@@ -109,6 +110,7 @@ export function reasonFor({ how, output }: Refusal, configs: FedConfigs): string
 /** URL-encodes text. It goes through UTF-8 first, because `encodeURIComponent` throws on a lone surrogate. */
 const urlForm = (text: string): string => encodeURIComponent(Buffer.from(text).toString())
 
+/** Replaces with `***` each run of `output` that also occurs in one of `texts` (see `limits.secretPieceChars`). */
 function masked(output: string, texts: readonly string[]): string {
   const size = limits.secretPieceChars
   const hidden = new Array<boolean>(output.length).fill(false)
@@ -123,6 +125,7 @@ function masked(output: string, texts: readonly string[]): string {
       for (const at of offsets.get(piece) ?? []) hidden.fill(true, at, at + size)
       offsets.delete(piece)
     }
+    // A text shorter than one piece is masked only where it is a whole word.
     if (text === '' || text.length >= size) continue
     for (let at = output.indexOf(text); at >= 0; at = output.indexOf(text, at + 1))
       if (!/\w/.test(output.charAt(at - 1) + output.charAt(at + text.length))) hidden.fill(true, at, at + text.length)

@@ -66,6 +66,7 @@ async function whyNoInterpreter(file: string, where: ExecContext, depth: number)
 interface Interpreter {
   /** A path, or a command that `env` looks up in PATH. */
   readonly name: string
+  /** True for the dynamic loader of an ELF file, as opposed to the interpreter of a `#!` line. */
   readonly isLoader?: boolean
 }
 
@@ -77,16 +78,19 @@ async function interpretersOf(file: FileHandle): Promise<Interpreter[]> {
   // For `env`, check only a plain command or `-S command`: other options may change where it searches.
   const [, split, whole] = /^-S\s*([\w./+-]+)(?:\s|$)|^([^-=][^=]*)$/.exec(argument) ?? []
   const command = basename(first) === 'env' ? (split ?? whole) : undefined
+  // The kernel does not search PATH for a `#!` interpreter, so a bare name is relative to the working folder.
   const names = [first.includes('/') ? first : `./${first}`, ...(command && !command.startsWith('-') ? [command] : [])]
   return names.map((name) => ({ name }))
 }
 
 /** The dynamic loader that a little-endian ELF file names in its program headers. */
 async function loaderOf(file: FileHandle, head: Buffer): Promise<Interpreter[]> {
+  // ELF header: byte 5 is 1 for little-endian, and byte 4 is 2 for 64 bits.
   if (head[5] !== 1) return []
   const is64 = head[4] === 2
   const address = (bytes: Buffer, at32: number, at64: number): number =>
     is64 ? Number(bytes.readBigUInt64LE(at64)) : bytes.readUInt32LE(at32)
+  // The numbers are ELF's: the size of a program header, and the offsets of e_phnum, e_phoff and p_offset.
   const [size, count] = [is64 ? 56 : 32, head.readUInt16LE(is64 ? 56 : 44)]
   const headers = await bytesAt(file, address(head, 28, 32), size * count)
   for (let at = 0; at < headers.length; at += size) {

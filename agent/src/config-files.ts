@@ -52,6 +52,7 @@ export interface ConfigFilesOptions {
   readonly mayStandBy: boolean
   /** Called when the files are written, so that the program may start. */
   ready(files: Hashes): void
+  /** Called when `told` changes, so that the caller can store it. */
   remember?(files: ProgramFiles): void
   /** Called with the reason why the program needs a restart, or with undefined. */
   restartFor?(reason: string | undefined): void
@@ -109,6 +110,7 @@ export class ConfigFiles {
     })
   }
 
+  /** Records that the program is up. A reload signal waits for this. */
   up(): void {
     this.#isUp = true
     this.#events.emit('change')
@@ -128,6 +130,7 @@ export class ConfigFiles {
     return this.#serialized(async () => {})
   }
 
+  /** Writes the files, waits for the program, and notifies it as `onChange` says. Resolves with how far it got. */
   async #apply(rules: FileRules, configs: FedConfigs, context: Parameters<ConfigReader['apply']>[1]): Promise<Taken> {
     const { revision, signal } = context
     const { onChange } = rules
@@ -147,6 +150,7 @@ export class ConfigFiles {
     }
     if (this.#running) await this.#until(() => this.#isUp, signal)
     const running = this.#running
+    // Either the program has the current files, or it is not running and will read them when it starts.
     if (!running || onChange !== 'signal') return 'applied'
     if (differing(hashes, running.told).length > 0) {
       this.#refusal = rules.signal()
@@ -180,12 +184,14 @@ export class ConfigFiles {
     if (rules.onChange === 'restart' && changed.length > 0) return hashes
     // A starting program may read this text, so it needs the signal even if the next change brings the old text back.
     if (rules.onChange === 'signal' && running && changed.length > 0)
+      // No file has the hash '', so these files count as changed until the signal is sent.
       this.#markNotified({ ...running.told, ...Object.fromEntries(changed.map((file) => [file, ''])) })
     await rules.write(files.filter(({ file }) => hashes[file] !== this.#written[file]))
     this.#written = hashes
     return hashes
   }
 
+  /** The files that need a check: those whose text has neither passed one nor been given to the program before. */
   #unchecked(files: readonly Rendering[]): Rendering[] {
     const known = [this.#passed, this.#written, this.#running?.told, this.#options.passed]
     return files.filter(({ file, text }) => !known.map((hashes) => hashes?.[file]).includes(hashOf(text)))
@@ -223,6 +229,7 @@ export class ConfigFiles {
     this.#options.remember?.(this.#running)
   }
 
+  /** Waits until `isDone`. Rejects if `signal` aborts or the program has ended with a failure. */
   async #until(isDone: () => boolean, signal: AbortSignal): Promise<void> {
     for (; ; await once(this.#events, 'change', { signal })) {
       signal.throwIfAborted()

@@ -40,6 +40,7 @@ export class DataFolders {
     const folder = join(this.#parent, folderNameOf(path))
     try {
       await mkdir(this.#parent, { recursive: true, mode: 0o711 })
+      // A recursive `mkdir` returns undefined if the folder already existed.
       if ((await mkdir(folder, { recursive: true, mode: 0o700 })) !== undefined) {
         await chown(folder, uid, gid)
         await syncFolder(this.#parent)

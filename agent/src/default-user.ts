@@ -17,6 +17,7 @@ export async function withDefaultUser(allowed: AllowList, dataDir: string): Prom
   return { ...allowed, defaultUser }
 }
 
+/** The user of a saved process whose role names none, which was the default user of the agent that started it. */
 const userOfEarlierAgent = (dataDir: string): string | undefined =>
   readStates(dataDir, () => {}).find(({ started }) => started && started.launch.order.program.user === undefined)
     ?.started?.launch.user.name

@@ -39,6 +39,7 @@ export function keepExit(
 function isSameSeries(before: KeptExit, exit: KeptExit): boolean {
   const kindOf = ({ planned, version, reason }: KeptExit): string =>
     planned ? '' : `${version} ${reason.replace(/ after [\d.]+ s.*/s, '')}`
+  // A gap in time ends a series, unless the exit was planned or the exits in the gap were dropped.
   const isClose = exit.planned || exit.omittedBefore > 0 || exit.wallMs - before.wallMs <= limits.exitSeriesMs
   return isClose && kindOf(before) === kindOf(exit)
 }
@@ -115,12 +116,15 @@ export class Exits {
     return this.#writing
   }
 
+  /** Queues a write of the list. An empty list deletes the file. */
   #save(path: string, exits: readonly KeptExit[]): void {
     const [file, last] = [join(folderOf(this.#dataDir, path), FILE), exits.at(-1)]
+    // Deleting first moves the path to the end of the map, where `paths` takes the newest from.
     this.#newest.delete(path)
     if (last) this.#newest.set(path, last.wallMs)
     this.#unsaved.set(path, exits)
     const write = async (): Promise<void> => {
+      // A newer list has replaced this one, and its own write is queued.
       if (this.#unsaved.get(path) !== exits) return
       if (last) {
         await writeFile(`${file}.new`, JSON.stringify({ v: 1, path, exits }), { mode: 0o600, flush: true })

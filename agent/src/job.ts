@@ -33,8 +33,10 @@ export class Job {
     const { order, report, done, isAttemptOpen } = this.#saved
     const { job } = report
     this.#saved.isAttemptOpen = undefined
+    // `done` equals the order's generation once this run has ended.
     if (!job || !this.#rules || done === order.generation) return
     const { retries = Number.POSITIVE_INFINITY, retryForMs = Number.POSITIVE_INFINITY } = this.#rules
+    // An attempt that is still open was left by an earlier agent. It may have run, so it is not repeated.
     if (isAttemptOpen) this.#end('unknown', 'its agent ended while it started the process')
     else if (job.failures > retries || (job.failures > 0 && this.#machine.wallMs() >= job.startedWallMs + retryForMs))
       this.#end(job.hasTimedOut ? 'timed-out' : 'failed', job.reason)

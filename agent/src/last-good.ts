@@ -17,6 +17,7 @@ export const keyOf = ({ command, artefact, env, ports, user, limits, data }: Pro
  */
 export function lastGoodFolder(folder: string, kind: string, saved: Saved, program: Program): string {
   const key = keyOf(program)
+  // The folder of `firstVersion` was made by an older agent, and keeps its name without a suffix.
   return join(folder, key === saved.firstVersion ? kind : `${kind}@${key}`)
 }
 
@@ -46,6 +47,7 @@ export function removeOldFolders(machine: Machine, folder: string, saved: Saved,
   const kept = [keyOf(program), ...(saved.versions ?? [])]
   const isUsed = (path: string): boolean => {
     const [found, key = saved.firstVersion] = /^(?:configs|state-.+?)(?:@(\w{16}))?$/.exec(basename(path)) ?? []
+    // An entry that is no folder of last good values, such as the log, always stays.
     return !found || kept.includes(key ?? '')
   }
   return machine.removeLeftovers(folder, isUsed, 0).catch(() => {})

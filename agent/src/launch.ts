@@ -52,7 +52,7 @@ export function pprofUrl({ order, ports }: Launch): URL | undefined {
   return url
 }
 
-/** Fills in `{instance}`, `{ports.NAME}` and, in a role that has one, `{data}`. */
+/** Fills in `{instance}`, `{ports.NAME}` and, in a role that has one, `{data}`. It leaves a shell's `${…}` alone. */
 export const expand = (text: string, { order, ports, data }: Launch): string =>
   text.replace(/(?<!\$)\{(?:instance|data|ports\.(\w+))\}/g, (all, port?: string) => {
     if (all === '{data}') return data ?? all
@@ -70,6 +70,7 @@ const inherited = ['PATH', 'LANG', 'TZ', 'KEEPER_TTL_MS']
 export function environmentOf(host: AgentOptions, launch: Launch): NodeJS.ProcessEnv {
   const { order, user, ports, marker, token, stateDir } = launch
   const own = Object.entries(order.program.env ?? {})
+  // The loader and Node run code that `LD_*` and NODE_OPTIONS name. `\W` refuses a name that is no identifier.
   const refused = own.find(([name]) => /^(?:LD_|NODE_OPTIONS$)|\W/.test(name))
   if (refused) throw new Error(`deploy.env may not set ${refused[0]}`)
   const { cluster, role, instance, version, labels, addresses } = identityOf(host, launch)

@@ -18,11 +18,13 @@ export const limits = {
   censusMs: 200,
   /** How often the shared memory pages of a process tree are counted, unless it changes or nears its limit. */
   sharedMs: 60_000,
+  /** The longest pause between two checks of whether a process tree has ended. */
   treePauseMsMax: 100,
   /** After a program's exit, how long its parent shell gets to write the exit code, and its relay the last output. */
   scriptEndMs: 5_000,
   /** If a log has been quiet for this long, the agent appends its own lines at once. */
   quietLogMs: 200,
+  /** How many of the agent's own lines are buffered while a program writes to its log. Further lines are dropped. */
   notesHeldMax: 100,
   logReadAttempts: 20,
   /** A disk with less room counts as full. */
@@ -35,6 +37,7 @@ export const limits = {
   probeEveryMs: 5_000,
   /** This many consecutive failures make a program unhealthy. */
   probeFailures: 3,
+  /** The timeout of a `deploy.check` command. */
   checkMs: 20_000,
   /** A check that prints more has failed. */
   checkCharsMax: 16 * MiB,
@@ -77,6 +80,7 @@ export const limits = {
   retryMs: 500,
   /** The longest interval between repeats of a preflight check of a program, unless it downloads. */
   trialMsMax: 5_000,
+  /** How many ports in use a trial reports. */
   takenPortsMax: 2_000,
   /** The interval of checks for data folders that an operator has copied or removed. */
   dataFoldersMs: 5_000,
@@ -91,9 +95,11 @@ export const limits = {
   keptExitsMax: 100,
   keptExitsBytes: MiB,
   exitsKeptMs: 86_400_000,
+  /** When a list of exits is trimmed, an oldest exit this close to the newest is kept, and a middle one is dropped. */
   recentExitsMs: 3_600_000,
   /** The longest time between two exits of one series. */
   exitSeriesMs: 300_000,
+  /** How many instances with stored exits an agent lists. */
   exitNamesMax: 2_000,
   exitLines: 100,
   exitLineChars: 1_000,

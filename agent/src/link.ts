@@ -59,10 +59,12 @@ export class Link {
     const fenced = new AbortController()
     keeper.onConnection(({ state, error }) => {
       this.#cancelDisconnectTimer()
+      // Fenced means that another agent has joined under this host's name.
       if (state === 'fenced') fenced.abort(error)
       else if (state !== 'live') this.#cancelDisconnectTimer = this.#machine.setTimer(limits.awayMs, onDisconnected)
       else if (this.#reachable.signal.aborted) this.#onReconnected()
     })
+    // `agent.follow` streams the orders. When the stream ends for any reason, a new one is opened.
     for (let lastPrinted = ''; ; await sleep(this.#machine, limits.retryMs)) {
       const reason = await keeper
         .call('agent.follow', onStream, { onPart: onMessage, signal: fenced.signal })
@@ -104,6 +106,7 @@ export class Link {
     const signal = AbortSignal.any([late.signal, this.#reachable.signal])
     const answer = await this.#keeper?.call('agent.stack', { path }, { signal }).catch(reasonOf)
     cancel()
+    // `answer` is the stack, or the reason of a failure as a string, or undefined before the agent has joined.
     if (typeof answer === 'object') return answer
     const error = signal.aborted || !answer ? 'the keepers did not answer in time' : answer
     return {
@@ -126,6 +129,7 @@ export class Link {
       if (cert === this.#certificate) return
       // It throws while only one of the two files is new.
       createSecureContext({ cert, key })
+      // The first call only records the certificate.
       if (this.#certificate) this.#keeper?.program.reconnect?.('the certificate was renewed')
       this.#certificate = cert
     } catch {

@@ -21,6 +21,7 @@ export interface LogFile {
 /** Identifies a file. It includes the birth time, because a new file often reuses the inode of a deleted one. */
 export const idOf = ({ ino, birthtimeNs }: BigIntStats): string => `${ino.toString(36)}-${birthtimeNs.toString(36)}`
 
+/** A rotation renamed a file during the read, which must then start again. */
 class Renamed extends Error {}
 
 export function readLog(file: string, question: Pick<LogQuestion, 'lines' | 'cursor'>): LogPage {
@@ -40,6 +41,7 @@ export function readLog(file: string, question: Pick<LogQuestion, 'lines' | 'cur
 /** The files of a log, newest first. A rotation moves files to higher numbers, so this order misses none. */
 export function partsOf(log: string): LogFile[] {
   const parts = new Map<string, LogFile>()
+  // One number may be missing while a rotation renames the files. Two missing in a row end the list.
   for (let age = 0, gaps = 0; gaps < 2 && age <= limits.logsKeptMax; age++) {
     const file = age === 0 ? log : `${log}.${age}`
     const stats = statSync(file, { bigint: true, throwIfNoEntry: false })
@@ -49,10 +51,12 @@ export function partsOf(log: string): LogFile[] {
   return [...parts.values()]
 }
 
+/** Reads one page. A cursor is `file id:offset`. `age` is an index into `parts`: 0 is the newest file. */
 function pageOf(parts: readonly LogFile[], { lines, cursor }: Pick<LogQuestion, 'lines' | 'cursor'>): LogPage {
   let [age, offset] = cursor === '' ? lastLines(parts, lines) : positionOf(parts, cursor)
   while (age > 0 && offset >= (parts[age]?.size ?? 0)) [age, offset] = [age - 1, 0]
   const part = parts[age]
+  // There is no file yet. No file has the id `-`, so the next read starts with the oldest one.
   if (!part) return { base64: '', cursor: '-:0', more: false }
   const { bytes, from } = readPart(part, offset, Math.min(part.size, offset + limits.logPageBytes))
   const next = from + bytes.length
@@ -67,10 +71,10 @@ function pageOf(parts: readonly LogFile[], { lines, cursor }: Pick<LogQuestion, 
 function positionOf(parts: readonly LogFile[], cursor: string): [age: number, offset: number] {
   const [id = '', text = ''] = cursor.split(':')
   const offset = Math.max(0, Number.parseInt(text, 10) || 0)
-  // Agents before 0.6.0 counted rotations.
+  // An all-digit id is the rotation count of an agent before 0.6.0. It is taken to mean the newest file.
   const age = /^\d+$/.test(id) ? 0 : parts.findIndex((part) => part.id === id)
   if (age < 0) return [parts.length - 1, 0]
-  // The file was copied and truncated.
+  // An offset beyond the end means that the file was copied and truncated. The copy is the next older file.
   return [offset > (parts[age]?.size ?? 0) ? age + 1 : age, offset]
 }
 

@@ -26,6 +26,7 @@ export class LogScrubber {
     try {
       const parts = partsOf(this.#file)
       const known = mask === this.#mask ? this.#done : undefined
+      // A file that is shorter than its searched part was truncated, so it is searched again from the start.
       const doneOf = ({ id, size }: LogFile, done = known?.get(id) ?? 0): number => (done > size ? 0 : done)
       this.#done = new Map(parts.map((part) => [part.id, doneOf(part)]))
       this.#mask = mask
@@ -50,6 +51,7 @@ function scrub(mask: Mask, part: LogFile, older: LogFile | undefined, from: numb
   const start = from - mask.longestBytes - limits.secretColourBytes - CONTEXT_BYTES
   const ranges = [
     ...(older && start < 0 ? [{ part: older, from: Math.max(0, older.size + start), to: older.size }] : []),
+    // One byte after the range is read too, to check whether a short secret ends a word.
     { part, from: Math.max(0, start), to: Math.min(part.size, to + 1) },
   ]
   const pieces: { descriptor: number; from: number; bytes: Buffer }[] = []
@@ -65,6 +67,7 @@ function scrub(mask: Mask, part: LogFile, older: LogFile | undefined, from: numb
     const end = all.length - (Math.min(part.size, to + 1) - to)
     // Only secrets that end inside the range are masked. The next step finds those that end later.
     const spans = mask.find(all).filter(([, last]) => last > end - (to - from) && last <= end)
+    // Each secret becomes `***`, padded with fillers. A secret right after a filler gets no `***` of its own.
     for (const [first, last] of spans) all.fill(FILLER, first, last)
     for (const [first, last] of spans) if (all[first - 1] !== FILLER) all.write(MASK.slice(0, last - first), first)
     let at = 0

@@ -95,7 +95,10 @@ export class Log {
     this.#bufferedNotes ??= []
   }
 
-  /** Updates the rotation, and restarts a dead relay. Resolves with true if `started` has changed. Never rejects. */
+  /**
+   * Updates the rotation settings, and restarts a dead relay while its program lives. Resolves with true if `started`
+   * has changed. Never rejects.
+   */
   async tend({ started }: { readonly started: Started }, logs: Program['logs']): Promise<boolean> {
     if (this.#isBusy) return false
     this.#isBusy = true
@@ -194,6 +197,7 @@ export class Log {
     })
   }
 
+  /** Writes the size limit and the number of kept files to `rotation`, which the relay rereads before each `dd`. */
   #writeRotation(logs: Program['logs']): void {
     const text = `${rotationOf(logs).join(' ')}\n`
     if (text === this.#rotation) return

@@ -103,6 +103,7 @@ export const thisMachine: Machine = {
       const folder = join(parent, name)
       if (isUsed(folder)) continue
       const isOld = Date.now() - (await stat(folder)).mtimeMs > ageMs
+      // Checked again, because the folder may have come into use during the `stat`.
       if (isOld && !isUsed(folder)) await removeTree(folder)
     }
   },

@@ -12,6 +12,7 @@ export const FILLER = 0x7f
 
 const ESCAPE = 0x1b
 
+/** Matches the padding after a mask, or after the rest of a mask that began on the previous page. */
 const fillers = new RegExp(`(^\\*{0,2}|\\*{3})${String.fromCharCode(FILLER)}+`, 'g')
 
 /** Removes the padding from a page of a log. A page that begins inside a mask keeps one filler to mark that. */
@@ -79,7 +80,7 @@ function replaced(bytes: Buffer, spans: readonly Span[]): Buffer {
   return Buffer.concat([...parts, bytes.subarray(at)])
 }
 
-/** Matches the places where a sender may have truncated a text: an ellipsis, or the end. */
+/** Matches where a sender may have truncated a text: an ellipsis or the end, with a U+FFFD before it, as UTF-8. */
 const cutMarks = /(?:\xEF\xBF\xBD)?(?:['"]?(?:\xE2\x80\xA6|\.\.\.)|$)/g
 
 /** ANSI colour codes, with grep's `[K` and terminfo's `(B`. The last one may be incomplete. */
@@ -167,6 +168,7 @@ export class Mask {
       // An endless run of colour codes must not hold the stream back.
       if (bytes.length - begun <= this.longestBytes + limits.secretColourBytes) end = Math.min(end, begun)
     }
+    // A complete secret that crosses `end` is held back whole.
     for (const [from, to] of spans.sort(([a], [b]) => b - a)) if (from < end && to > end) end = from
     const before = spans.filter(([from]) => from < end)
     return { shown: replaced(bytes.subarray(0, end), before), held: bytes.subarray(end) }

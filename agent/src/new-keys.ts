@@ -53,6 +53,7 @@ export async function tryKeys(trial: Trial, take: () => void): Promise<void> {
     try {
       const names = targetsOf(trial.next).map(({ name }) => name)
       if (names.length > 0) stop = trial.keeper.onChange(names, (change) => (values = change.values), { initial: true })
+      // Waits a short time for the configs to arrive. `exercise` reports any that is still missing.
       for (let waitedMs = 0; waitedMs < limits.probeMs; waitedMs += limits.lookMs) {
         await sleep(limits.lookMs, undefined, { signal })
         if (names.every((name) => values[name] !== undefined)) break
@@ -69,6 +70,7 @@ export async function tryKeys(trial: Trial, take: () => void): Promise<void> {
   }
 }
 
+/** Tests the new `render`, `check`, `pprof` and `up` settings once. Rejects with the reason why one fails. */
 async function exercise(trial: Trial, values: Readonly<Record<string, unknown>>): Promise<void> {
   const { files, rules, before, next, signal, keeper } = trial
   const missing = targetsOf(next).find(({ name }) => values[name] === undefined)
@@ -80,8 +82,10 @@ async function exercise(trial: Trial, values: Readonly<Record<string, unknown>>)
     ]),
   )
   await (lacksOwnFolder(before, next) ? rules.render(configs) : files.tryOut(rules, configs, signal))
+  // Called only to throw if `deploy.pprof` is invalid.
   pprofUrl(next)
   const target = upTargetOf(next)
+  // Only a changed `up` is probed, and only while the program runs.
   const reason = target && target.name !== before.order.program.up && trial.isUp() && (await probe(target))
   if (reason) throw new Error(`deploy.up: ${reason}`)
 }

@@ -54,6 +54,7 @@ async function moveAll(log: FileHandle, copy: FileHandle, bytesMax: number): Pro
       read = readSync(log.fd, buffer, filled, CHUNK_BYTES - filled, at + filled)
       filled += read
     } while (read > 0 && filled < CHUNK_BYTES)
+    // The last read and the truncation are synchronous and adjacent, so the program has little time to write between.
     if (read === 0) ftruncateSync(log.fd)
     await copy.write(buffer, 0, filled, at)
     if (read === 0) return

@@ -46,6 +46,7 @@ export async function closeDataFolder(dataDir: string, allowed: AllowList, state
     await chmod(folder, 0o711)
     for (const name of await readdir(folder)) if (/^log(?:\.\d+)?$/.test(name)) await chmod(join(folder, name), 0o600)
     const [work, launch] = [workFolderOf(folder), launches.get(folder)]
+    // The work folder of a program that runs as root keeps its mode.
     if (!(await lstat(work).catch(() => undefined))?.isDirectory() || launch?.user.uid === 0) continue
     if (launch?.cwd === work) await chown(work, launch.user.uid, -1)
     await chmod(work, 0o700)

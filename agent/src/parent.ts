@@ -61,6 +61,7 @@ export async function spawnProgram(host: AgentOptions, launch: Launch, log: Prog
   const { order, user, cwd, marker } = launch
   const { command, logs, limits: { openFiles } = {} } = order.program
   const argv = command.map((arg) => expand(arg, launch))
+  // The script sets KEEPER_PROCESS for the program alone, so the parent shell is not killed with the program's tree.
   const { KEEPER_PROCESS: _, ...env } = environmentOf(host, launch)
   const fault = await whyNotRunnable(argv[0] ?? '', { cwd, path: env.PATH, user })
   if (fault) throw new Error(`cannot start ${argv[0]}: ${fault}`)
@@ -83,8 +84,10 @@ export async function spawnProgram(host: AgentOptions, launch: Launch, log: Prog
     const controlPipe = (parent.stdio[4] as Duplex).on('error', () => {})
     const pidLine = await Promise.race([once(controlPipe, 'data'), exited.then(() => [])])
     const [id, parentId] = [identify(Number(String(pidLine[0]))), identify(parent.pid ?? 0)]
+    // `identify` gives -1 for a pid that does not exist.
     if (id.startTicks < 0) throw new Error('its parent shell ended at once')
     log.begin(`started pid ${id.pid}`)
+    // Sends the go-ahead, then waits until `setsid` has made the program a session leader, as `isAlive` requires.
     controlPipe.end('\n').resume()
     while (exists(id.pid) && !isAlive(id)) await sleep(1)
     return { id, parent: parentId, relay, exited }
@@ -112,6 +115,7 @@ export function readEnding({ id, launch }: Started): Ending | undefined {
   const file = exitFileOf(launch.marker)
   try {
     const [, pid, signalMessage, text] = /^(\d+)\n(.*?)code (\d+)\n/s.exec(readFileSync(file, 'utf8')) ?? []
+    // The file is incomplete, or belongs to an earlier process.
     if (Number(pid) !== id.pid) return undefined
     const [code, wallMs] = [Number(text), statSync(file).mtimeMs]
     // A shell gives 128 + n both for signal n and for that exit code. It prints a message only for a signal.

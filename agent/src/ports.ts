@@ -21,7 +21,7 @@ export async function isFree(port: number): Promise<boolean> {
 
 const LISTEN = '0A'
 
-/** The listening TCP ports, ascending. It reads /proc, because a test bind could take one from a starting process. */
+/** The listening TCP ports, ascending. It reads /proc, because a test bind could block a starting process. */
 export async function listeningPorts(): Promise<number[]> {
   const ports = new Set<number>()
   for (const table of ['tcp', 'tcp6']) {
@@ -48,6 +48,7 @@ export async function listeningPorts(): Promise<number[]> {
 export class Ports {
   readonly #reserved = new Map<number, HostLock>()
 
+  /** Takes the lock of a port. False if another instance holds it. It does not check whether the port is in use. */
   async reserve(port: number): Promise<boolean> {
     const lock = this.#reserved.get(port) ?? (await takeHostLock(`keeper-agent-port-${port}`).catch(() => undefined))
     if (lock) this.#reserved.set(port, lock)
@@ -57,6 +58,7 @@ export class Ports {
   /** Picks a port from each range: the `former` one, even if it is still in use, or else the first free one. */
   async choose(ranges: Program['ports'] = {}, former: PortNumbers): Promise<PortNumbers> {
     const chosen: Record<string, number> = {}
+    // True for a port that this call has not chosen, so far.
     const isNew = (port: number): boolean => !Object.values(chosen).includes(port)
     for (const [name, range] of Object.entries(ranges)) {
       const [first, last] = rangeOf(range)
@@ -69,6 +71,7 @@ export class Ports {
       if (found === undefined) throw new Error(`ports.${name}: every port of ${range} is taken`)
       chosen[name] = found
     }
+    // Releases the ports that were reserved earlier and are not chosen now.
     for (const port of this.#reserved.keys()) if (isNew(port)) this.#release(port)
     return chosen
   }

@@ -40,6 +40,7 @@ export async function prepare(preparation: Preparation): Promise<Launch> {
   if (saved.token === '') {
     saved.token = host.newToken()
     preparation.setState('launching')
+    // The report carries the token's hash, which the keepers need before the process can join with the token.
     await whileWanted(Promise.race([host.report(), sleep(host.machine, limits.credentialMs)]))
   }
   const stateDir = lastGoodFolder(folder, `state-${user.name}`, saved, order.program)
@@ -101,6 +102,7 @@ async function freePorts({ host, order, saved, ports, setState, whileWanted }: P
   const deadline = host.machine.monotonicMs() + limits.portWaitMs
   for (const port of Object.values(chosen))
     while (!(await isFree(port))) {
+      // Without former ports, `choose` takes only free ones.
       if (host.machine.monotonicMs() > deadline) return ports.choose(order.program.ports, {})
       setState('launching', `waits for port ${port}, which is still taken`)
       await whileWanted(sleep(host.machine, limits.lookMs))

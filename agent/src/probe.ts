@@ -19,6 +19,7 @@ export interface ProbeTarget {
 export function probe({ name, host, port, path }: ProbeTarget): Promise<string | undefined> {
   const signal = AbortSignal.timeout(limits.probeMs)
   return new Promise<string | undefined>((resolve, reject) => {
+    // A TCP connection has no status, and counts as 200.
     const answered = (status = 200): void => {
       request.destroy()
       resolve(status >= 200 && status < 300 ? undefined : `${name} answers ${status}`)

@@ -58,6 +58,7 @@ export function statOf(pid: number): Stat | undefined {
   const text = read(`${pid}/stat`)
   // The name may hold spaces and brackets.
   const nameEnd = text.lastIndexOf(')')
+  // `fields[n]` is field n + 3 of /proc/PID/stat in proc(5).
   const fields = text.slice(nameEnd + 2).split(' ', 22)
   if (text === '' || fields[0] === 'Z' || fields[0] === 'X') return undefined
   return {
@@ -73,6 +74,7 @@ export function statOf(pid: number): Stat | undefined {
   }
 }
 
+/** Identifies the process that has this pid now. `startTicks` is -1 if there is none. */
 export const identify = (pid: number): ProcessId => ({ bootId, pid, startTicks: statOf(pid)?.startTicks ?? -1 })
 
 export const exists = (pid: number): boolean => statOf(pid) !== undefined
@@ -86,7 +88,7 @@ export function isAlive(id: ProcessId): boolean {
 /** A cheap check: true if some process has this pid. False is inconclusive, because a process may hide its `exe`. */
 export const seemsAlive = (pid: number): boolean => existsSync(`/proc/${pid}/exe`)
 
-/** Sends a signal. Returns false if the process is gone, or this user may not signal it. */
+/** Sends a signal; 0 only tests for the process. Returns false if it is gone, or this user may not signal it. */
 export function signal(pid: number, name: string | 0): boolean {
   try {
     return process.kill(pid, name)
@@ -110,7 +112,8 @@ export function otherPids(): number[] {
 export async function markerOf(pid: number): Promise<string> {
   for (let attempt = 1; ; attempt++) {
     const environment = await readFile(`/proc/${pid}/environ`, 'utf8').catch(() => undefined)
-    // The environment is empty for a moment during exec.
+    // The environment is empty for a moment during exec, so an empty one is read again. A kernel thread (session 0)
+    // never has one.
     if (environment !== '' || attempt === 4 || !statOf(pid)?.session)
       return /(?:^|\0)KEEPER_PROCESS=([^\0]*)/.exec(environment ?? '')?.[1] ?? ''
     await sleep(attempt * 2)

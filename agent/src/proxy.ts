@@ -51,6 +51,7 @@ export class ProxySession {
   #isUp = false
   /** The number of reload signals whose outcome is not reported yet. */
   #confirming = 0
+  /** Settles the SDK's pending `start` hook: resolved when the program is up, rejected when the session closes. */
   #starting: { resolve(): void; reject(error: Error): void } | undefined
 
   constructor(options: ProxyOptions) {
@@ -131,6 +132,7 @@ export class ProxySession {
       saved.refused = undefined
       save({ keysFault: undefined, revision: saved.order.revision })
     }
+    // There is nothing to test. An order of another generation restarts the process, so it is not accepted here.
     if (!next || !needsProxy(order.program)) {
       if (order.generation === before.order.generation) accept()
       return
@@ -198,6 +200,7 @@ export class ProxySession {
     const { endpoints, tls } = host.connection
     const { program } = launch.order
     const pprof = pprofUrl(launch)
+    // True if this session takes over the slot that the previous agent held for the running program.
     let isResumed = false
     const keeper = await Keeper.join({
       ...identityOf(host, launch),
@@ -254,6 +257,7 @@ export class ProxySession {
       },
       drain: () => running() && sleep(limits.lastRequestsMs),
       stop: ({ signal }) => {
+        // Only a resumed session needs this. Any other becomes `over` when the signal of its `start` aborts.
         if (isResumed) this.#setState('over')
         return this.#awaitEnd(signal)
       },

@@ -17,6 +17,7 @@ export function watchReload(pid: number | undefined, name: string | undefined): 
   // A reload parses the file as a check does, so it gets the same timeout.
   const endMs = performance.now() + limits.checkMs
   return async (signal) => {
+    // Waits for a child that did not exist before the signal.
     while (childrenOf(pid).every((child) => before.has(child))) {
       if (!isNginx(pid)) return `nginx ended after ${name}`
       if (performance.now() > endMs)

@@ -23,6 +23,7 @@ import type { Launch, Started } from './saved-state.js'
 /** Returns the KEEPER_PROCESS value that marks the check commands of an instance. */
 export const checkMarkerOf = (marker: string): string => join(marker, 'check')
 
+/** Parses `deploy.render`. Each key is a config name with an optional `#` and JSON pointer; its value is the file. */
 export const targetsOf = (launch: Launch): { name: string; pointer: string; file: string }[] =>
   Object.entries(launch.order.program.render ?? {}).map(([what, file]) => {
     const [name = '', pointer = ''] = what.split(/#(.*)/s)
@@ -73,6 +74,7 @@ export function rulesOf(host: Host, launch: Launch, running: () => Running | und
     },
     async confirm(_revision, signal) {
       const program = running()
+      // A signal such as SIGTERM is meant to end the program, so there is no health to confirm.
       if (endsProgram(name) || !program) return
       const target = upTargetOf(launch)
       const survives = sleep(limits.reloadMs, undefined, { signal }).then(() => target && confirmUp(target, signal))
@@ -135,6 +137,7 @@ interface Folder {
   readonly isWork: boolean
 }
 
+/** Throws unless the target is missing, or is a file that the program's user owns or that lies in its own copy. */
 function requireReplaceable({ user }: Launch, { folder, to }: Draft): void {
   const found = lstatSync(to, { throwIfNoEntry: false })
   if (found?.isDirectory()) throw new Error(`${basename(to)} is a folder`)
@@ -150,6 +153,7 @@ const cannotWrite =
 
 interface Draft {
   readonly folder: Folder
+  /** The temporary file and the target. Both paths go through the descriptor of `folder`. */
   readonly from: string
   readonly to: string
 }

@@ -42,6 +42,7 @@ export class Running {
   joinedAtMs: number | undefined
   /** Time that does not count for its start timeout, because the keepers were unreachable. */
   excusedMs = 0
+  /** The age at which the current pause of the start timeout was last counted; undefined without a pause. */
   #excusedAtMs: number | undefined
   readonly #options: RunningOptions
   readonly #machine: Machine
@@ -52,6 +53,7 @@ export class Running {
   #measuring: Promise<void> | undefined
   #isGone = false
   #polls = 0
+  /** The age at which the process was first found dead. */
   #missedAtMs: number | undefined
   #peakBytes = 0
   #killedFor: string | undefined
@@ -116,6 +118,7 @@ export class Running {
 
   /** Renews `usage` if it is older than `ageMs`, and kills a tree above its memory limit. */
   measure(ageMs: number): Promise<void> | undefined {
+    // A peak of 0 means that no measurement has succeeded yet.
     if (this.#machine.monotonicMs() - this.#measured.atMs >= ageMs || this.#peakBytes === 0)
       this.#measuring ??= this.#measure().finally(() => {
         this.#measuring = undefined
@@ -178,6 +181,7 @@ export class Running {
     const { started } = this
     const [nowMs, stopMs] = [this.#machine.wallMs(), this.#options.stopMs()]
     started.signalledWallMs ??= nowMs
+    // The timeout runs from the first stop signal, which an earlier agent may have sent.
     const leftMs = Math.min(stopMs, Math.max(0, started.signalledWallMs + stopMs - nowMs))
     this.#cancelDeadline = this.#machine.setTimer(leftMs, () => {
       // If the agent was suspended, the process may have exited in time.
@@ -197,6 +201,7 @@ export class Running {
   /** Signals the descendants that outlive the main process, and gives them the rest of the stop timeout. */
   async #endDescendants(): Promise<void> {
     const { started, tree } = this
+    // Names what the stop waited for, in `forced`. `it` is the main process.
     let late = 'it'
     this.#endStopTime()
     if (this.#killedFor === undefined) {
@@ -217,12 +222,14 @@ export class Running {
         await tree.signal('SIGCONT')
       }
     }
+    // Kills the rest once a kill was ordered. An empty `delay` means that none got the signal, so none is waited for.
     await tree.end(() => this.#killedFor !== undefined || !this.delay)
     if (this.#ignored) this.forced = `killed ${late} for ${this.#ignored}`
     this.#endStopTime()
     this.#isGone = true
   }
 
+  /** Records the exit. `ofParent` is the parent shell's own exit code, used if the exit file has none. */
   #end(ofParent?: Ending): void {
     if (this.exit) return
     const { code, signal, wallMs } = this.#machine.readEnding(this.started) ?? ofParent ?? {}

@@ -15,7 +15,7 @@ export interface Launch {
   /** Its persistent folder, if its role has `data`. */
   readonly data?: string | undefined
   readonly ports: PortNumbers
-  /** Its KEEPER_PROCESS, which its descendants inherit. */
+  /** The instance's folder. It is also the process's KEEPER_PROCESS, which its descendants inherit. */
   readonly marker: string
   /** Its credential. */
   readonly token: string
@@ -64,6 +64,7 @@ export interface Saved {
   order: Order
   report: Report
   ports: PortNumbers
+  /** The credential for the instance's processes. '' makes the next start create a new one. */
   token: string
   readonly lastGoodKey: string
   started?: Started | undefined

@@ -55,5 +55,6 @@ export async function startScript({ name, text, args, cwd, input }: Script): Pro
 /** Kills a script's process group. That is safe after its leader has exited, because a group's id is not reused. */
 export function killScript(id: ProcessId): void {
   const now = identify(id.pid)
+  // `startTicks` is -1 if no process has the pid. If another process has it, nothing is killed.
   if (id.pid > 1 && (isAlive(id) || (now.bootId === id.bootId && now.startTicks === -1))) signal(-id.pid, 'SIGKILL')
 }

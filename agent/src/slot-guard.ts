@@ -16,8 +16,9 @@ import type { Saved, Started } from './saved-state.js'
 import { killScript, startScript } from './shell.js'
 
 /**
- * The watchdog. The file `slot` begins with two deadlines, for the stop signal and for SIGKILL. They are system uptimes
- * in units of 10 ms. 0 means never.
+ * The watchdog. The file `slot` begins with two deadlines, for the stop signal and for SIGKILL, and the stop signal's
+ * name. The deadlines are system uptimes in units of 10 ms. 0 means never. The watchdog creates the file `cut-off`
+ * when it has signalled the program.
  */
 const guardScript = `pid=$1 ticks=$2 marker=$3 sent=
 group() {
@@ -46,6 +47,7 @@ interface SlotFile {
   readonly program: ProcessId
   readonly guard: ProcessId | undefined
   readonly holding: SlotHolding
+  /** The system uptime at which `holding` was taken. */
   readonly uptimeMs: number
 }
 
@@ -57,6 +59,7 @@ function readSlotFile(folder: string): SlotFile | undefined {
   }
 }
 
+/** The slot file, if it was written for this very process. */
 function slotFileOf({ id, launch }: Started): SlotFile | undefined {
   const slotFile = needsProxy(launch.order.program) ? readSlotFile(launch.marker) : undefined
   return isDeepStrictEqual(slotFile?.program, id) ? slotFile : undefined

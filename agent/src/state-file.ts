@@ -7,6 +7,7 @@ import { limits } from './limits.js'
 import type { Order, Report } from './protocol.js'
 import type { Saved } from './saved-state.js'
 
+/** Turns `cluster/role/instance` into the folder name `cluster,role,instance`. */
 export const folderNameOf = (path: string): string => path.replace(/[%,]/g, encodeURIComponent).replaceAll('/', ',')
 
 export const folderOf = (dataDir: string, path: string): string => join(dataDir, 'processes', folderNameOf(path))
@@ -55,6 +56,7 @@ export class StateFile {
   readonly #saved: Saved
   readonly #tell: (line: string) => void
   #writing: Promise<void> = Promise.resolve()
+  /** True while a write is queued and has not begun. It will include later changes, so no second one is queued. */
   #isDue = false
   #isRemoved = false
   /** Set while writes fail. */

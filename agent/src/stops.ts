@@ -27,6 +27,7 @@ function otherHolder(
   { order: { holder }, session, report }: Saved,
   { hostname, pid, proc }: Machine,
 ): Holder | undefined {
+  // The holder is no rival if it is the session of the agent's current or last process.
   if (!holder || holder.session === session || holder.session === report.ended?.session) return undefined
   // A holder on this machine is no rival if it is the agent itself, or if its process has exited.
   return holder.machine === hostname() && (holder.pid === pid || !proc.exists(holder.pid)) ? undefined : holder
@@ -47,6 +48,7 @@ export function reasonToStop(
   if (isStoppedHere) return { why: 'stopped on its host' }
   if (order.want === 'stop' || order.want === 'kill') return { why: order.why }
   if (order.generation !== generation) return { why: order.why, wantsStack: order.wantsStack }
+  // A stop that was already reported goes on, even if its cause has passed.
   if (report.state === 'stopping') return { why: report.reason }
   if (host.isShuttingDown) return { why: SHUTDOWN }
   // A replaced process is fenced permanently, so only a new one can join as this instance again. The other process

@@ -76,7 +76,7 @@ export class Supervisor {
   poll(): void {
     const { running } = this
     if (!running) return
-    // A process without a parent shell needs each poll, because the agent itself rotates its log.
+    // The log is tended on thorough polls (`poll` is true). Without a parent shell, each poll must rotate it.
     if (!running.poll() && running.started.parent) return
     void this.log.tend(running, this.saved.order.program.logs).then((isChanged) => void (isChanged && this.file.save()))
   }
@@ -100,6 +100,7 @@ export class Supervisor {
     await this.#host.informed
     while (!this.isDismissed) {
       const { order, report } = this.saved
+      // The keepers raise the generation to request a new process, so the counters and the credential start afresh.
       if (order.generation !== report.generation) {
         this.#failures = 0
         this.saved.token = ''
@@ -318,7 +319,7 @@ export class Supervisor {
     const { session, order, report } = this.saved
     const { why, isFault } = stop
     running.started.stop = stop
-    // The session of a program without the SDK cannot drain before the program is up, or after its agent has ended.
+    // No drain after a fault or a stop signal, or if the session's process is gone, or if a proxied program is not up.
     const mayDrain =
       session &&
       !isFault &&

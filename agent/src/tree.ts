@@ -7,7 +7,10 @@ import * as proc from './proc.js'
 /** A process as it was first seen. `parent` therefore names the original parent, even after that parent has exited. */
 type Seen = proc.Stat & { marker?: string; isMarkerFinal?: boolean; reading?: Promise<void> | undefined }
 
-/** The census: a listing of all processes of the host. One listing serves all trees. */
+/**
+ * The census: a listing of all processes of the host. One listing serves all trees. `hasNewMarker` is set when a marker
+ * was read after the listing, so that the trees search it again.
+ */
 const census = { all: new Map<number, Seen>(), atMs: Number.NEGATIVE_INFINITY, hasNewMarker: false }
 
 /** Lists the host's processes. Unless `isExact`, it reuses a recent listing and the known processes' stats. */
@@ -61,6 +64,7 @@ export class Tree {
   readonly #marker: string | undefined
   /** The start ticks of each member, by pid. */
   readonly #members = new Map<number, number>()
+  /** How many bytes the members' summed RSS counts more than once, and for which pids and when that was measured. */
   #shared = { bytes: 0, pids: '', atMs: 0 }
   #peakBytes = 0
   #grownFrom: ReadonlyMap<number, Seen> | undefined
@@ -96,6 +100,7 @@ export class Tree {
   /** Resolves when no member is left. Once `isOverdue`, it kills them, and all that they fork meanwhile. */
   async end(isOverdue = (): boolean => true): Promise<void> {
     for (let pauseMs = 5; ; pauseMs = Math.min(limits.treePauseMsMax, pauseMs * 2)) {
+      // Signal 0 only tests whether a process exists.
       const name = isOverdue() ? 'SIGKILL' : 0
       // Checking the known members is much cheaper than a search. Members that cannot be signalled are ignored.
       const isAnyLeft = name === 0 && this.#living().some(([pid]) => proc.signal(pid, name))
@@ -154,6 +159,7 @@ export class Tree {
     })
   }
 
+  /** Whether a process could become a member: it is none yet, and it is not older than the leader. */
   #mayJoin(pid: number, { startTicks }: Seen): boolean {
     return startTicks >= (this.#leader?.startTicks ?? 0) && this.#members.get(pid) !== startTicks
   }

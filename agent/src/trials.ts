@@ -38,6 +38,7 @@ export class Trials {
   /** Repeats a trial, because its result can change: an operator copies the artefact, or a program takes a port. */
   async #repeat(trial: Trial): Promise<void> {
     const { machine, report } = this.#host
+    // Compared by identity, so this loop ends even if the trial was withdrawn and then requested again.
     const isRequested = (): boolean => this.#requested.get(trial.id) === trial
     const pauseMsMax = trial.program.artefact?.from.startsWith('https://') ? limits.backoffMsMax : limits.trialMsMax
     for (let pauseMs: number = limits.backoffFirstMs; isRequested(); pauseMs = Math.min(pauseMsMax, 2 * pauseMs)) {

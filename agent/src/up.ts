@@ -59,12 +59,13 @@ export class UpWatch {
   async #checkRunning(started: Started, proxy: ProxySession | undefined): Promise<void> {
     const { host, saved, setState } = this.#options
     const isOwn = hasJoinedItself(saved, host)
-    // A program may close its port while it stands by, starts or drains.
+    // No probe if the program may be a standby, or is `busy` starting or draining, because its port may be closed then.
     const shouldProbe = isOwn && !saved.order.hasSlots && saved.order.holder?.state !== 'busy'
     if (shouldProbe && !proxy) await this.#tryNewUp(started)
     this.#probe(shouldProbe ? upTargetOf(started.launch) : undefined)
     if (isOwn) proxy?.stopProbing()
     else proxy?.up()
+    // The supervisor reports the state of a proxied program that has not joined yet or is about to stop.
     if (!isOwn && proxy && proxy.state !== 'wanted') return
     const { report } = saved
     const probeFault = this.#prober?.fault.slice(0, limits.reasonChars) || undefined
@@ -101,7 +102,7 @@ export class UpWatch {
     this.#prober?.stop()
     this.#target = target
     this.#prober = target && new Prober(target, this.#options.changed)
-    // Keeps a fault that the previous agent found, until a probe succeeds.
+    // The new prober keeps the reported fault, which a previous agent may have found, until a probe succeeds.
     if (this.#prober) this.#prober.fault = this.#options.saved.report.probeFault ?? ''
   }
 }
@@ -113,6 +114,7 @@ async function whyNotUp(running: Running, saved: Saved): Promise<string | undefi
   const command = JSON.stringify(order.program.command)
   const target = upTargetOf(running.started.launch)
   if (target) return probe(target)
+  // A job counts as up as soon as it has started.
   if (order.isJob) return undefined
   if (!needsProxy(order.program)) {
     if (holder && holder.session === saved.session) {

@@ -26,6 +26,7 @@ export function wantedBy(
   // `./app` as the command and `app/main.js` refer to the contents of an archive `app`, so they do not count.
 
   const args = [...command.slice(1), ...check, ...Object.values(env)].map(String)
+  // Matches the file name as a whole word. A name without a dot does not match before a `/`, where it is a folder.
   const mention = new RegExp(
     `(?<![\\w.-])${name.replace(/[^\w]/g, '\\$&')}(?![\\w.-]${name.includes('.') ? '' : '|/'})`,
   )

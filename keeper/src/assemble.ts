@@ -97,10 +97,12 @@ export function assemble(host: Host, options: KeeperOptions, parts: CleanupStack
     hub,
     compiler: host.compiler,
     surplusEvents,
+    // `deploy` is built below. Callbacks like this one run later, which lets features depend on each other.
     checkChange(change): readonly string[] {
       return [...access.checkChange(change), ...deploy.checkChange(change), ...bridge.checkChange(change)]
     },
     async surveyChange(change): Promise<readonly string[]> {
+      // If the change has a new access file, lists the ZooKeeper clients that it would shut out.
       const lines = access.linesAfter(change)
       return lines ? await zooKeeper.shutOutBy(lines) : []
     },

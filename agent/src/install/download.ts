@@ -35,6 +35,7 @@ export async function download(job: Job, to: Tree, onProgress: (text: string) =>
   const url = new URL(from)
   const authorization = authorizationOf(job.login, url)
   const [name, stall] = [fileNameOf(job.artefact), new AbortController()]
+  // `of` is the Content-Length, or NaN if it is unknown.
   const seen = { bytes: 0, of: Number.NaN }
   const sofar = (): string => `${seen.bytes}${seen.of >= 0 ? ` of ${seen.of}` : ''} bytes`
   const stalled = (): void =>
@@ -71,6 +72,7 @@ export async function download(job: Job, to: Tree, onProgress: (text: string) =>
     if (!isRight(stored) && !isRight(decoded) && Number.isNaN(seen.of) && !answer.headers['transfer-encoding'])
       throw new TransientError(`its sha256 is ${stored}, not ${sha256}: the server may have cut it after ${sofar()}`)
     const sum = decoded !== undefined && isRight(decoded) ? decoded : stored
+    // A query string may hold a credential, as in a signed URL.
     return { sum, isFolder: false, isPublic: authorization === undefined && url.search === '' }
   } finally {
     clearTimeout(watchdog)
@@ -86,6 +88,7 @@ async function decode(tree: Tree, name: string, encoding: string): Promise<strin
   // The file is opened first, because `save` replaces it under the same name.
   const encoded = createReadStream('', { fd: openSync(join(tree.root, name), 'r') })
   return tree.save(name, { mode: 0o755 }, encoded.pipe(decoder)).catch((error: unknown) => {
+    // A decoder's error means that the file was not encoded as the header claims.
     if (/^(?:Z_|ERR_)/.test(codeOf(error))) return undefined
     throw error
   })
@@ -112,6 +115,7 @@ async function follow(first: URL, authorization: string | undefined, signal: Abo
     answer.destroy()
     const server = url.origin === first.origin ? 'the server' : `the server ${url.host}`
     if (!redirects.includes(status) || headers.location === undefined) {
+      // No advice if there is a login that was withheld because a redirect led to another origin.
       const advice = login ? ': it refuses the login' : authorization ? '' : ': give a login in artefact.login'
       throw refusal(`${server} answers ${status}${status === 401 || status === 403 ? advice : ''}`, answer)
     }

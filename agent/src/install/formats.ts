@@ -21,6 +21,7 @@ export type Format = keyof typeof magicBytes | 'tar'
 export function isTarHeader(block: Buffer): boolean {
   if (block.length < TAR_BLOCK_BYTES) return false
   const header = Buffer.from(block.subarray(0, TAR_BLOCK_BYTES))
+  // Bytes 148 to 155 hold the checksum in octal. It is the sum of all header bytes, with spaces in that field.
   const stated = Number.parseInt(header.toString('latin1', 148, 156), 8)
   return stated === header.fill(' ', 148, 156).reduce((sum, byte) => sum + byte, 0)
 }

@@ -21,8 +21,10 @@ export interface Job {
 
 /** The outcome of copying or downloading the source of an artefact. */
 export interface Copied {
+  /** The SHA-256 of the source, in hex. */
   readonly sum: string
   readonly isFolder: boolean
+  /** See `Installed.isPublic`. */
   readonly isPublic: boolean
 }
 
@@ -33,6 +35,7 @@ export interface Installed {
   readonly isPublic: boolean
 }
 
+/** A message from the installer. In a failure, `retryAfterMs` is undefined if a retry cannot help. */
 export type Notice =
   | { readonly progress: string }
   | { readonly installed: Installed }

@@ -81,6 +81,7 @@ class Source {
   /** Opens files as the user. A failure leaks descriptors, which is harmless because the installer then exits. */
   open(items: readonly SourcePath[], flags: number): { readonly fd: number; readonly path: string }[] {
     try {
+      // The source is public as long as the user `nobody` can open each file too.
       if (this.isPublic) asUser(nobody, () => items.map(({ from }) => closeSync(openSync(from, flags))))
     } catch {
       this.isPublic = false
@@ -88,6 +89,7 @@ class Source {
     return this.#asUser(items, ({ from, path }) => ({ fd: openSync(from, flags), path }))
   }
 
+  /** Copies a file, and resolves with its SHA-256. `withMode` has permission bits to add to the source's. */
   copyFile(fd: number, path: string, withMode = 0): Promise<string> {
     const { mode, mtime, size } = fstatSync(fd)
     this.#to.budget.expect(size, 1)

@@ -54,6 +54,7 @@ export class DiskBudget {
     this.#files += files
   }
 
+  /** Returns the disk space for these bytes and files, at one extra block per file. Throws above the limits. */
   #withinLimits(bytes: number, files: number): number {
     const more = bytes + files * this.#blockBytes
     if (this.#files + files > limits.artefactFilesMax)
@@ -165,6 +166,7 @@ export class Tree {
         await syncFile(handle).finally(() => handle.close())
       }
     }
+    // Four workers take their paths from the same list.
     await Promise.all([syncing(), syncing(), syncing(), syncing()])
   }
 

@@ -130,7 +130,7 @@ function addEntry(entry: ReadEntry, tree: Tree): void {
 
 const UTF8_FLAG = 0x800
 const [TYPE_BITS, TYPE_FILE, TYPE_FOLDER, TYPE_LINK] = [0o170000, 0o100000, 0o040000, 0o120000]
-/** The systems that put a Unix mode into an entry. */
+/** The zip codes of the systems that put a Unix mode into an entry: Unix and macOS. */
 const unixMakers: readonly number[] = [3, 19]
 
 async function unzip(file: string, tree: Tree): Promise<void> {
@@ -165,7 +165,9 @@ async function addZipEntry(zip: ZipFile, entry: Entry, tree: Tree): Promise<void
   if (!entry.canDecodeFileData())
     throw new Error(`${path} is compressed by zip's method ${entry.compressionMethod}: pack it with deflate`)
   if (type === TYPE_LINK)
+    // An oversized target is not read. `link` refuses the '' that replaces it.
     return tree.link(path, entry.uncompressedSize > limits.linkCharsMax ? '' : await text(contentOf(zip, entry, path)))
+  // Type 0 means that the entry states no type, and it counts as a file.
   if (type !== TYPE_FILE && type !== 0) throw specialFile(path)
   await tree.save(path, { mode, mtime: entry.getLastModDate() }, contentOf(zip, entry, path))
 }

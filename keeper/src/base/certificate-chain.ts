@@ -107,9 +107,11 @@ export function authoritiesOf(
   peer: { readonly cert: string; readonly ca?: string | undefined },
 ): Authorities {
   const [clients, peers, own] = [certificatesIn(clientsCa), certificatesIn(peer.ca), certificatesIn(peer.cert)]
+  // The CAs that peers are verified with: the peer CA file, and the chain of this keeper's own peer certificate.
   const needed = [...peers, ...(own[0] ? chainOf(own[0], [...peers, ...clients], own) : [])]
   // Bar each intermediate client CA, unless a CA of the same name is needed to verify peers.
   const barred = clients.filter((one) => !isRoot(one) && !needed.some(({ subject }) => subject === one.subject))
+  // A client CA passes if its chain includes a peer CA, because the peer port then accepts its certificates.
   const passes = (one: X509Certificate): boolean =>
     chainOf(one, [...peers, ...clients], own).some((above) => peers.some((peer) => isSameAuthority(peer, above)))
   return { barred, shared: clients.find((one) => !barred.includes(one) && passes(one)) }

@@ -185,6 +185,7 @@ function firstExpiry(files: CertificateFiles, pem: Pem): FirstExpiry {
     ...certificatesIn(pem.ca).map((one) => ({ one, file: files.ca })),
   ]
   const ends = authorities
+    // Keeps a CA unless the same file has a renewal of it that expires later.
     .filter(({ one, file }) =>
       authorities.every(
         (other) => other.file !== file || endOf(other.one) <= endOf(one) || !isSameAuthority(other.one, one),

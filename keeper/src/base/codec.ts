@@ -7,6 +7,7 @@ import { KeeperError } from './errors.js'
 const textEncoder = new TextEncoder()
 const textDecoder = new TextDecoder('utf-8', { fatal: true })
 
+/** ASCII text up to this length bypasses TextEncoder and TextDecoder. */
 const shortMax = 48
 
 function isShortAscii(value: string): boolean {
@@ -43,6 +44,7 @@ export class ByteWriter {
       throw new KeeperError('E_INTERNAL', `not an unsigned safe integer: ${value}`)
     this.#reserve(8)
     let rest = value
+    // Division, not a shift, because JavaScript's bit operators cut a number to 32 bits.
     while (rest >= 0x80) {
       this.#bytes[this.#length++] = (rest % 128) | 0x80
       rest = Math.floor(rest / 128)

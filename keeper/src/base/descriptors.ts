@@ -18,6 +18,7 @@ export function connectionShares(descriptors: number): ConnectionShares {
   const http = Math.min(limits.httpConnectionsMax + limits.httpRefusalsMax, Math.floor(free / 4))
   const rest = free - http
   return {
+    // Sessions are part of `grpc`. The other fifth is for the command line and for clients that are being refused.
     sessions: Math.min(limits.sessionsMax, Math.floor(rest * 0.8)),
     grpc: Math.min(limits.connectionsMax, rest),
     http,

@@ -26,6 +26,7 @@ export function readGoroutines(bytes: Uint8Array): Plain.StackThread[] {
         .flatMap((id) => locations.get(id) ?? [])
         .map(({ functionId, line }) => {
           const found = functions.get(functionId)
+          // `>>> 0` forces an unsigned 32-bit integer, whatever the profile holds.
           return { name: text(found?.name), file: text(found?.filename), line: Number(line) >>> 0 }
         })
       const thread = { count: Number(value[0]) >>> 0, frames, omittedFrames: 0 }

@@ -33,6 +33,7 @@ export function shellWord(text: string): string {
 
 /** Returns a changed value for a summary, with credentials in an artefact's URL masked. It may go into a CI log. */
 export const shownValue = (pointer: string, json: string): string =>
+  // Only these pointers can contain the URL: the whole role file, `/deploy`, its `artefact` and its `from`.
   /^(?:\/deploy(?:\/artefact(?:\/from)?)?)?$/.test(pointer)
     ? json.replace(/((?:^|"from":)"https:\/\/)[^/"]*@/, '$1***@')
     : json

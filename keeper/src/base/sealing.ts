@@ -77,7 +77,7 @@ export class SealingKeys {
 const idOf = (key: Uint8Array): string =>
   createHash('sha256').update('keeper key ').update(key).digest('hex').slice(0, 16)
 
-/** Parses a key file: one key per line, and `#` begins a comment. Throws E_SECRET_KEY. */
+/** Parses a key file: base64 keys, separated by line breaks or commas. `#` begins a comment. Throws E_SECRET_KEY. */
 export function readSealingKeys(text: string, random: Random): SealingKeys {
   const lines = text
     .split(/[\n,]/)

@@ -9,6 +9,7 @@ import { limits } from './limits.js'
 export function hasRoom(max: number, total: number, own: () => number): boolean {
   if (total < max) return true
   const reserve = Math.max(limits.reserveMin, Math.ceil(max * limits.reserveShare))
+  // Within the reserve, a client counts as low in usage while it holds less than an equal share of the reserve.
   return total < max + reserve && own() < Math.min(max, reserve) / limits.reserveClients
 }
 

@@ -6,5 +6,6 @@ import { fileURLToPath } from 'node:url'
  */
 export function threadFile(here: string, name: string): string {
   const file = fileURLToPath(new URL(`./${name}.js`, here))
+  // Replaces the last `src` folder of the path with `dist`.
   return here.endsWith('.ts') ? file.replace(/([\\/])src([\\/](?!.*[\\/]src[\\/]))/, '$1dist$2') : file
 }

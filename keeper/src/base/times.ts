@@ -34,6 +34,7 @@ export function parseTime(what: string, given: string, nowMs: number, fromMs?: n
 
 const DAY_MS = 86_400_000
 
+/** Parses a sum of durations, such as `1h30m` or `2 hours ago`, into milliseconds. NaN for any other text. */
 function agoOf(text: string): number {
   const parts = text.replace(/^-| ago$| (?=[a-z])/g, '').split(/(?<=[a-z]) ?(?=\d)/)
   const partOf = (part: string): number => {
@@ -43,6 +44,7 @@ function agoOf(text: string): number {
   return parts.reduce((sum, part) => sum + partOf(part), 0)
 }
 
+/** Its groups are all optional: the date, the hour, `:minutes[:seconds]`, am or pm, and the zone. */
 const moment =
   /^(?:(\d{4}-\d\d-\d\d|today|yesterday)(?:[t ]|$))?(?:(\d\d?)(:\d\d(?::\d\d(?:\.\d+)?)?)? ?([ap]m)?)? ?(z|utc|[+-]\d\d(?::?\d\d)?)?$/
 
@@ -50,6 +52,7 @@ const dateOf = (wallMs: number): string | undefined => new Date(wallMs).toJSON()
 
 function momentOf(text: string, nowMs: number, fromMs: number | undefined): Span | undefined {
   const [, date, hour, rest, half, zone = ''] = moment.exec(text) ?? []
+  // A bare number is no clock time: an hour needs minutes, or am or pm. Without an hour, a date is required.
   const isClockTime = half ? Number(hour) <= 12 : Boolean(rest)
   if (hour === undefined ? !date : !isClockTime) return undefined
   const offset = /\d/.test(zone) ? `${zone.slice(0, 3)}:${zone.length > 3 ? zone.slice(-2) : '00'}` : zone && 'Z'
@@ -58,8 +61,10 @@ function momentOf(text: string, nowMs: number, fromMs: number | undefined): Span
     if (hour === undefined) return { firstMs: at(day, '00:00'), lastMs: at(day, '23:59:59.999') }
     const hours = half ? (Number(hour) % 12) + (half === 'pm' ? 12 : 0) : Number(hour)
     const firstMs = at(day, `${String(hours).padStart(2, '0')}${rest ?? ':00'}`)
+    // The span is as long as the smallest unit that was given: a millisecond, a second, or else a minute.
     return { firstMs, lastMs: firstMs + (rest?.includes('.') ? 0 : rest?.length === 6 ? 999 : 59_999) }
   }
+  // These are UTC dates. Two days each way include the wanted date in any time zone.
   const daysNear = (wallMs: number): (string | undefined)[] =>
     [-2, -1, 0, 1, 2].map((days) => dateOf(wallMs + days * DAY_MS))
   if (date === 'today' || date === 'yesterday') {

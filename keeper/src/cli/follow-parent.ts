@@ -3,6 +3,7 @@ const parentCheckMs = 250
 /** Calls `onEnd` once, after the parent process `pid` has ended. Returns a function that stops the checks. */
 export function followParent(pid: number, onEnd: () => void): () => void {
   const timer = setInterval(() => {
+    // An orphan is adopted by another process, so its parent pid changes.
     if (process.ppid === pid) return
     clearInterval(timer)
     onEnd()

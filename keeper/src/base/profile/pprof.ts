@@ -13,13 +13,15 @@ export function readCaptured({ bytes, pauseMs }: { readonly bytes: Buffer; reado
   pprof: Buffer
 } {
   try {
+    // A packed profile is gzipped JSON, while pprof is gzipped protobuf.
     if (unzipped(bytes)[0] === OPENING_BRACE) {
       const profile = unpackProfile(bytes)
       return { profile, pprof: pprofOf(profile) }
     }
     const { pauseUnknown: _, ...read } = readPprof(bytes)
     const profile = { ...read, pauseMs: pauseMs > 0 && pauseMs < Infinity ? pauseMs : read.pauseMs }
-    // Node's SDK sends wall time as `cpu`, and before 0.11.0 its file lacks the pause.
+    // The file is rewritten in two cases. Node's SDK labels wall time as `cpu`. Before 0.11.0, its heap profile also
+    // lacks the pause, which is how long the capture blocked the process.
     const isRewritten = profile.wall || (profile.heap && profile.pauseMs !== read.pauseMs)
     return { profile, pprof: isRewritten ? pprofOf(profile) : bytes }
   } catch {
@@ -53,6 +55,7 @@ export function readPprof(bytes: Uint8Array): Profile {
     firstLines.set(Number(functionId), Math.min(Number(line), firstLines.get(Number(functionId)) ?? Infinity))
   const frames = [...firstLines].map(([id, line]): Frame => {
     const found = functions.get(id)
+    // An anonymous JavaScript function is named `anonymous@file:line:column`. The column tells those on a line apart.
     const name = text(found?.name).replace(/^anonymous@.*/s, '(anonymous)')
     const frame = [name || '(unknown)', text(found?.filename), Number(found?.startLine) || line] as const
     const column = Number(text(found?.name).split(`anonymous@${frame[1]}:${frame[2]}:`)[1])
@@ -69,6 +72,7 @@ export function readPprof(bytes: Uint8Array): Profile {
     locationId.flatMap((id) => framesAt.get(Number(id)) ?? []),
     Math.max(0, Math.round(Number(value[at] ?? 0) / kind.divisor)),
   ])
+  // The first value of a sample is its count.
   const counted = profile.sample.reduce((sum, { value }) => sum + Math.max(0, Number(value[0] ?? 0)), 0)
   const samples = kind.type === 'inuse_space' ? stacks.length : counted
   const comment = profile.comment.map((index) => text(index)).find((one) => one.startsWith('keeper {'))
@@ -81,6 +85,7 @@ export function readPprof(bytes: Uint8Array): Profile {
   return kind.type === 'cpu' && !facts ? withSampledCpu(read) : read
 }
 
+/** The sampling period of Node's SDK, 97 Hz. It identifies that SDK's files. */
 const NODE_PERIOD_NS = Math.round(1e9 / 97)
 const factNames = ['wall', 'cpuMs', 'pauseMs', 'pauseTotalMs', 'pauseUnknown', 'externalBytes', 'mainPackage']
 

@@ -24,6 +24,7 @@ export function unpackProfile(packed: Uint8Array): Profile {
 /** Infers whether a profile measures CPU or wall time, because releases before 0.11.0 do not say. */
 function labelled(profile: Profile): Profile {
   if (profile.heap || profile.kind || profile.wall || profile.cpuMs !== undefined) return profile
+  // An old profile of a Go program has CPU time. Any other comes from Node's SDK, which sampled wall time.
   if (profile.frames.some(isGo)) return withSampledCpu(profile)
   return { ...profile, wall: true, ...(profile.pauseMs === 0 && { pauseUnknown: true }) }
 }
@@ -53,6 +54,7 @@ export const isValidProfile = ({ frames, stacks, samples, durationMs, pauseMs, .
 
 /** Profiles of several processes as one. */
 export interface AddedProfile extends Profile {
+  /** The sum of all stacks. */
   readonly busyMs: number
 }
 
@@ -62,6 +64,7 @@ export function addProfiles(profiles: readonly Profile[]): AddedProfile {
   const stacks: (readonly [readonly number[], number])[] = []
   for (const profile of profiles) {
     // Functions are identified by source location, not by name alone.
+    // `places` maps this profile's frame indexes to indexes in the merged `frames`.
     const places = profile.frames.map((frame) => {
       const key = keyOf(frame)
       const number = numbers.get(key) ?? frames.push(frame) - 1

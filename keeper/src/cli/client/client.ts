@@ -97,6 +97,7 @@ export class KeeperClient {
     const ready = await this.#firstReady()
     if (ready !== undefined) reached()
     let last = new KeeperError('E_CONNECTION', 'no endpoint given')
+    // If no endpoint connects quickly, each is still tried, which yields the reason for the error.
     for (const endpoint of ready === undefined ? this.#endpoints : inFront(ready, this.#endpoints)) {
       try {
         const response = await this.#unary<Response>(endpoint, unaryCall)
@@ -107,6 +108,7 @@ export class KeeperClient {
         last = await this.#withTlsDiagnosis(error as KeeperError, endpoint)
         // This keeper may have received the request, so the caller decides whether to retry.
         if (endpoint === ready && last.code !== 'E_TLS') throw last
+        // Only an endpoint that is unreachable, stopping or failing TLS is skipped. Any other error is the answer.
         if (last.code !== 'E_CONNECTION' && last.code !== 'E_STOPPED' && last.code !== 'E_TLS') throw last
       }
     }

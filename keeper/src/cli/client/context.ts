@@ -44,6 +44,7 @@ export function withContext<Options, Args extends unknown[]>(
   { outlivesReader = false }: ContextOptions = {},
 ): (...received: unknown[]) => Promise<void> {
   return async (...received) => {
+    // Commander passes the arguments, then the options, then the command.
     const command = received.at(-1) as Command
     // A command's own option hides the global option of the same name, as in `discover --key`.
     const globals = command.optsWithGlobals<Options & GlobalOptions>()

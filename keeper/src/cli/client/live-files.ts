@@ -28,6 +28,7 @@ async function fetchOnce(context: Context, wanted: FilesRequest, reached: () => 
   const files: LiveText[] = []
   let pieces: Buffer[] = []
   for await (const { path, bytes, last, config, revision, source } of stream) {
+    // An older keeper ignores the `source` filter, and shows that by naming no source in its response.
     if (wanted.source && source === '')
       throw new KeeperError('E_UNSUPPORTED', 'this keeper cannot choose files by their source: upgrade it')
     pieces.push(bytes)

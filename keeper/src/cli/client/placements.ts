@@ -24,6 +24,7 @@ export async function placementsOf(
       after = page.next
     } while (after !== '')
   } catch (thrown) {
+    // Only E_UNSUPPORTED for the first page is ignored: it comes from a keeper without support for agents.
     if (after !== '' || asKeeperError(thrown).code !== 'E_UNSUPPORTED') throw thrown
   }
   return all

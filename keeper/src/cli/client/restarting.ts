@@ -32,6 +32,7 @@ export async function untilRestarted(
     for (const { placed } of all) if (placed.state === 'scheduled') ended.add(`${placed.role}/${placed.name}`)
     const left = all.filter((one) => one.placed.restartDue || !isBack(one))
     broken = left.find((one) => !one.placed.restartDue && faultOf(one) !== undefined)
+    // An empty list ends the wait as soon as one restarted process is broken.
     return broken ? [] : left.map(({ placed }) => placed)
   }
   const code = await untilFinished(context, unfinished, timeoutMs)
@@ -73,5 +74,6 @@ const isBack = ({ placed, health }: Restarting): boolean =>
 function faultOf({ placed: { state, reason, restarts, exits }, health }: Restarting): string | undefined {
   if (health?.state === 'unhealthy') return health.reason
   if (state === 'failed') return reason
+  // A single crash may pass. Two restarts count as a crash loop.
   return restarts >= 2 ? exits.at(-1)?.reason : undefined
 }

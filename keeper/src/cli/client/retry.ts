@@ -55,6 +55,7 @@ export async function withRetries<Answer>(
       const error = asKeeperError(thrown)
       if (!isReached || !isKeeperFailure(error) || signal?.aborted) throw thrown
       isInDoubt ||= !notExecutedCodes.has(error.code)
+      // The first failure that is not E_UNAVAILABLE starts the deadline. From then on, retries go on until it passes.
       if (deadline === undefined) {
         if (cannotServeCodes.has(error.code) && !(await client?.hasAnother())) throw thrown
         onRetry(error)

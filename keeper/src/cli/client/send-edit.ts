@@ -34,6 +34,7 @@ async function sendOnce(
     for (const piece of pieces(file)) await stream.write({ file: piece })
     stream.end()
   }
+  // A failed write also fails the response stream below, which has the better error.
   write().catch(() => {})
   try {
     for await (const result of stream) return result

@@ -66,6 +66,7 @@ async function write(stream: TreeStream<unknown>, header: Sendable<ApplyHeader>,
 }
 
 const WINDOW_BYTES = 1024 * 1024
+/** The overhead that is counted for each message. */
 const MESSAGE_BYTES = 256
 
 /** Waits for a write only when many bytes are in flight, so that small files do not wait for each other. */
@@ -83,7 +84,7 @@ function windowed(): (written: Promise<void>, bytes: number) => Promise<void> {
   }
 }
 
-/** Splits a file into chunks that each fit into a message. */
+/** Splits a file into chunks that each fit into a message. Only the first has `length`. An empty file gives one. */
 export function* pieces({ path, bytes }: { readonly path: string; readonly bytes: Uint8Array }) {
   for (let at = 0; at === 0 || at < bytes.length; at += limits.blobChunkBytes) {
     const last = at + limits.blobChunkBytes >= bytes.length

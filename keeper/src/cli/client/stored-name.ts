@@ -39,6 +39,7 @@ export async function sourceHeader(
   return { source, release: await Promise.all(release.map((name) => storedName(context, name, source))) }
 }
 
+/** Narrows the list to the better items, unless there are none. */
 const preferring = <One>(all: readonly One[], isBetter: (one: One) => boolean): readonly One[] =>
   all.some(isBetter) ? all.filter(isBetter) : all
 

@@ -85,6 +85,7 @@ export async function waitForRollout(context: Context, changed: Changed, wait: W
 }
 
 async function afterDone(context: Context, changed: Changed, wait: Wait, views: Views): Promise<number> {
+  // `have` counts the processes with the change, and `silent` those that the rollout skipped as unresponsive.
   const unreached = views.find(({ have, silent }) => have === 0 && silent > 0)
   if (unreached) {
     context.output.error(`no process of ${unreached.role} is known to have the change: all were passed over`)
@@ -101,6 +102,7 @@ const sum = (views: Views, field: 'have' | 'processes'): number => views.reduce(
 /** True if `wait` asks for fewer than all processes, and enough of them have the change. */
 async function isPartialGoalReached(context: Context, changed: Changed, wait: Wait, views: Views): Promise<boolean> {
   const isForAll = Object.keys(wait.selector).length === 0
+  // Without a selector the rollout's own counts can rule the goal out, which saves a call.
   if (isForAll && (wait.share === 1 || sum(views, 'have') < neededOf({ processes: sum(views, 'processes') }, wait)))
     return false
   const view = await firstView(context, changed, wait)

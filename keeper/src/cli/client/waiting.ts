@@ -148,9 +148,11 @@ export async function waitForProcesses(context: Context, changed: Changed, wait:
 function extendsTimeout(view: FollowView__Output, wait: Wait): boolean {
   const { processes, enough, rejected, failed, settling } = view
   if (!wait.hasDefaultTimeout || enough || !settling || settling.deploying === 0) return false
+  // The wait is extended only while enough processes remain that could still reach the goal.
   return processes - rejected - failed - settling.unhealthy >= neededOf(view, wait)
 }
 
+/** Streams the progress. At each timeout it starts a new wait, for as long as `extendsTimeout` holds. */
 async function* viewsToTheEnd(context: Context, changed: Changed, wait: Wait): AsyncGenerator<FollowView__Output> {
   let isDeploying = false
   while (!context.signal.aborted) {
@@ -166,6 +168,7 @@ async function* viewsToTheEnd(context: Context, changed: Changed, wait: Wait): A
 
 const counted = (processes: number): string => (processes === 1 ? '1 process' : `${processes} processes`)
 
+/** How many processes the goal needs. The 1e-9 keeps a floating-point error from rounding up to one more. */
 export const neededOf = ({ processes }: { processes: number }, { share, count }: Wait): number =>
   count > 0 ? count : Math.ceil(processes * share - 1e-9)
 
@@ -296,6 +299,7 @@ function missingLines(output: Output, { settling, unreachableMembers, ...view }:
       const why = row.standing === 'unknown' ? unknownAt(row.member) : reason
       const colour = row.standing === 'rejected' || row.standing === 'failed' ? 'red' : 'yellow'
       const state = paint(output, colour, row.standing)
+      // Revision 0 means that the process has no value of this config.
       const runs = row.revision === '0' ? '' : ` · ${isUnconfirmed(row) ? 'last reported' : 'runs'} r${row.revision}`
       return `  ${row.instance}  ${row.name}  ${state}${why ? `: ${why}` : ''}${runs}`
     }),

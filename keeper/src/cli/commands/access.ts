@@ -57,6 +57,7 @@ async function initToken({ output, signal }: Context, dataDir: string): Promise<
   }
   const until = performance.now() + limits.accessInitWaitMs
   output.progress('waiting for the keeper')
+  // The keeper deletes the file once it has stored the token's hash.
   while (existsSync(initFile(dataDir)) && performance.now() < until && !signal.aborted) await sleep(50)
   const valid = !existsSync(initFile(dataDir))
   if (output.json) output.value({ token, valid })

@@ -154,6 +154,7 @@ async function ps({ output }: Context, _args: [], options: Options): Promise<num
   const rows = processes.map(
     ({ path, state, sinceWallMs, pid, restarts, cores, rssBytes, descriptors, version, reason }) => [
       path,
+      // `running` without a pid is a program without the SDK that starts only when it gets a slot.
       state === 'running' && pid === 0 ? 'standby' : state,
       ago(sinceWallMs, Date.now()),
       String(pid || '-'),
@@ -192,6 +193,7 @@ async function logs(context: Context, [path]: [string], options: Options & LogOp
     cursor: '',
     exits: true,
   })
+  // An older agent ignores `exits`, and answers with a page of the log.
   if (!('exits' in answer)) throw new KeeperError('E_UNSUPPORTED', '--exits needs an agent of 0.11.0 or later')
   printExitList(context.output, answer.path, answer.exits, linesOf(options.lines))
   return ExitCode.done

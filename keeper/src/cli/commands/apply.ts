@@ -108,6 +108,7 @@ const headerOf = async (context: Context, dir: string, options: Options): Promis
     place: placeOf(dir),
   })
 
+/** Sends the apply. If the keeper refuses a change of type and the user confirms it, sends the apply again. */
 async function publish(
   context: Context,
   header: ApplyHeader,

@@ -65,6 +65,7 @@ async function run(
     last = command ?? last
     if (options.wait === false && last && last.targets > 0) return printStarted(context, last)
     for (const answer of answers) if (answer.state !== 'running') print(context, answer)
+    // An end time of 0 means that the command is still running.
     if (last && last.endedMs === '0') output.progress(progressText(last, answers))
   }
   if (signal.aborted || !last) {
@@ -113,6 +114,7 @@ function printStarted({ output }: Context, { id, targets }: CommandView__Output)
 function progressText(view: CommandView__Output, answers: readonly CommandAnswer__Output[]): string {
   const running = answers.filter(({ state }) => state === 'running')
   const [first] = running
+  // `progress` is in thousandths.
   const share = first ? ` · ${first.instance} ${Math.round(first.progress / 10)} % ${first.reason}` : ''
   return `${endedOf(view)} of ${view.targets} answered${share}`
 }
@@ -193,6 +195,7 @@ function checkedJson(text: string): string {
   }
 }
 
+/** Parses a positive count. Returns 0, which means no limit, if the option is absent. */
 function parseCount(option: string, text: string | undefined): number {
   if (text === undefined) return 0
   if (/^[1-9]\d{0,5}$/.test(text)) return Number(text)

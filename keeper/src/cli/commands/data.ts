@@ -68,6 +68,7 @@ async function change(
   { reason, to, host = to ?? '', empty = false, yes }: Options,
 ): Promise<number> {
   const request = { namespace, name, action, host, empty, reason, author: await authorOf() }
+  // The dry run resolves the instance and the hosts, so that the real call does exactly what the user confirmed.
   const planned = await client.call('deploy', 'ChangeData', { ...request, dryRun: true })
   const question =
     action === 'delete'

@@ -167,11 +167,13 @@ async function onlyCluster(dir: string): Promise<string | undefined> {
 
 async function onlyRole(dir: string, cluster: string): Promise<string | undefined> {
   const names = await readdir(join(dir, cluster)).catch(() => [])
+  // Config files are named after roles, up to an overlay's `@` or the extension. `common` is not taken for a role.
   const roles = new Set(names.filter(isData).map((name) => name.replace(/[@.].*$/, '')))
   roles.delete('common')
   return roles.size === 1 ? [...roles][0] : undefined
 }
 
+/** False for hidden entries and for reserved ones such as `_keeper` and `_shared`. */
 const isData = (name: string): boolean => !/^[._]/.test(name)
 
 /**
@@ -197,6 +199,7 @@ async function readSecretOption(text: string): Promise<[string, Buffer]> {
   if (at < 1 || at === text.length - 1)
     throw new KeeperError(
       'E_INVALID_ARGUMENT',
+      // The text after `=` is not quoted, because it may be the secret itself.
       `--secret: expected NAME=FILE, got "${text.slice(0, Math.max(at, 0))}…"`,
     )
   return [text.slice(0, at), await readSecret(text.slice(at + 1), '')]

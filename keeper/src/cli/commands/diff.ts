@@ -79,6 +79,7 @@ function show({ output }: Context, found: PlannedConfig__Output, what: string, w
   if (output.json) output.value(plain(found))
   else if (found.kind === 'same') output.line(`${found.name} ${what}: no difference`)
   else {
+    // The first line is a heading, which the next line replaces.
     const [, ...lines] = configLines(output, found, withAudience)
     output.line(`${paint(output, 'bold', found.name)} ${what}${found.kind === 'changed' ? '' : `: ${found.kind}`}`)
     for (const line of lines) output.line(line)

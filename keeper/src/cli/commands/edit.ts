@@ -50,6 +50,7 @@ export function editCommand(): Command {
           ...(maxAffected !== undefined && { maxAffected }),
         })
         const result = await editUntilAccepted(context, header, file)
+        // A number is the exit code of an edit that was abandoned.
         if (typeof result === 'number') return result
         const code = printPublished(context.output, result)
         if (result.changed && !context.output.json)
@@ -89,6 +90,7 @@ async function editUntilAccepted(
       throw error
     })
     if (text === original || text.trim() === '') return nothingDone(context, draft, text)
+    // Saving a refused text unchanged means that the user gives up.
     if (problems.length > 0 && text === before) return givenUp(context, draft, text)
     const result = await sendEdit(context, header, { path: file.path, bytes: Buffer.from(text) }).catch(
       async (error) => {
@@ -142,6 +144,7 @@ async function withDraftPath(error: unknown, draft: Draft, text: string): Promis
   return new KeeperError(error.code, `${error.message}; your text is kept in ${place}`, { ...error.details })
 }
 
+/** Returns the config's live revision, which is where a diff without revisions ends. */
 async function fetchLive({ client, namespace }: Context, name: string): Promise<{ live: string }> {
   const planned = await client.call('changes', 'Diff', { namespace, name })
   return { live: planned.toRevision }

@@ -73,6 +73,7 @@ async function run(context: Context, _args: [], options: Options): Promise<numbe
     options.by ||
     options.until ||
     options.search
+  // 0 asks the keeper for all events, so `--last 0` asks for one, and the view drops it.
   const last = needsAll ? 0 : Math.max(1, limit)
   const follow = options.follow === true && untilMs > Date.now()
   const signal = follow ? abortedAt(untilMs + LATE_LINES_MS, context.signal) : context.signal
@@ -81,6 +82,7 @@ async function run(context: Context, _args: [], options: Options): Promise<numbe
   let found = 0
   try {
     for await (const batch of followStream({ ...context, signal }, 'control', 'Events', request, () => follow)) {
+      // An older keeper ignores the `process` filter, and does not set `byProcess`.
       if (serverFilter.process && !batch.byProcess)
         throw new KeeperError(
           'E_UNSUPPORTED',
@@ -143,6 +145,7 @@ async function targetFilter(context: Context, target: string | undefined): Promi
   return { ...unfiltered, isAboutTarget: ({ names }) => names.some((name) => wanted.has(name)) }
 }
 
+/** Whether an event passes `--by`. An author has the form `claimed name (principal)`; no filter passes all. */
 function isBy({ author }: EventView__Output, name: string | undefined): boolean {
   const principal = principalOf(author)
   // A filter such as `token:ci` matches only the authenticated principal, never an author that a client claims.

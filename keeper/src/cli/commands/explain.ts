@@ -50,6 +50,7 @@ function explanationLines(
   { name, pointer, valueJson, layers, refs }: Explanation__Output,
   indent: string,
 ): string[] {
+  // The first layer is the one that decides the value. An indent marks a value that was reached through a reference.
   const [from, ...below] = layers
   const absent =
     indent !== '' && layers.length === 0 ? 'not in the source of the config that refers to it' : 'not there'

@@ -14,6 +14,7 @@ interface Options {
   raw?: boolean
 }
 
+/** `oldSinceMs` is 0 for a current answer. Otherwise a keeper without a quorum answered from its own copy. */
 const oldSince = ({ oldSinceMs }: ConfigView__Output) => (oldSinceMs === '0' ? {} : { oldSinceMs: Number(oldSinceMs) })
 
 /** `keeper get`: the effective value of a config, as JSON. */

@@ -38,6 +38,7 @@ export function historyCommand(): Command {
         const { limit, diff = false, changesets = false } = options
         if (!/^\d{1,6}$/.test(limit))
           throw new KeeperError('E_INVALID_ARGUMENT', `--limit: expected a whole number from 1 on, got "${limit}"`)
+        // Exactly one of a name and `--changesets` is required.
         if (changesets === (name !== undefined))
           throw new KeeperError('E_INVALID_ARGUMENT', 'give the name of a config, or --changesets')
         const what = { namespace: context.namespace, limit: Number(limit), diff }
@@ -114,12 +115,13 @@ async function listChangeSets({ client, output }: Context, request: Listing): Pr
   for (const line of withBelow(table(head, rows, 'no change sets yet: keeper apply DIR'), below)) output.line(line)
 }
 
+/** `oldSinceMs` is 0 for a current answer. Otherwise a keeper without a quorum answered from its own copy. */
 const oldJson = (sinceMs: string): object => (sinceMs === '0' ? {} : { oldSinceMs: Number(sinceMs) })
 
 const reasonText = (reason: string, approvedBy: string): string =>
   approvedBy === '' ? reason : `${reason}${reason === '' ? '' : ' · '}approved by ${approvedBy}`
 
-/** Inserts extra lines below each row of a table. */
+/** Inserts extra lines below each row of a table. The first line is the heading, and gets none. */
 const withBelow = (lines: readonly string[], below: readonly (readonly string[])[]): string[] =>
   lines.flatMap((line, at) => [line, ...(below[at - 1] ?? [])])
 
@@ -178,6 +180,7 @@ async function resolveRevision(
   const request = { name, namespace, limit: stepsBack + 1 }
   const { entries } = await client.call('configs', 'History', request)
   const found = entries[stepsBack]
+  // If the history is too short, the keeper gets the steps and reports the error.
   return found ? { toRevision: found.revision } : { stepsBack }
 }
 

@@ -46,6 +46,7 @@ function loginOf(options: Options, variables: Login = {}): Login {
   return { user, password: options.password ?? password ?? variables.password, token }
 }
 
+/** Returns `user:password` for ZooKeeper's digest authentication, if a user was given. */
 function digestOf(options: Options): string | undefined {
   const { user, password = '' } = loginOf(options)
   return user && `${user}:${password}`

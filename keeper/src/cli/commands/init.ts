@@ -83,6 +83,7 @@ const installStep = (folder: string): string =>
   `Copy each host’s folder from ${folder} to the host, and run there as root: sh install.sh`
 const applyAccess = (folder: string): string => `keeper apply ${pathOf(folder, ADMIN, 'access')} --source access`
 
+/** The next steps for the clients. A `Host` without an address is a client. */
 const clientSteps = (hosts: readonly Host[]): string[] =>
   hosts
     .filter(({ address }) => address === undefined)

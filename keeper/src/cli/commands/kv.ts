@@ -209,6 +209,7 @@ function range(key: string, prefix = false): { key: Buffer; rangeEnd?: Buffer } 
     end[at] = byte + 1
     return { key: start, rangeEnd: end.subarray(0, at + 1) }
   }
+  // As in etcd, a range end of one zero byte means all keys from the start key on.
   return { key: start.length === 0 ? Buffer.from([0]) : start, rangeEnd: Buffer.from([0]) }
 }
 

@@ -29,5 +29,6 @@ export function leaderCommand(): Command {
 async function nextLeader(context: Context): Promise<string> {
   const { members } = await context.client.call('members', 'List', {})
   const voters = members.filter(({ role, active }) => role === 'follower' && active)
+  // `match` is the last index of the Raft log that a follower is known to have.
   return voters.sort((a, b) => Number(b.match) - Number(a.match))[0]?.name ?? ''
 }

@@ -50,7 +50,7 @@ export function ledgerCommand(): Command {
 async function sessionlessWarning(context: Context, name: string, { rows }: LedgerView__Output): Promise<string[]> {
   const roles = new Set(rows.map(({ cluster, role }) => `${cluster}/${role}`))
   const listed = new Set(rows.map(pathOf))
-  // Without rows, the roles that read the config are unknown, so list the whole cluster.
+  // Unless the rows name exactly one role, list the whole cluster. Without rows, any role may read the config.
   const target = roles.size === 1 ? [...roles].join() : `cluster=${name.split('/')[0]}`
   const { processes } = await listProcesses(context, { target, orOld: true }).catch(() => ({ processes: [] }))
   const missing = processes.filter(

@@ -80,6 +80,7 @@ export async function printLog(
     }
     await sleep(POLL_MS)
   }
+  // Without an argument, `asText` returns the text that it still holds back.
   await write(asText())
   return ExitCode.done
 }

@@ -124,6 +124,7 @@ async function untilCaughtUp(
     const { members } = await context.client.call('members', 'List', {})
     const found = members.find((member) => member.name === name)
     if (!found) throw new KeeperError('E_NOT_FOUND', `${name} was removed meanwhile`)
+    // A new member becomes a voter by itself once it has caught up, so its role shows that. A learner has only its lag.
     const isCaughtUp = learner
       ? found.active && Number(found.lag) === 0
       : found.role === 'follower' || found.role === 'leader'

@@ -100,6 +100,7 @@ function show({ output }: Context, plan: Plan, dir: string): number {
   else if (summary.ok) printPlan(output, plan, `plan of ${dir}`)
   const [refusal] = summary.refusals
   if (!summary.ok) return ExitCode.invalidConfig
+  // A plan that a hold would block in part exits with the conflict code.
   if (!refusal) return summary.holds.length > 0 ? ExitCode.conflict : ExitCode.done
   return isErrorCode(refusal.code) ? errorKinds[refusal.code].exit : ExitCode.failed
 }

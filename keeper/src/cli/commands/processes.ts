@@ -19,6 +19,7 @@ async function setStopped(context: Context, target: string, stopped: boolean, op
   const ask = (dryRun: boolean, author: string) =>
     client.call('operations', 'SetStopped', { ...request, author, dryRun })
   const author = await authorOf()
+  // A dry run counts the processes first, because stopping more than one needs a confirmation.
   const { processes } = await ask(true, author)
   if (
     stopped &&
@@ -140,6 +141,7 @@ export function discoverCommand(): Command {
     )
 }
 
+/** How many instances to ask for. 0 means all active ones. */
 function countOf({ count, key }: DiscoverOptions): number {
   if (count === undefined) return key === undefined ? 0 : 1
   if (!/^[1-9]\d{0,5}$/.test(count))

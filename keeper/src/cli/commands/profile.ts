@@ -89,6 +89,7 @@ async function take(context: Context, target: string, options: Options): Promise
   const request = { namespace, target, seconds: Number(seconds), beforeRevision, ...wanted }
   let answer: ProfileResponse__Output | undefined
   for await (const one of await client.watch('telemetry', 'Profile', request)) answer = one
+  // `longPause` marks a process that was not profiled, because that would have paused it for too long.
   const large = answer?.profiles.find(({ longPause }) => longPause)
   if (large && !yes && (await confirmed(`${large.instance}: ${large.error}. Take it?`, false)))
     return await take(context, target, { ...options, yes: true })

@@ -28,6 +28,7 @@ const jsonOf = (one: ProcessView__Output) => ({
   state: stateWord(one),
   away: one.away,
   load: loadOf(one),
+  // Epoch 0 means that the process holds no slot.
   ...(one.epoch !== '0' && { slot: { number: one.slot, epoch: Number(one.epoch) } }),
   ...(one.reason !== '' && { reason: one.reason }),
   ...(isStopped(one) && { stoppedBy: one.stoppedBy, stoppedUnixMs: Number(one.stoppedMs) }),
@@ -142,6 +143,7 @@ function remark({ live, used, placed, health }: Row): string {
   const now = Date.now()
   if (live && isStopped(live))
     return `stopped ${ago(Number(live.stoppedMs), now)} by ${live.stoppedBy}${live.reason && `: ${live.reason}`}`
+  // The last exit is shown only for a process that has crashed, or a job that waits for its next run.
   const exit = placed?.restarts || placed?.state === 'scheduled' ? placed.exits.at(-1) : undefined
   const remarks = [
     live?.away ? 'its connection is lost' : live?.reason,
@@ -151,6 +153,7 @@ function remark({ live, used, placed, health }: Row): string {
   ].filter((text): text is string => Boolean(text))
   // In the other health states, the reason only repeats the columns and the remarks.
   const reason = health && ['healthy', 'unhealthy', 'unknown'].includes(health.state) ? health.reason : ''
+  // The health reason and the remarks may contain each other. Only the longer text is kept.
   if (reason === '' || remarks.some((text) => text.includes(reason))) return remarks.join(' · ')
   return [reason, ...remarks.filter((text) => !reason.includes(text))].join(' · ')
 }
@@ -264,6 +267,7 @@ export function psCommand(): Command {
     )
 }
 
+/** The sort keys. An unknown value sorts last. */
 const orders: Readonly<Record<'cpu' | 'memory' | 'lag' | 'stall' | 'load', (row: Row) => number>> = {
   cpu: (row) => usageOf(row)?.cpu ?? -1,
   memory: (row) => Number(usageOf(row)?.rssBytes ?? -1),
@@ -281,7 +285,7 @@ async function rowsOf(context: Context, target: string, withFenced: boolean): Pr
   warnIfStale(context.output, oldSinceMs)
   for (const member of membersWithoutUsage)
     context.output.error(`${member} did not answer: what its processes use is unknown`)
-  // `keeper host list` shows the agents.
+  // Agents are listed only if a target selects them. `keeper host list` shows them.
   const listed = processes.filter(({ role }) => role !== AGENT_ROLE || target !== '')
   return listed.flatMap(({ role, name, session, fenced, life, usage, placement, health }) => {
     const row: Row = {

@@ -36,6 +36,7 @@ export function pullCommand(): Command {
     )
     .action(
       withContext<Options, [string | undefined]>(async (context, [given], options) => {
+        // Exactly one of a name and `--all` is required. `all` is true if it was given without a folder.
         if ((given === undefined) === (options.all === undefined))
           throw new KeeperError('E_INVALID_ARGUMENT', 'give a config, or --all --out DIR')
         const dir = options.all === true ? requireOut(options.out, 'DIR') : options.all
@@ -84,6 +85,7 @@ async function differences(context: Context, name: string, dir: string, files: r
     return [`note · ${dir} was not compared with live: \`keeper diff ${name} --live ${dir}\` says why`]
   const found = plan.configs.find((config) => config.name === name)
   if (!found?.outcomes.some(({ changed }) => changed)) return []
+  // The overlays that the folder has and the live config lacks.
   const extra = [...new Set(found.outcomes.flatMap(({ overlays }) => overlays))].filter(
     (one) => !files.some(({ path }) => one.startsWith(path)),
   )

@@ -38,6 +38,7 @@ export const rolloutCommand = (): Command =>
           if (!rollouts.some(isInProgress) && !output.json) output.line('no rollout is under way')
           printRollouts(
             output,
+            // The first rollout in the list is shown even if it has ended. It has one view for each of its roles.
             rollouts.filter((view) => all || isInProgress(view) || view.revision === rollouts[0]?.revision),
           )
           return 0
@@ -83,6 +84,7 @@ async function promote(
   if (!running)
     throw new KeeperError('E_NOT_FOUND', `no rollout of ${target} is in progress: see \`keeper rollout --all\``)
   const id = `r${running.revision}`
+  // The API promotes a rollout by approving its revision.
   await client.call('control', 'Approve', { namespace, id, reason: options.reason, author: await authorOf() })
   return reportPromotion(context, id, 'promoted', wait)
 }

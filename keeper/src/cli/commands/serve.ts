@@ -90,6 +90,7 @@ const fileOptions = [
   'run',
   'logLevel',
 ] as const
+/** The file options that are booleans. All others are strings. */
 const flags: readonly string[] = ['insecure', 'closed', 'clientCertAuth', 'takeover']
 const logLevels: readonly string[] = ['debug', 'info', 'warn', 'error']
 
@@ -273,6 +274,7 @@ async function runBeside(
     endpoint,
     name,
     logger,
+    // KEEPER_TOKEN_FILE is cleared, so that the child cannot inherit another credential in place of this token.
     env: { ...process.env, KEEPER_TOKEN, KEEPER_TOKEN_FILE: '' },
     maskingOf: sealingKeys && (() => maskOf(path)),
   })
@@ -320,6 +322,7 @@ function checked(options: Options): Options {
 
 const usage = (message: string): KeeperError => new KeeperError('E_INVALID_ARGUMENT', message)
 
+/** Merges the options of the `-f` file. They override the defaults, and the command line overrides them. */
 async function withFile(given: Options, command: Command): Promise<Options> {
   if (given.file === undefined) return given
   const read = await readYaml(given.file)
@@ -334,6 +337,7 @@ async function withFile(given: Options, command: Command): Promise<Options> {
       )
     if (command.getOptionValueSource(key) !== 'cli') merged[key] = value
   }
+  // YAML reads a size without a unit as a number, and `checked` requires a string.
   if (typeof merged.zookeeperMaxRequest === 'number') merged.zookeeperMaxRequest = String(merged.zookeeperMaxRequest)
   return merged as unknown as Options
 }

@@ -55,6 +55,7 @@ async function showStatus(context: Context, { all = false, check = false }: Stat
     if (configs) output.line(['', ...configTable(configs, all)])
   }
   if (listed instanceof KeeperError) throw listed
+  // A missing leader always fails. Any other problem fails only with `--check`.
   const hasFailed = !hasLeader || problems.some(({ kind }) => check || kind === 'no-leader')
   return hasFailed ? ExitCode.failed : ExitCode.done
 }

@@ -47,6 +47,7 @@ async function create({ client, output }: Context, [name]: [string], { ttl }: { 
   if (ttlMs === 0)
     throw new KeeperError('E_INVALID_ARGUMENT', '--ttl: every token has an end; expected a time such as 30d')
   const token = newToken()
+  // The keeper gets only the hash. The token itself stays in this process.
   const request = { name: bare(name), hash: tokenHash(token), ttlMs, author: await authorOf() }
   const view = await client.call('access', 'CreateToken', request)
   if (output.json) output.value(plain({ ...view, token }))

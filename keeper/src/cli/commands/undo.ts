@@ -67,6 +67,7 @@ async function resolveChangeSet(
   const some = names.length > 3 ? `${names.slice(0, 3).join(', ')} and ${names.length - 3} more` : names.join(', ')
   const why = set.reason === '' ? '' : ` (${oneLine(set.reason)})`
   const change = `r${set.revision}, too: ${set.action} of ${some} by ${set.author}${why}`
+  // Without a terminal nobody can be asked, so the undo proceeds with a note.
   if (process.stdin.isTTY && !yes)
     return (await confirmed(`The newest change is an undo already. Take back ${change}?`, yes)) ? set.id : undefined
   output.error(`The newest change is an undo already. Taking back ${change}`)

@@ -43,6 +43,7 @@ async function* views(context: Context, request: Request): AsyncGenerator<Config
     return request
   }
   for await (const view of followStream(context, 'configs', 'Watch', streamRequest)) {
+    // A new stream begins with the current value, so the revisions missed during the reconnect come from the history.
     const missed = last && isFirstOfStream ? await viewsBetween(context, request, last, view) : []
     isFirstOfStream = false
     for (const next of [...missed, view]) {

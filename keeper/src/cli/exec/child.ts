@@ -37,7 +37,7 @@ export class Child {
     this.#process = child
     this.#options = options
     this.#tree = new Tree(identify(this.pid))
-    // Without signals, the console gives Ctrl-C to the child itself.
+    // Without signals, the console gives Ctrl-C to the child itself. The empty listener keeps this process alive.
     const awaitChild = (): void => {}
     if (!relay) process.on('SIGINT', awaitChild)
     this.ended = new Promise((resolve) => {
@@ -54,6 +54,7 @@ export class Child {
     })
     if (options.diesWithParent) relay?.killWithThisProcess(this.pid)
     relay?.listen((signal, toAll) => {
+      // A signal to the whole group has reached the child already, and is not forwarded.
       const childReceivedIt = toAll && sharesGroup(this.pid)
       if (signal === 'SIGTERM') this.#beginEnd(childReceivedIt ? undefined : signal)
       if (!childReceivedIt) this.signal(signal)

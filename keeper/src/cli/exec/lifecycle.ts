@@ -27,9 +27,10 @@ export function runLifecycle(keeper: Keeper, signal: AbortSignal | undefined, su
         await supervisor.awaitUp(task.signal, (fault) => keeper.program.probed(fault))
       },
       async stop({ signal: overdue, progress }) {
-        // Reporting progress keeps the slot until the command has exited. --kill-after bounds that time.
+        // Made-up progress reports keep the slot until the command has exited. --kill-after bounds that time.
         let ticks = 1
         const timer = setInterval(() => progress(1 - 1 / ticks++), limits.childProgressMs)
+        // Only a stop for a change in the number of slots (`resized`) is followed by a new start of the command.
         await supervisor.stop(run?.reason?.details?.resized === true, overdue).finally(() => clearInterval(timer))
       },
     })

@@ -41,6 +41,7 @@ export class ProgramUsage {
 
   async #sample(): Promise<void> {
     const spent = await this.#tree.spent()
+    // A sample without memory means that the program has ended, or that there is no /proc.
     if (spent.rssBytes > 0) this.#latest = { ...spent, peakBytes: Math.max(spent.peakBytes, peakOf(this.#pid)) }
   }
 }

@@ -39,6 +39,7 @@ export class SignalRelay {
   readonly #witness = spawn('/bin/sh', ['-c', witnessScript], { stdio: ['pipe', 'pipe', 'ignore'], env: {} })
   /** Signal → when the witness reported it. */
   readonly #witnessed = new Map<string, number>()
+  /** Signals that were caught and are not passed on yet. A repeat of one of them is dropped. */
   readonly #pending = new Set<NodeJS.Signals>()
   readonly #waiters: (() => void)[] = []
   #hasWitness = true
@@ -88,6 +89,7 @@ export class SignalRelay {
     await this.#roundTrip()
     // Node handles signals after I/O, so let a duplicate of this signal arrive while it is still pending.
     await setImmediate()
+    // The signal went to the group if the witness reported it recently too.
     const toAll = (this.#witnessed.get(signal) ?? earliest) > earliest
     this.#witnessed.delete(signal)
     this.#pending.delete(signal)

@@ -79,6 +79,7 @@ export class Supervisor {
     this.#firstStart ??= this.#start()
     await this.#firstStart
     const suspension = this.#suspension
+    // Without a suspension this was the first start. With one, the command starts again once its last run has ended.
     if (!suspension) return
     await this.#lastRunEnded
     if (this.#suspension !== suspension) return
@@ -132,6 +133,7 @@ export class Supervisor {
     for (let child = await this.started; ; child = this.#child ?? child) {
       const code = await child.ended
       await this.#suspension?.over
+      // If the command was restarted meanwhile, the loop waits for the new child.
       if (this.#child === child) return code
     }
   }
@@ -196,6 +198,7 @@ export class Supervisor {
     }
   }
 
+  /** True while the command is being stopped on purpose, so that its exit is not blamed on a change. */
   get #isLeaving(): boolean {
     return this.#stopping || this.#suspension !== undefined
   }

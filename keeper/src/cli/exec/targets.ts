@@ -78,6 +78,7 @@ export function rendered(target: Target, { value, bytes }: Config, own: ProcessV
   }
   return printValue(
     printFormatOf(target.file),
+    // A value that refers to `${ref:process#/…}` gets the process's own instance, folder and ports filled in.
     hasProcessMark(bytes) ? withProcessValues(bytes, partOf, own, lacks) : partOf(value),
   )
 }
@@ -207,7 +208,8 @@ async function resolveLinks(
   if (links.length > linksMax) throw new Error('its links lead in a circle')
   if (old?.isSymbolicLink()) return resolveLinks(resolve(folder, await readlink(path)), [...links, old])
   if (old && !old.isFile()) throw new Error(old.isDirectory() ? 'it is a folder' : 'it is no regular file')
-  // Otherwise a service could point its link at any file, and root would overwrite that file.
+  // Each link must belong to root, this user or the destination's owner. Otherwise a service could point its link at
+  // any file, and root would overwrite that file.
   const trusted = [0, process.geteuid?.(), (old ?? (await stat(folder))).uid]
   if (links.some(({ uid }) => !trusted.includes(uid)))
     throw new Error(`it is a link of a user who does not own ${path}: name that file itself`)

@@ -29,6 +29,7 @@ export interface EditorFiles {
  */
 export async function exportSchemas(tree: SourceTree, dir: string, workspace?: string): Promise<EditorFiles> {
   const home = resolve(workspace ?? (await nearestWorkspace(resolve(dir))))
+  // `home` is the workspace. `inside` is the config directory and `base` the schemas' folder, both relative to it.
   const inside = withSlashes(relative(home, resolve(dir)))
   if (inside.startsWith('..'))
     throw new KeeperError('E_INVALID_ARGUMENT', `--workspace ${home} is no folder above ${dir}`)

@@ -49,6 +49,7 @@ export async function writePlanFile(path: string, { header, tree, directory, mad
 /** Rejects with E_INVALID_ARGUMENT if the file is not a plan, is truncated or was modified. */
 export async function readPlanFile(path: string): Promise<PlanFile> {
   const text = await readFile(path, 'utf8')
+  // `end` is the line break before the last line, which holds the checksum.
   const end = text.lastIndexOf('\n', text.length - 2)
   const body = text.slice(0, end + 1)
   const [head, ...files] = body

@@ -20,7 +20,8 @@ export function namespaceText(bytes: Buffer, extension: string): Buffer {
     if (/^(?:\[\s*[{["\d]|\{|<)/.test(text)) throw new Error('neither a list of Apollo’s items nor lines of key=value')
     return bytes
   }
-  // An older export holds the raw text of the namespace, which may itself look like a list of items.
+  // An older export holds the raw text of the namespace, which may itself look like a list of items. Only a list with
+  // Apollo's own fields is unwrapped. Its item `content` holds the text.
   if (!items?.every((item) => 'lineNum' in item || 'namespaceId' in item || item.key === 'content')) return bytes
   const content = items.find(({ key }) => key === 'content')?.value
   if (typeof content !== 'string') throw new Error('the namespace has no content')
@@ -49,6 +50,7 @@ function propertyLines({ key, value, comment }: ApolloItem): string {
 
 /** Unescapes `\uXXXX` letters and punctuation, because people edit the file and Keeper reads it as UTF-8. */
 const unescapeLetters = (line: string): string =>
+  // The pattern consumes `\\` too, so that a `u` after an escaped backslash is not read as an escape.
   line.replace(/\\\\|\\u(\w{4})/g, (written, hex = '0') => {
     const char = String.fromCharCode(Number.parseInt(hex, 16))
     return /[\p{L}\p{P}]/u.test(char) ? char : written

@@ -46,6 +46,7 @@ function chooseEnv(all: readonly Namespace[], wanted: string | undefined): strin
   const chosen =
     wanted === undefined && envs.length === 1
       ? envs[0]
+      // '' is the environment of files that lie in no folder, and matches any `--env`.
       : envs.find((env) => env === '' || env.toLowerCase() === wanted?.toLowerCase())
   if (chosen !== undefined) return chosen
   throw new KeeperError('E_INVALID_ARGUMENT', `--env: choose one of ${envs.join(', ')}; a directory is one environment`)
@@ -95,6 +96,7 @@ function withDeletes(before: Json | undefined, after: Json): Json {
   return Object.fromEntries([...kept, ...gone.map((key) => [key, { $delete: true }])])
 }
 
+/** A sort key that puts the `default` cluster before the overlays of the same namespace. */
 const orderOf = ({ app, name, cluster }: Namespace): string => [app, name, cluster === base ? '' : cluster].join('\0')
 
 /** Parses a file's path as a namespace, if it is one. A namespace that was exported alone may lack app and cluster. */

@@ -169,6 +169,7 @@ export class ConfigWriter {
    */
   async #writePlain(folder: string, values: ReadonlyMap<string, Json>): Promise<void> {
     let name = folder.includes('/') ? folder : `${folder}/common`
+    // A name is also taken if it is another folder with plain values, whose own file needs that name.
     const isTaken = (): boolean => this.#configs.has(name) || (name !== folder && this.#plain.has(name))
     while (isTaken() || pathProblem(name.split('/')) === reservedName) name += '/values'
     const reason = await this.#write(name, 'yaml', Buffer.from(printValue('yaml', Object.fromEntries(values))))

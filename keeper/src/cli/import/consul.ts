@@ -14,6 +14,7 @@ interface Exported {
 export async function openConsul(from: string, { user, password = '', token }: Login = {}): Promise<ImportSource> {
   const file = await stat(from).catch(() => undefined)
   if (file?.isFile()) return { title: `consul ${from}`, items: () => exported(from, file.size), close: () => {} }
+  // An argument that looks like a file's path is not tried as a host.
   if (/^[./]|^[^:/]*\.json$/.test(from))
     throw new KeeperError('E_INVALID_ARGUMENT', `cannot read ${from}: there is no such file`, { from })
   const scheme = from.startsWith('https://') ? 'https' : 'http'
@@ -54,6 +55,7 @@ async function* walk(servers: HttpServers, { path, isContent, text }: SourceAddr
   const dropped = isContent ? path.length : path.length - 1
   const prefix = path.map((segment) => `${segment}/`).join('')
   const names = await read(servers, prefix, keysQuery)
+  // `own` is the key with the folder's own name. It is not wanted if only the folder's contents are imported.
   const own = isContent
     ? undefined
     : await read(servers, path.join('/'), 'raw').catch((error: KeeperError) => {

@@ -53,6 +53,7 @@ function asFile(extension: string, text: string): Content {
   const format = formats.get(extension) ?? 'json'
   const nested = parseConfig(format, text)
   if (nested.value !== undefined) return { kind: 'file', extension }
+  // Properties whose keys cannot be nested by their dots, such as `a` beside `a.b`, are read with flat keys.
   const { value, remarks } = format === 'properties' ? parseConfig('properties-flat', text) : nested
   if (value !== undefined) return { kind: 'file', extension, isFlat: true }
   return { kind: 'unfit', reason: `no valid ${extension}: ${remarks[0]?.message ?? 'it cannot be read'}` }

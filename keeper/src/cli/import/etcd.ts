@@ -51,6 +51,7 @@ async function* keys(ask: ReadRange, { path, isContent, text }: SourceAddress): 
   const names = [`/${path.join('/')}`, path.join('/')]
   // Each name has two ranges: the key itself, and the keys below it (`0` follows `/` in ASCII). An etcd role may grant
   // access to only one of them.
+  // Without a path, the range from `\0` to `\0` is etcd's way to ask for all keys.
   const ranges =
     path.length === 0
       ? [['\0', '\0']]
@@ -91,10 +92,12 @@ async function* between(ask: ReadRange, first: string, end: string, dropped: num
     for (const { key: encoded, value = '', lease = '0' } of kvs) {
       bytes += value.length
       const key = Buffer.from(encoded, 'base64')
+      // The next page starts right after this key.
       from = Buffer.concat([key, Buffer.of(0)])
       yield* entriesOfKey(key, Buffer.from(value, 'base64'), lease, dropped)
     }
     if (!answer.more || kvs.length === 0) return
+    // Sizes the next page by the average value so far in this one, to stay near `importPageBytes`.
     limit = Math.min(pageMax, Math.max(pageMin, Math.floor(limits.importPageBytes / (bytes / kvs.length + 1))))
   }
 }

@@ -48,6 +48,7 @@ class Walk {
   async *#node(node: Node): AsyncIterable<ImportEntry> {
     const { path, data, stat } = node
     const shown = [...this.#shown, ...path.slice(this.#root.length)]
+    // `owner` is the session of an ephemeral node, and 0 for a persistent one.
     if (stat.owner !== 0n) yield { path: absolute(path), reason: 'ephemeral: it belongs to a process that runs' }
     // A node is a value if it has data or is a leaf. An empty node with children is only a folder.
     else if (shown.length > 0 && (data.length > 0 || stat.children === 0)) yield { path: shown, bytes: data }

@@ -64,6 +64,7 @@ export class Authority {
       notBefore: notBefore(),
       notAfter: new Date(Date.now() + limits.initAuthorityMs),
       extensions: [
+        // A CA with path length 0, which can sign no further CA. The last argument marks the extension as critical.
         new x509.BasicConstraintsExtension(true, 0, true),
         new x509.KeyUsagesExtension(x509.KeyUsageFlags.keyCertSign | x509.KeyUsageFlags.cRLSign, true),
         await x509.SubjectKeyIdentifierExtension.create(keys.publicKey),

@@ -69,13 +69,14 @@ export async function createCluster(folder: string, options: HostOptions, days: 
 export async function addHosts(folder: string, options: HostOptions, days: number): Promise<Written> {
   const known = await openCluster(folder, days)
   const cluster: Cluster = { ...known, hosts: withHosts(known.hosts, options) }
+  // `withHosts` keeps the order, and the same object for each host that it leaves unchanged.
   const added = cluster.hosts.flatMap((host, at) => (host === known.hosts[at] ? [] : addedParts(host, known.hosts[at])))
   if (added.length === 0) throw usageError('name what to add: --keepers, --agents or --clients')
   const files = {
     ...(await certificates(cluster, added)),
     ...settings(cluster, added, () => readFile(folder, SECRET_KEY)),
   }
-  // A host's keeper and agent share these files.
+  // A host's keeper and agent share these files, so an existing copy stays when the host gains the other one.
   for (const { name } of known.hosts)
     for (const path of [`${name}/clients-ca.pem`, `${name}/install.sh`])
       if (path in files && exists(folder, path)) delete files[path]
@@ -138,6 +139,7 @@ const inventoryFile = ({ v, id, hosts }: Inventory): Files => ({
   [INVENTORY]: `${JSON.stringify({ v, id, hosts }, undefined, 2)}\n`,
 })
 
+/** The host with only the parts, keeper or agent, that `before` lacks. */
 const addedParts = ({ keeper, agent, ...host }: Host, before: Host | undefined): Host => ({
   ...host,
   ...(keeper && !before?.keeper && { keeper }),

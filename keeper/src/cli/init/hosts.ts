@@ -68,6 +68,7 @@ export function withHosts(known: readonly Host[], options: HostOptions): Host[] 
     const same = (one: Host): boolean =>
       name === undefined ? one.address === address && (port === undefined || !one.keeper) : one.name === name
     const before = hosts.find(same)
+    // The name for a host that was given none: its address, and its port if it has one.
     const made = [address.replaceAll(':', '_'), ...(port === undefined ? [] : [port])].join('-')
     if (!before) return void hosts.push({ name: name ?? made, address, ...settings })
     if (before[duty]) throw usageError(`--${duty}s: ${before.name} has its ${duty} already`)
@@ -114,6 +115,7 @@ export function checkHosts(hosts: readonly Host[]): void {
   }
 }
 
+/** One parsed `[NAME=]ADDRESS[:PORT]`. */
 interface Entry {
   readonly name: string | undefined
   readonly address: string

@@ -15,6 +15,7 @@ const unitWord = (text: string): string =>
 /** The file for `keeper serve -f`. */
 export function keeperOptions(host: Host, hosts: readonly Host[]): string {
   const { name, address = '', keeper } = host
+  // The founding members: those that `keeper init` wrote, and not `keeper init add`.
   const first = keepersOf(hosts).filter((one) => !one.keeper?.joins)
   // Listen on all interfaces for a DNS name, because on the host itself it often resolves to loopback.
   const listens = isIP(address) || address === 'localhost' ? address : '0.0.0.0'

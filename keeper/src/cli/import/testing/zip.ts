@@ -7,6 +7,7 @@ export function zipOf(files: Record<string, string>, size?: number): Buffer {
   let at = 0
   for (const [path, text] of Object.entries(files)) {
     const [name, raw] = [Buffer.from(path), deflateRawSync(text)]
+    // `head` is the local file header, `entry` the central directory record, and `end` the archive's last record.
     const head = Buffer.alloc(30)
     head.writeUInt32LE(0x04034b50, 0)
     head.writeUInt16LE(name.length, 26)
