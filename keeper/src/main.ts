@@ -71,6 +71,7 @@ async function compose(options: KeeperOptions, logger: Logger, cleanup: CleanupS
   requireSecure(listenPeer, { tls: peerTls !== undefined, insecure })
   const waiting = new WaitingFor(logger, options.onWaiting)
   // The HTTP port opens first, so that monitoring works while new keepers wait for the other members.
+  // The listener reads `web` at each request, so the real sources are assigned below, once they exist.
   const web: { -readonly [Key in keyof HttpSources]: HttpSources[Key] } = {
     hosts: options.httpHosts,
     notReady: () => waiting.reason,
@@ -116,6 +117,7 @@ async function compose(options: KeeperOptions, logger: Logger, cleanup: CleanupS
     tls,
     peerTls,
     clients: () => clients,
+    // The ZooKeeper port and the gRPC port share one budget of file descriptors.
     borrow: (descriptors) => api.lend(descriptors),
     onSilent: (names) => waiting.set(names),
   }
@@ -127,6 +129,7 @@ async function compose(options: KeeperOptions, logger: Logger, cleanup: CleanupS
 
   const isReady = (): boolean => {
     const { condition, leader, isStuck } = member.status()
+    // `clean`: neither recovering nor halted. Leader 0: none is known. `isStuck`: no room for a needed snapshot.
     return condition === 'clean' && leader !== 0 && !isStuck
   }
   const api = await startApi({

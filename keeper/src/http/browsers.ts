@@ -26,6 +26,7 @@ export function foreignRequest(
   known: KnownHosts,
 ): { status: number; body: string } | undefined {
   const { host, origin, 'sec-fetch-site': site } = headers
+  // The Host is always checked on loopback, the target of DNS rebinding, and when `Origin` reveals a browser.
   const takesAnyHost = !isLoopback(known.listens) && forPrograms.test(path) && origin === undefined
   // Only HTTP/1.0 has no Host, and no browser speaks it.
   if (host !== undefined && !takesAnyHost && !isKnown(host, known))

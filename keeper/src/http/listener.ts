@@ -98,6 +98,7 @@ interface Exchange {
   readonly request: IncomingMessage
   readonly response: ServerResponse
   readonly path: string
+  /** True if the port requests client certificates. */
   readonly mutual: boolean
   readonly limiter: ConnectionLimiter
 }
@@ -163,9 +164,12 @@ const noRoute = (own: readonly string[], { routes, notReady }: HttpSources): Ans
 /** Limits open connections. A few connections above the limit are still accepted, so that they get an HTTP error. */
 class ConnectionLimiter {
   readonly #max: number
+  /** The sockets that were accepted above the limit. */
   readonly #excess = new WeakSet<Socket>()
+  /** The sockets that already count against a principal's share. */
   readonly #counted = new WeakSet<Socket>()
   readonly #shares = new Shares()
+  /** How many connections above the limit are still accepted. */
   readonly #spare: number
   #open = 0
 
@@ -185,6 +189,7 @@ class ConnectionLimiter {
 
   /** The error for a connection above the limit. A principal with few connections still gets one request served. */
   refusal(socket: Socket, principal: string): KeeperError | undefined {
+    // Anonymous clients cannot be told apart, so all open connections count as theirs.
     const own = (): number => (principal === ANONYMOUS ? this.#open : this.#shares.of(principal))
     // Serve small clients on only half of the spare connections. The other half stays free for sending refusals.
     const isSmallClient =

@@ -102,6 +102,7 @@ export class LongPolls<Outcome> {
   }
 
   #leave(key: string, group: Group<Outcome>, offer: Offer<Outcome>): void {
+    // Calling the stored function releases the request's share of the limit.
     group.offers.get(offer)?.()
     if (!group.offers.delete(offer)) return
     if (group.offers.size > 0) return

@@ -32,6 +32,7 @@ export function readWait(text: string | null): number {
   if (text === null || text === '') return 0
   const match = /^(\d{1,9})(ms|s|m)$/.exec(text)
   const waitMs = Number(match?.[1]) * (units[match?.[2] ?? ''] ?? Number.NaN)
+  // The negation also rejects NaN, which is the result for malformed text.
   if (!(waitMs <= limits.httpWaitMaxMs))
     throw invalid(`wait: expected a duration such as 30s, at most ${limits.httpWaitMaxMs / 1_000}s, got "${text}"`)
   return waitMs

@@ -98,6 +98,7 @@ function checkOn({ may, on }: AccessLine): LineWarning[] {
     const fault = faultOf(name) ?? (isUsed ? undefined : `it takes ${meant(name).join(', ')}`)
     return fault === undefined ? [] : [[`/on/${at}`, `${name} has no effect in this line: ${fault}`]]
   })
+  // Find the permissions that apply to none of the names. `all` and `join` are exempt, and so are unknown ones.
   const unused = may.flatMap((one, at): LineWarning[] =>
     one === 'all' || one === 'join' || !permissions.includes(one) || on.some((name) => meant(name).includes(one))
       ? []
@@ -126,6 +127,7 @@ function faultOf(name: string): string | undefined {
   if (/^[^/]*:/.test(name)) return 'the kinds of names are kv:, zk:, secret:, source: and strategy:'
   if (/^\.?\/|\/\/|,/.test(name)) return 'write one name such as push/ or push/room'
   if (name.startsWith('_keeper/roles')) return 'name the role itself, which covers its file'
+  // Below `_keeper/`, `on` can name only the agents, the strategies and the settings.
   if (/^_keeper\/(?!agent|strategies|settings|$)/.test(name)) return 'the files of the cluster need `all` without `on`'
   return undefined
 }

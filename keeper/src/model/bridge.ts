@@ -19,6 +19,7 @@ export type InstanceFormat = (typeof instanceFormats)[number]
 export interface ConfigLine {
   /** A name, or `NAME#/pointer` for a part. */
   readonly config: string
+  /** The path of the ZooKeeper node that the bridge writes. */
   readonly to: string
   readonly format: ValueFormat
   /** The labels that select the config's overlays. */
@@ -42,6 +43,7 @@ export interface RoleLine extends InstanceLine, Pick<ConfigLine, 'to' | 'readers
 
 /** Shows the ephemeral children of a node as instances of a role. */
 export interface FromLine extends InstanceLine {
+  /** The path of the ZooKeeper node whose children the bridge reads. */
   readonly from: string
 }
 

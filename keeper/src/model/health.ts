@@ -56,6 +56,7 @@ export function healthOf(process: Process, context: Surroundings): Health {
   const { stopped, placement, live } = process
   if (stopped && !stopped.byAgent)
     return health('stopped', `stopped by ${stopped.author}${stopped.reason && `: ${stopped.reason}`}`, stopped.wallMs)
+  // `ledSinceMs` is infinite while the keepers have no leader.
   if (context.ledSinceMs > context.nowMs) return health('unknown', 'the keepers have no quorum', 0)
   // A process with the `deployed` label was started by an agent on the instance's earlier host, and will be stopped.
   const isStartedManually = isUnmanaged(process) && live?.identity.labels[DEPLOYED_LABEL] === undefined
@@ -93,6 +94,7 @@ function placedHealth(process: Process, placement: PlacementRecord, context: Sur
       ? unhealthy('unplaced', why ?? 'no host takes it', placement.wallMs)
       : health('starting', why ?? 'it waits for a host', placement.wallMs)
   }
+  // After a restore, a placement is unclaimed until the host's agent reports what really runs.
   const isUnclaimed = context.storeEpoch !== undefined && isFromBeforeRestore(placement, context.storeEpoch)
   if (host.state !== 'up' || isUnclaimed) {
     if (live) return sessionHealth(process, live, context)
@@ -128,6 +130,7 @@ function crashHealth(
     return isUnproven ? health('starting', 'it has crashed before, and has not stayed up yet', sinceWallMs) : undefined
   }
   if (wasLate(last.reason))
+    // A late program was killed `startMs` after its start, so the fault dates from that start.
     return state === 'running' ? undefined : unhealthy('late', last.reason, failingSinceWallMs - role.startMs)
   // A crash loop: the process has exited repeatedly or crashed before, and its last two exits were close together.
   const isLoop = (restarts > 1 || wasCrashing) && last.wallMs - (run.exits.at(-2)?.wallMs ?? 0) <= limits.crashLoopMs
@@ -171,7 +174,9 @@ function runningHealth(
   if (stray)
     return health('unknown', 'the restored snapshot lacks its role: publish that again, or stop it', run.sinceWallMs)
   if (run.probeFault) return unhealthy('probe', run.probeFault, run.probeFaultWallMs ?? run.sinceWallMs)
+  // The agent keeps the session of a proxied program, which has no SDK.
   if (isProxied(program)) return health('unknown', run.reason || 'its agent has no session for it', run.sinceWallMs)
+  // A program that never joined is not expected to have a session.
   if (!run.hasJoined) return unchecked
   const endedMs = context.ended?.endedWallMs ?? 0
   // The final state is written a moment after the session has ended.

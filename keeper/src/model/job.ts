@@ -32,6 +32,7 @@ export function attemptsHere(instance: Job): Attempts {
   const report = currentRun(instance)
   if (!report || report.job) return report?.job ?? { attempts: 0, failures: 0, reason: '' }
   const { state, restarts, pid, exits, reason } = report
+  // Each restart follows a failed attempt. An attempt that runs or has succeeded adds one more.
   const failures = restarts + Number(state === 'failed')
   const attempts = failures + Number(pid > 0 || state === 'done')
   const exit = restarts > 0 || state === 'done' ? exits.at(-1) : undefined
@@ -76,6 +77,7 @@ export function jobFaultOf(
   const sinceWallMs = runOf(placement).firingWallMs
   // A daily run that is retried until its next firing would otherwise fail unnoticed for a day.
   if (failures > 1 || (failures > 0 && hasTimedOut)) return { kind: 'job-failed', reason, sinceWallMs }
+  // A run is overdue if it has no attempt yet, and either no host ('') or a host that had `startMs` to start it.
   if (attempts > 0 || (placement.host !== '' && nowMs - placement.wallMs <= startMs)) return undefined
   const why = placement.host === '' ? 'no host takes it' : currentRun(instance)?.reason || `waits for ${placement.host}`
   return { kind: 'job-overdue', reason: `its run has not started: ${why}`, sinceWallMs }

@@ -172,6 +172,7 @@ export const kinds: { readonly [Kind in RecordKind]: KindPolicy<RecordTypes[Kind
     whenFull: 'allow',
     retention: [
       {
+        // Unused: the slot's number is beyond the role's `slots`, and its last holder has no session.
         unused: (store) => (slot, path) =>
           Number(instanceOf(path)) >= (readRole(store, roleOf(path)).slots ?? 0) &&
           !hasRecord(store, 'session', slot.session),
@@ -184,6 +185,7 @@ export const kinds: { readonly [Kind in RecordKind]: KindPolicy<RecordTypes[Kind
     whenFull: 'allow',
     retention: [
       {
+        // Unused: nobody holds the lock, and all members know the epoch floor, which preserves its epoch.
         unused: (store) => (lock) => lock.session === '' && store.clusterVersion() >= holdersSince,
         keptMax: 0,
         also: raiseFloor,

@@ -10,7 +10,9 @@ const ownProcesses = /^_keeper\/(?:agent|strategies)(?:\/|$)/
  * keeper cluster's own files need `all`.
  */
 export function needed(permission: Permission, name: string): readonly [Permission, string] {
+  // `isOwnFile` means a source's settings or `_shared/` configs, which are checked like any config.
   if (!name.startsWith('_keeper/') || ownProcesses.test(name) || isOwnFile(name)) return [permission, name]
   if (name.startsWith(ROLES)) return [permission === 'publish' ? 'deploy' : permission, name.slice(ROLES.length)]
+  // The name '' means all names, so this needs an administrator.
   return ['all', '']
 }

@@ -40,6 +40,7 @@ export function keepsConfigs(store: StoreReader, storeEpoch: number, path: strin
   // Store epoch 1 means that there was no restore. Without the `deployed` label, no agent started the process.
   if (storeEpoch === 1 || !deployed) return false
   const placement = readRecord(store, DEFAULT_NAMESPACE, 'placement', path)?.record
+  // Once the agent has reported, the placement records the decision. Until then, compare with the snapshot's revision.
   if (placement && !isFromBeforeRestore(placement, storeEpoch)) return placement.keptRevision === deployed
   return placement?.revision !== deployed
 }

@@ -19,6 +19,7 @@ export function networkBits(text: string): string | undefined {
   if (v4) return `4${(v4.address >>> 0).toString(2).padStart(32, '0').slice(0, v4.bits)}`
   const [, address, bits = 128] = /^([\da-f:]+)(?:\/(\d{1,3}))?$/i.exec(text) ?? []
   if (!address || Number(bits) > 128 || !URL.canParse(`http://[${address}]`)) return undefined
+  // Convert the groups on each side of `::` to bits. Zeros fill the gap between the two sides.
   const [head = '', tail = ''] = address
     .split('::')
     .map((part) => part.replace(/(\w+):?/g, (_all, group) => Number(`0x${group}`).toString(2).padStart(16, '0')))

@@ -144,6 +144,7 @@ export class Roster {
   shown(name: string): Presence | undefined {
     const process = this.#processes.get(name)
     if (process)
+      // A registration that no process outranks hides the processes at its address.
       return process.addresses.some((address) => this.#registrationAt(address)) ? undefined : process.presence
     if (!name.startsWith(REGISTERED_PREFIX)) return undefined
     return this.#registrationAt(name.slice(REGISTERED_PREFIX.length))?.presence

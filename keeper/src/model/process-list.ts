@@ -21,6 +21,7 @@ export interface ProcessParts<Session, Life, Placement, Usage> {
   usage: Usage | null
   /** The session of a process that was replaced while connected, and so may still run. */
   fenced: Session | null
+  /** Always null here, because none of the joined lists has the health. */
   readonly health: null
 }
 

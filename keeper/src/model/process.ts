@@ -108,6 +108,7 @@ export const lifeStateOf = ({ life }: Process): LifeStateName => life?.state ?? 
 
 /** The slot that the process reports holding. */
 export function heldSlotOf({ life }: Process): { readonly number: number; readonly epoch: number } | undefined {
+  // A standby still reports the epoch of the slot that it last released.
   if (!life?.epoch || life.state === 'standby' || life.state === 'joined') return undefined
   return { number: life.slot ?? 0, epoch: life.epoch }
 }

@@ -87,6 +87,7 @@ export const readInstances = (store: StoreReader, namespace: string): InstanceRe
 /** The members whose records show that they do not support cluster version `since`. */
 export const readOlderMembers = (store: StoreReader, since: number): string[] =>
   readRecords(store, DEFAULT_NAMESPACE, 'member').flatMap(({ record: { name, version, format, wanted } }) =>
+    // An empty version means that the member has not announced itself, so its format is unknown.
     wanted !== 'removed' && version !== '' && format < since ? [name] : [],
   )
 

@@ -161,6 +161,7 @@ export function recordRange(
   ...path: string[]
 ): { key: Uint8Array; rangeEnd: Uint8Array } {
   const prefix = `/${namespace}/${kind}/${path.map((part) => `${part}/`).join('')}`
+  // `0` is the character after `/`, so it ends the range of keys with this prefix.
   return { key: encodeText(prefix), rangeEnd: encodeText(`${prefix.slice(0, -1)}0`) }
 }
 

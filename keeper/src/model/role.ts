@@ -56,7 +56,7 @@ export interface RoleSpec {
   readonly stopMs: number
   /** The restart budget: how many processes may be missing; at least 1. */
   readonly away: number
-  /** Share of the processes that are profiled at a time; undefined: one process. */
+  /** Share of the processes that are profiled at a time. Undefined means one process, and 0 means `profile: off`. */
   readonly profileShare: number | undefined
   /** True if the file has `rollout`. Without it, only a new program is rolled out in steps. */
   readonly hasRollout: boolean

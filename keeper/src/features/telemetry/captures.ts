@@ -21,6 +21,7 @@ const orderKinds = {
 
 interface Capture {
   readonly session: Session
+  /** The capture's priority, from `rankOf`. */
   readonly rank: number
   /** Set once a capture of higher rank preempts this one: the callbacks that wait for this one to end. */
   waiting?: (() => void)[]
@@ -98,6 +99,7 @@ export class Captures {
     const { instance, seconds, heap, kind } = request
     const rank = rankOf(request)
     const running = [...this.#captures].filter(([, one]) => one.session === this.#sessions.get(instance))
+    // A background request yields to a capture of equal or higher rank. Any request preempts those of lower rank.
     if (request.background && running.some(([, one]) => one.rank >= rank)) throw busyError()
     for (const [id, one] of running) if (one.rank < rank && this.#captures.has(id)) await this.#preempt(id, one)
     const { member, clock } = this.#platform
@@ -128,6 +130,7 @@ export class Captures {
   readonly receive: CallHandler<'profile.part'> = (session, { id, data: part, last, error, longPause, pauseMs }) => {
     const capture = this.#captures.get(id)
     if (capture?.session !== session) throw new KeeperError('E_NOT_FOUND', 'nobody waits for this profile')
+    // The capture was preempted, so this part only confirms that the process has stopped.
     if (capture.waiting) return capture.reject(busyError())
     if (error !== undefined)
       return capture.reject(new KeeperError('E_REJECTED', error.slice(0, limits.reasonBytesMax), { longPause }))

@@ -37,7 +37,9 @@ export interface TelemetryOptions extends Pick<AgentSampling, 'usageAt'> {
 }
 
 export interface TelemetryFeature extends Feature, Pick<Samples, 'usage' | 'slowHere'> {
+  /** Takes the profiles that problems link to. */
   readonly forProblems: ProblemProfiler
+  /** Gives the stacks of a Go process, as a goroutine profile. */
   readonly forStacks: {
     goroutines(instance: string): Promise<ProcessProfile>
     switchedOff(path: string): KeeperError | undefined

@@ -70,6 +70,7 @@ export class KeptProfiles {
     const path = (name: string) => join(this.#folder, name)
     const newest = all.toReversed()
     const needed = this.#needed(newest)
+    // Needed profiles always stay, so count them first. The others fill the remaining room, newest first.
     let bytes = all.reduce((sum, one) => sum + (needed.has(one.id) ? one.bytes : 0), 0)
     if (bytes + added.bytes > limits.keptProfilesBytesMax)
       throw new Error('the profiles of open problems leave no room')

@@ -33,6 +33,7 @@ interface InstanceHistory extends Seen {
 interface Header {
   readonly v: 1
   readonly wallMs: number
+  /** The same moment as `wallMs`, by the monotonic clock of the keeper that saved the file. */
   readonly at: number
   /** The number of instances in the file. */
   readonly names: number
@@ -198,6 +199,7 @@ export class LastHour {
     else if (!header.isFinal) this.lost('crash', { fromMs: header.wallMs })
   }
 
+  /** Add this to a monotonic time to get Unix time. */
   get #wallOffset(): number {
     const { clock } = this.#options
     return clock.wall() - clock.monotonic()

@@ -28,6 +28,7 @@ const SAME_END_MS = 5_000
 export function mergeHour(sources: HourSources): Omit<SeriesResponse, keyof LastConfigs> & LastConfigs {
   const { parts, nowMs } = sources
   const lastMs = ({ points }: HourPart): number => points.at(-1)?.wallMs ?? 0
+  // Members may track different metrics. Show the one of the member with the newest sample.
   const metric = parts.toSorted((a, b) => lastMs(b) - lastMs(a)).find((part) => part.metric !== '')?.metric ?? ''
   // Each member that a process connected to reports its start.
   const starts = groupBy(
@@ -42,6 +43,7 @@ export function mergeHour(sources: HourSources): Omit<SeriesResponse, keyof Last
     .sort((a, b) => a.wallMs - b.wallMs)
     .map((one, at, all) => ({
       ...one,
+      // A point is the first of a new process if a start lies between it and the previous point.
       first: startsMs.some((startMs) => startMs > (all[at - 1]?.wallMs ?? Infinity) && startMs <= one.wallMs),
     }))
   const lagMeasured = points.some(({ lagUs, stallUs }) => lagUs > 0 || stallUs > 0)
@@ -52,6 +54,7 @@ export function mergeHour(sources: HourSources): Omit<SeriesResponse, keyof Last
 function lastConfigs({ parts, final }: HourSources): LastConfigs {
   const [newest] = parts
     .flatMap(({ kept }) => kept ?? [])
+    // Prefer a member that knows any configs, and then the newest.
     .sort((a, b) => Math.sign(b.configs.length) - Math.sign(a.configs.length) || b.configsMs - a.configsMs)
   const { configs = [], configsMs = 0 } = newest ?? {}
   const logged = Object.entries(final?.applied ?? {}).map(([name, { revision, state }]) => ({
@@ -69,6 +72,7 @@ function lastConfigs({ parts, final }: HourSources): LastConfigs {
 /** Returns the periods in which a member lost samples, except those that other samples fully cover. */
 function lossesOf({ parts, members, nowMs }: HourSources): Loss[] {
   const oldestMs = nowMs - limits.seriesMs
+  // A member that answers without `kept` runs a release before 0.11.0, which drops the samples of ended sessions.
   const olderReleaseLosses = members
     .filter((member) => !parts.some(({ kept }) => kept?.member === member))
     .map((member): Loss => ({ member, cause: 'release', fromMs: oldestMs, untilMs: nowMs }))
@@ -84,6 +88,7 @@ function lossesOf({ parts, members, nowMs }: HourSources): Loss[] {
 
 /** Whether one member's samples span the whole period of the loss without a gap. */
 function covers({ points, kept }: HourPart, { member, cause, fromMs, untilMs }: Loss, oldestMs: number): boolean {
+  // A member that crashed cannot cover its own loss.
   if (cause === 'crash' && kept?.member === member) return false
   const first = points.findLastIndex(({ wallMs }) => wallMs <= Math.max(fromMs, oldestMs + GAP_MS))
   const last = points.findIndex(({ wallMs }) => wallMs >= untilMs)

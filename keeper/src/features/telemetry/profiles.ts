@@ -38,6 +38,7 @@ type LoadedProfile = KeptProfile & { readonly profile: string; readonly pprof?: 
 /** The `beforeRevision` of a plain listing, as opposed to a search for baselines. */
 const ANY_REVISION = Number.MAX_SAFE_INTEGER
 
+/** Returns the `reader` filter for a client. A client that may read '' (all names) needs none. */
 export const readerOf = (rights: Rights): Pick<ProfileFilter, 'reader'> =>
   rights.may('read', '') ? {} : { reader: rights.principals }
 
@@ -150,6 +151,7 @@ export class Profiles {
       profile: Buffer.from(profile, 'base64'),
       // The pprof file may contain the program's own labels, so only a client that may take profiles gets it.
       ...(withPprof && rights.may('command', instance) && { pprof: Buffer.from(pprof, 'base64') }),
+      // Only a CPU profile (no `kind`) has baselines, and revision 0 requests none.
       ...(await this.before({ target: roleOf(instance), ...readerOf(rights) }, kind ? 0 : beforeRevision)),
     }
   }
@@ -157,6 +159,7 @@ export class Profiles {
   /** Stores a profile, and returns its id; empty if it could not be stored. */
   async #keep(about: Pick<KeptProfile, 'instance' | 'kind' | 'problem'>, pprof: Buffer): Promise<string> {
     const { member, clock, logger } = this.#platform
+    // Store nothing during an alarm, such as a low disk. A non-CPU profile also needs every member to know its kind.
     if (member.status().alarms.length > 0 || (about.kind && member.store.clusterVersion() < evidenceSince)) return ''
     try {
       return await this.#kept.add({ ...about, revision: member.store.revision('system'), wallMs: clock.wall() }, pprof)

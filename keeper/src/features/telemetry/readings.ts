@@ -97,6 +97,7 @@ export function shownMetrics(sums: Readonly<Record<string, MetricSum>>): Record<
   return shown
 }
 
+/** Returns the upper bound of the p99's bucket. If that bound is infinite, returns the greatest finite one. */
 function p99(buckets: Readonly<Record<string, number>>): number | undefined {
   const sorted = Object.entries(buckets)
     .map(([bound, count]) => ({ bound: bound === '' ? Number.POSITIVE_INFINITY : Number(bound), count }))

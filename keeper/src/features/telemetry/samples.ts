@@ -68,6 +68,7 @@ export class Samples {
     const revisions = new Map(configs.map(({ name, revision }) => [name, revision]))
     if (session.namespace === DEFAULT_NAMESPACE) this.#hour.add(path, sample)
     const known = this.#processes.get(path)
+    // The first sample only serves as the base for the next one.
     if (!known) {
       this.#processes.set(path, {
         session,
@@ -91,6 +92,7 @@ export class Samples {
     const { cluster, role, instance, version } = session.identity
     const { lagUs, stallUs } = sample
     const at = clock.monotonic()
+    // With a lag of 0, `isSlow` checks the stall alone.
     const [hasStalled, stalledAt] = [isSlow({ lagUs: 0, stallUs }), at - (sample.stallAgoMs ?? 0)]
     if (hasStalled) known.stall = { at: stalledAt, intervalMs: stalledAt - (known.stall?.at ?? stalledAt) }
     const staysUntil = hasStalled ? stalledAt + limits.stallGapMs : at
@@ -99,6 +101,7 @@ export class Samples {
     this.slow.note({ namespace: session.namespace, role: `${cluster}/${role}`, instance, lagUs, stallUs })
     // A sample that spans two revisions would charge each with the cost of the other.
     for (const [name, revision] of revisions)
+      // Revision 0 means that the process has applied no value of the config yet.
       if (revision > 0 && before.get(name) === revision)
         this.#sums.add(name, String(revision), path, sample, grownBytes)
     if (version) this.#sums.add(`${cluster}/${role}@version`, version, path, sample, grownBytes)

@@ -86,6 +86,7 @@ export class KnownProcesses {
 
   read(wallMs: number): ProcessIdentity[] {
     const alive = new Map<string, ProcessIdentity>()
+    // `isSilent` marks a process that recently vanished without leaving. It stays listed, so Prometheus sees it down.
     const ended = new Map<string, { readonly identity: ProcessIdentity; readonly isSilent: boolean }>()
     for (const namespace of readNamespaces(this.#store)) {
       for (const { path, record } of readRecords(this.#store, namespace, 'instance'))

@@ -48,10 +48,13 @@ export function setProfiling(
   // This read makes the transaction conflict with a concurrent switch.
   tx.list('profiling')
   const switches = readSwitches(tx.store)
+  // The prefixes that this client can switch. '' means all processes.
   const names = rights.may('command', '') ? [''] : rights.names('command').filter(isOfProcesses)
+  // A client may remove a switch if it has `command` on the switch's whole prefix, or if it set the switch.
   const isOwn = ({ below, record }: Switch): boolean =>
     rights.may('command', below) || isBy(record.author, rights.principal)
   const wider = switches.find((one) => !isOwn(one) && names.some((name) => name.startsWith(one.below)))
+  // This always throws, because the client does not own `wider`.
   if (wider && !off) rights.require('command', wider.below)
   const changed = off
     ? names.filter((name) => !switches.some(({ below }) => below === name))
@@ -68,4 +71,5 @@ export function setProfiling(
   tx.note({ kind: off ? 'stopped' : 'started', text, author, reason, ...(some && { names: some }) })
 }
 
+/** Whether a name from the access file is a prefix of process paths, and not of another kind such as `zk:`. */
 const isOfProcesses = (name: string): boolean => name.endsWith('/') && kindOf(name) === undefined

@@ -39,6 +39,7 @@ export interface KnownConfig {
 
 export interface HourPoint extends Omit<Sample, 'metrics'> {
   readonly wallMs: number
+  /** The value of the metric that `HourPart.metric` names. It is 0 if `noMetric` says that there is no reading. */
   readonly metric: number
   readonly noMetric?: boolean
 }
@@ -46,6 +47,7 @@ export interface HourPoint extends Omit<Sample, 'metrics'> {
 /** One member's part of an instance's last hour. Times are Unix milliseconds. */
 export interface HourPart {
   readonly points: readonly HourPoint[]
+  /** The name of the one process metric that has a history; '' if there is none. */
   readonly metric: string
   /** What outlives a session. Absent from members before 0.11.0, which have only the samples of a live session. */
   readonly kept?: {

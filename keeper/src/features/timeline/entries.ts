@@ -21,6 +21,7 @@ import type { Event } from '../../store/types.js'
 export interface NewEntry {
   readonly namespace: string
   readonly entry: TimelineEntry
+  /** `of` is the role and `name` is the instance. A merged entry reads "3 of push/room joined: a, b, c". */
   readonly group?: { readonly key: string; readonly of: string; readonly verb: string; readonly name: string }
 }
 
@@ -62,6 +63,7 @@ export const recordedKinds = Object.keys(entryMakers) as RecordKind[]
 
 function joined({ kv, prevKv }: Event): Omit<NewEntry, 'namespace'> | undefined {
   const record: InstanceRecord = decodeRecord('instance', kv.value)
+  // An update within the same session is no new join.
   if (prevKv && decodeRecord('instance', prevKv.value).session === record.session) return undefined
   return ofProcess('joined', 'joined', pathOf(record.identity))
 }
@@ -95,6 +97,7 @@ function lifeChange({ type, kv, prevKv }: Event, path: string): Omit<NewEntry, '
 function slotTaken({ type, kv, prevKv }: Event, path: string): Omit<NewEntry, 'namespace'> | undefined {
   if (type === 'delete') return undefined
   const { instance, epoch } = decodeRecord('slot', kv.value)
+  // Each new holder gets a greater epoch, so an unchanged epoch means the same holder.
   if (prevKv && decodeRecord('slot', prevKv.value).epoch === epoch) return undefined
   const text = `${instance} got slot ${instanceOf(path)} of ${roleOf(path)}, epoch ${epoch}`
   return { entry: { kind: 'slot', text, names: [instance], about: roleOf(path) } }

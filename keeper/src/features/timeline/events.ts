@@ -72,6 +72,7 @@ async function streamEvents(
   const shown = (one: TimelineRecord): EventView[] => viewsOf(one, rights, passes)
   let after = uint('after', request.after)
   if (after === 0 && request.last > 0)
+    // An admin (`all` on '', which means all names) sees every record, so no filter is needed to count them.
     after =
       rights.may('all', '') && !byProcess
         ? startOfLast(store, namespace, request.last)
@@ -88,6 +89,7 @@ async function streamEvents(
         oldest,
         oldSinceMs,
       })
+      // Only the first batch reports the oldest revision that is kept.
       oldest = 0
       await sink.writable()
       records = eventsAfter(store, namespace, after)
@@ -107,6 +109,7 @@ function shownTo(rights: Rights, entry: TimelineEntry): TimelineEntry[] {
   if (kind === 'secret') return rights.may('read', `secret:${names[0]}`) ? [entry] : []
   if (kind === 'token') return rights.may('all', '') ? [entry] : []
   if (kind === 'refused' && principalOf(author) === rights.principal) return [entry]
+  // Every client sees the events of the keepers themselves, and problems without a subject.
   if ((kind === 'problem' || kind === 'resolved') && about === undefined) return [entry]
   if (kind === 'member' || kind === 'leader' || kind === 'gap' || rights.may('read', about ?? '')) return [entry]
   // The entry has no single subject, so show only the configs among its names that the client may read.

@@ -33,12 +33,13 @@ export interface ConnectionHost extends HandshakeContext, CredentialsOptions {
 
 type Session = Attached & Lease
 
-/** A request begins with its length, xid and type. */
+/** A request begins with its length, xid and type, 4 bytes each. The header is the xid and the type. */
 const HEADER_BYTES = 8
 const TYPE_OFFSET = 8
 /** The request types that need no permission check. `undefined` means that the type has not arrived yet. */
 const needNoRights: ReadonlySet<number | undefined> = new Set([Op.auth, Op.sasl, Op.closeSession, undefined])
 const TIME_SLICE_MS = 8
+/** The first two bytes of a TLS handshake record. */
 const TLS_HANDSHAKE = 0x1603
 
 export class Connection implements Watcher {
@@ -128,6 +129,7 @@ export class Connection implements Watcher {
     // Time 0 makes the check of its ephemeral nodes due at once, unless that check is already scheduled.
     this.#checkOwnedAt ??= 0
     const lost = this.#host.watches.pathsOf(this).find((path) => !this.client.may('read', path))
+    // The watches are still allowed. Check that the credentials are still valid too.
     if (lost === undefined) this.client.identify().catch((thrown: unknown) => this.#fail(thrown))
     else {
       this.client.refuse('read', lost)
@@ -150,6 +152,7 @@ export class Connection implements Watcher {
     if (this.#isClosed) return
     this.#input.push(chunk)
     this.#meter.arrived(chunk.length, this.#host.clock.monotonic())
+    // Buffer at most one request of the greatest size, with its 4-byte length.
     if (this.#input.bytes > this.#host.requestBytesMax + 4) this.socket.pause()
     this.#serve()
   }
@@ -244,6 +247,7 @@ export class Connection implements Watcher {
   /** Serves a client while a migration has closed the whole tree. No lease is renewed, and only closing is allowed. */
   #serveClosed(session: Session): void {
     if (this.#isWaiting || !this.#hasRequest()) return
+    // `expectOpen` throws here, which closes the connection.
     if (this.#input.peekInt(TYPE_OFFSET) !== Op.closeSession) this.#host.member.store.tree.expectOpen('/')
     this.#answer(session, this.#takeRequest())
   }
@@ -311,6 +315,7 @@ export class Connection implements Watcher {
 
   /** Proposes all waiting writes as one command, so that a leader change cannot drop one and commit a later one. */
   async #write({ session, attachment }: Attached, writes: readonly WriteRequest[]): Promise<void> {
+    // `knownCode` gives a result that is decided without the store. If every write has one, nothing is proposed.
     if (writes.every((write) => knownCode(write) !== undefined)) {
       const { zxid } = this.#host.member.store.tree
       for (const write of writes)

@@ -62,6 +62,7 @@ export class Credentials {
     const { socket } = proof
     const address = (socket.remoteAddress ?? '').replace(/^::ffff:|%.*/g, '')
     this.identities = [{ scheme: 'ip', id: address }]
+    // `atPort` lists the principals that this port has established: the address now, and each login later.
     this.#proof = { ...proof, atPort: [AT_PORT + address] }
     if (socket instanceof TLSSocket && certificateRejection(socket) === undefined) {
       // `getPeerX509Certificate` would take the CAs off the socket, and revocation needs them.
@@ -115,6 +116,7 @@ export class Credentials {
 
   /** Logs and counts a request that `may` has refused. Returns the ZooKeeper error code for the response. */
   refuse(permission: 'read' | 'write', path: string): number {
+    // A digest login accepts any password, so a wrong one shows only as a missing permission.
     const isUnsure = this.identities.some(({ scheme }) => scheme === 'digest')
     const step = `${isUnsure ? 'check its password, or ' : ''}give it a line in _keeper/access.yaml`
     const message = `${this.name} lacks the permission ${permission} on zk:${path.slice(0, 200)}: ${step}`
@@ -131,6 +133,7 @@ export class Credentials {
   async identify(): Promise<void> {
     const proof = this.#proof
     const rights = await this.#options.access.identify(proof)
+    // Newer credentials arrived meanwhile, or the client is gone.
     if (proof !== this.#proof || proof.socket.destroyed) return
     this.#unfollow()
     this.#rights = rights
@@ -140,6 +143,7 @@ export class Credentials {
   /** Serves `addauth`. Resolves with false for wrong credentials. Rejects if they cannot be checked right now. */
   async add(scheme: string, secret: Buffer): Promise<boolean> {
     if (scheme === 'digest') return await this.#addDigest(secret)
+    // The scheme `keeper` carries a Keeper token. Any other succeeds only if the client has such an identity already.
     if (scheme !== 'keeper') return this.identities.some((identity) => identity.scheme === scheme)
     this.#proof = { ...this.#proof, token: secret.toString().trim() }
     try {
@@ -158,6 +162,7 @@ export class Credentials {
       this.#rights?.refused(new KeeperError('E_UNAUTHENTICATED', `a SASL login failed: ${visible(step.failure)}`))
       return null
     }
+    // The token is a challenge: the login is not complete yet.
     if (step.user === undefined) return step.token
     const isSuper = this.#options.superUsers?.includes(step.user) ?? false
     return (await this.#addIdentity({ scheme: 'sasl', id: step.user }, isSuper)) ? step.token : null
@@ -185,7 +190,10 @@ export class Credentials {
     return this.identities.filter(({ scheme }) => scheme === 'digest' || scheme === 'sasl' || scheme === 'x509')
   }
 
-  /** Adds a digest identity. As in ZooKeeper, any password is accepted. The JAAS file's also grants `digest:USER`. */
+  /**
+   * Adds a digest identity. As in ZooKeeper, any password is accepted. If the password is the user's in the JAAS file,
+   * the client also gets the principal `digest:USER`.
+   */
   #addDigest(secret: Buffer): Promise<boolean> {
     const { users, superDigest = '' } = this.#options
     const [user = ''] = secret.toString().split(':', 1)

@@ -167,6 +167,7 @@ const MONITORED = '/zookeeper'
 
 /** Answers a four-letter word. `ruok`, `isro` and `envi` need no permission, because probes send no credentials. */
 export function answerWord(word: string, context: WordContext, client: Credentials): string {
+  // Leader 0 means that this member knows no leader.
   const serves = context.member.status().leader !== 0
   if (word === 'ruok') return 'imok'
   if (word === 'isro') return serves ? 'rw' : 'null'

@@ -89,6 +89,7 @@ async function grantSession(context: HandshakeContext, request: ConnectRequest):
   await beginTree(context)
   // The client may come from a member that is ahead of this one.
   if (request.session !== 0n || request.lastZxid > member.store.tree.zxid) await member.linearizableRead()
+  // Throws E_TREE_CLOSED while a migration has closed the whole tree.
   if (member.store.tree.isWhollyClosed()) member.store.tree.expectOpen('/')
   if (request.lastZxid > member.store.tree.zxid)
     throw new KeeperError(

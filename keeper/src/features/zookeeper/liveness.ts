@@ -25,6 +25,7 @@ export interface Lease {
   onRenewed(): void
 }
 
+/** Whether a request may be answered now: the lease then has over 3/4 of the timeout left, and clients trust 2/3. */
 export const mayAnswer = ({ renewedAt, timeoutMs }: Lease, now: number): boolean =>
   now - renewedAt < timeoutMs / 4 + SLACK_MS
 
@@ -76,6 +77,7 @@ export class Renewals {
     const sessions = leases.map(({ session }) => session)
     const failed = new Set(await member.renewLeases('system', sessions).catch(() => sessions))
     for (const lease of leases) {
+      // `forget` was called during the renewal.
       if (lease.dueSince === undefined) continue
       if (failed.has(lease.session)) this.#add(lease)
       else {

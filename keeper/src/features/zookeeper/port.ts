@@ -48,6 +48,7 @@ export class ZooKeeperPort {
     this.#platform = platform
     this.#options = options
     const tls = options.tlsMode === 'off' ? undefined : options.tls
+    // The mode `on` never requests client certificates. Without a mode, the port follows --client-cert-auth.
     const mutual = options.tlsMode !== 'on' && tls?.mutual === true
     const report = (error: KeeperError, socket: Socket): void => this.#report(error, socket)
     this.#server = newListener({ tls, mutual, report, accept: (socket) => this.accept(socket) })

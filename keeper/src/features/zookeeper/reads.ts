@@ -71,6 +71,7 @@ function exists(from: JuteReader, context: ReadContext): Answer {
   const { tree, client, watches, watcher } = context
   const [path, isWatched] = [from.text(), from.boolean()]
   if (path.includes('\0')) return Code.badArguments
+  // Without `read`, a client may still test an ancestor of a readable node, but may not watch it.
   if (!client.may('read', path) && (isWatched || !client.isAncestorOfReadable(path)))
     return isWatched ? client.refuse('read', path) : refusal(path, context)
   tree.expectOpen(path, true)
@@ -105,6 +106,7 @@ function multiRead(from: JuteReader, context: ReadContext): Answer {
   const results = new JuteWriter()
   for (const { type, path } of operations) {
     const answer = (type === Op.getData ? getData : getChildren)(path, false, context)
+    // Each result starts with ZooKeeper's multi header: type (-1 for an error), done, code. `done` ends the list.
     if (typeof answer === 'number') results.int(-1).boolean(false).int(answer).int(answer)
     else answer(results.int(type).boolean(false).int(Code.ok))
     if (results.length > limits.zkMultiReadBytesMax)

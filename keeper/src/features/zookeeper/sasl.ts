@@ -51,6 +51,7 @@ function directivesOf(token: Buffer): Partial<Record<string, string>> {
 
 const md5 = (bytes: string): Buffer => createHash('md5').update(bytes, 'latin1').digest()
 const hex = (bytes: string): string => md5(bytes).toString('hex')
+/** Returns the UTF-8 bytes of the text, as a string with one character for each byte. */
 const asUtf8 = (text: string): string => Buffer.from(text).toString('latin1')
 const asLatin1IfPossible = (text: string): string => (/[\u0100-\uffff]/.test(text) ? asUtf8(text) : text)
 
@@ -68,7 +69,9 @@ function verify(token: Buffer, nonce: string, users: ReadonlyMap<string, string>
   for (const encode of [asLatin1IfPossible, asUtf8]) {
     const secret = md5(`${encode(user)}:${realm}:${encode(password)}`).toString('latin1')
     const key = hex([secret, nonce, cnonce, ...(authzid === undefined ? [] : [authzid])].join(':'))
+    // The response value of RFC 2831, section 2.1.2.1. `00000001` is the nonce count of a first login.
     const proof = (method: string): string => hex(`${key}:${nonce}:00000001:${cnonce}:auth:${hex(`${method}:${URI}`)}`)
+    // Hashing both sides gives them the equal length that `timingSafeEqual` needs.
     if (timingSafeEqual(md5(proof('AUTHENTICATE')), md5(response)))
       return { token: Buffer.from(`rspauth=${proof('')}`), user }
   }

@@ -24,6 +24,7 @@ interface SurveyedPort {
 /** Reduces access lines to the `zk:` names, which are the only ones that matter at the ZooKeeper port. */
 const forPort = (lines: readonly AccessLine[]): AccessLine[] =>
   lines.flatMap((line) => {
+    // Keep a deny rule (an empty `may`) and a line for all names (no `on`) as they are.
     if (line.may.length === 0 || !line.on) return line
     const on = line.on.filter((name) => kindOf(name) === 'zk')
     return on.length > 0 ? { ...line, on } : []

@@ -45,6 +45,7 @@ export class Meter {
 
   /** Records that a request was read from the input buffer, in which `bytesLeft` bytes remain. */
   taken(xid: number, type: number, bytesLeft: number): void {
+    // Find the chunk with the request's last byte, and drop the chunks before it.
     const passed = this.#chunks.findIndex(({ end }) => end >= this.#bytes - bytesLeft)
     if (passed > 0) this.#chunks.splice(0, passed)
     this.#arrivals.push(this.#chunks[0]?.at ?? 0)

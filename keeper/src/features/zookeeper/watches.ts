@@ -31,6 +31,7 @@ const bytesOf = (path: string): number => 300 + path.length
 
 export class Watches {
   readonly #limits: WatchLimits
+  /** Path → watcher → the bits of its `Watch` kinds. */
   readonly #byPath = new Map<string, Map<Watcher, number>>()
   readonly #byWatcher = new Map<Watcher, { readonly paths: Set<string>; bytes: number }>()
   /** A separate index, because each event checks all ancestors of its node for recursive watches. */

@@ -37,6 +37,7 @@ export const Op = {
 } as const
 
 const EMPTY = Buffer.alloc(0)
+/** The weight of the upper half of a 64-bit integer. */
 const HIGH = 2 ** 32
 const SYNC_CONNECTED = 3
 
@@ -101,6 +102,7 @@ export class Frames {
     return frame
   }
 
+  /** Makes the next `count` bytes contiguous in `#head`. Returns false if they have not all arrived. */
   #gather(count: number): boolean {
     if (this.#bytes < count) return false
     if (this.#head.length - this.#at >= count) return true
@@ -206,6 +208,7 @@ export class JuteReader {
 export class JuteWriter {
   #bytes: Buffer = EMPTY
   #length = 0
+  /** The offset of the open frame's length field, which `end` fills in. */
   #frame = 0
 
   get length(): number {
@@ -279,6 +282,7 @@ export class JuteWriter {
     const cversion = 2 * node.creates - node.children
     this.long(node.czxid).long(node.mzxid).long(node.ctime).long(node.mtime)
     this.int(node.version).int(cversion).int(node.aversion).id(node.owner)
+    // A node with null data has the length -1 in the store, and 0 for clients.
     return this.int(Math.max(0, node.dataLength)).int(node.children).long(node.pzxid)
   }
 
@@ -301,6 +305,6 @@ export class JuteWriter {
 /** A session id, xid or zxid as ZooKeeper prints it. */
 export const hexOf = (id: bigint | number): string => `0x${BigInt.asUintN(64, BigInt(id)).toString(16)}`
 
-/** The notification of a watch. */
+/** The notification of a watch. ZooKeeper marks it with the xid -1. */
 export const eventFrame = (type: number, path: string): Buffer =>
   new JuteWriter().reply(-1, -1, 0).int(type).int(SYNC_CONNECTED).text(path).end().take()

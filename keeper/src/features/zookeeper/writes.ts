@@ -74,8 +74,10 @@ function readCreate(type: number, path: string, from: JuteReader, client: Creden
   const ttlMs = type === Op.createTtl ? from.long() : -1
   if (!mode) return refused(Code.badArguments)
   const [lifetime, sequential] = mode
+  // A TTL node needs a TTL within the range, and any other node must have none (-1).
   if (lifetime === 'ttl' ? ttlMs <= 0 || ttlMs > TTL_MS_MAX : ttlMs >= 0) return refused(Code.badArguments)
   if (!acl) return refused(Code.invalidAcl)
+  // The store reports a bad path, because a missing parent takes precedence over that error.
   const badPath = !isValidPath(sequential ? `${path}0000000000` : path)
   return { kind: 'create', path, data, acl, lifetime, ttlMs: Math.max(0, ttlMs), sequential, badPath }
 }
@@ -114,6 +116,7 @@ function writeMulti(to: JuteWriter, types: readonly number[], { code, written }:
     } else {
       // Operations before the failed one report ok, and those after it report runtimeInconsistency.
       const own = at < written.length ? Code.ok : at === written.length ? code : Code.runtimeInconsistency
+      // Each result starts with ZooKeeper's multi header: type (-1 for an error), done, code.
       to.int(-1).boolean(false).int(own).int(own)
     }
   }

@@ -28,6 +28,7 @@ export function problemsOfKeeper(state: KeeperState): Problem[] {
   return [
     sinceMs > 0 && problemOf('no-leader', state.waitsFor.join(', '), { sinceMs }),
     alarms.includes('quota') && problemOf('quota', ''),
+    // `disk-low` is about this keeper. `cluster-disk-low` is about other keepers, and gets an empty subject.
     alarms.some((alarm) => alarm.endsWith('disk-low')) &&
       problemOf('disk-low', alarms.includes('disk-low') ? memberName : ''),
     condition !== 'clean' &&

@@ -71,6 +71,7 @@ function runsOn(problem: Problem): Sentence {
     : ['There is no earlier value to run on.']
 }
 
+/** Says how many more keepers may fail. `spare` is negative if the quorum is lost already. */
 function keepersLeft(spare: number): Sentence[] {
   if (spare < 0) return []
   return [

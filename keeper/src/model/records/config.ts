@@ -38,6 +38,7 @@ export interface ConfigFile {
   readonly format?: string
 }
 
+/** The value of a config for the processes that match exactly these overlays. */
 export interface ConfigVariant {
   /** Ascending indices into `overlays`; [] is the base. */
   readonly overlays: readonly number[]
@@ -183,7 +184,9 @@ export interface PendingRecord {
   readonly gitCommit: string
   /** The location of the source directory, `host:/path`. */
   readonly place: string
+  /** True if the source may take over config names that another source owns. */
   readonly takeover: boolean
+  /** The held configs that the change set releases. */
   readonly release: readonly string[]
   readonly wallMs: number
   readonly spreadMs?: number

@@ -11,6 +11,7 @@ export interface LifeRecord {
   readonly state: LifeStateName
   /** Set if the process is disconnected while its keeper is alive. */
   readonly away?: true
+  /** Set if the process may work only while it holds a slot. */
   readonly needsSlot?: true
   /** The epoch of the slot that the process holds. In `standby`, the epoch of the slot that it last released. */
   readonly epoch?: number

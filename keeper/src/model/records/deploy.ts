@@ -40,6 +40,7 @@ export interface HostRecord {
   readonly principals?: readonly string[]
   /** Set if this host's silence has already paused replacements (the brake), so that it does not pause them again. */
   readonly braked?: true
+  /** Set while an operator has drained the host: who did so, why and when. */
   readonly drained?: Verdict | undefined
 }
 

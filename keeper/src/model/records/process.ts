@@ -61,6 +61,7 @@ export interface ProcessIdentity {
   readonly cluster: string
   readonly role: string
   readonly instance: string
+  /** Identifies one process of the instance. It differs after each restart. */
   readonly incarnation: string
   readonly labels: Readonly<Record<string, string>>
   readonly addresses: Readonly<Record<string, string>>

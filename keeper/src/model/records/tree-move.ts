@@ -15,6 +15,7 @@ export interface Closure {
   readonly purpose: MovePurpose
   /** The servers of the source; empty for an export. */
   readonly source: string
+  /** The subtrees below the root that the run leaves out. They stay open. */
   readonly excluded: readonly string[]
   readonly author: string
   readonly wallMs: number

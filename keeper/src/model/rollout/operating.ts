@@ -31,6 +31,7 @@ export function markOperating(
     const role = roleOfFile(record.name)
     if (role === undefined || !before || record.removed || before.record.removed) return draft
     const ownRollout = running.find((rollout) => rollout.record.names.includes(record.name))
+    // Leave the draft unmarked if no rollout concerns the role, or if the edit itself needs a rollout.
     if (
       !(ownRollout || running.some((rollout) => rollout.part(role))) ||
       rolledOutPart(record) !== rolledOutPart(before.record)

@@ -51,6 +51,7 @@ export class Rollout implements Stored<RolloutRecord> {
     if (labels.cluster === undefined || labels.role === undefined)
       return this.record.roles.every((part) => isAtLastStep(part) || !part.names.includes(name))
     const role = `${labels.cluster}/${labels.role}`
+    // A process that no agent started has no `deployed` label, and counts as running the new program.
     const deployed = Number(labels[DEPLOYED_LABEL]) || this.revision
     return this.isNewProgram(role, deployed) && this.hasTurn(role, labels.instance ?? '')
   }
@@ -146,6 +147,7 @@ export function readRoleFiles(store: StoreReader, role: string): RoleFiles {
   const newest = readRecord(store, DEFAULT_NAMESPACE, 'config', roleFileName(role))
   const staged = stagedOf(store, DEFAULT_NAMESPACE, newest?.record)
   const part = staged?.rollout.part(role)
+  // Only a running rollout that changes the program keeps two revisions in use.
   if (!staged || !part?.restarts || staged.rollout.record.ended)
     return { newest, before: undefined, meantFor: () => newest }
   const { rollout, before } = staged

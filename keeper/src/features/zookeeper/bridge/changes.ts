@@ -66,6 +66,7 @@ function requireEffect(store: StoreReader, namespace: string): void {
     : new KeeperError('E_UNAVAILABLE', `${BRIDGE_CONFIG} waits until every member has said that it knows this file`)
 }
 
+/** Returns the warnings for a new line that mirrors a role's instances, in either direction. */
 function ofInstances({ platform, registry }: WriterOptions, line: Exclude<BridgeLine, ConfigLine>): string[] {
   const { store } = platform.member
   const children = new Children(store.tree, pathOfLine(line), line.format)
@@ -83,6 +84,7 @@ function ofInstances({ platform, registry }: WriterOptions, line: Exclude<Bridge
   return [...faults, `${line.role} has slots, and a child holds none: a pick by key never gives a child`]
 }
 
+/** Returns a warning for each removed line. A line with the same kind and path as before counts as kept. */
 function removals(before: readonly BridgeLine[], after: readonly BridgeLine[]): string[] {
   const keyOf = (line: BridgeLine): string => `${isFromLine(line)} ${isConfigLine(line)} ${pathOfLine(line)}`
   const kept = new Set(after.map(keyOf))

@@ -13,6 +13,7 @@ const NO_ADDRESS = ''
 
 export interface Child extends ParsedChild {
   readonly path: string
+  /** `session`: a client's ephemeral node. `nobody`: a client's node that is not ephemeral. */
   readonly owner: 'bridge' | 'session' | 'nobody'
   readonly sinceMs: number
 }

@@ -82,6 +82,7 @@ export class ConfigNodes {
     return before && !before.record.removed ? this.render(line, before.record, blob) : undefined
   }
 
+  /** Prints the line's part of the config's JSON in the line's format. A string result is a fault, not the data. */
   #printed(line: ConfigLine, json: Uint8Array): Rendered {
     const { name, pointer } = configOfLine(line)
     const readMax = Math.max(limits.bridgeConfigBytesMax, this.#bytesMax)

@@ -74,6 +74,7 @@ const curator: ChildFormat = {
   // Omits `enabled`, because older Curator clients refuse unknown fields.
   print(address, { startedMs }, { to, payload = null }) {
     const { host, port } = parseHostPort(address)
+    // The id has the form of a UUID. It is a hash, so every leader gives an address the same node name.
     const hash = createHash('sha256').update(`${to}/${address}`).digest('hex')
     const id = hash.replace(/^(.{8})(.{4})(.{4})(.{4})(.{12}).*/, '$1-$2-$3-$4-$5')
     const instance = { name: to.slice(to.lastIndexOf('/') + 1), id, address: host, port, sslPort: null, payload }
@@ -101,6 +102,7 @@ const serverset: ChildFormat = {
       return plain ? [[name, parseHostPort(plain)]] : []
     })
     const member = { serviceEndpoint: parseHostPort(address), additionalEndpoints: Object.fromEntries(endpoints) }
+    // Only the holder of a slot has an epoch above 0.
     return { name: 'member_', data: JSON.stringify({ ...member, status: 'ALIVE', ...(epoch > 0 && { shard: slot }) }) }
   },
 }

@@ -21,6 +21,7 @@ export class BridgeRegistry implements Controller, Registry {
   readonly name = 'zookeeper registrations'
   readonly runsOn = 'every-member'
   readonly watches = ['config'] as const
+  /** Rises whenever the lines or the children may have changed. */
   version = 0
   /** A line stays the same object while the file has it unchanged. */
   lines: readonly BridgeLine[] = []
@@ -37,6 +38,7 @@ export class BridgeRegistry implements Controller, Registry {
   open(): Reconciler {
     this.#paths.clear()
     this.#readFile()
+    // Both handlers update the registry at once, and return false because nothing is left to reconcile.
     return {
       changed: ({ path }) => {
         if (path === BRIDGE_CONFIG) this.#readFile()

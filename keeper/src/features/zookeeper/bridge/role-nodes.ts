@@ -59,6 +59,7 @@ export class RoleNodes {
 
   /** Returns the next batch of edits. `hasMore` is true if another round is needed. */
   plan(tree: TreeReader, children: Children): { edits: TreeEdit[]; hasMore: boolean } {
+    // A placeholder path: the ACL and the check for a closed subtree need some child's path.
     const anyChild = `${this.line.to}/-`
     const acl = aclFor(tree, anyChild, this.line.readers)
     if (!isDeepStrictEqual(acl, this.#acl)) {
@@ -84,6 +85,7 @@ export class RoleNodes {
     this.#staleInstances.clear()
     const listed = this.#excluded.size > 0 ? this.#roster.list() : []
     const known = listed.map(({ slot: _, away, ...one }) => ({ instance: { ...one, role: this.line.role }, away }))
+    // `choosable` is the rule of service discovery, so ZooKeeper's clients find the same processes as SDK clients.
     const picksExcluded = choosable(known).some(({ name }) => this.#excluded.has(name))
     if (picksExcluded !== this.#picksExcluded) this.#mark(this.#excluded)
     this.#picksExcluded = picksExcluded
@@ -127,6 +129,7 @@ export class RoleNodes {
     const put = process && this.#putOf(address, process, own, acl)
     const isDue = put && !isWritten(tree, put)
     const fault = isDue ? obstacleAt(tree, put.path) : undefined
+    // Delete each of the bridge's children for this address, except the one that should exist.
     const edits: TreeEdit[] = own.filter((path) => path !== put?.path).map((path) => ({ kind: 'bridgeDelete', path }))
     if (isDue && !fault) edits.push(put)
     if (fault || edits.length > 0) this.#unsettled.set(address, fault)

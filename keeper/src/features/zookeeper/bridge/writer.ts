@@ -58,11 +58,14 @@ export class BridgeWriter implements Reconciler {
     scope.signal.addEventListener('abort', stop, { once: true })
   }
 
+  /** Marks the lines that a changed record affects. Returns true if a round is needed. */
   changed({ kind, path }: RecordChange): boolean {
+    // A migration has closed or opened a subtree, so retry the blocked writes at once.
     if (kind === 'tree-move') this.#nextRecheckAt = 0
     if (kind === 'tree-move' || path === BRIDGE_CONFIG) return true
     if (kind === 'rollout') return this.#markDue([...this.#byPath.values()])
     const role = kind === 'config' ? roleOfFile(path) : roleOf(path)
+    // A config that is no role file affects only `config` lines.
     if (role === undefined) return this.#markDue(this.#byConfig.get(path) ?? [])
     const all = this.#byRole.get(role) ?? []
     for (const nodes of all) nodes.processChanged(kind === 'config' ? undefined : instanceOf(path))
@@ -157,6 +160,7 @@ export class BridgeWriter implements Reconciler {
   async #writeConfig(line: ConfigLine): Promise<void> {
     const { platform, configs } = this.#options
     const { put, fault } = configs.plan(line)
+    // A line stays unsettled after its write, until a later plan finds the node up to date.
     if (put || fault) this.#unsettled.set(line, fault)
     else this.#unsettled.delete(line)
     if (!put) this.#refusals.delete(line.to)

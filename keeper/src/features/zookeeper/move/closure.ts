@@ -60,6 +60,7 @@ export function closeSubtree(tx: Tx, root: string, closing: Closing): TreeMoveRe
     throw new KeeperError('E_TOO_MANY', `${limits.zkMovesMax} subtrees have moved or are closed, which is the limit`)
   for (const { path, record } of moves) {
     const { root: other, closure } = record
+    // A closure under the same key must allow the takeover. Any other closure must not overlap in a conflicting way.
     if (closure && (path === key ? !mayTakeOver(closure, closing) : collides(other, closure, root, closing)))
       throw new KeeperError('E_TREE_CLOSED', closureText(other, closure))
   }
@@ -96,6 +97,7 @@ export function importStep(tx: Tx, { root, run, step, zxid, nodes, deletes }: Im
   const subtree = { root, excluded: closure.excluded }
   const outsidePath =
     deletes.find((path) => !isInSubtree(path, subtree)) ??
+    // An import may also bring the ancestors of its root.
     nodes.find(({ path }) => !isInSubtree(path, subtree) && !isWithin(root, path))?.path
   if (outsidePath !== undefined)
     throw new KeeperError('E_INVALID_ARGUMENT', `${outsidePath.slice(0, 200)} is not closed for this run`)
@@ -112,9 +114,11 @@ export function importStep(tx: Tx, { root, run, step, zxid, nodes, deletes }: Im
 export function openSubtree(tx: Tx, { root, run, aborted, nodes, discarded, sourceZxid }: Opening): void {
   const [record, closure] = runOf(tx, { root, run })
   const { purpose, source, excluded, isPartial } = closure
+  // An export stays closed once it succeeds, so reopening one always aborts it.
   const isUndone = aborted || purpose === 'export'
   const hasMoved = !isUndone && purpose === 'move'
   if (hasMoved) endExports(tx, { root, excluded })
+  // A run that has imported any node has overwritten the result of the earlier move.
   const previousMove = isPartial ? undefined : record.moved
   save(tx, purpose, { v: 1, root, moved: hasMoved ? { sourceZxid, excluded } : previousMove })
   const facts = isUndone
@@ -132,6 +136,7 @@ function endExports(tx: Tx, back: Subtree): void {
   const staying = new Map<string, Closure>()
   for (const { path, record } of tx.list('tree-move')) {
     const { root, closure } = record
+    // Forget the finished moves inside the subtree, because `back` replaces them.
     if (!closure && isInSubtree(root, back)) tx.set('tree-move', path, undefined)
     if (!closure || !isExportedBy(record, back.root)) continue
     const rest = root === back.root ? undefined : { ...closure, excluded: [...closure.excluded, back.root] }

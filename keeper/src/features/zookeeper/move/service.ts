@@ -34,10 +34,12 @@ export function moveService(platform: Platform, calls: Calls, port: ZooKeeperOpt
   return {
     Inspect: calls.unary(async ({ root, sourceSession }) => {
       const tree = await newestTree(root)
+      // `sourceSession` is the command's session at the source. If it exists here, the source is this cluster.
       if (tree.session(BigInt(sourceSession)))
         throw invalid('the source is this cluster itself: give the addresses of ZooKeeper’s own servers')
       if (store.clusterVersion() < treeEditsSince) throw versionTooLow(store.clusterVersion(), treeEditsSince)
       const moves = readMoves(store)
+      // A subtree that was exported back to ZooKeeper no longer counts as moved.
       const hasGoneBack = (path: string): boolean => moves.some((one) => isExportedBy(one, path))
       return {
         moves: moves.map((one) => moveOf(hasGoneBack(one.root) ? { ...one, moved: undefined } : one)),
@@ -103,6 +105,7 @@ export function moveService(platform: Platform, calls: Calls, port: ZooKeeperOpt
         throw new KeeperError('E_TREE_EXISTS', `a client of Keeper holds the ephemeral node ${live}`)
       if (!replace) throw new KeeperError('E_TREE_EXISTS', `Keeper's tree has ${paths[0]} already`)
       await proposeTree(platform, principal, { kind: 'clear', paths })
+      // This deleted one batch only. The client calls again until the root is free.
       return { ready: false }
     }),
   }
@@ -176,6 +179,7 @@ function importedOf(given: ImportedNode__Output, root: string, tree: TreeReader)
     aversion,
     creates,
   }
+  // Large data arrives in parts. `appends` marks a part that continues the stored data.
   const old = given.appends ? tree.node(path) : undefined
   const head = old && tree.data(path, old)
   return { path, node, data: given.nullData ? null : head ? Buffer.concat([head, given.data]) : given.data }
