@@ -60,6 +60,7 @@ function whyUndecided(process: Process, { cause }: Health, { appliedMs }: SinceC
  * process should have reconnected or counted as hung by now.
  */
 function staysUnknown({ sinceMs }: Health, { nowMs, ledSinceMs, isHostAway }: SinceChange): boolean {
+  // `ledSinceMs` is infinite without a leader. The keepers cannot judge a host then, so the wait goes on.
   if (isHostAway) return nowMs >= ledSinceMs
   return sinceMs > 0 && nowMs - Math.max(sinceMs, ledSinceMs) > limits.sessionTtlMs + limits.hungAfterMs
 }
@@ -73,6 +74,7 @@ function failsWithChange(process: Process, { cause }: Health, change: SinceChang
   const { placement, live } = process
   if (cause === 'unplaced') return nowMs >= reachedMs
   if (isOutdated) return false
+  // The process was started after the change reached it.
   if (placement && placement.wallMs >= reachedMs) return true
   const run = currentRun(process)
   // The crash loop began only after the change.
@@ -83,5 +85,6 @@ function failsWithChange(process: Process, { cause }: Health, change: SinceChang
     const beganMs = run.sinceWallMs - (exit.ageMs ?? limits.waitCureMs)
     return run.state === 'backoff' && (beganMs >= reachedMs || nowMs - reachedMs > limits.crashLoopMs)
   }
+  // Otherwise it fails if it joined after the change, or if the change has had its time to fix it.
   return (live !== undefined && live.startedWallMs >= reachedMs) || nowMs - reachedMs > limits.waitCureMs
 }

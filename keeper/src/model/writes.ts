@@ -34,8 +34,10 @@ export class Writes {
   readonly deletes: Delete[] = []
   readonly compares: Compare[] = []
   readonly #timelineEntries: TimelineEntry[] = []
+  /** The index in `puts` of the timeline record, which each new entry rewrites; -1 before the first entry. */
   #timelinePutIndex = -1
 
+  /** Puts a record. With `revisionSuffix`, the store appends the transaction's revision to the key. */
   put<K extends RecordKind>(key: Uint8Array, kind: K, record: RecordTypes[K], revisionSuffix = false): void {
     this.puts.push({ ...putOf(key, encodeRecord(kind, record)), revisionSuffix })
   }

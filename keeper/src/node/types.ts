@@ -37,10 +37,12 @@ export interface MemberStatus {
   readonly identity: Identity
   readonly role: Role
   readonly term: number
+  /** 0 if no leader is known. */
   readonly leader: MemberId
   readonly commitIndex: number
   readonly appliedIndex: number
   readonly flushedIndex: number
+  /** `clean` is normal operation. `recovering`: the member may have lost log entries, and does not vote yet. */
   readonly condition: 'clean' | 'recovering' | 'halted' | 'stopped'
   /** Why the member is halted. */
   readonly fault?: KeeperError

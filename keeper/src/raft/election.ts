@@ -99,6 +99,7 @@ export function refuseVote(raft: Raft, { type, from }: Message): void {
 
 /** Adopts the commit index in a vote refusal. Any member may supply it, because a commit is final in every term. */
 export function learnCommit(raft: Raft, { logTerm, commit }: Message): void {
+  // An ordinary refusal has zeros here. Only a member that is not a voter fills them in (see `refuseVote`).
   if (commit === 0 || logTerm === 0) return
   const hasAdvanced = raft.log.maybeCommit(logTerm, commit)
   if (!hasAdvanced) return

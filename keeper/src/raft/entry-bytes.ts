@@ -9,6 +9,7 @@ function varintBytes(value: number): number {
 
 /** The size of an entry in etcd's raftpb encoding. The limits per message and per apply batch use this size. */
 export function entryBytes(entry: Entry): number {
+  // Each protobuf field has a tag byte. The first 2 bytes are the tag and value of the entry's type.
   const header = 2 + 1 + varintBytes(entry.term) + 1 + varintBytes(entry.index)
   const length = entry.data.length
   return length === 0 ? header : header + 1 + varintBytes(length) + length

@@ -13,6 +13,7 @@ import {
 } from './replication.js'
 import { type Entry, type MemberId, type Message, NONE, type StepOutcome } from './types.js'
 
+/** Sends heartbeats. They repeat the newest pending read's context, in case its first heartbeat was lost. */
 export function beat(raft: Raft): void {
   broadcastHeartbeat(raft, raft.readOnly.lastContext())
 }
@@ -55,6 +56,7 @@ function mayChange(raft: Raft, entry: Entry): boolean {
   if (raft.config.disableConfChangeValidation) return true
   if (raft.pendingConfIndex > raft.log.applied) return false
   const leaves = decodeConfChange(entry.data).changes.length === 0
+  // A joint configuration may only be left, and only a joint configuration can be left.
   return isJoint(raft.tracker.config) === leaves
 }
 
@@ -74,6 +76,7 @@ export function handleAppendResponse(raft: Raft, response: Message): void {
  */
 function handleRejection(raft: Raft, progress: Progress, response: Message): void {
   const { logTerm, rejectHint } = response
+  // A `logTerm` of 0 means that the member does not know the term at its hint.
   const hint = logTerm > 0 ? raft.log.findConflictByTerm(logTerm, rejectHint).index : rejectHint
   if (!progress.maybeDecreaseTo(response.index, hint)) return
   if (progress.state === 'replicate') progress.becomeProbe()

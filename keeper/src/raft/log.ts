@@ -49,6 +49,7 @@ export class RaftLog {
   term(index: number): number | undefined {
     const unstableTerm = this.unstable.term(index)
     if (unstableTerm !== undefined) return unstableTerm
+    // The term of the last compacted entry, at `firstIndex() - 1`, is still known.
     if (index + 1 < this.firstIndex() || index > this.lastIndex()) return undefined
     return this.storage.term(index)
   }
@@ -70,6 +71,7 @@ export class RaftLog {
   maybeAppend(prevTerm: number, prevIndex: number, commit: number, entries: readonly Entry[]): number | undefined {
     if (!this.matchesTerm(prevTerm, prevIndex)) return undefined
     const last = prevIndex + entries.length
+    // Skip the entries that the log has already. -1 means that it has all of them.
     const fresh = entries.findIndex((entry) => !this.matchesTerm(entry.term, entry.index))
     if (fresh === 0) this.append(entries)
     else if (fresh > 0) this.append(entries.slice(fresh))
@@ -114,6 +116,7 @@ export class RaftLog {
     const { offset } = this.unstable
     if (low >= offset) return limitBytes(this.unstable.slice(low, high), bytesMax)
     const stable = this.#stableSlice(low, Math.min(high, offset), bytesMax)
+    // Stop if the range is compacted, lies wholly in storage, or was cut by `bytesMax`.
     if (!stable || high <= offset || stable.length < offset - low) return stable
     return this.#withUnstable(stable, high, bytesMax)
   }

@@ -101,6 +101,7 @@ export class Progress {
       if (rejected <= this.match) return false
       this.next = this.match + 1
     } else {
+      // One probe is in flight at a time, so a rejection of any other index is stale.
       if (this.next - 1 !== rejected) return false
       this.next = Math.max(Math.min(rejected, hint + 1), this.match + 1)
       this.flowPaused = false

@@ -244,6 +244,7 @@ export class RawNode {
     return step(this.#raft, message)
   }
 
+  /** Steps a local message. `from` names the member that the message is about, such as a transfer's target. */
   #stepOwn(type: MessageType, from: MemberId = NONE, reject = false): void {
     const message = newMessage(type, NONE, from)
     message.reject = reject

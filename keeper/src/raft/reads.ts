@@ -38,6 +38,7 @@ export function releaseWaitingReads(raft: Raft): void {
 export function handleReadConfirmation(raft: Raft, from: number, context: Uint8Array | undefined): void {
   if (!context || context.length === 0) return
   const acknowledged = raft.readOnly.acknowledge(from, context)
+  // A member that has not responded is `undefined` (no vote yet), because `false` would be a refusal.
   if (!acknowledged || raft.tracker.voteResult((id) => acknowledged.has(id) || undefined) !== 'won') return
   for (const { request, index } of raft.readOnly.takeThrough(context)) answerRead(raft, request, index)
 }
@@ -47,6 +48,7 @@ const committedInTerm = (raft: Raft): boolean => raft.log.matchesTerm(raft.term,
 function confirmRead(raft: Raft, request: Message): void {
   const index = raft.log.committed
   const context = contextOf(request)
+  // After a leadership transfer began, another member may be elected within the lease, so ask a quorum.
   if (raft.config.leaseReads && !raft.handedOver) {
     answerRead(raft, request, index)
     return
@@ -57,6 +59,7 @@ function confirmRead(raft: Raft, request: Message): void {
 }
 
 function answerRead(raft: Raft, request: Message, index: number): void {
+  // A request of this member itself has no sender, or its own id.
   if (request.from === NONE || request.from === raft.id) {
     raft.readStates.push({ index, context: contextOf(request) })
     return

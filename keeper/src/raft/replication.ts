@@ -18,6 +18,7 @@ export function maybeSendAppend(raft: Raft, to: MemberId, evenIfEmpty: boolean):
   const progress = raft.tracker.progress.get(to)
   if (!progress || progress.paused) return false
   const prevTerm = raft.log.term(progress.next - 1)
+  // The log is compacted beyond what the member has, so only a snapshot can help.
   if (prevTerm === undefined) return sendSnapshot(raft, to, progress)
   const entries = entriesFor(raft, progress)
   if (entries === undefined) return sendSnapshot(raft, to, progress)

@@ -78,6 +78,7 @@ function answerLowerTerm(raft: Raft, message: Message): void {
 
 /** Marks the entries and the snapshot that storage has persisted as stable. */
 function handleStorageAppendResponse(raft: Raft, response: Message): void {
+  // Index 0 means that the write had only a snapshot.
   if (response.index !== 0) raft.log.unstable.stableTo(response.logTerm, response.index)
   if (response.snapshot) appliedSnapshot(raft, response.snapshot)
 }

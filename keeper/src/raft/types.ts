@@ -24,11 +24,15 @@ export interface HardState {
   readonly commit: number
 }
 
+/** A configuration of members. It is joint (Raft thesis §4.3) while `votersOutgoing` is not empty. */
 export interface ConfState {
   readonly voters: readonly MemberId[]
   readonly learners: readonly MemberId[]
+  /** The voters of the old configuration. Decisions need their majority too. */
   readonly votersOutgoing: readonly MemberId[]
+  /** The outgoing voters that become learners when the joint configuration ends. */
   readonly learnersNext: readonly MemberId[]
+  /** True if the leader proposes to leave the joint configuration by itself. */
   readonly autoLeave: boolean
 }
 
@@ -79,7 +83,9 @@ export interface Message {
   readonly vote: MemberId
   readonly snapshot?: Snapshot
   readonly reject: boolean
+  /** In a rejected append: the highest index at which the follower's log may match the leader's. */
   readonly rejectHint: number
+  /** In a heartbeat and its response: the read request to confirm. In a vote request: marks a leadership transfer. */
   readonly context?: Uint8Array
   /** With asynchronous storage writes: the messages to deliver once the requested storage work is done. */
   readonly responses: readonly Message[]
@@ -111,6 +117,7 @@ export interface Ready {
   readonly snapshot?: Snapshot
   readonly committedEntries: readonly Entry[]
   readonly messages: readonly Message[]
+  /** True if the write needs an fsync: there are new entries, or the term or vote has changed. */
   readonly mustSync: boolean
 }
 

@@ -180,6 +180,7 @@ function merged<T extends ProcessRow>(
   for (const [member, { items }] of answers)
     for (const row of items) {
       const known = rows.get(keyOf(row))
+      // A member's own row replaces a local row about that member, a disconnected row, or an older HTTP report.
       const isNewer =
         !known || known.member === member || (row.connected && !known.connected) || isLaterReport(row, known)
       if (row.member === member && isNewer) rows.set(keyOf(row), row)

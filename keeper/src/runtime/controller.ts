@@ -224,6 +224,7 @@ export class Controllers {
     const err = asKeeperError(thrown)
     const { leader, identity } = member.status()
     this.failures.set(name, (this.failures.get(name) ?? 0) + 1)
+    // Show a permanent error at once, and a retryable one only after several failures in a row.
     // A missing leader is reported elsewhere, and is not the controller's fault.
     const isShown = !err.kind.retry || (leader !== 0 && inRow >= limits.controllerFailuresShown)
     const line = `the controller "${name}" of ${identity.memberName} keeps failing with ${err.code}: see that keeper’s log`

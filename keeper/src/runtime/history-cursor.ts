@@ -31,6 +31,7 @@ interface Position {
   readonly modRevision: number
 }
 
+/** The range of all keys that begin with `/`, because `0` is the next character. */
 const ALL = { key: encodeText('/'), rangeEnd: encodeText('0') }
 
 /** Belongs to one scope of a controller on the leader. */
@@ -72,6 +73,7 @@ export class HistoryCursor {
         break
       } catch (thrown) {
         const compacted = store.compactedRevision('system')
+        // Compaction has removed unread revisions. Record the gap, and go on at the oldest revision that is left.
         if (asKeeperError(thrown).code !== 'E_COMPACTED' || compacted <= upTo + 1) throw thrown
         gaps.push({ from: upTo + 1, to: compacted })
         upTo = compacted - 1

@@ -44,6 +44,7 @@ export const retention = (actor: Actor, rules: readonly Rule[] = readRules()): C
     let allAtMs = 0
     return {
       changed({ kind, kv }) {
+        // A deletion (no `kv`) cannot push a kind over its limit.
         if (kv) due.add(kind)
         return kv !== undefined
       },
@@ -68,6 +69,7 @@ export const retention = (actor: Actor, rules: readonly Rule[] = readRules()): C
 function sweeperOf({ member: { store }, clock }: Actor, { transact }: Scope, rule: Rule): () => Promise<boolean> {
   const { kind, keptMax = Number.POSITIVE_INFINITY, keptMs = Number.POSITIVE_INFINITY } = rule
   const unusedNow = (): ((record: never, path: string) => boolean) => rule.unused?.(store, clock.wall()) ?? (() => true)
+  /** Since when each record version is unused. A rewritten record gets a new key, and so starts anew. */
   let seen = new Map<string, number>()
 
   const remove = (namespace: string, batch: readonly Unused[]): Promise<void> =>
@@ -95,6 +97,7 @@ function sweeperOf({ member: { store }, clock }: Actor, { transact }: Scope, rul
         seen.set(id, sinceMs)
         return [{ path, kv, record: record as never, sinceMs }]
       })
+      // Newest first, so the records from position `keptMax` on are the oldest.
       const surplus = unused
         .sort((a, b) => b.kv.modRevision - a.kv.modRevision)
         .filter(({ sinceMs }, at) => at >= keptMax || nowMs - sinceMs >= keptMs)

@@ -59,6 +59,7 @@ export class Tx extends Writes {
     this.wallMs = wallMs
   }
 
+  /** True if there is nothing to commit. Lease grants alone do not count. */
   get isEmpty(): boolean {
     return this.puts.length + this.deletes.length + this.revokes.length + this.treeEdits.length === 0
   }

@@ -34,6 +34,7 @@ export const fencedRows = (reader: Reader, namespace: string, config: string): L
       .map(([name, { revision }]) => {
         const { cluster, role, instance, host, pid } = identity
         const live = readRecord(reader.member.store, namespace, 'config', name)
+        // A variant's revision 0 stands for the revision of the record itself.
         const wantedRevision = live ? variantFor(live.record, labelsOf(identity))?.revision || live.modRevision : 0
         const reason = `a newer process has its name: stop ${host}:${pid} if it still runs`
         return {

@@ -74,6 +74,7 @@ export interface Change {
   readonly drafts: readonly Draft[]
   /** The drafts that the change set omits because their configs are held. */
   readonly heldDrafts: readonly Draft[]
+  /** The labels of each live process. */
   readonly processes: readonly Labels[]
   /** The new values by hash, which the store may not have yet. */
   readonly blobs: ReadonlyMap<string, Uint8Array>
@@ -94,6 +95,7 @@ export function planStaging(
   const blocking = running.filter((rollout) => isBlocking(rollout, drafts))
   const planned = changes.flatMap((one) => rolloutOf(view, one, change.processes) ?? [])
   const isAtOnce = beside === true && blocking.length > 0
+  // At once: keep only the roles whose program changes, each as one step that has already begun.
   const roles = isAtOnce ? planned.flatMap((part) => (part.restarts ? { ...part, turns: [[]], step: 1 } : [])) : planned
   const guards = [
     ...blocking.map(rolloutGuard),
@@ -168,6 +170,7 @@ function rolloutOf(view: StagingView, change: RoleChange, live: readonly Labels[
   const hosts = new Map(view.placed(role).map(({ instance, labels }) => [instance, labels]))
   const restarting = new Set(Array.from({ length: count }, (_, at) => `${own.role}-${at}`))
   const unhealthy = view.unhealthy(role)
+  // If any process of the role has a session, its program is one that joins.
   const joins = live.some((labels) => labels.cluster === own.cluster && labels.role === own.role)
   // Include placed instances without a session: unhealthy ones, or all if the program joins (they may be reconnecting).
   const absent = after.deploy?.schedule ? [] : [...hosts.keys()].filter((name) => joins || unhealthy.has(name))

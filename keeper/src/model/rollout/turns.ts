@@ -28,6 +28,7 @@ export function turnsOf(
   const turns: string[][] = []
   for (const step of [...steps, '100%'].map(String)) {
     const selector = step.includes('=') ? parseLabels('rollout.steps', step) : undefined
+    // A number or share is the total after this step, so subtract the processes of the earlier steps.
     const more = selector ? 0 : Math.ceil(amountOf(step, processes.length)) - (processes.length - rest.length)
     const taken = new Set(rest.filter(({ labels }, at) => (selector ? matches(selector, labels) : at < more)))
     // If the first step's labels match nobody, take one process, so that a typo cannot send the change to all at once.

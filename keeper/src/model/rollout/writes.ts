@@ -74,6 +74,7 @@ export function writeRollout(
 }
 
 export function writeEnd(writes: Writes, rollout: Rollout, end: RolloutEnd, roles = rollout.record.roles): void {
+  // Drop the instance names to save space, but keep the number of steps.
   const parts = roles.map((part) => ({ ...part, turns: part.turns.map(() => []) }))
   writeRollout(writes, rollout, parts, end.as === 'done' ? 'is done' : 'went back', end)
 }

@@ -70,6 +70,7 @@ interface ExitStreak {
   unpaired?: Line | undefined
 }
 
+/** "ended on HOST" comes from the report of an agent. The other verbs come from the end of a session. */
 const isByAgent = (line: Line): boolean => verbOf(line) === 'ended on'
 
 const isSameExit = (first: Line, second: Line): boolean =>
@@ -92,6 +93,7 @@ function streaksOf(lines: readonly Line[]): (ExitStreak | undefined)[][] {
     processesOf(line).map((process) => {
       if (isExit(line)) latest.set(process, withExit(latest.get(process), process, line, at))
       const streak = latest.get(process)
+      // A join lies between two different exits, so the next report cannot repeat the last one.
       if (streak && line.kind === 'joined') streak.unpaired = undefined
       return streak
     }),

@@ -17,6 +17,7 @@ export class QuorumWatch {
   readonly #member: Pick<Member, 'linearizableRead' | 'memberList' | 'status'>
   readonly #clock: Clock
   readonly #onChange: (silent: readonly MemberId[]) => void
+  /** Since when no leader is known (`leader` is 0), by the wall clock and the monotonic clock. */
   #lost: { readonly wallMs: WallMs; readonly at: number } | undefined
   #outage: Outage | undefined
   #ledSinceMs: WallMs
@@ -85,6 +86,7 @@ export class QuorumWatch {
     }
   }
 
+  /** Whether the periodic check is overdue, which means that this process was frozen. */
   #wasStalled(): boolean {
     return this.#clock.monotonic() - this.#checkedAt > limits.quorumCheckMs + limits.quorumPatienceMs
   }

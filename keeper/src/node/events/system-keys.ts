@@ -12,6 +12,7 @@ export class SystemKeys {
       if (this.#listeners.size === 0) return
       for (const event of events) if (event.keyspace === 'system') this.#notify(text(event.kv.key))
     })
+    // A snapshot has replaced the store without events, so any key may have changed.
     const onReplaced = member.onReplaced(() => {
       for (const name of this.#listeners.keys()) this.#notify(name)
     })

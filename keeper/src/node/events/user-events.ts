@@ -25,6 +25,7 @@ export class UserEvents {
   constructor(member: Pick<Member, 'onApplied' | 'onReplaced'>) {
     const onApplied = member.onApplied(({ events, hasLargeRevision }) => {
       if (this.#listeners.size === 0) return
+      // The entry's events are incomplete, because one revision had too many.
       if (hasLargeRevision) return this.#notify([])
       const users = events.filter((event) => event.keyspace === 'user')
       if (users.length > 0) this.#notify(users)

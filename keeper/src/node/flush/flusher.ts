@@ -212,6 +212,7 @@ export class Flusher {
     store.flushed()
     if (index <= this.#flushedIndex) return
     this.#flushedIndex = index
+    // The snapshot has no data here: the flushed state on disk is its content.
     log.createSnapshot(index, confState, new Uint8Array())
     // A single member has no followers that need a log tail.
     const keepFrom = isAlone(confState) ? index + 1 : tailStart(log, index, policy)

@@ -53,6 +53,7 @@ export class ExpiryQueue<Id> {
       if (!first || first.at > now) break
       this.#pop()
       const due = this.#due.get(first.id)
+      // Skip a stale slot: its id was deleted, or has got another slot.
       if (!due || due.slotAt !== first.at) continue
       if (due.at > now) {
         due.slotAt = due.at

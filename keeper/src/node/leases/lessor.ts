@@ -105,6 +105,7 @@ export class Lessor {
     const lastTick = this.#lastTick
     this.#lastTick = now
     if (this.#state === 'off') return
+    // A late tick means that this process stalled. A slow check means that the quorum did.
     if (now - lastTick > this.#times.gapMs) this.#stall(lastTick)
     else if (this.#checkStartedAt !== undefined && now - this.#checkStartedAt > this.#times.gapMs)
       this.#stall(this.#checkStartedAt)
@@ -150,6 +151,7 @@ export class Lessor {
     return lease && (this.#expiring[keyspace].has(id) ? 0 : lease.ttlSeconds * 1000)
   }
 
+  /** Resets a lease to its full TTL. Returns false if the lease is unknown or already expiring. */
   #renewOne(keyspace: Keyspace, id: bigint): boolean {
     const lease = this.#host.store.lease(keyspace, id)
     if (!lease || this.#expiring[keyspace].has(id)) return false

@@ -8,6 +8,7 @@ type Message<Kind extends PeerMessage['kind']> = Extract<PeerMessage, { kind: Ki
 
 interface Batch {
   readonly ids: Set<bigint>
+  /** The callers that wait. `unknown` has the ids of the leases that the leader could not renew. */
   readonly answers: { resolve(unknown: ReadonlySet<bigint>): void; reject(error: unknown): void }[]
 }
 
@@ -27,6 +28,7 @@ export interface RenewalsHost {
 }
 
 export interface RenewalsOptions {
+  /** A random id of this run of the member, so that a response from before a restart matches no batch. */
   readonly incarnation: string
   /** Ticks until an unanswered batch is resent, and until it fails. */
   readonly retryTicks: number

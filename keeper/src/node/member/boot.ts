@@ -62,6 +62,7 @@ const isAlone = ({ voters, votersOutgoing }: ConfState, id: number): boolean =>
   votersOutgoing.length === 0 && voters.every((voter) => voter === id)
 
 function initialConfState({ flush, identity }: Recovered, { voters }: MemberOptions): ConfState {
+  // Before the first flush the disk has no configuration, so use the founding voters.
   if (flush.confState.voters.length > 0) return flush.confState
   return {
     voters: voters ?? [identity.memberId],

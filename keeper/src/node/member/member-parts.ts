@@ -74,6 +74,7 @@ export function assemble(options: MemberOptions, settings: Settings, engine: Eng
   const { nextTurn, timeoutTicks } = settings
   const electionMs = settings.electionTimeoutTicks * settings.tickMs
   const retryTicks = settings.heartbeatTicks * 5
+  // A random id of this run. It tells responses to this process from those to its predecessor.
   const nonce = Buffer.from(random.bytes(8))
   const incarnation = nonce.toString('hex')
   const applied = disk.recovered.flush.index

@@ -77,6 +77,7 @@ class RunningMember implements StartedMember {
       this.#parts.loop.wake()
       return
     }
+    // A single voter elects itself at once. The read waits until it leads and has applied its log.
     this.#engine.raw.campaign()
     await this.linearizableRead()
   }
@@ -273,6 +274,7 @@ class RunningMember implements StartedMember {
   #halt(error: unknown): void {
     if (this.#fault) return
     const cause = asKeeperError(error)
+    // E_NO_SPACE would mean a refused write that can be repeated later, but a halt is final.
     const code = cause.code === 'E_NO_SPACE' ? 'E_DISK' : cause.code
     this.#fault = new KeeperError(code, `this member halted: ${cause.message}`, cause.details, { cause })
     this.#logger.error({ error: cause }, 'halted')
@@ -322,6 +324,7 @@ async function openedSnapshot(disk: MemberDisk, flusher: Flusher, store: StoreRe
     })
     const view = await disk.openSnapshot()
     if (view.index === index) return { ...view, ...revisions }
+    // End the iterator to release the view that is not used.
     await view.records[Symbol.asyncIterator]().return?.()
   }
   throw new KeeperError('E_UNAVAILABLE', 'the state is flushed too often to be read in between')

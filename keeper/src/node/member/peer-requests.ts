@@ -69,6 +69,7 @@ export class PeerRequests {
   answered(from: MemberId, { id, code, body }: Message<'answer'>): void {
     if (this.#pending.get(id)?.to !== from) return
     const pending = this.#take(id)
+    // An empty code means success. Otherwise the body is the error's message.
     if (code === '') pending?.resolve(body)
     else pending?.reject(new KeeperError(isErrorCode(code) ? code : 'E_UNAVAILABLE', decodeText(body)))
   }

@@ -173,6 +173,7 @@ export class Peers implements PeerReceiver {
     return recovery.active ? filterOutgoing(message, raw.commit, recovery.vouched) : message
   }
 
+  /** The current term if this member leads; otherwise undefined. */
   #leadsTerm(): number | undefined {
     const { role, term } = this.#parts.raw
     return role === 'leader' ? term : undefined

@@ -113,6 +113,7 @@ export class ReadRounds {
   answered(state: ReadState): void {
     const round = this.#round
     const sequence = this.#sequenceOf(state.context)
+    // Ignore a response to an earlier round or process, because its index may predate these reads.
     if (!round || sequence === undefined || sequence < round.firstSequence) return
     this.#round = undefined
     const untilTick = this.#ticks + this.#timeouts.applyTicks

@@ -123,12 +123,14 @@ export class SpaceQuota {
   #diskRefusal(): string {
     const { leader, space } = this.#parts
     const leads = leader()
+    // A follower repeats the leader's recent verdict. Without one it allows writes.
     if (leads !== 'self')
       return leads !== undefined && this.#leaderResponse && this.#isFresh(this.#leaderResponse.at)
         ? this.#leaderResponse.reason
         : ''
     if (space().low) return `the disk of the leader is almost full: ${space().freeBytes} bytes are free`
     const isAnyLow = [...this.#reports.values()].some(({ isLow }) => isLow)
+    // A member without a recent report counts as having space.
     return !isAnyLow || this.#isMajority((member) => this.#isLow(member) !== true)
       ? ''
       : 'the disks of so many members are almost full that the others are no majority'

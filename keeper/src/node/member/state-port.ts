@@ -114,6 +114,7 @@ export class StatePort {
     const removal = removed ? new KeeperError('E_MEMBER_REMOVED', 'it was removed from the cluster') : undefined
     if (role === 'leader' && votes(before, id) && !votes(this.#confState, id)) stepsDown(removal)
     else if (removal && votes(before, id)) lingers(removal)
+    // Nobody needs a removed learner's vote, so it halts at once.
     else if (removal) throw removal
   }
 
@@ -181,6 +182,7 @@ export class StatePort {
 
   /** Writes incoming snapshot records to disk. A disk failure halts this member; a failure of the sender does not. */
   async #stage(records: AsyncIterable<StateRecord>): Promise<StagedSnapshot> {
+    // An error of the incoming stream, remembered to tell it from an error of the disk.
     let broken: unknown
     const watched = async function* () {
       try {

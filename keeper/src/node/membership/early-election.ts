@@ -60,6 +60,7 @@ export class EarlyElection {
     this.#cancel()
   }
 
+  /** Campaigns after a random delay, if `wanted` is still true then. */
   #arm(wanted: () => boolean, jitterMsMax: number = jitterMs): void {
     const { clock, random } = this.#host
     this.#cancel()

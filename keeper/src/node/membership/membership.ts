@@ -170,10 +170,12 @@ export class Membership {
   }
 
   tick(): void {
+    // While this member leads, its entries need no timeout: they commit, or it steps down for lack of a quorum.
     if (this.#parts.raw.role !== 'leader') this.#entries.tick()
     const transfer = this.#transfer
     if (!transfer) return
     const { role, leadTransferee } = this.#parts.raw.status()
+    // Raft aborts a transfer after one election timeout, and clears `leadTransferee`.
     const givenUp = role === 'leader' && leadTransferee === NONE
     if (!givenUp && --transfer.ticksLeft > 0) return
     this.#transfer = undefined

@@ -29,6 +29,7 @@ export class Recovery {
   #active: boolean
   #ticks = 0
   #askAgainAt = 0
+  /** The index to apply before recovery ends. Undefined until the leader has confirmed one. */
   #target: number | undefined
   #finishing = false
   #applied = 0

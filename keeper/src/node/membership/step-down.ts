@@ -56,8 +56,8 @@ export class StepDown {
   }
 
   /**
-   * Resolves with true if a quorum knows that the change is committed. A leadership check shows that, because it
-   * carries the commit index.
+   * Resolves with true if a quorum knows that the change is committed. A removed leader cannot propose the entry that
+   * `Membership.othersKnow` prefers, so this uses a leadership check, which carries the commit index.
    */
   #othersKnow(): Promise<boolean> {
     return this.#parts.leadership.confirmLeading().then(

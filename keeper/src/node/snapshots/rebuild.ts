@@ -47,6 +47,7 @@ export async function rebuild(disk: MemberDisk, old: OldState, voters: readonly 
   const confState: ConfState = { voters: [...voters].sort((a, b) => a - b), ...noOthers }
   const { index, term } = old
   const staged = await disk.stageSnapshot(old.records)
+  // Index 0 means that the old member never flushed, so all its state is in the entries.
   if (index > 0) await disk.installSnapshot({ index, term, confState, staged })
   else await staged.discard()
   const store = createStore({ reader: disk.reader })
@@ -56,6 +57,7 @@ export async function rebuild(disk: MemberDisk, old: OldState, voters: readonly 
   await disk.append({ entries, hardState: { term: Math.max(last.term, 1), vote: 0, commit: last.index + 1 } })
   for (const { index: at, term: of, type, data } of entries) {
     const applied = store.apply({ index: at, term: of, data: type === 'normal' ? data : new Uint8Array() })
+    // Old entries may contain refused commands. Only the added entry must succeed.
     const failed = at > last.index && applied.results.find((result) => !result.ok)
     if (failed) throw new KeeperError('E_INTERNAL', 'the members of the old cluster could not be forgotten')
   }

@@ -35,6 +35,7 @@ export class Forwarding {
 
   /** Age of the oldest unanswered batch, in ticks. */
   get unansweredTicks(): number {
+    // The map keeps insertion order, so its first batch is the oldest.
     for (const { ticksLeft } of this.#sent.values()) return this.#timeoutTicks - ticksLeft
     return 0
   }
@@ -43,6 +44,7 @@ export class Forwarding {
     const id = `${this.#incarnation}/${++this.#sequence}`
     this.#sent.set(id, { group, term, ticksLeft: this.#timeoutTicks })
     this.#count += group.count
+    // The time and seed are placeholders. The leader sets them when it builds the entry.
     const batch = joinBatch(
       { wallMs: 0, seed: 0n },
       group.bundles.map(({ commands }) => commands),

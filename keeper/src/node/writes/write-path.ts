@@ -112,8 +112,10 @@ export class WritePath {
   #append(): void {
     const { raw, clock, random, logFull } = this.#parts
     for (let group = this.queue.peek(); group; group = this.queue.peek()) {
+      // If more is queued than fits one entry, waiting for further proposals gains nothing.
       const fillsEntry = group.count < this.queue.count
       if (!fillsEntry && this.#groupCommit.waits(group.count)) return
+      // The group stays queued, and a later round tries again.
       if (logFull() || raw.propose(stampBatch(group, clock, random)) !== 'ok') return
       this.queue.remove(group)
       const { lastIndex, term } = raw

@@ -138,6 +138,7 @@ export function countsForQuota(body: CommandBody): boolean {
     return body.edits.some(isGrowingEdit) || countsForQuota({ kind: 'txn', keyspace: 'system', txn: body.txn })
   if (body.kind !== 'txn') return growing.includes(body.kind)
   const operations = [...body.txn.success, ...body.txn.failure].flatMap(growingOperations)
+  // Any growth of the user keyspace counts. A system transaction counts unless all its growth is exempt.
   return body.keyspace === 'system' ? !operations.every(isAllowedWhenFull) : operations.length > 0
 }
 

@@ -17,6 +17,7 @@ const BACKLOG_ITERATIONS = 4
 /** Returns a function to call for each accepted connection. That function returns whether there is a backlog. */
 export function watchBacklog(): () => boolean {
   let inARow = 0
+  // Runs once per iteration. If no connection has come since the last one, the streak is over.
   const watchIterations = (before: number): void => {
     if (inARow === before) inARow = 0
     else setImmediate(watchIterations, inARow)
@@ -47,6 +48,7 @@ class ConnectionQueue {
   readonly #isListening: () => boolean
   readonly #waiting: QueuedConnection[] = []
   #takesNewest = false
+  /** True if a connection was accepted since the last tick. */
   #hasAccepted = false
   #servedAt = 0
   isBusy = false

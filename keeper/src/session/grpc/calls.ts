@@ -77,6 +77,7 @@ export class Calls {
     handle: (request: Request, caller: Caller) => Response | Promise<Response>,
   ): handleUnaryCall<Request, Response> {
     const answer = async (request: Request, caller: Caller): Promise<Response> =>
+      // `show` removes the parts of the response that the client may not read.
       caller.rights.show(caller.operation, await handle(checked(request, caller), caller))
     const method: Method<Request, Response> = async (request, sink, caller) => {
       sink.send(await answer(request, caller))
@@ -208,6 +209,7 @@ const filteredSink = <Response>(sink: Sink<Response>, { rights, operation }: Cal
 
 /** Checks a request and adds the principal to its author. Throws E_PERMISSION, and E_BAD_NAME for a bad namespace. */
 function checked<Request>(request: Request, { rights, operation }: Caller): Request {
+  // `ask` throws unless the client has the permission that this operation and request need.
   rights.ask(operation, request)
   const parts = request as Readonly<Record<string, { author?: unknown } | null>>
   for (const part of [request as { author?: unknown }, parts.header, parts.undo, parts.rollback])

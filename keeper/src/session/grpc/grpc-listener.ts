@@ -218,6 +218,7 @@ export class GrpcListener implements StreamHost {
   #refusal(attaches: boolean, { principal }: Rights): KeeperError | undefined {
     if (this.#draining) return new KeeperError('E_STOPPED', 'this keeper stops')
     const { sessionsMax = ownShares.sessions - this.#lent } = this.#options
+    // Only session streams are limited here. Above the limit, a principal with few sessions may use a small reserve.
     if (!attaches || hasRoom(sessionsMax, this.#streams.size, () => this.#sessions.of(principal))) return undefined
     const why = sessionsMax < limits.sessionsMax ? ': `ulimit -n` allows no more' : ''
     return new KeeperError('E_TOO_MANY', `${sessionsMax} sessions are attached already${why}`)
@@ -276,6 +277,7 @@ function createServer(tls: GrpcListenerOptions['tls']): Http2Server | Http2Secur
     settings: { enablePush: false, headerTableSize: 0, maxConcurrentStreams: limits.streamsPerConnectionMax },
     // Response headers are a few bytes, while a table would cost each idle connection kilobytes.
     maxDeflateDynamicTableSize: 0,
+    // In megabytes, for each connection.
     maxSessionMemory: 1_000,
   }
   return tls ? secureServer(tls, options) : http2.createServer(options)
@@ -302,6 +304,7 @@ function ping(session: ServerHttp2Session, state: ConnectionState): void {
   }
   const before = state.bytesRead
   state.bytesRead = session.socket.bytesRead
+  // `before` is 0 at a connection's first check, where the bytes of the handshake prove nothing.
   if (before > 0 && state.bytesRead > before) return
   state.isPingPending = true
   session.ping((error) => {

@@ -15,6 +15,7 @@ interface HealthHandlers extends UntypedServiceImplementation {
   Watch: handleServerStreamingCall<Request, Response>
 }
 
+/** The names of the served services. In gRPC's health protocol, '' means the server as a whole. */
 const known = new Set([
   '',
   ...Object.values(services).map((service) => Object.values(service)[0]?.path.split('/')[1] ?? ''),

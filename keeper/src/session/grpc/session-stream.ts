@@ -51,6 +51,7 @@ export class SessionStream implements Connection {
   #state: 'open' | 'ending' | 'closed' = 'open'
   #error: KeeperError | undefined
   #trailersSent = false
+  /** The start of a message whose remaining bytes have not arrived yet. */
   #rest: PartialMessage | undefined
 
   constructor(stream: ServerHttp2Stream, host: StreamHost) {
@@ -127,6 +128,7 @@ export class SessionStream implements Connection {
     })
   }
 
+  /** The client has ended its side of the stream, so end this side too. */
   halfClosed(): void {
     this.#notifyClosed()
     this.end()
