@@ -31,7 +31,10 @@ export interface Connection {
   fail(error: KeeperError): void
 }
 
-/** The delivery state of a config at a process. From `received` on, a number is the wire's AckState plus one. */
+/**
+ * The delivery state of a config at a process. A process reports `received`, `applied`, `rejected` and `failed` in an
+ * ack. Each of these four numbers is one greater than the same state's number in the protocol's AckState.
+ */
 export const State = { unknown: 0, sent: 1, received: 2, applied: 3, rejected: 4, failed: 5 } as const
 export type StateName = keyof typeof State
 export type StateNumber = (typeof State)[StateName]
@@ -41,6 +44,7 @@ export const stateNames = ['unknown', 'sent', 'received', 'applied', 'rejected',
 /** Converts the wire's AckState, as a number or a name, to a state. Any other value gives `unknown`. */
 export function stateOfAck(ack: number | string): StateNumber {
   const name = typeof ack === 'number' ? stateNames[ack + 1] : ack.replace('ACK_STATE_', '').toLowerCase()
+  // Only the keeper sets `sent`, so it is not a valid state in an ack.
   if (name === undefined || name === 'sent' || !Object.hasOwn(State, name)) return State.unknown
   return State[name as StateName]
 }
@@ -71,6 +75,7 @@ export interface LedgerEntry {
   readonly state: StateName
   readonly reason: string
   readonly atUnixMs: number
+  /** Set if an agent delivered the config to a program that reads files. The value says how. */
   readonly taken?: Taken
   /** True if the process has applied the live value. */
   readonly current: boolean

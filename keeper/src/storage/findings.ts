@@ -41,8 +41,10 @@ export async function examine(raw: RawDisk, stores: Stores, keep: Keep): Promise
   const redo = redoFor(log, state, mark)
   const unmarked: Damage | undefined = found ? undefined : { reason: 'bad-sum', detail: 'both marks are damaged' }
   const damage = read.damage ?? log.damage ?? unmarked ?? redo.damage
+  // The mark names a newer flush than the state holds. Without damage that is harmless, as the log replays it.
   const lostFlush = !damage && read.manifest.number < mark.flush.number
   const notes = lostFlush ? [`flush ${mark.flush.number} was lost; the log still has its entries`] : []
+  // The log and the mark each store a head. The one with the higher sequence has the current hard state.
   const newest = (log.head?.sequence ?? 0) > mark.head.sequence ? log.head : mark.head
   const { hardState } = newest ?? mark.head
   return {
@@ -67,6 +69,7 @@ function emptied(state: FoundState, mark: Mark): FoundState {
 function redoFor(log: FoundLog, state: FoundState, mark: Mark): { redo?: Redo; damage?: Damage } {
   const { manifest } = state
   const isMarkAhead = mark.head.sequence > (log.head?.sequence ?? 0)
+  // A mark of another log epoch belongs to a log that a snapshot replaced, or to a snapshot that was lost.
   if (!mark.redo || !isMarkAhead || mark.head.epoch !== manifest.logEpoch) return {}
   const before = mark.head.lastIndex - mark.redo.count
   // A `chain` is an entry's checksum, which also covers all entries before it.

@@ -122,6 +122,8 @@ export class LogSegments {
 
   /** Releases the segments that a flush at `index` fully covers. Rejects with E_DISK. */
   async drop(epoch: number, index: number): Promise<void> {
+    // A header's `lastIndex` is the log's last index before that segment. If the flush covers that index, all
+    // earlier segments are obsolete. The segment itself stays.
     const first = this.#used.findLastIndex(({ header }) => header.epoch === epoch && header.lastIndex <= index)
     if (first > 0) this.#obsolete.push(...this.#used.splice(0, first))
     await this.#recycle()

@@ -38,6 +38,7 @@ export class LogWriter {
   #base: LogBase
   /** Checksums of the entries after the base. */
   #chains: number[]
+  /** The number of synced appends so far. Recovery compares the log's number with the mark's. */
   #sequence: number
   #hardState: HardState
   /** The last index including queued appends. */
@@ -173,6 +174,7 @@ export class LogWriter {
   }
 
   async #write({ entries, hardState = this.#hardState, force }: Append): Promise<void> {
+    // Raft needs only entries, term and vote to be durable. A new commit index alone waits for the next record.
     const mustBeDurable =
       entries.length > 0 || force || hardState.term !== this.#hardState.term || hardState.vote !== this.#hardState.vote
     this.#hardState = hardState
@@ -183,6 +185,7 @@ export class LogWriter {
     const first = entries[0]?.index ?? this.lastIndex + 1
     const chainBefore = this.chainAt(first - 1)
     const { head, chains, entryBytes, done } = this.#begin({ entries, hardState, first }, chainBefore, this.lastIndex)
+    // A mark with a copy of the entries is written in parallel with the log. A mark without one must follow the log.
     if (fitsMark(entries)) {
       const redo = { chainBefore, count: entries.length, bytes: entryBytes }
       await Promise.all([done, this.#marks.update({ head, redo })])
@@ -191,6 +194,7 @@ export class LogWriter {
       await this.#marks.update({ head, redo: undefined })
     }
     this.#sequence = head.sequence
+    // Drop the checksums of the entries that this append overwrote.
     this.#chains.length = first - this.#base.index - 1
     for (const chain of chains) this.#chains.push(chain)
   }

@@ -40,6 +40,7 @@ export interface Mark {
   readonly head: LogHead
   /** A copy of the newest append; absent if it was already in the log when this mark was written. */
   readonly redo?: Redo
+  /** The newest durable flush. Recovery uses it to detect a state that has lost a flush. */
   readonly flush: { readonly number: number; readonly index: number; readonly term: number }
   readonly confState: ConfState
 }

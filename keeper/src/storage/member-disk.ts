@@ -66,6 +66,7 @@ export async function claimFolder(
     const bytes = await raw.readSide()
     const found = bytes && decodeSide(bytes)
     if (found && !('forming' in found)) return { folder: found.home.folder, identity: found.identity }
+    // A missing member.json is normal only in an empty folder.
     if (!found && !(await isNew(raw))) throw sideFileMissing()
     const owner = found?.forming.memberName ?? memberName
     if (owner !== memberName)
@@ -131,6 +132,7 @@ async function recover(
   const findings = await examine(raw, stores, keep)
   const { damage } = findings
   const side: Side = damage ? { ...before, condition: 'recovering', reason: damage.reason } : before
+  // A folder that was `recovering` before this start already has that condition on disk.
   if (damage && before.condition === 'clean') await raw.writeSide(encodeSide(side))
   const disk = new OpenDisk(raw, stores, findings, side)
   if (!damage) await disk.finishInterrupted(findings, keepStaged)

@@ -58,6 +58,7 @@ export class OpenDisk implements MemberDisk {
         epoch: usable ? manifest.logEpoch : Math.max(manifest.logEpoch, log.head?.epoch ?? 0, mark.head.epoch),
         base: { index: manifest.index, chain: manifest.chain },
         chains: usable ? log.chains : [],
+        // An append that is replayed from the mark must get its old number again, so the count starts one below it.
         sequence: Math.max(log.head?.sequence ?? 0, mark.head.sequence - (findings.redo ? 1 : 0)),
         hardState: this.recovered.hardState,
       },
@@ -74,6 +75,7 @@ export class OpenDisk implements MemberDisk {
    * have reached only one of them. Deletions may also be pending.
    */
   async finishInterrupted({ redo, state, mark, log }: Findings, keepStaged: boolean): Promise<void> {
+    // The mark names a flush that the state has lost, so it is reset to the flush that the state has.
     if (state.manifest.number < mark.flush.number) await this.#state.mark()
     const { head } = log
     // The marks may lag the log by at most one append, so catch them up before another crash can happen.

@@ -169,6 +169,7 @@ export function compareHead(
   const redone = mark.redo && sequence === mark.head.sequence - 1
   if (sequence < mark.head.sequence && !redone)
     return { reason: 'lost-tail', detail: `append ${mark.head.sequence} was durable, the log knows ${sequence}` }
+  // The log may be one append ahead of the mark, because a crash can come between the two writes.
   if (sequence > mark.head.sequence + 1)
     return { reason: 'bad-sum', detail: `the marks end at append ${mark.head.sequence}, the log at ${sequence}` }
   if (head && sequence === mark.head.sequence && !sameEnd(head, mark.head))
@@ -176,6 +177,7 @@ export function compareHead(
   if (Math.max(head?.epoch ?? 0, mark.head.epoch) > flush.logEpoch)
     return { reason: 'hole', detail: 'the log follows a snapshot that the state does not have' }
   const last = flush.index + entries.length
+  // A head of an older log epoch means that a snapshot replaced the log, so the log must end at the flush.
   const expected = head?.epoch === flush.logEpoch ? head : { lastIndex: flush.index, chain: flush.chain }
   if (last < expected.lastIndex)
     return { reason: 'hole', detail: `the log ends at ${last} instead of ${expected.lastIndex}` }

@@ -67,6 +67,7 @@ export async function readState(db: RawDb, keep: Keep): Promise<FoundState> {
 }
 
 async function greatestGeneration(db: RawDb): Promise<number> {
+  // A generation is a u32, and the range's upper bound is one greater than its last generation.
   for await (const { key } of db.iterate({ ...generationRange(0, 2 ** 32 - 2), reverse: true, limit: 1 }))
     return generationOf(key)
   return 0
@@ -88,6 +89,7 @@ async function newestManifests(db: RawDb): Promise<KeyAndValue[]> {
 
 /** Reports damage unless `manifest` links to the manifest before it. */
 function checkLink(manifest: Manifest, before: KeyAndValue | undefined): Damage | undefined {
+  // The first flush, and the first after damage, have no predecessor.
   if (manifest.link === 0) return undefined
   if (before && unsealManifest(before.key, before.value).sum === manifest.link) return undefined
   return { reason: 'hole', detail: `the flush before flush ${manifest.number} is missing` }
@@ -123,6 +125,7 @@ export async function snapshotView(db: RawDb): Promise<SnapshotView> {
   const iterator = all[Symbol.asyncIterator]()
   let newest: KeyAndValue | undefined
   let found = await nextOf(iterator)
+  // Manifest keys sort before record keys, and in order of their numbers.
   for (; found && manifestNumber(found.key) !== undefined; found = await nextOf(iterator)) newest = found
   const manifest = newest ? unsealManifest(newest.key, newest.value).manifest : emptyManifest
   const { index, term, confState, count } = manifest

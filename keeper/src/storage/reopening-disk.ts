@@ -204,6 +204,7 @@ class ReopeningDisk implements MemberDisk {
   }
 
   #noteFull(disk: MemberDisk, error: unknown): void {
+    // One reopen serves all failed writes. An error from a disk object that was already replaced is stale.
     if (this.#reopening || disk !== this.#disk) return
     this.#parts.logger.error({ error }, 'the disk is full: writes wait')
     this.#reopening = this.#reopen().finally(() => {
@@ -254,6 +255,7 @@ class ReopeningDisk implements MemberDisk {
     while (this.#attempts.size > 0) await Promise.all(this.#attempts)
     await this.#disk.close().catch(() => {})
     for (; ; this.#reopenAttempts++) {
+      // The first attempt runs at once, because deleting the ballast has just freed space.
       if (this.#reopenAttempts > 0) await this.#untilRoom()
       try {
         this.#disk = await openMemberDisk(this.#raw, { ...this.#options, create: false, keepStaged: true })
@@ -301,6 +303,7 @@ class ReopeningDisk implements MemberDisk {
   /** Deletes a staged snapshot. If that is not possible now, the next start deletes it. */
   async #discard(disk: MemberDisk, staged: StagedSnapshot): Promise<void> {
     await this.#reopening?.catch(() => {})
+    // After a reopen, `staged` belongs to a closed database.
     if (disk !== this.#disk) return
     await staged.discard().catch((error) => {
       if (!isFull(error)) throw error
@@ -322,6 +325,7 @@ class ReopeningDisk implements MemberDisk {
       try {
         return await read(disk)
       } catch (thrown) {
+        // Without a reopen during the read, the error is genuine.
         if (disk === this.#disk && !this.#reopening) throw thrown
       }
     }

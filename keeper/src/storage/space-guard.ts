@@ -97,6 +97,7 @@ export class SpaceGuard {
     await this.#parts.raw.setBallast(0).catch((error) => this.#parts.logger.warn({ error }, 'ballast stays'))
     // A check in flight measured the disk before the ballast was deleted.
     await this.#checking
+    // That check has cleared the flag.
     this.#wasFull = true
     await this.check()
   }

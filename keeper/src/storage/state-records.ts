@@ -27,6 +27,7 @@ export interface Manifest {
   /** Checksum of the log entry at `index`. The checksum chain of the next entry must continue from it. */
   readonly chain: number
   readonly generation: number
+  /** The epoch of the log that continues this state. It is incremented when the whole log is replaced. */
   readonly logEpoch: number
   readonly confState: ConfState
   /** The number of live records in the generation, and the sum of their checksums modulo 2^48. */

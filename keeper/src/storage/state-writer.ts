@@ -111,6 +111,7 @@ export class StateWriter {
   /** After damage: keeps the verified state or starts an empty one, and starts an empty log after it. */
   async resetAfterDamage(manifest: Manifest, damaged: boolean): Promise<void> {
     if (damaged) await this.#gate.run(() => this.#db.renew())
+    // An empty state takes an unused generation, so that no leftover record on disk belongs to it.
     const generation = manifest.count === 0 ? ++this.#generationMax : manifest.generation
     await this.#switchTo({ ...manifest, generation, logEpoch: this.#log.epoch + 1 })
   }
@@ -228,6 +229,7 @@ async function* withManifest(changes: Changes, draft: ManifestDraft): AsyncGener
   const { key, record, sum } = sealManifest(manifest)
   draft.written = { manifest, sum }
   const last: RawBatchOperation[] = [{ type: 'put', key, value: record }]
+  // The newest two manifests stay, so that recovery can check the link between them.
   if (number > 2) last.push({ type: 'del', key: manifestKey(number - 2) })
   yield last
 }

@@ -68,6 +68,7 @@ const executors: Executors = {
   },
   blobPut: (body, state) => {
     if (state.blobs.put(body)) return done
+    // On a hash mismatch `put` has dropped the chunks. Throwing would roll that back, so the error is returned.
     return { ...done, refused: new KeeperError('E_INVALID_ARGUMENT', `the chunks' SHA-256 is not ${body.hash}`) }
   },
   blobCompose: (body, state) => {

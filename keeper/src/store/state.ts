@@ -48,6 +48,7 @@ interface SideMeta {
   readonly revision: number
   readonly compacted: number
   readonly metered: Metered
+  /** The revision up to which this member has deleted compacted history from disk. It is not in the state hash. */
   readonly collected: number
 }
 

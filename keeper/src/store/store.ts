@@ -85,6 +85,7 @@ class MvccStore implements Store {
     const results = this.#orHalt(() => {
       const each = batch.commands.map((command) => this.#run(command, context, events))
       this.#state.dedup.finishEntry()
+      // Emptying the journal, an undo log, makes the changes final.
       this.#state.journal.length = 0
       return each
     })
@@ -225,6 +226,7 @@ class MvccStore implements Store {
 
   /** Decodes a whole entry, so that an unknown command halts the member before anything is executed. */
   #decode({ data }: { data: Uint8Array }): CommandBatch {
+    // An entry without data has no commands. An example is the entry that a new Raft leader appends.
     if (data.length === 0) return { wallMs: 0, seed: 0n, commands: [] }
     return this.#orHalt(() => decodeBatch(data))
   }

@@ -230,6 +230,7 @@ export interface Lease {
   readonly keyspace: Keyspace
   readonly ttlSeconds: number
   readonly grantedWallMs: number
+  /** The number of keys bound to the lease. */
   readonly keys: number
 }
 

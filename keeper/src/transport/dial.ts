@@ -94,6 +94,7 @@ function open(options: DialOptions, first: (challenge: Challenge) => Buffer): Pr
       },
       onClosed: (error) => {
         cleanUp()
+        // A close before the challenge may mean that the peer expects TLS.
         if (challenged) reject(error)
         else void diagnoseTls(options, error).then(reject)
       },

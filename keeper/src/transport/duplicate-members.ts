@@ -46,6 +46,7 @@ export class Displacement {
   refusedWith({ code }: KeeperError): boolean {
     if (code !== 'E_MEMBER_DUPLICATE') return false
     const now = this.#clock.monotonic()
+    // A pause longer than `peerSilenceMs` starts a new series.
     if (now - this.#last > limits.peerSilenceMs) this.#since = now
     this.#last = now
     return now - this.#since > limits.displacedAfterMs

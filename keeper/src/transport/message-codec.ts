@@ -94,6 +94,7 @@ export function readRaftMessage(reader: ByteReader): Message {
     ...head,
     ...place,
     entries,
+    // `vote` and `responses` belong to Raft's local message types, so they are not on the wire.
     vote: 0,
     reject: (flags & flag.reject) !== 0,
     responses: [],
@@ -207,7 +208,10 @@ export function readPeerMessages(reader: ByteReader): PeerMessage[] {
   return messages
 }
 
-/** Reads a counted list. Rejects a count that the remaining bytes cannot hold, before anything is allocated. */
+/**
+ * Reads a counted list. `bytesEach` is the least size of an item. Rejects a count that the remaining bytes cannot
+ * hold, before anything is allocated.
+ */
 function readList<T>(reader: ByteReader, bytesEach: number, read: () => T): T[] {
   const count = reader.uint()
   if (count * bytesEach > reader.remaining) throw garbage(`${count} items announced, ${reader.remaining} bytes left`)

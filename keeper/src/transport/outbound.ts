@@ -61,6 +61,7 @@ export class Outbound {
     if (this.#connection || this.#state !== 'idle' || this.#abort.signal.aborted) return
     const dialled = this.#parts.dial(this.#abort.signal)
     if (!dialled) {
+      // The peer's address is unknown, so the queued messages are dropped.
       const missed = this.#waiting.length > 0
       this.#clearWaiting()
       if (missed) this.#parts.unreachable()

@@ -102,6 +102,7 @@ export class PeerListener {
     )
     this.#makeRoom()
     this.#awaitingHello.add(connection)
+    // The TLS handshake accepts any certificate, so it is checked here, where the peer can be told the reason.
     const reason = socket instanceof TLSSocket ? certificateRejection(socket) : undefined
     if (reason)
       connection.refuse(new KeeperError('E_TLS', `this keeper does not take the other’s certificate: ${reason}`))

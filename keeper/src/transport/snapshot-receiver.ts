@@ -22,7 +22,7 @@ export class SnapshotReceiver {
   #arrived: (readonly StateRecord[])[] = []
   /** The number of the next chunk to arrive. */
   #next = 0
-  /** The number of the next chunk for the disk writer. */
+  /** The number of the next chunk for the disk writer. Chunk 0 is the MsgSnap, so the records start at chunk 1. */
   #nextToWrite = 1
   #records = 0
   #sum = 0

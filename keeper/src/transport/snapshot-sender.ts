@@ -115,6 +115,7 @@ export class SnapshotSender {
   }
 
   #resume(connection: Connection, next: number): void {
+    // The transfer can resume only within the window, because acknowledged chunks are not kept.
     if (next < this.#first || next > this.#first + this.#window.length)
       throw new KeeperError('E_UNAVAILABLE', 'the receiver has forgotten the beginning of the snapshot')
     this.#connection = connection

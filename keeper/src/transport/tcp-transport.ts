@@ -126,6 +126,7 @@ export class TcpTransport implements Transport {
     const existing = this.#outbound.get(to)
     if (existing) return existing
     const { clock, random, logger, onRefused, nameOf } = this.#options
+    // Retries that fail with the same code are logged once, until a dial succeeds.
     let loggedCode = ''
     const outbound = new Outbound({
       clock,
@@ -209,6 +210,7 @@ export class TcpTransport implements Transport {
         'E_MEMBER_DUPLICATE',
         `${hello.name} speaks from ${before.address} already, with another data folder than the one at ${hello.address}`,
       )
+    // A new process of the member may take over only once the old process's stream has gone silent or closed.
     if (before?.alive && before.incarnation !== hello.incarnation)
       throw new KeeperError(
         'E_MEMBER_DUPLICATE',

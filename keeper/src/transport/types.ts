@@ -25,6 +25,7 @@ export type PeerMessage =
   | { readonly kind: 'renewed'; readonly id: string; readonly unknown: readonly bigint[] }
   /** Sent by a member that lost data. The leader discards that member's acknowledgements, and sends `recoverIndex`. */
   | { readonly kind: 'recover'; readonly id: string; readonly lastIndex: number }
+  /** The response to `recover`: a committed index, confirmed by a quorum without that member, which it must reach. */
   | { readonly kind: 'recoverIndex'; readonly id: string; readonly index: number; readonly term: number }
 
   /** A request outside Raft, for the handler of `topic`. */

@@ -105,6 +105,7 @@ export function useDetail<Name extends keyof Details, Given extends QueryOf<Name
   const [loaded, setLoaded] = useState<Loaded<Details[Name]>>({})
   const key = `${urlOf(name, query)} ${version}`
   // One request at a time: versions may change faster than a keeper answers.
+  // `answered` is the key of the last finished request. Setting it reruns the effect, which fetches a newer key.
   const [answered, setAnswered] = useState('')
   const isBusy = useRef(false)
   useEffect(() => {
@@ -196,12 +197,14 @@ export function useLive(page: string, name: keyof LiveViews, given: Query): Live
         const response = await send(url, { signal: request.signal, headers: tag ? { 'if-none-match': tag } : {} })
         const text = await response.text()
         const readMs = Number(response.headers.get('keeper-read-ms'))
+        // An empty body is a 304 response: the view has not changed since `tag`, so the old data stays.
         const data = text && JSON.parse(text)
         tag = response.headers.get('etag') ?? ''
         if (isWanted) setLive((old) => (data ? { page, data, readMs } : { ...old, readMs }))
       } catch (thrown) {
         const error = asApiError(thrown)
         if (isWanted) setLive((old) => (needsLogin(error) ? { error } : { ...old, error }))
+        // After a 401 polling stops. A new token restarts this effect.
         if (error.status === 401) return
         tag = ''
         pauseMs ||= retryMs

@@ -61,6 +61,7 @@ export function callTreeOf(profile: Stacks, before: Stacks = { ...profile, frame
       const amount = value / unitOf(one)
       let parent = root
       root[field] += amount
+      // A stack lists the innermost frame first, and the tree starts at the outermost.
       for (const of of stack.flatMap((frame) => known[frame] ?? []).reverse()) {
         const call = parent.children.get(of) ?? newCall(of, parent)
         parent.children.set(of, call)

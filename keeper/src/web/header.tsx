@@ -37,6 +37,7 @@ const element = (selector: string): HTMLElement | null => document.querySelector
 /** Moves the focus by `step` table rows, to the row's first visible link or button. */
 function moveInRows(step: number): void {
   const rows = [...document.querySelectorAll('main table:not(.map) tbody tr')]
+  // `offsetParent` is null for an element that is not displayed.
   const links = rows.flatMap(
     (row) => [...row.querySelectorAll<HTMLElement>('a, button')].find((link) => link.offsetParent) ?? [],
   )

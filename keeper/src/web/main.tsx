@@ -93,6 +93,7 @@ function App(): VNode {
   }, [id, given.page, given.until])
   const content = (): ComponentChildren => {
     if (error && needsLogin(error)) return <Login error={error} />
+    // After a navigation, `data` belongs to the previous page until the first response arrives.
     if (data && live.page === id && (!error || isCutOff)) return <View key={id} {...address} data={data} />
     return errorLine(error) ?? <p class="dim">{t('Loading…')}</p>
   }
@@ -135,6 +136,7 @@ const withVisibleText = (child: unknown): unknown =>
 
 // This hook sees every element, so that control characters are made visible in all views.
 options.vnode = (vnode) => {
+  // Preact gives text nodes the type null.
   if (vnode.type === null) return
   const props = vnode.props as Record<string, unknown>
   for (const name of ['children', 'title']) if (name in props) props[name] = withVisibleText(props[name])

@@ -94,6 +94,7 @@ function makeServer({ localCalls, services: ours }: ApiOptions, calls: Calls, he
     'grpc.max_receive_message_length': limits.messageBytesMax,
     'grpc.max_send_message_length': limits.treeBytesMax,
   })
+  // gRPC accepts each service once, so the handlers of all features that share a definition are merged.
   const definitions = new Set(ours.map((service) => service.definition))
   for (const one of definitions) {
     const parts = ours.filter((service) => service.definition === one).map(({ handlers }) => handlers(calls))

@@ -93,6 +93,7 @@ export class AdmissionQueue {
    * the event loop to the handshakes for a while.
    */
   yieldToBacklog(): void {
+    // Only a tick clears the flag, so it must stay false while no tick is scheduled.
     this.#hasBacklog = this.#isTicking
   }
 

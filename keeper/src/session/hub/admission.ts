@@ -40,6 +40,7 @@ export class Admission {
     const hello = this.#check(stream, frame)
     queue.add({
       isReturning: hello.resume !== undefined,
+      // A client that understands `queued` frames keeps waiting. Any other client has a fixed timeout.
       ...((hello.features & TAKES_QUEUED) === 0n
         ? { maxWaitMs: limits.helloQueueMs }
         : { reportProgress: (ahead) => stream.queued(ahead) }),
@@ -82,6 +83,7 @@ export class Admission {
   async #catchUp({ held, clusterId }: CheckedHello): Promise<void> {
     const { member } = this.#options
     const { storeEpoch, clusterId: own } = member.status().identity
+    // Revisions from another keeper cluster or another store epoch cannot be compared with this store's.
     if (clusterId !== own) return
     const seen = Math.max(0, ...[...held.values()].map((each) => (each.storeEpoch === storeEpoch ? each.revision : 0)))
     if (seen > member.store.revision('system')) await member.linearizableRead()

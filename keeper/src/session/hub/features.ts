@@ -45,6 +45,7 @@ export class SessionFeatures implements Required<Omit<SessionFeature, 'frames' |
       const serves = parts.reduce<number>((bits, part) => bits | Number(part.serves ?? 0), Serves.typed)
       return Object.assign({}, ...parts, { serves })
     } catch (thrown) {
+      // The features before the one that threw may already hold state for the session.
       this.ended(session)
       throw thrown
     }

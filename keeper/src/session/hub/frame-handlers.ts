@@ -44,6 +44,7 @@ export class FrameHandlers {
     const builtIn = frame.kind && this.#builtIn[frame.kind]
     const handler = builtIn ?? (frame.kind && parts.features.handlerOf(frame.kind))
     if (handler) {
+      // Throws if the principal may not send this frame.
       session.rights.ask(`frame ${frame.kind}`, frame)
       // Heartbeats and requests carry no free text, so they have no secrets to mask.
       if (frame.kind !== 'heartbeat' && frame.kind !== 'requests') parts.features.mask(session, frame)

@@ -46,6 +46,7 @@ export interface CheckedHello {
   readonly attempt: number
   /** True if the process has had a session before. */
   readonly hadSession: boolean
+  /** The id of the keeper cluster that the process's session and held revisions come from; '' if it states none. */
   readonly clusterId: string
   readonly subscriptions: readonly string[]
   readonly held: ReadonlyMap<string, Held>
@@ -81,7 +82,7 @@ function checkIdentity({ identity, sdk }: Hello__Output, limits: SessionLimits):
   checkSegment('role', role, limits)
   checkSegment('instance', instance, limits)
   checkText('incarnation', incarnation, limits)
-  // An agent adds these two to the labels of its host.
+  // An agent adds these two labels to those of its host, so they do not count towards the limit.
   checkMap('label', labels, limits, ['host', DEPLOYED_LABEL])
   checkMap('address', addresses, limits)
   checkText('host', host, limits)
@@ -106,6 +107,7 @@ export function readHeld(list: readonly HeldConfig__Output[], limits: SessionLim
       {
         storeEpoch: toSafe(held.storeEpoch),
         revision: toSafe(held.revision),
+        // A SHA-256 has 64 hex digits. The placeholder bounds memory, and matches no real hash.
         hash: held.hash.length <= 64 ? held.hash : 'not a hash',
         state: stateOfAck(held.state),
         reason: cutReason(held.reason, limits.reasonBytesMax),

@@ -62,6 +62,7 @@ export class SessionHub {
   #lateFrames = 0
   #hellos = 0
   #draining = false
+  /** The delay that `drain` was given; 0 before a drain, which selects the default. */
   #reconnectAfterMs = 0
 
   constructor(options: SessionHubOptions) {
@@ -216,6 +217,7 @@ export class SessionHub {
   #install(stream: ClientStream, session: Session, hello: CheckedHello, opened: Opened): void {
     const { log, clock, features } = this.#parts
     const record = log.session(session.namespace, session.id)
+    // The session may have ended, or moved to a newer stream, since this stream's record was committed.
     if (!record) throw new KeeperError('E_SESSION_UNKNOWN', 'the session ended while it was opened')
     if (record.attachment !== session.attachment) throw newerStream()
     this.#table.forget(session.id)

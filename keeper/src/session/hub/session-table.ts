@@ -44,6 +44,7 @@ export class SessionTable {
   /** Detaches an ended stream. Its session stays until the session record is deleted. */
   detach(stream: ClientStream): void {
     const { session } = stream
+    // A session that was dropped no longer points to this stream, and its features need no second notice.
     if (session?.stream !== stream) return
     session.stream = undefined
     this.#parts.features.detached(session)

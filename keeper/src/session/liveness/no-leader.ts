@@ -26,6 +26,7 @@ export class Leaderless {
   durationMs({ leader, role, unansweredMs, appliedIndex, isStuck }: LeaderStatus, now: MonotonicMs): number {
     if (appliedIndex !== this.#applied) this.#grewAt = now
     this.#applied = appliedIndex
+    // `unansweredMs` is how long the leader, or a leader's quorum, has not responded. `leader` is 0 if none is known.
     if (unansweredMs >= LEADER_SILENCE_MS) {
       this.#since ??= (now - unansweredMs) as MonotonicMs
       this.#isCutOff ||= role === 'leader' || this.#grows(now)

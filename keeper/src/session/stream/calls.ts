@@ -93,6 +93,7 @@ export class SessionCalls {
       if (!method || !handler)
         throw new KeeperError('E_UNSUPPORTED', `this keeper does not serve ${call.method || 'this call'}`)
       const { signal } = controller
+      // A call has either a typed protobuf `request`, or a method name with a JSON body. Results use the same form.
       const form = call.request ? typedCalls : jsonCalls
       const request = requestOf(form, method, call)
       stopPermissionChecks = askWhileOpen(session.rights, `call ${method}`, request, (refusal) => {

@@ -42,6 +42,7 @@ export class ClientStream implements OutboundStream {
   readonly rights: Rights
   session: Session | undefined
   readonly #host: ClientStreamHost
+  /** `hello`: waits for the first frame. `opening`: has the hello, and buffers frames until the welcome. */
   #phase: 'hello' | 'opening' | 'open' | 'ended' = 'hello'
   #backlog: readonly Uint8Array[] = none
   #cancelHelloTimer: CancelTimer = noop

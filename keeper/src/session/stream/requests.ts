@@ -49,6 +49,7 @@ export class Requests {
     const pending = this.#pending(stream)
     if (pending.onIdle) return
     const { requestsInFlightPerSession } = this.#options.limits
+    // A client that reads its replies has about one window of them unsent. Twice that means that it does not read.
     if (pending.replies.length > 2 * requestsInFlightPerSession) {
       stream.goodbye(new KeeperError('E_TOO_MANY', 'answers are not read'))
       return
@@ -123,6 +124,7 @@ export class Requests {
   #reply(stream: OutboundStream, pending: Pending, reply: Reply): void {
     if (stream.ended) return
     pending.replies.push(reply)
+    // Only the first reply starts a flush. Later ones go out with it, or when the stream is writable again.
     if (pending.replies.length === 1) void this.#flush(stream, pending)
   }
 

@@ -162,6 +162,7 @@ export class SessionLog {
       openedWallMs,
     }
     const at = { session: sessionKey(namespace, id), instance: instanceKey(namespace, identity) }
+    // `holder` is the instance record of the session that has this instance name now, if there is one.
     const holder = this.#get(at.instance)
     this.#refuseReturn(joining, holder)
     this.#refuseDelayed(joining, holder)
@@ -214,6 +215,7 @@ export class SessionLog {
     if (!kv) throw this.#endedSessionError(namespace, identity)
     const before = decodeRecord('session', kv.value)
     checkOwner(before, identity, secret)
+    // A lower attempt number marks a delayed hello: the process has already connected again.
     if (attempt > 0 && attempt < (before.attempt ?? 0)) throw newerStream()
     const member = this.#member.status().identity.memberId
     const counted = attempt > 0 ? { attempt } : {}
@@ -248,6 +250,7 @@ export class SessionLog {
     const key = instanceKey(joining.namespace, joining.identity)
     const kv = this.#get(key)
     const known = kv && decodeRecord('instance', kv.value)
+    // The instance record is changed only if it still belongs to this session.
     if (!kv || known?.session !== String(id)) return { compares: [], success: [] }
     const record: InstanceRecord = { ...known, identity: joining.identity, ...this.#principalsOf(joining) }
     if (JSON.stringify(record) === JSON.stringify(known)) return { compares: [], success: [] }
@@ -300,6 +303,7 @@ const instanceKey = (namespace: string, { cluster, role, instance }: ProcessIden
 
 function putFinalState(namespace: string, finalState: FinalStateRecord): Operation {
   const { cluster, role, instance } = finalState.identity
+  // Lease 0 means no lease, so the final state outlives the session.
   return putOf(recordKey(namespace, 'lastword', cluster, role, instance), encodeRecord('lastword', finalState), 0n)
 }
 

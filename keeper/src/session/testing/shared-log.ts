@@ -149,6 +149,7 @@ function recordOf(name: string, publication: Publication, blobs: Map<string, Uin
   const { overlays = [], removed } = publication
   const variants = publication.variants ?? (removed ? [] : [{ value: publication.value }])
   const [cluster = '', role = ''] = name.split('/')
+  // By default the audience is the config's role. A config named `common` goes to the whole cluster.
   const labels: Record<string, string> = role === 'common' ? { cluster } : { cluster, role }
   const made = variants.map(({ overlays: matched = [], value, revision = 0 }) => {
     const hash = hashOf(value)

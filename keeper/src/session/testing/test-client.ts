@@ -157,6 +157,7 @@ function pushesOf(frames: readonly ServerFrame__Output[]): Push__Output[] {
 
 /** Wraps a serialized Push in a ServerFrame, as if the push had not been split into chunks. */
 function asPushFrame(push: Buffer): Buffer {
+  // Protobuf by hand: the tag of field 2 (`push`, length-delimited), the length as a varint, then the bytes.
   const length: number[] = []
   for (let rest = push.length; ; rest = Math.floor(rest / 128)) {
     length.push(rest >= 128 ? (rest % 128) | 128 : rest)

@@ -12,6 +12,7 @@ export const statusOf = (error: KeeperError): Required<Status> => ({
   message: error.message,
   detailsJson: Object.keys(error.details).length === 0 ? '' : JSON.stringify(error.details),
   retryable: retryableCodes.has(error.code),
+  // True if a newer stream of the same session fenced this one, rather than another process.
   streamReplaced: error.code === 'E_FENCED' && error.details.by === 'attachment',
 })
 

@@ -29,9 +29,11 @@ function isAtLimit(text: string): boolean {
 /** Returns a process's text with its secrets masked. */
 export function maskedText(text: string, masking: Masking): string {
   if (masking instanceof KeeperError) return `hidden, because it may hold a secret: ${masking.message}`
+  // A truncated text may end with the first part of a secret, which must be masked too.
   return masking ? masking.text(text, isAtLimit(text)) : text
 }
 
+/** Matches a JSON string or number. */
 const jsonToken = /"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g
 
 /** Masks JSON token by token, so that the result is valid JSON and large numbers keep their digits. */

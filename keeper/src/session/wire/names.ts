@@ -3,6 +3,7 @@
 import { KeeperError } from '../../base/errors.js'
 import type { SessionLimits } from './options.js'
 
+/** Control characters, lone surrogates, and the Unicode line and paragraph separators. */
 const control = /[\p{Cc}\p{Cs}\u2028\u2029]/u
 
 const bytesOf = (text: string): number => Buffer.byteLength(text)

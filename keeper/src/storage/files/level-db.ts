@@ -37,6 +37,7 @@ export class LevelDb implements RawDb {
   readonly #options: LevelDbOptions
   readonly #tables: TableVerifier
   readonly #batches = new BatchMemory()
+  /** The open database, or the E_CORRUPT error that every call throws until `renew`. */
   #opened: Database | KeeperError
 
   private constructor(folder: string, options: LevelDbOptions, tables: TableVerifier, found: Database | KeeperError) {
@@ -156,6 +157,7 @@ const discardPathOf = (folder: string): string => `${folder}.damaged`
 
 /** Rejects with E_DATA_LOCKED if another process has the database open. Does not modify it. */
 async function refuseLocked(folder: string): Promise<void> {
+  // `errorIfExists` makes the open fail after LevelDB has tried the lock, and before it reads any table.
   const probe = new Level(folder, { errorIfExists: true })
   try {
     await probe.open()

@@ -139,6 +139,10 @@ export class LevelDisk implements RawDisk {
     return bytes === 0 ? this.#ballast.remove() : this.#ballast.growTo(bytes)
   }
 
+  /**
+   * Grows the reserve until it covers LevelDB's write-ahead logs plus a write of `next` bytes. Returns false, and does
+   * not grow it, if fewer than `leave` bytes would stay free.
+   */
   async reserve({ next, leave }: { next: number; leave: number }): Promise<boolean> {
     const { reserveStepBytes: step, reserveOverhead } = limits
     const needed = (await writeAheadBytes(this.#path('state'))) + next

@@ -31,6 +31,7 @@ function* logRecords(log: Buffer): Generator<Buffer> {
   let parts: Buffer[] = []
   for (let at = 0; at + LOG_HEAD_BYTES <= log.length; ) {
     const leftInBlock = LOG_BLOCK_BYTES - (at % LOG_BLOCK_BYTES)
+    // A header is a checksum (4 bytes), the length (2) and the type (1). Type 0 marks padding up to the block's end.
     const [length, type] = [log.readUInt16LE(at + 4), log.readUInt8(at + 6)]
     if (leftInBlock < LOG_HEAD_BYTES || type === 0) {
       at += leftInBlock
@@ -131,6 +132,7 @@ const masked = (sum: number): number => (((sum >>> 15) | (sum << 17)) + 0xa282ea
 /** Yields the values of a block. `typed` ends with the block's type byte. */
 function* blockValues(typed: Buffer): Generator<Buffer> {
   const [bytes, type] = [typed.subarray(0, -1), typed.readUInt8(typed.length - 1)]
+  // Block type 1 is compressed with Snappy. The block ends with its 4-byte restart offsets, and their count.
   const block = type === 1 ? uncompressed(bytes) : bytes
   if (block.length < 4) throw new KeeperError('E_CORRUPT', 'its index ends early')
   const restarts = block.readUInt32LE(block.length - 4)
@@ -167,6 +169,7 @@ function uncompressed(bytes: Buffer): Buffer {
   return whole
 }
 
+/** A tag value below 60 is the length minus one. 60 to 63 mean that this number follows in 1 to 4 bytes. */
 const literalLength = (given: number, reader: ByteReader): number =>
   (given < 60 ? given : littleEndian(reader, given - 59)) + 1
 

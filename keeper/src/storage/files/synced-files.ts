@@ -14,6 +14,7 @@ export class InPlaceFile {
   }
 
   static async open(path: string): Promise<InPlaceFile> {
+    // With O_DSYNC each write is durable by itself, which saves a separate fdatasync call.
     return new InPlaceFile(await open(path, constants.O_RDWR | (platform.syncsOnWrite ? constants.O_DSYNC : 0)))
   }
 

@@ -107,6 +107,7 @@ export class Blobs {
     const key = hashBytes(hash)
     const old = this.#manifest(key)
     if (old?.whole) return
+    // An incomplete upload of the same blob is discarded.
     if (old) this.delete(hash)
     const keys = pieces.map(hashBytes)
     const bytes = this.#bytesOfPieces(keys)
@@ -168,6 +169,7 @@ export class Blobs {
   #addToSum({ hash, chunk, bytes }: BlobPut): void {
     const known = chunk === 0 ? { sum: createHash('sha256'), next: 0 } : this.#sums.get(hash)
     this.#sums.delete(hash)
+    // A chunk out of order drops the running hash. `#sumOf` then reads all chunks from the table.
     if (known?.next !== chunk) return
     known.sum.update(bytes)
     known.next++

@@ -119,6 +119,7 @@ function writeCommand<K extends Kind>(to: ByteWriter, command: Command, body: Bo
   const id = command.requestId
   to.boolean(id !== undefined)
   if (id) to.int64(BigInt.asIntN(64, id.session)).uint(id.sequence).uint(id.lowWater)
+  // `kinds` lists `clusterVersion` twice. `lastIndexOf` skips the reserved code 7, and writes code 8.
   to.text(command.principal).byte(kinds.lastIndexOf(body.kind))
   const codec: BodyCodec<K> = bodies[body.kind as K]
   codec.write(to, body)
@@ -185,7 +186,7 @@ export function encodeForBatch(commands: readonly Command[]): EncodedCommands {
   return { count: commands.length, bytes: to.finish() }
 }
 
-/** Converts the output of `encodeCommand` for `joinBatch`. */
+/** Converts the output of `encodeCommand` for `joinBatch`. It drops the format byte, which a batch has only once. */
 export const inBatch = (encoded: Uint8Array): EncodedCommands => ({ count: 1, bytes: encoded.subarray(1) })
 
 /** The data of one entry. The caller must check that it fits `entryBytesMax`. */
@@ -205,6 +206,7 @@ export const encodeBatch = ({ commands, ...stamps }: CommandBatch): Buffer =>
 export function openBatch(bytes: Uint8Array): EncodedCommands {
   const from = new ByteReader(bytes)
   expectFormat(from)
+  // Skip the timestamp and the seed.
   from.uint()
   from.int64()
   const count = from.uint()

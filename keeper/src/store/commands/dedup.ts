@@ -158,6 +158,7 @@ export class Dedup {
   /** The row that has the result of `sequence`, or the last one before. */
   #rowAt(session: Buffer, sequence: number): { first: number; end: number; bytes: Buffer } | undefined {
     const row = this.#tables.dedupResults.floor(resultKey(session, sequence))
+    // A key starts with the 8 bytes of its session id. The nearest lower row may belong to another session.
     if (!row || session.compare(row.key, 0, 8) !== 0) return undefined
     const first = readNumber(row.key, 8)
     return { first, end: first + resultsIn(row.value), bytes: row.value }
@@ -225,6 +226,7 @@ export class Dedup {
     let oldest: Buffer | undefined
     this.#tables.dedupOrder.scan(EMPTY, undefined, (page, slot) => {
       const key = Buffer.from(keyView(page, slot))
+      // The session id follows the 8 bytes of the entry index. Returning true continues the scan.
       if (current.every((byte, at) => byte === key[8 + at])) return true
       oldest = key
       return false

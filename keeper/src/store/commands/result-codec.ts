@@ -12,6 +12,7 @@ const RESULT_FORMAT = 1
  * encoded as their count and the first revision.
  */
 const RUN_FORMAT = 2
+/** Indexed by the format byte. No format has the code 0. */
 const formats = [undefined, RESULT_FORMAT, RUN_FORMAT] as const
 const kinds = ['put', 'delete', 'range', 'txn', 'leaseGrant', 'leaseRevoke'] as const
 
@@ -44,6 +45,7 @@ export function resultsIn(bytes: Uint8Array): number {
 export function decodeResult(bytes: Uint8Array, at = 0): CommandResult {
   const from = new ByteReader(bytes)
   if (readCode(from, formats, 'result format') === RUN_FORMAT) {
+    // Skip the count. The run's results have consecutive revisions.
     from.uint()
     return { ok: true, revision: from.uint() + at, succeeded: true, results: [{ kind: 'put' }] }
   }

@@ -54,6 +54,7 @@ export function deleteStep(
   if (!isAlone || operation?.kind !== 'delete' || !operation.rangeEnd || operation.prevKv) return undefined
   expectKey(operation.key)
   const range = keyRange(operation)
+  // A delete that fits one revision runs normally. One that began in steps also ends in steps.
   if (!isContinuation && keyspace.fits(range, REVISION_MAX)) return undefined
   const deleted = keyspace.deleteFirst(range, change, STEP).length
   return { kind: 'delete', deleted, prevKvs: [], ...(keyspace.read(range, 1).length > 0 && { more: true }) }

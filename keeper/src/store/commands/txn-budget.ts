@@ -38,6 +38,7 @@ export class TxnBudget {
 
 const LEASE_BYTES = 9
 
+/** The size of a protobuf varint field: one byte for the tag, and one for every 7 bits of the number. */
 const fieldBytes = (number: number): number => (number < 0x80 ? 2 : 1 + fieldBytes(Math.floor(number / 0x80)))
 
 /** The refusal of a transaction. */

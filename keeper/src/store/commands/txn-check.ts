@@ -105,6 +105,7 @@ function addPut(key: string, written: Written): void {
 class IntervalSet {
   readonly ranges: KeyRange[] = []
 
+  /** Adds a range, and merges it with all that it overlaps or touches. A `high` of undefined means no upper bound. */
   add(range: KeyRange): void {
     if (range.high !== undefined && compareBytes(range.low, range.high) >= 0) return
     const from = this.#firstEndingFrom(range.low)

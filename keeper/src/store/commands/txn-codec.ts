@@ -149,6 +149,7 @@ function readRange(from: ByteReader): RangeRequest {
   if (flags & 4) range.sortTarget = readCode(from, sortTargets, 'sort target')
   if (flags & 8) range.sortOrder = readCode(from, sortOrders, 'sort order')
   filters.forEach((name, at) => {
+    // Bits 4 to 7 say which of the `filters` are present, in the order of that list.
     if (flags & (16 << at)) range[name] = readInteger(from)
   })
   return range

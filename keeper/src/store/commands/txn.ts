@@ -82,6 +82,7 @@ const executors: Executors = {
     budget?.expectDelete(keyspace, range)
     const prevKvs: KeyValue[] = []
     let deleted = 0
+    // `deleteFirst` takes a bounded batch, so a large range needs several rounds.
     for (let gone = keyspace.deleteFirst(range, change); gone.length > 0; gone = keyspace.deleteFirst(range, change)) {
       deleted += gone.length
       budget?.replaced(gone, true)
@@ -111,6 +112,7 @@ const executors: Executors = {
 
 /** Throws for a read of a past revision inside a transaction. History is on disk, and apply never waits for it. */
 function refusePastRead(revision: number, keyspace: KeyspaceState): void {
+  // A compacted or future revision gets its own error first.
   keyspace.expectReadable(revision)
   throw new KeeperError('E_UNSUPPORTED', `a transaction in the log reads the newest versions, not revision ${revision}`)
 }

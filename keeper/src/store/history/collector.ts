@@ -88,6 +88,7 @@ export class Collector {
     const lastPart = deletes.at(-1)
     if (!lastPart) return undefined
     this.#nextPart = after(lastPart)
+    // `#collected` does not advance, because the chunks of these parts are still on disk.
     return { upTo: this.#collected, deletes }
   }
 

@@ -76,6 +76,7 @@ class GrowingChunk implements HistoryChunk {
     if (anyPointed(events)) this.#pointed.push(this.end)
     const begin = this.#to.length
     const bytesBefore = this.bytes
+    // A placeholder for the record's length, which is patched below.
     this.#to.uint32(0)
     if (packed?.length) this.#appendParts([...packed, packPart(events)])
     else writeHistory(this.#to, events)
@@ -97,6 +98,7 @@ class GrowingChunk implements HistoryChunk {
 
   record(revision: number): Buffer {
     const at = revision - this.first
+    // The first record starts after the chunk's format byte.
     const begin = (at === 0 ? 1 : (this.#ends[at - 1] as number)) + LENGTH_BYTES
     return this.#to.finish().subarray(begin, this.#ends[at])
   }

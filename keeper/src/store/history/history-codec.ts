@@ -112,6 +112,7 @@ export function writeHistory(to: ByteWriter, events: readonly Event[]): void {
 export function readChunk(chunk: Uint8Array): Buffer[] {
   const from = new ByteReader(chunk)
   const format = from.byte()
+  // A lone record counts as a chunk of one revision.
   if (format === HISTORY_FORMAT) return [Buffer.from(chunk.buffer, chunk.byteOffset, chunk.length)]
   if (format !== CHUNK_FORMAT) throw new KeeperError('E_DATA_VERSION', `history has format ${format}`)
   const records: Buffer[] = []
@@ -142,6 +143,7 @@ export const anyPointed = (events: readonly Event[]): boolean =>
 function keysEnded(record: Uint8Array, sparse: boolean): Buffer[] {
   const from = new ByteReader(record)
   const keys: Buffer[] = []
+  // An index record has no events. They are in the revision's parts.
   if (from.byte() === INDEX_FORMAT) return keys
   for (let left = from.uint(); left > 0; left--) {
     const flags = from.byte()

@@ -19,6 +19,7 @@ const MARK_BYTES = 1024 * 1024
 
 export class HistoryMeter {
   readonly #prefix: Buffer
+  /** Keyspace and revision → the running total at that revision. */
   readonly #marks: PagedMap
   #total: number
   #base: number

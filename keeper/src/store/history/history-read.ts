@@ -262,6 +262,7 @@ export async function* eventsSince(
   range: KeyRange,
 ): AsyncGenerator<readonly Event[]> {
   const to = past().keyspace.revision
+  // Revision 1 is the empty store, so the first events are at revision 2.
   for (let next = Math.max(from, 2); next <= to; ) {
     if (next < past().keyspace.compacted) throw missing(past().keyspace, next)
     const here = past().history.record(next)

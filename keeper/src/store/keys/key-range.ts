@@ -88,6 +88,7 @@ const orders: Record<NonNullable<RangeRequest['sortTarget']>, (left: KeyValue, r
 }
 
 function keepWanted(kvs: readonly KeyValue[], request: RangeRequest): KeyValue[] {
+  // As in etcd, a bound of 0 means no filter. A `limit` of 0 likewise means no limit.
   const wanted = filters.filter(([name]) => request[name] !== undefined && request[name] !== 0)
   return kvs.filter((kv) => wanted.every(([name, passes]) => passes(kv, request[name] as number)))
 }

@@ -220,6 +220,7 @@ export class KeyspaceState {
     change.eventBytes += eventBytes(event)
   }
 
+  /** Moves a key from one lease to another in the lease tables. 0n means no lease. */
   #moveLease(key: Uint8Array, from: bigint, to: bigint): void {
     if (from === to) return
     if (from !== 0n) {

@@ -16,7 +16,7 @@ interface RecordStep {
   readonly old: Buffer | undefined
 }
 
-/** Undo steps of the command that runs. */
+/** Undo steps of the command that runs. A step is a changed record, or a function that undoes its own changes. */
 export type Journal = (RecordStep | (() => void))[]
 
 /** Undoes all changes, newest first. */

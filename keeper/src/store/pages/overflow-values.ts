@@ -112,6 +112,7 @@ export class OverflowValues {
   #evict(ids: readonly number[]): void {
     if (ids.length > 0) this.#source?.begin()
     for (const id of ids) {
+      // A value is missing here if it was dropped while the flush ran.
       const value = this.#inMemory.get(id)
       if (value) this.#onDisk.set(id, value.length)
       this.#inMemory.delete(id)

@@ -50,6 +50,7 @@ function readVarint(bytes: Buffer, at: number): number {
   for (let shift = 0, from = at; ; shift += 7, from++) {
     const byte = bytes[from] as number
     value |= (byte & 0x7f) << shift
+    // The negated test also ends the loop past the end of a damaged page, where `byte` is undefined.
     if (!(byte >= 0x80)) return value
   }
 }
@@ -221,7 +222,7 @@ export function readPage(id: number, stored: Uint8Array): Page {
 
 const DOUBLING_BYTES_MAX = 4 * 1024
 
-/** Room to grow, so that not every insert copies: a small page doubles, a large one gets a little. */
+/** Room to grow. A small page rounds up to a power of two. A large one gains about 1/16, in steps of 256 bytes. */
 const capacityFor = (bytes: number): number =>
   bytes <= DOUBLING_BYTES_MAX ? 1 << (32 - Math.clz32(bytes - 1)) : (bytes + (bytes >>> 4) + 511) & ~255
 

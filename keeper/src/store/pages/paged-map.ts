@@ -211,6 +211,7 @@ export class PagedMap {
   count(low: Uint8Array, high: Uint8Array | undefined): number {
     if (this.#directory.empty) return 0
     const at = this.#directory.locate(low)
+    // The count starts negative, to cancel the first page's records below `low`.
     let total = -lowerBound(this.#directory.at(at), low)
     this.#directory.visit(at, (page) => {
       const end = slotsBelow(page, high)

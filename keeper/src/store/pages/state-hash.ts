@@ -8,6 +8,7 @@
 let laneA = 0
 let laneB = 0
 
+/** Mixes one word into both lanes. Lane A is MurmurHash3's 32-bit round. All members must compute the same result. */
 function mix(word: number): void {
   let k = Math.imul(word, 0xcc9e2d51)
   k = (k << 15) | (k >>> 17)

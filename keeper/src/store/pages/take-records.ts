@@ -23,6 +23,7 @@ export function takeRecords(
 ): TakenRecord[] {
   const taken: TakenRecord[] = []
   let { bytes } = most
+  // The callback returns the slot at which the removal in this page stops. Returning `from` ends the whole removal.
   map.drop(low, high, (page, from, end) => {
     const to = Math.min(end, from + most.keys - taken.length)
     if (to === from) return from

@@ -100,6 +100,7 @@ export class TestStore {
     await this.store.load(this.index, this.term, this.disk.all())
   }
 
+  /** Returns the events from revision `from` on. In etcd's notation, the default range covers all keys. */
   async events(from: number, key = '\0', rangeEnd = '\0', keyspace: Keyspace = 'user'): Promise<Event[]> {
     const all: Event[] = []
     const range = { key: encodeText(key), rangeEnd: encodeText(rangeEnd) }

@@ -22,6 +22,7 @@ export interface ModelEvent {
 export class Model {
   revision = 1
   compacted = 0
+  /** Indexed by revision. Index 0 is unused, and revision 1 is the empty store. */
   readonly states: ModelState[] = [new Map(), new Map()]
   readonly events: ModelEvent[] = []
 

@@ -8,7 +8,7 @@ import { type Acl, type Identity, Permission } from './types.js'
 /** `world:anyone:cdrwa` */
 export const openAcl: Acl = [{ scheme: 'world', id: 'anyone', permissions: Permission.all }]
 
-/** True if the ACL gives any of the `permissions` to any of the identities. */
+/** True if the ACL gives any of the `permissions` to any of the identities. A `super` identity passes every ACL. */
 export const permits = (acl: Acl, permissions: number, identities: readonly Identity[]): boolean =>
   acl.some((entry) => (entry.permissions & permissions) !== 0 && covers(entry, identities)) ||
   identities.some(({ scheme }) => scheme === 'super')
@@ -22,6 +22,7 @@ const covers = (entry: Identity, identities: readonly Identity[]): boolean =>
 function isInNetwork(address: string, network: string): boolean {
   const [host, range] = [parseNetwork(address), parseNetwork(network)]
   if (!host || !range) return false
+  // `/0` matches every address. It needs its own test, because JavaScript treats a shift by 32 as a shift by 0.
   return range.bits === 0 || (host.address ^ range.address) >>> (32 - range.bits) === 0
 }
 

@@ -35,6 +35,7 @@ export function executeTree(action: TreeAction, state: State, change: Change): T
   const { tree } = state
   switch (action.kind) {
     case 'open': {
+      // Lease id 0n lets the store choose the id, which also becomes the session id.
       const { id, ttlSeconds } = state.system.keyspace.grant(0n, action.ttlSeconds, change)
       tree.putSession(id, { attachment: 1, timeoutMs: action.timeoutMs, passwordHash: action.passwordHash })
       const attached = { session: id, attachment: 1 }
@@ -139,6 +140,7 @@ function applyRequest(
   const written: Written[] = []
   for (const operation of operations) {
     const result = applyOperation(operation, writer, step)
+    // A number is a ZooKeeper error code. The whole request fails, and takes no zxid.
     if (typeof result === 'number') {
       rollback(journal)
       events.length = eventsBefore
@@ -153,6 +155,7 @@ function applyRequest(
 }
 
 function begin(storeEpoch: number, { tree, system }: State, change: Change): void {
+  // A zxid of 0 means that the tree is unused. It gets the nodes that a new ZooKeeper has.
   if (tree.zxid === 0) {
     const empty = newZnode(0, 0, openAcl)
     const readOnly = [{ scheme: 'world', id: 'anyone', permissions: Permission.read }]
@@ -171,6 +174,7 @@ function begin(storeEpoch: number, { tree, system }: State, change: Change): voi
   tree.saveCounters()
 }
 
+/** Deletes the subtrees leaf by leaf, at most `zkStepNodes` nodes. A larger subtree needs another command. */
 function clear(paths: readonly string[], step: Step): void {
   let left: number = limits.zkStepNodes
   for (const path of paths) for (; left > 0 && step.tree.node(path); left--) deleteLeaf(step.tree.leafOf(path), step)

@@ -53,6 +53,7 @@ export function writeZnode(to: ByteWriter, node: Znode): ByteWriter {
   writeVersion(to, node.version)
   writeVersion(to, node.aversion)
   to.uint(node.creates).uint(node.children)
+  // Plus one, because null data has the length −1.
   to.uint(node.dataLength + 1)
   if (node.lifetime === 'ephemeral' || node.origin === 'bridge') to.int64(node.owner)
   if (node.lifetime === 'ttl') to.uint(node.ttlMs)
@@ -84,6 +85,7 @@ export function readZnode(from: ByteReader): Znode {
 
 function writeOperation(to: ByteWriter, operation: TreeOperation): ByteWriter {
   to.byte(operations.indexOf(operation.kind))
+  // ZooKeeper's error codes are negative.
   if (operation.kind === 'refused') return to.uint(-operation.code)
   to.text(operation.path)
   if (operation.kind === 'create') {

@@ -78,6 +78,7 @@ export function importNodes(nodes: readonly ImportedZnode[], root: string, step:
       )
     if (!old) {
       // Below `root` the parent was imported too, so its `creates` counter already includes this child.
+      // `path` and `root` lie on one branch, so their lengths say which is deeper.
       if (path.length > root.length) addChild(parent, path, node, data, step)
       else createIn(parent, path, node, data, step)
     } else if (path.length >= root.length || old.origin === 'ancestor') {

@@ -63,6 +63,7 @@ export function setAcl(path: string, node: Znode, acl: Acl, step: Step): void {
   step.tree.put(path, Object.assign(node, { aversion: nextVersion(node.aversion), acl }))
 }
 
+/** A wanted version of −1 matches any version. */
 const matches = (wanted: number, version: number): boolean => wanted === -1 || wanted === version
 
 /** Increments a 32-bit version. It skips −1, which means any version. */

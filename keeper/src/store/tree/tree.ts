@@ -40,6 +40,7 @@ function keyOf(path: string): Buffer {
 /** Returns a node's key in the index by owning session. Containers and TTL nodes are listed under the owner 0. */
 const ownerKey = (owner: bigint, path: string): Buffer => Buffer.concat([idBytes(owner), Buffer.from(path)])
 
+/** The key range of a session's ephemeral nodes. Without a session it covers all owners except 0. */
 const ownerRange = (session: bigint | undefined): [low: Buffer, high: Buffer | undefined] =>
   session === undefined ? [idBytes(1n), undefined] : [idBytes(session), idBytes(session + 1n)]
 
@@ -113,6 +114,7 @@ export class Tree implements TreeReader {
       if (count !== undefined) this.#ephemeralCounts.set(session, count + difference)
     }
     add(by)
+    // The counts are not in a table, so the journal needs its own step to undo this on a rollback.
     this.#tables.treeOwners.journal.push(() => add(-by))
   }
 
@@ -185,6 +187,7 @@ export class Tree implements TreeReader {
   /** A node without children below `path`, or `path` itself if it has none. */
   leafOf(path: string): string {
     const folder = folderOf(path)
+    // The last key of a subtree is a leaf, because the keys of a node's children sort after its own.
     const last = this.#tables.treeNodes.floor(prefixEnd(Buffer.from(folder)) as Buffer)?.key.toString()
     return last?.startsWith(folder) ? last.replace('\0', '') : path
   }

@@ -95,6 +95,7 @@ export class LocalNetwork {
     })
   }
 
+  /** Refuses a parcel from a sender's old process once one from its newer process has arrived, as `Transport` says. */
   #accepts(parcel: Parcel, incarnation: number): boolean {
     const path = `${parcel.from}>${parcel.to}`
     if (incarnation < (this.#newestDelivered.get(path) ?? 0)) return false

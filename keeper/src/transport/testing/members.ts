@@ -35,6 +35,7 @@ export class RecordingReceiver implements PeerReceiver {
   displacedWith = ''
   takeSnapshot: (records: AsyncIterable<StateRecord>) => Promise<void> = async () => {}
 
+  /** The `commit` value of each message received; −1 for a message that is not a Raft message. */
   get commits(): number[] {
     return this.heard.map((message) => (message.kind === 'raft' ? message.message.commit : -1))
   }

@@ -37,6 +37,7 @@ function roundUp(value: number): number {
 
 /** Charts on one time axis, with lines at config revisions and starts, and one cursor for all. */
 export function Charts({ points, metric, changes, lagMeasured, startsMs }: Details['series']): VNode {
+  // The index of the selected point. Without one, the newest point is shown.
   const [cursor, setCursor] = useState<number>()
   const last = points.length - 1
   const shown = points[cursor ?? last] ?? points[last]

@@ -57,6 +57,7 @@ function linkedText({ kind, text, names }: TimelineEvent): ComponentChildren {
   // Extract the role, because a link to a process that is gone needs its full path.
   const role = / of ([^\s,:/]+\/[^\s,:/]+)/.exec(kind.startsWith('process-') ? '' : text)?.[1]
   return text.split(/([\s,:]+)/).map((word) => {
+    // A name with a slash is a config, a role or a path. A name without one may be an instance.
     if (!names.includes(word)) return word
     if (word.includes('/')) return configKinds.includes(kind) ? configLink(word) : word
     return processKinds.includes(kind) ? processLink(role ? `${role}/${word}` : word) : word

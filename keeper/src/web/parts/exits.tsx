@@ -88,6 +88,7 @@ const exitView = (
 export function Exits({ path, version }: { readonly path: string; readonly version: string }): VNode | null {
   const { data, error } = useDetail('exits', { name: path }, version)
   const [showsAll, setShowsAll] = useState(false)
+  // `missing` has one sentence for each part of the data that could not be read.
   const { exits = [], missing = [] } = data ?? {}
   if (exits.length + missing.length === 0 && (!error || error.status === 404)) return null
   const lastUnplanned = exits.find(({ planned }) => !planned)

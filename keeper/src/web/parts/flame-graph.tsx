@@ -67,6 +67,7 @@ export function FlameGraph(props: Props): VNode {
   const { tree, chosen, onChoose } = props
   const canvas = useRef<HTMLCanvasElement>(null)
   const [zoomed, setZoom] = useState(tree.root)
+  // New data makes a new tree, which does not contain the call that was zoomed.
   const zoom = tree.calls.includes(zoomed) ? zoomed : tree.root
   useLayoutEffect(() => {
     if (canvas.current) paint(canvas.current, zoom, props)

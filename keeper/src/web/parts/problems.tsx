@@ -75,6 +75,7 @@ const changedSince = (change: Change, hung: readonly string[] = []): VNode => (
 /** One row for each problem: what, since when, what changed before, what to do. */
 export function Problems({ problems }: { readonly problems: readonly Problem[] }): VNode | null {
   if (problems.length === 0) return null
+  // An `unread` problem means that a part of the cluster's state could not be read.
   const isIncomplete = problems.some(({ kind }) => kind === 'unread' || kind === 'no-leader')
   return (
     <div class="asks">

@@ -38,7 +38,10 @@ export const when = (ms: number): VNode =>
     <span class="dim">{t('not recorded')}</span>
   )
 
-/** Shows when a process started. If it has no session and is not running, it shows the last state change instead. */
+/**
+ * Shows when a process started. If it has no session and is not running, it shows the last state change instead.
+ * `member` names the keeper that has the session, so it is empty without a session.
+ */
 export const startOf = ({ member, state, startedUnixMs }: ProcessRow): VNode => (
   <>
     {t(member || state === 'running' ? 'started' : 'last change')} {when(startedUnixMs)}

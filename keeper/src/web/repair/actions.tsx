@@ -128,9 +128,11 @@ function usePermission(action: ActionName, target: string): Details['permission'
   return answers[key]
 }
 
+/** Returns undefined while there is no answer, '' if the action is allowed, and otherwise the reason for refusal. */
 function refusalOf(permission: Details['permission'] | undefined): string | undefined {
   const lacks = permission?.lacks
   if (!lacks) return permission && ''
+  // An empty name stands for all names.
   return lacks.name
     ? t('You lack the permission {0} on {1}.', lacks.permission, lacks.name)
     : t('You lack the permission {0} on all names.', lacks.permission)

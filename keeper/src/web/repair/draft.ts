@@ -30,6 +30,7 @@ export function merged({ base, text }: Draft, live: LiveFile): string | undefine
   const [mine, theirs] = [text, editorText(live)].map((after) => patchOf(original, after, 0))
   if (!mine || !theirs) return undefined
   const hunks = [...mine.hunks, ...theirs.hunks].sort((a, b) => a.oldStart - b.oldStart)
+  // A pure insertion has no old lines. It counts as one, so that two insertions at the same place conflict.
   const overlaps = hunks.some(
     ({ oldStart, oldLines }, at) =>
       (hunks[at + 1]?.oldStart ?? Number.POSITIVE_INFINITY) < oldStart + Math.max(1, oldLines),

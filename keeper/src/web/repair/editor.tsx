@@ -62,6 +62,7 @@ function usePlan(name: string, draft: Draft | undefined, lastChange: number): Lo
     if (isWanted()) setPlanned({ ...loaded, of: draft })
     return loaded.error && isRetryable(loaded.error) ? retryMs : undefined
   })
+  // A plan for an older draft is hidden, so that unchecked text cannot be published.
   return planned.of === draft ? planned : {}
 }
 
@@ -114,6 +115,7 @@ function Conflict({ name, draft, live, saveDraft }: ConflictProps): VNode {
 function FileEditor({ name, live, data: { summary, hold } }: Props & { readonly live: LiveFile }): VNode {
   const [edited, saveDraft] = useDraft(JSON.stringify(['draft', namespace, name, live.path]))
   const [result, setResult] = useState<ActionResult>()
+  // `edited` is undefined while the text equals the file that it was made from.
   const draft = edited ?? draftOf(live)
   const isBaseOutdated = live.revision !== draft.base.revision
   const { data: plan, error } = usePlan(name, isBaseOutdated ? undefined : edited, summary.lastChange)
@@ -134,6 +136,7 @@ function FileEditor({ name, live, data: { summary, hold } }: Props & { readonly 
         </button>
       </div>
     )
+  // Publishing needs a plan without a refusal (''), which changes at least one config.
   return (
     <div class="two">
       <section>

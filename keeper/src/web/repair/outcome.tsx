@@ -43,6 +43,7 @@ export function ActionForm({ name, request, title, isReady, onDone, children }: 
   const [reason, setReason] = useState('')
   const [sentId, setSentId] = useState('')
   const [work, follow] = useRequest<void>()
+  // An error belongs to the request that was sent. It disappears once the user changes the request.
   const error = sentId === requestId ? work.error : undefined
   const isUncertain = error && isRetryable(error)
   // A release needs no reason, because the call Configs.Release records none.
@@ -81,6 +82,7 @@ export function outcomeOf({ parked, changed, revision }: ActionResult): VNode {
         <ActionButton name="approve" target={parked} />
       </div>
     )
+  // `changed` is undefined for an action that does not report it.
   if (changed === false) return <p role="status">{t('Nothing had to change.')}</p>
   return (
     <div>

@@ -8,7 +8,10 @@ import { stateWord, t } from '../words.js'
 export const diagnosticText = ({ pointer, message }: Diagnostic): string =>
   pointer ? `${pointer}: ${message}` : message
 
-/** Shows what a change would do. It may affect more configs than the one that the user selected. */
+/**
+ * Shows what a change would do. It may affect more configs than the one that the user selected. Names that begin with
+ * `_` are Keeper's own files, such as role files, and are shown without a count of processes.
+ */
 export const planView = ({ refusal, diagnostics, deltas, total, guards }: Plan): VNode => (
   <div class="plan">
     {refusal && !diagnostics.some(({ severity }) => severity === 'error') && <p class="wrong">{refusal}</p>}

@@ -24,6 +24,7 @@ export function TextField({ label, text, diagnostics, onInput }: Props): VNode {
   useLayoutEffect(() => area.current?.focus({ preventScroll: true }), [])
   const onScroll = (): void => layer.current?.style.setProperty('top', `${-(area.current?.scrollTop ?? 0)}px`)
   const goTo = ({ line, column }: Diagnostic): void => {
+    // The character offset of the diagnostic. Lines and columns count from 1, and each line ends with a newline.
     const at = lines.slice(0, line - 1).reduce((sum, one) => sum + one.length + 1, Math.max(0, column - 1))
     area.current?.focus()
     area.current?.setSelectionRange(at, at)

@@ -13,7 +13,7 @@ import { bytes, count, milliseconds, percent, person, t } from '../words.js'
 
 type Props = ViewProps<'config'> & { readonly entries: readonly HistoryEntry[] }
 
-/** The two revisions to compare: those in the URL, or else the newest and the one before it. */
+/** The two revisions to compare: those in the URL, or else the newest and the one before it. 0 means none. */
 function compared({ query, entries }: Props): { from: number; to: number } {
   const to = Number(query.to) || (entries[0]?.revision ?? 0)
   return { to, from: Number(query.from) || (entries.find(({ revision }) => revision < to)?.revision ?? 0) }
@@ -122,6 +122,7 @@ export function History(props: Props): VNode {
         onChange={() => setQuery({ to, [side]: revision })}
       />
     )
+  // `Figures` needs samples, which exist only in the default namespace. An empty `namespace` means that one.
   return (
     <section>
       {(namespace || 'default') === 'default' && <Figures name={name} />}

@@ -85,6 +85,7 @@ const pathOf = ({ cluster, role, instance }: LedgerRow): string => `${cluster}/$
 /** Lists the processes that have not applied the live value. */
 function exceptionTable({ progress, exceptions }: Props['data']): VNode {
   const unknown = progress.groups.find(({ standing }) => standing === 'unknown')?.count ?? 0
+  // The processes that the table omits, not counting those whose state is unknown.
   const more = progress.processes - progress.applied - unknown - exceptions.length
   return (
     <>

@@ -77,6 +77,7 @@ function configTable({ instance, role, labels }: ProcessRow, configs: readonly L
 export function Process({ name, data }: ViewProps<'process'>): VNode {
   const { matches, problems, summary } = data
   const [process] = matches
+  // A process that is gone still has details if `name` is a full path, `cluster/role/instance`.
   if (!process)
     return (
       <>
@@ -102,6 +103,7 @@ export function Process({ name, data }: ViewProps<'process'>): VNode {
       </>
     )
   const { health, host, member } = process
+  // `member` is the keeper that has the process's session. A ZooKeeper client has no such session.
   const isZooKeeperNode = !member && process.labels.via === 'zookeeper'
   const facts = [
     [t('Role'), process.role],
@@ -199,6 +201,7 @@ function InstanceDetails({
   if (error?.status === 403) return <div>{errorLine(error)}</div>
   // `blocked`: its event loop is blocked. `away`: it is disconnected.
   const isHung = process?.condition === 'blocked' || process?.condition === 'away'
+  // `deployed` means that an agent runs the process. Exits are also shown for a process that is gone.
   return (
     <>
       {process && <Stack key={process.pid} path={path} isHung={isHung} />}

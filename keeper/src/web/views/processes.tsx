@@ -77,6 +77,7 @@ const mapCell = (role: string, zone: string | undefined, { counts, squares }: Ma
   </>
 )
 
+/** A table of roles by zones. The zone `*` is one column for all zones, and `-` has the processes without a zone. */
 const processMap = ({ zones, map }: LiveViews['processes']): VNode => (
   <table class="map">
     <thead>

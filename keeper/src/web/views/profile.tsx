@@ -26,6 +26,7 @@ async function download(id: string): Promise<void> {
 
 const growthOf = ({ cost, before }: FunctionTime): number => cost - before.cost
 
+/** The change of each function's cost since the baseline, in percentage points. A gain above 5 points stands out. */
 const growthColumn = (revision: number): Column<FunctionTime> => ({
   title: t('since {0}', `r${revision}`),
   class: 'num',
@@ -41,6 +42,7 @@ const growthColumn = (revision: number): Column<FunctionTime> => ({
 const formatOf = ({ heap, kind }: Stacks): ((amount: number) => string) =>
   kind === 'mutex' ? (us) => milliseconds(us / 1_000) : kind ? count : heap ? bytes : percent
 
+/** The headline of a profile. `comparedWith` is the revision before which the baseline was taken; 0 without one. */
 function summarySentence(
   profile: Stacks,
   { functions: [top], root }: CallTree,

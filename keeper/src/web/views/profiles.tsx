@@ -19,6 +19,7 @@ function TakeProfile({ action, label, target }: TakeProps): VNode {
   const take = async (): Promise<string | undefined> => {
     const { hash } = location
     const result = await act(action, { target, reason: '', allowLongPause: longPause !== undefined })
+    // Open the profile only if the user has not navigated away meanwhile.
     if (result.profile && location.hash === hash) location.hash = hrefOf('profile', result.profile)
     return result.longPause
   }

@@ -7,6 +7,7 @@ import { Table } from '../parts/table.js'
 import { Action, ActionButton, useLogin } from '../repair/actions.js'
 import { count, orDash, t } from '../words.js'
 
+/** Shows a count, and marks it as wrong only if it is below `wanted` even with the unknown processes added. */
 const countAgainstWanted = (have: number, wanted = 0, unknown = 0): VNode => (
   <span class={have + unknown < wanted ? 'wrong b' : ''}>
     {have + unknown < wanted && mark('wrong')}

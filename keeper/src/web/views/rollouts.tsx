@@ -32,6 +32,7 @@ export function rolloutState({
 }
 
 function activeRollout(rollout: Rollout): VNode {
+  // `errors` and `errorsOfOthers` are the error rates with and without the change. A negative rate is unknown.
   const { role, revision, have, processes, silent, errors, errorsOfOthers, reason } = rollout
   return (
     <section class="rollout" key={`${revision} ${role}`}>

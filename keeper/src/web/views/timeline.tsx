@@ -28,6 +28,7 @@ export function useEvents<Given extends QueryOf<'events'>>(
     )
     return () => clearTimeout(timer)
   }, [lastEvent])
+  // A page with `until` lies in the past, so new events do not reload it.
   return useDetail('events', filter, filter.until ? 0 : requested.lastEvent)
 }
 
@@ -62,6 +63,7 @@ const isReading = (): boolean =>
   scrollY > 40 || document.querySelector('.log:focus-within') !== null || getSelection()?.isCollapsed === false
 
 export function Timeline({ name, query, data: { summary } }: ViewProps<'summary'>): VNode {
+  // `name` is a revision such as `r44`, or empty. 0 means that none is chosen.
   const chosen = Number(name.replace('r', '')) || 0
   const { kind, q, process } = query
   const fold = query.every || chosen ? 'none' : 'loops'
