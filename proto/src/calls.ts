@@ -27,11 +27,13 @@ export const typedCalls: CallForm = {
   },
   writeResult(method, response) {
     const [field, , type] = methods[method]
+    // The response type is '' for a method that returns nothing.
     return type === '' || response === undefined ? {} : { [field]: fromPlain(type, response) }
   },
   readResult<M extends Method>(method: M, result: Result__Output) {
     const [field, , type] = methods[method]
     const { response } = result
+    // `response` is the name of the oneof field that is set.
     return response === field ? (toPlain(type, result[response]) as Responses[M]) : undefined
   },
 }
@@ -40,4 +42,5 @@ const allMethods = Object.keys(methods) as Method[]
 
 /** Returns the name of a call in either encoding; undefined if this version does not know it. */
 export const methodOf = ({ request, method }: Call__Output): Method | undefined =>
+  // A typed call names its oneof field in `request`. A JSON call has only `method`.
   allMethods.find((one) => (request ? methods[one][0] === request : one === method))

@@ -14,6 +14,7 @@ export function contentInName(value: string): string | undefined {
   // "-----BEGIN" in base64
   if (value.startsWith('LS0tLS1CRUdJTi')) return contentInName(Buffer.from(value, 'base64').toString('latin1'))
   if (/[\r\n]/.test(value)) return 'the text of a file'
+  // Base64 with padding. It may contain slashes, so it is tested before the value is split into path segments.
   if (/^[\w+/-]{22,}={1,2}\s*$/.test(value) && !existsSync(value)) return 'a key'
   const parts = value.split(/[/\\]/)
   // A path segment that looks random counts as a key, unless the path up to that segment exists.

@@ -93,6 +93,7 @@ export function partsOfChange({
 
 /** Builds a Push from changes that are already encoded, without the enclosing ServerFrame. */
 export function partsOfPush(storeEpoch: number, revision: number, changes: readonly Parts[]): Parts {
+  // Protobuf leaves out a field whose value is 0.
   const head = Buffer.from([
     ...(storeEpoch > 0 ? [PUSH_STORE_EPOCH, ...varint(storeEpoch)] : []),
     ...(revision > 0 ? [PUSH_REVISION, ...varint(revision)] : []),
@@ -127,6 +128,7 @@ export function partsOfChunk(
   return [Buffer.from([SERVER_FRAME_CHUNK, ...varint(inner.length + bytes), ...inner]), ...pieces]
 }
 
+/** Returns the bytes in [from, to) of the concatenated parts, without copying. */
 function viewsOf(parts: Parts, from: number, to: number): readonly Uint8Array[] {
   const found: Uint8Array[] = []
   let start = 0

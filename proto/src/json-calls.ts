@@ -54,6 +54,7 @@ const requests: JsonAdapters<Requests> = {
     },
     read({ answer, ...rest }) {
       if (typeof answer?.base64 === 'string') return { ...rest, logs: { ...answer, text: bytesOf(answer.base64) } }
+      // An answer of `true` only reports success.
       return typeof answer === 'object' ? { ...rest, usage: answer } : rest
     },
   },
@@ -76,6 +77,7 @@ const responses: JsonAdapters<Responses> = {
       const event = task && { ...task.event, configs: task.event.configs.length > 0 ? task.event.configs : undefined }
       return { fault, ask: ask?.id, question: ask && sparseQuestion(ask.question), ...task, event }
     },
+    // In JSON, the fields of an ask or a task lie at the top level, and `ask` is the ask's id.
     read: (work) => (work.question ? { ask: { ...work, id: work.ask } } : work.event ? { task: work } : work),
   },
 }

@@ -36,6 +36,7 @@ function writer(isExact: boolean): (type: string, value: unknown, path?: string)
   return function write(type, value, path = type) {
     const [fields, enumValues] = [messages[type], enums[type]]
     if (value === undefined || value === null) return undefined
+    // An unknown string becomes 0, the default value of the enum.
     if (enumValues) return Object.keys(enumValues).find((name) => enumValues[name] === value) ?? 0
     if (type === 'Scalar') return { [scalarFields[typeof value] ?? 'text']: checkedScalar(typeof value, value, path) }
     if (fields) return convertFields(fields, isWrapper(fields) ? { items: value } : value, path, write)
@@ -59,6 +60,7 @@ function checkedScalar(type: string, value: unknown, path: string): unknown {
     return max === undefined ? value : Math.min(max, Math.max(0, Math.round(value)))
   }
   if (type === 'bool' && typeof value !== 'boolean') throw typeError(path, 'true or false')
+  // The type is 'object' only when an object was given for a `Scalar`.
   if ((type === 'string' || type === 'object') && typeof value === 'object') throw typeError(path, 'a string')
   return type === 'string' ? String(value) : value
 }

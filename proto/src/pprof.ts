@@ -80,8 +80,10 @@ export function pprofOf(profile: Profile, wallType: 'wall' | 'cpu' = 'wall'): Bu
   const functions = frames.map(([plain, file, line, column], at) => {
     // pprof adds up functions by their names alone.
     const name = text(plain === '(anonymous)' ? `anonymous@${file}:${line}${column ? `:${column}` : ''}` : plain)
+    // A pprof Function: id, name, system name, file, first line. Ids start at 1.
     return message(at + 1, name, name, text(file), Math.max(0, line))
   })
+  // A pprof Location: id, mapping, address, and a Line with the function's id and the line number.
   const locations = frames.map(([, , line], at) => message(at + 1, [], [], message(at + 1, Math.max(0, line))))
   const perUnit = samples / (stacks.reduce((sum, [, value]) => sum + value, 0) || 1)
   // Each stack gets a share of `samples` in proportion to its value. Rounding the running sum keeps the total exact.
@@ -95,6 +97,7 @@ export function pprofOf(profile: Profile, wallType: 'wall' | 'cpu' = 'wall'): Bu
   })
   const comment = text(`keeper ${JSON.stringify(facts)}`)
   const [table, nanos] = [[...strings.keys()], durationMs * 1e6]
+  // The fields of pprof's Profile message, in the order of their numbers.
   const fields = [sampleTypes, sampleList, [], locations, functions, table, [], [], [], nanos, valueType, period]
   return gzipSync(encode(write, message(...fields, comment)))
 }

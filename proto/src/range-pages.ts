@@ -20,6 +20,7 @@ export async function* rangePages(
   for (let given = 0; ; ) {
     const page = await ask(next)
     yield page
+    // Revision 0 means the latest. Later pages use the revision of the first page.
     if (Number(revision) === 0) revision = page.revision
     given += page.kvs.length
     const last = page.kvs.at(-1)

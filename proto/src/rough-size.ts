@@ -3,6 +3,7 @@ const FIELD_BYTES = 12
 
 /** An upper bound on the encoded size of `message`. It lets senders fill frames without encoding twice. */
 export function roughSize(message: unknown): number {
+  // A UTF-16 code unit takes at most 3 bytes in UTF-8.
   if (typeof message === 'string') return FIELD_BYTES + 3 * message.length
   if (typeof message !== 'object' || message === null) return FIELD_BYTES
   if (ArrayBuffer.isView(message)) return FIELD_BYTES + message.byteLength

@@ -52,6 +52,7 @@ export async function tlsTrouble(
   files: TlsFiles | undefined,
   timeoutMs: number,
 ): Promise<string | undefined> {
+  // Without `files` the client uses plaintext. The probe then only tests whether the port speaks TLS.
   const own: ConnectionOptions = files
     ? { secureContext: secureContext(files), ...expecting(files.serverName ?? parseEndpoint(endpoint).host) }
     : { rejectUnauthorized: false }

@@ -21,7 +21,7 @@ export function readToken({ token, tokenFile }: TokenSource): string | undefined
   throw new Error(`${tokenFile ?? 'it'} holds no token: expected one word, as \`keeper token create\` prints it`)
 }
 
-/** Decodes a token file. It accepts UTF-16, because PowerShell's `>` writes that. */
+/** Decodes a token file. It accepts UTF-16 (its BOM begins with 0xff), because PowerShell's `>` writes that. */
 const textOf = (bytes: Buffer): string => bytes.toString(bytes[0] === 0xff ? 'utf16le' : 'utf8')
 
 export const isLoopback = (host: string): boolean => /^(?:localhost|::1|(?:::ffff:)?127(?:\.\d{1,3}){3})$/i.test(host)

@@ -3,6 +3,7 @@ export type Long = string | number | bigint | { toString(): string }
 
 /** The size of the reused buffer. A larger buffer is returned with its message, and not reused. */
 const SCRATCH_BYTES = 64 * 1024
+/** The most bytes that a varint takes. */
 const LENGTH_BYTES_MAX = 10
 /** Longer strings are left to the engine's encoder. */
 const SHORT_STRING = 40
@@ -15,6 +16,7 @@ const U32 = 2 ** 32
  */
 export class WireWriter {
   #buffer = Buffer.allocUnsafeSlow(SCRATCH_BYTES)
+  /** The offset of the first written byte. It moves towards 0. */
   #at = SCRATCH_BYTES
 
   /** Bytes written so far. */
@@ -54,11 +56,13 @@ export class WireWriter {
     }
     if (this.#at < LENGTH_BYTES_MAX) this.#grow(LENGTH_BYTES_MAX)
     const buffer = this.#buffer
+    // The bytes are counted first, so that the varint can be written forwards.
     let bytes = 2
     for (let rest = value / 0x4000; rest >= 1; rest /= 0x80) bytes++
     let at = this.#at - bytes
     this.#at = at
     let rest = value
+    // `>>>` works only on 32 bits, so larger values are divided.
     while (rest >= U32) {
       buffer[at++] = (rest & 0x7f) | 0x80
       rest = Math.floor(rest / 0x80)

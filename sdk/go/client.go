@@ -96,6 +96,7 @@ func (k *Client) join(ctx context.Context) error {
 	// expires.
 	expire := func() { expired <- struct{}{} }
 	switch timeout := k.settings.JoinTimeout; {
+	// Timeout 0 selects the default. store.Found means that last good values exist.
 	case timeout == 0 && !k.store.Found:
 		defer k.session.AfterQueue(limits.JoinTimeout, func() { k.log.Warn("still joining, waiting for a keeper") }, expire)()
 	case timeout >= 0:

@@ -238,6 +238,7 @@ func answerOf[Result any](sent *pb.InstanceAnswer) Answer[Result] {
 }
 
 func (k *Client) send(ctx context.Context, name string, target Target, args string, how sending) ([]*pb.InstanceAnswer, error) {
+	// A repeated Send may reuse id. call is new for each Send.
 	id, call, timeout := cmp.Or(how.id, rand.Text()), rand.Text(), cmp.Or(how.timeout, limits.CommandTimeout)
 	if err := cmp.Or(target.err, checkWord("command", name), checkWord("command id", id)); err != nil {
 		return nil, err

@@ -152,6 +152,7 @@ func (c *commands) arrive(command *pb.Command) {
 	}
 }
 
+// splitID splits an id of the form key/attempt. An id without a slash has attempt 0.
 func splitID(id string) (key string, attempt uint64) {
 	at := strings.LastIndexByte(id, '/')
 	if at < 0 {
@@ -167,6 +168,7 @@ func refusal(format string, args ...any) *pb.CommandAck {
 
 var errCancelled = fmt.Errorf("the keepers cancelled the command: %w", context.Canceled)
 
+// cancel stops one attempt. For a command that has already ended, it sends the answer again.
 func (c *commands) cancel(id string) {
 	key, attempt := splitID(id)
 	switch run := c.known[key]; {
@@ -205,6 +207,7 @@ func (c *commands) take(command *pb.Command) {
 }
 
 func (run *execution) restartTimer() {
+	// A timeout of 0 means no limit.
 	if run.timer.Stop(); run.timeout > 0 {
 		run.timer.Reset(run.timeout)
 	}

@@ -94,6 +94,7 @@ func (v *Value[T]) OnValue(fn func(ctx context.Context, next, previous *T) error
 
 func (v *Value[T]) listen(fn func(ctx context.Context, next, previous *T) error, initial bool) func() {
 	return v.configs.listen([]*watcher{v.watcher}, initial, func(ctx context.Context, next, previous Snapshot, _ []string) error {
+		// previous is empty in the first call of OnValue.
 		if previous.values == nil {
 			return fn(ctx, v.In(next), nil)
 		}

@@ -95,6 +95,7 @@ func (l *listener) unseen(now Snapshot) (changed []*watcher) {
 	return changed
 }
 
+// listen adds a callback, and returns the function that removes it. With initial, it also runs for the current value.
 func (c *configs) listen(watchers []*watcher, initial bool, call func(context.Context, Snapshot, Snapshot, []string) error) func() {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -186,6 +187,7 @@ func (c *configs) run(l *listener) {
 	given := slices.Clone(names)
 	c.busy.Guard(func() error { return l.call(ctx, next, previous, given) }, func(err error) {
 		failure := ""
+		// An error after a cancellation is no failure: a newer value has arrived, or the client has ended.
 		if err != nil && ctx.Err() == nil {
 			failure = fault.ReasonOf(err)
 			if secret {

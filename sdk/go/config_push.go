@@ -34,6 +34,7 @@ func (c *configs) chunk(chunk *pb.PushChunk) error {
 	c.mu.Lock()
 	push, err := c.chunks.Add(chunk)
 	c.mu.Unlock()
+	// push is nil until the last chunk has arrived.
 	if push == nil {
 		return err
 	}
@@ -48,6 +49,7 @@ func (c *configs) push(push *pb.Push) error {
 	}
 	stream := c.stream
 	c.enqueue(func() {
+		// A push from a stream that was lost in the meantime is dropped.
 		if c.stream == stream {
 			c.apply(stream, push)
 		}
@@ -61,6 +63,7 @@ func (c *configs) apply(stream *session.Stream, push *pb.Push) {
 		stream.Drop(err)
 		return
 	}
+	// After the ack, the configs that have lost all their watchers are unsubscribed.
 	defer func() {
 		for _, e := range stale {
 			if len(e.watchers) == 0 && c.entries[e.name] == e {
@@ -108,6 +111,7 @@ func (c *configs) resolve(push *pb.Push) (changes []*change, stale []*entry, err
 			stale = append(stale, e)
 			continue
 		}
+		// held is the value in use, and stored is the last good value from the disk.
 		base := cmp.Or(e.held, e.stored, new(lastgood.Value))
 		whole, err := delta.Resolve(sent, push.Revision, base.Bytes)
 		if err != nil {
@@ -155,6 +159,7 @@ func (c *configs) check(one *change, decoded map[*watcher]any) (err error) {
 	if delta.Hash(one.value.Bytes) != one.value.Hash {
 		return errors.New("the value does not have its hash")
 	}
+	// The watchers have already decoded a value with the same hash.
 	if known := cmp.Or(e.held, e.stored); known != nil && known.Hash == one.value.Hash {
 		return nil
 	}
@@ -202,6 +207,7 @@ func (c *configs) swap(set *changeSet, changes []*change, decoded map[*watcher]a
 		e := one.entry
 		e.removed = one.removed
 		if one.removed {
+			// A removed config keeps its last value. If it has none in use yet, it takes the one from the disk.
 			if e.held == nil && e.stored != nil {
 				e.held, e.fromDisk = e.stored, true
 			}
@@ -209,6 +215,7 @@ func (c *configs) swap(set *changeSet, changes []*change, decoded map[*watcher]a
 			if e.held == nil || e.held.Hash != one.value.Hash {
 				e.version++
 			}
+			// before is saved again if a callback of the new value fails.
 			if e.saved == nil || e.saved.Hash != one.value.Hash {
 				e.before = e.saved
 			}

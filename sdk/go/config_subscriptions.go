@@ -123,6 +123,7 @@ func (c *configs) watch(ctx context.Context, w *watcher) error {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	e := c.entries[w.name]
+	// After a timeout the last good value is used, if there is one. takeStored then fills w.ready.
 	if e != nil && ctx.Err() == context.DeadlineExceeded {
 		c.takeStored(e)
 	}
@@ -193,6 +194,7 @@ func (c *configs) subscribe(e *entry) {
 		frame.Cancel = frame.Names
 	}
 	c.entries[e.name] = e
+	// A last good value that has passed the validators is reported as applied.
 	if e.state == pb.AckState_ACK_STATE_UNSPECIFIED && e.stored != nil {
 		e.report(ackApplied, "")
 	}
@@ -330,6 +332,7 @@ func (c *configs) subscribed(result *pb.SubscribeResult) {
 
 // answer handles a subscribe result: the configs that are up to date, absent or refused, for which no push follows.
 func (c *configs) answer(result *pb.SubscribeResult) {
+	// asked returns the entry only if the result answers its newest subscribe.
 	asked := func(name string) *entry {
 		if e := c.entries[name]; e != nil && e.subscribeID == result.Id {
 			return e

@@ -174,6 +174,7 @@ func (f *followed) apply(presence *pb.Presence) (count int, isShown bool) {
 	if presence.Slots > 0 {
 		f.slots = presence.Slots - 1
 	}
+	// Whole begins a new list. Other frames change the current list, and More says that further frames follow.
 	if presence.Whole {
 		f.peers = newPeerList(f.name, lastgood.List{})
 	} else if f.peers == nil {

@@ -181,6 +181,7 @@ func (h *handlers) choose(ctx context.Context, asked *pb.StrategyQuestion) ([]st
 	h.mu.Lock()
 	handler := h.strategy(asked.Strategy)
 	h.mu.Unlock()
+	// An empty name would match the handlers of events and schedules, which have no strategy.
 	if handler == nil || asked.Strategy == "" {
 		return nil, errors.New("the strategy was removed")
 	}
@@ -210,6 +211,7 @@ func (h *handlers) choose(ctx context.Context, asked *pb.StrategyQuestion) ([]st
 		if !offered[one.Name] {
 			return nil, fmt.Errorf("it returned %q twice, or was not given that instance", one.Name)
 		}
+		// A count of 0 means all.
 		if delete(offered, one.Name); question.Count == 0 || len(names) < question.Count {
 			names = append(names, one.Name)
 		}
@@ -250,6 +252,7 @@ func (h *handlers) begin(sent *pb.HandlerTask) {
 		t.succeeded = known.succeeded
 	}
 	if h.stopped {
+		// A stopped process does not answer. The keepers reassign the task when its call ends.
 		return
 	}
 	// Forget finished tasks until there is room.

@@ -162,11 +162,13 @@ func (h *hold) end(why string, cause error) {
 	h.finish(why, cause)
 }
 
+// lost returns why the hold has ended, or nil while it lasts.
 func (h *hold) lost() error { return h.check(h.token) }
 
 func (h *hold) check(token Token) error {
 	h.mu.Lock()
 	defer h.mu.Unlock()
+	// h.err is nil while the hold lasts, so the holder's own token passes.
 	if h.expire() != nil || token == h.token {
 		return h.err
 	}

@@ -167,6 +167,7 @@ func (kv KV) Range(ctx context.Context, keys Keys, options ...KVOption) (Range, 
 		if !read.More || got == 0 || request.Limit != 0 && got >= request.Limit {
 			return read, nil
 		}
+		// The next page begins after the last key. A limit of 0 (none) stays 0.
 		request = &pb.RangeRequest{
 			Key: []byte(read.Entries[len(read.Entries)-1].Key + "\x00"), RangeEnd: request.RangeEnd, Limit: max(request.Limit, got) - got,
 			Revision: read.Revision, KeysOnly: request.KeysOnly, Serializable: request.Serializable, WithoutCount: true,
@@ -352,6 +353,7 @@ func (kv KV) Renew(ctx context.Context, lease LeaseID) (Lease, error) {
 	renew := &pb.LeaseKeepAliveRequest{Id: int64(lease)}
 	reply, err := kv.k.session.Request(ctx, &pb.Request{Body: &pb.Request_LeaseKeepAlive{LeaseKeepAlive: renew}})
 	seconds := reply.GetLeaseKeepAlive().GetTtlSeconds()
+	// A TTL of 0 means that the request failed, or that the lease has ended.
 	if seconds == 0 {
 		return Lease{}, cmp.Or(err, ErrLeaseNotFound)
 	}

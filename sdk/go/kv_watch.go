@@ -165,6 +165,7 @@ func (w *watch) take(response *pb.KvWatchResponse) (isFull bool) {
 		}
 		w.partial = append(w.partial, change)
 	}
+	// The response's revision is the newest complete one. Changes of a later revision stay in partial.
 	w.next = max(w.next, response.GetRevision()+1)
 	for len(w.partial) > 0 && w.partial[0].Revision < w.next {
 		w.unread, w.bytes = append(w.unread, w.partial[0]), w.bytes+w.partial[0].size()

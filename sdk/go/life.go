@@ -42,7 +42,7 @@ type life struct {
 	commandsSent bool
 }
 
-// goal is what the process should do now.
+// goal is what the process should do now. The zero goal means that it must not run: a run in progress drains.
 type goal struct {
 	run     bool
 	atOnce  bool // it stops without a drain
@@ -154,6 +154,7 @@ func (l *life) loseSlot(why string, cause error, stopToo bool) {
 func (l *life) welcome(stream *session.Stream, resumed bool) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
+	// A new session does not have the old session's slot. With `whenCutOff: keep`, the next assignment decides.
 	if !resumed && !l.policy.KeepWhenCutOff {
 		l.lost = max(l.lost, l.assignment.GetEpoch())
 		l.loseSlot("its session has ended", nil, true)
@@ -180,6 +181,7 @@ func (l *life) assign(a *pb.Assignment) {
 	if wasUnwarned {
 		l.explainStandby()
 	}
+	// An assignment with another epoch means that the running slot, if any, is no longer this process's.
 	if !l.isRunning(a.Epoch) {
 		l.loseSlot("the keepers took it back", nil, !a.KeepWhenCutOff)
 	}

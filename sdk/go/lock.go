@@ -76,6 +76,7 @@ type lockQueue struct {
 	hold      *hold
 }
 
+// queue waits for this goroutine's turn at the lock. After a success the caller must call release.
 func (l *locks) queue(ctx context.Context, name string) (*lockQueue, error) {
 	l.mu.Lock()
 	if l.byName == nil {

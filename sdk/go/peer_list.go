@@ -20,6 +20,7 @@ type listed struct {
 }
 
 func newListed(role string, number uint32, peer lastgood.Peer) *listed {
+	// On the wire, a load is 1 plus its number of steps. 0 means that none was reported, which counts as idle.
 	one := Instance{
 		Name: peer.Name, Role: role, State: stateOf(pb.LifeState(peer.State)), Away: peer.Away,
 		Labels: peer.Labels, Addresses: peer.Addresses, Load: float64(max(peer.Load, 1)-1) / loadSteps,

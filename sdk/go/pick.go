@@ -147,6 +147,7 @@ func newView(all []*listed, slots int) *view {
 			continue
 		}
 		v.choosable = append(v.choosable, candidate{&one.Instance, one.hash})
+		// If two instances claim one slot, the greater epoch wins.
 		if other := v.holders[one.Slot.Number]; one.Slot.Epoch != 0 && (other == nil || one.Slot.Epoch > other.Slot.Epoch) {
 			v.holders[one.Slot.Number] = &one.Instance
 		}
@@ -183,6 +184,7 @@ func (v *view) pickMany(q Question) []Instance {
 	isWanted := func(one *Instance) bool { return len(q.Except) == 0 || !one.has(q.Except) }
 	s := scatter{count: q.Count, shared: map[failureDomain]int{}}
 	var holder *Instance
+	// With a key, the holder of its slot comes first. If only one instance is wanted, a vacant slot gives none.
 	if q.HasKey && v.slots > 0 && q.Count > 0 {
 		if holder = v.pick(q.Key); holder == nil && q.Count == 1 {
 			return nil

@@ -125,6 +125,7 @@ func (l *life) run(ctx context.Context, needsSlot bool, fn func(context.Context,
 	l.k.commands.admit(true)
 	l.mu.Lock()
 	defer l.mu.Unlock()
+	// isOver keeps a late cancellation of ctx from ending the next Run.
 	isOver := false
 	defer context.AfterFunc(ctx, func() {
 		l.mu.Lock()
@@ -236,6 +237,7 @@ func (l *life) runOnce(ctx context.Context, g goal, fn func(context.Context, *Ru
 	case expired:
 		late = noProgress(startLimit)
 	}
+	// A lost slot also counts as a request to stop, unless a time limit passed first.
 	asked = asked || late == nil && r.slot.hold != nil && r.slot.Err() != nil
 	if late != nil {
 		r.cancel(late)
@@ -369,6 +371,7 @@ func (l *life) step(r *Run, end <-chan struct{}, limit time.Duration, interrupts
 		slotEnded = r.slot.hold.ended
 	}
 	for grown := r.progress.next(); interrupts == nil || !interrupts(l.goal()); {
+		// -1 means that there is no outcome yet.
 		changed, result := l.changed.Next(), outcome(-1)
 		l.mu.Unlock()
 		select {

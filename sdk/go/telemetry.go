@@ -163,6 +163,7 @@ func (t *telemetry) add(name string, read func() *pb.MetricReading) (remove func
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	switch {
+	// Digits and the characters .:- all come before 'A' in ASCII.
 	case !isWord(name) || name[0] < 'A':
 		return nil, fault.Invalid("metric %.200q: expected a letter or _, then up to 127 letters, digits and characters of _.:-", name)
 	case name == "load" || name == "errors":

@@ -74,6 +74,7 @@ export function numberOf(value: unknown): number {
 export function checkName(name: unknown): asserts name is string {
   if (typeof name !== 'string') throw invalidArgument(`a config name is ${shown(name)}, not text`)
   if (name === '') throw invalidArgument('a config name is empty')
+  // `\p{Cs}` matches a lone surrogate, which UTF-8 cannot encode.
   if (/\p{Cs}/u.test(name)) throw invalidArgument(`config name ${shown(name)} is no valid Unicode`)
   const bytes = Buffer.byteLength(name)
   if (bytes > limits.nameBytesMax)
@@ -116,6 +117,7 @@ export function wholeOf(what: string, value: unknown, max: number = Number.MAX_S
 /** Converts a 64-bit lease id to a decimal string. It takes a bigint, a safe integer, a string or a `Long`. */
 export function idOf(what: string, value: unknown): string {
   const isId = typeof value === 'number' ? Number.isSafeInteger(value) : typeof value?.toString === 'function'
+  // An empty string counts as 0, which means no lease.
   const text = isId ? String(value).trim() || '0' : ''
   // Other clients may treat ids as signed, so both the signed and the unsigned 64-bit range are accepted.
   if (!/^-?\d{1,20}$/.test(text) || BigInt(text) >= 2n ** 64n || BigInt(text) < -(2n ** 63n))

@@ -80,7 +80,9 @@ export const codeOf = (thrown: unknown): unknown =>
 /** Truncates a reason to `bytesMax`, or to the keepers' limit if that is lower, at a character boundary. */
 export function cutReason(reason: string, bytesMax: number = limits.reasonBytesMax): string {
   const max = Math.min(bytesMax, limits.reasonBytesMax)
+  // A UTF-16 code unit takes at most 3 bytes in UTF-8.
   if (3 * reason.length <= max) return reason
   const bytes = Buffer.from(reason)
+  // With `stream`, the decoder drops an incomplete last character.
   return bytes.length <= max ? reason : new TextDecoder().decode(bytes.subarray(0, max), { stream: true })
 }

@@ -45,6 +45,7 @@ async function joinAlone(options: ResolvedOptions): Promise<KeeperParts> {
   const release = holdProcess()
   const runtime = systemRuntime()
   const { program, profiling } = options
+  // With `program`, this process supervises another one. Usage and profiles are then those of that program.
   const usage = program ? { take: () => program.usage(), close() {} } : processUsage()
   const capture = program ? program.profile : captureProfile
   const stacks = options.stacks && profiling && !program ? offerStacks(options) : undefined

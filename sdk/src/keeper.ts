@@ -254,6 +254,7 @@ export class Keeper {
     checkWait(options)
     if (typeof name !== 'string' || name === '') throw invalidArgument(`a lock's name is ${shown(name)}, not text`)
     const ended = new AbortController()
+    // `reason` is set only if this `Keeper` leaves, and not when `forget` is called.
     const forget = this.#use.untilEnd((reason) => reason && ended.abort(reason))
     const signal = options.signal ? AbortSignal.any([options.signal, ended.signal]) : ended.signal
     try {
@@ -337,6 +338,7 @@ export class Keeper {
     if (this.#runs) await lifecycle.leave()
     if (handlers.isBusy) await handlers.finish()
     const isLast = this.#parts.release?.() ?? true
+    // Other `Keeper`s still share the connection, and one of them may call `run` later.
     if (this.#runs && !isLast) lifecycle.forget()
     const gone = isLast ? this.#parts.client.leave(reason) : undefined
     this.#use.end()

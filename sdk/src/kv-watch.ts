@@ -42,6 +42,7 @@ async function* changesOf(
   checkObject('options', options)
   const { key, rangeEnd } = wireRange(range)
   const from = { key, rangeEnd, prevKv: options.previous === true }
+  // The first revision that is still wanted. 0 means "from now", until the keeper has named its revision.
   let next = wholeOf('fromRevision', options.fromRevision ?? 0)
   let storeEpoch = 0
   const body = () => ({ ...from, startRevision: String(next), storeEpoch: String(storeEpoch) })
@@ -66,6 +67,7 @@ async function* changesOf(
         partial = []
         return
       }
+      // All changes up to the response's revision have been sent.
       next = toSafe(response.revision) + 1
       for (const event of response.events) partial.push(changeOf(event))
       const firstOpen = partial.findIndex(({ revision }) => revision >= next)
@@ -103,6 +105,7 @@ async function* changesOf(
   }
 }
 
+/** The abort reason for a call that this module ends itself. The reader never sees it. */
 const paused = new KeeperClientError('E_STOPPED', 'the watch is paused')
 
 function changeOf({ deleted, kv, prevKv }: KvEvent__Output): KvChange {

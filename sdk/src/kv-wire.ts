@@ -37,6 +37,7 @@ export function wireRange(range: KeyRange): { key: Buffer; rangeEnd: Buffer } {
   return { key: bytesOf('from', range.from), rangeEnd: bytesOf('to', range.to) }
 }
 
+/** The range ends at the prefix with its last byte incremented. Trailing bytes of 0xff are dropped first. */
 function prefixRange(prefix: Buffer): { key: Buffer; rangeEnd: Buffer } {
   if (prefix.length === 0) return { key: toTheEnd, rangeEnd: toTheEnd }
   const last = prefix.findLastIndex((byte) => byte < 0xff)

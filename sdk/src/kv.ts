@@ -119,6 +119,7 @@ const ttlMax = 2 ** 32 - 1
 /** Converts a TTL to whole seconds. A negative TTL gives the longest. For NaN and 0 the keeper grants its shortest. */
 const ttlOf = (seconds: number): number => (seconds <= -1 ? ttlMax : Math.min(Math.ceil(seconds) || 0, ttlMax))
 
+/** A range without a revision of its own gets that of the reply. */
 function rangeOfReply(reply: Reply__Output): RangeResponse__Output {
   const range = expect(reply.range)
   return toSafe(range.revision) > 0 ? range : { ...range, revision: reply.revision }

@@ -106,7 +106,9 @@ export const limits = {
   metricReadMsMax: 10,
   metricStrikesMax: 3,
   metricRestMs: 300_000,
+  /** A metric with more series than this is skipped for `metricRestMs`. */
   metricSeriesMax: 20_000,
+  /** The timeout for an asynchronous read of a metric. */
   metricWaitMs: 1_000,
   profileSecondsMax: 60,
   profilePartBytes: 48 * 1024,

@@ -88,6 +88,7 @@ export interface JoinOptions {
 export interface ResolvedOptions {
   readonly cluster: string
   readonly role: string
+  /** Empty: `join` picks a default name. */
   readonly instance: string
   readonly labels: Readonly<Record<string, string>>
   readonly addresses: Readonly<Record<string, string>>
@@ -105,6 +106,7 @@ export interface ResolvedOptions {
   readonly lastGoodKeyFile: string | undefined
   /** Undefined: the default. */
   readonly joinTimeoutMs: number | undefined
+  /** 0: the keepers' default. */
   readonly ttlMs: number
   readonly logger: Logger
   readonly signal: AbortSignal | undefined
@@ -149,6 +151,7 @@ const tokenOf = ({ token, tokenFile }: JoinOptions, env: NodeJS.ProcessEnv): Tok
 /** Returns the labels or addresses. The option replaces the environment variable; under an agent they are merged. */
 function mapOf(option: 'labels' | 'addresses', options: JoinOptions, env: NodeJS.ProcessEnv): Record<string, string> {
   const variable = `KEEPER_${option.toUpperCase()}`
+  // An agent sets KEEPER_PROCESS for the programs that it starts.
   const inherited = options[option] && !env.KEEPER_PROCESS ? {} : pairs(variable, env[variable])
   return { ...inherited, ...texts(option, options[option] || {}) }
 }

@@ -60,6 +60,7 @@ function open(key: string, name: string, join: () => Promise<KeeperParts>): Prom
 const nameOf = ({ namespace, cluster, role, instance }: ResolvedOptions): string =>
   JSON.stringify([namespace, cluster, role, instance])
 
+/** The key under which clients are shared. Options that it leaves out, such as `logger`, may differ. */
 function keyOf(options: ResolvedOptions): string {
   const { labels, addresses, endpoints, tls, stateDir, lastGoodKey, lastGoodKeyFile, joinTimeoutMs, ttlMs } = options
   const sorted = [Object.entries(labels).sort(), Object.entries(addresses).sort(), [...endpoints].sort()]

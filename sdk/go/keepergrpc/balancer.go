@@ -160,6 +160,7 @@ func (p *picker) Pick(info balancer.PickInfo) (balancer.PickResult, error) {
 	switch l := p.links[address]; {
 	case address == "":
 		return balancer.PickResult{}, fmt.Errorf("keeper: %s of %s has no address named %s", instance.Name, p.role.name, p.role.address)
+	// Epoch 0 means that the instance holds no slot, so the call carries no token.
 	case l.isReady && instance.Slot.Epoch == 0:
 		return balancer.PickResult{SubConn: l.subConn}, nil
 	case l.isReady:

@@ -41,6 +41,7 @@ func check(ctx context.Context, k *keeper.Client) (keeper.Slot, error) {
 	if !ok {
 		return slot, status.Errorf(codes.Unavailable, "keeper: %s holds no slot", k.Self().Name)
 	}
+	// A call without a token passes as long as this process holds its slot.
 	token := slot.Token()
 	if given := metadata.ValueFromIncomingContext(ctx, TokenHeader); len(given) > 0 {
 		var err error

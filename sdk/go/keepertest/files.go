@@ -11,6 +11,7 @@ import (
 	"strings"
 )
 
+// findCommand looks for the keeper command: in KEEPER_BIN, then in the clone that holds this file, then on the PATH.
 func findCommand() ([]string, error) {
 	if command := os.Getenv("KEEPER_BIN"); strings.HasSuffix(command, ".js") {
 		return []string{"node", command}, nil

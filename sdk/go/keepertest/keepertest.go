@@ -148,6 +148,7 @@ func (k *Keeper) Restart() {
 	k.server = server
 	timeout := time.AfterFunc(startTimeout, func() { _ = server.Process.Kill() })
 	defer timeout.Stop()
+	// The keeper prints its addresses as one line of JSON when it is ready.
 	ready, _ := bufio.NewReader(output).ReadBytes('\n')
 	if json.Unmarshal(ready, &k.ports) != nil {
 		k.Kill()

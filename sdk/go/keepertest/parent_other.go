@@ -4,4 +4,5 @@ package keepertest
 
 import "os/exec"
 
+// endWithParent does nothing: it is implemented only for Linux.
 func endWithParent(*exec.Cmd) {}

@@ -103,6 +103,7 @@ export class Commands {
     // A newer attempt takes over the existing run, and gets its answer.
     if (known && attemptOf(id) > attemptOf(known.wireId)) known.wireId = id
     if (cancel) this.#waiting = this.#waiting?.filter((one) => one.id !== id)
+    // A known command gets its answer again, or keeps running. A new one runs now, or is queued until `begin`.
     if (known?.ack) this.#deps.answer({ ...known.ack, id })
     else if (known) {
       if (cancel && id === known.wireId)
@@ -118,6 +119,7 @@ export class Commands {
   /** The existing run that answers this attempt; undefined if the command must run. */
   #runOf(command: Command__Output): CommandRun | undefined {
     const known = this.#runs.get(idOf(command.id))
+    // A different digest means another command with the same id. A cancel is matched by its id alone.
     if (!known || (!command.cancel && known.digest !== digestOf(command))) return undefined
     const hasFailed = known.ack && !known.isDone
     return hasFailed && attemptOf(command.id) > attemptOf(known.wireId) ? undefined : known

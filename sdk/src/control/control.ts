@@ -107,6 +107,7 @@ export class Control {
       scope,
       choosable: async (role) => {
         const list = await this.discovery.list(role)
+        // A strategy may choose by load, so the keepers must send the loads.
         list.used(true)
         return [...list.choosable]
       },
@@ -165,6 +166,7 @@ export class Control {
     this.#reportedCommands = ''
     this.#reportLifecycle()
     if (this.#keeperServesControl) this.discovery.welcomed()
+    // An older keeper never sends an assignment, so the process starts as it would without keepers.
     else this.lifecycle.startAlone()
     this.#deps.calls.welcomed(serves)
   }
@@ -206,6 +208,7 @@ export class Control {
     for (const [option, value] of Object.entries({ atOnce, timeoutMs }))
       if (value !== undefined && !(Number.isInteger(value) && value > 0))
         throw invalidArgument(`${option}: expected a whole number above 0, got ${String(value)}`)
+    // `call` identifies this call across reconnects. `id` may be reused by a later call.
     const call = newId(this.#deps.runtime)
     const handler = this.#deps.scope.current
     const sent = {

@@ -65,6 +65,7 @@ export class Discovery {
     const followed = this.#followed.get(presence.role)
     if (!followed) return
     const shouldSave = followed.list.update(presence)
+    // `more` means that further frames complete the list.
     if (presence.more) return
     followed.resolveFirst()
     if (!followed.hasList) this.#deps.listChanged()
@@ -81,6 +82,7 @@ export class Discovery {
     }
   }
 
+  /** Saves a list at once if its throttled save is still pending. */
   close(): void {
     if (!this.#cancelSave) return
     this.#cancelSave()

@@ -177,6 +177,7 @@ export class Handlers {
     const strategy = this.#strategies.get(name)
     if (!strategy) throw new Error('this process does not serve it any more')
     const instances = await this.#deps.choosable(role)
+    // A count of 0 means all.
     return { names: namesOf(strategy(instances, { ...ask, count: ask.count || instances.length }), instances) }
   }
 
@@ -196,6 +197,7 @@ export class Handlers {
         { insistent: true },
       )
       .catch(() => {})
+    // Only a success is forgotten. After a failure, the retry needs `done`.
     if (reason === undefined && this.#running.get(task)?.done === done) this.#running.delete(task)
   }
 

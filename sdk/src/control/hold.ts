@@ -100,6 +100,7 @@ export class Hold implements Holding {
 
   #watch(): void {
     const leftMs = this.#leftMs
+    // A hold that outlives its lease has no deadline left, so it is polled.
     const delayMs = leftMs > 0 ? Math.min(Math.ceil(leftMs), limits.timerMsMax) : limits.confirmEveryMs
     this.#cancel = this.#options.runtime.setTimer(delayMs, () => {
       this.#loseIfExpired()

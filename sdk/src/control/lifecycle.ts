@@ -74,7 +74,7 @@ export class Lifecycle {
   #isAdvancing = false
   /** Something changed since the last reconciliation. */
   #isDue = false
-  /** This process has lost or released all epochs up to this one. */
+  /** This process has lost or released all epochs up to this one. An assignment with epoch 0 has no slot. */
   #lostEpoch = 0
   #failures = 0
   #cancelRetry: CancelTimer | undefined
@@ -134,7 +134,7 @@ export class Lifecycle {
     this.#advance()
   }
 
-  /** Called when a confirmed heartbeat has extended `aliveUntilMs`. */
+  /** Called when a confirmed heartbeat has extended `aliveUntilMs`. An assigned slot (epoch not '0') may now start. */
   confirmed(): void {
     if (!this.slot && this.#assignment?.epoch !== '0') this.#advance()
   }
@@ -181,6 +181,7 @@ export class Lifecycle {
     if (this.#leaving || this.#isFenced) return { runs: false, drain: !this.slot?.isLost }
     if (!assignment) {
       if (this.#alone && !this.takesSlots) return { runs: true }
+      // Until the first assignment, a process that is already active keeps running.
       return this.#active ? { runs: true, ...(this.slot && { slot: this.slot }) } : { runs: false, drain: false }
     }
     if (assignment.stopped) return { runs: false, drain: !assignment.atOnce }

@@ -31,6 +31,7 @@ export class Locks {
   /** As `Keeper.lock`. */
   async acquire(name: string, signal: AbortSignal): Promise<Lock> {
     const previousTail = this.#queueTails.get(name)
+    // `own` resolves when this call has released the lock or given up. The next call for the name waits for it.
     let done = () => {}
     const own = new Promise<void>((resolve) => {
       done = resolve

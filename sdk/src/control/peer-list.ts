@@ -90,6 +90,7 @@ export class PeerList {
     for (const peer of peers) this.#updateOne(target, peer)
     if (more) return false
     this.#publish(target)
+    // A frame without peers may have changed the number of slots.
     return whole || peers.length === 0 || peers.some(({ fields }) => fields !== Fields.load)
   }
 
@@ -203,6 +204,7 @@ export function askedPeersOf(list: PeerList, choose: (ask: Ask) => Promise<reado
 const sharedPart = (list: PeerList): Pick<Peers, 'slot' | 'onChange'> => ({
   slot(key) {
     if (list.slots === 0) throw invalidArgument(`${list.role} has no slots`)
+    // `checkKey` accepts undefined, but this method needs a key. So a missing key is passed as null.
     checkKey(key ?? null)
     list.used(false)
     const number = slotOf(key, list.slots)

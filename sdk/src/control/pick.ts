@@ -131,6 +131,7 @@ function failureDomainsOf({ labels, addresses }: Instance): string[] {
   return [...domains, `host ${address.slice(0, at)}`, `port ${address.slice(at + 1)}`]
 }
 
+/** Whether the instance has all `wanted` labels. `instance`, `role` and `cluster` match the parts of its path. */
 export const hasLabels = ({ name, role, labels }: Instance, wanted: Labels): boolean =>
   Object.entries(wanted).every(([label, value]) => {
     if (label === 'instance') return name === value

@@ -53,6 +53,7 @@ export class Shares {
   }
 }
 
+/** Clamps a reading to the range from 0 to 1. Returns NaN if `read` throws or gives no number. */
 function shareOf(read: () => number): number {
   try {
     return Math.min(1, Math.max(0, Number(read())))

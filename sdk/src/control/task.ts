@@ -28,6 +28,7 @@ export function runTask(
 ): Promise<Outcome> {
   return new Promise((resolve) => {
     let cancel: CancelTimer = () => {}
+    // The greatest share so far. It starts below 0, so that a first report of 0 counts as progress.
     let best = -1
     const finish = (outcome: Outcome) => {
       cancel()

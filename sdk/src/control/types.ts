@@ -163,6 +163,7 @@ export interface Event {
     readonly endedMs?: number
     /** The first few affected processes, as `cluster/role/instance`. */
     readonly processes: readonly string[]
+    /** The number of all affected processes. */
     readonly count: number
   }
   readonly labels: Labels

@@ -91,6 +91,7 @@ export class Applier {
     const entry = this.#entryOf(change)
     // The base may be a last good value that the hello reported, and that the process does not use yet.
     const held = entry?.held ?? entry?.good
+    // A brief delta has `check`, the first bytes of the new hash, in place of the two whole hashes.
     const whole = change.check.length > 0 ? ofBrief(change, held, push.revision) : ofDelta(change, held)
     this.#checked.add(whole)
     return whole
@@ -142,6 +143,7 @@ export class Applier {
     const entries = changes.flatMap((change) => this.#entryOf(change) ?? [])
     this.#withheld.push(new Map(changes.map((change) => [change.name, change])))
     this.#deps.log.warn({ revision: position.revision, reason }, `config r${position.revision} rejected: ${reason}`)
+    // A config without a value falls back on its last good value. If it has none, the wait for it fails below.
     const withoutValue = entries.filter((entry) => !this.#deps.configs.adoptGood(entry))
     for (const entry of entries) {
       entry.report('rejected', cutReason(reason), nowMs)
@@ -275,6 +277,7 @@ function moveTo(entry: Entry, held: Held): Change | undefined {
   const before = entry.held
   const same = before?.hash === held.hash
   const wasRemoved = entry.removed
+  // Unchanged content keeps its parsed object, so that `value` stays identical for the program.
   entry.held = same ? { ...held, value: before.value } : held
   entry.good = entry.held
   entry.from = 'live'

@@ -49,6 +49,7 @@ interface Call extends Omit<CallOptions<Method>, 'onPart'> {
 
 type PendingCall = Pending<Call, Result__Output>
 
+/** The error codes after which only an `insistent` call is retried. */
 const busyCodes: ReadonlySet<string> = new Set(['E_NO_SPACE', 'E_TOO_MANY', 'E_TIMEOUT', 'E_CONFLICT', 'E_INTERNAL'])
 
 /** Calls to the keepers. Each is sent again on every new stream, so its method must be idempotent. */
@@ -140,6 +141,7 @@ export class Calls {
     if (error) this.#open.fail(call, errorOfStatus(error))
     else if (!more) this.#open.answer(call, result)
     else {
+      // The first part acknowledges the call, so the timeout for an acknowledgement ends.
       call.deadlineMs = Infinity
       call.isUrgent = !call.body.standing
       if (this.#barriers.delete(call)) this.#host.wake()

@@ -57,6 +57,7 @@ export class ClientUse {
     const stop = this.client.watch(callback)
     return this.untilEnd((reason) => {
       stop()
+      // If other `Keeper`s keep the client open, it announces no `left` state. So the callback is told here.
       if (reason && this.client.connection.state !== 'left') this.client.notify(callback, this.connection)
     })
   }

@@ -75,6 +75,7 @@ export interface ClientDeps {
   /** Has this process joined twice as the same instance, with different options? */
   isNamedTwice?(): boolean
   readonly resumed?: SlotHolding | undefined
+  /** Called when a keeper has confirmed a heartbeat. */
   confirmed?(): void
   /** Something that the last-good file keeps has changed. */
   goodChanged(): void
@@ -298,6 +299,7 @@ export class Client {
     // This comes first, because the new session's lease must not extend the old session's slots and locks.
     if (!welcome.resumed && !this.#isClaiming) this.control.sessionEnded()
     this.#isClaiming = false
+    // Unsent acks are dropped, because the hello has reported the state of each config.
     this.#acks = []
     this.#clusterId = welcome.clusterId
     if (this.identity.labels?.deployed) this.#restoredEpoch = toSafe(welcome.storeEpoch)

@@ -50,6 +50,7 @@ export class ConfigSet {
     if (validate && before?.held) runValidate(name, validate, before.held.value)
     const entry = before ?? this.#newEntry(name)
     const isRefused = entry.refusal !== undefined && !entry.held
+    // A keeper refused this config earlier. A new request subscribes again, because the cause may be gone.
     if (isRefused) entry.askAgain()
     if (validate) entry.validators.add(validate, user)
     const isFirstReference = entry.wanted++ === 0
@@ -204,6 +205,7 @@ export class ConfigSet {
     this.deliver({ revision: held.revision, changes: new Map([[entry.name, flagOnly(held, true)]]) })
   }
 
+  /** Handles a keeper's confirmation that the version which the process reported is the live one. */
   #markCurrent(entry: Entry): void {
     this.adoptGood(entry)
     if (!entry.held) return

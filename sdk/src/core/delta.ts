@@ -9,6 +9,7 @@ const CHECK_BYTES_MIN = 8
 /** Expands a delta to the full value. Throws E_FRAME_GARBAGE if `held`, the current value, is not the delta's base. */
 export function ofDelta(change: ConfigChange__Output, held: Held | undefined): ConfigChange__Output {
   const { hash, baseHash, delta } = change
+  // The process already has the new value.
   if (held?.hash === hash) return withValue(change, held.bytes, hash)
   const value = held?.hash === baseHash ? applyDelta(held.bytes, delta) : undefined
   return checked(change, value, hash)
@@ -31,6 +32,7 @@ export function ofBrief(
   return checked(whole, held && applyDelta(held.bytes, change.delta), check)
 }
 
+/** Throws E_FRAME_GARBAGE unless there is a value, and its hash begins with `check`. */
 function checked(change: ConfigChange__Output, value: Buffer | undefined, check: string): ConfigChange__Output {
   const hash = value && hashOf(value)
   if (!hash?.startsWith(check)) throw garbage(`for ${change.name} from what is not held`)

@@ -33,6 +33,7 @@ const none: CancelTimer = () => {}
  */
 export class Dialer {
   readonly #deps: DialerDeps
+  /** The dial that got the newest hello. The dials in `#parallel` are open, and have no hello yet. */
   #chosen: Dial | undefined
   #parallel: Dial[] = []
   #endpoint = ''

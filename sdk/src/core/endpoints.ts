@@ -6,6 +6,7 @@ import { limits } from '../limits.js'
  */
 export class EndpointRing {
   readonly #configured: readonly string[]
+  /** Returns a random number in [0, 1). */
   readonly #unit: () => number
   #learned: string[] = []
   #lastGood: string | undefined

@@ -26,6 +26,7 @@ export class Entry {
   /** The value for the last-good file: `held`, or the previous value if the callbacks for `held` failed. */
   good: Held | undefined
   from: 'live' | 'last-good' = 'last-good'
+  /** The config no longer exists, and `held` is its last value. */
   removed = false
   /** The keeper reported that there is no such config. */
   absent = false
@@ -79,6 +80,7 @@ export class Entry {
   claim(nowMs: number, isOfThisCluster: (held: Held) => boolean): HeldConfig | undefined {
     if (this.held) return isOfThisCluster(this.held) ? this.asHeld() : undefined
     const good = this.acceptableGood()
+    // Another program has not applied a value that a `Feed` has yet to deliver.
     const state = this.onFed ? 'received' : 'applied'
     return good && isOfThisCluster(good) ? heldConfig(this.name, good, state, '', nowMs) : undefined
   }

@@ -99,6 +99,7 @@ export class Feed {
   /** Calls `then` with the reason why the program refuses these values, or with undefined if it accepts them. */
   check(next: ReadonlyMap<Entry, Held | undefined>, then: (refusal: string | undefined) => void): void {
     const check = this.#reader?.check
+    // A push needs a check only if it brings a value for one of the feed's configs.
     const isConcerned = this.#entries.some((entry) => next.get(entry))
     const configs = check && isConcerned && this.#configs((entry) => next.get(entry) ?? entry.held ?? entry.good)
     if (!check || !configs) {
@@ -146,6 +147,7 @@ export class Feed {
     while (!this.#checking && this.#queue.length > 0) this.#queue.shift()?.take()
   }
 
+  /** Collects the value of each config of the feed. Returns undefined if one has none. */
   #configs(heldOf: (entry: Entry) => Held | undefined): FedConfigs | undefined {
     const all = this.#entries.flatMap((entry) => heldOf(entry) ?? [])
     if (all.length < this.#entries.length) return undefined

@@ -96,6 +96,7 @@ export class Heartbeat {
 
   /** Reschedules the next heartbeat, because `deps.rhythmMs` may have changed. */
   rhythmChanged(): void {
+    // Heartbeats are stopped.
     if (this.#cancelBeat === none) return
     this.#cancelBeat()
     this.#nextBeat(this.#sentAtMs + this.#rhythmMs - this.#now())

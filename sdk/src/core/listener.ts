@@ -31,6 +31,7 @@ export type Callback = (round: Round, abort: { readonly signal: AbortSignal }) =
 export class Listener {
   readonly names: ReadonlySet<string>
   readonly #callback: Callback
+  /** If true, the callback is not called when only the revision or `removed` changed. */
   readonly #valuesOnly: boolean
   #closed = false
   #running: { round: Round; controller: AbortController } | undefined

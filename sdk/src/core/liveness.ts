@@ -50,6 +50,7 @@ export function heartbeatTimeoutMs(
   const doubledMs = firstMs * 2 ** Math.min(count, limits.silenceDoublingsMax)
   const busyMs = isHurried ? doubledMs : Math.max(doubledMs, slowestMs * limits.slownessFactor)
   if (!isHolding) return Math.min(ttlMs, busyMs)
+  // A holder waits at most half of its remaining lease, but not less than a minimum share of the TTL.
   const leftMs = aliveMs(ttlMs) - sinceConfirmedMs
   return Math.min(ttlMs, busyMs, Math.max(leftMs / 2, ttlMs * limits.holderSilenceShareMin))
 }

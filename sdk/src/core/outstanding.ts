@@ -147,6 +147,7 @@ export class Outstanding<Body, Answer> {
       if (request.sentAtMs === refusedSentAtMs && request.sent) this.#framing.sendAgain(request)
     })
     const now = this.#runtime.monotonicMs()
+    // A keeper that is only full or busy is no reason to switch. Neither is a request that no caller waits for.
     if (!retryableCodes.has(code) || !request.isUrgent) return
     this.#refusedSinceMs ??= now
     if (now - this.#refusedSinceMs < limits.moveAfterMs) return

@@ -80,6 +80,7 @@ export class Requests {
     let [requests, bytes, taken]: [Request[], number, number] = [[], 0, 0]
     const now = this.#runtime.monotonicMs()
     for (const pending of this.#unsent) {
+      // Requests go out in order, so one that must wait for an earlier write also holds back all later ones.
       if (this.#open.has(pending) && this.#order.mustWait(pending)) break
       if (this.#bytesInFlight > 0 && this.#bytesInFlight + pending.bytes > limits.bytesInFlightMax) break
       taken++

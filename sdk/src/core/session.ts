@@ -19,6 +19,7 @@ import { Heartbeat } from './heartbeat.js'
 import { aliveMs, heartbeatTimeoutMs, type LeaseState, rhythmMs, Silences } from './liveness.js'
 import type { Resumable, SessionDeps } from './session-deps.js'
 
+/** `waiting`: between two attempts. `greeting`: an attempt awaits its welcome. `over`: left or fenced, for good. */
 type Phase = 'idle' | 'waiting' | 'greeting' | 'live' | 'over'
 
 /** After these errors the next hello opens a new session. */
@@ -163,6 +164,7 @@ export class Session implements SessionLease {
     this.#cancelTimer = this.#deps.runtime.setTimer(limits.leaveTimeoutMs, () => this.#ended())
   }
 
+  /** Drops the stream for good, without sending `leave`. The session then lasts until its TTL is over. */
   abandon(): void {
     this.#phase = 'over'
     this.#stopTimers()
@@ -182,6 +184,7 @@ export class Session implements SessionLease {
       sessionSecret: this.#secret,
       clusterId: this.#clusterId,
       attempt: ++this.#attempts,
+      // The TTL is 0 until the first welcome, unless the session was taken over from a predecessor.
       hadSession: this.#ttlMs > 0,
     }
   }

@@ -10,11 +10,11 @@ const answeredFalse = 'validate answered false, which refuses the value; to acce
 
 /**
  * While a config has at most this many validators, they stay active after their `Config` is garbage-collected, because
- * a service may request a config only to validate it.
+ * a service may request a config only to validate it. The same number also limits a reference count: see `add`.
  */
 const keptMax = 16
 
-/** Releases a validator when its `Config` is garbage-collected. */
+/** Calls the `release` function of `endWith` when a `Config` is garbage-collected. */
 const inUse = new FinalizationRegistry<() => void>((release) => release())
 
 /** The validators that callers have registered for one config. */
@@ -22,11 +22,14 @@ export class Validators {
   /** Oldest first. Each validator has a reference count for each `Keeper` that registered it. */
   readonly #all = new Map<Validate, Map<object, number>>()
 
-  /** Adds a reference. `user` identifies the registering `Keeper`. Above the limit, the oldest validator is dropped. */
+  /**
+   * Adds a reference. `user` identifies the registering `Keeper`. Above `limits.validatorsMax` validators, the oldest
+   * is dropped.
+   */
   add(validate: Validate, user: object): void {
     const users = this.#all.get(validate) ?? new Map<object, number>()
     const calls = (users.get(user) ?? 0) + 1
-    // A function that is registered this often is long-lived, so it is kept permanently.
+    // A function with more than `keptMax` references is long-lived. Infinity keeps it from being released by the GC.
     users.set(user, calls > keptMax ? Number.POSITIVE_INFINITY : calls)
     this.#all.set(validate, users)
     const [oldest] = this.#all.keys()
@@ -35,7 +38,7 @@ export class Validators {
     inUse.unregister(oldest)
   }
 
-  /** Drops one reference to the validator when `config` is garbage-collected. */
+  /** Drops one reference when `config` is garbage-collected, but only if more than `keptMax` validators exist then. */
   endWith(config: object, validate: Validate, user: object): void {
     if (this.#all.get(validate)?.get(user) === Number.POSITIVE_INFINITY) return
     const release = () => {
@@ -53,6 +56,7 @@ export class Validators {
     if (users?.size === 0) this.#all.delete(validate)
   }
 
+  /** Drops all references of one `Keeper`. */
   deleteOf(user: object): void {
     for (const [validate, users] of this.#all) if (users.delete(user) && users.size === 0) this.#all.delete(validate)
   }

@@ -182,6 +182,7 @@ function sourceFrameOf(
   { functionName, url, lineNumber, columnNumber }: CallFrame,
   loaded: LoadedMap | undefined,
 ): Frame {
+  // V8 and source maps count lines and columns from 0, and a profile counts them from 1.
   const at = (source: string, line: number, column: number): Frame =>
     functionName ? [functionName, shorter(source), line + 1] : ['(anonymous)', shorter(source), line + 1, column + 1]
   const entry = loaded?.map.findEntry(lineNumber, columnNumber)

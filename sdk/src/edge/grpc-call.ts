@@ -157,6 +157,7 @@ export class GrpcCall {
       this.#end({ status: Number(status), message: unescaped(message), trailers })
       return
     }
+    // Without a gRPC status, the response came from another server such as a proxy, or the stream was reset.
     const http = Number(this.#headers[':status'] ?? 200)
     const refused = http !== 200
     const code = this.#stream.rstCode ?? constants.NGHTTP2_NO_ERROR

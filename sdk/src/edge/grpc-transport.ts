@@ -22,7 +22,10 @@ const errorTrailer = 'keeper-error-bin'
 
 const attach = '/keeper.v1.Sessions/Attach'
 
-/** The gRPC transport to keepers, with TLS if `tls` is set. Throws E_INVALID_ARGUMENT for unusable files. */
+/**
+ * The gRPC transport to keepers, with TLS if `tls` is set. `given` lists the configured endpoints. Throws
+ * E_INVALID_ARGUMENT for unusable files.
+ */
 export function grpcTransport(
   tls: TlsFiles | undefined,
   source: TokenSource = {},

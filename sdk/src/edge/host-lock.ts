@@ -66,6 +66,7 @@ async function takeFile(path: string): Promise<HostLock | undefined> {
   }
 }
 
+/** Listens on `path`. Resolves with undefined if the address is in use. */
 async function listen(path: string): Promise<HostLock | undefined> {
   const server = createServer((socket) => socket.destroy()).unref()
   try {
@@ -79,6 +80,7 @@ async function listen(path: string): Promise<HostLock | undefined> {
   }
 }
 
+/** Whether `path` is a socket file on which no process listens. */
 async function isDead(path: string): Promise<boolean> {
   const socket = connect(path)
   try {

@@ -112,6 +112,7 @@ async function writeDurably(file: string, text: string): Promise<void> {
 async function syncFolder(folder: string): Promise<void> {
   if (!platform.syncsFolders) return
   const handle = await open(folder, 'r').catch((error: unknown) => {
+    // `node --permission` may forbid opening the folder.
     if (codeOf(error) === 'ERR_ACCESS_DENIED') return undefined
     throw error
   })
@@ -170,6 +171,7 @@ async function canWriteTo(folder: string): Promise<boolean> {
 export async function refuseForeign(folder: string): Promise<void> {
   const info = await lstat(folder)
   const uid = process.getuid?.()
+  // Windows has no user ids, so nothing can be checked there.
   if (uid === undefined) return
   if (!info.isDirectory() || info.uid !== uid || (info.mode & 0o022) !== 0) {
     throw new KeeperClientError('E_PERMISSION', `${folder} is not a private folder of this user: set KEEPER_STATE_DIR`)

@@ -22,6 +22,7 @@ export function offerStacks(options: ResolvedOptions): StackOffers | undefined {
     const name = tls?.serverName
     return {
       endpoint,
+      // An empty token tests whether `tokenHeader` would send a token to this endpoint.
       sendsToken: 'authorization' in tokenHeader('', endpoint, tls !== undefined),
       // As in tls.ts, a keeper that was not configured may have a certificate for its own address only.
       names: name === undefined ? [] : [name, ...(endpoints.includes(endpoint) ? [] : [placeOf(endpoint).host])],

@@ -20,6 +20,7 @@ const loop = { users: 0, timer: undefined as NodeJS.Timeout | undefined, tickedA
 /** The delay of a tick that would come now. */
 function pending(): Tick {
   const at = now()
+  // The delay is at least 1 µs, because keepers read a stall of 0 as "not measured".
   return { at, delayMs: Math.max(0.001, at - loop.tickedAt - resolutionMs) }
 }
 
@@ -51,6 +52,7 @@ export function processUsage(): { take(): Usage; close(): void } {
       cpu = process.cpuUsage()
       takenAt = last.at
       const stall = ticks.reduce((longest, one) => (one.delayMs >= longest.delayMs ? one : longest))
+      // The 99th percentile of the delays.
       const lagMs = Float64Array.from(ticks, ({ delayMs }) => delayMs).sort()[Math.round(ticks.length * 0.99) - 1] ?? 0
       return {
         cores,

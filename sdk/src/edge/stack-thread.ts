@@ -128,7 +128,10 @@ function encodeOffer(process: ThreadData['process'], { blockedMs, id = '', frame
   return bytes
 }
 
-/** One call of `Stacks.Offer`. Resolves with the id of the response, and rejects when there is no response. */
+/**
+ * One call of `Stacks.Offer`. Resolves with the id of the keeper's request for a stack, or '' if it wants none. Rejects
+ * when there is no response.
+ */
 async function call(load: Load, { tls, token, limits }: ThreadData, route: Route, request: Buffer): Promise<string> {
   const read = (file: string | undefined): Buffer | undefined =>
     file === undefined ? undefined : load('fs').readFileSync(file)
@@ -207,6 +210,7 @@ async function watch(load: Load, take: typeof capture, encode: typeof encodeOffe
         id && misses >= limits.missedBeats && Atomics.load(beats, 0) === beat
           ? { id, ...(await take(load, data, beat).catch((error: Error) => ({ error: error.message }))) }
           : undefined
+      // Undefined means that the call failed, so the next route is tried.
       if (id === undefined) {
         failures++
         const haveAllFailed = failures % routes.length === 0

@@ -21,6 +21,7 @@ export function systemRuntime(): Runtime & { close(): void } {
   return {
     monotonicMs: now,
     wallMs,
+    // A timer does not keep the process alive, but a deadline does.
     setTimer: (delayMs, fire) => {
       const timer = setTimeout(fire, delayMs).unref()
       return () => clearTimeout(timer)

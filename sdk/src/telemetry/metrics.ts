@@ -121,6 +121,7 @@ function readingOf(metric: Registered, read: unknown, seconds: number): Reading 
   const values = read.values as readonly PromValue[]
   if (type === 'counter') {
     const sum = values.reduce((total, { value }) => total + value, 0)
+    // A counter has one total over all its series, stored under the key ''.
     const grown = grownBy(metric, new Map([['', sum]])).get('')
     return grown === undefined ? undefined : { rate: grown / seconds }
   }

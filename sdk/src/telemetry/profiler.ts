@@ -49,6 +49,7 @@ export class Profiler {
     const { sendPart } = this.#deps
     try {
       const { pprof, ...profile } = await this.#take(command)
+      // Keepers before 0.8.0 take only JSON. The sample type is `cpu`, because keepers before 0.11.0 read no other.
       const bytes = takesPprof ? (pprof ?? pprofOf(profile, 'cpu')) : gzipSync(JSON.stringify(profile))
       // Parts go one at a time, so that heartbeats never queue behind a profile.
       for (let at = 0; at < bytes.length; at += limits.profilePartBytes) {

@@ -49,6 +49,7 @@ export class Sampler {
     this.stop()
     const { runtime, takeUsage } = this.#deps
     if (!takeUsage) return
+    // This reading also starts the interval of the next sample.
     const stallMs = takeUsage()?.stallMs ?? 0
     if (this.#hasStarted) this.#unsentStallMs = Math.max(this.#unsentStallMs, stallMs)
     this.#hasStarted = true

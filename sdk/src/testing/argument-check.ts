@@ -38,6 +38,7 @@ function firstOf<Item>(items: readonly Item[], find: (item: Item) => string | un
   return items.map(find).find((fault) => fault !== undefined)
 }
 
+/** Returns `fault` unless `fits` holds. */
 const unless = (fits: boolean, fault: string): string | undefined => (fits ? undefined : fault)
 const isObject = (value: unknown): value is Json => typeof value === 'object' && value !== null && !Array.isArray(value)
 const isText = (value: unknown): value is string => typeof value === 'string'
@@ -64,6 +65,7 @@ const types = new Map<unknown, (value: unknown) => boolean>([
   ['null', (value) => value === null],
 ])
 
+/** A keyword that only describes a schema, and never refuses a value. */
 const annotation = (accepts: Keyword['accepts']): Keyword => ({ accepts, faultOf: () => undefined })
 
 const bound = (sign: string, fits: (value: number, limit: number) => boolean): Keyword => ({

@@ -69,6 +69,7 @@ export class Deliveries {
       return undefined
     }
     this.#open.set(key, (ack) => {
+      // `RECEIVED` is a report of progress, which restarts the timeout.
       if (ack.state === 'ACK_STATE_RECEIVED') startDeadline()
       else outcome = outcomeOf(ack)
     })

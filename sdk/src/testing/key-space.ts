@@ -94,6 +94,7 @@ export class KeySpace {
   }
 }
 
+/** Takes `changes` back in `rows`, newest first. It reverses the given array in place. */
 function undo(rows: Map<string, Row>, changes: Change[]): Map<string, Row> {
   for (const { kv, prevKv } of changes.reverse()) {
     if (prevKv) rows.set(idOf(kv.key), prevKv)

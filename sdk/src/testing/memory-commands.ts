@@ -20,8 +20,10 @@ interface Command {
   readonly name: string
   args: string
   attempt: number
-  /** The call that began the newest attempt. */
-  /** The same call repeats after a reconnect. Another call with the same command id is a retry. */
+  /**
+   * The id of the call that began the newest attempt. The same call repeats after a reconnect. Another call with the
+   * same command id is a retry.
+   */
   call: string
   /** By the path of the process. */
   readonly answers: Map<string, Answer>

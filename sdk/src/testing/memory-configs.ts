@@ -46,6 +46,7 @@ interface Subscribed {
   readonly refused: SubscribeFailure[]
   readonly absent: string[]
   readonly current: string[]
+  /** How many configs the following push brings. */
   readonly pending: number
 }
 

@@ -33,6 +33,7 @@ const awaitedPauseMsMax = 4_000
 
 /** Whether a process has a handler for an event. */
 export const handles = ({ events }: Pick<Served, 'events'>, event: Plain.EventFilter): boolean =>
+  // A filter without a role matches every role.
   events.some(({ kind, role = event.role }) => kind === event.kind && role === event.role)
 
 /** Gives each event to one process of each role that handles it, until a handler has resolved. */

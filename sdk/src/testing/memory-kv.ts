@@ -49,6 +49,7 @@ export class MemoryKv {
   /** Serves `kv.watch`. Rejects with E_FUTURE_REVISION. */
   async watch({ body, signal, send }: OpenCall<'kv.watch'>): Promise<void> {
     const space = this.#space
+    // A start revision of 0 means the next change.
     let next = Number(body.startRevision) || space.revision + 1
     if (next > space.revision + 1)
       throw new KeeperClientError('E_FUTURE_REVISION', `there is no r${next - 1} yet, only r${space.revision}`)
@@ -108,6 +109,7 @@ export class MemoryKv {
   #grant(given: string, seconds: number): { id: string; ttlSeconds: number } {
     if (given.startsWith('-')) throw invalidArgument(`lease id ${given} is negative`)
     if (this.#leases.has(given)) throw new KeeperClientError('E_LEASE_EXISTS', `lease ${given} exists`)
+    // The id '0' asks the keeper to choose one.
     const id = given === '0' ? String(++this.#lastLease) : given
     this.#leases.set(id, { ttlSeconds: Math.max(keeperLimits.leaseTtlSecondsMin, seconds), endMs: 0, cancel() {} })
     return this.#renew(id)

@@ -54,6 +54,7 @@ export class MemoryPresence {
     const { role, state, identity } = process
     const { instance: name, labels, addresses } = identity
     const held = this.#slots.heldBy(process)
+    // A slot is listed only after the process has reported its epoch. `process.load` is in its wire encoding.
     const slot = held?.epoch === process.epoch && { slot: { number: held.number, epoch: held.epoch } }
     return { name, role, state, labels, addresses, load: Math.max(0, process.load - 1) / 20, ...slot }
   }

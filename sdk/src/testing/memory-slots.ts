@@ -120,6 +120,7 @@ export class MemorySlots {
     return !this.isManual && !this.#scripted.has(role) && this.countOf(role) > 0
   }
 
+  /** Whether the slot was assigned under another number of slots. Slots that the test gives are never resized. */
   #isResized({ role }: Process, { of, isScripted }: Held): boolean {
     return !isScripted && !this.#scripted.has(role) && of !== this.countOf(role)
   }
@@ -130,6 +131,7 @@ export class MemorySlots {
     const all = this.#processes.all()
     for (const process of all) this.#restore(process)
     // A test expects a process without `needsSlot` to start at once.
+    // Epoch 0 means that it has not had a slot yet.
     for (const [one, number] of this.#vacancies()) if (!one.needsSlot && one.epoch === 0) this.#assign(one, number)
     if (!this.#isFilling && this.#vacancies().length > 0) void this.#fill()
     for (const process of all) this.#sendAssignment(process)

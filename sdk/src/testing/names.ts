@@ -14,6 +14,7 @@ export function checkIdentity(identity: ProcessIdentity__Output): void {
   checkText('version', identity.version, labelBytesMax)
   for (const part of ['labels', 'addresses'] as const) {
     const entries = Object.entries(identity[part])
+    // The labels `host` and `deployed` do not count towards the limit.
     const counted = entries.filter(([key]) => part !== 'labels' || !['host', 'deployed'].includes(key))
     if (counted.length > labelsMax) throw badName(`${part} are more than ${labelsMax}`)
     if (Object.hasOwn(identity[part], '')) throw badName(`one of the ${part} has no name`)

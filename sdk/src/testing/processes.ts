@@ -98,8 +98,10 @@ export class Processes {
     const fresh = new Process(String(++this.#sessions), identity, requestedTtlMs)
     const holder = this.#byPath.get(fresh.path)
     const isSame = holder?.identity.incarnation === identity.incarnation
+    // A process that had a session, and whose name another incarnation has now, is the older of the two.
     if (holder && !isSame && hadSession) throw fenced()
     const resumed = isSame && holder.sessionId === sessionId ? holder : undefined
+    // The session id '0' asks for a new session.
     if (!resumed && sessionId !== '0') throw sessionUnknown()
     if (holder && !resumed) this.end(holder, 'replaced')
     const process = resumed ?? fresh

@@ -259,6 +259,7 @@ function keepAliveDuring<T>(promise: Promise<T>): Promise<T> {
   return promise.finally(holdProcess())
 }
 
+/** Resolves when the connection state satisfies `holds`, now or later. */
 function reaches(keeper: Keeper, holds: (state: Keeper['status']['state']) => boolean): Promise<void> {
   return new Promise((resolve) => {
     const stop = keeper.onConnection(({ state }) => {

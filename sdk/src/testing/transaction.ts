@@ -65,6 +65,7 @@ export function readRange(
 ): RangeResponse {
   const revision = toSafe(request.revision)
   const all = space.read(request, revision)
+  // The page is cut twice: to the room left in the reply, then to the page size. 128 and 64 are overheads per row.
   const read = request.countOnly ? [] : firstRows(all.slice(0, request.limit || rangeLimitDefault), roomBytes, 128)
   const shown = answered(request.keysOnly ? read.map((row) => ({ ...row, value: EMPTY })) : read)
   const kvs = firstRows(shown, pageBytesMax, 64)

@@ -12,6 +12,7 @@ export class VirtualRuntime implements Runtime {
   lagMs = 0
   #nowMs = 1_000
   #timers = new Set<Timer>()
+  /** The deferred callbacks of the current event-loop iteration. */
   #turn: (() => void)[] = []
 
   monotonicMs = () => this.#nowMs

@@ -51,6 +51,7 @@ function serve(call: Call, accept: AcceptWire): void {
     send: (frame) => void call.write(frame),
     end: (error) => {
       open = false
+      // 13 is the gRPC status INTERNAL.
       if (error) call.emit('error', { code: 13, details: error.message })
       else call.end()
     },

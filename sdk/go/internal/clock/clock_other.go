@@ -6,5 +6,5 @@ import "time"
 
 var start = time.Now()
 
-// Now reads Go's own monotonic clock.
+// Now reads Go's own monotonic clock. The added second keeps every reading above 0.
 func Now() Time { return time.Since(start) + time.Second }

@@ -84,6 +84,7 @@ func (f field) numbers(text string) (all []int) {
 	return all
 }
 
+// number parses a number or a name such as "jan". It returns -1 for anything else.
 func (f field) number(text string) int {
 	if at := slices.Index(strings.Fields(f.words), strings.ToLower(text)); at >= 0 {
 		return f.least + at

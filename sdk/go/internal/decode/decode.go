@@ -60,6 +60,7 @@ func describe(err error) *Misfit {
 	if !errors.As(err, &wrong) || wrong.Type == nil {
 		return &Misfit{Problem: "its type refuses the value", Cause: err}
 	}
+	// For a number that does not fit, Value is such as "number 300". Otherwise it is only the JSON type.
 	got, number, _ := strings.Cut(wrong.Value, " ")
 	if number != "" && wrong.Type.Kind() >= reflect.Int && wrong.Type.Kind() <= reflect.Float64 {
 		return &Misfit{Problem: fmt.Sprintf("the number does not fit %s", wrong.Type.Kind())}
@@ -87,6 +88,7 @@ type member struct {
 // So locate asks the decoder itself. At each level it halves the members until one is left that still fails.
 func locate(node []byte, fails func(document []byte) bool) string {
 	var path strings.Builder
+	// before and after are the JSON around node, without its siblings.
 	var before, after []byte
 	for range limits.PathDepth {
 		members, opening, closing := split(node)

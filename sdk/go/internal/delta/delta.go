@@ -25,6 +25,7 @@ func Hash(value []byte) string {
 // After an error the stream must be dropped.
 func Resolve(change *pb.ConfigChange, pushRevision uint64, base []byte) (*pb.ConfigChange, error) {
 	const checkBytes = 8
+	// A brief change has only Check, the first bytes of the new hash, in place of the two whole hashes.
 	isBrief := len(change.Check) > 0
 	isWhole := !isBrief && change.BaseHash == "" && len(change.Delta) == 0
 	if change.Removed || isWhole {

@@ -34,7 +34,7 @@ func next(text string) (r rune, size int) {
 	return r, size
 }
 
-// Mix spreads the bits of a hash.
+// Mix spreads the bits of a hash. It is the finalizer of MurmurHash3.
 func Mix(h uint32) uint32 {
 	h = (h ^ h>>16) * 0x85ebca6b
 	h = (h ^ h>>13) * 0xc2b2ae35

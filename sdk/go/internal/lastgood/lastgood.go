@@ -116,6 +116,7 @@ func Open(s *settings.Settings) *Store {
 	store := &Store{log: s.Log, lists: map[string]func() *List{}}
 	if s.StateDir != "" {
 		store.path = filepath.Join(s.StateDir, fileName(s))
+		// NewCipher fails if no key is set, and seal then stays nil.
 		if block, err := aes.NewCipher(s.LastGoodKey); err == nil {
 			store.seal, _ = cipher.NewGCMWithRandomNonce(block)
 		}
@@ -163,6 +164,7 @@ func (s *Store) read() error {
 		if s.seal == nil {
 			return errors.New("it is sealed: set KEEPER_LAST_GOOD_KEY")
 		}
+		// The file's name is authenticated too, so the file of another process does not decrypt.
 		if data, err = s.seal.Open(nil, nil, body, []byte(filepath.Base(s.path))); err != nil {
 			return errors.New("it is damaged, or sealed with another key")
 		}
@@ -253,6 +255,7 @@ func (s *Store) flush() {
 	s.failed = err != nil
 }
 
+// encode returns the file's content. Without a key it leaves out the configs that hold secrets.
 func (s *Store) encode(state State) []byte {
 	for name, value := range state.Configs {
 		if value == nil || !value.Secret || s.seal != nil {

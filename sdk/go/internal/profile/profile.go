@@ -167,6 +167,7 @@ func take(ctx context.Context, kind pb.ProfileKind, length time.Duration, out *b
 	case pb.ProfileKind_PROFILE_KIND_GOROUTINE:
 		return pprof.Lookup("goroutine").WriteTo(out, 0)
 	case pb.ProfileKind_PROFILE_KIND_MUTEX:
+		// A negative argument only reads the fraction. 0 means that mutex profiling is off.
 		if runtime.SetMutexProfileFraction(-1) == 0 {
 			runtime.SetMutexProfileFraction(limits.MutexFraction)
 			defer func() {

@@ -34,6 +34,7 @@ func (s *Session) greet(st *Stream, limit time.Duration) error {
 	// If the send fails, the next receive returns the reason.
 	_ = st.call.SendMsg(&pb.ClientFrame{Kind: &pb.ClientFrame_Hello{Hello: hello}})
 	frame, err := st.receive()
+	// A busy keeper sends Queued frames before its welcome. Each of them restarts the timeout.
 	for ; frame.GetQueued() != nil; frame, err = st.receive() {
 		stop()
 		stop = st.dropAfter(min(max(limit, clock.Millis(frame.GetQueued().NextWithinMs)), limits.BacklogMax))
@@ -66,6 +67,7 @@ func (s *Session) refuseOld(st *Stream, welcome *pb.Welcome) error {
 		s.id, s.secret = 0, nil
 		_ = st.call.SendMsg(leaveFrame("the keeper is too old for this SDK"))
 		_ = st.call.CloseSend()
+		// Reading to the end of the stream gives the keeper time to receive the leave.
 		for err := error(nil); err == nil; {
 			err = st.call.RecvMsg(new(pb.ServerFrame))
 		}
@@ -158,9 +160,11 @@ func (s *Session) goodbye(goodbye *pb.Goodbye) error {
 	}
 	err := fault.Of(reported)
 	s.requestedDelay = min(clock.Millis(goodbye.ReconnectAfterMs), limits.StayAwayMax)
+	// Without an id, the next hello asks for a new session.
 	if reported.Code == fault.SessionUnknown || reported.Code == fault.Unauthenticated {
 		s.id, s.secret = 0, nil
 	}
+	// StreamReplaced means that only this stream was replaced, by a newer stream of the same session.
 	isFinal := reported.Code == fault.Fenced && !reported.StreamReplaced
 	if isFinal {
 		s.handler.Fenced(err)

@@ -113,6 +113,7 @@ func (st *Stream) receive() (*pb.ServerFrame, error) {
 	if err == nil {
 		return frame, nil
 	}
+	// A keeper's error arrives in a trailer, and is handled like a goodbye.
 	for _, trailer := range st.call.Trailer().Get("keeper-error-bin") {
 		if reported := new(pb.Status); proto.Unmarshal([]byte(trailer), reported) == nil {
 			return &pb.ServerFrame{Kind: &pb.ServerFrame_Goodbye{Goodbye: &pb.Goodbye{Status: reported}}}, nil

@@ -144,6 +144,7 @@ func (s *Session) Request(ctx context.Context, request *pb.Request) (*pb.Reply, 
 		if err != nil {
 			return nil, err
 		} else if st == nil {
+			// A sequence of 0 means that the request was never sent.
 			return nil, s.gaveUp(ctx, sequence != 0, last)
 		}
 		// The request has no sequence in this session. If an earlier session sent it, only a read may be repeated.
@@ -187,6 +188,7 @@ func (s *Session) replies(replies []*pb.Reply) (err error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	for _, reply := range replies {
+		// A reply that nobody waits for finds a nil channel, and is dropped.
 		select {
 		case s.exchange.requests[reply.Sequence] <- reply:
 		default:
@@ -288,6 +290,7 @@ func (s *Session) Call(ctx context.Context, call Call) (*pb.Result, error) {
 			st.Send(callFrame(&pb.Call{Id: id, Cancel: true}))
 			return nil, s.gaveUp(ctx, true, last)
 		}
+		// A nil result means that the stream ended. The loop then sends the call on the next stream.
 		if result != nil && result.Error == nil {
 			return result, nil
 		} else if result != nil {

@@ -117,6 +117,7 @@ func (s *Session) startPulse(welcome *pb.Welcome) {
 	p.adopt(welcome.HeartbeatIntervalMs, welcome.ReconnectDelayMs)
 	p.began, p.unanswered, p.beats = clock.Now(), 0, nil
 	s.exchange.failingSince = 0
+	// The hour is a placeholder: schedule sets the real time.
 	p.timer = time.AfterFunc(time.Hour, s.tick)
 	s.beat(p.began)
 	s.schedule()
@@ -126,6 +127,7 @@ func (s *Session) stopPulse() {
 	s.pulse.timer.Stop()
 }
 
+// adopt takes the times that the keeper sets. A value of 0 leaves a time as it is.
 func (p *pulse) adopt(intervalMs, reconnectMs uint32) {
 	if intervalMs > 0 {
 		p.interval = clock.Millis(intervalMs)
@@ -209,6 +211,7 @@ func (s *Session) nextBeat(now clock.Time) clock.Time {
 	}
 	interval = max(interval, limits.BeatMin/2)
 	next := p.last + clock.Aligned(p.lastWall, interval, interval/limits.BeatSteps)
+	// While a caller waits, frequent heartbeats detect a hung keeper early. That helps only if there is another keeper.
 	if p.waiters > 0 && s.hasOthers() {
 		next = min(next, max(p.last, p.waitingSince)+limits.BeatWaiting)
 	}

@@ -85,6 +85,7 @@ func (r *racing) dialNext() {
 // tick dials one more endpoint if it is time. A busy process waits longer, as an answer may lie unread in a socket.
 func (r *racing) tick(isBusy bool) {
 	now, newest := clock.Now(), r.pending[len(r.pending)-1]
+	// The wait before the next dial grows fourfold with each further pending dial.
 	limit := work.Doubled(r.limit, 2*(len(r.pending)-1), limits.WelcomeMax)
 	if isBusy {
 		limit *= limits.BusyStretch

@@ -256,6 +256,7 @@ func (s *Session) learn(endpoints []string) {
 	}
 }
 
+// hasOthers reports whether more than one endpoint is known, so that the process can switch keepers.
 func (s *Session) hasOthers() bool { return len(s.options.Endpoints)+len(s.learned) > 1 }
 
 // failed notes why an endpoint gave no welcome.
@@ -268,14 +269,15 @@ func (s *Session) failed(endpoint string, err error) {
 	s.log.Debug("no session with a keeper", "endpoint", endpoint, "error", err)
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	// An error from a keeper is more useful than a connection error, so only the first failure of a round or another error
-	// from a keeper replaces it.
+	// An error from a keeper is more useful than a connection error. So a connection error replaces it only at the
+	// first failure of a round.
 	isFromKeeper := func(err error) bool { return err != nil && fault.Code(err) != fault.Connection }
 	if isFromKeeper(err) || !isFromKeeper(s.status.Err) || len(s.failures) == 1 {
 		s.status.Err = err
 	}
 	switch fault.Code(err) {
 	case fault.BadName, fault.InvalidArgument, fault.Permission, fault.Unauthenticated:
+		// A refusal is final only before the first welcome, while lease.Session is 0.
 		if s.lease.Session == 0 {
 			s.status.Refusal = err
 			s.changed.Fire()

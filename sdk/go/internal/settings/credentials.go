@@ -50,6 +50,7 @@ func (s *Settings) credentials(given Given, env environment) error {
 	if (c.certFile == "") != (c.keyFile == "") {
 		return fault.Invalid("a client certificate needs both KEEPER_CERT and KEEPER_KEY, or CertFile and KeyFile")
 	}
+	// A token or a token file in the options overrides both variables.
 	if c.token == "" && c.tokenFile == "" {
 		c.token, c.tokenFile = env("KEEPER_TOKEN"), env("KEEPER_TOKEN_FILE")
 	}

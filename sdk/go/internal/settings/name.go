@@ -34,6 +34,7 @@ func defaultName(namespace string, id *pb.ProcessIdentity) (name string, release
 	return fmt.Sprintf("%s-pid%d", id.Host, id.Pid), func() {}
 }
 
+// lockAddress returns the name of the abstract socket, padded with zero bytes to the size of sun_path.
 func lockAddress(namespace string, id *pb.ProcessIdentity, name string) string {
 	const addressBytes = 108
 	var scope bytes.Buffer

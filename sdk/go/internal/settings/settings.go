@@ -97,6 +97,7 @@ func (s *Settings) identity(given Given, env environment) (err error) {
 		Pid:         uint32(os.Getpid()),
 	}
 	s.Identity = id
+	// An empty instance is allowed, because Resolve picks a default name later.
 	for _, part := range [][2]string{{"Cluster", id.Cluster}, {"Role", id.Role}, {"Instance", cmp.Or(id.Instance, "default")}} {
 		kind, name := strings.ToLower(part[0]), part[1]
 		if name == "" {
@@ -214,6 +215,7 @@ func (env environment) millis(variable string, given time.Duration) (time.Durati
 		return given, nil
 	}
 	ms, err := strconv.ParseFloat(env(variable), 64)
+	// The negated comparison also refuses NaN.
 	if err != nil || !(ms >= 0) {
 		return 0, fault.Invalid("%s is %q: expected a number of milliseconds", variable, env(variable))
 	}
@@ -228,6 +230,7 @@ func (s *Settings) state(given Given, env environment) error {
 		return nil
 	}
 	if s.StateDir = cmp.Or(given.StateDir, env("KEEPER_STATE_DIR")); s.StateDir == "" {
+		// systemd sets STATE_DIRECTORY to a list of folders with colons between them.
 		systemd, _, _ := strings.Cut(env("STATE_DIRECTORY"), ":")
 		base := cmp.Or(systemd, env("XDG_STATE_HOME"))
 		if home, err := os.UserHomeDir(); base == "" && err == nil {

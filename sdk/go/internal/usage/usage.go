@@ -40,12 +40,14 @@ func (m *Meter) Sample() *pb.Sample {
 		sample.RssBytes = read[2].Value.Uint64() - read[3].Value.Uint64()
 	}
 	if elapsed := now.Sub(m.at); elapsed > 0 {
+		// The unit is a thousandth of one core.
 		sample.Cpu = uint32(math.Round(1000 * max(0, cpu-m.cpu).Seconds() / elapsed.Seconds()))
 	}
 	m.at, m.cpu = now, cpu
 
 	lag, longest := delays(read[0].Value.Float64Histogram(), &m.counts[0])
 	_, pause := delays(read[1].Value.Float64Histogram(), &m.counts[1])
+	// A stall of 0 would mean "not measured".
 	sample.LagUs, sample.StallUs = Micros(lag), max(1, Micros(max(longest, pause)))
 	return sample
 }

@@ -135,6 +135,7 @@ func (w *welcomes) Handle(_ context.Context, record slog.Record) error {
 func (w *welcomes) note(resumed bool) {
 	w.counts.change(func(r *report) {
 		r.LastWelcomeAt = now()
+		// A later welcome that does not resume the session means that the session was lost.
 		if w.welcomed && !resumed {
 			r.Lost++
 		}
