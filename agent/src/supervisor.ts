@@ -100,7 +100,6 @@ export class Supervisor {
     await this.#host.informed
     while (!this.isDismissed) {
       const { order, report } = this.saved
-      // The keepers raise the generation to request a new process, so the counters and the credential start afresh.
       if (order.generation !== report.generation) {
         this.#failures = 0
         this.saved.token = ''

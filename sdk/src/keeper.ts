@@ -254,7 +254,6 @@ export class Keeper {
     checkWait(options)
     if (typeof name !== 'string' || name === '') throw invalidArgument(`a lock's name is ${shown(name)}, not text`)
     const ended = new AbortController()
-    // `reason` is set only if this `Keeper` leaves, and not when `forget` is called.
     const forget = this.#use.untilEnd((reason) => reason && ended.abort(reason))
     const signal = options.signal ? AbortSignal.any([options.signal, ended.signal]) : ended.signal
     try {

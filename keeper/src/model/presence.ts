@@ -21,7 +21,7 @@ export interface Presence {
   readonly epoch: number
 }
 
-/** An instance that exists only as an ephemeral ZooKeeper node. It has no Keeper session, so nothing waits for it. */
+/** An instance that exists only as an ephemeral ZooKeeper node. It has no session, so no rollout waits for it. */
 export interface Registration {
   readonly presence: Presence
   readonly node: string
@@ -63,8 +63,8 @@ export function presenceOf(store: StoreReader, process: LiveProcess, moment: () 
   const { live, life, run } = process
   const { instance: name, labels, addresses } = live.identity
   const { number: slot = 0, epoch = 0 } = heldSlotOf(process) ?? {}
-  // A slot's holder is never marked unhealthy, because no other process serves its keys. `ledSinceMs: 0` makes known
-  // faults count even without a quorum.
+  // A slot's holder is never marked unhealthy, because no other process serves its keys.
+  // Without a quorum `readHealth` says unknown. `ledSinceMs: 0` bypasses that, so that a known fault still counts.
   const mayBeUnhealthy = epoch === 0 && (probeFaultOf(process) !== undefined || (run?.restarts ?? 0) > 0)
   const isUnhealthy = mayBeUnhealthy && readHealth(store, process, { ...moment(), ledSinceMs: 0 }).state === 'unhealthy'
   const away = life?.away === true || isUnhealthy

@@ -181,7 +181,6 @@ export class Lifecycle {
     if (this.#leaving || this.#isFenced) return { runs: false, drain: !this.slot?.isLost }
     if (!assignment) {
       if (this.#alone && !this.takesSlots) return { runs: true }
-      // Until the first assignment, a process that is already active keeps running.
       return this.#active ? { runs: true, ...(this.slot && { slot: this.slot }) } : { runs: false, drain: false }
     }
     if (assignment.stopped) return { runs: false, drain: !assignment.atOnce }

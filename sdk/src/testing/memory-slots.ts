@@ -81,7 +81,7 @@ export class MemorySlots {
   /** Assigns a slot. If the test gave it to another process before, that one keeps it too, to simulate two holders. */
   give(process: Process, { slot: number, epoch }: TestSlot): void {
     const before = this.#held.get(process)
-    // The process keeps its present hold if it has this slot with the given epoch, or automatically if none is given.
+    // Keep the assignment if the slot matches and so does the epoch. If the test gave no epoch, keep an automatic one.
     const isKept = before?.number === number && (epoch === undefined ? !before.isScripted : epoch === before.epoch)
     if (!isKept && epoch !== undefined && epoch <= Math.max(process.epoch, before?.epoch ?? 0))
       throw invalidArgument(

@@ -46,8 +46,8 @@ function chooseEnv(all: readonly Namespace[], wanted: string | undefined): strin
   const chosen =
     wanted === undefined && envs.length === 1
       ? envs[0]
-      // '' is the environment of files that lie in no folder, and matches any `--env`.
-      : envs.find((env) => env === '' || env.toLowerCase() === wanted?.toLowerCase())
+      : // '' is the environment of files that lie in no folder, and matches any `--env`.
+        envs.find((env) => env === '' || env.toLowerCase() === wanted?.toLowerCase())
   if (chosen !== undefined) return chosen
   throw new KeeperError('E_INVALID_ARGUMENT', `--env: choose one of ${envs.join(', ')}; a directory is one environment`)
 }

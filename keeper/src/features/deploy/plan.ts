@@ -46,7 +46,6 @@ export function plan(fleet: Fleet, leaderForMs = Number.POSITIVE_INFINITY, only?
     const role = fleet.roles.get(roleName)
     const barred = instances.filter(isPlaced).filter(({ placement }) => isBarred(fleet, placement.host, roleName))
     for (const instance of barred) evictions.set(instance.path, role && evicted(instance, fleet.nowMs))
-    // A role with evictions gets no other step until those are written.
     if (barred.length > 0) continue
     if (role) new RolePlanner(fleet, role, { loads, checks }, result, leaderForMs).plan(instances)
     else for (const instance of instances) if (isPlaced(instance)) planAbandoned(fleet, instance, result)

@@ -35,7 +35,7 @@ export interface Role extends DeploySpec, Pick<RoleSpec, 'away' | 'slots' | 'sta
   releaseFor(instance: string): Release
   /** Has a running rollout reached this instance? */
   isReachedByRollout(instance: string): boolean
-  /** True if the rollout's old program joins with the SDK. The new program is then up only once it has joined. */
+  /** True if the rollout's old program uses the SDK. A new process then counts as up only after it opens a session. */
   readonly mustJoin: boolean
   /** Has a change of the role's configs reached an instance after this time? */
   isChangedSince(instance: string, wallMs: number): boolean
@@ -75,8 +75,8 @@ export function readDeployedRole(store: StoreReader, name: string): Role | undef
     mustJoin: running?.part.mustJoin === true,
     isChangedSince: (instance, wallMs) =>
       running
-        // `turns` lists the instances of each step, and `step` counts from 1. Only the current step's instances count.
-        ? running.part.turns[running.part.step - 1]?.includes(instance) === true &&
+        ? // `turns` lists the instances of each step, and `step` counts from 1. Only the current step's instances count.
+          running.part.turns[running.part.step - 1]?.includes(instance) === true &&
           (running.part.stepWallMs ?? 0) > wallMs
         : isPublishedSince(store, name, wallMs),
   }
@@ -89,7 +89,7 @@ function asksForProcess(store: StoreReader, { render = {} }: Program): boolean {
   return variants.some(({ hash }) => hasProcessMark(store.blob(hash)))
 }
 
-/** Has one of the newest change sets changed a config that the role may get? */
+/** Has a change set after `wallMs` changed a config that the role may get? Only the newest few are checked. */
 function isPublishedSince(store: StoreReader, role: string, wallMs: number): boolean {
   const range = { ...everything, ...recordRange(DEFAULT_NAMESPACE, 'changeset'), limit: limits.curingChangesMax }
   const isForRole = (name: string): boolean => {

@@ -100,8 +100,8 @@ export class Samples {
     else if (at >= (known.slow?.staysUntil ?? 0)) known.slow = undefined
     this.slow.note({ namespace: session.namespace, role: `${cluster}/${role}`, instance, lagUs, stallUs })
     // A sample that spans two revisions would charge each with the cost of the other.
+    // Revision 0 means that the process has applied no value of the config yet.
     for (const [name, revision] of revisions)
-      // Revision 0 means that the process has applied no value of the config yet.
       if (revision > 0 && before.get(name) === revision)
         this.#sums.add(name, String(revision), path, sample, grownBytes)
     if (version) this.#sums.add(`${cluster}/${role}@version`, version, path, sample, grownBytes)

@@ -19,12 +19,14 @@ export function undoCheck(store: StoreReader): (namespace: string, revision: num
     const [oldest] = store.range('system', range).kvs
     const [newest] = store.range('system', { ...range, sortTarget: 'key', sortOrder: 'descend' }).kvs
     const key = `${namespace} ${revision} ${newest?.modRevision}`
+    // Callers ask about one change set for each problem, so that limit bounds the cache.
     if (answers.size >= limits.problemsMax) answers.clear()
     if (!answers.has(key)) answers.set(key, revision !== oldest?.modRevision && hasDrafts(store, namespace, revision))
     return answers.get(key) === true
   }
 }
 
+/** True if the undo would change at least one config, and conflicts with no other running rollout. */
 function hasDrafts(store: StoreReader, namespace: string, revision: number): boolean {
   const view = viewOf(store, namespace)
   try {

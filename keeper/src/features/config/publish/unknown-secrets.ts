@@ -11,8 +11,8 @@ export async function hidingSecrets<Plan>(
     return await plan()
   } catch (error) {
     const missing = error instanceof KeeperError && error.code === 'E_SECRET_UNKNOWN' ? error.details.missing : []
+    // A secret that an access line names is hidden, unless the client may read it or may act on all names ('').
     for (const name of (missing as string[]).map((one) => `secret:${one}`))
-      // A secret that an access line names is hidden, unless the client may read it or may act on all names ('').
       if (rights?.isReserved(name) && !rights.may(permission, '') && !rights.may('read', name))
         rights.require(permission, name)
     throw error

@@ -30,7 +30,7 @@ export interface Judged extends Settling {
   readonly isDeployed: boolean
 }
 
-/** By the path of each process with a session and a ledger row: when it applied the change; infinite if it has not. */
+/** Maps each process with a session and a ledger row to the time when it applied the change, or to Infinity. */
 export type Readers = ReadonlyMap<string, number>
 
 /** Tracks the health of affected processes. It remembers them, because a process that exits loses its ledger rows. */
@@ -73,10 +73,10 @@ export class SettlingProcesses {
     for (const path of readers.keys()) this.#counted.add(path)
     const roles = new Set(Array.from(this.#counted, roleOf))
     for (const { path, isWanted } of instancesConcerned(store, this.#followed, roles)) {
-      // A healthy process that does not read the config is not concerned.
+      // Also wait for an instance that a changed role file asks for (`isWanted`), or that is not healthy yet.
       if (isWanted || (!this.#counted.has(path) && judge(path, 0)?.is !== 'settled')) this.#counted.add(path)
     }
-    // `doubtful` has the processes that need a full health assessment even if the ledger shows them as applied.
+    // `doubtful` has the processes whose health the ledger cannot show, such as those that an agent runs.
     const doubtful = new Set([...roles].flatMap((role) => [...readDoubtful(store, role, moment)]))
     for (const path of this.#counted) {
       // The ledger alone decides about a healthy reader that no agent runs.

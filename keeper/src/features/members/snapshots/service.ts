@@ -26,8 +26,8 @@ export async function* savedState(
     wallMs: clock.wall(),
     version,
   }
+  // The total is sent only before the first record.
   for await (const piece of encodeSnapshot(header, records))
-    // The total is sent only before the first record.
     yield { ...piece, recordsTotal: piece.records === 0 ? count : 0 }
 }
 

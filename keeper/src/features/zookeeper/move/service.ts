@@ -78,6 +78,7 @@ export function moveService(platform: Platform, calls: Calls, port: ZooKeeperOpt
         throw invalid('step, deletes and appends need a run')
       const tree = await newestTree(root)
       const [zxid, nodes] = [numberOf(given.zxid), given.nodes.map((node) => importedOf(node, root, tree))]
+      // `run` is the id of one import. Command lines before 0.10.0 send none.
       if (run)
         await transact(platform, { principal, skipsBarrier: true }, (tx) =>
           importStep(tx, { root, run, step, zxid, nodes, deletes }),
@@ -111,6 +112,10 @@ export function moveService(platform: Platform, calls: Calls, port: ZooKeeperOpt
   }
 }
 
+/**
+ * A `closure` keeps clients out of the subtree during a move. `leftOut` has the paths that the finished move
+ * excluded, and `excluded` those of the move in progress.
+ */
 const moveOf = ({ root, moved, closure }: TreeMoveRecord): TreeMove => ({
   root,
   hasMoved: moved !== undefined,
@@ -139,7 +144,7 @@ function expectNoMove(store: StoreReader, root: string): void {
   throw new KeeperError('E_CONFLICT', `${found} belongs to a move or to the bridge: import with keeper 0.10.0 or later`)
 }
 
-/** The first subtrees that an import of `root` would replace. */
+/** Returns up to one batch of the existing subtrees that an import of `root` would replace. */
 function occupants(tree: TreeReader, root: string): string[] {
   if (root !== '/') return tree.node(root) ? [root] : []
   const paths: string[] = []

@@ -95,8 +95,8 @@ function printYaml(value: Json): string {
 /** Prints TOML. A key whose value is null is left out, because TOML has no null. */
 function printToml(value: Json): string {
   const table = objectFor('TOML', value)
+  // A null in a list cannot be left out, because the later items would shift.
   for (const [path, leaf] of leaves(table, []))
-    // A null in a list cannot be left out, because the later items would shift.
     if (leaf === null && typeof path.at(-1) === 'number') throw cannotHold('TOML', `the null at ${pointerOf(path)}`)
   return `${toml().stringify(table).trimEnd()}\n`
 }

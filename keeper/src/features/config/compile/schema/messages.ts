@@ -115,13 +115,15 @@ export function faultsOf(all: readonly ErrorObject[]): SchemaFault[] {
   const outers = errors.flatMap((error, index) => (isComposite(error) ? [{ error, index }] : []))
   const inner = new Map(outers.map(({ error, index }) => [error, innerOf(error, index, errors)]))
   const folded = new Set([...inner.values()].flat())
-  return errors
-    // An error with `propertyName` is a detail of a `propertyNames` error, which is reported instead.
-    .filter((error) => !silent.has(error.keyword) && error.propertyName === undefined && !folded.has(error))
-    .map((error) => {
-      const branches = inner.get(error)
-      return branches ? noneOf(error, branches) : faultOf(error)
-    })
+  return (
+    errors
+      // An error with `propertyName` is a detail of a `propertyNames` error, which is reported instead.
+      .filter((error) => !silent.has(error.keyword) && error.propertyName === undefined && !folded.has(error))
+      .map((error) => {
+        const branches = inner.get(error)
+        return branches ? noneOf(error, branches) : faultOf(error)
+      })
+  )
 }
 
 /** The errors in the branches of a failed anyOf or oneOf. */
