@@ -310,6 +310,10 @@ test('after an undo, plan and apply say that the unchanged files are not live', 
       code: 0,
       stderr: expect.stringMatching(/warning · undone.room is held, and its files are not live.*--release undone.room/),
     })
+  for (const command of ['plan', 'apply']) {
+    const { stdout } = await run(command, dir, '--output', 'json')
+    expect(stdout, 'scripts get the same lines as before').not.toContain('source/differs')
+  }
   expect(await run('apply', dir, '--release', 'undone/room')).toMatchObject({ code: 0, stderr: '' })
   expect((await run('get', 'undone/room')).stdout).toBe('{"max":2}\n')
 })

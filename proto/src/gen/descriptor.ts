@@ -4226,6 +4226,10 @@ export const descriptor: object = {
         "place": {
          "type": "string",
          "id": 41
+        },
+        "reportDrift": {
+         "type": "bool",
+         "id": 42
         }
        }
       },

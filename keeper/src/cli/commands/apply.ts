@@ -123,7 +123,8 @@ async function publish(
 
 async function send(context: Context, header: ApplyHeader, tree: SourceTree): Promise<PublishResult__Output> {
   const open = (requestId: string) => context.client.stream('configs', 'Apply', requestId)
-  const answers = await sendTree(context, open, header, tree)
+  // In JSON each diagnostic is a line of its own, and scripts parse the output of a clean apply as one value.
+  const answers = await sendTree(context, open, { ...header, reportDrift: !context.output.json }, tree)
   const result = answers.findLast((answer) => answer.result)?.result
   if (!result) throw new KeeperError('E_CONNECTION', 'the keeper ended the call without a result')
   return result

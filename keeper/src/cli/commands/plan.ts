@@ -52,7 +52,7 @@ export function planCommand(): Command {
       withContext<Options, [string]>(async (context, [dir], options) => {
         const tree = await readDirectory(dir)
         const header = await headerOf(dir, options, context)
-        const plan = await fetchPlan(context, header, tree)
+        const plan = await fetchPlan(context, { ...header, reportDrift: !context.output.json }, tree)
         const code = show(context, plan, dir)
         if (options.out !== undefined && plan.summary.ok && plan.summary.refusals.length === 0)
           await savePlan(context, options.out, dir, header, tree, plan)

@@ -113,6 +113,7 @@ async function publish(
   try {
     checkCluster(header, context.member.status().identity.clusterId)
     const result = await context.publisher.publish({ ...request, ...(seen && { seen }) })
+    if (!header.reportDrift) return wireResult(result)
     const view = viewOf(context.member.store, header.namespace || DEFAULT_NAMESPACE)
     const drift = driftDiagnostics(view, asStored(view, request).output, [...result.deltas, ...(result.held ?? [])])
     return wireResult({ ...result, diagnostics: [...result.diagnostics, ...drift] })

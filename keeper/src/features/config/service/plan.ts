@@ -73,7 +73,10 @@ export async function plan(
     ...accessWarnings(warnings),
     ...accessWarnings(await context.surveyChange?.({ records, blob })),
     ...slotWarnings(view, review.records, blob),
-    ...driftDiagnostics(view, output, [...review.records, ...review.holds]),
+    // A plan always has the notes about released configs. The warnings about held ones come on request.
+    ...driftDiagnostics(view, output, [...review.records, ...review.holds]).filter(
+      ({ severity }) => header.reportDrift || severity === 'note',
+    ),
     ...(await keyOrderNotes(view, output)),
   ]
   const summary = summaryOf({ ...output, diagnostics }, { ...review, refusals })

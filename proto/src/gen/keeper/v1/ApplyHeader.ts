@@ -21,6 +21,7 @@ export interface ApplyHeader {
   'againstLive'?: (boolean);
   'maxAffected'?: (number | string);
   'place'?: (string);
+  'reportDrift'?: (boolean);
 }
 
 export interface ApplyHeader__Output {
@@ -42,4 +43,5 @@ export interface ApplyHeader__Output {
   'againstLive': (boolean);
   'maxAffected': (number);
   'place': (string);
+  'reportDrift': (boolean);
 }
