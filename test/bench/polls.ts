@@ -140,7 +140,7 @@ class Poll {
     const [host, port] = http.split(':') as [string, string]
     this.#socket = createConnection({ host, port: Number(port) })
     this.sent = new Promise((resolve) => this.#socket.once('connect', resolve))
-    this.#socket.write(`GET /v1/configs/push/room?${query} HTTP/1.1\r\nHost: keeper\r\n\r\n`)
+    this.#socket.write(`GET /v1/configs/push/room?${query} HTTP/1.1\r\nHost: localhost\r\n\r\n`)
     this.answered = new Promise((resolve, reject) => {
       let missing: number | undefined
       this.#socket.on('data', (chunk: Buffer) => {
