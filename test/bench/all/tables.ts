@@ -198,7 +198,7 @@ const control: Table = {
   rows: [
     ...rowsOf(
       'control --rounds 1',
-      ['a killed instance is no longer picked', 'no longer picked value', 'ms'],
+      ['discovery drops a killed instance', 'no longer picked value', 'ms'],
       ['a killed holder’s slot passes on, with a TTL of 3 s', 'TTL 3 s value', 's', seconds],
       ['1,000 instances answer a command', 'answered by 1000 value', 'ms'],
     ),
