@@ -15,6 +15,7 @@ import { type Machine, sleep, thisMachine } from './machine.js'
 import type { AgentOptions } from './options.js'
 import { closeDataFolder } from './own-files.js'
 import { isHostStopping, requireLinux } from './platform.js'
+import { Preflights } from './preflights.js'
 import { readMarkers } from './proc.js'
 import type {
   Ability,
@@ -37,7 +38,6 @@ import { Secrets } from './secrets.js'
 import { requireTools } from './shell.js'
 import { folderOf, newState } from './state-file.js'
 import { Supervisor } from './supervisor.js'
-import { Trials } from './trials.js'
 import { isSameArtefact, wantedBy } from './wanted.js'
 
 const features: readonly Feature[] = ['trials', 'data', 'process-values', 'secrets', 'exits']
@@ -79,7 +79,7 @@ export class Agent {
   readonly #host: Host
   readonly #link: Link
   readonly #supervisors = new Map<string, Supervisor>()
-  readonly #trials: Trials // Dry runs that show the keepers whether a program could start here.
+  readonly #preflights: Preflights // Dry runs that show the keepers whether a program could start here.
   #unscrubbed: Supervisor[] = [] // Their logs are still to be searched for secrets in this round.
   #inventory: Inventory | undefined
   #ability: Ability | undefined // What this host offers: features, users, folders and memory.
@@ -87,7 +87,7 @@ export class Agent {
   /** The objects that the keepers have received on this stream. A changed report is a new object, so it is absent. */
   #reported = new WeakSet<object>()
   #reporting: Promise<void> = Promise.resolve()
-  #resolveInformed: () => void = () => {}
+  #resolveFirstOrders: () => void = () => {}
 
   constructor(options: AgentOptions, machine: Machine, allowed: AllowList, survivors: ReadonlySet<string>) {
     this.#link = new Link(options, machine)
@@ -105,28 +105,29 @@ export class Agent {
       exits: machine.openExits(options.dataDir, options.tell),
       stack: (path) => this.#link.stack(path),
       secrets: new Secrets(),
-      informed: new Promise((resolve) => {
-        this.#resolveInformed = resolve
+      firstOrders: new Promise((resolve) => {
+        this.#resolveFirstOrders = resolve
       }),
-      drain: async (request, signal) => void (await this.#link.ask('agent.drain', request, signal, limits.awayMs)),
+      drain: async (request, signal) =>
+        void (await this.#link.ask('agent.drain', request, signal, limits.disconnectedMs)),
       report: () => this.#report(),
     }
-    this.#trials = new Trials(this.#host)
+    this.#preflights = new Preflights(this.#host)
   }
 
   run(): Promise<never> {
     const { dataDir, tell, connection, machine } = this.#host
     for (const saved of machine.readStates(dataDir, tell)) this.#supervise(saved)
-    this.#every(limits.lookMs, () => {
+    this.#every(limits.pollMs, () => {
       for (const supervisor of this.#supervisors.values()) supervisor.poll()
       this.#scrubSomeLogs()
     })
     this.#every(limits.usageMs, () => void Promise.all([this.#checkDisk(), this.#link.reconnectIfCertificateRenewed()]))
-    this.#every(limits.tidyMs, () => void this.#tidy().catch(() => {}))
+    this.#every(limits.tidyMs, () => void this.#cleanUp().catch(() => {}))
     this.#every(limits.dataFoldersMs, () => void this.#report())
     machine.setTimer(limits.firstOrdersMs, () => {
       if (!this.#inventory) tell(`no orders from ${connection.endpoints.join(', ')} yet: following the saved ones`)
-      this.#resolveInformed()
+      this.#resolveFirstOrders()
     })
     const onStream = (): Following => {
       this.#reported = new WeakSet()
@@ -151,8 +152,8 @@ export class Agent {
     host.tell(`the host shuts down: stopping ${paths.length} processes`)
     host.isShuttingDown = true
     for (const supervisor of this.#supervisors.values()) supervisor.wake()
-    while (![...this.#supervisors.values()].every(isStopped)) await sleep(host.machine, limits.lookMs)
-    await Promise.race([this.#report(), sleep(host.machine, limits.awayMs)])
+    while (![...this.#supervisors.values()].every(isStopped)) await sleep(host.machine, limits.pollMs)
+    await Promise.race([this.#report(), sleep(host.machine, limits.disconnectedMs)])
     return paths
   }
 
@@ -246,7 +247,7 @@ export class Agent {
     const mask = secrets.maskOf(saved.order.path)
     secrets.forget(saved.order.path)
     this.#supervisors.delete(saved.order.path)
-    while (mask && log.scrub(mask)) await sleep(machine, limits.lookMs)
+    while (mask && log.scrub(mask)) await sleep(machine, limits.pollMs)
   }
 
   /** Masks secrets in the logs for a bounded time, so that the agent stays responsive. The next call continues. */
@@ -291,13 +292,13 @@ export class Agent {
         supervisor.dismiss(inventory.roles.some((role) => path.startsWith(`${role}/`)) ? 'stop' : 'leave')
     this.#fetched = this.#fetched.filter(({ artefact }) => inventory.fetch.some((one) => isSameArtefact(one, artefact)))
     for (const artefact of inventory.fetch) void this.#fetchAhead(artefact)
-    this.#trials.follow(inventory.trials ?? [])
-    this.#resolveInformed()
+    this.#preflights.follow(inventory.trials ?? [])
+    this.#resolveFirstOrders()
     void this.#report()
   }
 
   async #login({ from, login }: Artefact): Promise<string> {
-    const answer = (await this.#link.ask('agent.login', { from, login }, undefined, limits.awayMs))?.response
+    const answer = (await this.#link.ask('agent.login', { from, login }, undefined, limits.disconnectedMs))?.response
     if (answer?.login !== undefined) return answer.login
     throw new Error(`cannot get its login: ${answer?.error ?? 'no keeper of 0.6.0 or later answers'}`)
   }
@@ -345,11 +346,11 @@ export class Agent {
       const [reported, fetched] = [this.#reported, this.#fetched]
       const changed = this.#reports().filter((one) => !reported.has(one))
       const runs = changed.slice(0, limits.reportsPerCall)
-      // Older keepers send no `trials`, and get neither the ability nor the trial results.
+      // Older keepers send no `trials`, and get neither the ability nor the preflight results.
       const isUnreported = (one: object): boolean => this.#inventory?.trials !== undefined && !reported.has(one)
       const updates = {
         ...(this.#ability && isUnreported(this.#ability) && { ability: this.#ability }),
-        ...(isUnreported(this.#trials.results) && { trials: this.#trials.results }),
+        ...(isUnreported(this.#preflights.results) && { trials: this.#preflights.results }),
       }
       const all = [...runs, fetched, ...Object.values(updates)]
       if (all.every((one) => reported.has(one))) return
@@ -382,14 +383,14 @@ export class Agent {
   }
 
   /** Removes old artefacts, and the folders of instances that left this host long ago. */
-  async #tidy(): Promise<void> {
+  async #cleanUp(): Promise<void> {
     if (!this.#inventory) return
     const { artefacts, dataDir, machine } = this.#host
     const orders = [...this.#supervisors.values()].flatMap(({ saved }) => [saved.order, saved.started?.launch.order])
     await artefacts.prune([
       ...this.#inventory.fetch,
       ...orders.flatMap((order) => (order && wantedBy(order.program, roleOfName(order.path))) ?? []),
-      ...this.#trials.artefacts,
+      ...this.#preflights.artefacts,
     ])
     await this.#host.data.sweep()
     await machine.removeLeftovers(join(dataDir, 'processes'), (folder) =>

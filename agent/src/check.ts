@@ -79,7 +79,7 @@ export async function runCheck(check: Check, file: string, signal: AbortSignal):
     // A child that escaped may keep the pipes open.
     const timer = setTimeout(() => {
       for (const stream of streams) stream?.destroy()
-    }, limits.lookMs)
+    }, limits.pollMs)
     await closed.finally(() => clearTimeout(timer))
   }
   signal.throwIfAborted()

@@ -68,16 +68,16 @@ export function bounded(all: readonly KeptExit[]): KeptExit[] {
 /** The exit files. They are written in the background, so that a slow or full disk delays no restart. */
 export class Exits {
   readonly #dataDir: string
-  readonly #tell: (line: string) => void
+  readonly #logLine: (line: string) => void
   /** The time of each instance's newest exit, by the instance's path. */
   readonly #newest = new Map<string, number>()
   /** Lists that are not on disk yet. */
   readonly #unsaved = new Map<string, readonly KeptExit[]>()
   #writing: Promise<void> = Promise.resolve()
 
-  constructor(dataDir: string, tell: (line: string) => void) {
+  constructor(dataDir: string, logLine: (line: string) => void) {
     this.#dataDir = dataDir
-    this.#tell = tell
+    this.#logLine = logLine
     for (const name of readdirSync(join(dataDir, 'processes'))) {
       const kept = readFile(join(dataDir, 'processes', name))
       if (kept) this.#newest.set(kept.path, kept.exits.at(-1)?.wallMs ?? 0)
@@ -134,7 +134,7 @@ export class Exits {
     }
     this.#writing = this.#writing
       .then(write)
-      .catch((error: unknown) => this.#tell(`${path}: its exits are not saved: ${reasonOf(error)}`))
+      .catch((error: unknown) => this.#logLine(`${path}: its exits are not saved: ${reasonOf(error)}`))
   }
 }
 

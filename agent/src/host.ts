@@ -15,7 +15,7 @@ export interface Host extends AgentOptions {
   /** The KEEPER_PROCESS values of the processes that were alive when the agent started. */
   readonly survivors: ReadonlySet<string>
   /** Resolves when the keepers' first orders have arrived, or after a timeout. No process starts before that. */
-  readonly informed: Promise<void>
+  readonly firstOrders: Promise<void>
   /** True while the host shuts down. All processes then stop, and none starts. */
   isShuttingDown: boolean
   /** Why logs cannot be written; empty if they can. */

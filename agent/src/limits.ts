@@ -9,13 +9,13 @@ export const limits = {
   /** A process that has joined gets this long to call `run`. After that it counts as one that never does. */
   joinedMs: 2_000,
   /** The polling interval. Polling detects the exit of a process whose parent shell is gone. */
-  lookMs: 250,
+  pollMs: 250,
   /** Once in this many polls the agent checks that the pid was not reused, and that the log relay is alive. */
-  quickLooks: 20,
+  pollsPerFullCheck: 20,
   usageMs: 5_000,
   memoryMs: 1_000,
   /** How long a listing of the host's processes is reused for measurements. */
-  censusMs: 200,
+  processListMs: 200,
   /** How often the shared memory pages of a process tree are counted, unless it changes or nears its limit. */
   sharedMs: 60_000,
   /** The longest pause between two checks of whether a process tree has ended. */
@@ -72,15 +72,15 @@ export const limits = {
   /** How long a starting agent waits for orders before it follows its saved ones. */
   firstOrdersMs: 5_000,
   /** How long the agent waits for unreachable keepers. A drain thus survives a reconnect, but not an outage. */
-  awayMs: 3_000,
+  disconnectedMs: 3_000,
   /** How long a draining program without the SDK stays up for clients that have just picked it. */
   lastRequestsMs: 1_000,
   /** How long a start waits for the keepers to store the process's credential. */
   credentialMs: 10_000,
   retryMs: 500,
   /** The longest interval between repeats of a preflight check of a program, unless it downloads. */
-  trialMsMax: 5_000,
-  /** How many ports in use a trial reports. */
+  preflightMsMax: 5_000,
+  /** How many ports in use a preflight reports. */
   takenPortsMax: 2_000,
   /** The interval of checks for data folders that an operator has copied or removed. */
   dataFoldersMs: 5_000,
@@ -121,7 +121,7 @@ export const limits = {
   freeBytesMin: 64 * MiB,
   freeFilesMin: 1_000,
   /** An installer checks the free space again after writing this many bytes. */
-  diskLookBytes: 4 * MiB,
+  diskCheckBytes: 4 * MiB,
   /** The longest path in an artefact, and the longest target of a link. */
   linkCharsMax: 4_095,
   /** The timeout of one attempt to copy, download and unpack. */

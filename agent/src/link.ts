@@ -61,7 +61,8 @@ export class Link {
       this.#cancelDisconnectTimer()
       // Fenced means that another agent has joined under this host's name.
       if (state === 'fenced') fenced.abort(error)
-      else if (state !== 'live') this.#cancelDisconnectTimer = this.#machine.setTimer(limits.awayMs, onDisconnected)
+      else if (state !== 'live')
+        this.#cancelDisconnectTimer = this.#machine.setTimer(limits.disconnectedMs, onDisconnected)
       else if (this.#reachable.signal.aborted) this.#onReconnected()
     })
     // `agent.follow` streams the orders. When the stream ends for any reason, a new one is opened.
@@ -144,7 +145,7 @@ export class Link {
   /** Joins, with endless retries. It prints each new reason of a failure. */
   async #join(): Promise<Session> {
     const { name, labels, connection, tell } = this.#options
-    const say = (_fields: object, line: string): void => tell(line.replace(/^keeper: /, ''))
+    const log = (_fields: object, line: string): void => tell(line.replace(/^keeper: /, ''))
     const identity = { cluster: '_keeper', role: 'agent', instance: name, labels }
     for (let lastPrinted = ''; ; await sleep(this.#machine, limits.retryMs)) {
       try {
@@ -153,7 +154,7 @@ export class Link {
           ...identity,
           stateDir: false,
           profiling: false,
-          logger: { info: say, warn: say },
+          logger: { info: log, warn: log },
         })
       } catch (error) {
         if (fatalCodes.has(codeOf(error))) throw error

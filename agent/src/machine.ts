@@ -48,10 +48,10 @@ export interface Machine {
   setTimer(delayMs: number, fire: () => void): () => void
   join(options: JoinOptions): Promise<Session>
   spawn(host: AgentOptions, launch: Launch, log: ProgramLog): Promise<Child>
-  readStates(dataDir: string, tell: (line: string) => void): Saved[]
-  openState(folder: string, saved: Saved, tell: (line: string) => void): SavedFile
+  readStates(dataDir: string, logLine: (line: string) => void): Saved[]
+  openState(folder: string, saved: Saved, logLine: (line: string) => void): SavedFile
   openLog(folder: string): ProgramLog
-  openExits(dataDir: string, tell: (line: string) => void): ExitFiles
+  openExits(dataDir: string, logLine: (line: string) => void): ExitFiles
   openArtefacts(folder: string, allowed: AllowList, askLogin: AskLogin): ArtefactFolder
   openData(folder: string): DataFolder
   /** Makes a folder that only this user may read. Does nothing on a full disk. */
@@ -88,9 +88,9 @@ export const thisMachine: Machine = {
   join: (options) => Keeper.join(options),
   spawn: spawnProgram,
   readStates,
-  openState: (folder, saved, tell) => new StateFile(folder, saved, tell),
+  openState: (folder, saved, logLine) => new StateFile(folder, saved, logLine),
   openLog: (folder) => new Log(folder),
-  openExits: (dataDir, tell) => new Exits(dataDir, tell),
+  openExits: (dataDir, logLine) => new Exits(dataDir, logLine),
   openArtefacts: (folder, allowed, askLogin) => new Artefacts(folder, allowed, askLogin),
   openData: (folder) => new DataFolders(folder),
   makePrivateFolder: (folder, uid) =>

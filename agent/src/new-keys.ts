@@ -34,7 +34,7 @@ export const lacksOwnFolder = ({ order: { program } }: Launch, next: Launch): bo
   program.artefact !== undefined && !program.render && next.order.program.render !== undefined
 
 /** One test of new settings. `before` is the current launch, and `next` has the new settings. */
-export interface Trial {
+export interface KeysCheck {
   readonly keeper: Keeper
   readonly files: ConfigFiles
   readonly rules: FileRules
@@ -46,24 +46,25 @@ export interface Trial {
 }
 
 /** Repeats the test until the settings work, then calls `take`. Rejects when `signal` aborts. */
-export async function tryKeys(trial: Trial, take: () => void): Promise<void> {
-  for (const { signal } = trial; ; await sleep(limits.probeEveryMs, undefined, { signal })) {
+export async function tryKeys(attempt: KeysCheck, take: () => void): Promise<void> {
+  for (const { signal } = attempt; ; await sleep(limits.probeEveryMs, undefined, { signal })) {
     let values: Readonly<Record<string, unknown>> = {}
     let stop = (): void => {}
     try {
-      const names = targetsOf(trial.next).map(({ name }) => name)
-      if (names.length > 0) stop = trial.keeper.onChange(names, (change) => (values = change.values), { initial: true })
+      const names = targetsOf(attempt.next).map(({ name }) => name)
+      if (names.length > 0)
+        stop = attempt.keeper.onChange(names, (change) => (values = change.values), { initial: true })
       // Waits a short time for the configs to arrive. `exercise` reports any that is still missing.
-      for (let waitedMs = 0; waitedMs < limits.probeMs; waitedMs += limits.lookMs) {
-        await sleep(limits.lookMs, undefined, { signal })
+      for (let waitedMs = 0; waitedMs < limits.probeMs; waitedMs += limits.pollMs) {
+        await sleep(limits.pollMs, undefined, { signal })
         if (names.every((name) => values[name] !== undefined)) break
       }
-      await exercise(trial, values)
+      await checkOnce(attempt, values)
       signal.throwIfAborted()
       return take()
     } catch (error) {
       signal.throwIfAborted()
-      trial.refuse(reasonOf(error))
+      attempt.refuse(reasonOf(error))
     } finally {
       stop()
     }
@@ -71,8 +72,8 @@ export async function tryKeys(trial: Trial, take: () => void): Promise<void> {
 }
 
 /** Tests the new `render`, `check`, `pprof` and `up` settings once. Rejects with the reason why one fails. */
-async function exercise(trial: Trial, values: Readonly<Record<string, unknown>>): Promise<void> {
-  const { files, rules, before, next, signal, keeper } = trial
+async function checkOnce(attempt: KeysCheck, values: Readonly<Record<string, unknown>>): Promise<void> {
+  const { files, rules, before, next, signal, keeper } = attempt
   const missing = targetsOf(next).find(({ name }) => values[name] === undefined)
   if (missing) throw new Error(`deploy.render: there is no config ${missing.name} for this process`)
   const configs: FedConfigs = Object.fromEntries(
@@ -86,6 +87,6 @@ async function exercise(trial: Trial, values: Readonly<Record<string, unknown>>)
   pprofUrl(next)
   const target = upTargetOf(next)
   // Only a changed `up` is probed, and only while the program runs.
-  const reason = target && target.name !== before.order.program.up && trial.isUp() && (await probe(target))
+  const reason = target && target.name !== before.order.program.up && attempt.isUp() && (await probe(target))
   if (reason) throw new Error(`deploy.up: ${reason}`)
 }

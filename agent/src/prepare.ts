@@ -105,7 +105,7 @@ async function freePorts({ host, order, saved, ports, setState, whileWanted }: P
       // Without former ports, `choose` takes only free ones.
       if (host.machine.monotonicMs() > deadline) return ports.choose(order.program.ports, {})
       setState('launching', `waits for port ${port}, which is still taken`)
-      await whileWanted(sleep(host.machine, limits.lookMs))
+      await whileWanted(sleep(host.machine, limits.pollMs))
     }
   return chosen
 }

@@ -7,6 +7,9 @@ import { closeSync, existsSync, openSync, readdirSync, readSync } from 'node:fs'
 import { readdir, readFile, stat } from 'node:fs/promises'
 import { setTimeout as sleep } from 'node:timers/promises'
 
+/** The `startTicks` of a process that does not exist. */
+export const NO_START_TICKS = -1
+
 /** Identifies a process uniquely, because a pid is never reused within one clock tick of one boot. */
 export interface ProcessId {
   readonly bootId: string
@@ -75,7 +78,11 @@ export function statOf(pid: number): Stat | undefined {
 }
 
 /** Identifies the process that has this pid now. `startTicks` is -1 if there is none. */
-export const identify = (pid: number): ProcessId => ({ bootId, pid, startTicks: statOf(pid)?.startTicks ?? -1 })
+export const identify = (pid: number): ProcessId => ({
+  bootId,
+  pid,
+  startTicks: statOf(pid)?.startTicks ?? NO_START_TICKS,
+})
 
 export const exists = (pid: number): boolean => statOf(pid) !== undefined
 

@@ -14,8 +14,9 @@ export type Order = Plain.AgentOrder
 export type Following = Plain.AgentFollow
 export type Binding = Plain.AgentBinding
 export type Ability = Plain.AgentAbility
-export type Trial = Plain.AgentTrial
-export type TrialResult = Plain.AgentTrialResult
+/** A dry run that shows whether a host can run a program. The protocol calls it a trial. */
+export type Preflight = Plain.AgentTrial
+export type PreflightResult = Plain.AgentTrialResult
 export type RunState = Plain.AgentRunState
 export type Exit = Plain.AgentExit
 export type KeptExit = Plain.KeptExit

@@ -47,7 +47,7 @@ export class ProxySession {
   #files: ConfigFiles | undefined
   #prober: Prober | undefined
   /** The current test of changed `deploy` settings. */
-  #trial: { readonly program: Program; readonly over: AbortController; hasEnded: boolean } | undefined
+  #keysCheck: { readonly program: Program; readonly over: AbortController; hasEnded: boolean } | undefined
   #isUp = false
   /** The number of reload signals whose outcome is not reported yet. */
   #confirming = 0
@@ -69,7 +69,7 @@ export class ProxySession {
     return this.#prober?.fault ?? ''
   }
 
-  get isAway(): boolean {
+  get isDisconnected(): boolean {
     return this.#keeper?.status.state === 'away'
   }
 
@@ -122,12 +122,12 @@ export class ProxySession {
     if (!keeper || !files || this.state === 'joining' || this.state === 'failed') return
     const next = withNewKeys(before, order)
     // These settings are already being tested, or their test has ended.
-    if (next && isDeepStrictEqual(this.#trial?.program, order.program)) {
-      if (this.#trial?.hasEnded) save({ revision: order.revision })
+    if (next && isDeepStrictEqual(this.#keysCheck?.program, order.program)) {
+      if (this.#keysCheck?.hasEnded) save({ revision: order.revision })
       return
     }
-    this.#trial?.over.abort()
-    this.#trial = undefined
+    this.#keysCheck?.over.abort()
+    this.#keysCheck = undefined
     const accept = (): void => {
       saved.refused = undefined
       save({ keysFault: undefined, revision: saved.order.revision })
@@ -137,10 +137,10 @@ export class ProxySession {
       if (order.generation === before.order.generation) accept()
       return
     }
-    const trial = { program: order.program, over: new AbortController(), hasEnded: false }
-    this.#trial = trial
+    const keysCheck = { program: order.program, over: new AbortController(), hasEnded: false }
+    this.#keysCheck = keysCheck
     const refuse = (reason: string): void => {
-      trial.hasEnded = true
+      keysCheck.hasEnded = true
       saved.refused = { generation: order.generation, program: order.program, kept: before.order.program }
       const keysFault = `r${order.revision} is refused: ${host.secrets.hide(order.path, reason)}`.slice(
         0,
@@ -150,9 +150,9 @@ export class ProxySession {
       this.#options.changed()
     }
     const rules = rulesOf(host, next, running)
-    const { signal } = trial.over
+    const { signal } = keysCheck.over
     tryKeys({ keeper, files, rules, before, next, signal, refuse, isUp: () => running() !== undefined }, () => {
-      trial.hasEnded = true
+      keysCheck.hasEnded = true
       if (!lacksOwnFolder(before, next)) this.#adoptLaunch(keeper, files, next)
       accept()
       this.#options.changed()
@@ -163,7 +163,7 @@ export class ProxySession {
     // A waiting `keeper apply` must see that the program died of the signal.
     if (this.#confirming > 0) await sleep(limits.failureShownMs)
     this.#closed.abort()
-    this.#trial?.over.abort()
+    this.#keysCheck?.over.abort()
     this.#prober?.stop()
     this.#starting?.reject(new Error(reason))
     await Promise.all([this.#opened, this.#guard.close()])
@@ -241,7 +241,7 @@ export class ProxySession {
       start: ({ signal, progress }) => {
         // Fake progress defeats the SDK's timeout. The supervisor has its own, and none for an adopted program.
         let ticks = 1
-        const timer = setInterval(() => progress(1 - 1 / ticks++), limits.lookMs)
+        const timer = setInterval(() => progress(1 - 1 / ticks++), limits.pollMs)
         return new Promise<void>((resolve, reject) => {
           this.#closed.signal.throwIfAborted()
           this.#starting = { resolve, reject }
@@ -302,17 +302,17 @@ export class ProxySession {
     })
     if (this.#isUp) this.#files.up()
     const feed = this.#feed(keeper, this.#files)
-    for (let troubleMs = 0; !isReady; ) {
+    for (let failingMs = 0; !isReady; ) {
       await new Promise<void>((resolve) => {
         wake = resolve
-        setTimeout(resolve, limits.lookMs)
+        setTimeout(resolve, limits.pollMs)
       })
       this.#closed.signal.throwIfAborted()
       const { trouble } = feed
-      troubleMs = trouble ? troubleMs + limits.lookMs : 0
+      failingMs = trouble ? failingMs + limits.pollMs : 0
       // The session stays for a while, so that the ledger shows a refusal and the next value arrives at once.
       const graceMs = { E_REJECTED: limits.backoffMsMax, E_NOT_FOUND: limits.steadyMs }[codeOf(trouble)] ?? 0
-      if (troubleMs > graceMs && !isReady) throw trouble
+      if (failingMs > graceMs && !isReady) throw trouble
       this.reason = codeOf(trouble) === 'E_REJECTED' ? reasonOf(trouble) : ''
       this.#options.changed()
     }

@@ -41,9 +41,9 @@ export class Running {
   /** The age of the process when it was first seen with a session. */
   joinedAtMs: number | undefined
   /** Time that does not count for its start timeout, because the keepers were unreachable. */
-  excusedMs = 0
+  startTimeoutPausedMs = 0
   /** The age at which the current pause of the start timeout was last counted; undefined without a pause. */
-  #excusedAtMs: number | undefined
+  #pauseCountedAtMs: number | undefined
   readonly #options: RunningOptions
   readonly #machine: Machine
   readonly #beganMs: number
@@ -100,20 +100,20 @@ export class Running {
   }
 
   /** Pauses or resumes the start timeout, until the next call. */
-  pauseStartTimeout(isExcused: boolean): void {
-    this.excusedMs += this.ageMs - (this.#excusedAtMs ?? this.ageMs)
-    this.#excusedAtMs = isExcused ? this.ageMs : undefined
+  pauseStartTimeout(isPaused: boolean): void {
+    this.startTimeoutPausedMs += this.ageMs - (this.#pauseCountedAtMs ?? this.ageMs)
+    this.#pauseCountedAtMs = isPaused ? this.ageMs : undefined
   }
 
-  /** Polls the process, every `limits.lookMs`. Returns true when this poll was a thorough one. */
+  /** Polls the process, every `limits.pollMs`. Returns true when this poll was a full check. */
   poll(): boolean {
     if (this.#isGone) return false
-    const isThorough = this.#polls++ % limits.quickLooks === 0
-    const isInDoubt = isThorough || (!this.#hasLiveParent && !this.#machine.proc.seemsAlive(this.pid))
-    if (!this.exit && isInDoubt && this.#hasEnded()) this.#end()
+    const isFullCheck = this.#polls++ % limits.pollsPerFullCheck === 0
+    const mayHaveEnded = isFullCheck || (!this.#hasLiveParent && !this.#machine.proc.seemsAlive(this.pid))
+    if (!this.exit && mayHaveEnded && this.#hasEnded()) this.#end()
     const isWatched = this.#memory !== undefined || this.ageMs < limits.usageMs
     void this.measure(isWatched ? limits.memoryMs : limits.usageMs)
-    return isThorough
+    return isFullCheck
   }
 
   /** Renews `usage` if it is older than `ageMs`, and kills a tree above its memory limit. */

@@ -5,7 +5,7 @@ import { once } from 'node:events'
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { AgentError } from './errors.js'
-import { identify, isAlive, type ProcessId, signal } from './proc.js'
+import { identify, isAlive, NO_START_TICKS, type ProcessId, signal } from './proc.js'
 
 export const toolsPath = `/usr/bin:/bin:${process.env.PATH ?? ''}`
 
@@ -56,5 +56,6 @@ export async function startScript({ name, text, args, cwd, input }: Script): Pro
 export function killScript(id: ProcessId): void {
   const now = identify(id.pid)
   // `startTicks` is -1 if no process has the pid. If another process has it, nothing is killed.
-  if (id.pid > 1 && (isAlive(id) || (now.bootId === id.bootId && now.startTicks === -1))) signal(-id.pid, 'SIGKILL')
+  if (id.pid > 1 && (isAlive(id) || (now.bootId === id.bootId && now.startTicks === NO_START_TICKS)))
+    signal(-id.pid, 'SIGKILL')
 }

@@ -111,7 +111,7 @@ export class SlotGuard {
     const { stopInMs, killInMs, ...holding } = held
     const nowMs = uptimeMs()
     // The guard's signal is slightly later, so that a live agent acts first.
-    const signalInMs = isStopping ? killInMs : Math.min(stopInMs + limits.lookMs, (stopInMs + killInMs) / 2)
+    const signalInMs = isStopping ? killInMs : Math.min(stopInMs + limits.pollMs, (stopInMs + killInMs) / 2)
     const times = [signalInMs, killInMs].map((ms) => (holding.policy.keepWhenCutOff ? 0 : Math.ceil((nowMs + ms) / 10)))
     this.#save = () => {
       const slotFile: SlotFile = { program, guard: this.#guard, holding, uptimeMs: nowMs }

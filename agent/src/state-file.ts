@@ -39,12 +39,12 @@ export function readState(folder: string): Saved {
 }
 
 /** Reads the states of all instances in a data folder. A damaged one is reported and left out. */
-export function readStates(dataDir: string, tell: (line: string) => void): Saved[] {
+export function readStates(dataDir: string, logLine: (line: string) => void): Saved[] {
   return readdirSync(join(dataDir, 'processes')).flatMap((name) => {
     try {
       return readState(join(dataDir, 'processes', name))
     } catch (error) {
-      if (codeOf(error) !== 'ENOENT') tell(`the state of ${name} is ignored: ${reasonOf(error)}`)
+      if (codeOf(error) !== 'ENOENT') logLine(`the state of ${name} is ignored: ${reasonOf(error)}`)
       return []
     }
   })
@@ -54,7 +54,7 @@ export function readStates(dataDir: string, tell: (line: string) => void): Saved
 export class StateFile {
   readonly #folder: string
   readonly #saved: Saved
-  readonly #tell: (line: string) => void
+  readonly #logLine: (line: string) => void
   #writing: Promise<void> = Promise.resolve()
   /** True while a write is queued and has not begun. It will include later changes, so no second one is queued. */
   #isDue = false
@@ -62,10 +62,10 @@ export class StateFile {
   /** Set while writes fail. */
   #retry: NodeJS.Timeout | undefined
 
-  constructor(folder: string, saved: Saved, tell: (line: string) => void) {
+  constructor(folder: string, saved: Saved, logLine: (line: string) => void) {
     this.#folder = folder
     this.#saved = saved
-    this.#tell = tell
+    this.#logLine = logLine
   }
 
   /** Resolves when the state as it is now is on disk, or could not be written. */
@@ -91,7 +91,7 @@ export class StateFile {
       if (!this.#isRemoved) renameSync(draft, join(this.#folder, 'state.json'))
       this.#retry = undefined
     } catch (error) {
-      if (!this.#retry) this.#tell(`${this.#saved.order.path}: its state is not saved: ${reasonOf(error)}`)
+      if (!this.#retry) this.#logLine(`${this.#saved.order.path}: its state is not saved: ${reasonOf(error)}`)
       this.#retry = setTimeout(() => void this.save(), limits.retryMs)
     }
   }

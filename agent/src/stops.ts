@@ -41,7 +41,7 @@ export function reasonToStop(
   proxy: ProxySession | undefined,
 ): Stop | undefined {
   const { order, isStoppedHere, session, report } = saved
-  const { started, ageMs, excusedMs } = running
+  const { started, ageMs, startTimeoutPausedMs } = running
   const { generation, program, startMs } = started.launch.order
   // An earlier agent has begun to stop it.
   if (started.stop) return started.stop
@@ -54,7 +54,7 @@ export function reasonToStop(
   // A replaced process is fenced permanently, so only a new one can join as this instance again. The other process
   // may be dead already, because a keeper can commit a hello long after it was sent.
   if (session && order.holder && order.holder.session !== session) return { why: 'another process took its name' }
-  if (program.up && report.state === 'launching' && ageMs - excusedMs > startMs)
+  if (program.up && report.state === 'launching' && ageMs - startTimeoutPausedMs > startMs)
     return { why: `not up within ${startMs / 1_000} s: ${report.reason}`, isFault: true }
   if (order.hasSlots && proxy?.state === 'over' && proxy.isFenced)
     return { why: 'another session took its name: with slots, a program with the SDK can have no up, render or pprof' }

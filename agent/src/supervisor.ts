@@ -72,11 +72,11 @@ export class Supervisor {
     this.#wakeups.wake()
   }
 
-  /** Checks whether the process has exited, and rotates its log. The agent calls it every `limits.lookMs`. */
+  /** Checks whether the process has exited, and rotates its log. The agent calls it every `limits.pollMs`. */
   poll(): void {
     const { running } = this
     if (!running) return
-    // The log is tended on thorough polls (`poll` is true). Without a parent shell, each poll must rotate it.
+    // The log is tended on full checks (`poll` is true). Without a parent shell, each poll must rotate it.
     if (!running.poll() && running.started.parent) return
     void this.log.tend(running, this.saved.order.program.logs).then((isChanged) => void (isChanged && this.file.save()))
   }
@@ -97,7 +97,7 @@ export class Supervisor {
   /** Runs the loop. Calls `onEnd` when the instance is dismissed and its process is gone. */
   async run(onEnd: () => void): Promise<void> {
     await this.#adopt()
-    await this.#host.informed
+    await this.#host.firstOrders
     while (!this.isDismissed) {
       const { order, report } = this.saved
       if (order.generation !== report.generation) {
@@ -132,7 +132,7 @@ export class Supervisor {
     if (this.#host.survivors.has(checks)) await this.#machine.treeOf(undefined, checks).end()
     if (started) {
       this.log.begin()
-      if (this.#machine.proc.isAlive(started.id)) this.#logLine(`adopted pid ${started.id.pid}`)
+      if (this.#machine.proc.isAlive(started.id)) this.#tell(`adopted pid ${started.id.pid}`)
       if (wasCutOff(started)) started.stop ??= { why: 'its agent was away beyond the TTL of its slot' }
       await this.#watch(started)
     }
@@ -183,7 +183,7 @@ export class Supervisor {
       await this.#closeProxy(reason)
       if (!this.#isCurrent(order) || this.#hasOtherKeys(order)) return
       this.#failures++
-      if (this.saved.report.reason !== reason) this.#logLine(reason)
+      if (this.saved.report.reason !== reason) this.#tell(reason)
       this.#job.couldNotStart(reason)
       this.#setState('failed', reason, order.isJob ? {} : undefined)
     }
@@ -248,7 +248,7 @@ export class Supervisor {
     this.running = running
     void running.ended.then(() => this.#wakeups.wake())
     this.#keepSlot(running)
-    await Promise.race([this.#host.informed, running.ended])
+    await Promise.race([this.#host.firstOrders, running.ended])
     this.#keepSlot(running)
     while (!running.exit) {
       await this.#recognise(running)
@@ -259,7 +259,7 @@ export class Supervisor {
       }
       await this.#keepProxy(running)
       await this.#upWatch.check(running, this.#proxy)
-      await this.#wakeups.next(this.saved.report.state === 'running' ? this.#job.leftMs(running.ageMs) : limits.lookMs)
+      await this.#wakeups.next(this.saved.report.state === 'running' ? this.#job.leftMs(running.ageMs) : limits.pollMs)
     }
     this.#upWatch.stop()
     await running.gone
@@ -326,10 +326,10 @@ export class Supervisor {
       this.#machine.proc.exists(order.holder?.pid ?? 0) &&
       (!this.#proxy || report.state === 'running')
     this.#setState('stopping', why)
-    this.#logLine(`stops: ${why}`)
+    this.#tell(`stops: ${why}`)
     if (stop.wantsStack && !running.started.stack) {
       running.started.stack = await this.#host.stack(order.path)
-      if (running.started.stack.error) this.#logLine(`no stack: ${running.started.stack.error}`)
+      if (running.started.stack.error) this.#tell(`no stack: ${running.started.stack.error}`)
     }
     if (mayDrain) {
       const over = new AbortController()
@@ -361,8 +361,8 @@ export class Supervisor {
     keepExit(this.#host, started, this.log, { ...last, planned: isDone || (wasAsked && !stop.wantsStack) })
     this.saved.started = this.saved.session = undefined
     this.#failures = wasAsked ? 0 : this.#failures + 1
-    this.#logLine(exit.reason)
-    if (this.#forced && !exit.reason.startsWith('killed for')) this.#logLine(this.#forced)
+    this.#tell(exit.reason)
+    if (this.#forced && !exit.reason.startsWith('killed for')) this.#tell(this.#forced)
     if (isDone) this.saved.done = generation
     // A stop after a steady run resets `restarts`. Otherwise the keepers would link the next start to the last crash.
     const wasStable = !isJob && last.ageMs >= limits.steadyMs
@@ -391,7 +391,7 @@ export class Supervisor {
     void this.#host.report()
   }
 
-  #logLine(text: string): void {
+  #tell(text: string): void {
     const line = this.#host.secrets.hide(this.saved.order.path, text)
     this.log.note(line)
     this.#host.tell(`${this.saved.order.path}: ${line}`)

@@ -8,29 +8,29 @@ import * as proc from './proc.js'
 type Seen = proc.Stat & { marker?: string; isMarkerFinal?: boolean; reading?: Promise<void> | undefined }
 
 /**
- * The census: a listing of all processes of the host. One listing serves all trees. `hasNewMarker` is set when a marker
+ * A listing of all processes of the host. One listing serves all trees. `hasNewMarker` is set when a marker
  * was read after the listing, so that the trees search it again.
  */
-const census = { all: new Map<number, Seen>(), atMs: Number.NEGATIVE_INFINITY, hasNewMarker: false }
+const processList = { all: new Map<number, Seen>(), atMs: Number.NEGATIVE_INFINITY, hasNewMarker: false }
 
 /** Lists the host's processes. Unless `isExact`, it reuses a recent listing and the known processes' stats. */
-function takeCensus(isExact: boolean): ReadonlyMap<number, Seen> {
-  if (!isExact && performance.now() - census.atMs < limits.censusMs) return census.all
+function listHostProcesses(isExact: boolean): ReadonlyMap<number, Seen> {
+  if (!isExact && performance.now() - processList.atMs < limits.processListMs) return processList.all
   const all = new Map<number, Seen>()
   for (const pid of proc.otherPids()) {
-    const known = census.all.get(pid)
+    const known = processList.all.get(pid)
     const stat = known && !isExact ? known : proc.statOf(pid)
     if (stat)
       all.set(pid, stat.startTicks === known?.startTicks ? Object.assign(known, { session: stat.session }) : stat)
   }
-  // An unchanged census keeps its identity, so that trees can skip it.
+  // An unchanged listing keeps its identity, so that trees can skip it.
   const isSame =
     !isExact &&
-    !census.hasNewMarker &&
-    all.size === census.all.size &&
-    [...all.keys()].every((pid) => census.all.has(pid))
-  Object.assign(census, { all: isSame ? census.all : all, atMs: performance.now(), hasNewMarker: false })
-  return census.all
+    !processList.hasNewMarker &&
+    all.size === processList.all.size &&
+    [...all.keys()].every((pid) => processList.all.has(pid))
+  Object.assign(processList, { all: isSame ? processList.all : all, atMs: performance.now(), hasNewMarker: false })
+  return processList.all
 }
 
 /**
@@ -42,7 +42,7 @@ function readMarker(pid: number, one: Seen): Promise<void> {
   const isFinal = proc.statOf(pid)?.isFork === false
   one.reading = proc.markerOf(pid).then((marker) => {
     Object.assign(one, { marker: one.marker || marker, isMarkerFinal: isFinal, reading: undefined })
-    if (marker) census.hasNewMarker = true
+    if (marker) processList.hasNewMarker = true
   })
   return one.reading
 }
@@ -79,7 +79,7 @@ export class Tree {
 
   /** The living members, after an exact search. */
   async find(): Promise<number[]> {
-    const all = takeCensus(true)
+    const all = listHostProcesses(true)
     this.#grow(all)
     const unknown = [...all].filter(([pid, one]) => this.#mayJoin(pid, one) && !one.marker && !one.isMarkerFinal)
     if (this.#marker !== undefined && unknown.length > 0) {
@@ -111,7 +111,7 @@ export class Tree {
 
   /** Measures CPU time and memory. Above `limitBytes` it is exact. Below, the count of shared pages may be stale. */
   async spent(limitBytes = Number.POSITIVE_INFINITY): Promise<Spent> {
-    const all = takeCensus(false)
+    const all = listHostProcesses(false)
     if (all !== this.#grownFrom) this.#grow(all)
     const living = this.#living()
     const resident = living.map(([, { rssBytes }]) => rssBytes)

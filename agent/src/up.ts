@@ -43,7 +43,7 @@ export class UpWatch {
     if (saved.report.state === 'running') return await this.#checkRunning(running.started, proxy)
     const reason = await whyNotUp(running, saved)
     // A program without rendered files may fetch its configs itself.
-    running.pauseStartTimeout(proxy?.isAway === true && !running.started.launch.order.program.render)
+    running.pauseStartTimeout(proxy?.isDisconnected === true && !running.started.launch.order.program.render)
     if (running.exit) return
     setState(reason === undefined ? 'running' : 'launching', reason ?? host.diskFault)
     if (reason !== undefined) return

@@ -52,7 +52,7 @@ export interface Host extends Pick<Platform, 'member' | 'clock' | 'random' | 'lo
   /** Where processes reach this member. */
   readonly clients: () => readonly string[]
   /** Reserves file descriptors for the ZooKeeper port. They are deducted from the gRPC port's share. */
-  readonly borrow: (descriptors: number) => void
+  readonly reserveDescriptors: (descriptors: number) => void
   /** Reports the unresponsive members when the quorum is lost. */
   readonly onSilent: (names: readonly string[]) => void
   /** Compiles what clients apply. Default: a worker thread. */
@@ -78,7 +78,7 @@ export interface Assembly {
 
 /** Connects the features. Closing `parts` stops them. */
 export function assemble(host: Host, options: KeeperOptions, parts: CleanupStack): Assembly {
-  const { member, clock, logger, place, tls, peerTls, borrow, clients } = host
+  const { member, clock, logger, place, tls, peerTls, reserveDescriptors, clients } = host
   const access = accessFeature({ member, clock, logger }, { ...options, tls, peerTls })
   const platform = openPlatform(host, options, access.gate, parts)
   const [execute, requestTimes] = [createRequestExecutor(member, logger), host.timings?.request('Session.Request')]
@@ -101,7 +101,7 @@ export function assemble(host: Host, options: KeeperOptions, parts: CleanupStack
     checkChange(change): readonly string[] {
       return [...access.checkChange(change), ...deploy.checkChange(change), ...bridge.checkChange(change)]
     },
-    async surveyChange(change): Promise<readonly string[]> {
+    async collectChangeWarnings(change): Promise<readonly string[]> {
       // If the change has a new access file, lists the ZooKeeper clients that it would shut out.
       const lines = access.linesAfter(change)
       return lines ? await zooKeeper.shutOutBy(lines) : []
@@ -141,14 +141,14 @@ export function assemble(host: Host, options: KeeperOptions, parts: CleanupStack
   })
   const processes = processesFeature(platform, {
     hub,
-    lives: control.processes,
+    lifecycles: control.processes,
     placements: deploy.placements,
     usage: telemetry.usage,
   })
   const warnings = (): string[] => [
     ...[tls, peerTls].flatMap((one) => one?.ending() ?? []),
     ...access.warnings(),
-    ...(hub.stats().crowd > 0 ? [crowdWarning] : []),
+    ...(hub.stats().crowd > 0 ? [joinBurstWarning] : []),
   ]
   const members = membersFeature(platform, {
     hub,
@@ -166,7 +166,7 @@ export function assemble(host: Host, options: KeeperOptions, parts: CleanupStack
     profiles: telemetry.forProblems,
     rollouts: rollout.progress,
     bridgeFaults: bridge.faults,
-    accessDoubts: access.doubts,
+    accessWarnings: access.fileWarnings,
     vacantSlots: (role) => vacantSlotsOf(member.store, role),
     keeperState: () => ({
       disagreements: agreement.disagreements().map(({ code, text }) => ({ code, message: text })),
@@ -175,7 +175,10 @@ export function assemble(host: Host, options: KeeperOptions, parts: CleanupStack
     }),
   })
   const streams = (): number => hub.stats().streams
-  const zooKeeper = zooKeeperFeature(platform, options.zookeeper && { ...options.zookeeper, tls, streams, borrow })
+  const zooKeeper = zooKeeperFeature(
+    platform,
+    options.zookeeper && { ...options.zookeeper, tls, streams, reserveDescriptors },
+  )
 
   const features: readonly Feature[] = [
     access,
@@ -259,4 +262,5 @@ export const raftIntervals = ({ heartbeatIntervalMs = 50, electionTimeoutMs = 60
   electionTimeoutMs,
 })
 
-const crowdWarning = 'a crowd of processes is joining: wait for it, because those that seem gone may be in its queue'
+const joinBurstWarning =
+  'a crowd of processes is joining: wait for it, because those that seem gone may be in its queue'

@@ -118,7 +118,7 @@ async function compose(options: KeeperOptions, logger: Logger, cleanup: CleanupS
     peerTls,
     clients: () => clients,
     // The ZooKeeper port and the gRPC port share one budget of file descriptors.
-    borrow: (descriptors) => api.lend(descriptors),
+    reserveDescriptors: (descriptors) => api.reserveDescriptors(descriptors),
     onSilent: (names) => waiting.set(names),
   }
   const { platform, hub, features, localCalls, agreement, access, config, zooKeeper, start } = assemble(

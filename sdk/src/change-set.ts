@@ -36,17 +36,17 @@ export function onChange<Name extends string>(
     { valuesOnly: false },
   )
   const { configs } = use.client
-  const unwant = () => {
-    for (const entry of entries.splice(0)) configs.unwant(entry)
+  const unsubscribe = () => {
+    for (const entry of entries.splice(0)) configs.unsubscribe(entry)
   }
   try {
     for (const name of names) entries.push(configs.want(name))
   } catch (error) {
-    unwant()
+    unsubscribe()
     throw error
   }
   const stop = use.listen(listener, options.initial ?? false)
-  const end = use.untilEnd(unwant)
+  const end = use.untilEnd(unsubscribe)
   return () => {
     stop()
     end()

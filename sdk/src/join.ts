@@ -1,7 +1,7 @@
 import { hostname } from 'node:os'
 import { Client, type Connection, type Memory } from './core/client.js'
-import { waitWhileResponsive } from './core/patience.js'
 import { Saver } from './core/saver.js'
+import { waitWhileResponsive } from './core/timeouts.js'
 import { captureProfile } from './edge/capture-profile.js'
 import { grpcTransport } from './edge/grpc-transport.js'
 import { readLastGoodKey } from './edge/last-good-seal.js'
@@ -197,7 +197,7 @@ function joined(client: Client, options: JoinedOptions): Promise<void> {
     }
     const startOffline = () =>
       finish(() => {
-        client.startAway()
+        client.startDisconnected()
         resolve()
       })
     const giveUp = (error: unknown) => finish(() => reject(error))

@@ -34,7 +34,7 @@ import type { CallOptions, RequestOf } from './core/calls.js'
 import type { Connection } from './core/client.js'
 import { ClientUse } from './core/client-use.js'
 import type { Entry } from './core/entry.js'
-import { waitOutsideQueue } from './core/patience.js'
+import { waitOutsideQueue } from './core/timeouts.js'
 import type { Validate } from './core/validators.js'
 import { leaveOnSignals } from './edge/signals.js'
 import { cutReason, KeeperClientError, messageOf } from './errors.js'
@@ -122,7 +122,7 @@ export class Keeper {
       return config
     } catch (error) {
       if (validate) entry.validators.delete(validate, this.#use)
-      configs.unwant(entry)
+      configs.unsubscribe(entry)
       throw error
     }
   }
@@ -319,7 +319,7 @@ export class Keeper {
     request: RequestOf<M>,
     parts?: CallOptions<M>,
   ): Promise<Plain.Responses[M] | undefined> {
-    return this.#parts.client.control.call(method, request, { ...parts, standing: true })
+    return this.#parts.client.control.call(method, request, { ...parts, isLongLived: true })
   }
 
   /** Drains, stops, aborts commands, ends the session and saves the last good values. Idempotent; never rejects. */

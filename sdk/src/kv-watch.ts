@@ -77,7 +77,7 @@ async function* changesOf(
     }
     // A watch from "now" is a barrier: later requests wait until it is open, so that it sees their writes.
     const over = calls
-      .call('kv.watch', body, { signal: pause.signal, onPart, standing: true, barrier: next === 0 })
+      .call('kv.watch', body, { signal: pause.signal, onPart, isLongLived: true, barrier: next === 0 })
       .then(
         () => undefined,
         (error: unknown) => {

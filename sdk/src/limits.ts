@@ -55,7 +55,7 @@ export const limits = {
   /** The heartbeat timeout without a pending call, as a share of the TTL, if there are other keepers to try. */
   idleSilenceShare: 1 / 5,
   /** The same share if there is no other keeper. */
-  lonelySilenceShare: 2 / 3,
+  singleKeeperSilenceShare: 2 / 3,
   /** The shortest heartbeat timeout, as a share of the TTL, of a process that is about to lose a slot or a lock. */
   holderSilenceShareMin: 1 / 10,
   /** The heartbeat timeout is at least this multiple of the keeper's slowest recent response time. */
@@ -102,9 +102,9 @@ export const limits = {
   loopTicksKept: 6_000,
   sampleBytesMax: 64 * 1024,
   metricsMax: 16,
-  /** A metric whose read blocks for longer, `metricStrikesMax` times in a row, is skipped for `metricRestMs`. */
+  /** A metric whose read blocks for longer, `metricSlowReadingsMax` times in a row, is skipped for `metricRestMs`. */
   metricReadMsMax: 10,
-  metricStrikesMax: 3,
+  metricSlowReadingsMax: 3,
   metricRestMs: 300_000,
   /** A metric with more series than this is skipped for `metricRestMs`. */
   metricSeriesMax: 20_000,

@@ -197,8 +197,8 @@ function textOf<Value extends string | undefined>(option: string, value: Value):
 
 /** Checks a file name. Throws if the value is the file's content, and does not print it. */
 function fileOf<Value extends string | undefined>(option: string, value: Value): Value {
-  const trouble = fileNameTrouble(option, textOf(option, value) ?? '')
-  if (trouble) throw invalidArgument(trouble)
+  const fault = fileNameTrouble(option, textOf(option, value) ?? '')
+  if (fault) throw invalidArgument(fault)
   return value
 }
 

@@ -1,20 +1,20 @@
 import { type Push, type PushChunk, push, type ServerFrame } from '@keeper/proto/wire'
 import { describe, expect, test } from 'vitest'
 import { Backoff } from './core/backoff.js'
+import type { ConfigVersion } from './core/config-version.js'
 import { EndpointRing } from './core/endpoints.js'
-import type { Held } from './core/held.js'
 import { freezeValue, hashOf } from './core/values.js'
 import { limits } from './limits.js'
 import { changeOf, ScriptedKeeper } from './testing/scripted-keeper.js'
 
 const resumed = { resumed: true, sessionSecret: Buffer.alloc(0) }
 
-function goodOf(name: string, revision: number, value: unknown): Held {
+function goodOf(name: string, revision: number, value: unknown): ConfigVersion {
   const bytes = Buffer.from(JSON.stringify(value))
   return { name, clusterId: 'c1', storeEpoch: 1, revision, hash: hashOf(bytes), value: freezeValue(value), bytes }
 }
 
-const memoryOf = (...good: Held[]) => ({
+const memoryOf = (...good: ConfigVersion[]) => ({
   clusterId: 'c1',
   endpoint: undefined,
   good: new Map(good.map((held) => [held.name, held])),
@@ -301,7 +301,7 @@ describe('last good values', () => {
   test('are taken up while no keeper answers, and the first hello offers them', async () => {
     const keeper = new ScriptedKeeper({ memory: memoryOf(goodOf('push/room', 4, { a: 4 })) })
     keeper.client.start()
-    keeper.client.startAway()
+    keeper.client.startDisconnected()
     const room = await keeper.keeper.config('push/room')
     expect([room.value, room.status]).toEqual([{ a: 4 }, { revision: 4, from: 'last-good', removed: false }])
     await keeper.runtime.settle()

@@ -1,5 +1,5 @@
 import type { Random } from '../../keeper/src/base/random.js'
-import type { Parcel } from '../../keeper/src/transport/testing/local-network.js'
+import type { MessageBatch } from '../../keeper/src/transport/testing/local-network.js'
 import type { PeerMessage } from '../../keeper/src/transport/types.js'
 import type { Encounters } from './encounters.js'
 import type { SimNetwork } from './network.js'
@@ -56,12 +56,12 @@ export class Ambush {
     this.#trap = undefined
   }
 
-  sent(parcel: Parcel): void {
+  sent(batch: MessageBatch): void {
     if (this.#over) return
-    for (const message of parcel.messages) {
+    for (const message of batch.messages) {
       const kind = kindOf(message)
       this.#meet(kind)
-      if (this.#trap?.kind === kind && --this.#trap.left < 0) this.#spring(kind, parcel)
+      if (this.#trap?.kind === kind && --this.#trap.left < 0) this.#spring(kind, batch)
     }
   }
 
@@ -72,7 +72,7 @@ export class Ambush {
     if (random.unit() < plan.kindShare) this.#kinds.push(kind)
   }
 
-  #spring(kind: string, { from, to }: Parcel): void {
+  #spring(kind: string, { from, to }: MessageBatch): void {
     const { time, random, trace, plan, processOf } = this.#parts
     this.#trap = undefined
     const victim = processOf(random.unit() < 0.5 ? from : to)

@@ -1,7 +1,7 @@
 import type { Random } from '../../keeper/src/base/random.js'
 import { decodeConfChange } from '../../keeper/src/raft/conf-change-codec.js'
 import type { Entry, Message } from '../../keeper/src/raft/types.js'
-import type { Parcel } from '../../keeper/src/transport/testing/local-network.js'
+import type { MessageBatch } from '../../keeper/src/transport/testing/local-network.js'
 import type { Encounters } from './encounters.js'
 import type { SimNetwork } from './network.js'
 import type { SimProcess } from './process.js'
@@ -52,7 +52,7 @@ export class Interregnum {
     this.#over = true
   }
 
-  sent({ messages }: Parcel): void {
+  sent({ messages }: MessageBatch): void {
     const { plan } = this.#parts
     if (!plan || this.#over) return
     for (const one of messages) {

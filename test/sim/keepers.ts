@@ -101,11 +101,11 @@ export class Keepers {
       random,
       trace,
       ownerOf: (id) => this.processes.find((process) => process.id === id)?.owner,
-      watch: (parcel) => {
-        if (parcel.kind === 'snapshot') this.encounters.happened('snapshot')
-        this.check(() => this.raft.sent(parcel))
-        this.ambush.sent(parcel)
-        this.interregnum.sent(parcel)
+      watch: (batch) => {
+        if (batch.kind === 'snapshot') this.encounters.happened('snapshot')
+        this.check(() => this.raft.sent(batch))
+        this.ambush.sent(batch)
+        this.interregnum.sent(batch)
       },
     })
     const { encounters } = this

@@ -1,6 +1,6 @@
 import type { Random } from '../../keeper/src/base/random.js'
 import type { MemberId } from '../../keeper/src/raft/types.js'
-import { LocalNetwork, type Parcel } from '../../keeper/src/transport/testing/local-network.js'
+import { LocalNetwork, type MessageBatch } from '../../keeper/src/transport/testing/local-network.js'
 import type { Trace } from './trace.js'
 import type { Owner, VirtualTime } from './virtual-time.js'
 
@@ -9,7 +9,7 @@ export interface Weather {
   readonly repeatShare: number
   /** Parcels that take much longer than those behind them. */
   readonly lateShare: number
-  /** On top of what every parcel takes. */
+  /** On top of what every batch takes. */
   readonly delayMs: number
 }
 
@@ -21,8 +21,8 @@ export interface NetworkParts {
   readonly trace: Trace
   /** The life of a member's process that is now. */
   readonly ownerOf: (id: MemberId) => Owner | undefined
-  /** Sees every parcel that is sent. */
-  readonly watch: (parcel: Parcel) => void
+  /** Sees every batch that is sent. */
+  readonly watch: (batch: MessageBatch) => void
 }
 
 /** The network between members: slow, lossy, repeating, reordering, and cut where the nemesis cuts it. */
@@ -38,7 +38,7 @@ export class SimNetwork {
 
   constructor(parts: NetworkParts) {
     this.#parts = parts
-    this.local = new LocalNetwork((parcel, deliver, lost) => this.#carry(parcel, deliver, lost))
+    this.local = new LocalNetwork((batch, deliver, lost) => this.#carry(batch, deliver, lost))
   }
 
   /** Nothing goes from `from` to `to` any more (the other direction is another matter); the answer ends it. */
@@ -89,27 +89,27 @@ export class SimNetwork {
     return Math.max(...this.#weather.map((weather) => weather[of]))
   }
 
-  #carry(parcel: Parcel, deliver: () => void, lost: () => void): void {
+  #carry(batch: MessageBatch, deliver: () => void, lost: () => void): void {
     const { random } = this.#parts
     this.parcels++
-    this.#parts.watch(parcel)
+    this.#parts.watch(batch)
     if (random.unit() < this.#worst('lossShare')) {
       this.#lose(lost)
       return
     }
-    this.#send(parcel, deliver, lost)
-    if (parcel.kind === 'messages' && random.unit() < this.#worst('repeatShare')) this.#send(parcel, deliver, lost)
+    this.#send(batch, deliver, lost)
+    if (batch.kind === 'messages' && random.unit() < this.#worst('repeatShare')) this.#send(batch, deliver, lost)
   }
 
-  #send(parcel: Parcel, deliver: () => void, lost: () => void): void {
+  #send(batch: MessageBatch, deliver: () => void, lost: () => void): void {
     const { time, trace } = this.#parts
-    const { from, to } = parcel
+    const { from, to } = batch
     const held = (this.#heldUntil.get(to) ?? 0) - time.now
     time.after(Math.max(0, held) + this.#delay(), () => {
       if (this.#cut.has(`${from}>${to}`)) return this.#lose(lost)
       const owner = this.#parts.ownerOf(to)
       const arrive = () => {
-        trace.note(`${from}>${to} ${describe(parcel)}`)
+        trace.note(`${from}>${to} ${describe(batch)}`)
         owner?.loop?.spend('peerMessage')
         deliver()
       }
@@ -130,7 +130,7 @@ export class SimNetwork {
   }
 }
 
-function describe({ kind, messages }: Parcel): string {
+function describe({ kind, messages }: MessageBatch): string {
   const words = messages.map((message) => {
     if (message.kind !== 'raft') return message.kind
     const { type, term, index, entries, commit, reject } = message.message

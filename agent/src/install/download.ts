@@ -37,13 +37,13 @@ export async function download(job: Job, to: Tree, onProgress: (text: string) =>
   const [name, stall] = [fileNameOf(job.artefact), new AbortController()]
   // `of` is the Content-Length, or NaN if it is unknown.
   const seen = { bytes: 0, of: Number.NaN }
-  const sofar = (): string => `${seen.bytes}${seen.of >= 0 ? ` of ${seen.of}` : ''} bytes`
+  const bytesText = (): string => `${seen.bytes}${seen.of >= 0 ? ` of ${seen.of}` : ''} bytes`
   const stalled = (): void =>
-    stall.abort(new TransientError(`the download stalls: no data for ${job.stallMs / 1_000} s, after ${sofar()}`))
+    stall.abort(new TransientError(`the download stalls: no data for ${job.stallMs / 1_000} s, after ${bytesText()}`))
   const watchdog = setTimeout(stalled, job.stallMs)
   let reportedBytes = 0
   const progress = setInterval(() => {
-    onProgress(seen.bytes === reportedBytes ? `the download stalls after ${sofar()}` : `has ${sofar()}`)
+    onProgress(seen.bytes === reportedBytes ? `the download stalls after ${bytesText()}` : `has ${bytesText()}`)
     reportedBytes = seen.bytes
   }, limits.progressMs)
   async function* bodyOf(answer: IncomingMessage): AsyncGenerator<Buffer> {
@@ -55,7 +55,7 @@ export async function download(job: Job, to: Tree, onProgress: (text: string) =>
       }
     } catch {
       stall.signal.throwIfAborted()
-      throw new TransientError(`the server cut the download after ${sofar()}`)
+      throw new TransientError(`the server cut the download after ${bytesText()}`)
     } finally {
       clearInterval(progress)
     }
@@ -70,7 +70,9 @@ export async function download(job: Job, to: Tree, onProgress: (text: string) =>
     const decoded = isRight(stored) ? undefined : await decode(to, name, encoding)
     // Without Content-Length or chunked encoding, only the checksum reveals a truncated download.
     if (!isRight(stored) && !isRight(decoded) && Number.isNaN(seen.of) && !answer.headers['transfer-encoding'])
-      throw new TransientError(`its sha256 is ${stored}, not ${sha256}: the server may have cut it after ${sofar()}`)
+      throw new TransientError(
+        `its sha256 is ${stored}, not ${sha256}: the server may have cut it after ${bytesText()}`,
+      )
     const sum = decoded !== undefined && isRight(decoded) ? decoded : stored
     // A query string may hold a credential, as in a signed URL.
     return { sum, isFolder: false, isPublic: authorization === undefined && url.search === '' }

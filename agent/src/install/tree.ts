@@ -48,7 +48,7 @@ export class DiskBudget {
     const more = this.#withinLimits(bytes, files)
     if (this.#bytes + more > this.#recheckAtBytes) {
       this.expect(bytes, files)
-      this.#recheckAtBytes = this.#bytes + more + limits.diskLookBytes
+      this.#recheckAtBytes = this.#bytes + more + limits.diskCheckBytes
     }
     this.#bytes += more
     this.#files += files
@@ -212,8 +212,8 @@ function leadsOut(link: string, through: readonly string[]): Error {
   const hint = /(?:^|\/)bin\/python[\d.]*$/.test(link)
     ? 'make the venv with python3 -m venv --copies'
     : 'pack the file itself, or a relative link to a file inside'
-  const way = through.length > 3 ? [through[0], '…', through.at(-1)] : through
-  return new Error(`the link ${link} leads out of the artefact (${way.join(' → ')}): ${hint}`)
+  const chain = through.length > 3 ? [through[0], '…', through.at(-1)] : through
+  return new Error(`the link ${link} leads out of the artefact (${chain.join(' → ')}): ${hint}`)
 }
 
 const clash = (path: string, other: Entry): Error =>

@@ -210,8 +210,8 @@ function readPem({ cert, key, ca }: CertificateFiles): Pem {
 }
 
 function readText(option: string, file: string): string {
-  const trouble = fileNameTrouble(option, file)
-  if (trouble) throw new KeeperError('E_INVALID_ARGUMENT', trouble)
+  const fault = fileNameTrouble(option, file)
+  if (fault) throw new KeeperError('E_INVALID_ARGUMENT', fault)
   return checked(file, () => readFileSync(file, 'utf8'))
 }
 

@@ -5,12 +5,12 @@ import { limits } from './limits.js'
 import { isRuntime } from './profile/ranking.js'
 
 /** True if the frame is in Go's standard library, gRPC or Keeper's SDK. */
-const isPlumbing = ({ name, file, line }: Plain.StackFrame): boolean =>
+const isLibraryFrame = ({ name, file, line }: Plain.StackFrame): boolean =>
   isRuntime([name, file, line]) || /^(?:(?:google\.)?golang\.org\/|\S*\/keeper[./])/.test(name)
 
 /** Returns a sort key: goroutines in the program's own code come first, and running ones before parked ones. */
 const rankOf = ({ frames }: Plain.StackThread): number =>
-  (frames.every(isPlumbing) ? 2 : 0) + (frames[0]?.name === 'runtime.gopark' ? 1 : 0)
+  (frames.every(isLibraryFrame) ? 2 : 0) + (frames[0]?.name === 'runtime.gopark' ? 1 : 0)
 
 /**
  * The stacks of a gzipped goroutine profile, with each frame's current line. Throws if the bytes are not a profile.

@@ -5,9 +5,9 @@ import { safeLine } from './safe-text.js'
 
 /**
  * Logs JSON lines to standard error. On a terminal it logs plain lines, and only warnings and errors by default.
- * `narrated` omits the plain lines about a watched directory, because the caller prints those itself.
+ * `omitsDiagnostics` omits the plain lines about a watched directory, because the caller prints those itself.
  */
-export function createLogger(level: string, terminal: boolean, narrated: boolean = terminal): Logger {
+export function createLogger(level: string, terminal: boolean, omitsDiagnostics: boolean = terminal): Logger {
   return pino(
     {
       level: terminal && level === 'info' ? 'warn' : level,
@@ -15,14 +15,14 @@ export function createLogger(level: string, terminal: boolean, narrated: boolean
       // An error's message and stack are not enumerable, so they need a serializer.
       serializers: { error: pino.stdSerializers.err },
     },
-    terminal ? plainLines(narrated) : pino.destination({ dest: 2, sync: false }),
+    terminal ? plainLines(omitsDiagnostics) : pino.destination({ dest: 2, sync: false }),
   )
 }
 
-const plainLines = (narrated: boolean): DestinationStream => ({
+const plainLines = (omitsDiagnostics: boolean): DestinationStream => ({
   write(json) {
     const line: LogLine = JSON.parse(json)
-    if (line.diagnostics === undefined || !narrated) process.stderr.write(`${plainLine(line)}\n`)
+    if (line.diagnostics === undefined || !omitsDiagnostics) process.stderr.write(`${plainLine(line)}\n`)
   },
 })
 

@@ -38,7 +38,7 @@ export function certificateRejection(socket: TLSSocket): string | undefined {
 }
 
 /** True if a connection failed because of its certificates or TLS itself, not the network. */
-export function isTlsTrouble(error: Error): boolean {
+export function isTlsError(error: Error): boolean {
   const { code = '', syscall } = error as NodeJS.ErrnoException
   // An error with a system call comes from the network.
   if (syscall !== undefined) return false

@@ -168,9 +168,9 @@ async function refuseInlineKeys(command: Command): Promise<void> {
     for (const option of owner.options)
       given.push([option.flags.replace(/^-\w, /, ''), owner.getOptionValue(option.attributeName())])
   for (const [name, value] of given) {
-    const trouble =
+    const fault =
       namesFile.test(name) && typeof value === 'string' && fileNameTrouble(name.replace(/ [<[].*/, ''), value)
-    if (trouble) throw new KeeperError('E_INVALID_ARGUMENT', trouble)
+    if (fault) throw new KeeperError('E_INVALID_ARGUMENT', fault)
   }
 }
 

@@ -15,14 +15,14 @@ export interface PollTarget<Outcome> {
   /** Calls `changed` when the outcome may have changed. Returns a function that stops listening. */
   listen(changed: () => void): () => void
   /** Computes the current outcome. */
-  look(): Outcome
+  current(): Outcome
 }
 
 /** Requests with the same key. */
 interface Group<Outcome> {
   /** Each waiting request, with the function that releases its share of the limit. */
   readonly offers: Map<Offer<Outcome>, () => void>
-  readonly look: () => Outcome
+  readonly current: () => Outcome
   readonly stop: () => void
 }
 
@@ -52,10 +52,10 @@ export class LongPolls<Outcome> {
     return () => this.#leave(key, group, offer)
   }
 
-  /** The first outcome that passes `isNews`; undefined after `waitMs` or a disconnect. Rejects with E_TOO_MANY. */
+  /** The first outcome that passes `isChanged`; undefined after `waitMs` or a disconnect. Rejects with E_TOO_MANY. */
   next(
     target: PollTarget<Outcome>,
-    isNews: (outcome: Outcome) => boolean,
+    isChanged: (outcome: Outcome) => boolean,
     waitMs: number,
     response: ServerResponse,
   ): Promise<Outcome | undefined> {
@@ -69,7 +69,7 @@ export class LongPolls<Outcome> {
       }
       const gone = () => finish(undefined)
       const offer = (seen: Outcome) => {
-        if (!isNews(seen)) return false
+        if (!isChanged(seen)) return false
         finish(seen)
         return true
       }
@@ -90,9 +90,9 @@ export class LongPolls<Outcome> {
     for (const [key, group] of [...this.#groups]) this.#offer(key, group, outcome)
   }
 
-  #open({ key, listen, look }: PollTarget<Outcome>): Group<Outcome> {
-    const stop = listen(() => this.#offer(key, group, group.look()))
-    const group: Group<Outcome> = { offers: new Map(), look, stop }
+  #open({ key, listen, current }: PollTarget<Outcome>): Group<Outcome> {
+    const stop = listen(() => this.#offer(key, group, group.current()))
+    const group: Group<Outcome> = { offers: new Map(), current, stop }
     this.#groups.set(key, group)
     return group
   }

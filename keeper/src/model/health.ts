@@ -37,7 +37,7 @@ export interface Moment {
 }
 
 /** The inputs of health besides the instance's own records. */
-export interface Surroundings extends Moment {
+export interface HealthContext extends Moment {
   readonly role: Pick<RoleSpec, 'startMs' | 'slots'>
   /** The host that the instance is placed on. */
   readonly host: HostRecord | undefined
@@ -52,7 +52,7 @@ const unhealthy = (cause: Cause, reason: string, sinceMs: number): Health => ({
 })
 
 /** Computes a process's health. A healthy process stays healthy until a record changes; `HealthCounts` needs that. */
-export function healthOf(process: Process, context: Surroundings): Health {
+export function healthOf(process: Process, context: HealthContext): Health {
   const { stopped, placement, live } = process
   if (stopped && !stopped.byAgent)
     return health('stopped', `stopped by ${stopped.author}${stopped.reason && `: ${stopped.reason}`}`, stopped.wallMs)
@@ -68,7 +68,7 @@ export function healthOf(process: Process, context: Surroundings): Health {
 function sessionHealth(
   { life, run }: Pick<Process, 'life' | 'run'>,
   live: Pick<InstanceRecord, 'startedWallMs'>,
-  { role, nowMs }: Pick<Surroundings, 'role' | 'nowMs'>,
+  { role, nowMs }: Pick<HealthContext, 'role' | 'nowMs'>,
 ): Health {
   const sinceMs = life?.sinceWallMs ?? live.startedWallMs
   if (life?.away) return health('unknown', 'its connection is lost', sinceMs)
@@ -84,7 +84,7 @@ function sessionHealth(
   return health('healthy', '', sinceMs)
 }
 
-function placedHealth(process: Process, placement: PlacementRecord, context: Surroundings): Health {
+function placedHealth(process: Process, placement: PlacementRecord, context: HealthContext): Health {
   const { host, nowMs, role } = context
   const { live } = process
   if (placement.job?.isDue === false) return health('stopped', 'it waits for its time', placement.job.afterWallMs)
@@ -119,14 +119,14 @@ const wasLate = (reason: string | undefined): reason is string => reason?.starts
 function crashHealth(
   { wasCrashing }: PlacementRecord,
   run: RunRecord,
-  { nowMs, role }: Surroundings,
+  { nowMs, role }: HealthContext,
 ): Health | undefined {
   const { state, restarts, reason, sinceWallMs, failingSinceWallMs = sinceWallMs } = run
   if (state === 'stopping' && wasLate(reason)) return unhealthy('late', reason, failingSinceWallMs)
   const last = restarts > 0 ? run.exits.at(-1) : undefined
   if (!last) {
-    // The previous generation ended in a crash loop, so this one must first stay up for `curedMs`.
-    const isUnproven = wasCrashing && state === 'running' && nowMs - sinceWallMs <= limits.curedMs
+    // The previous generation ended in a crash loop, so this one must first stay up for `crashLoopRecoveredMs`.
+    const isUnproven = wasCrashing && state === 'running' && nowMs - sinceWallMs <= limits.crashLoopRecoveredMs
     return isUnproven ? health('starting', 'it has crashed before, and has not stayed up yet', sinceWallMs) : undefined
   }
   if (wasLate(last.reason))
@@ -135,11 +135,12 @@ function crashHealth(
   // A crash loop: the process has exited repeatedly or crashed before, and its last two exits were close together.
   const isLoop = (restarts > 1 || wasCrashing) && last.wallMs - (run.exits.at(-2)?.wallMs ?? 0) <= limits.crashLoopMs
   // It has recovered once it has clearly outlived its previous run.
-  const hasRecovered = state === 'running' && nowMs - sinceWallMs > Math.max(limits.curedMs, 1.5 * (last.ageMs ?? 0))
+  const hasRecovered =
+    state === 'running' && nowMs - sinceWallMs > Math.max(limits.crashLoopRecoveredMs, 1.5 * (last.ageMs ?? 0))
   return isLoop && !hasRecovered ? unhealthy('crashing', last.reason, failingSinceWallMs) : undefined
 }
 
-function launchingHealth(process: Process, run: RunRecord, context: Surroundings): Health {
+function launchingHealth(process: Process, run: RunRecord, context: HealthContext): Health {
   const { role, nowMs } = context
   const { live, life } = process
   const own = live && run.state === 'launching' ? sessionHealth(process, live, context) : undefined
@@ -158,7 +159,7 @@ function runningHealth(
   process: Process,
   { program, stray }: PlacementRecord,
   run: RunRecord,
-  context: Surroundings,
+  context: HealthContext,
 ): Health {
   const { live, life } = process
   const unchecked = health('healthy', NOT_CHECKED, run.sinceWallMs)
@@ -188,7 +189,7 @@ function runningHealth(
 }
 
 /** True shortly after an outage of the keepers or of the host, while a process may still be reconnecting. */
-const mayBeReturning = ({ nowMs, ledSinceMs, host }: Surroundings): boolean =>
+const mayBeReturning = ({ nowMs, ledSinceMs, host }: HealthContext): boolean =>
   nowMs - Math.max(ledSinceMs, host?.sinceWallMs ?? 0) <= limits.sessionTtlMs + limits.hungAfterMs
 
 /** True if the process runs the newest role file's program with no restart due, or if no agent runs it. */
@@ -214,7 +215,7 @@ export function readHealth(store: StoreReader, process: Process, moment: Moment,
  * The paths of a role's processes that may not be healthy. Every other process with a session is healthy. For a large
  * role without agents, this reads only the lifecycle (`life`) records.
  */
-export function readDoubtful(store: StoreReader, name: string, moment: Moment): Set<string> {
+export function readPossiblyUnhealthy(store: StoreReader, name: string, moment: Moment): Set<string> {
   const pathsOf = (kind: 'placement' | 'instance' | 'stopped'): string[] =>
     readPaths(store, DEFAULT_NAMESPACE, kind, name)
   // Without a leader, or if the whole role is stopped, no process of the role is healthy.
@@ -231,7 +232,7 @@ export function readDoubtful(store: StoreReader, name: string, moment: Moment): 
 /** The unhealthy processes of a role, by instance. */
 export function readUnhealthy(store: StoreReader, name: string, moment: Moment): Map<string, Health> {
   const role = readRole(store, name)
-  const paths = readDoubtful(store, name, moment)
+  const paths = readPossiblyUnhealthy(store, name, moment)
   const all = Array.from(
     paths,
     (path) => [instanceOf(path), readHealth(store, readProcess(store, path), moment, role)] as const,

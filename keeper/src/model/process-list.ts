@@ -33,7 +33,7 @@ export function joinProcesses<
   Usage extends Named,
 >(lists: {
   readonly sessions: readonly Session[]
-  readonly lives: readonly Life[]
+  readonly lifecycles: readonly Life[]
   readonly placements: readonly Placement[]
   readonly usage: readonly Usage[]
 }): ProcessParts<Session, Life, Placement, Usage>[] {
@@ -56,7 +56,7 @@ export function joinProcesses<
     const { cluster, role, instance = '' } = session.identity ?? {}
     entryOf({ role: `${cluster}/${role}`, name: instance })[session.fenced ? 'fenced' : 'session'] = session
   }
-  for (const life of lists.lives) entryOf(life).life = life
+  for (const life of lists.lifecycles) entryOf(life).life = life
   for (const placement of lists.placements) entryOf(placement).placement = placement
   for (const usage of lists.usage) if (all.has(`${usage.role}/${usage.name}`)) entryOf(usage).usage = usage
   return [...all.values()]

@@ -33,7 +33,7 @@ import type {
 } from './records/control.js'
 import type { FetchedRecord, HostRecord, PlacementRecord, RunRecord } from './records/deploy.js'
 import type { JobRunRecord } from './records/jobs.js'
-import type { AbilityRecord, PinRecord, TrialRecord } from './records/placing.js'
+import type { AbilityRecord, PinRecord, PreflightRecord } from './records/placing.js'
 import type { ProblemRecord } from './records/problem.js'
 import type { FinalStateRecord, InstanceRecord, SessionRecord } from './records/process.js'
 import type { RequestRecord } from './records/request.js'
@@ -109,6 +109,7 @@ export interface RecordTypes {
   history: HistoryRecord
   changeset: ChangeSetRecord
   source: SourceRecord
+  /** The lease of the member that publishes a source's watched directory. */
   seat: PublisherLeaseRecord
   hold: HoldRecord
   pending: PendingRecord
@@ -117,6 +118,7 @@ export interface RecordTypes {
   request: RequestRecord
   session: SessionRecord
   instance: InstanceRecord
+  /** How an instance's last session ended. */
   lastword: FinalStateRecord
   member: MemberRecord
   secret: SecretRecord
@@ -131,7 +133,8 @@ export interface RecordTypes {
   /** What a host's agent can run. */
   ability: AbilityRecord
   /** A preflight check of a program on a host. */
-  trial: TrialRecord
+  /** A request that an agent checks whether its host can run a program. */
+  trial: PreflightRecord
   pin: PinRecord
   /** The lifecycle state of a process. */
   life: LifeRecord

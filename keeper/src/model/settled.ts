@@ -3,7 +3,7 @@
 import type { Program } from '@keeper/agent'
 import { limits } from '../base/limits.js'
 import type { Health, Moment } from './health.js'
-import { currentRun, keysTrialOf, type Process } from './process.js'
+import { currentRun, keysCheckOf, type Process } from './process.js'
 
 export interface Settling {
   /** `broken`: unhealthy with the change. `skipped`: not waited for. `coming`: it may still settle. */
@@ -23,7 +23,7 @@ export interface SinceChange extends Moment {
   /** The program of the role file, if the change includes that file. */
   readonly program?: Program | undefined
   /** True if the process's host has no agent that reports. */
-  readonly isHostAway: boolean
+  readonly isHostDisconnected: boolean
 }
 
 export function settlingOf(process: Process, health: Health, change: SinceChange): Settling {
@@ -39,7 +39,7 @@ export function settlingOf(process: Process, health: Health, change: SinceChange
   if (health.state === 'starting') return as('coming')
   if (change.isOutdated)
     return { is: 'coming', state: 'outdated', reason: 'it waits for its restart; keeper ps says for what' }
-  const keys = change.program && keysTrialOf(process, change.program)
+  const keys = change.program && keysCheckOf(process, change.program)
   if (keys?.isPending) return { is: 'coming', state: 'outdated', reason: 'its agent tries the new keys of its role' }
   if (keys?.fault) return { is: 'broken', state: 'rejected', reason: keys.fault }
   // A program with the SDK is healthy as soon as it joins, but may still exit on its first config.
@@ -59,9 +59,9 @@ function whyUndecided(process: Process, { cause }: Health, { appliedMs }: SinceC
  * True if waiting will not resolve the `unknown` health. That is so if the host has no agent that reports, or if the
  * process should have reconnected or counted as hung by now.
  */
-function staysUnknown({ sinceMs }: Health, { nowMs, ledSinceMs, isHostAway }: SinceChange): boolean {
+function staysUnknown({ sinceMs }: Health, { nowMs, ledSinceMs, isHostDisconnected }: SinceChange): boolean {
   // `ledSinceMs` is infinite without a leader. The keepers cannot judge a host then, so the wait goes on.
-  if (isHostAway) return nowMs >= ledSinceMs
+  if (isHostDisconnected) return nowMs >= ledSinceMs
   return sinceMs > 0 && nowMs - Math.max(sinceMs, ledSinceMs) > limits.sessionTtlMs + limits.hungAfterMs
 }
 
@@ -82,9 +82,9 @@ function failsWithChange(process: Process, { cause }: Health, change: SinceChang
   const exit = run?.restarts ? run.exits.at(-1) : undefined
   if (run && exit && (cause === 'crashing' || cause === 'late')) {
     // Estimate when the exited attempt began. It counts if it began after the change, or the change is old.
-    const beganMs = run.sinceWallMs - (exit.ageMs ?? limits.waitCureMs)
+    const beganMs = run.sinceWallMs - (exit.ageMs ?? limits.waitRecoveryMs)
     return run.state === 'backoff' && (beganMs >= reachedMs || nowMs - reachedMs > limits.crashLoopMs)
   }
   // Otherwise it fails if it joined after the change, or if the change has had its time to fix it.
-  return (live !== undefined && live.startedWallMs >= reachedMs) || nowMs - reachedMs > limits.waitCureMs
+  return (live !== undefined && live.startedWallMs >= reachedMs) || nowMs - reachedMs > limits.waitRecoveryMs
 }

@@ -112,7 +112,7 @@ export interface Member extends Proposer {
    */
   ask(to: MemberId, topic: Topic, body: Uint8Array, options?: { timeoutMs?: number }): Promise<Uint8Array>
   /** Handles other members' requests on `topic`. Returns the function that unregisters the handler. */
-  onAsk(topic: Topic, answerer: (body: Uint8Array, from: MemberId) => Uint8Array | Promise<Uint8Array>): () => void
+  onAsk(topic: Topic, handler: (body: Uint8Array, from: MemberId) => Uint8Array | Promise<Uint8Array>): () => void
   /** All members, learners too, ascending by id. */
   memberList(): readonly MemberEntry[]
   /**

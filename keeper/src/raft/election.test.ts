@@ -334,7 +334,7 @@ describe('a member that may have lost its vote', () => {
   test('is pledged to the leader of the term, and votes for nobody else in it', () => {
     const member = restarted()
     member.raw.step(message({ type: 'MsgHeartbeat', from: 3, to: 1, term: 2 }))
-    expect(member.raw.pledgeToLeader()).toBe(true)
+    expect(member.raw.recordVoteForLeader()).toBe(true)
     expect(member.raw.status()).toMatchObject({ vote: 3, term: 2 })
     member.raw.forgetLeader()
     member.raw.step(voteRequest(2, 2, 3))
@@ -344,7 +344,7 @@ describe('a member that may have lost its vote', () => {
   test('has to wait while no leader of the term is known', () => {
     const member = restarted()
     member.raw.step(message({ type: 'MsgAppResp', from: 2, to: 1, term: 2 }))
-    expect(member.raw.pledgeToLeader()).toBe(false)
+    expect(member.raw.recordVoteForLeader()).toBe(false)
     expect(member.raw.status()).toMatchObject({ vote: 0 })
   })
 })

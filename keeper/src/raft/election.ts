@@ -66,8 +66,9 @@ export function handleVoteRequest(raft: Raft, request: Message): void {
  * pre-votes together. If each granted the other's, they would split the votes. With equal logs, the lower id wins.
  */
 function outranks(raft: Raft, { type, from, term, logTerm, index }: Message): boolean {
-  const rivals = raft.leaseLost && raft.role === 'preCandidate' && type === 'MsgPreVote' && term === campaignTerm(raft)
-  return rivals && raft.id < from && logTerm === raft.log.lastTerm() && index === raft.log.lastIndex()
+  const isCompeting =
+    raft.leaseLost && raft.role === 'preCandidate' && type === 'MsgPreVote' && term === campaignTerm(raft)
+  return isCompeting && raft.id < from && logTerm === raft.log.lastTerm() && index === raft.log.lastIndex()
 }
 
 function grantVote(raft: Raft, request: Message): void {

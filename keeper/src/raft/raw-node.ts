@@ -187,7 +187,7 @@ export class RawNode {
    * hard state may have voted in this term, and must not vote for another. Returns false while it has no vote and knows
    * no leader. The vote must be durable before the member answers a candidate. (Not in etcd.)
    */
-  pledgeToLeader(): boolean {
+  recordVoteForLeader(): boolean {
     const raft = this.#raft
     if (raft.vote === NONE) raft.vote = raft.leader
     return raft.vote !== NONE

@@ -8,7 +8,7 @@ import { readMemberName } from '../model/read.js'
 import type { Topic } from '../node/member/topics.js'
 import type { Member } from '../node/types.js'
 
-export type Asking = Pick<Member, 'ask' | 'onAsk' | 'memberList' | 'status' | 'store'>
+export type CallingMember = Pick<Member, 'ask' | 'onAsk' | 'memberList' | 'status' | 'store'>
 
 export interface AllAnswers<Answer> {
   readonly answers: Answer[]
@@ -39,14 +39,14 @@ const decode = <Value>(bytes: Uint8Array): Value =>
 export class MemberCall<Request, Answer> {
   /** Stops answering other members. */
   readonly close: () => void
-  readonly #member: Asking
+  readonly #member: CallingMember
   readonly #topic: Topic
   readonly #answer: (request: Request) => Answer | Promise<Answer>
   readonly #isText: boolean
 
   /** With `isText` the request is a string, and travels without JSON quotes. */
   constructor(
-    member: Asking,
+    member: CallingMember,
     topic: Topic,
     answer: (request: Request) => Answer | Promise<Answer>,
     { isText = false } = {},

@@ -9,6 +9,9 @@ import type { AccessLine, Permission } from '../model/records/access.js'
 /** The principal of an unauthenticated client. */
 export const ANONYMOUS = 'anonymous'
 
+/** In a permission check, the name or folder that covers all names. */
+export const ALL_NAMES = ''
+
 /** The permissions of one client. Each check uses the current access file and tokens. */
 export interface Rights {
   /** `token:NAME`, `cert:NAME`, `role:CLUSTER/ROLE` or `anonymous`. */
@@ -17,7 +20,7 @@ export interface Rights {
   readonly principals: readonly string[]
   /**
    * True if the client has the permission on `name`. That is a config name, a role, `cluster/role/instance`, or a name
-   * with a prefix such as `kv:KEY`. '' stands for all names.
+   * with a prefix such as `kv:KEY`. `ALL_NAMES` checks the permission on every name.
    */
   may(permission: Permission, name: string): boolean
   /** The names on which the access file grants the permission. Each includes all names below it. */

@@ -154,8 +154,8 @@ class MvccStore implements Store {
     return this.#state.blobs.read(hash)
   }
 
-  lendBlob(hash: string, bytes: Uint8Array): void {
-    this.#state.blobs.lend(hash, bytes)
+  cacheBlob(hash: string, bytes: Uint8Array): void {
+    this.#state.blobs.cacheWeakly(hash, bytes)
   }
 
   hasBlob(hash: string): boolean {

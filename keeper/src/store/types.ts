@@ -302,7 +302,7 @@ export interface StoreReader {
    */
   blob(hash: string): Uint8Array | undefined
   /** Lets `blob` return the caller's immutable copy of a stored blob, for as long as the caller keeps it alive. */
-  lendBlob(hash: string, bytes: Uint8Array): void
+  cacheBlob(hash: string, bytes: Uint8Array): void
   hasBlob(hash: string): boolean
   /** A blob's size; 0 if it is missing. */
   blobBytes(hash: string): number

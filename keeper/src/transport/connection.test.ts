@@ -7,7 +7,7 @@ import { limits } from '../base/limits.js'
 import { ManualClock } from '../session/testing/manual-clock.js'
 import { Connection } from './connection.js'
 import { type Frame, frame } from './frames.js'
-import { refusalFrame } from './greeting.js'
+import { refusalFrame } from './handshake.js'
 import { socketPair, soon } from './testing/wires.js'
 
 /** What happens to one end. */
@@ -55,13 +55,13 @@ describe('a connection between keepers', () => {
 
   /** Both sides are silent, but time goes on as a machine's does. */
   const wait = (ms: number) => {
-    for (let passed = 0; passed < ms; passed += limits.peerPulseMs) clock.advance(limits.peerPulseMs)
+    for (let passed = 0; passed < ms; passed += limits.peerKeepaliveMs) clock.advance(limits.peerKeepaliveMs)
   }
 
   test('says now and then that it lives', async () => {
     const heard: Buffer[] = []
     far.on('data', (chunk) => heard.push(chunk))
-    wait(2 * limits.peerPulseMs)
+    wait(2 * limits.peerKeepaliveMs)
     const pulse = frame('pulse', new Uint8Array())
     await soon(() => Buffer.concat(heard).equals(Buffer.concat([pulse, pulse])))
   })
@@ -81,14 +81,14 @@ describe('a connection between keepers', () => {
   test('ends when the other side is silent for too long', () => {
     wait(limits.peerSilenceMs)
     expect(account.closed).toEqual([])
-    wait(limits.peerPulseMs)
+    wait(limits.peerKeepaliveMs)
     expect(account.closed).toEqual(['E_CONNECTION'])
     expect(clock.pending).toBe(0)
   })
 
   test('lasts while pulses come, and tells nobody of them', async () => {
     for (let round = 0; round < 4; round++) {
-      wait(limits.peerSilenceMs - limits.peerPulseMs)
+      wait(limits.peerSilenceMs - limits.peerKeepaliveMs)
       far.write(Buffer.concat([frame('pulse', new Uint8Array()), said(`${round}`)]))
       await soon(() => account.kinds.length > round)
     }
@@ -99,7 +99,7 @@ describe('a connection between keepers', () => {
   test('outlasts a pause of its own process: the others were not silent, it did not listen', () => {
     clock.advance(60_000)
     expect(account.closed).toEqual([])
-    wait(limits.peerSilenceMs + limits.peerPulseMs)
+    wait(limits.peerSilenceMs + limits.peerKeepaliveMs)
     expect(account.closed).toEqual(['E_CONNECTION'])
   })
 
@@ -107,8 +107,8 @@ describe('a connection between keepers', () => {
     far.pause()
     connection.send(Buffer.alloc(32 * 1024 * 1024))
     const before = connection.queuedBytes
-    expect(before).toBeGreaterThan(limits.peerPulseBehindBytes)
-    clock.advance(limits.peerPulseMs)
+    expect(before).toBeGreaterThan(limits.peerKeepaliveBacklogBytes)
+    clock.advance(limits.peerKeepaliveMs)
     expect(connection.queuedBytes).toBeLessThanOrEqual(before)
   })
 
@@ -146,7 +146,7 @@ describe('a connection between keepers', () => {
     const next = new Account()
     connection.handOver({
       onFrame: () => {
-        connection.hold()
+        connection.pause()
         queueMicrotask(() => connection.handOver(next))
       },
       onClosed: () => {},
@@ -160,7 +160,7 @@ describe('a connection between keepers', () => {
     const next = new Account()
     connection.handOver({
       onFrame: () => {
-        connection.hold()
+        connection.pause()
         queueMicrotask(() => connection.handOver(next))
       },
       onClosed: () => {},

@@ -2,9 +2,9 @@ import type { Socket } from 'node:net'
 import type { CancelTimer, Clock, MonotonicMs } from '../base/clock.js'
 import { asKeeperError, KeeperError } from '../base/errors.js'
 import { limits } from '../base/limits.js'
-import { isTlsTrouble } from '../base/tls.js'
+import { isTlsError } from '../base/tls.js'
 import { type Frame, FrameReader, frame } from './frames.js'
-import { readRefusal, refusalFrame } from './greeting.js'
+import { readRefusal, refusalFrame } from './handshake.js'
 
 export interface ConnectionHandler {
   /** If it throws, the error is sent to the peer and the connection closes. */
@@ -13,7 +13,7 @@ export interface ConnectionHandler {
   onClosed(error: KeeperError): void
 }
 
-const pulse = frame('pulse', new Uint8Array())
+const keepalive = frame('pulse', new Uint8Array())
 
 /**
  * A framed connection between two keepers. Both sides send keepalives (`pulse` frames). Without them a network
@@ -25,7 +25,7 @@ export class Connection {
   readonly #reader: FrameReader
   #handler: ConnectionHandler
   #receivedAt: MonotonicMs
-  #cancelPulse: CancelTimer = () => {}
+  #cancelKeepalive: CancelTimer = () => {}
   #error: KeeperError | undefined
   #isClosed = false
   #corked = false
@@ -48,7 +48,7 @@ export class Connection {
       this.#error ??= asConnectionError(error)
     })
     socket.on('close', () => this.#handleClose())
-    this.#armPulse()
+    this.#armKeepalive()
   }
 
   /** Bytes in the socket's send buffer. */
@@ -71,7 +71,7 @@ export class Connection {
   }
 
   /** Buffers incoming frames until `handOver`. */
-  hold(): void {
+  pause(): void {
     this.#buffered ??= []
   }
 
@@ -159,27 +159,27 @@ export class Connection {
     if (endedBefore) this.#handler.onClosed(this.#reason())
   }
 
-  #armPulse(): void {
+  #armKeepalive(): void {
     const armedAt = this.#clock.monotonic()
-    this.#cancelPulse = this.#clock.setTimer(limits.peerPulseMs, () => {
+    this.#cancelKeepalive = this.#clock.setTimer(limits.peerKeepaliveMs, () => {
       const now = this.#clock.monotonic()
       // A stall of this process does not count as the peer's silence.
-      if (now - armedAt > 2 * limits.peerPulseMs) this.#receivedAt = now
+      if (now - armedAt > 2 * limits.peerKeepaliveMs) this.#receivedAt = now
       const silentMs = now - this.#receivedAt
       if (silentMs > limits.peerSilenceMs) {
         this.close(new KeeperError('E_CONNECTION', 'silent for too long'))
         return
       }
       // A full send queue needs no keepalive, because its data shows liveness.
-      if (this.#socket.writableLength < limits.peerPulseBehindBytes) this.send(pulse)
-      this.#armPulse()
+      if (this.#socket.writableLength < limits.peerKeepaliveBacklogBytes) this.send(keepalive)
+      this.#armKeepalive()
     })
   }
 
   #handleClose(): void {
     if (this.#isClosed) return
     this.#isClosed = true
-    this.#cancelPulse()
+    this.#cancelKeepalive()
     this.#handler.onClosed(this.#reason())
   }
 
@@ -190,5 +190,5 @@ export class Connection {
 
 function asConnectionError(error: Error): KeeperError {
   if (error instanceof KeeperError) return error
-  return new KeeperError(isTlsTrouble(error) ? 'E_TLS' : 'E_CONNECTION', error.message, {}, { cause: error })
+  return new KeeperError(isTlsError(error) ? 'E_TLS' : 'E_CONNECTION', error.message, {}, { cause: error })
 }

@@ -17,7 +17,7 @@ import {
   readChallenge,
   readWelcome,
   type Welcome,
-} from './greeting.js'
+} from './handshake.js'
 
 export interface DialOptions {
   readonly address: string
@@ -66,8 +66,8 @@ export function armConnectTimeout(
 async function diagnoseTls({ address, tls }: DialOptions, error: KeeperError): Promise<KeeperError> {
   // Probe only if this side used no TLS, and the peer closed the connection without a socket error.
   if (tls || error.code !== 'E_CONNECTION' || error.cause !== undefined) return error
-  const trouble = await tlsTrouble(address, undefined, limits.peerDialTimeoutMs)
-  return trouble === undefined ? error : new KeeperError('E_TLS', trouble)
+  const tlsFault = await tlsTrouble(address, undefined, limits.peerDialTimeoutMs)
+  return tlsFault === undefined ? error : new KeeperError('E_TLS', tlsFault)
 }
 
 /** Connects, answers the challenge with `first(challenge)`, and resolves with the next frame. */
@@ -85,7 +85,7 @@ function open(options: DialOptions, first: (challenge: Challenge) => Buffer): Pr
         if (challenged) {
           cleanUp()
           // The same chunk may contain more frames, which must wait for the caller's handler.
-          connection.hold()
+          connection.pause()
           return resolve([connection, found])
         }
         challenged = true

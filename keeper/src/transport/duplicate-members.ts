@@ -2,7 +2,7 @@ import type { Clock } from '../base/clock.js'
 import { KeeperError } from '../base/errors.js'
 import { limits } from '../base/limits.js'
 import type { MemberId } from '../raft/types.js'
-import type { Hello } from './greeting.js'
+import type { Hello } from './handshake.js'
 
 /**
  * Remembers the processes (incarnations) that have connected as each member. If a superseded one connects again,

@@ -4,7 +4,7 @@ import { limits } from '../base/limits.js'
 import type { MemberId, Message } from '../raft/types.js'
 import type { Connection } from './connection.js'
 import type { Frame } from './frames.js'
-import type { Hello } from './greeting.js'
+import type { Hello } from './handshake.js'
 import { readPeerMessages } from './message-codec.js'
 import type { PeerMessage } from './types.js'
 

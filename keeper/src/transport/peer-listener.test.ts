@@ -7,7 +7,7 @@ import { seededRandom } from '../base/testing/seeded-random.js'
 import { ManualClock } from '../session/testing/manual-clock.js'
 import { askAddress } from './dial.js'
 import { frame } from './frames.js'
-import { peerProtocol } from './greeting.js'
+import { peerProtocol } from './handshake.js'
 import { PeerListener } from './peer-listener.js'
 import { RawClient } from './testing/members.js'
 import { soon } from './testing/wires.js'
@@ -58,7 +58,7 @@ describe('the peer port', () => {
   test.each<[string, string, Buffer]>([
     ['garbage', 'E_TOO_LARGE', Buffer.from('GET / HTTP/1.1\r\nHost: keeper\r\n\r\n')],
     ['a frame that does not fit its sum', 'E_FRAME_GARBAGE', Buffer.alloc(32, 9).fill(0, 1, 4)],
-    ['a hello above the limit', 'E_TOO_LARGE', frame('hello', Buffer.alloc(limits.peerGreetingBytesMax))],
+    ['a hello above the limit', 'E_TOO_LARGE', frame('hello', Buffer.alloc(limits.peerHandshakeBytesMax))],
     ['messages before a hello', 'E_FRAME_ORDER', frame('messages', Buffer.alloc(10))],
     ['a hello that is no JSON', 'E_FRAME_GARBAGE', frame('hello', Buffer.from('{'))],
     ['a hello that says nothing', 'E_FRAME_GARBAGE', frame('hello', Buffer.from('{}'))],
@@ -92,10 +92,10 @@ describe('the peer port', () => {
     const slow = await RawClient.at(address)
     await Promise.all([silent.next('challenge'), slow.next('challenge')])
     slow.write(Buffer.from([0xff, 0, 0, 0]))
-    for (let passed = 0; passed < limits.peerGreetingTimeoutMs; passed += limits.peerPulseMs) {
+    for (let passed = 0; passed < limits.peerHandshakeTimeoutMs; passed += limits.peerKeepaliveMs) {
       slow.write(Buffer.from([0]))
       await new Promise(setImmediate)
-      clock.advance(limits.peerPulseMs)
+      clock.advance(limits.peerKeepaliveMs)
     }
     clock.advance(limits.peerLingerMs)
     await soon(() => silent.closed && slow.closed)
@@ -136,7 +136,7 @@ describe('the peer port', () => {
     const stranger = await RawClient.at(address)
     stranger.write(question('who'))
     await stranger.next('reply')
-    clock.advance(limits.peerGreetingTimeoutMs)
+    clock.advance(limits.peerHandshakeTimeoutMs)
     expect(await stranger.refusal()).toBe('E_TIMEOUT')
   })
 })
@@ -157,7 +157,7 @@ describe('who asks', () => {
     })
     if (code === 'E_TIMEOUT')
       await soon(() => {
-        clock.advance(limits.peerPulseMs)
+        clock.advance(limits.peerKeepaliveMs)
         return asked
       })
     await expect(answer).rejects.toMatchObject({ code })

@@ -9,7 +9,7 @@ import type { Random } from '../base/random.js'
 import { type Certificates, certificateRejection, serverTls } from '../base/tls.js'
 import { Connection } from './connection.js'
 import { type Frame, frame } from './frames.js'
-import { challengeFrame, fields, type Hello, peerProtocol, readHello } from './greeting.js'
+import { challengeFrame, fields, type Hello, peerProtocol, readHello } from './handshake.js'
 
 export interface PeerListenerOptions {
   readonly host: string
@@ -41,7 +41,7 @@ export class PeerListener {
   private constructor(options: PeerListenerOptions) {
     this.#options = options
     const { tls } = options
-    const onSocket = (socket: Socket) => this.#greet(socket)
+    const onSocket = (socket: Socket) => this.#handshake(socket)
     this.#server = tls ? secureServer(tls, onSocket) : createTcpServer(onSocket)
     this.#server.maxConnections = limits.peerConnectionsMax
   }
@@ -81,7 +81,7 @@ export class PeerListener {
   }
 
   /** Sends a challenge to a new connection, and waits with a timeout for its first frame: a hello or a question. */
-  #greet(socket: Socket): void {
+  #handshake(socket: Socket): void {
     const { clock, random } = this.#options
     const nonce = Buffer.from(random.bytes(16)).toString('hex')
     const cleanUp = () => {
@@ -96,8 +96,8 @@ export class PeerListener {
       cleanUp()
       this.#hello(connection, found, nonce)
     }
-    const connection = new Connection(socket, clock, { onFrame, onClosed: cleanUp }, limits.peerGreetingBytesMax)
-    const cancel = clock.setTimer(limits.peerGreetingTimeoutMs, () =>
+    const connection = new Connection(socket, clock, { onFrame, onClosed: cleanUp }, limits.peerHandshakeBytesMax)
+    const cancel = clock.setTimer(limits.peerHandshakeTimeoutMs, () =>
       connection.refuse(new KeeperError('E_TIMEOUT', 'no hello came')),
     )
     this.#makeRoom()
@@ -112,7 +112,7 @@ export class PeerListener {
   /** At the limit, closes the oldest connection without a hello, so that idle ones cannot keep members out. */
   #makeRoom(): void {
     const [oldest] = this.#awaitingHello
-    if (oldest && this.#awaitingHello.size >= limits.peerGreetingsMax)
+    if (oldest && this.#awaitingHello.size >= limits.peerHandshakesMax)
       oldest.refuse(new KeeperError('E_TOO_MANY', 'too many connections that do not say who they are'))
   }
 
@@ -149,7 +149,7 @@ export class PeerListener {
 
 /** Creates the mutual TLS server. A peer without a valid certificate is refused later, so that it gets a reason. */
 function secureServer(tls: Certificates, onSocket: (socket: Socket) => void): TlsServer {
-  const handshakeTimeout = limits.peerGreetingTimeoutMs
+  const handshakeTimeout = limits.peerHandshakeTimeoutMs
   const server = createTlsServer({ ...serverTls(tls), requestCert: true, handshakeTimeout }, onSocket)
   const stop = tls.onRenewed(() => server.setSecureContext(serverTls(tls)))
   // Ignore failed TLS handshakes. The dialling peer reports them.

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import { isPosix } from '../../../test/harness/system.js'
 import { shellWord, visible } from '../base/safe-text.js'
 import { problemOf } from '../model/problems/list.js'
-import { wordingOf } from '../model/problems/words.js'
+import { problemTextOf } from '../model/problems/texts.js'
 import { problemKinds } from '../model/records/problem.js'
 import { callTreeOf } from './call-tree.js'
 import chinese from './chinese.json' with { type: 'json' }
@@ -32,7 +32,7 @@ test('each sentence of each kind of problem has a translation', () => {
     { subject: 'n1', count: 2, keeper: { spare: 1, peer: '' }, config: { runs: 1 }, reason: 'why' },
   ]
   const phrases = problemKinds
-    .flatMap((kind) => variants.map((more) => wordingOf(problemOf(kind, '', more))))
+    .flatMap((kind) => variants.map((more) => problemTextOf(problemOf(kind, '', more))))
     .flatMap(({ title, detail, advice }) => [title, ...detail, ...advice].map(([phrase]) => phrase))
   expect(phrases.filter((phrase) => !(phrase in chinese))).toEqual([])
 })

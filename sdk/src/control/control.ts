@@ -172,10 +172,10 @@ export class Control {
   }
 
   /** Called when the stream to the keeper is lost. */
-  away(): void {
-    this.#deps.calls.away()
+  disconnected(): void {
+    this.#deps.calls.disconnected()
     this.#live = false
-    this.discovery.away()
+    this.discovery.disconnected()
     this.#profiler.stop()
     this.#sampler.stop()
   }
@@ -239,7 +239,7 @@ export class Control {
    * because they get no more updates.
    */
   fenced(error: KeeperClientError): void {
-    this.away()
+    this.disconnected()
     this.locks.loseAll('another process has the name of this one')
     this.close(error)
     void this.lifecycle.fenced().then(() => this.discovery.fenced(error))

@@ -57,7 +57,7 @@ export class Discovery {
   }
 
   /** Called when the stream to the keeper is lost. */
-  away(): void {
+  disconnected(): void {
     this.#live = false
   }
 

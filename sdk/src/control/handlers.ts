@@ -146,7 +146,7 @@ export class Handlers {
       schedules: [...this.#handlers].flatMap(({ schedules }) => schedules ?? []),
     }
     const onPart = (work: Plain.HandlersWork): void => void this.#receive(work)
-    this.#deps.call('handlers.serve', body, { signal, onPart, standing: true }).catch((error: unknown) => {
+    this.#deps.call('handlers.serve', body, { signal, onPart, isLongLived: true }).catch((error: unknown) => {
       if (signal.aborted || (error instanceof KeeperClientError && ['E_STOPPED', 'E_FENCED'].includes(error.code)))
         return
       this.#deps.runtime.setTimer(limits.handlersRetryMs, () => signal.aborted || this.#changed())
@@ -194,7 +194,7 @@ export class Handlers {
       .call(
         'handlers.done',
         { task, attempt, event: event.id, ...(reason !== undefined && { reason }) },
-        { insistent: true },
+        { retriesWhenBusy: true },
       )
       .catch(() => {})
     // Only a success is forgotten. After a failure, the retry needs `done`.

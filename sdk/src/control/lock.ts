@@ -88,7 +88,7 @@ export class Locks {
    * Releases a lock, and retries until a keeper confirms. If this process leaves first, the lock ends with the session.
    */
   async #release(name: string, epoch: number): Promise<void> {
-    await this.#deps.calls.call('lock.release', { name, epoch }, { insistent: true }).catch(() => {})
+    await this.#deps.calls.call('lock.release', { name, epoch }, { retriesWhenBusy: true }).catch(() => {})
   }
 }
 

@@ -206,7 +206,7 @@ describe('a process that starts while no keeper answers', () => {
     expect(scene.goodChanges).toBe(saves + 1)
     scene = new ScriptedControl({ memory: scene.client.memory })
     calls = []
-    scene.client.startAway()
+    scene.client.startDisconnected()
     await run(undefined, results)
   }
 

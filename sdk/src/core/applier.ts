@@ -3,17 +3,17 @@ import { cutReason, KeeperClientError, messageOf } from '../errors.js'
 import { limits } from '../limits.js'
 import type { CancelTimer } from '../runtime.js'
 import { type ConfigSet, flagOnly } from './config-set.js'
+import { type ConfigVersion, isLater, type Position, type Reported, wireState, withinFrame } from './config-version.js'
 import { ofBrief, ofDelta } from './delta.js'
 import type { Entry } from './entry.js'
 import { Feed, type FeedDeps } from './feed.js'
-import { type Held, isLater, type Position, type Reported, wireState, withinFrame } from './held.js'
 import type { Change, Done } from './listener.js'
 import { parseChecked, parseValue } from './values.js'
 
 /** One validated change of a subscribed config. `held` is the new value, or undefined if the config was removed. */
 interface Prepared {
   readonly entry: Entry
-  readonly held: Held | undefined
+  readonly held: ConfigVersion | undefined
   /** The change came with an earlier push that was rejected, and was withheld until this one. */
   readonly late: boolean
 }
@@ -252,7 +252,7 @@ export class Applier {
 /** One config after its value was swapped in. */
 interface Swap extends Prepared {
   /** The last good value before the swap. It is restored if a callback fails. */
-  readonly goodBefore: Held | undefined
+  readonly goodBefore: ConfigVersion | undefined
 }
 
 const positionOf = (change: ConfigChange__Output, push: Position): Position => ({
@@ -273,7 +273,7 @@ function readValue(change: ConfigChange__Output, isChecked: boolean): unknown {
  * Makes `held` the entry's current value. Returns the change for the listeners, or undefined if only the revision
  * differs.
  */
-function moveTo(entry: Entry, held: Held): Change | undefined {
+function moveTo(entry: Entry, held: ConfigVersion): Change | undefined {
   const before = entry.held
   const same = before?.hash === held.hash
   const wasRemoved = entry.removed

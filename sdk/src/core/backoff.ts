@@ -40,15 +40,15 @@ export class Backoff {
   }
 
   /**
-   * The next delay in milliseconds. `quick`: this round still has untried endpoints. `isAsking`: a call is pending, so
-   * the delay stays short enough for its deadline.
+   * The next delay in milliseconds. `quick`: this round still has untried endpoints.
+   * `hasPendingRequest`: a call is pending, so the delay stays short enough for its deadline.
    */
-  next(quick = false, isAsking = false): number {
+  next(quick = false, hasPendingRequest = false): number {
     const askedMs = this.#requestedMs
     this.#requestedMs = 0
     if (askedMs > 0) return askedMs
     if (quick) return jittered(this.#firstMeanMs, this.#unit())
-    const ceilingMs = Math.max(isAsking ? limits.backoffAskingMaxMs : this.#ceilingMs, this.#firstMeanMs)
+    const ceilingMs = Math.max(hasPendingRequest ? limits.backoffAskingMaxMs : this.#ceilingMs, this.#firstMeanMs)
     const meanMs = Math.min(ceilingMs, this.#firstMeanMs * 2 ** Math.min(this.#failures, 30))
     this.#failures++
     return jittered(meanMs, this.#unit())

@@ -24,9 +24,9 @@ export interface CallOptions<M extends Method> {
   /** Bounds each wait for a keeper that accepts the call. Default: no limit. */
   readonly timeoutMs?: number
   /** The call stays open by design, so a missing answer is no sign of a hung keeper. */
-  readonly standing?: boolean
+  readonly isLongLived?: boolean
   /** If true, the call is also retried when the keeper is full or busy. */
-  readonly insistent?: boolean
+  readonly retriesWhenBusy?: boolean
   /** If true, key/value requests are not sent until this call has received its first part. */
   readonly barrier?: boolean
 }
@@ -49,7 +49,7 @@ interface Call extends Omit<CallOptions<Method>, 'onPart'> {
 
 type PendingCall = Pending<Call, Result__Output>
 
-/** The error codes after which only an `insistent` call is retried. */
+/** The error codes after which only a call with `retriesWhenBusy` is retried. */
 const busyCodes: ReadonlySet<string> = new Set(['E_NO_SPACE', 'E_TOO_MANY', 'E_TIMEOUT', 'E_CONFLICT', 'E_INTERNAL'])
 
 /** Calls to the keepers. Each is sent again on every new stream, so its method must be idempotent. */
@@ -101,7 +101,7 @@ export class Calls {
     return new Promise<unknown>((resolve, reject) => {
       checkSize(method, () => write(this.#form))
       const call = new Pending({ ...options, method, write, takePart }, { read, resolve, reject })
-      call.isUrgent = !options.standing || options.barrier === true
+      call.isUrgent = !options.isLongLived || options.barrier === true
       // A connected keeper gets a minimum time to acknowledge the call, even if the caller's timeout is shorter.
       const leastMs = this.#serves === undefined ? 0 : limits.receiptMsMin
       this.#open.add(call, { timeoutMs: Math.max(options.timeoutMs ?? Infinity, leastMs), signal: options.signal })
@@ -118,7 +118,7 @@ export class Calls {
   }
 
   /** Called when the stream to the keeper is lost. */
-  away(): void {
+  disconnected(): void {
     this.#serves = undefined
     for (const call of this.#open.pending.values()) {
       call.sent = false
@@ -130,7 +130,7 @@ export class Calls {
     const { id, error, more } = result
     const call = this.#open.pending.get(toSafe(id))
     if (!call) return
-    if (error && (retryableCodes.has(error.code) || (call.body.insistent && busyCodes.has(error.code)))) {
+    if (error && (retryableCodes.has(error.code) || (call.body.retriesWhenBusy && busyCodes.has(error.code)))) {
       this.#open.startDeadline(call)
       this.#open.retry(call, error.code)
       return
@@ -143,7 +143,7 @@ export class Calls {
     else {
       // The first part acknowledges the call, so the timeout for an acknowledgement ends.
       call.deadlineMs = Infinity
-      call.isUrgent = !call.body.standing
+      call.isUrgent = !call.body.isLongLived
       if (this.#barriers.delete(call)) this.#host.wake()
       call.body.takePart(this.#form, result)
     }
@@ -151,7 +151,7 @@ export class Calls {
 
   close(error: KeeperClientError): void {
     // Marks the calls as unsent, so that no cancel goes out. A command that was sent continues without this process.
-    this.away()
+    this.disconnected()
     this.#open.close(error)
   }
 

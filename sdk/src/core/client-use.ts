@@ -40,7 +40,7 @@ export class ClientUse {
 
   /** Takes over the caller's reference to `entry`, and keeps the config subscribed until `end`. */
   keep(entry: Entry): void {
-    if (this.#kept.has(entry)) this.client.configs.unwant(entry)
+    if (this.#kept.has(entry)) this.client.configs.unsubscribe(entry)
     else this.#kept.add(entry)
   }
 
@@ -77,7 +77,7 @@ export class ClientUse {
     for (const end of [...this.#ends]) end(stopped())
     for (const entry of this.#kept) {
       entry.validators.deleteOf(this)
-      this.client.configs.unwant(entry)
+      this.client.configs.unsubscribe(entry)
     }
     this.#kept.clear()
   }

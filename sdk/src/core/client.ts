@@ -20,9 +20,9 @@ import { framesOf } from './ack-frames.js'
 import { Applier } from './applier.js'
 import { Calls } from './calls.js'
 import { ConfigSet, initialRound } from './config-set.js'
+import type { ConfigVersion } from './config-version.js'
 import { EndpointRing } from './endpoints.js'
 import type { Entry } from './entry.js'
-import type { Held } from './held.js'
 import { isThenable, type Listener } from './listener.js'
 import type { RequestsHost } from './outstanding.js'
 import { Requests } from './requests.js'
@@ -51,7 +51,7 @@ export interface Connection {
 export interface Memory {
   readonly clusterId: string
   readonly endpoint: string | undefined
-  readonly good: ReadonlyMap<string, Held>
+  readonly good: ReadonlyMap<string, ConfigVersion>
   /** The discovery lists by role; absent if there are none. */
   readonly lists?: ReadonlyMap<string, RememberedPeers>
   /** Absent in files of earlier versions. */
@@ -239,8 +239,8 @@ export class Client {
   }
 
   /** Starts from the last good values, because no keeper answered while joining. */
-  startAway(): void {
-    this.configs.away()
+  startDisconnected(): void {
+    this.configs.disconnected()
     this.control.lifecycle.startAlone()
     this.#setState('away', this.#error)
   }
@@ -270,12 +270,12 @@ export class Client {
       endpoints: this.#endpoints,
       hello: () => this.#hello(),
       onWelcome: (welcome, endpoint) => this.#welcomed(welcome, endpoint),
-      onAway: (error) => this.#wentAway(error),
+      onDisconnect: (error) => this.#onDisconnected(error),
       onFailed: (error) => this.#attemptFailed(error),
       onFenced: (error) => this.#fenced(error),
       onPush: (push, clusterId) => this.applier.receive(push, clusterId),
       onFrame: (frame) => this.#receive(frame),
-      isAsking: () => this.requests.waiting || this.#calls.waiting,
+      hasPendingRequest: () => this.requests.waiting || this.#calls.waiting,
       isHolding: () => this.control.isHolding,
       onConfirmed: () => {
         this.control.lifecycle.confirmed()
@@ -313,10 +313,10 @@ export class Client {
     this.#flushSoon()
   }
 
-  #wentAway(error: KeeperClientError): void {
+  #onDisconnected(error: KeeperClientError): void {
     this.applier.forgetWithheld()
-    this.control.away()
-    this.configs.away()
+    this.control.disconnected()
+    this.configs.disconnected()
     this.#setState('away', error)
   }
 
@@ -333,7 +333,7 @@ export class Client {
     const error = new KeeperClientError(cause.code, why, cause.details, { cause })
     this.#fencedOut = true
     this.control.fenced(error)
-    this.configs.away()
+    this.configs.disconnected()
     this.configs.failWaiting(error)
     this.requests.close(error)
     this.#setState('fenced', error)

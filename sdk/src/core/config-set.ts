@@ -3,8 +3,8 @@ import { errorOfStatus, KeeperClientError } from '../errors.js'
 import { limits } from '../limits.js'
 import type { Logger } from '../logger.js'
 import type { Runtime } from '../runtime.js'
+import { type ConfigVersion, withinFrame } from './config-version.js'
 import { Entry } from './entry.js'
-import { type Held, withinFrame } from './held.js'
 import type { Done, Listener, Round } from './listener.js'
 import { runValidate, type Validate } from './validators.js'
 
@@ -18,7 +18,7 @@ export interface SubscribeOutcome {
 export interface ConfigSetDeps {
   readonly runtime: Runtime
   /** The values from the last-good file, as read when the process started. */
-  readonly good: ReadonlyMap<string, Held>
+  readonly good: ReadonlyMap<string, ConfigVersion>
   readonly log: Logger
   subscriptionsChanged(): void
   goodChanged(): void
@@ -29,8 +29,8 @@ export class ConfigSet {
   readonly #deps: ConfigSetDeps
   readonly #entries = new Map<string, Entry>()
   readonly #listeners = new Set<Listener>()
-  readonly #good: Map<string, Held>
-  #away = false
+  readonly #good: Map<string, ConfigVersion>
+  #isDisconnected = false
 
   constructor(deps: ConfigSetDeps) {
     this.#deps = deps
@@ -55,12 +55,12 @@ export class ConfigSet {
     if (validate) entry.validators.add(validate, user)
     const isFirstReference = entry.wanted++ === 0
     if (isFirstReference || isRefused) this.#deps.subscriptionsChanged()
-    if (this.#away) this.adoptGood(entry)
+    if (this.#isDisconnected) this.adoptGood(entry)
     return entry
   }
 
   /** Drops a reference to a config, and unsubscribes at the last one. */
-  unwant(entry: Entry): void {
+  unsubscribe(entry: Entry): void {
     if (--entry.wanted > 0 || this.#entries.get(entry.name) !== entry) return
     if (entry.good) this.#good.set(entry.name, entry.good)
     this.#entries.delete(entry.name)
@@ -68,7 +68,7 @@ export class ConfigSet {
   }
 
   /** Subscribes to a config again, which reports its current state to the keeper. */
-  restate(entry: Entry): void {
+  resubscribe(entry: Entry): void {
     entry.askAgain()
     this.#deps.subscriptionsChanged()
   }
@@ -109,13 +109,13 @@ export class ConfigSet {
    * agent keep values from before a restore, which fit its program.
    */
   claims(names: Iterable<string>, clusterId: string, restoredEpoch = 0): HeldConfig[] {
-    const counts = (held: Held): boolean => held.clusterId === clusterId || held.storeEpoch < restoredEpoch
+    const counts = (held: ConfigVersion): boolean => held.clusterId === clusterId || held.storeEpoch < restoredEpoch
     const nowMs = this.#deps.runtime.wallMs()
     return withinFrame([...names].flatMap((name) => this.#entries.get(name)?.claim(nowMs, counts) ?? []))
   }
 
   /** The values for the last-good file. It keeps the configs of earlier runs that this run has not requested. */
-  goodValues(): Held[] {
+  goodValues(): ConfigVersion[] {
     const values = new Map(this.#good)
     for (const { name, good } of this.#entries.values()) if (good) values.set(name, good)
     return [...values.values()].slice(-limits.subscriptionsMax)
@@ -129,12 +129,12 @@ export class ConfigSet {
   }
 
   live(): void {
-    this.#away = false
+    this.#isDisconnected = false
   }
 
   /** Gives the last good values to the calls that wait for a first value, because no keeper answers. */
-  away(): void {
-    this.#away = true
+  disconnected(): void {
+    this.#isDisconnected = true
     for (const entry of this.#entries.values()) this.adoptGood(entry)
   }
 
@@ -227,7 +227,7 @@ export function initialRound(entries: readonly Entry[]): Round {
   return { revision: Math.max(0, ...held.map((value) => value.revision)), changes }
 }
 
-const firstValue = (held: Held) => ({
+const firstValue = (held: ConfigVersion) => ({
   next: held.value,
   previous: undefined,
   revision: held.revision,
@@ -236,7 +236,7 @@ const firstValue = (held: Held) => ({
 })
 
 /** Builds a change that sets only the `removed` flag, and keeps the value. */
-export const flagOnly = (held: Held, removed: boolean) => ({
+export const flagOnly = (held: ConfigVersion, removed: boolean) => ({
   next: held.value,
   previous: held.value,
   revision: held.revision,

@@ -1,13 +1,13 @@
 import type { ConfigChange__Output } from '@keeper/proto/wire'
 import { KeeperClientError } from '../errors.js'
 import { limits } from '../limits.js'
-import type { Held } from './held.js'
+import type { ConfigVersion } from './config-version.js'
 import { hashOf } from './values.js'
 
 const CHECK_BYTES_MIN = 8
 
 /** Expands a delta to the full value. Throws E_FRAME_GARBAGE if `held`, the current value, is not the delta's base. */
-export function ofDelta(change: ConfigChange__Output, held: Held | undefined): ConfigChange__Output {
+export function ofDelta(change: ConfigChange__Output, held: ConfigVersion | undefined): ConfigChange__Output {
   const { hash, baseHash, delta } = change
   // The process already has the new value.
   if (held?.hash === hash) return withValue(change, held.bytes, hash)
@@ -18,7 +18,7 @@ export function ofDelta(change: ConfigChange__Output, held: Held | undefined): C
 /** As `ofDelta`, for the brief form, which omits the base's hash and has only a prefix of the new hash in `check`. */
 export function ofBrief(
   change: ConfigChange__Output,
-  held: Held | undefined,
+  held: ConfigVersion | undefined,
   pushRevision: string,
 ): ConfigChange__Output {
   if (change.check.length < CHECK_BYTES_MIN) throw garbage(`for ${change.name} with too short a check`)

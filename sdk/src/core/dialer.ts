@@ -3,10 +3,10 @@ import { KeeperClientError } from '../errors.js'
 import { limits } from '../limits.js'
 import type { CancelTimer } from '../runtime.js'
 import type { ClientStream } from '../transport.js'
-import { waitWhileResponsive } from './patience.js'
 import type { SessionDeps } from './session-deps.js'
+import { waitWhileResponsive } from './timeouts.js'
 
-export interface DialerDeps extends Pick<SessionDeps, 'runtime' | 'transport' | 'endpoints' | 'isAsking'> {
+export interface DialerDeps extends Pick<SessionDeps, 'runtime' | 'transport' | 'endpoints' | 'hasPendingRequest'> {
   /** Called for each hello that is sent. */
   hello(): Hello
   /** Events of the chosen stream. */
@@ -64,7 +64,7 @@ export class Dialer {
     return this.#endpoint
   }
 
-  get greetedAtMs(): number {
+  get helloSentAtMs(): number {
     return this.#helloSentAtMs
   }
 
@@ -81,7 +81,7 @@ export class Dialer {
   }
 
   /** True if the current keeper recently queued this process. After a reconnect it would have to queue again. */
-  get wasQueuedLately(): boolean {
+  get wasQueuedRecently(): boolean {
     return this.#chosen?.stage === 'queued' && this.#now() - this.#progressAtMs < limits.busyAfterQueueMs
   }
 
@@ -89,7 +89,7 @@ export class Dialer {
   start(): void {
     this.#isConnecting = true
     this.#sendHello(this.#dial(this.#deps.endpoints.next()))
-    if (this.#deps.isAsking()) this.#dialMoreSoon()
+    if (this.#deps.hasPendingRequest()) this.#dialMoreSoon()
   }
 
   /** Extends the timeout after a `queued` frame. */

@@ -1,6 +1,6 @@
 import type { HeldConfig } from '@keeper/proto/wire'
 import type { KeeperClientError } from '../errors.js'
-import { type Held, heldConfig, type Position, type Reported } from './held.js'
+import { type ConfigVersion, heldConfig, type Position, type Reported } from './config-version.js'
 import { Validators } from './validators.js'
 
 export interface Waiter {
@@ -22,9 +22,9 @@ export class Entry {
   /** The error with which a keeper refused the subscription. */
   refusal: KeeperClientError | undefined
   /** The value that the process runs with. */
-  held: Held | undefined
+  held: ConfigVersion | undefined
   /** The value for the last-good file: `held`, or the previous value if the callbacks for `held` failed. */
-  good: Held | undefined
+  good: ConfigVersion | undefined
   from: 'live' | 'last-good' = 'last-good'
   /** The config no longer exists, and `held` is its last value. */
   removed = false
@@ -39,7 +39,7 @@ export class Entry {
   /** Set while a `Feed` delivers this config to another program and acks for it. Called for each new value. */
   onFed: ((push?: Position) => void) | undefined
 
-  constructor(name: string, good: Held | undefined) {
+  constructor(name: string, good: ConfigVersion | undefined) {
     this.name = name
     this.good = good
   }
@@ -50,7 +50,7 @@ export class Entry {
   }
 
   /** The last good value, if all current validators accept it. */
-  acceptableGood(): Held | undefined {
+  acceptableGood(): ConfigVersion | undefined {
     if (!this.good) return undefined
     try {
       this.validate(this.good.value)
@@ -77,7 +77,7 @@ export class Entry {
    * Returns the version to report in a hello: the current value, or else an acceptable last good value. A value from
    * another keeper cluster is not reported, because its revision means nothing to these keepers.
    */
-  claim(nowMs: number, isOfThisCluster: (held: Held) => boolean): HeldConfig | undefined {
+  claim(nowMs: number, isOfThisCluster: (held: ConfigVersion) => boolean): HeldConfig | undefined {
     if (this.held) return isOfThisCluster(this.held) ? this.asHeld() : undefined
     const good = this.acceptableGood()
     // Another program has not applied a value that a `Feed` has yet to deliver.

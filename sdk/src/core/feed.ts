@@ -5,8 +5,8 @@ import { codeOf, cutReason, KeeperClientError, messageOf } from '../errors.js'
 import type { Logger } from '../logger.js'
 import type { Runtime } from '../runtime.js'
 import type { ConfigSet } from './config-set.js'
+import { type ConfigVersion, type Position, type Reported, wireState, withinFrame } from './config-version.js'
 import type { Entry } from './entry.js'
-import { type Held, type Position, type Reported, wireState, withinFrame } from './held.js'
 
 /** `bytes` is the JSON of the value, as the keeper wrote it. */
 export type FedConfigs = Readonly<
@@ -45,9 +45,9 @@ export class Feed {
   /** The entries whose value the program has not applied. */
   readonly #unapplied = new Set<Entry>()
   /** For each value, the push on this stream that brought it. */
-  #pushes = new WeakMap<Held, Position>()
+  #pushes = new WeakMap<ConfigVersion, Position>()
   /** For each config, the value that the program applied last. */
-  readonly #applied = new WeakMap<Entry, Held>()
+  readonly #applied = new WeakMap<Entry, ConfigVersion>()
   #applying = new AbortController()
   #checking: AbortController | undefined
   /** Pushes that came during a check. */
@@ -78,7 +78,7 @@ export class Feed {
     this.#unapplied.clear()
     for (const entry of before) {
       entry.onFed = undefined
-      configs.unwant(entry)
+      configs.unsubscribe(entry)
     }
     for (const entry of this.#entries) {
       entry.onFed = (push) => this.#changed(entry, push)
@@ -97,7 +97,7 @@ export class Feed {
   }
 
   /** Calls `then` with the reason why the program refuses these values, or with undefined if it accepts them. */
-  check(next: ReadonlyMap<Entry, Held | undefined>, then: (refusal: string | undefined) => void): void {
+  check(next: ReadonlyMap<Entry, ConfigVersion | undefined>, then: (refusal: string | undefined) => void): void {
     const check = this.#reader?.check
     // A push needs a check only if it brings a value for one of the feed's configs.
     const isConcerned = this.#entries.some((entry) => next.get(entry))
@@ -148,7 +148,7 @@ export class Feed {
   }
 
   /** Collects the value of each config of the feed. Returns undefined if one has none. */
-  #configs(heldOf: (entry: Entry) => Held | undefined): FedConfigs | undefined {
+  #configs(heldOf: (entry: Entry) => ConfigVersion | undefined): FedConfigs | undefined {
     const all = this.#entries.flatMap((entry) => heldOf(entry) ?? [])
     if (all.length < this.#entries.length) return undefined
     return Object.fromEntries(
@@ -214,7 +214,7 @@ export class Feed {
       if (position) byPush.set(position, [...(byPush.get(position) ?? []), entry])
       // There is no push to ack, so the state is reported by subscribing again. The keeper would ignore an ack for a
       // value from before a restore.
-      else this.#deps.configs.restate(entry)
+      else this.#deps.configs.resubscribe(entry)
     }
     for (const [{ storeEpoch, revision }, entries] of byPush) {
       const configs = withinFrame(entries.map((entry) => entry.asHeld()))

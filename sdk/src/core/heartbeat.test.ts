@@ -10,7 +10,7 @@ test('heartbeats of processes that began at different times arrive in groups, ea
       runtime,
       send: () => times.push(runtime.wallMs()),
       onSilent: () => {},
-      rhythmMs: (intervalMs) => intervalMs,
+      nextHeartbeatMs: (intervalMs) => intervalMs,
       timeoutMs: () => 60_000,
     }).start(5_000, at * 49)
     return times

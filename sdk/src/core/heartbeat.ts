@@ -1,6 +1,6 @@
 import { type HeartbeatReply__Output, toSafe } from '@keeper/proto/wire'
 import type { CancelTimer, Runtime } from '../runtime.js'
-import { waitWhileResponsive } from './patience.js'
+import { waitWhileResponsive } from './timeouts.js'
 
 export interface HeartbeatDeps {
   readonly runtime: Runtime
@@ -8,7 +8,7 @@ export interface HeartbeatDeps {
   /** The keeper left a heartbeat unanswered, and sent nothing else either. */
   onSilent(): void
   /** The time until the next heartbeat, given the interval that the keeper requests. */
-  rhythmMs(intervalMs: number): number
+  nextHeartbeatMs(intervalMs: number): number
   /** The timeout for a response, given the keeper's slowest recent response time. */
   timeoutMs(slowestMs: number): number
 }
@@ -33,7 +33,7 @@ export class Heartbeat {
   #sequence = 0
   /** The send times, by sequence number, of the heartbeats that a quorum has not confirmed yet. */
   readonly #unconfirmed = new Map<number, number>()
-  #heardAtMs = 0
+  #lastFrameAtMs = 0
   #sentAtMs = 0
   #intervalMs = intervalMsMin
   /** The slowest recent response time. It halves with each quicker response. */
@@ -47,7 +47,7 @@ export class Heartbeat {
   start(intervalMs: number, firstMs: number): void {
     this.stop()
     this.#intervalMs = intervalMs
-    this.#heardAtMs = this.#sentAtMs = this.#now()
+    this.#lastFrameAtMs = this.#sentAtMs = this.#now()
     this.#slowestMs = 0
     // Discards the event-loop lag that was measured before this stream.
     this.#deps.runtime.takeLagMs()
@@ -67,7 +67,7 @@ export class Heartbeat {
    */
   onReply(reply: HeartbeatReply__Output): number | undefined {
     if (toSafe(reply.sequence) > this.#sequence) return undefined
-    this.heard()
+    this.frameReceived()
     this.#intervalMs = reply.heartbeatIntervalMs || this.#intervalMs
     return this.#confirmedBy(toSafe(reply.confirmed))
   }
@@ -80,10 +80,10 @@ export class Heartbeat {
   }
 
   /** Call it for each frame from the keeper. */
-  heard(): void {
-    this.#heardAtMs = this.#now()
+  frameReceived(): void {
+    this.#lastFrameAtMs = this.#now()
     if (this.#unansweredSinceMs === undefined) return
-    this.#slowestMs = Math.max(this.#heardAtMs - this.#unansweredSinceMs, this.#slowestMs / 2)
+    this.#slowestMs = Math.max(this.#lastFrameAtMs - this.#unansweredSinceMs, this.#slowestMs / 2)
     this.#unansweredSinceMs = undefined
     this.#cancelTimeout()
   }
@@ -94,16 +94,16 @@ export class Heartbeat {
     else if (this.#now() + this.#timeoutMs < this.#timeoutAtMs) this.#startTimeout()
   }
 
-  /** Reschedules the next heartbeat, because `deps.rhythmMs` may have changed. */
-  rhythmChanged(): void {
+  /** Reschedules the next heartbeat, because `deps.nextHeartbeatMs` may have changed. */
+  reschedule(): void {
     // Heartbeats are stopped.
     if (this.#cancelBeat === none) return
     this.#cancelBeat()
-    this.#nextBeat(this.#sentAtMs + this.#rhythmMs - this.#now())
+    this.#nextBeat(this.#sentAtMs + this.#nextHeartbeatMs - this.#now())
   }
 
-  get #rhythmMs(): number {
-    return Math.max(intervalMsMin, this.#deps.rhythmMs(this.#intervalMs))
+  get #nextHeartbeatMs(): number {
+    return Math.max(intervalMsMin, this.#deps.nextHeartbeatMs(this.#intervalMs))
   }
 
   get #timeoutMs(): number {
@@ -117,7 +117,7 @@ export class Heartbeat {
   #nextBeat(delayMs: number): void {
     this.#cancelBeat = this.#deps.runtime.setTimer(Math.max(0, delayMs), () => {
       this.#send()
-      this.#nextBeat(aligned(this.#rhythmMs, this.#deps.runtime.wallMs()))
+      this.#nextBeat(aligned(this.#nextHeartbeatMs, this.#deps.runtime.wallMs()))
     })
   }
 

@@ -46,10 +46,10 @@ export class Listener {
   /** The part of `round` for this listener; undefined if it is empty. */
   concerns(round: Round): Round | undefined {
     if (this.#closed) return undefined
-    const mine = [...round.changes].filter(
+    const relevant = [...round.changes].filter(
       ([name, change]) => this.names.has(name) && (change.valueChanged || !this.#valuesOnly),
     )
-    return mine.length > 0 ? { revision: round.revision, changes: new Map(mine) } : undefined
+    return relevant.length > 0 ? { revision: round.revision, changes: new Map(relevant) } : undefined
   }
 
   /** Runs the callback now, or after the run in progress. */

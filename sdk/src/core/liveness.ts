@@ -13,7 +13,7 @@ export interface LeaseState {
  * Returns the time until the next heartbeat. It is shorter for the holder of a slot or lock, and shorter still if the
  * holder's last confirmed heartbeat is old.
  */
-export function rhythmMs(intervalMs: number, { isHolding, ttlMs, sinceConfirmedMs }: LeaseState): number {
+export function nextHeartbeatMs(intervalMs: number, { isHolding, ttlMs, sinceConfirmedMs }: LeaseState): number {
   if (!isHolding) return intervalMs
   if (sinceConfirmedMs >= aliveMs(ttlMs)) return limits.confirmEveryMs
   const isLate = sinceConfirmedMs > ttlMs / 2
@@ -29,7 +29,7 @@ export interface TimeoutInputs {
   /** The slowest recent response time. */
   readonly slowestMs: number
   /** A call is pending. */
-  readonly isAsking: boolean
+  readonly hasPendingRequest: boolean
   /** There are other endpoints to try. */
   readonly hasOthers: boolean
 }
@@ -41,14 +41,14 @@ export interface TimeoutInputs {
  */
 export function heartbeatTimeoutMs(
   lease: LeaseState,
-  { silenceMs, count, slowestMs, isAsking, hasOthers }: TimeoutInputs,
+  { silenceMs, count, slowestMs, hasPendingRequest, hasOthers }: TimeoutInputs,
 ): number {
   const { ttlMs, sinceConfirmedMs, isHolding } = lease
-  const idleMs = ttlMs * (hasOthers ? limits.idleSilenceShare : limits.lonelySilenceShare)
-  const isHurried = isAsking && hasOthers
-  const firstMs = isHurried ? Math.min(silenceMs, idleMs) : idleMs
+  const idleMs = ttlMs * (hasOthers ? limits.idleSilenceShare : limits.singleKeeperSilenceShare)
+  const usesShortTimeout = hasPendingRequest && hasOthers
+  const firstMs = usesShortTimeout ? Math.min(silenceMs, idleMs) : idleMs
   const doubledMs = firstMs * 2 ** Math.min(count, limits.silenceDoublingsMax)
-  const busyMs = isHurried ? doubledMs : Math.max(doubledMs, slowestMs * limits.slownessFactor)
+  const busyMs = usesShortTimeout ? doubledMs : Math.max(doubledMs, slowestMs * limits.slownessFactor)
   if (!isHolding) return Math.min(ttlMs, busyMs)
   // A holder waits at most half of its remaining lease, but not less than a minimum share of the TTL.
   const leftMs = aliveMs(ttlMs) - sinceConfirmedMs
@@ -64,9 +64,9 @@ export class Silences {
   /** The time of the last timeout with a pending call; undefined after the next welcome. */
   #timedOutAtMs: number | undefined
 
-  add(nowMs: number, isAsking: boolean): void {
+  add(nowMs: number, hasPendingRequest: boolean): void {
     this.count++
-    if (isAsking) this.#timedOutAtMs = nowMs
+    if (hasPendingRequest) this.#timedOutAtMs = nowMs
   }
 
   /** Takes back the last timeout if the next keeper responded quickly, because then only one keeper was in trouble. */

@@ -16,7 +16,7 @@ export interface SessionDeps {
   hello(): Hello
   onWelcome(welcome: Welcome__Output, endpoint: string): void
   /** A welcomed stream was lost. */
-  onAway(error: KeeperClientError): void
+  onDisconnect(error: KeeperClientError): void
   /** An attempt ended without welcome. */
   onFailed(error: KeeperClientError): void
   /** A newer process took over: there will be no further attempt. */
@@ -24,7 +24,7 @@ export interface SessionDeps {
   onPush(push: Push__Output, clusterId: string): void
   onFrame(frame: ServerFrame__Output): void
   /** Whether a request or call is pending. */
-  isAsking(): boolean
+  hasPendingRequest(): boolean
   /** Whether this process holds or waits for a slot or lock, which it loses at `aliveUntilMs`. */
   isHolding(): boolean
   /** A confirmed heartbeat has extended `aliveUntilMs`. */

@@ -16,7 +16,7 @@ import { Backoff } from './backoff.js'
 import { ChunkAssembler } from './chunks.js'
 import { Dialer } from './dialer.js'
 import { Heartbeat } from './heartbeat.js'
-import { aliveMs, heartbeatTimeoutMs, type LeaseState, rhythmMs, Silences } from './liveness.js'
+import { aliveMs, heartbeatTimeoutMs, type LeaseState, nextHeartbeatMs, Silences } from './liveness.js'
 import type { Resumable, SessionDeps } from './session-deps.js'
 
 /** `waiting`: between two attempts. `greeting`: an attempt awaits its welcome. `over`: left or fenced, for good. */
@@ -61,7 +61,7 @@ export class Session implements SessionLease {
         deps.onBeat()
       },
       onSilent: () => this.#onHeartbeatTimeout(),
-      rhythmMs: (intervalMs) => rhythmMs(intervalMs, this.#leaseState),
+      nextHeartbeatMs: (intervalMs) => nextHeartbeatMs(intervalMs, this.#leaseState),
       timeoutMs: (slowestMs) => this.#heartbeatTimeoutMs(slowestMs),
     })
     this.#dialer = new Dialer({
@@ -135,7 +135,7 @@ export class Session implements SessionLease {
 
   /** Call it when `isHolding` may have changed. */
   holdingChanged(): void {
-    this.#heartbeat.rhythmChanged()
+    this.#heartbeat.reschedule()
   }
 
   /** Leaves a keeper that cannot serve, if there is another one to try. */
@@ -201,7 +201,7 @@ export class Session implements SessionLease {
   }
 
   #handle(frame: ServerFrame__Output): void {
-    this.#heartbeat.heard()
+    this.#heartbeat.frameReceived()
     if (frame.goodbye) this.#goodbye(frame.goodbye)
     else if (frame.welcome) this.#welcome(frame.welcome)
     else if (frame.queued && this.#phase === 'greeting') this.#dialer.queued(frame.queued)
@@ -221,8 +221,8 @@ export class Session implements SessionLease {
     const sentAtMs = this.#heartbeat.onReply(reply)
     if (sentAtMs !== undefined) this.#confirmed(sentAtMs)
     if (reply.reconnectDelayMs > 0) this.#backoff.setFirstMean(reply.reconnectDelayMs)
-    const patienceMs = this.#deps.isAsking() ? limits.moveAfterMs : limits.moveIdleAfterMs
-    if (reply.leaderlessMs >= patienceMs) this.move('knows no leader')
+    const leaderlessLimitMs = this.#deps.hasPendingRequest() ? limits.moveAfterMs : limits.moveIdleAfterMs
+    if (reply.leaderlessMs >= leaderlessLimitMs) this.move('knows no leader')
   }
 
   #welcome(welcome: Welcome__Output): void {
@@ -239,7 +239,7 @@ export class Session implements SessionLease {
     this.#ttlMs = ttlMs
     this.#backoff.setTtl(ttlMs)
     // A new session has a fresh lease. A resumed one is confirmed by its next heartbeat.
-    if (!welcome.resumed) this.#confirmedAtMs = this.#dialer.greetedAtMs
+    if (!welcome.resumed) this.#confirmedAtMs = this.#dialer.helloSentAtMs
     const intervalMs = Math.min(welcome.heartbeatIntervalMs || ttlMs / 3, ttlMs)
     this.#silenceMs = welcome.silenceMs || ttlMs - intervalMs
     this.#heartbeat.start(intervalMs, this.#deps.isHolding() ? 0 : intervalMs)
@@ -252,10 +252,16 @@ export class Session implements SessionLease {
   }
 
   #heartbeatTimeoutMs(slowestMs: number): number {
-    const isAsking = this.#deps.isAsking() && !this.#dialer.wasQueuedLately
+    const hasPendingRequest = this.#deps.hasPendingRequest() && !this.#dialer.wasQueuedRecently
     const hasOthers = this.#deps.endpoints.size > 1
     const { count } = this.#silences
-    return heartbeatTimeoutMs(this.#leaseState, { silenceMs: this.#silenceMs, count, slowestMs, isAsking, hasOthers })
+    return heartbeatTimeoutMs(this.#leaseState, {
+      silenceMs: this.#silenceMs,
+      count,
+      slowestMs,
+      hasPendingRequest,
+      hasOthers,
+    })
   }
 
   #confirmed(sentAtMs: number): void {
@@ -264,7 +270,7 @@ export class Session implements SessionLease {
   }
 
   #onHeartbeatTimeout(): void {
-    this.#silences.add(this.#deps.runtime.monotonicMs(), this.#deps.isAsking())
+    this.#silences.add(this.#deps.runtime.monotonicMs(), this.#deps.hasPendingRequest())
     this.#onBroken(new KeeperClientError('E_TIMEOUT', `${this.endpoint} is silent`))
   }
 
@@ -303,15 +309,15 @@ export class Session implements SessionLease {
     }
     if (sessionIsLost.has(error.code)) this.#forgetSession()
     this.#cancelTimer = this.#deps.runtime.setTimer(this.#waitMs(wasLive, error), () => this.#attempt())
-    if (wasLive) this.#deps.onAway(error)
+    if (wasLive) this.#deps.onDisconnect(error)
     else this.#deps.onFailed(error)
   }
 
   /** Returns the delay before the next attempt. A stable stream resets the backoff; a short-lived one does not. */
   #waitMs(wasLive: boolean, { code }: KeeperClientError): number {
     const { endpoints, runtime } = this.#deps
-    const isAsking = this.#deps.isAsking()
-    if (!wasLive) return this.#backoff.next(endpoints.hasUntried, isAsking)
+    const hasPendingRequest = this.#deps.hasPendingRequest()
+    if (!wasLive) return this.#backoff.next(endpoints.hasUntried, hasPendingRequest)
     endpoints.leaving(this.endpoint)
     const livedMs = runtime.monotonicMs() - this.#liveSinceMs
     const isStable = livedMs >= limits.stableAfterMs
@@ -321,7 +327,7 @@ export class Session implements SessionLease {
     }
     if (livedMs >= limits.calmAfterMs) this.#silences.forget()
     // Try another endpoint at once, unless the stream failed soon after it began. E_STOPPED is an orderly end.
-    return this.#backoff.next(endpoints.size > 1 && (isStable || code === 'E_STOPPED'), isAsking)
+    return this.#backoff.next(endpoints.size > 1 && (isStable || code === 'E_STOPPED'), hasPendingRequest)
   }
 
   #forgetSession(): void {

@@ -104,7 +104,7 @@ function refusalOf(result: unknown, value: unknown, validate: object): string | 
   return success === false && !has(value, 'success') ? 'validate answered { success: false }' : undefined
 }
 
-const isError = (thing: unknown): boolean => isNativeError(thing) || thing instanceof Error
+const isError = (value: unknown): boolean => isNativeError(value) || value instanceof Error
 
 const has = (value: unknown, key: string): boolean => typeof value === 'object' && value !== null && key in value
 

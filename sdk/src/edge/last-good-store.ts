@@ -5,7 +5,7 @@ import { delimiter, dirname, join } from 'node:path'
 import type { RememberedPeers } from '../control/peer-list.js'
 import type { RolePolicy } from '../control/role-policy.js'
 import type { Memory } from '../core/client.js'
-import type { Held } from '../core/held.js'
+import type { ConfigVersion } from '../core/config-version.js'
 import { hashOf, parseValue } from '../core/values.js'
 import { codeOf, KeeperClientError, messageOf } from '../errors.js'
 import { limits } from '../limits.js'
@@ -193,7 +193,7 @@ const format = 'keeper last-good 1'
 interface Body {
   readonly clusterId: string
   readonly endpoint: string
-  readonly configs: readonly (Omit<Held, 'value' | 'bytes' | 'clusterId'> & { readonly text: string })[]
+  readonly configs: readonly (Omit<ConfigVersion, 'value' | 'bytes' | 'clusterId'> & { readonly text: string })[]
   /** Absent in files of earlier versions. */
   readonly lists?: readonly (RememberedPeers & { readonly role: string })[]
   readonly policy?: RolePolicy
@@ -233,7 +233,7 @@ function decodeMemory(text: string): Memory {
   }
 }
 
-function heldOf({ text, ...position }: Body['configs'][number], clusterId: string): Held {
+function heldOf({ text, ...position }: Body['configs'][number], clusterId: string): ConfigVersion {
   const bytes = Buffer.from(text)
   return { ...position, clusterId, bytes, value: parseValue(bytes, position.hash) }
 }

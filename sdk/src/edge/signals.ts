@@ -32,11 +32,11 @@ export function leaveOnSignals(keeper: Leavable): void {
 const onSignal = Object.assign(
   (signal: NodeJS.Signals): void => {
     // If the service has its own listener, the service decides when to exit.
-    const isOurs = !othersListen(signal)
+    const isOnlyListener = !othersListen(signal)
     const leaving = [...keepers].map((keeper) => keeper.leave(signal))
     stopListening()
     void Promise.allSettled(leaving).then(() => {
-      if (isOurs && !othersListen(signal)) end(signal)
+      if (isOnlyListener && !othersListen(signal)) end(signal)
     })
   },
   { [sdkListenerTag]: true },

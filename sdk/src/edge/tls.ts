@@ -58,8 +58,8 @@ export class TlsDiagnosis {
   explain(endpoint: string, error: KeeperClientError | undefined): KeeperClientError | undefined {
     if (error?.code !== 'E_CONNECTION' || this.#good.has(endpoint)) return error
     this.#probe(endpoint)
-    const trouble = this.#found.get(endpoint)
-    return trouble === undefined ? error : new KeeperClientError('E_TLS', trouble, { endpoint }, { cause: error })
+    const fault = this.#found.get(endpoint)
+    return fault === undefined ? error : new KeeperClientError('E_TLS', fault, { endpoint }, { cause: error })
   }
 
   #probe(endpoint: string): void {
@@ -67,9 +67,9 @@ export class TlsDiagnosis {
     if (now - (this.#probedAt.get(endpoint) ?? Number.NEGATIVE_INFINITY) < limits.tlsProbeEveryMs) return
     this.#probedAt.set(endpoint, now)
     tlsTrouble(endpoint, this.#files, limits.connectTimeoutMs).then(
-      (trouble) => {
-        if (trouble === undefined) this.#found.delete(endpoint)
-        else this.#found.set(endpoint, trouble)
+      (fault) => {
+        if (fault === undefined) this.#found.delete(endpoint)
+        else this.#found.set(endpoint, fault)
       },
       // The files may be in the middle of a renewal.
       () => {},

@@ -23,7 +23,7 @@ interface Registered {
   /** When it gave its last reading. */
   readAtMs: number
   /** Consecutive slow readings. A single one may be caused by a busy host. */
-  strikes: number
+  slowReadings: number
   suspendedUntilMs: number
   isLogged: boolean
 }
@@ -50,7 +50,7 @@ export class Metrics {
       read,
       before: undefined,
       readAtMs: 0,
-      strikes: 0,
+      slowReadings: 0,
       suspendedUntilMs: 0,
       isLogged: false,
     }
@@ -90,11 +90,11 @@ export class Metrics {
       return metric.read()
     } finally {
       const tookMs = this.#runtime.monotonicMs() - began
-      metric.strikes = tookMs > limits.metricReadMsMax ? metric.strikes + 1 : 0
-      if (metric.strikes >= limits.metricStrikesMax)
+      metric.slowReadings = tookMs > limits.metricReadMsMax ? metric.slowReadings + 1 : 0
+      if (metric.slowReadings >= limits.metricSlowReadingsMax)
         this.#suspend(
           metric,
-          `${metric.strikes} readings in a row held the process, the last for ${Math.round(tookMs)} ms`,
+          `${metric.slowReadings} readings in a row held the process, the last for ${Math.round(tookMs)} ms`,
         )
     }
   }

@@ -1,9 +1,9 @@
 import { setImmediate } from '../edge/timers.js'
 
 /** More event-loop iterations than a request and its answer take. */
-const quietTurns = 10
+const quietIterations = 10
 /** A test that never stops sending counts as idle after this many iterations. */
-const turnsMax = 1_000
+const iterationsMax = 1_000
 
 /** Detects when a test has stopped sending frames. It counts event-loop iterations, so a slow machine is harmless. */
 export class Idle {
@@ -24,7 +24,7 @@ export class Idle {
   /** Resolves when the test is idle. Only one caller may wait at a time. */
   async reached(): Promise<void> {
     this.interrupt()
-    for (let turn = 0; turn < turnsMax && this.#quietFor < quietTurns; turn++) {
+    for (let turn = 0; turn < iterationsMax && this.#quietFor < quietIterations; turn++) {
       this.#quietFor++
       await new Promise((resolve) => setImmediate(resolve))
       if (this.#work.size === 0) continue

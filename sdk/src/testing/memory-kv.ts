@@ -54,8 +54,8 @@ export class MemoryKv {
     if (next > space.revision + 1)
       throw new KeeperClientError('E_FUTURE_REVISION', `there is no r${next - 1} yet, only r${space.revision}`)
     const sendChanges = (): void => {
-      const news = space.since(next).filter(({ kv }) => contains(body, kv.key))
-      const events = body.prevKv ? news : news.map((change) => ({ ...change, prevKv: null }))
+      const changes = space.since(next).filter(({ kv }) => contains(body, kv.key))
+      const events = body.prevKv ? changes : changes.map((change) => ({ ...change, prevKv: null }))
       next = space.revision + 1
       if (events.length > 0) send({ events, revision: space.revision })
     }

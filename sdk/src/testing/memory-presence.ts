@@ -47,7 +47,7 @@ export class MemoryPresence {
     const current = this.#processes.all().filter((process) => process.role === role)
     const joined = [...new Set([...(this.#order.get(role) ?? []).filter(({ ended }) => !ended), ...current])]
     this.#order.set(role, joined)
-    return joined.map((process) => ({ instance: this.#instanceOf(process), away: process.isAway }))
+    return joined.map((process) => ({ instance: this.#instanceOf(process), away: process.isDisconnected }))
   }
 
   #instanceOf(process: Process): Instance {

@@ -14,7 +14,7 @@ export interface TestSlot {
   readonly of?: number
 }
 
-interface Held {
+interface HeldSlot {
   readonly number: number
   readonly epoch: number
   readonly of: number
@@ -27,7 +27,7 @@ interface Held {
 /** The newest holder of a slot. */
 interface Newest {
   readonly incarnation: string
-  readonly held: Held
+  readonly held: HeldSlot
 }
 
 /** Assigns the slots of roles to standbys, and sends each process its assignment. */
@@ -38,7 +38,7 @@ export class MemorySlots {
   readonly #idle: Idle
   readonly #fileOf: (role: string) => RoleFile
   /** An entry outlives its session until `Processes.isOver` is true. */
-  readonly #held = new Map<Process, Held>()
+  readonly #held = new Map<Process, HeldSlot>()
   /** By `cluster/role/number`. */
   readonly #newest = new Map<string, Newest>()
   /** Roles in which the test has given a slot, with their number of slots. From then on only the test gives them. */
@@ -60,7 +60,7 @@ export class MemorySlots {
     return this.#scripted.get(role) ?? this.#fileOf(role).slots ?? 0
   }
 
-  heldBy(process: Process): Held | undefined {
+  heldBy(process: Process): HeldSlot | undefined {
     return this.#held.get(process)
   }
 
@@ -121,7 +121,7 @@ export class MemorySlots {
   }
 
   /** Whether the slot was assigned under another number of slots. Slots that the test gives are never resized. */
-  #isResized({ role }: Process, { of, isScripted }: Held): boolean {
+  #isResized({ role }: Process, { of, isScripted }: HeldSlot): boolean {
     return !isScripted && !this.#scripted.has(role) && of !== this.countOf(role)
   }
 
@@ -179,11 +179,11 @@ export class MemorySlots {
     return [...Array(this.countOf(role)).keys()].filter((number) => !taken.has(number))
   }
 
-  #holdersOf(role: string): [Process, Held][] {
+  #holdersOf(role: string): [Process, HeldSlot][] {
     return [...this.#held].filter(([process]) => process.role === role)
   }
 
-  #hold(process: Process, held: Held): void {
+  #hold(process: Process, held: HeldSlot): void {
     this.#free(process)
     this.#held.set(process, held)
     this.#newest.set(`${process.role}/${held.number}`, { incarnation: process.identity.incarnation, held })
@@ -196,7 +196,7 @@ export class MemorySlots {
     if (held && process.ended !== 'replaced') this.#emit('slot.free', process, held)
   }
 
-  #emit(kind: 'slot.taken' | 'slot.free', { role, identity }: Process, { number, epoch }: Held): void {
+  #emit(kind: 'slot.taken' | 'slot.free', { role, identity }: Process, { number, epoch }: HeldSlot): void {
     const { instance } = identity
     const labels = kind === 'slot.taken' ? identity.labels : {}
     this.#processes.emit(`slot/${role}/${number}`, { kind, role, instance, slot: { number, epoch }, labels })

@@ -28,7 +28,7 @@ export class Process {
   /** It has reported its state on this stream. */
   hasReported = false
   /** It lost its stream while the keeper was up. */
-  isAway = false
+  isDisconnected = false
   state: LifeState = 'joined'
   /** The epoch of the slot that it holds or released last. */
   epoch = 0
@@ -109,7 +109,7 @@ export class Processes {
     process.peer?.end()
     process.peer = peer
     process.hasReported = false
-    process.isAway = false
+    process.isDisconnected = false
     this.renew(process)
     return process
   }
@@ -136,7 +136,7 @@ export class Processes {
   /** Marks a process as disconnected. Its session lasts for one more TTL. */
   detach(process: Process): void {
     process.peer = undefined
-    process.isAway = true
+    process.isDisconnected = true
     this.renew(process)
     this.changed()
   }

@@ -66,7 +66,7 @@ class InMemoryTestKeeper implements TestKeeper {
     const instance = resolved.instance || defaults.instance
     const path = `${resolved.cluster}/${resolved.role}/${instance}`
     const joined: Joined = { instance, path, failures: [], isCutOff: false }
-    const options = { ...resolved, instance, logger: notingFailures(resolved.logger, joined.failures) }
+    const options = { ...resolved, instance, logger: collectingFailures(resolved.logger, joined.failures) }
     await this.#compileFor(path, options)
     const transport = memoryTransport((peer) => this.#accept(joined, peer), this.#runtime.defer)
     const keeper = new Keeper(
@@ -246,7 +246,7 @@ class InMemoryTestKeeper implements TestKeeper {
 }
 
 /** Wraps a logger to collect failures of `drain` and `stop`, which the SDK reports only in the log. */
-const notingFailures = (logger: Logger, failures: string[]): Logger => ({
+const collectingFailures = (logger: Logger, failures: string[]): Logger => ({
   info: (fields, message) => logger.info(fields, message),
   warn(fields, message) {
     if (/^(?:drain|stop) failed: /.test(message)) failures.push(message)

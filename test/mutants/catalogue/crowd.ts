@@ -54,7 +54,7 @@ export const crowd: readonly Mutant[] = [
     bug: 'the leader expires sessions whose processes wait to be admitted again',
     patches: [
       {
-        file: 'keeper/src/session/liveness/returning-crowd.ts',
+        file: 'keeper/src/session/liveness/reconnect-storm.ts',
         find: 'member.postponeSessionExpiry(pauseMs)',
         replace: 'void member',
       },

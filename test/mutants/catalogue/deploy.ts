@@ -49,7 +49,9 @@ export const deploy: readonly Mutant[] = [
   {
     name: 'restore-waits-for-nobody',
     bug: 'a program that the snapshot does not know is replaced before `keeper control resume`',
-    patches: [{ file: 'keeper/src/features/deploy/restore.ts', find: 'if (kept.length > 0) hold(tx)', replace: '' }],
+    patches: [
+      { file: 'keeper/src/features/deploy/restore.ts', find: 'if (kept.length > 0) pauseForRestore(tx)', replace: '' },
+    ],
     noticed: ['restore', 'away'],
   },
 ]

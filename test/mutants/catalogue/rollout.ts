@@ -28,8 +28,8 @@ export const rollout: readonly Mutant[] = [
     patches: [
       {
         file: 'keeper/src/model/rollout/record.ts',
-        find: 'this.isNewProgram(role, deployed) && this.hasTurn(',
-        replace: 'this.hasTurn(',
+        find: 'this.isNewProgram(role, deployed) && this.hasReached(',
+        replace: 'this.hasReached(',
       },
     ],
     noticed: ['rollout'],

@@ -1,7 +1,7 @@
 import { crc32 } from '../../../keeper/src/base/checksum.js'
 import type { Entry, MemberId } from '../../../keeper/src/raft/types.js'
 import type { AppliedEntry, Event } from '../../../keeper/src/store/types.js'
-import type { Parcel } from '../../../keeper/src/transport/testing/local-network.js'
+import type { MessageBatch } from '../../../keeper/src/transport/testing/local-network.js'
 import { Violation } from '../trace.js'
 
 interface SeenEntry {
@@ -54,7 +54,7 @@ export class RaftChecker {
   }
 
   /** Log matching and leader completeness, from what leaders send. */
-  sent({ from, messages }: Parcel): void {
+  sent({ from, messages }: MessageBatch): void {
     for (const one of messages) {
       if (one.kind !== 'raft' || one.message.type !== 'MsgApp') continue
       const { term, logTerm, entries } = one.message

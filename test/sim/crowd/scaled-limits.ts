@@ -6,7 +6,7 @@ const counts = [
   'admissionBatchMax',
   'comeBackPerSecond',
   'reconnectsPerSecond',
-  'returningCrowdMin',
+  'reconnectStormMin',
   'holdersPerTxnMax',
 ] as const
 

@@ -78,7 +78,7 @@ export class SimKeeper {
       tls: undefined,
       peerTls: undefined,
       clients: () => [endpointOf(process)],
-      borrow() {},
+      reserveDescriptors() {},
       onSilent() {},
       compiler: { compile: async (tree) => outputOf(compiler.compile(tree)) },
       isVolatile: true,

@@ -24,7 +24,7 @@ export const accessLimits = {
   /** How far the certificates of `keeper init` are backdated. */
   initBackdateMs: 86_400_000,
   /** How often a keeper checks token expiry, the revocation lists and the file of `keeper access init`. */
-  accessLookMs: 500,
+  accessCheckMs: 500,
   /** How long a client waits while its keeper asks for the newest tokens and access file. */
   accessCatchUpMs: 2_000,
   /** How long `keeper access init` waits for the keeper. */

@@ -5,13 +5,13 @@ export const clientLimits = {
   /** Each chunk of a large push counts as a heartbeat. This size lets chunks arrive in time on a slow link. */
   pushChunkBytes: 64 * 1024,
   /** Chunks sent to one session per event loop iteration. Sessions in the same iteration share them. */
-  pushChunksPerTurn: 16,
+  pushChunksPerIteration: 16,
   deltaValueBytesMin: 16 * 1024,
   deltaBasesMax: 8,
   /** How long the computation of a delta runs before it yields to the event loop. */
   deltaSliceMs: 8,
   /** If a delta is not ready after this time, the process gets the whole value. */
-  deltaPatienceMs: 2_000,
+  deltaTimeoutMs: 2_000,
   sessionsMax: 50_000, // processes connected to one keeper
   subscriptionsPerSessionMax: 1_024, // configs that a process subscribes to
   requestsInFlightPerSession: 1_024, // open requests of a process
@@ -43,16 +43,16 @@ export const clientLimits = {
   /** After this wait a process gets a `queued` frame. An SDK before 0.9.0 gets a retry time instead. */
   helloQueueMs: 500,
   /** A reconnect storm comes in waves. It is over when no hello has had to wait for this time. */
-  crowdOverMs: 2_000,
+  reconnectStormOverMs: 2_000,
   comeBackPerSecond: 500,
   /** Interval between `queued` frames to one process, and the process's timeout for the next one. */
   queuedEveryMs: 2_000,
   queuedWithinMs: 5_000,
   /** No session expires while at least this number of sessions reconnect within this window. */
-  returningCrowdMin: 50,
-  returningCrowdMs: 3_000,
+  reconnectStormMin: 50,
+  reconnectStormMs: 3_000,
   /** The window grows with the duration of the reconnect storm, up to this limit. */
-  returningCrowdMsMax: 15_000,
+  reconnectStormMsMax: 15_000,
   expiryPostponedMsMax: 120_000, // time beyond its TTL for which a session is kept while many sessions reconnect
   renewBatchMs: 100,
   ledgerCoalesceMs: 20,
@@ -108,7 +108,7 @@ export const clientLimits = {
   /** A process that missed that timeout is tried last for this time. */
   strategyLateMs: 10_000,
   /** The most processes that one strategy request tries. It tries the next when one is busy. */
-  strategyTurnsMax: 3,
+  strategyAttemptsMax: 3,
   strategyAsksMax: 10_000, // pending requests to named strategies at one keeper
   /** Strategies, events and schedules that one process serves. */
   handlersPerProcessMax: 1_000,
@@ -141,9 +141,9 @@ export const clientLimits = {
   runStopMs: 5_000,
   runHeapMegabytes: 512,
   /** Interval between liveness checks of that module. */
-  runLookMs: 2_000,
+  runCheckMs: 2_000,
   /** The module is stopped after this number of missed checks. */
-  runSilentLooksMax: 5,
+  runMissedChecksMax: 5,
   locksMax: 100_000, // locks in the cluster that are held or were just released
   /** Roles that one process follows. */
   rolesFollowedMax: 256,
@@ -220,7 +220,7 @@ export const clientLimits = {
   applyWaitMaxMs: 3_600_000, // longest `--timeout`
   spreadMsMax: 3_600_000, // longest `--spread`
   waitSteadyMs: 2_000, // time for which a process under an agent must stay up, after its start or a change, before `--wait` counts it
-  waitCureMs: 20_000, // time that `--wait` gives a running, unhealthy process to recover with a change
+  waitRecoveryMs: 20_000, // time that `--wait` gives a running, unhealthy process to recover with a change
   /** `--wait` reads health this often, and less often for more than 2,500 processes. */
   waitHealthMs: 250,
   followMissingMax: 1_000, // missing processes that `--wait` names

@@ -26,7 +26,7 @@ export const consoleLimits = {
   consoleAgeMsMin: 200,
   consoleAgeMsMax: 3_000,
   /** How often a waiting request checks for refreshed data. */
-  consoleLookMs: 100,
+  consolePollMs: 100,
   /** Cached data that no request has used for this time is dropped. */
   consoleUnusedMs: 5_000,
   consoleReadingsMax: 64, // different pairs of namespace and read permission among open pages

@@ -4,7 +4,7 @@ export const deployLimits = {
   hostsMax: 2_000, // hosts with an agent
   deployCountMax: 5_000, // processes of a role with `deploy`
   programCharsMax: 32 * 1024, // characters of the `deploy` of a role file, as JSON
-  /** Bytes of programs in one transaction. It applies separately to placements and to trials (preflight checks). */
+  /** Bytes of programs in one transaction. It applies separately to placements and to preflight checks. */
   programsPerTxnBytes: 384 * 1024,
   reportBytesMax: 16 * 1024,
   reportsPerCallMax: 1_000,
@@ -20,7 +20,7 @@ export const deployLimits = {
   launchMsMin: 15_000,
   crashLoopMs: 300_000, // time between two exits of a process up to which they are a crash loop
   /** A process in a crash loop is healthy once it has been up for this time and longer than its last run. */
-  curedMs: 10_000,
+  crashLoopRecoveredMs: 10_000,
   /** A running process whose session expired is unhealthy once its agent has outlasted the session by this time. */
   hungAfterMs: 6_000,
   /** A standby whose `start` failed is healthy again after this time without another failure. */
@@ -37,7 +37,7 @@ export const deployLimits = {
   /** A restart that a program requests within this time after such a claim is attributed to the snapshot's configs. */
   restoredFilesMs: 60_000,
   claimsPerTxn: 20,
-  trialsPerTxn: 20,
+  preflightsPerTxn: 20,
   abilityBytesMax: 768 * 1024,
   dataFoldersPerPage: 2_000,
   hostFaultsShownMax: 3,
@@ -45,7 +45,7 @@ export const deployLimits = {
    * An instance without a process is placed on a host that has been fetching its artefact for this time, although the
    * host's preflight check has not finished. The instance shows as `fetching`.
    */
-  trialPatienceMs: 10_000,
+  preflightTimeoutMs: 10_000,
   refusedMoveMs: 5_000, // time for which a process cannot start, before it leaves a host that fails its trial
   failingMoveMs: 20_000, // time for which a process fails without a known cause, before it is tried on another host
   exitsBeforeMove: 5,

@@ -22,11 +22,11 @@ export const problemLimits = {
   /** The time from the first of three failed health probes to the last. */
   probeFailuresMs: 10_000,
   /** The leader's interval between checks for problems while all is well. */
-  problemCalmLookMs: 2_000,
+  problemIdleCheckMs: 2_000,
   /** The same interval while something is wrong. */
-  problemLookMs: 1_000,
+  problemCheckMs: 1_000,
   /** A problem closes when its condition has been gone for this time. */
-  problemCuredMs: 2_000,
+  problemResolvedMs: 2_000,
   /** A new leader closes no problem for this time, because reports may still be in flight. */
   problemNewLeaderMs: 15_000,
   /** The record of an open problem is rewritten at most this often. */

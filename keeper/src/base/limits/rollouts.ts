@@ -5,9 +5,9 @@ export const rolloutLimits = {
   rolloutWatchMaxMs: 7 * 86_400_000, // `watch` in a role file
   endedRolloutsMax: 20, // ended rollouts that `keeper rollout --all` shows
   /** The leader checks a small rollout this often, and a large one less often, down to once a second. */
-  rolloutLookMs: 200,
-  rolloutLookMaxMs: 1_000,
-  rolloutLookPerProcessMs: 0.3,
+  rolloutCheckMs: 200,
+  rolloutCheckMaxMs: 1_000,
+  rolloutCheckPerProcessMs: 0.3,
   /** Processes sample their error rate once a second, unsynchronized. A shorter difference between them is noise. */
   rolloutErrorsMs: 3_000,
   /** Probes are not synchronized. The same failure in unchanged processes shows up at most this much later. */

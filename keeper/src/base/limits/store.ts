@@ -91,9 +91,9 @@ export const storeLimits = {
   peerQueueBytesMax: 64 * 1024 * 1024,
   peerWaitingBytesMax: 1024 * 1024,
   peerConnectionsMax: 256,
-  peerGreetingTimeoutMs: 5_000,
-  peerGreetingBytesMax: 64 * 1024,
-  peerGreetingsMax: 64,
+  peerHandshakeTimeoutMs: 5_000,
+  peerHandshakeBytesMax: 64 * 1024,
+  peerHandshakesMax: 64,
   /** Shortest wait for a TCP connection. The kernel of a live machine accepts within a round trip. */
   peerConnectTimeoutMs: 500,
   /** Bounds of the timeout for connecting and handshaking, which is two election timeouts. */
@@ -102,31 +102,31 @@ export const storeLimits = {
   peerRedialMinMs: 20,
   peerRedialMaxMs: 250,
   peerLingerMs: 500,
-  peerPulseMs: 500,
-  peerPulseBehindBytes: 64 * 1024,
+  peerKeepaliveMs: 500,
+  peerKeepaliveBacklogBytes: 64 * 1024,
   peerSilenceMs: 2_500,
   /** While a member's stream had traffic within this time, no other process may connect as that member. */
   peerAliveMs: 1_200,
   /** A keeper exits when its peers have refused it for this time, because another process is the same member. */
   displacedAfterMs: 4_000,
   /** After this time without a leader, a member says which members it waits for. */
-  quorumPatienceMs: 2_000,
+  quorumWarnAfterMs: 2_000,
   quorumCheckMs: 500,
   peerAskTimeoutMs: 2_000,
-  membersPatienceMs: 15_000,
+  membersTimeoutMs: 15_000,
   /** Time until `member list` says that there is no leader. */
-  membersListPatienceMs: 4_000,
-  joinPatienceMs: 10_000,
+  membersListTimeoutMs: 4_000,
+  memberJoinTimeoutMs: 10_000,
   joinRetryMs: 200,
   /**
    * How long a stopping leader keeps serving while the others have no quorum without it. One of them may be
    * restarting.
    */
-  handOverPatienceMs: 500,
+  handOverTimeoutMs: 500,
   /** A member counts for that quorum when it lacks at most this number of committed entries. */
   handOverLagEntriesMax: 100,
   /** How long a removed voter keeps running for members that do not know of its removal yet. */
-  removalPatienceMs: 30_000,
+  removalLingerMs: 30_000,
   membersRetryMs: 50,
   membersIntervalMs: 500,
   promoteLagEntriesMax: 1_000,
@@ -145,7 +145,7 @@ export const storeLimits = {
   /** How long the command line waits for each of several keepers to accept, before it tries all of them again. */
   connectFirstMs: 1_000,
   /** How long the command line examines whether TLS prevents a connection. */
-  tlsTroubleMs: 2_000,
+  tlsDiagnosisMs: 2_000,
   // disk
   diskLowBytes: 64 * 1024 * 1024, // free disk below which writes that need room fail
   diskLowShare: 1 / 4, // the same as a share of a small disk

@@ -39,12 +39,12 @@ export const telemetryLimits = {
   listedProfilesMax: 100,
   profileSecondsMax: 60,
   profileGraceMs: 15_000,
-  profileTurnMs: 300_000,
+  profileIntervalMs: 300_000,
   backgroundProfileSeconds: 10,
   backgroundProfilesMax: 50, // processes that a member profiles at a time for `--before`
   profilePauseMsMax: 100,
   /** How often a member checks for roles without a profile from the last day. */
-  firstProfileLookMs: 5_000,
+  firstProfileCheckMs: 5_000,
   firstProfileAgeMs: 86_400_000,
   /** Timeout for a process to cancel a preempted background capture. */
   profileCancelMs: 1_000,

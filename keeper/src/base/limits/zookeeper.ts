@@ -46,15 +46,15 @@ export const zookeeperLimits = {
   bridgeEditsPerTxn: 200,
   /** Configs that the bridge writes per round. Between rounds the keeper does other work, and updates roles first. */
   bridgeConfigsPerRound: 8,
-  bridgeLookMs: 1_000,
+  bridgeCheckMs: 1_000,
   /** Poll interval of a request that waits for a node. */
   bridgeWaitMs: 100,
   zkConnectBytesMax: 1_024,
   /** How long a closed connection is still read, so that the client gets the last answer and no reset. */
   zkLingerMs: 2_000,
   /** Work done for one connection before the others are served. */
-  zkTurnRequests: 500,
-  zkTurnBytes: 256 * 1024,
+  zkSliceRequests: 500,
+  zkSliceBytes: 256 * 1024,
   /** Nodes that one command imports, clears or reaps. */
   zkStepNodes: 1_000,
 } as const

@@ -44,7 +44,7 @@ export interface ComparedFunction extends RankedFunction {
 }
 
 /** With fewer samples than this, small shares are not reliable. */
-export const SAMPLES_ENOUGH = 200
+export const RELIABLE_SAMPLES_MIN = 200
 /** A process that is busy for a smaller share of the time is mostly idle. */
 export const BUSY_LITTLE = 0.05
 /**

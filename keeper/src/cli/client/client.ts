@@ -229,8 +229,8 @@ export class KeeperClient {
   /** Finds out whether TLS is the reason, because gRPC reports an untrusted certificate as a missing keeper. */
   async #withTlsDiagnosis(error: KeeperError, endpoint: string): Promise<KeeperError> {
     if (error.code !== 'E_CONNECTION') return error
-    const trouble = await tlsTrouble(endpoint, this.#tls, limits.tlsTroubleMs)
-    return trouble === undefined ? error : new KeeperError('E_TLS', trouble, { endpoint }, { cause: error })
+    const tlsFault = await tlsTrouble(endpoint, this.#tls, limits.tlsDiagnosisMs)
+    return tlsFault === undefined ? error : new KeeperError('E_TLS', tlsFault, { endpoint }, { cause: error })
   }
 
   #client(endpoint: string): grpc.Client {

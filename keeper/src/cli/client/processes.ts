@@ -25,7 +25,7 @@ async function fromOlderKeeper(
   { target, sessionsOnly }: ListRequest,
 ): Promise<Omit<ProcessList__Output, 'roles' | 'oldSinceMs'>> {
   const { client, namespace } = context
-  const none = { sessions: [], lives: [], placements: [], usage: [] }
+  const none = { sessions: [], lifecycles: [], placements: [], usage: [] }
   if (sessionsOnly) {
     const { cluster = '', role = '' } = target === '' ? {} : parseSelector(target).labels
     const { instances, unreachableMembers } = await client.call('cluster', 'Instances', {
@@ -35,11 +35,11 @@ async function fromOlderKeeper(
     })
     return { processes: joinProcesses({ ...none, sessions: instances }), unreachableMembers, membersWithoutUsage: [] }
   }
-  const [lives, usage, placements] = await Promise.all([
+  const [lifecycles, usage, placements] = await Promise.all([
     client.call('operations', 'Processes', { namespace, target }),
     client.call('telemetry', 'Usage', { namespace, target }),
     placementsOf(context, target, true),
   ])
-  const processes = joinProcesses({ ...none, lives: lives.processes, usage: usage.processes, placements })
+  const processes = joinProcesses({ ...none, lifecycles: lifecycles.processes, usage: usage.processes, placements })
   return { processes, unreachableMembers: [], membersWithoutUsage: usage.unreachableMembers }
 }

@@ -44,7 +44,7 @@ export async function withRetries<Answer>(
 ): Promise<Answer> {
   let isReached = false
   // True once an attempt may have been executed although it failed.
-  let isInDoubt = false
+  let mayHaveExecuted = false
   let deadline: number | undefined
   for (;;) {
     try {
@@ -54,14 +54,14 @@ export async function withRetries<Answer>(
     } catch (thrown) {
       const error = asKeeperError(thrown)
       if (!isReached || !isKeeperFailure(error) || signal?.aborted) throw thrown
-      isInDoubt ||= !notExecutedCodes.has(error.code)
+      mayHaveExecuted ||= !notExecutedCodes.has(error.code)
       // The first failure that is not E_UNAVAILABLE starts the deadline. From then on, retries go on until it passes.
       if (deadline === undefined) {
         if (cannotServeCodes.has(error.code) && !(await client?.hasAnother())) throw thrown
         onRetry(error)
         // Without a quorum each keeper is tried once, and the last error is thrown.
         if (error.code !== 'E_UNAVAILABLE') deadline = Date.now() + retryForMs
-      } else if (Date.now() >= deadline) throw isInDoubt ? uncertain(error) : thrown
+      } else if (Date.now() >= deadline) throw mayHaveExecuted ? uncertain(error) : thrown
       await retryDelay()
       if (signal?.aborted) throw thrown
     }

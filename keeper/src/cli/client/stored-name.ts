@@ -1,7 +1,7 @@
 import { resolve } from 'node:path'
 import type { ConfigSummary__Output } from '@keeper/proto'
+import { briefList } from '../../base/brief-list.js'
 import { asKeeperError, KeeperError } from '../../base/errors.js'
-import { few } from '../../base/few.js'
 import { isOwnFile, plainName, qualifiedName } from '../../model/sources.js'
 import type { Context } from './context.js'
 
@@ -22,8 +22,10 @@ export async function storedName(context: Context, given: string, source?: strin
   const names = found.map(({ name }) => name)
   if (names.length <= 1) return names[0] ?? given
   if (!names.includes(given))
-    throw new KeeperError('E_INVALID_ARGUMENT', `several sources have ${given}: give one of ${few(names)}`, { names })
-  const others = few(names.filter((name) => name !== given))
+    throw new KeeperError('E_INVALID_ARGUMENT', `several sources have ${given}: give one of ${briefList(names)}`, {
+      names,
+    })
+  const others = briefList(names.filter((name) => name !== given))
   context.output.error(
     `note · ${given} is that of the source ${found[names.indexOf(given)]?.source}; there is also ${others}`,
   )

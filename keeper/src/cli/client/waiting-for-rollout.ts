@@ -71,11 +71,11 @@ export async function waitForRollout(context: Context, changed: Changed, wait: W
   for await (const { rollouts: views } of lists) {
     const state = views[0]?.state
     if (state === undefined) throw new KeeperError('E_NOT_FOUND', `the rollout r${changed.revision} is no longer known`)
-    const isEnough = sum(views, 'have') > 0 && (await isPartialGoalReached(context, changed, wait, views))
-    if (state === 'reverted' || state === 'done' || isEnough || Date.now() >= deadline) {
+    const isGoalReached = sum(views, 'have') > 0 && (await isPartialGoalReached(context, changed, wait, views))
+    if (state === 'reverted' || state === 'done' || isGoalReached || Date.now() >= deadline) {
       printRollouts(output, views)
       if (state === 'reverted') return ExitCode.rejected
-      if (state !== 'done') return isEnough ? ExitCode.done : ExitCode.timedOut
+      if (state !== 'done') return isGoalReached ? ExitCode.done : ExitCode.timedOut
       return afterDone(context, changed, { ...wait, timeoutMs: Math.min(wait.timeoutMs, deadline - Date.now()) }, views)
     }
     showProgress(output, views, before)

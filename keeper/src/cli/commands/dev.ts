@@ -74,13 +74,13 @@ async function dev(
   let keeper: RunningKeeper | undefined
   try {
     keeper = await startDevKeeper(dir, folder, secrets, environmentOf(identity.KEEPER_LABELS), configPollMs)
-    const narrator = new Narrator(keeper, errorOutput)
-    narrator.ready()
+    const printer = new Narrator(keeper, errorOutput)
+    printer.ready()
     const env = { ...process.env, ...identity, ...keeperVariables(keeper, folder) }
     const child = await Child.start(command, { env, killAfterMs, log: (line) => errorOutput.error(`keeper: ${line}`) })
     if (signal.aborted) void child.stop()
     const code = await child.ended
-    narrator.stop()
+    printer.stop()
     return code
   } finally {
     await keeper?.close()

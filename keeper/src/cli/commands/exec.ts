@@ -155,7 +155,7 @@ async function supervise(
   await Promise.all(targets.map(({ name }) => keeper.config<unknown>(name, wait)))
   while (!hasFiles) {
     signal?.throwIfAborted()
-    if (supervisor.trouble) throw supervisor.trouble
+    if (supervisor.writeError) throw supervisor.writeError
     await Promise.race([written, sleep(limits.childProgressMs)])
   }
   await runLifecycle(keeper, signal, supervisor)

@@ -1,7 +1,7 @@
 import type { PublishResult__Output, RollbackRequest } from '@keeper/proto'
 import { Command } from 'commander'
+import { briefList } from '../../base/brief-list.js'
 import { KeeperError } from '../../base/errors.js'
-import { few } from '../../base/few.js'
 import { type Context, withContext } from '../client/context.js'
 import { storedName } from '../client/stored-name.js'
 import { parseSpread, parseWait, type WaitOptions, waitAndSpreadOptions } from '../client/waiting.js'
@@ -101,7 +101,7 @@ async function listChangeSets({ client, output }: Context, request: Listing): Pr
     set.action,
     set.author,
     set.source,
-    few([...set.names, ...set.removed.map((name) => `-${name}`)], 3),
+    briefList([...set.names, ...set.removed.map((name) => `-${name}`)], 3),
     reasonText(set.reason, set.approvedBy),
   ])
   const head = ['CHANGE SET', 'REVISION', 'TIME', 'ACTION', 'AUTHOR', 'SOURCE', 'CONFIGS', 'REASON']

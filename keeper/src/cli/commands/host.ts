@@ -1,7 +1,7 @@
 import type { HostsResponse__Output, HostView__Output, PlacementView__Output } from '@keeper/proto'
 import { Command } from 'commander'
+import { briefList } from '../../base/brief-list.js'
 import { ExitCode, KeeperError } from '../../base/errors.js'
-import { few } from '../../base/few.js'
 import { oneLine } from '../../base/one-line.js'
 import { type Context, withContext } from '../client/context.js'
 import { placementsOf, untilFinished } from '../client/placements.js'
@@ -76,7 +76,7 @@ async function awaitDrain(context: Context, host: string, timeoutMs: number | un
   }
   const code = await untilFinished(context, unfinished, timeoutMs)
   if (code !== ExitCode.done) return code
-  const namesOf = (some: readonly PlacementView__Output[]): string => few(some.map(({ name }) => name))
+  const namesOf = (some: readonly PlacementView__Output[]): string => briefList(some.map(({ name }) => name))
   const running = pinned.filter(({ state }) => state !== 'stopped')
   const one = running[0]?.name
   if (one)

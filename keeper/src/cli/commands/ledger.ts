@@ -1,6 +1,6 @@
 import type { LedgerRow__Output, LedgerView__Output } from '@keeper/proto'
 import { Command } from 'commander'
-import { few } from '../../base/few.js'
+import { briefList } from '../../base/brief-list.js'
 import { oneLine } from '../../base/one-line.js'
 import { pathOf } from '../../model/process.js'
 import { type Context, withContext } from '../client/context.js'
@@ -67,7 +67,7 @@ async function sessionlessWarning(context: Context, name: string, { rows }: Ledg
     paint(
       context.output,
       'red',
-      `without a session, so not counted: ${few(missing.map(({ name }) => name))} · ${why} · keeper ps ${first.role}`,
+      `without a session, so not counted: ${briefList(missing.map(({ name }) => name))} · ${why} · keeper ps ${first.role}`,
     ),
   ]
 }

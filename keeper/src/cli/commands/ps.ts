@@ -139,23 +139,23 @@ const slowness = ({ lagUs, stallUs }: ProcessUsage__Output): string =>
   stallUs > limits.slowStallMs * 1_000 ? `stalled for ${lagOf(stallUs)}` : `is ${lagOf(lagUs)} late`
 
 /** The WHY NOT cell: why the process is not working, or not healthy. */
-function remark({ live, used, placed, health }: Row): string {
+function whyNot({ live, used, placed, health }: Row): string {
   const now = Date.now()
   if (live && isStopped(live))
     return `stopped ${ago(Number(live.stoppedMs), now)} by ${live.stoppedBy}${live.reason && `: ${live.reason}`}`
   // The last exit is shown only for a process that has crashed, or a job that waits for its next run.
   const exit = placed?.restarts || placed?.state === 'scheduled' ? placed.exits.at(-1) : undefined
-  const remarks = [
+  const notes = [
     live?.away ? 'its connection is lost' : live?.reason,
     used?.slow && !live?.away && `slow: its event loop ${slowness(used)}`,
     placed?.reason,
     exit && !placed?.reason.includes(exit.reason) && `last exit ${ago(Number(exit.wallMs), now)}: ${exit.reason}`,
   ].filter((text): text is string => Boolean(text))
-  // In the other health states, the reason only repeats the columns and the remarks.
+  // In the other health states, the reason only repeats the columns and the notes.
   const reason = health && ['healthy', 'unhealthy', 'unknown'].includes(health.state) ? health.reason : ''
-  // The health reason and the remarks may contain each other. Only the longer text is kept.
-  if (reason === '' || remarks.some((text) => text.includes(reason))) return remarks.join(' · ')
-  return [reason, ...remarks.filter((text) => !reason.includes(text))].join(' · ')
+  // The health reason and the notes may contain each other. Only the longer text is kept.
+  if (reason === '' || notes.some((text) => text.includes(reason))) return notes.join(' · ')
+  return [reason, ...notes.filter((text) => !reason.includes(text))].join(' · ')
 }
 
 /** Returns CPU and memory use. It prefers the agent's figures, which are newer and include child processes. */
@@ -192,7 +192,7 @@ function cellsOf(row: Row, hasAgents: boolean, metrics: readonly string[], isWid
       PID: placed?.pid || live?.pid || session?.identity?.pid || undefined,
       LABELS: labelText(live?.labels ?? placed?.labels ?? session?.identity?.labels ?? {}) || undefined,
     }),
-    'WHY NOT': remark(row),
+    'WHY NOT': whyNot(row),
   }
   return Object.entries(cells).map(([heading, cell]) => [heading, String(cell ?? '-')])
 }

@@ -48,9 +48,9 @@ const timeOf = (wallMs: string): string => `${new Date(Number(wallMs)).toISOStri
 function rowOf({ firingMs, name, host, attempts, startedMs, endedMs, ...run }: JobRun__Output): string[] {
   const firing = timeOf(firingMs)
   // A time omits its date if that is the firing's date. `skipped` counts the skipped firings that the row stands for.
-  const brief = (wallMs: string): string =>
+  const shortTime = (wallMs: string): string =>
     wallMs === '0' || run.skipped === 1 ? '-' : timeOf(wallMs).replace(firing.slice(0, 11), '')
   const result = run.skipped > 1 ? `skipped ${run.skipped}` : run.result
   const reason = oneLine([run.reason, run.cause && `(${run.cause})`].filter(Boolean).join(' '))
-  return [firing, name, host || '-', String(attempts), brief(startedMs), brief(endedMs), result, reason]
+  return [firing, name, host || '-', String(attempts), shortTime(startedMs), shortTime(endedMs), result, reason]
 }

@@ -53,10 +53,10 @@ async function scale(context: Context, [role, given]: [string, string], options:
   )
   const code = printPublished(output, result)
   if (result.changed || result.parked) {
-    const say = output.json ? output.error : output.line
+    const print = output.json ? output.error : output.line
     const held = result.changed ? 'is held' : 'will be held'
-    say.call(output, `${name} ${held}: \`keeper apply\` leaves the file as it is, also a new version in it`)
-    say.call(output, `put count: ${count} into ${file.path} of your source, then run \`keeper release ${name}\``)
+    print.call(output, `${name} ${held}: \`keeper apply\` leaves the file as it is, also a new version in it`)
+    print.call(output, `put count: ${count} into ${file.path} of your source, then run \`keeper release ${name}\``)
   }
   return code === ExitCode.done && wait && result.changed ? waitForPublished(context, result, wait) : code
 }

@@ -243,14 +243,14 @@ async function serve({ output, signal }: Context, options: Options): Promise<num
   // Imported lazily, so that other commands start faster.
   const { startKeeper } = await import('../../main.js')
   const keeper = await startKeeper(keeperOptions)
-  const narrator = output.terminal ? new Narrator(keeper, output) : undefined
+  const printer = output.terminal ? new Narrator(keeper, output) : undefined
   const ended = Promise.race([aborted(signal), keeper.failed])
   isReady = await Promise.race([keeper.ready().then(() => true), ended.then(() => false)])
-  if (isReady) printReady(keeper, output, narrator)
+  if (isReady) printReady(keeper, output, printer)
   const beside = isReady && options.run !== undefined ? await runBeside(options.run, keeper, keeperOptions) : undefined
   await ended
   await beside?.stop()
-  narrator?.stop()
+  printer?.stop()
   await keeper.close()
   const failure = keeper.failure()
   if (failure) throw failure
@@ -282,8 +282,8 @@ async function runBeside(
   return beside
 }
 
-function printReady({ name, addresses }: RunningKeeper, output: Output, narrator: Narrator | undefined): void {
-  if (narrator) narrator.ready()
+function printReady({ name, addresses }: RunningKeeper, output: Output, printer: Narrator | undefined): void {
+  if (printer) printer.ready()
   else if (output.json) output.value({ event: 'ready', name, ...addresses })
   else output.line(`keeper ${name} ready · ${addresses.client}`)
 }
@@ -306,8 +306,8 @@ function checked(options: Options): Options {
     const [value, expected] = [options[key], flags.includes(key) ? 'boolean' : 'string']
     if (value !== undefined && typeof value !== expected) throw usage(`${key}: expected a ${expected}, got ${value}`)
     if (value === '') throw usage(`${key}: expected something, got nothing`)
-    const trouble = /File$|Dir$/.test(key) && fileNameTrouble(key, String(value))
-    if (trouble) throw usage(trouble)
+    const fault = /File$|Dir$/.test(key) && fileNameTrouble(key, String(value))
+    if (fault) throw usage(fault)
   }
   if (/[/\p{Cc}]/u.test(options.name))
     throw usage(`name: expected no slash or control character, got "${options.name}"`)

@@ -4,14 +4,14 @@ import { asKeeperError, ExitCode, KeeperError } from '../../base/errors.js'
 import { oneLine } from '../../base/one-line.js'
 import { problemsOfKeeper } from '../../model/problems/keeper.js'
 import { problemOf } from '../../model/problems/list.js'
+import { plainWords } from '../../model/problems/texts.js'
 import { problemOfView } from '../../model/problems/wire.js'
-import { plainWords } from '../../model/problems/words.js'
 import type { ProblemKind } from '../../model/records/problem.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import { type Context, withContext } from '../client/context.js'
 import { configTable } from '../output/config-table.js'
 import { plain } from '../output/plain.js'
-import type { WordedProblem } from '../output/problem-view.js'
+import type { DescribedProblem } from '../output/problem-view.js'
 import { type Activity, noActivity, statusLines } from '../output/status-view.js'
 import { drainedHosts } from './host.js'
 import { rolloutsInProgress } from './rollout.js'
@@ -67,7 +67,10 @@ const deployKinds: readonly ProblemKind[] = ['brake', 'not-running', 'crashing',
  * Lists the problems. If that call fails, it returns the problems in the keeper's own status. It then adds one problem
  * that reports the failed call.
  */
-async function readProblems({ client, namespace }: Context, status: StatusResponse__Output): Promise<WordedProblem[]> {
+async function readProblems(
+  { client, namespace }: Context,
+  status: StatusResponse__Output,
+): Promise<DescribedProblem[]> {
   try {
     const { problems } = await client.call('problems', 'List', { namespace })
     return problems.map((view) => {

@@ -21,7 +21,7 @@ const relayed = [
  * A shell script that prints each signal that it receives, and an empty line for each input line. When its input
  * closes, it kills the process from the last `pid N` line, unless N is 0. On Linux it also kills the descendants.
  */
-const witnessScript = `${relayed.map((name) => `trap 'echo ${name}; got=1' ${name.slice(3)}`).join('; ')}
+const signalProbeScript = `${relayed.map((name) => `trap 'echo ${name}; got=1' ${name.slice(3)}`).join('; ')}
 pid=0
 while got=; read -r _ given && pid=\${given:-$pid} && echo || [ "$got" ]; do :; done
 end() { kill -STOP "$1"; for child in $(cat /proc/"$1"/task/*/children); do end "$child"; done; kill -KILL "$1"; }
@@ -32,33 +32,33 @@ export type OnSignal = (signal: NodeJS.Signals, toAll: boolean) => void
 
 /**
  * Catches the signals of this process, and detects whether its children received them too. Node does not report whether
- * a signal went to the whole group, so an idle shell in the same group acts as a witness. Without a shell, every signal
+ * a signal went to the whole group, so an idle shell in the same group acts as a probe. Without a shell, every signal
  * counts as sent to this process alone.
  */
 export class SignalRelay {
-  readonly #witness = spawn('/bin/sh', ['-c', witnessScript], { stdio: ['pipe', 'pipe', 'ignore'], env: {} })
-  /** Signal → when the witness reported it. */
-  readonly #witnessed = new Map<string, number>()
+  readonly #signalProbe = spawn('/bin/sh', ['-c', signalProbeScript], { stdio: ['pipe', 'pipe', 'ignore'], env: {} })
+  /** Signal → when the probe reported it. */
+  readonly #probedAt = new Map<string, number>()
   /** Signals that were caught and are not passed on yet. A repeat of one of them is dropped. */
   readonly #pending = new Set<NodeJS.Signals>()
   readonly #waiters: (() => void)[] = []
-  #hasWitness = true
+  #hasSignalProbe = true
   #onSignal: OnSignal = () => {}
 
   private constructor() {
-    createInterface(this.#witness.stdout).on('line', (line) => {
+    createInterface(this.#signalProbe.stdout).on('line', (line) => {
       if (line === '') this.#waiters.shift()?.()
-      else this.#witnessed.set(line, performance.now())
+      else this.#probedAt.set(line, performance.now())
     })
     const gone = (): void => {
-      this.#hasWitness = false
+      this.#hasSignalProbe = false
       for (const resolve of this.#waiters.splice(0)) resolve()
     }
-    this.#witness.on('error', gone).on('close', gone)
-    this.#witness.stdin.on('error', gone)
+    this.#signalProbe.on('error', gone).on('close', gone)
+    this.#signalProbe.stdin.on('error', gone)
   }
 
-  /** Resolves when the witness has installed its traps. */
+  /** Resolves when the probe has installed its traps. */
   static async open(): Promise<SignalRelay> {
     const relay = new SignalRelay()
     await relay.#roundTrip()
@@ -70,14 +70,14 @@ export class SignalRelay {
     this.#onSignal = onSignal
   }
 
-  /** Makes the witness kill `pid` if this process dies before `close`. */
+  /** Makes the probe kill `pid` if this process dies before `close`. */
   killWithThisProcess(pid: number): void {
     void this.#roundTrip(`pid ${pid}`)
   }
 
   close(): void {
     for (const signal of relayed) process.off(signal, this.#caught)
-    this.#witness.stdin.end('pid 0\n')
+    this.#signalProbe.stdin.end('pid 0\n')
   }
 
   readonly #caught = async (signal: NodeJS.Signals): Promise<void> => {
@@ -89,17 +89,17 @@ export class SignalRelay {
     await this.#roundTrip()
     // Node handles signals after I/O, so let a duplicate of this signal arrive while it is still pending.
     await setImmediate()
-    // The signal went to the group if the witness reported it recently too.
-    const toAll = (this.#witnessed.get(signal) ?? earliest) > earliest
-    this.#witnessed.delete(signal)
+    // The signal went to the group if the probe reported it recently too.
+    const toAll = (this.#probedAt.get(signal) ?? earliest) > earliest
+    this.#probedAt.delete(signal)
     this.#pending.delete(signal)
     this.#onSignal(signal, toAll)
   }
 
-  /** Resolves when the witness has reported all signals that it got so far. */
+  /** Resolves when the probe has reported all signals that it got so far. */
   async #roundTrip(line = ''): Promise<void> {
-    if (!this.#hasWitness) return
-    this.#witness.stdin.write(`${line}\n`)
+    if (!this.#hasSignalProbe) return
+    this.#signalProbe.stdin.write(`${line}\n`)
     await new Promise<void>((resolve) => this.#waiters.push(resolve))
   }
 }

@@ -156,7 +156,7 @@ export class Supervisor {
   }
 
   /** The error that keeps the files from being written, if any. */
-  get trouble(): unknown {
+  get writeError(): unknown {
     return this.#feedError()
   }
 

@@ -23,7 +23,7 @@ export async function untilUp(target: ProbeTarget, signal: AbortSignal): Promise
   while (!signal.aborted) {
     reason = await Promise.race([probe(target), aborted.then(() => reason)])
     if (reason === undefined) break
-    await Promise.race([sleep(programLimits.lookMs), aborted])
+    await Promise.race([sleep(programLimits.pollMs), aborted])
   }
   return reason
 }

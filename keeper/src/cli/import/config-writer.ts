@@ -182,8 +182,8 @@ export class ConfigWriter {
     const path = `${name}.${extension}`
     const prefixes = prefixesOf(name)
     const fresh = prefixes.slice(0, -1).filter((folder) => !this.#folders.has(folder))
-    const twin = prefixes.find((prefix) => (this.#spellings.get(foldedName(prefix)) ?? prefix) !== prefix)
-    if (twin !== undefined) return `${twin} differs from another name only by case`
+    const caseCollision = prefixes.find((prefix) => (this.#spellings.get(foldedName(prefix)) ?? prefix) !== prefix)
+    if (caseCollision !== undefined) return `${caseCollision} differs from another name only by case`
     if (this.#configs.has(name)) return 'another config has this name'
     if (this.#entries + fresh.length + 1 > treeFilesMax) return full(`${treeFilesMax} files and folders`)
     if (this.#bytes + bytes.length > treeBytesMax) return full(`${treeBytesMax} bytes`)

@@ -24,18 +24,18 @@ export function contentOf(bytes: Uint8Array, extension: string): Content {
   // One line with `=` or `: ` is a URL, a token or a sentence far more often than a file.
   const isOneLine = !text.trim().includes('\n')
   for (const guess of guesses) {
-    const content = (!isOneLine || guess.extension === 'json') && guess.looks(text) && asFile(guess.extension, text)
+    const content = (!isOneLine || guess.extension === 'json') && guess.matches(text) && asFile(guess.extension, text)
     if (content && content.kind === 'file') return content
   }
   return plain(Buffer.from(bytes).toString())
 }
 
 /** The formats to try, in order. A format is parsed only if the text looks like it. */
-const guesses: readonly { readonly extension: string; looks(text: string): boolean }[] = [
-  { extension: 'json', looks: (text) => /^\s*[[{]/.test(text) },
-  { extension: 'toml', looks: (text) => /^[ \t]*\[[^\]\n]+\]\s*$/m.test(text) && /^[ \t]*[\w.-]+\s*=/m.test(text) },
-  { extension: 'properties', looks: isProperties },
-  { extension: 'yaml', looks: (text) => /^(?:---|[ \t]*-\s|[ \t]*[\w."'-]+[ \t]*:(?:\s|$))/m.test(text) },
+const guesses: readonly { readonly extension: string; matches(text: string): boolean }[] = [
+  { extension: 'json', matches: (text) => /^\s*[[{]/.test(text) },
+  { extension: 'toml', matches: (text) => /^[ \t]*\[[^\]\n]+\]\s*$/m.test(text) && /^[ \t]*[\w.-]+\s*=/m.test(text) },
+  { extension: 'properties', matches: isProperties },
+  { extension: 'yaml', matches: (text) => /^(?:---|[ \t]*-\s|[ \t]*[\w."'-]+[ \t]*:(?:\s|$))/m.test(text) },
 ]
 
 /**
@@ -54,9 +54,9 @@ function asFile(extension: string, text: string): Content {
   const nested = parseConfig(format, text)
   if (nested.value !== undefined) return { kind: 'file', extension }
   // Properties whose keys cannot be nested by their dots, such as `a` beside `a.b`, are read with flat keys.
-  const { value, remarks } = format === 'properties' ? parseConfig('properties-flat', text) : nested
+  const { value, issues } = format === 'properties' ? parseConfig('properties-flat', text) : nested
   if (value !== undefined) return { kind: 'file', extension, isFlat: true }
-  return { kind: 'unfit', reason: `no valid ${extension}: ${remarks[0]?.message ?? 'it cannot be read'}` }
+  return { kind: 'unfit', reason: `no valid ${extension}: ${issues[0]?.message ?? 'it cannot be read'}` }
 }
 
 /** Converts to a number or boolean only if JSON would write it the same way, so `1.10` and `007` stay strings. */

@@ -23,8 +23,8 @@ export const readFile = (folder: string, path: string): string =>
  * enter the new folders. Throws E_INVALID_ARGUMENT, also if a file of `created` exists.
  */
 export function writeFiles(folder: string, created: Files, replaced: Files = {}): void {
-  const inTheWay = Object.keys(created).find((path) => exists(folder, path))
-  if (inTheWay !== undefined) throw usageError(`${join(folder, inTheWay)} exists, so nothing was written: move it away`)
+  const existing = Object.keys(created).find((path) => exists(folder, path))
+  if (existing !== undefined) throw usageError(`${join(folder, existing)} exists, so nothing was written: move it away`)
   const files = Object.entries({ ...created, ...replaced }).map(([path, text]) => [join(folder, path), text] as const)
   const ending = `.${randomBytes(4).toString('hex')}`
   const drafts: string[] = []

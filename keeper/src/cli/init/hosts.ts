@@ -63,7 +63,7 @@ export const endpointsOf = (hosts: readonly Host[]): string =>
  */
 export function withHosts(known: readonly Host[], options: HostOptions): Host[] {
   const hosts = [...known]
-  const add = (duty: 'keeper' | 'agent', { name, address, port }: Entry, settings: Partial<Host>): void => {
+  const add = (kind: 'keeper' | 'agent', { name, address, port }: Entry, settings: Partial<Host>): void => {
     // An entry without a name matches by address. With a port it matches only a host that has no keeper yet.
     const same = (one: Host): boolean =>
       name === undefined ? one.address === address && (port === undefined || !one.keeper) : one.name === name
@@ -71,9 +71,9 @@ export function withHosts(known: readonly Host[], options: HostOptions): Host[] 
     // The name for a host that was given none: its address, and its port if it has one.
     const made = [address.replaceAll(':', '_'), ...(port === undefined ? [] : [port])].join('-')
     if (!before) return void hosts.push({ name: name ?? made, address, ...settings })
-    if (before[duty]) throw usageError(`--${duty}s: ${before.name} has its ${duty} already`)
+    if (before[kind]) throw usageError(`--${kind}s: ${before.name} has its ${kind} already`)
     if (before.address !== address)
-      throw usageError(`--${duty}s: ${before.name} is not at ${address}: choose another name`)
+      throw usageError(`--${kind}s: ${before.name} is not at ${address}: choose another name`)
     hosts[hosts.indexOf(before)] = { ...before, ...settings }
   }
   const aliases = listOf(options.alias)
@@ -97,8 +97,8 @@ export function checkHosts(hosts: readonly Host[]): void {
   if (hosts.length > limits.hostsMax) throw new KeeperError('E_TOO_MANY', `more than ${limits.hostsMax} hosts`)
   // Some file systems ignore the case of a folder's name.
   const taken = new Set([ADMIN])
-  const take = (what: string, trouble: string): void => {
-    if (taken.has(what.toLowerCase())) throw usageError(trouble)
+  const take = (what: string, message: string): void => {
+    if (taken.has(what.toLowerCase())) throw usageError(message)
     taken.add(what.toLowerCase())
   }
   for (const host of hosts) {

@@ -73,7 +73,7 @@ export function parseJaasUsers(source: string): Map<string, string> {
 export async function readJaasUsers(file: string): Promise<Map<string, string>> {
   try {
     const decoded = decodeSource(await readFile(file))
-    if ('remark' in decoded) throw new Error(decoded.remark.message)
+    if ('issue' in decoded) throw new Error(decoded.issue.message)
     return parseJaasUsers(decoded.text)
   } catch (thrown) {
     throw new KeeperError('E_INVALID_ARGUMENT', `--zookeeper-jaas-file ${file}: ${(thrown as Error).message}`)

@@ -1,12 +1,12 @@
+import { briefList } from '../../base/brief-list.js'
 import { ExitCode } from '../../base/errors.js'
-import { few } from '../../base/few.js'
 import type { Diagnostic } from '../../features/config/compile/types.js'
 import type { HeldName, Published, PublishResult, SourceOutcome } from '../../features/config/types.js'
 import type { LedgerEntry } from '../../session/types.js'
 import { type Output, paint } from './output.js'
 import { diagnosticLine, pathChange } from './published.js'
 
-/** The part of a running keeper that the narrator needs. */
+/** The part of a running keeper that `Narrator` needs. */
 export interface Narrated {
   readonly name: string
   readonly configDir?: string
@@ -170,4 +170,4 @@ function outcomeOf(output: Output, rows: readonly LedgerEntry[], elapsed: number
   return `${applied}${refusals.slice(0, namesShown).join('')}    ${current.length}/${rows.length}`
 }
 
-const shortList = (names: readonly string[]): string => few([...names].sort(), namesShown)
+const shortList = (names: readonly string[]): string => briefList([...names].sort(), namesShown)

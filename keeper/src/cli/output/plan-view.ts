@@ -23,7 +23,7 @@ export function printPlan(output: Output, { summary, configs }: Plan, what: stri
   output.line(headline(output, summary, configs, what))
   for (const config of configs) for (const line of configLines(output, config)) output.line(line)
   for (const planned of summary.rollouts) for (const line of plannedLines(output, planned)) output.line(line)
-  for (const line of [...obstacles(output, summary), ...unknownLines(output, summary)]) output.line(line)
+  for (const line of [...blockerLines(output, summary), ...unknownLines(output, summary)]) output.line(line)
 }
 
 function headline(
@@ -111,7 +111,7 @@ function affectedProcesses({ processes, instances, away, unknown }: PlannedOutco
   return `${counted(processes, 'process')}: ${some}${rest > 0 ? ` and ${rest} more` : ''}${notes.length > 0 ? ` (${notes.join(', ')})` : ''}`
 }
 
-function obstacles(output: Output, { holds, guards, refusals }: PlanSummary__Output): string[] {
+function blockerLines(output: Output, { holds, guards, refusals }: PlanSummary__Output): string[] {
   const now = Date.now()
   return [
     ...holds.map(

@@ -3,15 +3,15 @@
 import { limits } from '../../base/limits.js'
 import { oneLine } from '../../base/one-line.js'
 import { shellWord } from '../../base/safe-text.js'
-import type { PlainWords } from '../../model/problems/words.js'
+import type { PlainProblemText } from '../../model/problems/texts.js'
 import { instanceOf } from '../../model/process.js'
 import type { Problem, Suspect } from '../../model/records/problem.js'
 import { ago, type Output, paint } from './output.js'
 import { cut } from './published.js'
 
-export type WordedProblem = Problem & PlainWords
+export type DescribedProblem = Problem & PlainProblemText
 
-export function problemLines(output: Output, problems: readonly WordedProblem[], all: boolean): string[] {
+export function problemLines(output: Output, problems: readonly DescribedProblem[], all: boolean): string[] {
   const shown = all ? problems : problems.slice(0, limits.consoleProblemsMax)
   const more = problems.length - shown.length
   return [
@@ -20,7 +20,7 @@ export function problemLines(output: Output, problems: readonly WordedProblem[],
   ]
 }
 
-function linesOf(output: Output, problem: WordedProblem): string[] {
+function linesOf(output: Output, problem: DescribedProblem): string[] {
   const { kind, title, sinceMs, detail, suspects, undo, advice, command } = problem
   const since = sinceMs > 0 ? ` · since ${new Date(sinceMs).toISOString()} (${ago(sinceMs, Date.now())})` : ''
   const below = [

@@ -1,6 +1,6 @@
 import type { Diagnostic__Output, LedgerRow__Output, LedgerView__Output, PublishResult__Output } from '@keeper/proto'
+import { briefList } from '../../base/brief-list.js'
 import { ExitCode, errorKinds, isErrorCode } from '../../base/errors.js'
-import { few } from '../../base/few.js'
 import { oneLine } from '../../base/one-line.js'
 import { shownValue, visible } from '../../base/safe-text.js'
 import { deliverySummary } from './delivery.js'
@@ -42,7 +42,7 @@ export function pathChange(change: { pointer: string; beforeJson: string; afterJ
   // True if truncation would hide the difference.
   const isHidden = before !== after && cut(before) === cut(after)
   const items = isHidden ? changedItems(before, after) : []
-  if (items.length > 0) return `${pointer || '/'} ${few(items)}`
+  if (items.length > 0) return `${pointer || '/'} ${briefList(items)}`
   // The cut may split a surrogate pair, so a leading low surrogate is dropped.
   const shown = (text: string): string =>
     cut(isHidden ? `…${text.slice(same - 20).replace(/^[\udc00-\udfff]/, '')}` : text)

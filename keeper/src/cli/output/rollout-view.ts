@@ -1,7 +1,7 @@
 /** Prints the planned steps and the progress of rollouts. */
 
 import type { PlannedRollout__Output, RolloutView__Output } from '@keeper/proto'
-import { few } from '../../base/few.js'
+import { briefList } from '../../base/brief-list.js'
 import { oneLine } from '../../base/one-line.js'
 import { ago, type Output, paint } from './output.js'
 import { plain } from './plain.js'
@@ -23,7 +23,7 @@ export function stepsSummary({ steps, restarts, restartsAtOnce, estimateMs }: Pl
     .join(', ')
     .replace(/, (\d+)$/, ' and $1')
   return [
-    `${few(first?.instances ?? [])}${counts && `, then ${counts} more`}`,
+    `${briefList(first?.instances ?? [])}${counts && `, then ${counts} more`}`,
     ...(restarts > 0 ? [restarts === 1 ? '1 restart' : `${restarts} restarts, ${restartsAtOnce} at a time`] : []),
     ...(Number(estimateMs) > 0 ? [`about ${duration(Number(estimateMs))}`] : []),
   ].join(' · ')
@@ -79,7 +79,7 @@ export const rolloutLines = (output: Output, view: RolloutView__Output): string[
   ...(view.state === 'paused'
     ? [`  go on: keeper rollout resume ${view.role} · go back: keeper undo r${view.revision}`]
     : []),
-  ...view.waiting.map(({ id, names, author }) => `  waits behind it: ${id} ${few(names)}, by ${author}`),
+  ...view.waiting.map(({ id, names, author }) => `  waits behind it: ${id} ${briefList(names)}, by ${author}`),
 ]
 
 export function printRollouts(output: Output, views: readonly RolloutView__Output[]): void {

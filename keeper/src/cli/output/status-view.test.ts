@@ -1,7 +1,7 @@
 import type { StatusResponse__Output } from '@keeper/proto'
 import { expect, test } from 'vitest'
 import { problemsOfKeeper } from '../../model/problems/keeper.js'
-import { plainWords } from '../../model/problems/words.js'
+import { plainWords } from '../../model/problems/texts.js'
 import { createOutput } from './output.js'
 import { firstLines } from './status-view.js'
 

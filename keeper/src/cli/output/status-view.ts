@@ -8,10 +8,10 @@ import type {
   StatusResponse__Output,
   UsageResponse__Output,
 } from '@keeper/proto'
-import { few } from '../../base/few.js'
+import { briefList } from '../../base/brief-list.js'
 import { oneLine } from '../../base/one-line.js'
 import { ago, type Output, paint, table } from './output.js'
-import { problemLines, type WordedProblem } from './problem-view.js'
+import { type DescribedProblem, problemLines } from './problem-view.js'
 import { cut } from './published.js'
 import { rolloutLines } from './rollout-view.js'
 
@@ -35,7 +35,7 @@ export const statusLines = (
   output: Output,
   status: StatusResponse__Output,
   activity: Activity,
-  problems: readonly WordedProblem[],
+  problems: readonly DescribedProblem[],
   all: boolean,
 ): string[] => [
   ...firstLines(output, status, activity, problems, all),
@@ -48,7 +48,7 @@ export function firstLines(
   output: Output,
   status: StatusResponse__Output,
   activity: Activity = noActivity,
-  problems: readonly WordedProblem[] = [],
+  problems: readonly DescribedProblem[] = [],
   all = false,
 ): string[] {
   const rollouts = (state: string) =>
@@ -114,7 +114,7 @@ const zooKeeperLine = ({ sessions, nodes, bytes, zxid }: NonNullable<StatusRespo
 /** Sources with their problems. */
 function sourceLines(output: Output, status: StatusResponse__Output): string[] {
   const warn = (text: string) => paint(output, 'yellow', text)
-  const unowned = status.unowned.length > 0 ? [warn(`no source publishes: ${few(status.unowned)}`)] : []
+  const unowned = status.unowned.length > 0 ? [warn(`no source publishes: ${briefList(status.unowned)}`)] : []
   return [...status.sources.flatMap((source) => sourceLine(output, source)), ...unowned]
 }
 
@@ -126,8 +126,8 @@ function sourceLine(output: Output, source: SourceStatus__Output): string[] {
     source.lastError && paint(output, 'red', `  refused: ${source.lastError}`),
     source.waitsFor && `  stands by: ${source.waitsFor}`,
     source.pending && paint(output, 'yellow', `  parked: keeper pending ${source.pending}`),
-    source.held.length > 0 && paint(output, 'yellow', `  its change waits for a release: ${few(source.held)}`),
-    source.drift.length > 0 && `  live is not as it last published: ${few(source.drift)}`,
+    source.held.length > 0 && paint(output, 'yellow', `  its change waits for a release: ${briefList(source.held)}`),
+    source.drift.length > 0 && `  live is not as it last published: ${briefList(source.drift)}`,
   ]
   const head = `source ${source.source} · ${source.configs} configs${owns ? ` · owns ${owns}` : ''}${commit}${watches}`
   return [head, ...notes.filter((note) => typeof note === 'string' && note !== '').map(String)]

@@ -12,8 +12,8 @@ import {
   isWaiting,
   placeOf,
   type RankedFunction,
+  RELIABLE_SAMPLES_MIN,
   rankFunctions,
-  SAMPLES_ENOUGH,
   wholeOf,
 } from '../../base/profile/ranking.js'
 import type { Context } from '../client/context.js'
@@ -121,7 +121,7 @@ function pauseText({ pauseMs, pauseTotalMs, pauseUnknown }: AddedProfile): strin
 }
 
 const fewSamplesWarning = (samples: number): string =>
-  samples < SAMPLES_ENOUGH ? ' · too few samples to trust small shares' : ''
+  samples < RELIABLE_SAMPLES_MIN ? ' · too few samples to trust small shares' : ''
 
 const inlining =
   'V8 inlines hot functions, which may then count for their callers; node --no-turbo-inlining --no-use-osr keeps them apart.'

@@ -85,12 +85,12 @@ export class BesideKeeper {
       unanswered = 0
     })
     const pingTimer = setInterval(() => {
-      if (++unanswered > limits.runSilentLooksMax) {
+      if (++unanswered > limits.runMissedChecksMax) {
         const { file, logger } = this.#options
         logger.warn({ file }, `${file} is blocked: something in it never ends`)
         child.kill('SIGKILL')
       } else if (child.connected) child.send('alive?', () => {})
-    }, limits.runLookMs)
+    }, limits.runCheckMs)
     this.#timers = [pingTimer]
   }
 

@@ -4,8 +4,8 @@ import { createReadStream } from 'node:fs'
 import { mkdir, mkdtemp, readdir, rename, rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
+import { briefList } from '../../base/brief-list.js'
 import { ExitCode, KeeperError } from '../../base/errors.js'
-import { few } from '../../base/few.js'
 import { limits } from '../../base/limits.js'
 import { syncFolder } from '../../base/platform.js'
 import { expectFile } from '../../features/members/snapshots/restore.js'
@@ -92,7 +92,7 @@ async function closeAndWait(context: Context, { root, timeoutMs }: ExportOptions
   for (let polls = 0; ; polls++) {
     const { ephemerals } = await client.call('zookeeper', 'Inspect', { root })
     if (ephemerals.length === 0) return
-    const text = `live sessions hold ephemeral nodes on Keeper: ${few(ephemerals)}`
+    const text = `live sessions hold ephemeral nodes on Keeper: ${briefList(ephemerals)}`
     if (signal.aborted || performance.now() >= deadline) throw new KeeperError('E_TREE_IN_USE', text)
     if (polls === 0) output.error(`waiting up to ${timeoutMs / 1000} s: ${text}`)
     await sleep(POLL_MS)

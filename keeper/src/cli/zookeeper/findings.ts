@@ -1,7 +1,7 @@
 /** What an import or export would lose, or what would not work after it. */
 
+import { briefList } from '../../base/brief-list.js'
 import { type ErrorCode, KeeperError } from '../../base/errors.js'
-import { few } from '../../base/few.js'
 import { visible } from '../../base/safe-text.js'
 import type { Output } from '../output/output.js'
 
@@ -84,7 +84,7 @@ export const findingsOf = (found: Partial<Record<Finding['kind'], readonly strin
   })
 
 const lineOf = ({ kind, paths, text }: Finding): string =>
-  visible(kind === 'held' ? `${text} ${few(paths)}` : `${few(paths)}: ${text}`)
+  visible(kind === 'held' ? `${text} ${briefList(paths)}` : `${briefList(paths)}: ${text}`)
 
 /** One error for all refusals, with the code of the first. */
 export function refusalOf(findings: readonly Finding[]): KeeperError | undefined {

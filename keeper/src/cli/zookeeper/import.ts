@@ -2,8 +2,8 @@
 
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { InspectTreeResponse__Output as Inspected, TreeMove__Output } from '@keeper/proto'
+import { briefList } from '../../base/brief-list.js'
 import { asKeeperError, ExitCode, KeeperError } from '../../base/errors.js'
-import { few } from '../../base/few.js'
 import { limits } from '../../base/limits.js'
 import { listNodes } from '../../features/zookeeper/move/service.js'
 import { isValidPath } from '../../features/zookeeper/paths.js'
@@ -281,11 +281,12 @@ async function readUnused(setup: Setup, first: Copy): Promise<Copy> {
 
 function sessionsText(live: Copy['ephemerals']): string {
   const sessions = [...new Set(live.map(({ session }) => `0x${BigInt.asUintN(64, session).toString(16)}`))]
-  const paths = few(live.map(({ path }) => path))
-  return `the source has ephemeral nodes of ${counted(sessions.length, 'live session')} (${few(sessions)}): ${paths}`
+  const paths = briefList(live.map(({ path }) => path))
+  return `the source has ephemeral nodes of ${counted(sessions.length, 'live session')} (${briefList(sessions)}): ${paths}`
 }
 
 async function expectUnchanged({ source }: Setup, copy: Copy): Promise<void> {
   const changed = await source.changedSince(copy)
-  if (changed.length > 0) throw new KeeperError('E_TREE_IN_USE', `the source changed during the move: ${few(changed)}`)
+  if (changed.length > 0)
+    throw new KeeperError('E_TREE_IN_USE', `the source changed during the move: ${briefList(changed)}`)
 }

@@ -113,7 +113,7 @@ function* sizedBatches<Item>(items: readonly Item[], sizeOf: (item: Item) => num
   let size = 0
   for (const item of items) {
     size += sizeOf(item)
-    if (batch.push(item) < limits.zkStepNodes && size < limits.zkTurnBytes) continue
+    if (batch.push(item) < limits.zkStepNodes && size < limits.zkSliceBytes) continue
     yield batch
     batch = []
     size = 0

@@ -5,7 +5,7 @@ import { isPortPrincipal } from '../../model/port-principals.js'
 import { readOlderMembers } from '../../model/read.js'
 import { ACCESS_CONFIG, type AccessLine, type Permission, principalOf } from '../../model/records/access.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
-import type { Gate, Rights } from '../../session/rights.js'
+import { ALL_NAMES, type Gate, type Rights } from '../../session/rights.js'
 import type { StoreReader } from '../../store/types.js'
 import { requireAudiences } from './audiences.js'
 import { type Effect, effectOf } from './effects.js'
@@ -31,8 +31,8 @@ export interface ChangeContext {
 /** Implements `CheckChange`. */
 export function checkChange(context: ChangeContext, change: Change): string[] {
   const { rights, records, namespace, waitedFor } = change
-  // An administrator, who has `all` on all names (''), needs no further check. Nor do the keeper's own changes.
-  if (rights && !rights.may('all', '')) requireRights(context, rights, change)
+  // An administrator, who has `all` on all names, needs no further check. Nor do the keeper's own changes.
+  if (rights && !rights.may('all', ALL_NAMES)) requireRights(context, rights, change)
   if (waitedFor) recheckSecrets(context, waitedFor, change)
   const file = records.find(({ name, removed }) => name === ACCESS_CONFIG && !removed)
   if (!file) return []
@@ -68,7 +68,7 @@ function requireRights({ store, gate }: ChangeContext, rights: Rights, change: C
 
 /** Whether the client has the permission on at least one name. A client without it may still review a plan. */
 const mayAct = (rights: Rights, permission: Permission): boolean =>
-  rights.mayBelow(permission, '') || (permission === 'publish' && rights.mayBelow('deploy', ''))
+  rights.mayBelow(permission, ALL_NAMES) || (permission === 'publish' && rights.mayBelow('deploy', ALL_NAMES))
 
 function requireEffect(rights: Rights, permission: Permission, { names, anyOf, or, what }: Effect): void {
   // A plan needs only `read`, and a client that may publish a name may also plan it.

@@ -40,7 +40,7 @@ export interface AccessFeature extends Feature {
   /** Warnings for `keeper status`. Each is also logged once. */
   warnings(): readonly string[]
   /** Returns warnings about parts of the live access file that have no effect. */
-  doubts(): readonly string[]
+  fileWarnings(): readonly string[]
   /** Creates a token for a process that this keeper starts, `cluster/role/instance`. It is valid once committed. */
   credentialFor(process: string): string
 }
@@ -88,13 +88,13 @@ export function accessFeature(
           const entries = refusals.takeEntries()
           // The refusals are also logged, so their timeline entries may be lost if the store is full or has no quorum.
           if (entries.length > 0) await transact(platform, bySystem, (tx) => tx.note(...entries)).catch(() => {})
-          return limits.accessLookMs
+          return limits.accessCheckMs
         },
       }
     },
   }
   // Separate from `storing`, because tokens also expire while a write waits for a quorum.
-  const polling = every('access', limits.accessLookMs, () => {
+  const polling = every('access', limits.accessCheckMs, () => {
     for (const message of warnings()) warn({ message })
     refusals.summarise()
     try {
@@ -133,7 +133,7 @@ export function accessFeature(
       return file && linesOf(blob(file.variants[0]?.hash ?? ''))
     },
     warnings,
-    doubts: () => gate.doubts,
+    fileWarnings: () => gate.fileWarnings,
     credentialFor(process) {
       const token = newToken()
       unstored.set(process, tokenHash(token))

@@ -8,7 +8,7 @@ import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { Listeners } from '../../base/listeners.js'
 import { type Certificates, certificateRejection, NONE_SHOWN } from '../../base/tls.js'
-import { doubtsOf } from '../../model/access-doubts.js'
+import { accessWarningsOf } from '../../model/access-warnings.js'
 import { readRecord, readRecords } from '../../model/read.js'
 import { ACCESS_CONFIG, type AccessLine, tokenHash } from '../../model/records/access.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
@@ -40,7 +40,7 @@ const NOT_VALID = 'the token is not valid: it is unknown, revoked or has ended'
 export class AccessGate implements Gate, Authority {
   generation = 0
   /** Warnings about parts of the access file that have no effect. */
-  doubts: readonly string[] = []
+  fileWarnings: readonly string[] = []
   readonly #options: GateOptions
   readonly #listeners = new Listeners<[]>()
   readonly #anonymous = new Client([ANONYMOUS], this, () => (this.isEnforced ? unauthenticated(NO_PROOF) : everything))
@@ -90,9 +90,9 @@ export class AccessGate implements Gate, Authority {
     return this.#listeners.add(listener)
   }
 
-  /** Call every `accessLookMs`. Detects expiries and new revocation lists. Throws for a bad revocation list. */
+  /** Call every `accessCheckMs`. Detects expiries and new revocation lists. Throws for a bad revocation list. */
   refresh(): void {
-    if (++this.#refreshCount % Math.ceil(1_000 / limits.accessLookMs) === 0) this.#wrongTokens.clear()
+    if (++this.#refreshCount % Math.ceil(1_000 / limits.accessCheckMs) === 0) this.#wrongTokens.clear()
     if (this.#options.clock.wall() >= this.#nextExpiryMs) this.#changed()
     if (this.#options.revocations?.refresh()) this.#changed()
   }
@@ -268,7 +268,9 @@ export class AccessGate implements Gate, Authority {
     const record = readRecord(this.store, DEFAULT_NAMESPACE, 'config', ACCESS_CONFIG)?.record
     this.#lines = record && !record.removed ? linesOf(this.store.blob(record.variants[0]?.hash ?? '')) : undefined
     this.#isReserved = reservedBy(this.#lines ?? [])
-    this.doubts = doubtsOf(this.#lines ?? []).map(({ line, message }) => `line ${line + 1} of the list: ${message}`)
+    this.fileWarnings = accessWarningsOf(this.#lines ?? []).map(
+      ({ line, message }) => `line ${line + 1} of the list: ${message}`,
+    )
     this.#grants.clear()
     this.#changed()
   }

@@ -2,6 +2,7 @@
 
 import { limits } from '../../base/limits.js'
 import { type AccessLine, fits } from '../../model/records/access.js'
+import { ALL_NAMES } from '../../session/rights.js'
 import type { AccessGate } from './gate.js'
 import { Grants, hostOf, linesOf } from './policy.js'
 import type { HostRights, HostRule } from './types.js'
@@ -58,8 +59,9 @@ export function hostRule(gate: AccessGate): HostRule {
       known = { generation, hosts: new Map() }
     const key = JSON.stringify([host, principals])
     const rights =
-      // The host of an administrator, who has `all` on all names (''), may run every role.
-      known.hosts.get(key) ?? (gate.rightsOf(principals).may('all', '') ? unlimited : rightsBy(lines, host, principals))
+      // The host of an administrator, who has `all` on all names, may run every role.
+      known.hosts.get(key) ??
+      (gate.rightsOf(principals).may('all', ALL_NAMES) ? unlimited : rightsBy(lines, host, principals))
     known.hosts.set(key, rights)
     return rights
   }

@@ -7,7 +7,7 @@ import { readRecord } from '../../model/read.js'
 import type { Permission } from '../../model/records/access.js'
 import { labelText, parseSelector, selectPaths } from '../../model/selector.js'
 import { id64 } from '../../session/grpc/calls.js'
-import type { Rights } from '../../session/rights.js'
+import { ALL_NAMES, type Rights } from '../../session/rights.js'
 import type { StoreReader } from '../../store/types.js'
 import type { SourceUse } from './sources.js'
 
@@ -25,9 +25,9 @@ export interface Rule {
   /** The client needs at least one of these permissions, on at least one name. */
   readonly needs: readonly [Permission, ...Permission[]] | 'nothing'
   /** Throws unless the client has the permission on the names of the request. It runs before anything is looked up. */
-  readonly check?: (request: never, asker: Requester) => void
+  readonly check?: (request: never, requester: Requester) => void
   /** Returns replacements for the response's fields, without the names that the client may not read. */
-  readonly show?: (response: never, asker: Requester) => object
+  readonly show?: (response: never, requester: Requester) => object
 }
 
 type Labels = Readonly<Record<string, string>>
@@ -47,31 +47,31 @@ export function lacks(
  * Requires the permission on every process that the target (an instance or labels) matches and the client may see.
  * A target without any match gets the same refusal as one that matches only hidden processes.
  */
-export function requireTarget(asker: Requester, permission: Permission, target: string | Labels): void {
-  // The name '' means all names.
-  if (asker.may(permission, '')) return
+export function requireTarget(requester: Requester, permission: Permission, target: string | Labels): void {
+  if (requester.may(permission, ALL_NAMES)) return
   const named = typeof target === 'string' ? parseSelector(target).path : undefined
-  const isSeen = (path: string): boolean => asker.may('read', path) || asker.may(permission, path)
-  const paths = named ? [named] : selectPaths(asker.store, target).filter(isSeen)
-  if (paths.length === 0 || !paths.every((path) => asker.may(permission, path)))
-    throw lacks(asker, permission, typeof target === 'string' ? target : labelText(target))
+  const isSeen = (path: string): boolean => requester.may('read', path) || requester.may(permission, path)
+  const paths = named ? [named] : selectPaths(requester.store, target).filter(isSeen)
+  if (paths.length === 0 || !paths.every((path) => requester.may(permission, path)))
+    throw lacks(requester, permission, typeof target === 'string' ? target : labelText(target))
 }
 
 /** A client with any of these permissions on `secret:NAME` sees that secret in listings. */
 export const secretPermissions = ['read', 'publish', 'write'] as const
 
-export function requireSomeSecret(_request: unknown, asker: Requester): void {
-  if (!secretPermissions.some((one) => asker.mayBelow(one, 'secret:'))) throw lacks(asker, 'read', 'any secret:NAME')
+export function requireSomeSecret(_request: unknown, requester: Requester): void {
+  if (!secretPermissions.some((one) => requester.mayBelow(one, 'secret:')))
+    throw lacks(requester, 'read', 'any secret:NAME')
 }
 
-export function requireJoin({ cluster = '', role = '', instance = '' }: Labels, asker: Requester): void {
-  if (cluster === '_keeper' && role === 'agent') asker.require('agent', instance)
-  else if (!mayJoin({ cluster, role, instance }, asker)) throw lacks(asker, 'join', `${cluster}/${role}`)
+export function requireJoin({ cluster = '', role = '', instance = '' }: Labels, requester: Requester): void {
+  if (cluster === '_keeper' && role === 'agent') requester.require('agent', instance)
+  else if (!mayJoin({ cluster, role, instance }, requester)) throw lacks(requester, 'join', `${cluster}/${role}`)
 }
 
 /** Whether the client may join as this process. A slash in the cluster or role could imitate another path. */
-export const mayJoin = ({ cluster = '', role = '', instance = '' }: Labels, asker: Requester): boolean =>
-  !`${cluster}${role}`.includes('/') && asker.may('join', `${cluster}/${role}/${instance}`)
+export const mayJoin = ({ cluster = '', role = '', instance = '' }: Labels, requester: Requester): boolean =>
+  !`${cluster}${role}`.includes('/') && requester.may('join', `${cluster}/${role}/${instance}`)
 
 /** A config, and the labels of the process that asks for it. */
 export interface ConfigRequest {
@@ -81,12 +81,12 @@ export interface ConfigRequest {
 }
 
 /** Throws unless a process may get the config. The error does not reveal whether a foreign config exists. */
-export function requireAudience({ namespace, name, labels }: ConfigRequest, asker: Requester): void {
+export function requireAudience({ namespace, name, labels }: ConfigRequest, requester: Requester): void {
   const [cluster, role] = name.split('/')
   // A process may always ask for the configs of its own role, and for those in its cluster's `common`.
   if (cluster === labels.cluster && (role === labels.role || role === 'common')) return
-  const config = readRecord(asker.store, namespace, 'config', name)?.record
-  if (!config || !inAudience(config.audience, labels)) asker.require('read', name)
+  const config = readRecord(requester.store, namespace, 'config', name)?.record
+  if (!config || !inAudience(config.audience, labels)) requester.require('read', name)
 }
 
 export interface Keys {
@@ -106,41 +106,45 @@ export function nameOfKeys({ key, rangeEnd }: Keys): string {
 
 const SLASH = 0x2f
 
-export const requireRead = (keys: Keys, asker: Requester): void => asker.require('read', nameOfKeys(keys))
+export const requireRead = (keys: Keys, requester: Requester): void => requester.require('read', nameOfKeys(keys))
 
 /** Checks the compares and both branches of a transaction, whichever branch will run. */
-export function requireTxn({ compares, success, failure }: TxnRequest__Output, asker: Requester): void {
-  for (const compare of compares) requireRead(compare, asker)
-  for (const operation of success) requireOperation(operation, asker)
-  for (const operation of failure) requireOperation(operation, asker)
+export function requireTxn({ compares, success, failure }: TxnRequest__Output, requester: Requester): void {
+  for (const compare of compares) requireRead(compare, requester)
+  for (const operation of success) requireOperation(operation, requester)
+  for (const operation of failure) requireOperation(operation, requester)
 }
 
-function requireOperation({ range, put, delete: deletion }: Operation__Output, asker: Requester): void {
-  if (range) requireRead(range, asker)
+function requireOperation({ range, put, delete: deletion }: Operation__Output, requester: Requester): void {
+  if (range) requireRead(range, requester)
   for (const write of [put, deletion]) {
-    if (write) asker.require('write', nameOfKeys(write))
-    if (write?.prevKv) requireRead(write, asker)
+    if (write) requester.require('write', nameOfKeys(write))
+    if (write?.prevKv) requireRead(write, requester)
   }
   // The lease's owner could not renew it with another client's key attached, so check the lease's existing keys.
   // One key suffices, because every put is checked in this way.
-  if (put?.lease && put.lease !== '0') requireLeaseKeys(put.lease, asker, 1)
+  if (put?.lease && put.lease !== '0') requireLeaseKeys(put.lease, requester, 1)
 }
 
 /** A lease decides how long its keys live, so a client that renews or revokes it must be allowed to write them. */
-export const requireLease = ({ id }: { readonly id: string }, asker: Requester): void => requireLeaseKeys(id, asker)
+export const requireLease = ({ id }: { readonly id: string }, requester: Requester): void =>
+  requireLeaseKeys(id, requester)
 
-function requireLeaseKeys(id: string, asker: Requester, count?: number): void {
-  if (asker.may('write', 'kv:')) return
-  const keys = asker.store.leaseKeys('user', id64('id', id), count)
-  if (!asker.maySome('write') || !keys.every((key) => asker.may('write', nameOfKeys({ key: Buffer.from(key) }))))
-    throw lacks(asker, 'write', 'the keys of this lease')
+function requireLeaseKeys(id: string, requester: Requester, count?: number): void {
+  if (requester.may('write', 'kv:')) return
+  const keys = requester.store.leaseKeys('user', id64('id', id), count)
+  if (
+    !requester.maySome('write') ||
+    !keys.every((key) => requester.may('write', nameOfKeys({ key: Buffer.from(key) })))
+  )
+    throw lacks(requester, 'write', 'the keys of this lease')
 }
 
 /** Checks a request on the session stream. A third-party client may set several bodies, so each is checked. */
-export function requireRequest(request: Request__Output, asker: Requester): void {
-  if (request.txn) requireTxn(request.txn, asker)
-  if (request.range) requireRead(request.range, asker)
-  if (request.leaseGrant && !asker.maySome('write')) throw lacks(asker, 'write')
-  if (request.leaseRevoke) requireLease(request.leaseRevoke, asker)
-  if (request.leaseKeepAlive) requireLease(request.leaseKeepAlive, asker)
+export function requireRequest(request: Request__Output, requester: Requester): void {
+  if (request.txn) requireTxn(request.txn, requester)
+  if (request.range) requireRead(request.range, requester)
+  if (request.leaseGrant && !requester.maySome('write')) throw lacks(requester, 'write')
+  if (request.leaseRevoke) requireLease(request.leaseRevoke, requester)
+  if (request.leaseKeepAlive) requireLease(request.leaseKeepAlive, requester)
 }

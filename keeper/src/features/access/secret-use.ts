@@ -9,7 +9,7 @@ import type { ConfigRecord } from '../../model/records/config.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import { secretUses } from '../../model/secret-uses.js'
 import { isOwnFile } from '../../model/sources.js'
-import type { Rights } from '../../session/rights.js'
+import { ALL_NAMES, type Rights } from '../../session/rights.js'
 import type { StoreReader } from '../../store/types.js'
 import { Grants, reservedBy } from './policy.js'
 import { lacks } from './rules.js'
@@ -21,8 +21,8 @@ export function requireSecrets(
   permission: Permission,
   { records, namespace }: { readonly records: readonly ConfigRecord[]; readonly namespace: string },
 ): void {
-  // A client with the permission on all names ('') may use every secret.
-  if (rights.may(permission, '')) return
+  // A client with the permission on all names may use every secret.
+  if (rights.may(permission, ALL_NAMES)) return
   let users: ReadonlyMap<string, readonly string[]> | undefined
   const mayOn = (name: string): boolean => rights.may(permission, name) || rights.may('publish', name)
   for (const { name: config, secrets = [] } of records)

@@ -40,31 +40,31 @@ export const isOfSource = (name: string): boolean => name.startsWith(SOURCE) || 
  * Implements `Rights.may` for names that pass `isOfSource`. If several namespaces have the name, the client needs the
  * permission in all of them.
  */
-export function mayOnSource(asker: SourceRequester, grants: Grants, permission: Permission, name: string): boolean {
+export function mayOnSource(requester: SourceRequester, grants: Grants, permission: Permission, name: string): boolean {
   // A permission on all names ('') covers every source.
   if (grants.lineFor(permission, '')) return true
   const named = name.startsWith(SOURCE) ? name.slice(SOURCE.length) : qualifierOf(name)
-  if (named !== undefined) return mayOnWholeSource(asker, grants, permission, named)
+  if (named !== undefined) return mayOnWholeSource(requester, grants, permission, named)
   // `on: [_shared/]` covers only names without a source qualifier.
   if (byLine(grants, permission, name)) return true
-  const sources = catalogOf(asker.store).sourcesOf(name)
-  return sources.length > 0 && sources.every((source) => mayOnWholeSource(asker, grants, permission, source))
+  const sources = catalogOf(requester.store).sourcesOf(name)
+  return sources.length > 0 && sources.every((source) => mayOnWholeSource(requester, grants, permission, source))
 }
 
 /** The `source:NAME` that the client lacks for this use; undefined if it lacks none. */
-export function forbiddenSource(asker: SourceRequester, grants: Grants, use: SourceUse): string | undefined {
+export function forbiddenSource(requester: SourceRequester, grants: Grants, use: SourceUse): string | undefined {
   const { namespace, source, names, takeover, permission } = use
-  const catalog = catalogOf(asker.store)
+  const catalog = catalogOf(requester.store)
   const takenPrefixes = takeover ? new Set(names.flatMap((name) => (isOwnFile(name) ? [] : prefixOf(name)))) : []
   // This source, and each source that loses a prefix to it, need `source:NAME` if an access line names them.
   const named = [source, ...[...takenPrefixes].flatMap((prefix) => catalog.ownerOf(namespace, prefix) ?? [])]
     .map((one) => `${SOURCE}${one}`)
-    .filter((name) => asker.isReserved(name))
+    .filter((name) => requester.isReserved(name))
   const permissions: Permission[] = permission === 'read' ? ['read', 'publish', 'deploy'] : ['publish', 'deploy']
   const lacked = named.find((name) => !permissions.some((one) => grants.lineFor(one, name)))
   // If an access line names this source, that check is final. Otherwise the permissions on its configs decide.
-  if (lacked !== undefined || asker.isReserved(`${SOURCE}${source}`)) return lacked
-  return permissions.some((one) => mayPublishAs(asker, grants, one, use)) ? undefined : `${SOURCE}${source}`
+  if (lacked !== undefined || requester.isReserved(`${SOURCE}${source}`)) return lacked
+  return permissions.some((one) => mayPublishAs(requester, grants, one, use)) ? undefined : `${SOURCE}${source}`
 }
 
 /** The name of the live settings in the source of a config. */
@@ -75,24 +75,24 @@ export function settingsFor(store: StoreReader, namespace: string, config: strin
 }
 
 /** Whether the client has the permission on the whole source, which includes the source's own files. */
-function mayOnWholeSource(asker: SourceRequester, grants: Grants, permission: Permission, source: string): boolean {
-  if (asker.isReserved(`${SOURCE}${source}`)) return grants.lineFor(permission, `${SOURCE}${source}`) !== undefined
-  const catalog = catalogOf(asker.store)
+function mayOnWholeSource(requester: SourceRequester, grants: Grants, permission: Permission, source: string): boolean {
+  if (requester.isReserved(`${SOURCE}${source}`)) return grants.lineFor(permission, `${SOURCE}${source}`) !== undefined
+  const catalog = catalogOf(requester.store)
   const found = catalog.contentsOf(source)
   const filled = found.filter(hasFiles)
   // A source without any file is free, like one that has never published.
   if (filled.length === 0 && !catalog.hasOwnFiles(source))
-    return permission === 'publish' && mayCreateSource(asker, grants, permission, source)
+    return permission === 'publish' && mayCreateSource(requester, grants, permission, source)
   const deciding = filled.length > 0 ? filled : found
-  return deciding.length > 0 && deciding.every((content) => content.isAllFor(asker, grants, permission))
+  return deciding.length > 0 && deciding.every((content) => content.isAllFor(requester, grants, permission))
 }
 
 const hasFiles = ({ prefixes }: Content): boolean => prefixes.size > 0
 
 /** Whether the client may use the source. Teams may share a repository, so a permission on one config suffices. */
-function mayPublishAs(asker: SourceRequester, grants: Grants, permission: Permission, use: SourceUse): boolean {
+function mayPublishAs(requester: SourceRequester, grants: Grants, permission: Permission, use: SourceUse): boolean {
   if (grants.lineFor(permission, '')) return true
-  const catalog = catalogOf(asker.store)
+  const catalog = catalogOf(requester.store)
   const all = catalog.contentsOf(use.source)
   const here = all.find(({ namespace }) => namespace === use.namespace)
   const isPermitted = (name: string): boolean => covers(grants, permission, name)
@@ -103,14 +103,14 @@ function mayPublishAs(asker: SourceRequester, grants: Grants, permission: Permis
     return addsNothing && here.ownFiles.some((name) => qualifierOf(name) === undefined && isPermitted(name))
   }
   // Otherwise a new client could add configs, and so gain the source's own files or take them from their team.
-  if (catalog.hasOwnFiles(use.source)) return mayOnWholeSource(asker, grants, permission, use.source)
-  return mayCreateSource(asker, grants, permission, use.source)
+  if (catalog.hasOwnFiles(use.source)) return mayOnWholeSource(requester, grants, permission, use.source)
+  return mayCreateSource(requester, grants, permission, use.source)
 }
 
 /** Whether the client may create the source. Any name is allowed, except that of another team's cluster. */
-function mayCreateSource(asker: SourceRequester, grants: Grants, permission: Permission, source: string): boolean {
+function mayCreateSource(requester: SourceRequester, grants: Grants, permission: Permission, source: string): boolean {
   const cluster = `${source}/`
-  if (!asker.isReserved(cluster)) return grants.hasSome(permission)
+  if (!requester.isReserved(cluster)) return grants.hasSome(permission)
   return grants.names(permission).some((name) => name.startsWith(cluster) || cluster.startsWith(name))
 }
 

@@ -8,6 +8,7 @@ import type * as Wire from '@keeper/proto'
 import type { Plain } from '@keeper/proto'
 import type { Permission } from '../../model/records/access.js'
 import { labelsOfPath, parseSelector, selectPaths } from '../../model/selector.js'
+import { ALL_NAMES } from '../../session/rights.js'
 import {
   type ConfigRequest,
   mayJoin,
@@ -36,87 +37,89 @@ const joined: Rule = { needs: ['join', 'agent'] }
 /** Requires the permission on the name in a field of the request. */
 const on = (permission: Permission, field = 'name'): Rule => ({
   needs: [permission],
-  check: (request: Body, asker) => asker.require(permission, String(request[field])),
+  check: (request: Body, requester) => requester.require(permission, String(request[field])),
 })
 
 /** Requires the permission on all names, which only an access line without `on` grants. */
 const everywhere = (permission: Permission): Rule => ({
   needs: [permission],
-  check: (_request, asker) => asker.require(permission, ''),
+  check: (_request, requester) => requester.require(permission, ALL_NAMES),
 })
 
 /** Requires the permission on every process that the request's `target` matches. */
 const onTarget = (permission: Permission): Rule => ({
   needs: [permission],
-  check: ({ target }: { target: string }, asker) => requireTarget(asker, permission, target),
+  check: ({ target }: { target: string }, requester) => requireTarget(requester, permission, target),
 })
 
 /** Like `onTarget`, but the target may match only exited instances. The handler finds those and filters them. */
 const onEndedTarget = (permission: Permission): Rule => ({
   needs: [permission],
-  check({ target }: { target: string }, asker) {
-    const isSeen = (path: string): boolean => asker.may('read', path) || asker.may(permission, path)
-    if (parseSelector(target).path || selectPaths(asker.store, target).some(isSeen))
-      requireTarget(asker, permission, target)
+  check({ target }: { target: string }, requester) {
+    const isSeen = (path: string): boolean => requester.may('read', path) || requester.may(permission, path)
+    if (parseSelector(target).path || selectPaths(requester.store, target).some(isSeen))
+      requireTarget(requester, permission, target)
   },
 })
 
 /** Filters the response's array `list`: it keeps the rows whose `field` the client may read. */
 const listing = (list: string, field: string): Rule => ({
   needs: ['read'],
-  show: (response: Record<string, Record<string, string>[]>, asker) => ({
-    [list]: views.rowsBy(field, asker, response[list]),
+  show: (response: Record<string, Record<string, string>[]>, requester) => ({
+    [list]: views.rowsBy(field, requester, response[list]),
   }),
 })
 
 const config: Rule = {
   needs: ['read'],
-  check({ name, asInstance }: Wire.GetConfigRequest__Output, asker) {
-    asker.require('read', name)
-    if (asInstance !== '') requireTarget(asker, 'read', { instance: asInstance })
+  check({ name, asInstance }: Wire.GetConfigRequest__Output, requester) {
+    requester.require('read', name)
+    if (asInstance !== '') requireTarget(requester, 'read', { instance: asInstance })
   },
 }
 
 const ledger: Rule = {
   needs: ['read'],
   // An empty name asks for all configs, and `show` filters those.
-  check: ({ name }: Wire.LedgerRequest__Output, asker) => name === '' || asker.require('read', name),
+  check: ({ name }: Wire.LedgerRequest__Output, requester) => name === '' || requester.require('read', name),
   show: views.ledger,
 }
 
 const edit: Rule = {
   needs: ['publish', 'deploy'],
-  check: ({ header }: Wire.EditRequest__Output, asker) => header && asker.require('publish', header.name),
+  check: ({ header }: Wire.EditRequest__Output, requester) => header && requester.require('publish', header.name),
 }
 
 /** The rule for an apply or a plan. It requires `permission` on each config whose hold the request releases. */
 const releasing = (needs: Rule['needs'], permission: Permission): Rule => ({
   needs,
-  check({ header }: Wire.ApplyRequest__Output, asker) {
-    for (const name of header?.release ?? []) asker.require(permission, name)
+  check({ header }: Wire.ApplyRequest__Output, requester) {
+    for (const name of header?.release ?? []) requester.require(permission, name)
   },
 })
 
 /** Throws unless the client may read, publish or undo each name. */
-function requireKnown(names: readonly string[], asker: Requester): void {
-  for (const name of names) if (!asker.may('publish', name) && !asker.may('undo', name)) asker.require('read', name)
+function requireKnown(names: readonly string[], requester: Requester): void {
+  for (const name of names)
+    if (!requester.may('publish', name) && !requester.may('undo', name)) requester.require('read', name)
 }
 
 /** A client that may join as any process may discover every role. Other clients need `read` on the role. */
 const discovery = <Request>(roleOf: (request: Request) => string): Rule => ({
   needs: ['read', 'join'],
-  check: (request: Request, asker) => asker.maySome('join') || asker.require('read', roleOf(request)),
+  check: (request: Request, requester) => requester.maySome('join') || requester.require('read', roleOf(request)),
 })
 
 const lock: Rule = {
   needs: ['write'],
-  check: ({ name }: Plain.LockAcquire, asker) => asker.require('write', `kv:${name}`),
+  check: ({ name }: Plain.LockAcquire, requester) => requester.require('write', `kv:${name}`),
 }
 
 /** The rule for storing or removing a secret. */
 const storing: Rule = {
   needs: ['publish', 'write'],
-  check: ({ name }: Body, asker) => asker.may('write', `secret:${name}`) || asker.require('publish', `secret:${name}`),
+  check: ({ name }: Body, requester) =>
+    requester.may('write', `secret:${name}`) || requester.require('publish', `secret:${name}`),
 }
 
 export const table: Readonly<Record<string, Rule>> = {
@@ -137,20 +140,21 @@ export const table: Readonly<Record<string, Rule>> = {
   /** The configs of a directory that is applied or planned, changed or not. */
   compiled: {
     needs: ['read', 'publish', 'deploy'],
-    check({ names, takeover }: { names: readonly string[]; takeover: boolean }, asker) {
+    check({ names, takeover }: { names: readonly string[]; takeover: boolean }, requester) {
       for (const name of names) {
         // A takeover claims a whole prefix. Otherwise the directory may contain configs that the client may only read.
-        if (takeover) asker.require('publish', `${name.replace(/^_keeper\/roles\//, '').split('/')[0]}/`)
-        else if (!name.startsWith('_') && !asker.may('read', name)) asker.require('publish', name)
+        if (takeover) requester.require('publish', `${name.replace(/^_keeper\/roles\//, '').split('/')[0]}/`)
+        else if (!name.startsWith('_') && !requester.may('read', name)) requester.require('publish', name)
       }
     },
   },
   /** The source that a directory is applied or planned as. */
-  source: { needs: ['read', 'publish', 'deploy'], check: (use: SourceUse, asker) => asker.requireSource(use) },
+  source: { needs: ['read', 'publish', 'deploy'], check: (use: SourceUse, requester) => requester.requireSource(use) },
   'Changes.Follow': {
     needs: ['read', 'publish', 'deploy', 'undo'],
-    // A request without names needs the permission on all names ('').
-    check: ({ names }: Wire.FollowRequest__Output, asker) => requireKnown(names.length > 0 ? names : [''], asker),
+    // A request without names needs the permission on all names.
+    check: ({ names }: Wire.FollowRequest__Output, requester) =>
+      requireKnown(names.length > 0 ? names : [''], requester),
     show: views.followed,
   },
   'Changes.FindChangeSet': { needs: ['undo', 'read'] },
@@ -160,22 +164,22 @@ export const table: Readonly<Record<string, Rule>> = {
   'Changes.PlanRollback': on('read'),
   'Changes.GuardedRollback': {
     needs: ['undo', 'read'],
-    check: ({ rollback, dryRun }: Wire.GuardedRollbackRequest__Output, asker) =>
-      asker.require(dryRun ? 'read' : 'undo', rollback?.name ?? ''),
+    check: ({ rollback, dryRun }: Wire.GuardedRollbackRequest__Output, requester) =>
+      requester.require(dryRun ? 'read' : 'undo', rollback?.name ?? ''),
   },
   'Changes.Edit': edit,
   'Changes.GuardedEdit': edit,
   'Changes.Diff': on('read'),
   'Changes.Files': {
     needs: ['read'],
-    check({ names }: Wire.FilesRequest__Output, asker) {
-      for (const name of names) asker.require('read', name)
+    check({ names }: Wire.FilesRequest__Output, requester) {
+      for (const name of names) requester.require('read', name)
     },
   },
   'Changes.Explain': {
     ...config,
-    show: ({ values = [] }: Wire.ExplainResponse, asker) => ({
-      values: values.map((one) => views.explanation(one, asker)),
+    show: ({ values = [] }: Wire.ExplainResponse, requester) => ({
+      values: values.map((one) => views.explanation(one, requester)),
     }),
   },
   'Control.Pending': { needs: ['read'], show: views.pending },
@@ -213,16 +217,17 @@ export const table: Readonly<Record<string, Rule>> = {
   'Access.Check': {
     needs: ['read', 'publish', 'undo', 'approve', 'write', 'command', 'deploy', 'join', 'agent'],
     // A client may ask about itself. Only an administrator may ask about another principal.
-    check: ({ who }: Wire.CheckAccessRequest__Output, asker) => who === asker.principal || asker.require('all', ''),
+    check: ({ who }: Wire.CheckAccessRequest__Output, requester) =>
+      who === requester.principal || requester.require('all', ALL_NAMES),
   },
 
   'Kv.Range': { needs: ['read'], check: requireRead },
   'Kv.Watch': { needs: ['read'], check: requireRead },
   'Kv.Txn': {
     needs: ['write', 'read'],
-    check: ({ txn }: Wire.KvTxnRequest__Output, asker) => txn && requireTxn(txn, asker),
+    check: ({ txn }: Wire.KvTxnRequest__Output, requester) => txn && requireTxn(txn, requester),
   },
-  'Kv.Compact': { needs: ['write'], check: (_request, asker) => asker.require('write', 'kv:') },
+  'Kv.Compact': { needs: ['write'], check: (_request, requester) => requester.require('write', 'kv:') },
   'Kv.LeaseGrant': { needs: ['write'] },
   'Kv.LeaseRevoke': { needs: ['write'], check: requireLease },
   'Kv.LeaseKeepAlive': { needs: ['write'], check: requireLease },
@@ -252,7 +257,7 @@ export const table: Readonly<Record<string, Rule>> = {
   'Stacks.Exits': onEndedTarget('read'),
   'Stacks.Offer': {
     needs: ['join'],
-    check: ({ instance }: Wire.OfferStackRequest__Output, asker) => requireJoin(labelsOfPath(instance), asker),
+    check: ({ instance }: Wire.OfferStackRequest__Output, requester) => requireJoin(labelsOfPath(instance), requester),
   },
   'Telemetry.Usage': listing('processes', 'role'),
   'Telemetry.Series': on('read', 'instance'),
@@ -291,7 +296,7 @@ export const table: Readonly<Record<string, Rule>> = {
   'call discover.ask': joined,
   'call command.run': {
     needs: ['command'],
-    check: ({ target, labels }: Plain.CommandRun, asker) => requireTarget(asker, 'command', target ?? labels),
+    check: ({ target, labels }: Plain.CommandRun, requester) => requireTarget(requester, 'command', target ?? labels),
   },
   // Each event and strategy request is checked on delivery, so one forbidden handler does not block the others.
   'call handlers.serve': joined,
@@ -306,19 +311,19 @@ export const table: Readonly<Record<string, Rule>> = {
   'http /v1/configs/NAME': { needs: ['read', 'join'] },
   'http config': {
     needs: ['read', 'join'],
-    check(wanted: ConfigRequest & { instance: string }, asker) {
+    check(wanted: ConfigRequest & { instance: string }, requester) {
       // A process of a role gets the configs in whose audience it is. Any other client needs `read`.
-      if (mayJoin(wanted.labels, asker) && wanted.labels.role) return requireAudience(wanted, asker)
-      asker.require('read', wanted.name)
-      if (wanted.instance !== '') requireTarget(asker, 'read', { instance: wanted.instance })
+      if (mayJoin(wanted.labels, requester) && wanted.labels.role) return requireAudience(wanted, requester)
+      requester.require('read', wanted.name)
+      if (wanted.instance !== '') requireTarget(requester, 'read', { instance: wanted.instance })
     },
   },
   'http /v1/acks': { needs: ['join'] },
   'http ack': {
     needs: ['join'],
-    check(wanted: ConfigRequest, asker) {
-      requireJoin(wanted.labels, asker)
-      requireAudience(wanted, asker)
+    check(wanted: ConfigRequest, requester) {
+      requireJoin(wanted.labels, requester)
+      requireAudience(wanted, requester)
     },
   },
   // The console's data and actions are calls of the methods above.

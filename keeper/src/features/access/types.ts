@@ -28,7 +28,7 @@ export interface Change {
 export type CheckChange = (change: Change) => readonly string[]
 
 /** Collects warnings from other members. It is called for a change that has passed `CheckChange`. */
-export type SurveyChange = (change: Pick<Change, 'records' | 'blob'>) => Promise<readonly string[]>
+export type CollectChangeWarnings = (change: Pick<Change, 'records' | 'blob'>) => Promise<readonly string[]>
 
 /** What the access file says of one host. */
 export interface HostRights {

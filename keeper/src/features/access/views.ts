@@ -4,20 +4,21 @@ import type * as Wire from '@keeper/proto'
 import { readRecord } from '../../model/read.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import { roleFileName } from '../../model/role.js'
+import { ALL_NAMES } from '../../session/rights.js'
 import { type Requester, secretPermissions } from './rules.js'
 
-const readable = (asker: Requester, names: readonly string[] = []): string[] =>
-  names.filter((name) => asker.may('read', name))
+const readable = (requester: Requester, names: readonly string[] = []): string[] =>
+  names.filter((name) => requester.may('read', name))
 
 /** The rows whose `field` is a name that the client may read. */
 export const rowsBy = <Field extends string, Row extends { [Key in Field]?: string }>(
   field: Field,
-  asker: Requester,
+  requester: Requester,
   rows: readonly Row[] = [],
-): Row[] => rows.filter((row) => asker.may('read', row[field] ?? ''))
+): Row[] => rows.filter((row) => requester.may('read', row[field] ?? ''))
 
-export function ledger(view: Wire.LedgerView, asker: Requester): Wire.LedgerView {
-  const rows = rowsBy('name', asker, view.rows)
+export function ledger(view: Wire.LedgerView, requester: Requester): Wire.LedgerView {
+  const rows = rowsBy('name', requester, view.rows)
   return {
     rows,
     processes: rows.filter(({ standing }) => standing !== 'fenced').length,
@@ -28,101 +29,107 @@ export function ledger(view: Wire.LedgerView, asker: Requester): Wire.LedgerView
 }
 
 /** Hides each process's reason, which may quote its output, unless the client may read it or change its role file. */
-export function followed({ settling }: Wire.FollowView, asker: Requester): Wire.FollowView {
+export function followed({ settling }: Wire.FollowView, requester: Requester): Wire.FollowView {
   if (!settling) return {}
   const shown = (all: readonly Wire.UnsettledProcess[] = []): Wire.UnsettledProcess[] =>
     all.map((one) => {
       const file = roleFileName(one.role ?? '')
       const mayKnow =
-        asker.may('read', `${one.role}/${one.instance}`) || asker.may('publish', file) || asker.may('undo', file)
+        requester.may('read', `${one.role}/${one.instance}`) ||
+        requester.may('publish', file) ||
+        requester.may('undo', file)
       return mayKnow ? one : { ...one, reason: `the reason needs the permission read on ${one.role}` }
     })
   return { settling: { ...settling, unsettled: shown(settling.unsettled), skipped: shown(settling.skipped) } }
 }
 
-export function status(view: Wire.StatusResponse, asker: Requester): Wire.StatusResponse {
-  // A client that may read all names ('') sees everything.
-  if (asker.may('read', '')) return view
+export function status(view: Wire.StatusResponse, requester: Requester): Wire.StatusResponse {
+  // A client that may read all names sees everything.
+  if (requester.may('read', ALL_NAMES)) return view
   const parked = (view.parked ?? []).filter(({ name = '' }) => {
-    const changes = readRecord(asker.store, DEFAULT_NAMESPACE, 'pending', name)?.record.changes
-    return rowsBy('name', asker, changes).length > 0
+    const changes = readRecord(requester.store, DEFAULT_NAMESPACE, 'pending', name)?.record.changes
+    return rowsBy('name', requester, changes).length > 0
   })
   // The errors of a source may quote any of its files.
   const sources = (view.sources ?? []).filter(({ prefixes = [] }) => {
     const clusters = prefixes.filter(({ prefix }) => !prefix?.startsWith('_'))
-    return clusters.length > 0 && clusters.every(({ prefix }) => asker.may('read', `${prefix}/`))
+    return clusters.length > 0 && clusters.every(({ prefix }) => requester.may('read', `${prefix}/`))
   })
   return {
-    holds: readable(asker, view.holds),
-    held: rowsBy('name', asker, view.held),
-    stopped: rowsBy('name', asker, view.stopped),
-    unowned: readable(asker, view.unowned),
+    holds: readable(requester, view.holds),
+    held: rowsBy('name', requester, view.held),
+    stopped: rowsBy('name', requester, view.stopped),
+    unowned: readable(requester, view.unowned),
     pending: parked.length,
     parked,
-    sources: sources.map((one) => ({ ...one, held: readable(asker, one.held), drift: readable(asker, one.drift) })),
+    sources: sources.map((one) => ({
+      ...one,
+      held: readable(requester, one.held),
+      drift: readable(requester, one.drift),
+    })),
   }
 }
 
-export const instances = (view: Wire.InstancesResponse, asker: Requester): Wire.InstancesResponse => ({
+export const instances = (view: Wire.InstancesResponse, requester: Requester): Wire.InstancesResponse => ({
   instances: (view.instances ?? []).filter(({ identity }) =>
-    asker.may('read', `${identity?.cluster}/${identity?.role}`),
+    requester.may('read', `${identity?.cluster}/${identity?.role}`),
   ),
 })
 
-export const processes = (view: Wire.ProcessList, asker: Requester): Wire.ProcessList => ({
-  processes: (view.processes ?? []).filter(({ role, name }) => asker.may('read', `${role}/${name}`)),
+export const processes = (view: Wire.ProcessList, requester: Requester): Wire.ProcessList => ({
+  processes: (view.processes ?? []).filter(({ role, name }) => requester.may('read', `${role}/${name}`)),
 })
 
-const changeSet = (set: Wire.ChangeSetView, asker: Requester): Wire.ChangeSetView => ({
+const changeSet = (set: Wire.ChangeSetView, requester: Requester): Wire.ChangeSetView => ({
   ...set,
-  names: readable(asker, set.names),
-  removed: readable(asker, set.removed),
-  deltas: rowsBy('name', asker, set.deltas),
+  names: readable(requester, set.names),
+  removed: readable(requester, set.removed),
+  deltas: rowsBy('name', requester, set.deltas),
 })
 
-export const changeSets = ({ sets = [] }: Wire.ChangeSetsResponse, asker: Requester): Wire.ChangeSetsResponse => ({
-  sets: sets.map((set) => changeSet(set, asker)).filter(({ names, removed }) => names?.length || removed?.length),
+export const changeSets = ({ sets = [] }: Wire.ChangeSetsResponse, requester: Requester): Wire.ChangeSetsResponse => ({
+  sets: sets.map((set) => changeSet(set, requester)).filter(({ names, removed }) => names?.length || removed?.length),
 })
 
-export const pending = ({ sets = [] }: Wire.PendingResponse, asker: Requester): Wire.PendingResponse => ({
+export const pending = ({ sets = [] }: Wire.PendingResponse, requester: Requester): Wire.PendingResponse => ({
   sets: sets.flatMap((set) => {
-    const names = readable(asker, set.names)
+    const names = readable(requester, set.names)
     // `changes` counts all configs of the set. If some are hidden, so are the guards' messages, which may name them.
     if (names.length === set.changes) return [set]
     const guards = (set.guards ?? []).map(({ kind = '' }) => ({ kind, message: kind }))
     return names.length > 0
-      ? [{ ...set, names, guards, deltas: rowsBy('name', asker, set.deltas), lacksSecrets: [] }]
+      ? [{ ...set, names, guards, deltas: rowsBy('name', requester, set.deltas), lacksSecrets: [] }]
       : []
   }),
 })
 
-export const rollouts = (view: Wire.RolloutList, asker: Requester): Wire.RolloutList => ({
-  rollouts: rowsBy('role', asker, view.rollouts).map((one) => ({
+export const rollouts = (view: Wire.RolloutList, requester: Requester): Wire.RolloutList => ({
+  rollouts: rowsBy('role', requester, view.rollouts).map((one) => ({
     ...one,
-    names: readable(asker, one.names),
-    waiting: (one.waiting ?? []).map((set) => ({ ...set, names: readable(asker, set.names) })),
+    names: readable(requester, one.names),
+    waiting: (one.waiting ?? []).map((set) => ({ ...set, names: readable(requester, set.names) })),
   })),
 })
 
-export const commands = (view: Wire.CommandsResponse, asker: Requester): Wire.CommandsResponse => ({
-  served: rowsBy('role', asker, view.served),
+export const commands = (view: Wire.CommandsResponse, requester: Requester): Wire.CommandsResponse => ({
+  served: rowsBy('role', requester, view.served),
 })
 
-export const secret = ({ usedBy }: Pick<Wire.SecretSummary, 'usedBy'>, asker: Requester): { usedBy: string[] } => ({
-  usedBy: readable(asker, usedBy),
+export const secret = ({ usedBy }: Pick<Wire.SecretSummary, 'usedBy'>, requester: Requester): { usedBy: string[] } => ({
+  usedBy: readable(requester, usedBy),
 })
 
-export const secrets = (view: { secrets?: Wire.SecretSummary[] }, asker: Requester): typeof view => ({
+export const secrets = (view: { secrets?: Wire.SecretSummary[] }, requester: Requester): typeof view => ({
   secrets: (view.secrets ?? [])
-    .filter(({ name }) => secretPermissions.some((one) => asker.may(one, `secret:${name}`)))
-    .map((one) => ({ ...one, ...secret(one, asker) })),
+    .filter(({ name }) => secretPermissions.some((one) => requester.may(one, `secret:${name}`)))
+    .map((one) => ({ ...one, ...secret(one, requester) })),
 })
 
 /**
  * Hides the origin and the value of each referenced config that the client may not read. The value is hidden too,
  * because after a rollback it may differ from the copy in the referring config.
  */
-export const explanation = (one: Wire.Explanation, asker: Requester): Wire.Explanation =>
-  asker.may('read', one.name ?? '')
-    ? { ...one, refs: (one.refs ?? []).map((ref) => ({ ...ref, from: explanation(ref.from ?? {}, asker) })) }
+export const explanation = (one: Wire.Explanation, requester: Requester): Wire.Explanation =>
+  requester.may('read', one.name ?? '')
+    ? { ...one, refs: (one.refs ?? []).map((ref) => ({ ...ref, from: explanation(ref.from ?? {}, requester) })) }
     : { ...one, valueJson: '"(hidden)"', layers: [], refs: [] }

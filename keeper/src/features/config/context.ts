@@ -1,6 +1,6 @@
 import type { Unbridged } from '../../model/bridge.js'
 import type { SessionHub } from '../../session/hub/hub.js'
-import type { CheckChange, SurveyChange } from '../access/types.js'
+import type { CheckChange, CollectChangeWarnings } from '../access/types.js'
 import type { Platform } from '../feature.js'
 import type { TreeCompiler } from './compile/types.js'
 import type { Publisher } from './publish/publisher.js'
@@ -13,7 +13,7 @@ export interface ConfigContext extends Platform {
   readonly push: Pick<ConfigPush, 'cluster' | 'readers' | 'maskOf'>
   readonly publisher: Publisher
   readonly checkChange?: CheckChange | undefined
-  readonly surveyChange?: SurveyChange | undefined
+  readonly collectChangeWarnings?: CollectChangeWarnings | undefined
   /** The nodes of the ZooKeeper bridge that lack the value of one of these configs. */
   readonly unbridged?: ((namespace: string, names: readonly string[]) => Unbridged[]) | undefined
   readonly compiler: TreeCompiler

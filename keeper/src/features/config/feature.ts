@@ -10,10 +10,12 @@ import { labelsOfPath } from '../../model/selector.js'
 import { watchRecords } from '../../runtime/record-watch.js'
 import type { SessionHub } from '../../session/hub/hub.js'
 import type { Masking } from '../../session/wire/free-text.js'
-import type { CheckChange, SurveyChange } from '../access/types.js'
+import type { CheckChange, CollectChangeWarnings } from '../access/types.js'
 import type { ProcessSecrets } from '../deploy/types.js'
 import type { Feature, Platform } from '../feature.js'
 import type { ProblemSources } from '../problems/types.js'
+import { blobCollector } from './cleanup/blob-collector.js'
+import { Sweeper, type SweeperOptions } from './cleanup/sweeper.js'
 import { hereLabels } from './compile/overlays/audience.js'
 import { gitCommitOf } from './compile/source/git.js'
 import { watchTree } from './compile/source/watcher.js'
@@ -30,11 +32,9 @@ import { changeMetrics } from './service/change-metrics.js'
 import { changesService } from './service/changes-service.js'
 import { configsService } from './service/configs-service.js'
 import { controlService } from './service/control-service.js'
-import { standingOf } from './service/standing.js'
+import { ledgerStatusOf } from './service/ledger-status.js'
 import { configStatus } from './service/status.js'
 import type { ConfigStatus, Published, RolloutConfigs, SourceOutcome, SourceState } from './types.js'
-import { blobCollector } from './upkeep/blob-collector.js'
-import { Sweeper, type SweeperOptions } from './upkeep/sweeper.js'
 import { DirectorySource } from './watched-directory/directory-source.js'
 import { PublisherLease } from './watched-directory/publisher-lease.js'
 
@@ -46,7 +46,7 @@ export interface ConfigFeatureOptions extends WatchedOptions, Pick<SweeperOption
   readonly onRefused: NonNullable<ConfigPushOptions['onRefused']>
   readonly checkChange?: CheckChange | undefined
   /** Warnings about a change set that need an asynchronous check. */
-  readonly surveyChange?: SurveyChange | undefined
+  readonly collectChangeWarnings?: CollectChangeWarnings | undefined
   readonly unbridged?: ConfigContext['unbridged']
   readonly sealingKeys?: SealingKeys | undefined
   /** Labels that every process of this keeper cluster has, e.g. `env`. */
@@ -85,13 +85,13 @@ export function configFeature(platform: Platform, options: ConfigFeatureOptions)
   const compiler = new CompileWorker({ labels })
   // The watched directory has its own compiler, because an `apply` of other files would replace the cached results.
   const watchedCompiler = new CompileWorker({ labels, cacheFile: join(options.dataDir, 'compiled.cache') })
-  const { hub, sealingKeys, onRefused, refusedHere, checkChange, surveyChange } = options
+  const { hub, sealingKeys, onRefused, refusedHere, checkChange, collectChangeWarnings } = options
   const push = new ConfigPush({ ...platform, hub, onRefused, ...(sealingKeys && { sealingKeys }) })
   const publisher = new Publisher({
     ...platform,
     refusedHere,
     checkChange,
-    surveyChange,
+    collectChangeWarnings,
     onPublished: (one) => published.call(one),
     readers: () => push.cluster.readers(),
   })
@@ -103,7 +103,7 @@ export function configFeature(platform: Platform, options: ConfigFeatureOptions)
     publisher,
     compiler: options.compiler ?? compiler,
     checkChange,
-    surveyChange,
+    collectChangeWarnings,
     unbridged: options.unbridged,
     sources: () => (source ? [source.state()] : []),
   }
@@ -145,7 +145,8 @@ export function configFeature(platform: Platform, options: ConfigFeatureOptions)
     firstOutcome,
     watched: context.sources,
     forProblems: {
-      unapplied: () => Array.from(push.unapplied(), (one) => ({ ...one, standing: standingOf(one.row, new Set()) })),
+      unapplied: () =>
+        Array.from(push.unapplied(), (one) => ({ ...one, standing: ledgerStatusOf(one.row, new Set()) })),
       sessionsOf: (namespace, name) => push.sessionsOf(namespace, name),
       readerRows: (namespace, name) => push.readers.entries(namespace, name, new Set()),
       canUndo: undoCheck(platform.member.store),

@@ -2,7 +2,7 @@
 
 import type { StatusResponse } from '@keeper/proto'
 import type { KeeperError } from '../../base/errors.js'
-import type { Doomed } from '../../model/doomed.js'
+import type { PendingDeletes } from '../../model/pending-deletes.js'
 import type { Stored } from '../../model/read.js'
 import type {
   ChangeSetRecord,
@@ -54,7 +54,7 @@ export interface PublishView extends StagingView {
   /** The revisions of the oldest change set records beyond the retention limit, a few at a time. */
   surplusChangeSets(): readonly number[]
   /** Blobs about to be deleted: no change set may name them. */
-  doomed(): Doomed
+  pendingDeletes(): PendingDeletes
   /** See `StoreReader.blobPieces`. */
   blobPieces(hash: string): readonly BlobPiece[]
   hasBlob(hash: string): boolean

@@ -7,6 +7,7 @@ import { invalid } from '../../http/query.js'
 import { needed } from '../../model/needed-permission.js'
 import type { Permission } from '../../model/records/access.js'
 import { roleFileName } from '../../model/role.js'
+import { ALL_NAMES } from '../../session/rights.js'
 import { author, edit, planOf, scale } from './edits.js'
 import { stackOf } from './evidence.js'
 import { oneOf, required } from './query.js'
@@ -31,7 +32,7 @@ const on =
   async (context, target) => {
     const { rights } = context
     // The empty name stands for all names. An empty result means that the caller lacks no permission.
-    if (rights.may('all', '')) return {}
+    if (rights.may('all', ALL_NAMES)) return {}
     const name = (await namesOf(target, context)).find((one) => !permissions.some((may) => rights.may(may, one)))
     if (name === undefined) return {}
     const [permission, onName] = needed(permissions[0], name)
@@ -100,7 +101,7 @@ const profiling = (heap: boolean): Action => ({
 const switchingProfiles = (off: boolean): Action => ({
   needs: off ? ['reason'] : ['login', 'reason'],
   // The permission `command` on any one name is enough.
-  permits: on((_, { rights }) => (rights.mayBelow('command', '') ? [] : ['']), 'command'),
+  permits: on((_, { rights }) => (rights.mayBelow('command', ALL_NAMES) ? [] : ['']), 'command'),
   run: ({ client }, { reason }) => client.call('telemetry', 'SetProfiling', { off, author, reason }).then(accepted),
 })
 

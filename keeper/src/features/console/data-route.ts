@@ -142,7 +142,7 @@ export class DataRoute implements Route {
       // Overviews are cached, so the same object means that nothing has been read since.
       for (const seen = overview; overview === seen; overview = await this.#overview(exchange, view.depth)) {
         if (clock.monotonic() >= end) return emptyAnswer(304, headers)
-        await delay(clock, limits.consoleLookMs, signal)
+        await delay(clock, limits.consolePollMs, signal)
       }
     }
   }

@@ -13,7 +13,7 @@ const overview = ({ instances = [session], placements = [], health = { state: 'h
   overviewOf({
     members: [],
     unreachable: new Set(),
-    processes: joinProcesses({ sessions: instances, lives: [], usage: [], placements }).map((one) => ({
+    processes: joinProcesses({ sessions: instances, lifecycles: [], usage: [], placements }).map((one) => ({
       ...one,
       health,
     })),

@@ -12,6 +12,7 @@ import { countsOf, type Process, processesOf } from './processes.js'
 import { oneOf, pageOf, type Query, required } from './query.js'
 import type {
   ConfigProgress,
+  Halt,
   Health,
   KeeperRow,
   LedgerRow,
@@ -20,7 +21,6 @@ import type {
   ProcessRow,
   Rollout,
   RouteName,
-  Standstill,
   Summary,
 } from './types.js'
 
@@ -113,7 +113,7 @@ function problemList({ facts, problems }: Overview): LiveViews['problems'] {
   const { zookeeper } = facts.status
   return {
     problems: problems.slice(0, limits.consoleProblemsMax),
-    standstills: standstillsOf(facts).slice(0, limits.consoleProblemsMax),
+    standstills: haltsOf(facts).slice(0, limits.consoleProblemsMax),
     rollouts: facts.rollouts.filter(isInProgress),
     zookeeper: zookeeper && {
       sessions: zookeeper.sessions,
@@ -129,8 +129,8 @@ const keepersOf = ({ members, unreachable }: Facts): KeeperRow[] =>
   members.map(({ name, role, active }) => ({ name, role, active: active && !unreachable.has(name) }))
 
 /** Lists everything that a person or a guard has halted: pauses, parked change sets, stops, drains and holds. */
-function standstillsOf({ status, automation, fleet }: Facts): Standstill[] {
-  const of = (kind: Standstill['kind'], all: readonly Omit<HeldName__Output, 'action'>[]): Standstill[] =>
+function haltsOf({ status, automation, fleet }: Facts): Halt[] {
+  const of = (kind: Halt['kind'], all: readonly Omit<HeldName__Output, 'action'>[]): Halt[] =>
     all.map(({ name, author, reason, wallMs }) => ({ kind, name, author, reason, wallMs: Number(wallMs) }))
   const drained = (fleet?.hosts ?? [])
     .filter(({ drainedBy }) => drainedBy)
@@ -273,7 +273,7 @@ function oneConfig({ facts, problems }: Overview, query: Query<'config'>): LiveV
     problems: problems
       .filter(({ before, config }) => !config && before?.name === name)
       .slice(0, limits.consoleListedMax),
-    hold: standstillsOf(facts).find((one) => one.kind === 'held' && one.name === name),
+    hold: haltsOf(facts).find((one) => one.kind === 'held' && one.name === name),
     unfinished: unfinishedOf(facts),
   }
 }

@@ -45,7 +45,7 @@ const stateOf = ({ life, placement }: Reports): string =>
   life ? String(life.state).replace('LIFE_STATE_', '').toLowerCase() : (placement?.state ?? 'joined')
 
 /** Builds a test of whether any ledger row of a process has this status (`standing`). */
-const hasStanding =
+const hasLedgerStatus =
   (standing: string) =>
   ({ ledger }: Reports): boolean =>
     ledger.some((row) => row.standing === standing)
@@ -67,10 +67,10 @@ const conditions: readonly (readonly [condition: string, health: Health, applies
   ['away', 'wrong', ({ session }) => session && !session.connected],
   ['blocked', 'wrong', ({ session }) => Number(session?.silentMs) > 2 * limits.heartbeatIntervalMs],
   ['slow', 'wrong', ({ usage }) => usage?.slow],
-  ['failed', 'wrong', hasStanding('failed')],
-  ['rejected', 'wrong', hasStanding('rejected')],
+  ['failed', 'wrong', hasLedgerStatus('failed')],
+  ['rejected', 'wrong', hasLedgerStatus('rejected')],
   ['unknown', 'unknown', isIn('unknown')],
-  ['unknown', 'unknown', hasStanding('unknown')],
+  ['unknown', 'unknown', hasLedgerStatus('unknown')],
   ['unknown', 'unknown', ({ session, ledger }) => !session && ledger.some((row) => !row.connected)],
   ...besideHealth.map((kind) => [kind, 'wrong', ({ problem }: Reports) => problem === kind] as const),
   ...transitions.map((state) => [state, 'change', (reports: Reports) => stateOf(reports) === state] as const),

@@ -12,7 +12,7 @@ async function timesOfReadings(rows, revisionAt) {
     rowsOf: () => rows,
   })
   const read = async () => times.push(now)
-  for (; now < 600_000; now += limits.consoleLookMs)
+  for (; now < 600_000; now += limits.consolePollMs)
     await Promise.all([1, 2, 3, 4, 5].map(() => readings.get('all', read)))
   return times
 }

@@ -106,7 +106,7 @@ export interface Problem extends Listed {
 }
 
 /** Something that a person or a guard has halted. */
-export interface Standstill extends Authored {
+export interface Halt extends Authored {
   readonly kind: 'paused' | 'stopped' | 'held' | 'parked' | 'drained'
   readonly name: string
 }
@@ -219,7 +219,8 @@ export interface LiveViews {
   readonly problems: Omit<LiveViews['now'], 'counts' | 'keepers'>
   readonly now: {
     readonly problems: readonly Problem[]
-    readonly standstills: readonly Standstill[]
+    /** Everything that is paused, stopped, held, parked or drained. */
+    readonly standstills: readonly Halt[]
     readonly rollouts: readonly Rollout[]
     readonly zookeeper: { readonly sessions: number; readonly nodes: number; readonly bytes: number } | null
     readonly counts: Counts
@@ -252,7 +253,7 @@ export interface LiveViews {
     readonly exceptions: readonly LedgerRow[]
     /** The problems that a change of this config most likely caused, except those in `exceptions`. */
     readonly problems: readonly Problem[]
-    readonly hold: Standstill | undefined
+    readonly hold: Halt | undefined
     /** All configs that some process does not run yet. */
     readonly unfinished: readonly ConfigProgress[]
   }

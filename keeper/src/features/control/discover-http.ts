@@ -90,7 +90,7 @@ export class DiscoverHttp implements Route {
     const wanted = { ...this.#wanted(question.role), principal }
     const until = clock.monotonic() + question.waitMs
     for (;;) {
-      const seen = wanted.look()
+      const seen = wanted.current()
       const found = await this.#find(question)
       const etag = tagOf(found)
       // `known` has the ETags of `If-None-Match`, where `*` matches any list.
@@ -99,8 +99,8 @@ export class DiscoverHttp implements Route {
       const hasChanged = (version: Version) => version !== seen
       const leftMs = until - clock.monotonic()
       // The role may have changed while `#find` built the list.
-      const next = hasChanged(wanted.look())
-        ? wanted.look()
+      const next = hasChanged(wanted.current())
+        ? wanted.current()
         : await this.#polls.next(wanted, hasChanged, leftMs, response)
       // `next` is undefined if the wait ended without a change.
       if (next instanceof KeeperError) throw next
@@ -113,7 +113,7 @@ export class DiscoverHttp implements Route {
     const { member } = this.#platform
     return {
       key: role,
-      look: (): Version => {
+      current: (): Version => {
         const path = role.split('/')
         const records = [
           ...readRecords(member.store, DEFAULT_NAMESPACE, 'instance', ...path),

@@ -15,7 +15,7 @@ import { eventQueue } from './handlers/event-queue.js'
 import { Serving } from './handlers/serving.js'
 import { Strategies } from './handlers/strategies.js'
 import { SessionEnds } from './holders.js'
-import { LifecycleTracker } from './lives.js'
+import { LifecycleTracker } from './lifecycle-tracker.js'
 import { lockReaper } from './lock-reaper.js'
 import { Locks } from './locks.js'
 import { PresenceFeed } from './presence.js'
@@ -38,11 +38,11 @@ export function controlFeature(
   registry: Registry = noRegistry,
 ): ControlFeature {
   const { member, clock } = platform
-  const lives = new LifecycleTracker(platform)
-  const presence = new PresenceFeed(platform, lives, registry)
+  const lifecycles = new LifecycleTracker(platform)
+  const presence = new PresenceFeed(platform, lifecycles, registry)
   const ends = new SessionEnds(platform)
   const locks = new Locks(platform, ends)
-  const { delivery, ...commands } = connectCommands(platform, lives)
+  const { delivery, ...commands } = connectCommands(platform, lifecycles)
   const serving = new Serving(platform)
   const strategies = new Strategies(platform, serving)
   const discovery = new Discovery({ clock, presence, choose: (question) => strategies.choose(question) })
@@ -56,16 +56,16 @@ export function controlFeature(
   })
   /** Resolves when the process's state is committed, and each responsive member has pushed it to discovery clients. */
   const awaitHidden = async (): Promise<void> => {
-    await lives.written()
+    await lifecycles.written()
     await seen.all(member.store.revision('system'), limits.hiddenAskMs)
     await delay(clock, limits.hiddenGraceMs)
   }
   return {
-    errorsOf: (session) => lives.errorsOf(session),
-    provenAt: (session) => lives.provenAt(session),
+    errorsOf: (session) => lifecycles.errorsOf(session),
+    provenAt: (session) => lifecycles.provenAt(session),
     processes: (target) => processViews(context, target),
     controllers: [
-      ...[ends, lives, presence, presence.batches, serving, ...commands.controllers],
+      ...[ends, lifecycles, presence, presence.batches, serving, ...commands.controllers],
       ...[slotController(platform, ends), lockReaper(platform, ends), eventQueue(platform)],
     ],
     routes: [new DiscoverHttp(platform, find, registry)],
@@ -80,7 +80,7 @@ export function controlFeature(
     ],
     sessions: {
       frames: {
-        life: (session, { life }) => life && lives.onReport(session, life),
+        life: (session, { life }) => life && lifecycles.onReport(session, life),
         commandAcks: (session, { commandAcks }) => commandAcks && delivery.answered(session, commandAcks.acks),
         discover: (session, frame) => frame.discover && presence.follow(session, frame.discover),
       },
@@ -100,9 +100,9 @@ export function controlFeature(
         return { serves: Serves.control | Serves.receipts }
       },
       writable: (session) => presence.writable(session),
-      detached: (session) => lives.detached(session),
+      detached: (session) => lifecycles.detached(session),
       ended(session) {
-        lives.ended(session)
+        lifecycles.ended(session)
         delivery.ended(session)
         presence.ended(session)
       },

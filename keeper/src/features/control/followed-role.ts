@@ -5,7 +5,7 @@ import type { Presence } from '../../model/presence.js'
 import type { Session } from '../../session/stream/session.js'
 import type { EncodedFrame } from '../../session/types.js'
 import { encodeFrame } from '../../session/wire/frames.js'
-import { wireStateOf } from './lives.js'
+import { wireStateOf } from './lifecycle-tracker.js'
 
 /** Bit flags for the fields of a Peer that a frame carries. */
 const Fields = { state: 1, load: 2, all: 4, gone: 8 } as const

@@ -17,7 +17,7 @@ import type { StoreReader } from '../../store/types.js'
 import type { Platform } from '../feature.js'
 import type { Progress } from './commands/messages.js'
 import { beginCommand, cancelCommand, followCommand, newestAnswers, readAnswers } from './commands/requests.js'
-import { wireStateOf } from './lives.js'
+import { wireStateOf } from './lifecycle-tracker.js'
 import { automationView, setPaused } from './pause.js'
 import type { PresenceFeed } from './presence.js'
 

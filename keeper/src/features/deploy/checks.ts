@@ -1,15 +1,15 @@
 /**
- * Checks whether a host can run an instance: by its agent's allow-lists, by free ports, and by a trial (the agent's
- * preflight check of user, ports, artefact and command). It does no I/O.
+ * Checks whether a host can run an instance: by its agent's allow-lists, by free ports, and by a preflight (the agent's
+ * dry run of user, ports, artefact and command). It does no I/O.
  */
 
 import type { Program } from '@keeper/agent'
 import { bindingFault, shareOf } from '@keeper/agent/programs'
 import { limits } from '../../base/limits.js'
 import { roleOf } from '../../model/process.js'
-import { type AbilityRecord, trialPath } from '../../model/records/placing.js'
+import { type AbilityRecord, preflightPath } from '../../model/records/placing.js'
 import type { DeployedInstance, Fleet } from './fleet.js'
-import { PortBook, portsOf } from './port-book.js'
+import { PortAllocator, portsOf } from './port-allocator.js'
 import type { Release } from './roles.js'
 
 export type Verdict =
@@ -32,14 +32,14 @@ function userFault(ability: AbilityRecord, role: string, program: Program): stri
 
 /** Runs the checks for one scheduling round. It keeps state, so create a new one for each plan. */
 export class HostChecks {
-  /** The trials that this plan needs, by their record path. */
-  readonly neededTrials: Map<string, Program> = new Map()
-  readonly ports: PortBook
+  /** The preflights that this plan needs, by their record path. */
+  readonly neededPreflights: Map<string, Program> = new Map()
+  readonly ports: PortAllocator
   readonly #fleet: Fleet
 
   constructor(fleet: Fleet) {
     this.#fleet = fleet
-    this.ports = new PortBook(fleet)
+    this.ports = new PortAllocator(fleet)
   }
 
   /** Returns why the host's agent would refuse a program. An older agent reports no allow-lists, and passes. */
@@ -50,25 +50,25 @@ export class HostChecks {
     return ability && (bindingFault(ability, role, program) ?? userFault(ability, role, program))
   }
 
-  /** Returns why the host cannot run the program, as far as that is known without a trial. */
+  /** Returns why the host cannot run the program, as far as that is known without a preflight. */
   knownFault(host: string, { path }: DeployedInstance, program: Program): string | undefined {
     return this.refusal(host, roleOf(path), program) ?? this.ports.whyNoPorts(host, path, program)
   }
 
-  /** Decides whether the host can run the release. It requests a trial, unless a fault is known already. */
+  /** Decides whether the host can run the release. It requests a preflight, unless a fault is known already. */
   verdict(host: string, instance: DeployedInstance, { program, revision }: Release): Verdict {
-    const { abilities, trials, hosts, nowMs } = this.#fleet
+    const { abilities, preflights, hosts, nowMs } = this.#fleet
     const known = this.knownFault(host, instance, program)
     if (known) return { state: 'unable', why: known }
     // An agent that has just joined has not reported its abilities yet.
     const joinedMs = hosts.get(host)?.sinceWallMs ?? 0
     if (abilities && !abilities.has(host) && Math.abs(nowMs - joinedMs) < limits.hostSettleMs)
       return { state: 'pending', askedWallMs: joinedMs }
-    // An agent that is too old for trials passes without one.
+    // An agent that is too old for preflights passes without one.
     if (!abilities?.get(host)?.features.includes('trials')) return { state: 'able' }
-    const path = trialPath(host, roleOf(instance.path), revision)
-    this.neededTrials.set(path, program)
-    const { result, wallMs = nowMs } = trials?.get(path) ?? {}
+    const path = preflightPath(host, roleOf(instance.path), revision)
+    this.neededPreflights.set(path, program)
+    const { result, wallMs = nowMs } = preflights?.get(path) ?? {}
     if (!result) return { state: 'pending', askedWallMs: wallMs }
     // On the same machine, the instance's current process will free its ports, so those do not count as taken.
     // Compare machines and not hosts, because several agents may share one machine.

@@ -1,8 +1,8 @@
 /** `keeper data`: the only way to move an instance to another data folder, or to delete a folder. */
 
 import type { ChangeDataRequest__Output, ChangeDataResponse, DataFoldersResponse, DataFolderView } from '@keeper/proto'
+import { briefList } from '../../base/brief-list.js'
 import { KeeperError } from '../../base/errors.js'
-import { few } from '../../base/few.js'
 import { limits } from '../../base/limits.js'
 import { instanceOf, roleOf } from '../../model/process.js'
 import { readOlderMembers } from '../../model/read.js'
@@ -122,7 +122,7 @@ function foldersNamed(all: readonly Folder[], name: string, rights: Rights): [Fo
 }
 
 function folderToDelete(fleet: Fleet, folders: readonly [Folder, ...Folder[]], { name, host }: Request): Folder {
-  const hosts = few(folders.map((one) => one.host))
+  const hosts = briefList(folders.map((one) => one.host))
   if (host === '' && folders.length > 1)
     throw new KeeperError('E_INVALID_ARGUMENT', `${name} has data on ${hosts}: name one with --host`)
   const folder = folders.find((one) => host === '' || one.host === host)
@@ -147,22 +147,22 @@ function move(tx: Tx, fleet: Fleet, path: string, request: Request): ChangeDataR
   if (request.host === '' && !empty)
     throw new KeeperError('E_INVALID_ARGUMENT', 'say --to HOST for a folder that you have copied there, or --empty')
   const [before, placement] = [tx.get('pin', path), tx.get('placement', path)]
-  const having = hostsWithFolder(fleet, path)
-  const host = request.host || emptyHostFor(fleet, path, having)
+  const folderHosts = hostsWithFolder(fleet, path)
+  const host = request.host || emptyHostFor(fleet, path, folderHosts)
   if (!fleet.hosts.has(host))
     throw new KeeperError('E_NOT_FOUND', `there is no host ${host}: \`keeper host list\` shows them`)
   if (isBarred(fleet, host, roleOf(path))) throw conflict(`the access file keeps ${roleOf(path)} off ${host}`)
-  if (empty && having.includes(host))
+  if (empty && folderHosts.includes(host))
     throw conflict(
       `${host} has a data folder of ${instance}: use it without --empty, or keeper data remove ${instance} --host ${host}`,
     )
-  if (!empty && !having.includes(host))
+  if (!empty && !folderHosts.includes(host))
     throw conflict(
       `${host} has no data folder of ${instance}: copy data/${path.replaceAll('/', ',')} into the --data-dir of its agent, or say --empty`,
     )
   const role = fleet.roles.get(roleOf(path))
-  const obstacle = role && whyHostRefuses(fleet, role, host)
-  if (obstacle) throw conflict(`${host} ${obstacle}`)
+  const blocker = role && whyHostRefuses(fleet, role, host)
+  if (blocker) throw conflict(`${host} ${blocker}`)
   const refusal = role && new HostChecks(fleet).refusal(host, role.name, role.releaseFor(instance).program)
   if (refusal) throw conflict(`${host} cannot run ${instance}: ${refusal}`)
   if (!dryRun) {
@@ -176,14 +176,19 @@ function move(tx: Tx, fleet: Fleet, path: string, request: Request): ChangeDataR
 }
 
 /** The host that the scheduler would choose among the hosts without a folder of the instance. */
-function emptyHostFor(fleet: Fleet, path: string, having: readonly string[]): string {
+function emptyHostFor(fleet: Fleet, path: string, folderHosts: readonly string[]): string {
   const [role, instance] = [fleet.roles.get(roleOf(path)), instanceAt(fleet, path)]
   if (!role || !instance)
     throw conflict(`no role has the name ${instanceOf(path)}: keeper data remove ${instanceOf(path)}`)
   const checks = new HostChecks(fleet)
   const release = role.releaseFor(instanceOf(path))
-  const among = (host: string): boolean => !having.includes(host)
-  const choice = new Spread(fleet, role, loadsOf(fleet), checks).choose({ instance, release, among, skipsTrial: true })
+  const among = (host: string): boolean => !folderHosts.includes(host)
+  const choice = new Spread(fleet, role, loadsOf(fleet), checks).choose({
+    instance,
+    release,
+    among,
+    skipsPreflight: true,
+  })
   if ('why' in choice) throw conflict(`${instanceOf(path)} cannot move: ${choice.why}`)
   return choice.host
 }
@@ -215,7 +220,7 @@ export function requireKeysKnown(store: StoreReader, { records, blob }: Change):
       throw new KeeperError('E_UNAVAILABLE', `${file.name} waits until every member has said that it knows ${key}`)
     throw new KeeperError(
       'E_UNSUPPORTED',
-      `${file.name}: ${few(older)} would ignore ${key}: upgrade every member first`,
+      `${file.name}: ${briefList(older)} would ignore ${key}: upgrade every member first`,
     )
   }
 }

@@ -11,7 +11,7 @@ export interface Failure {
   /** True if no process was launched. The agent's preflight check may then find the cause. */
   readonly isAtStart: boolean
   /** True if the process has failed often and long enough to try another host. */
-  readonly isLasting: boolean
+  readonly isPersistent: boolean
 }
 
 /** Describes an instance's failure. Undefined for a working process, and for a failure that needs only a restart. */
@@ -23,12 +23,12 @@ export function failureOf(
   const run = currentRun(instance)
   if (!run) return undefined
   if (run.state === 'launching' && run.reason.startsWith('waits for port '))
-    return { reason: run.reason, sinceMs: run.sinceWallMs, isAtStart: true, isLasting: false }
+    return { reason: run.reason, sinceMs: run.sinceWallMs, isAtStart: true, isPersistent: false }
   // By cause: the number of restarts after which the failure may count as lasting.
   const exits = { 'cannot-start': 0, late: 2, crashing: limits.exitsBeforeMove }
   if (cause !== 'cannot-start' && cause !== 'late' && cause !== 'crashing') return undefined
-  const isLasting = run.restarts >= exits[cause] && nowMs - sinceMs >= limits.failingMoveMs
-  return { reason, sinceMs, isAtStart: cause === 'cannot-start', isLasting }
+  const isPersistent = run.restarts >= exits[cause] && nowMs - sinceMs >= limits.failingMoveMs
+  return { reason, sinceMs, isAtStart: cause === 'cannot-start', isPersistent }
 }
 
 /** The hosts that an instance has already left because of this failure. A failure long after the last move is new. */

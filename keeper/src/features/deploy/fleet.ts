@@ -9,7 +9,12 @@ import { isControlPaused, readPaths, readRecord, readRecords } from '../../model
 import { ACCESS_CONFIG } from '../../model/records/access.js'
 import type { LifeRecord, PausedRecord, StoppedRecord } from '../../model/records/control.js'
 import { AGENT_ROLE, type HostRecord, type PlacementRecord } from '../../model/records/deploy.js'
-import { type AbilityRecord, type PinRecord, roleOfTrial, type TrialRecord } from '../../model/records/placing.js'
+import {
+  type AbilityRecord,
+  type PinRecord,
+  type PreflightRecord,
+  roleOfPreflight,
+} from '../../model/records/placing.js'
 import type { FinalStateRecord, InstanceRecord, ProcessIdentity } from '../../model/records/process.js'
 import { decodeRecord, DEFAULT_NAMESPACE as namespace, type RecordKind, type RecordTypes } from '../../model/records.js'
 import { deployedPaths, isProxied, roleDefaults, roleOfFile } from '../../model/role.js'
@@ -46,7 +51,7 @@ export interface Fleet extends Moment {
   /** What each host's agent supports and allows, by host. */
   readonly abilities?: ReadonlyMap<string, AbilityRecord>
   /** The preflight checks of programs that agents were asked for, by record path. */
-  readonly trials?: ReadonlyMap<string, TrialRecord>
+  readonly preflights?: ReadonlyMap<string, PreflightRecord>
   /** The live agents, by host. */
   readonly agents: ReadonlyMap<string, LiveAgent>
   /** The access file's limits on a host. Default: none. */
@@ -91,7 +96,7 @@ export class FleetCache {
   #hosts: Fleet['hosts'] | undefined
   #agents: Fleet['agents'] | undefined
   #abilities: Map<string, AbilityRecord> | undefined
-  #trials: Map<string, TrialRecord> | undefined
+  #preflights: Map<string, PreflightRecord> | undefined
 
   constructor(store: StoreReader, hostRule: HostRule) {
     this.#hostRule = hostRule
@@ -102,9 +107,9 @@ export class FleetCache {
   changed({ kind, path, kv, prevKv }: RecordChange): { readonly role: string } | 'all' | undefined {
     const role = roleOf(path)
     if (kind === 'trial') {
-      if (kv) this.#trials?.set(path, decodeRecord('trial', kv.value))
-      else this.#trials?.delete(path)
-      return { role: roleOfTrial(path) }
+      if (kv) this.#preflights?.set(path, decodeRecord('trial', kv.value))
+      else this.#preflights?.delete(path)
+      return { role: roleOfPreflight(path) }
     }
     if (kind === 'host') this.#hosts = undefined
     else if (kind === 'ability' && kv) this.#abilities?.set(path, decodeRecord('ability', kv.value))
@@ -132,7 +137,7 @@ export class FleetCache {
     this.#placed ??= groupBy(readPaths(store, namespace, 'placement'), roleOf)
     this.#hosts ??= readHosts(store)
     this.#abilities ??= readAll(store, 'ability')
-    this.#trials ??= readAll(store, 'trial')
+    this.#preflights ??= readAll(store, 'trial')
     this.#agents ??= new Map(
       readRecords(store, namespace, 'instance', AGENT_ROLE).map(({ path, record }) => [
         instanceOf(path),
@@ -150,7 +155,7 @@ export class FleetCache {
       },
       hosts: this.#hosts,
       abilities: this.#abilities,
-      trials: this.#trials,
+      preflights: this.#preflights,
       agents: this.#agents,
       roles: this.#roles,
       instances: new Map(Array.from(roles, (role) => [role, this.#instancesOf(role)])),
@@ -211,8 +216,8 @@ function slotOf({ live, life, placement }: Process, role: Role | undefined): Pic
 /** `joined`: no lifecycle is reported. `ready`: active, or a standby whose start did not fail. `busy`: all else. */
 function holderState(life: LifeRecord | undefined, hasSlots: boolean): Holder['state'] {
   if (!life || life.state === 'joined') return 'joined'
-  const standsBy = life.state === 'standby' && hasSlots && life.reason === undefined
-  return life.state === 'active' || standsBy ? 'ready' : 'busy'
+  const isStandby = life.state === 'standby' && hasSlots && life.reason === undefined
+  return life.state === 'active' || isStandby ? 'ready' : 'busy'
 }
 
 /** The inputs of an instance's health, besides its own records. */

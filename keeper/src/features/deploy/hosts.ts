@@ -61,10 +61,10 @@ export function brakeOf({ hosts, instances, brake }: Pick<Fleet, 'hosts' | 'inst
   const silent = inUse.filter(([, host]) => isSilent(host))
   const fresh = silent.filter(([, host]) => !host.braked)
   const times = fresh.map(([, host]) => host.sinceWallMs).sort((a, b) => a - b)
-  const isSudden = times.some(
+  const isMassFailure = times.some(
     (time, at) => (times[at + needed - 1] ?? Number.POSITIVE_INFINITY) - time <= limits.brakeWindowMs,
   )
   // A brake that is on stays on while enough hosts are silent. A brake that is off goes on only at a sudden loss.
-  if (brake ? silent.length < needed : !isSudden) return { reason: undefined, hosts: [] }
+  if (brake ? silent.length < needed : !isMassFailure) return { reason: undefined, hosts: [] }
   return { reason: `${silent.length} of ${inUse.length} hosts are silent`, hosts: fresh.map(([name]) => name) }
 }

@@ -24,9 +24,9 @@ export function writeJobRuns(tx: Tx, path: string, before: PlacementRecord, next
   )
   const isRestore = next !== undefined && next.storeEpoch !== before.storeEpoch
   // `isDue` is true during a run. The run continues, unless a restore replaced it with another generation.
-  const goesOn = next?.job?.isDue === true && !(isRestore && next.generation !== before.generation)
+  const continues = next?.job?.isDue === true && !(isRestore && next.generation !== before.generation)
   // jobs.ts records runs that end normally. Here the instance was removed, or the run had ended before a restore.
-  if (before.job?.isDue && !goesOn && records.length === 0) {
+  if (before.job?.isDue && !continues && records.length === 0) {
     const instance = { path, placement: before, run: readRecord(tx.store, namespace, 'run', path)?.record }
     records.push(
       isRestore
@@ -48,12 +48,12 @@ export function writeJobRuns(tx: Tx, path: string, before: PlacementRecord, next
 export function listRuns(store: StoreReader, { target, limit }: RunsRequest__Output, rights: Rights): RunsResponse {
   if (store.clusterVersion() < jobRunsSince) throw versionTooLow(store.clusterVersion(), jobRunsSince)
   const named = new Set(target === '' ? [] : selectPlaced(store, target))
-  const isMeant = (path: string): boolean =>
+  const isSelected = (path: string): boolean =>
     rights.may('read', path) &&
     (target === '' || named.has(path) || [path, roleOf(path), instanceOf(path)].includes(target))
   const nameOf = (key: string): string => key.slice(0, key.lastIndexOf('/'))
   const jobs = readRecords(store, namespace, 'placement').flatMap(({ path, record }) => (record.job ? path : []))
-  const paths = [...new Set([...jobs, ...readPaths(store, namespace, 'jobrun').map(nameOf)])].filter(isMeant)
+  const paths = [...new Set([...jobs, ...readPaths(store, namespace, 'jobrun').map(nameOf)])].filter(isSelected)
   const isUnplacedJob = (): boolean => rights.may('read', target) && !!readRole(store, target).deploy?.schedule
   if (paths.length === 0 && target !== '' && !isUnplacedJob())
     throw new KeeperError(

@@ -1,9 +1,9 @@
 /** Masks each text in an agent's report with the secrets of the process that the text is about. */
 
-import type { Fetched, Report, TrialResult } from '@keeper/agent'
+import type { Fetched, PreflightResult, Report } from '@keeper/agent'
 import { readJoinedLabels, roleOf } from '../../model/process.js'
 import { readRecord } from '../../model/read.js'
-import { roleOfTrial } from '../../model/records/placing.js'
+import { roleOfPreflight } from '../../model/records/placing.js'
 import { DEFAULT_NAMESPACE as namespace } from '../../model/records.js'
 import { labelsOfPath } from '../../model/selector.js'
 import { type Masking, maskFreeText } from '../../session/wire/free-text.js'
@@ -25,7 +25,7 @@ export const maskOfInstance = (store: StoreReader, masks: ProcessSecrets, host: 
 export interface ReportContent {
   readonly runs: readonly Report[]
   readonly fetched: readonly Fetched[]
-  readonly trials: readonly TrialResult[]
+  readonly trials: readonly PreflightResult[]
 }
 
 /** Returns a masked copy of a report, without the entries about roles that the host may not run. */
@@ -40,13 +40,13 @@ export function maskedReport(
     masks.of(namespace, ...roles.map((role) => labelsOn(store, host, role)))
   const own = {
     runs: runs.filter(({ path }) => mayRun(roleOf(path))),
-    trials: trials.filter(({ id }) => mayRun(roleOfTrial(id))),
+    trials: trials.filter(({ id }) => mayRun(roleOfPreflight(id))),
     fetched: fetched.filter(({ artefact: { role } }) => role === undefined || mayRun(String(role))),
   }
   // `maskFreeText` changes its argument in place, which is why the content was cloned.
   for (const run of own.runs) maskFreeText(run, () => maskOfInstance(store, masks, host, run.path))
-  // A trial is an agent's preflight check of a program.
-  for (const trial of own.trials) maskFreeText(trial, () => ofRoles([roleOfTrial(trial.id)]))
+  // `trials` has the results of preflight checks.
+  for (const preflight of own.trials) maskFreeText(preflight, () => ofRoles([roleOfPreflight(preflight.id)]))
   for (const one of own.fetched) maskFreeText(one, () => ofRoles(rolesOf(store, one).filter(mayRun)))
   return own
 }

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { hostOfTrial } from '../../model/records/placing.js'
+import { hostOfPreflight } from '../../model/records/placing.js'
 import { deployedPaths } from '../../model/role.js'
 import { plan } from './plan.js'
 
@@ -17,7 +17,7 @@ function world(count: number) {
     ledSinceMs: 0,
     hosts,
     abilities,
-    trials: new Map(),
+    preflights: new Map(),
     roles: new Map(),
     instances: new Map(),
   }
@@ -37,19 +37,19 @@ function world(count: number) {
   /** Plans and obeys until nothing changes. */
   const settle = () => {
     for (let round = 0; round < 200; round++) {
-      const { steps, trials } = plan(fleet)
-      const answered = new Map([...trials.keys()].map((path) => [path, results[hostOfTrial(path)]]))
-      const isSame = [...answered.keys()].join() === [...fleet.trials.keys()].join()
-      const trialOf = (result) => ({
+      const { steps, preflights } = plan(fleet)
+      const answered = new Map([...preflights.keys()].map((path) => [path, results[hostOfPreflight(path)]]))
+      const isSame = [...answered.keys()].join() === [...fleet.preflights.keys()].join()
+      const preflightOf = (result) => ({
         wallMs: fleet.nowMs,
         result: result === null ? undefined : { taken: [], ...result },
       })
-      const before = JSON.stringify([...fleet.trials.values()].map(({ result }) => result))
-      fleet.trials = new Map([...answered].map(([path, result]) => [path, trialOf(result)]))
+      const before = JSON.stringify([...fleet.preflights.values()].map(({ result }) => result))
+      fleet.preflights = new Map([...answered].map(([path, result]) => [path, preflightOf(result)]))
       if (
         steps.size === 0 &&
         isSame &&
-        before === JSON.stringify([...fleet.trials.values()].map(({ result }) => result))
+        before === JSON.stringify([...fleet.preflights.values()].map(({ result }) => result))
       )
         return
       for (const name of names().filter(({ path }) => steps.has(path))) {

@@ -1,6 +1,6 @@
 /**
  * Decides where the instances of one role go, and when one must leave its host. It does no I/O. A *pin* ties an
- * instance to the host with its data folder. A *trial* is an agent's preflight check of a program.
+ * instance to the host with its data folder. A *preflight* is an agent's dry run of a program.
  */
 
 import { isDeepStrictEqual } from 'node:util'
@@ -17,7 +17,7 @@ import { fits, type Release, type Role } from './roles.js'
 import type { Choice, Spread } from './spread.js'
 
 /** The decision on a failing instance: it moves for the reason `why`, or stays for the reason `wait`. */
-export type Rescue =
+export type Relocation =
   | ({ readonly why: string } & Pick<PlacementRecord, 'movesTo' | 'failedOn'>)
   | { readonly wait: string | undefined }
 
@@ -60,12 +60,12 @@ export class Moves {
     const found = release.program.data && !instance.pin ? findFolder(this.#fleet, path, this.#leaderForMs) : {}
     if (found.why) return { host: '', why: found.why }
     const pin = release.program.data ? (instance.pin?.host ?? found.host) : undefined
-    const obstacle = pin && whyHostRefuses(this.#fleet, this.#role, pin)
-    if (obstacle) return { host: '', why: `its data is on ${pin}, which ${obstacle}, or ${moveAdvice(path)}` }
-    // The target of a move has passed its trial. A pinned instance needs none, because it has no alternative.
+    const blocker = pin && whyHostRefuses(this.#fleet, this.#role, pin)
+    if (blocker) return { host: '', why: `its data is on ${pin}, which ${blocker}, or ${moveAdvice(path)}` }
+    // The target of a move has passed its preflight. A pinned instance needs none, because it has no alternative.
     const known = pin ?? placement?.movesTo
     const choice =
-      known && this.#spread.choose({ instance, release, among: (host) => host === known, skipsTrial: true })
+      known && this.#spread.choose({ instance, release, among: (host) => host === known, skipsPreflight: true })
     // A pinned instance takes this answer even without a host. A moving instance may try other hosts.
     if (choice && (choice.host || pin)) return choice
     if (this.#isSettling()) return { host: '', why: 'waits a moment for more agents' }
@@ -101,14 +101,14 @@ export class Moves {
       const stop = instance.stopped ? '' : `keeper stop ${instanceOf(path)}, or `
       return { host: '', why: `its data is there: ${stop}${moveAdvice(path)}` }
     }
-    const obstacle = pin && whyHostRefuses(this.#fleet, this.#role, pin)
-    if (obstacle) return { host: '', why: `its data is on ${pin}, which ${obstacle}` }
+    const blocker = pin && whyHostRefuses(this.#fleet, this.#role, pin)
+    if (blocker) return { host: '', why: `its data is on ${pin}, which ${blocker}` }
     // If the instance has a pin, only the pinned host qualifies.
     const isOther = (host: string): boolean => host !== placement.host && (pin ?? host) === host && among(host)
     return this.#spread.choose({ instance, release: this.#releaseOf(instance), among: isOther })
   }
 
-  /** Can the instance's host run `next`? A trial is requested only if a running process would be stopped for it. */
+  /** Can the instance's host run `next`? A preflight is requested only if a running process would be stopped for it. */
   check(instance: Placed, next: Release): Verdict {
     const { host, program } = instance.placement
     const isNew = !isDeepStrictEqual(needsOf(next.program), needsOf(program))
@@ -131,7 +131,7 @@ export class Moves {
     )
   }
 
-  /** Whether a failing job should move. Only a failed trial is a reason, because most failures are the job's own. */
+  /** Whether a failing job should move. Only a failed preflight counts, because most failures are the job's own. */
   #isJobBetterElsewhere(instance: Placed): boolean {
     const { host, job } = instance.placement
     const hasFailed =
@@ -150,7 +150,7 @@ export class Moves {
   }
 
   /** Decides whether a failing instance moves to another host. Undefined if it is not failing or cannot move. */
-  rescue(instance: Placed, healths: ReadonlyMap<DeployedInstance, Health>): Rescue | undefined {
+  relocationOf(instance: Placed, healths: ReadonlyMap<DeployedInstance, Health>): Relocation | undefined {
     const { nowMs } = this.#fleet
     const { path, placement } = instance
     const { host } = placement
@@ -168,7 +168,7 @@ export class Moves {
       return { why: `${host} cannot run it: ${own.why}`, movesTo: choice.host }
     }
     // Move nothing during a rollout, which compares its new processes with those that lack its change.
-    if (!failure.isLasting || this.#role.isRollingOut) return { wait: undefined }
+    if (!failure.isPersistent || this.#role.isRollingOut) return { wait: undefined }
     this.#evidence ??= new Evidence(healths, nowMs)
     const evidence = this.#evidence
     const stay = evidence.whyStay(host, left)

@@ -6,7 +6,7 @@ import { roleOf } from '../../model/process.js'
 import { hasRecord, readRecord, readRecords } from '../../model/read.js'
 import { ACCESS_CONFIG } from '../../model/records/access.js'
 import { type PlacementRecord, UNHEALTHY_FOR } from '../../model/records/deploy.js'
-import { hostOfTrial, placingSince } from '../../model/records/placing.js'
+import { hostOfPreflight, placingSince } from '../../model/records/placing.js'
 import { decodeRecord, DEFAULT_NAMESPACE as namespace } from '../../model/records.js'
 import { roleDefaults, roleOfFile } from '../../model/role.js'
 import type { RecordChange } from '../../runtime/record-watch.js'
@@ -17,9 +17,9 @@ import type { StoreReader } from '../../store/types.js'
 import { type DeployedInstance, readInstance } from './fleet.js'
 import { jobRulesOf } from './jobs.js'
 import { labelsOn } from './masking.js'
+import { preflightsOf } from './preflights.js'
 import { adopt, confirm, unclaimed } from './restore.js'
 import { fits, type Role, readDeployedRoles } from './roles.js'
-import { trialsOf } from './trials.js'
 import type { Agent, DeployOptions, ProcessSecrets } from './types.js'
 
 const watched = [
@@ -62,8 +62,8 @@ export async function sendOrders(
   const concerns = (change: RecordChange): boolean => {
     const { kind, path, kv } = change
     if (path === ACCESS_CONFIG || namesSecrets(change)) return true
-    // A trial is a preflight check of a program that the scheduler requests from a host's agent.
-    if (kind === 'trial') return hostOfTrial(path) === host
+    // A `trial` record requests a preflight check of a program from a host's agent.
+    if (kind === 'trial') return hostOfPreflight(path) === host
     const wasHere = paths?.has(path)
     // An empty kind means that any record may have changed.
     if (kind === '') paths = undefined
@@ -128,7 +128,7 @@ function messagesFor(
     paths,
     roles: [...roles.keys()],
     fetch,
-    ...(store.clusterVersion() >= placingSince && { trials: trialsOf(store, agent) }),
+    ...(store.clusterVersion() >= placingSince && { trials: preflightsOf(store, agent) }),
   }
   return [...orders.map((order) => ({ order })), { inventory }]
 }

@@ -1,7 +1,7 @@
 /** Handles pins. A pin ties an instance to the host that has its data folder. This file does no I/O. */
 
 import type { Program } from '@keeper/agent'
-import { few } from '../../base/few.js'
+import { briefList } from '../../base/brief-list.js'
 import { limits } from '../../base/limits.js'
 import { instanceOf, roleOf } from '../../model/process.js'
 import { type DeployedInstance, type Fleet, isBarred, mayRun } from './fleet.js'
@@ -39,16 +39,16 @@ export function findFolder(fleet: Fleet, path: string, leaderForMs: number): { h
   const { abilities, hosts, storeEpoch = 1 } = fleet
   const [host, ...others] = hostsWithFolder(fleet, path).filter((one) => hosts.has(one))
   if (host && others.length > 0)
-    return { why: `${few([host, ...others])} each have a data folder for it: ${moveAdvice(path)}` }
+    return { why: `${briefList([host, ...others])} each have a data folder for it: ${moveAdvice(path)}` }
   if (host) return { host }
   // A store epoch above 1 means that the keepers were restored from a snapshot.
   if (storeEpoch > 1 && leaderForMs < limits.claimMs) return { why: 'waits for the agents to name their data folders' }
   // A host whose `ability` record is from another store epoch has not reported since the restore.
-  const unheard = [...hosts.keys()].filter(
+  const unreported = [...hosts.keys()].filter(
     (one) => (abilities?.get(one)?.storeEpoch ?? storeEpoch) !== storeEpoch && !isBarred(fleet, one, roleOf(path)),
   )
-  if (unheard.length === 0) return {}
+  if (unreported.length === 0) return {}
   return {
-    why: `${few(unheard)} may have its data, and has not answered since the restore: start the agent, or keeper host remove ${unheard[0]}`,
+    why: `${briefList(unreported)} may have its data, and has not answered since the restore: start the agent, or keeper host remove ${unreported[0]}`,
   }
 }

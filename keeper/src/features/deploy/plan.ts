@@ -26,8 +26,8 @@ export interface Plan {
   readonly watched: Set<string>
   /** The silent hosts whose processes this plan replaces. */
   readonly lost: Set<string>
-  /** The trials (an agent's preflight checks of a program) that instances wait for, by record path. */
-  readonly trials: ReadonlyMap<string, Program>
+  /** The preflight checks of programs that instances wait for, by record path. */
+  readonly preflights: ReadonlyMap<string, Program>
 }
 
 /** Plans all roles, or those in `only`. `leaderForMs` is the leader's time in office: agents need time to reach it. */
@@ -38,7 +38,7 @@ export function plan(fleet: Fleet, leaderForMs = Number.POSITIVE_INFINITY, only?
     waits: new Map(),
     watched: new Set(),
     lost: new Set(),
-    trials: checks.neededTrials,
+    preflights: checks.neededPreflights,
   }
   const evictions: Plan['steps'] = new Map()
   for (const [roleName, instances] of fleet.instances) {
@@ -163,14 +163,14 @@ class RolePlanner {
   #isFrozenByRestore(instance: Placed, what: string): boolean {
     const { storeEpoch = 1, restore } = this.#fleet
     const isKnown = !isFromBeforeRestore(instance.placement, storeEpoch)
-    const isHeld = !isKnown || (restore !== undefined && isKept(instance.placement) && !hasEnded(instance))
-    if (isHeld)
+    const isDeferred = !isKnown || (restore !== undefined && isKept(instance.placement) && !hasEnded(instance))
+    if (isDeferred)
       this.#wait(
         instance,
         isKnown ? `${what} keeper control lift-brakes` : 'waits for its agent after the restore',
         isKnown,
       )
-    return isHeld
+    return isDeferred
   }
 
   #next(instance: Placed, why: string): PlacementRecord {
@@ -333,16 +333,16 @@ class RolePlanner {
       if (why !== undefined) this.#replace(instance, this.#next(instance, why))
       else if (needsNewProgram) this.#wait(instance, 'the rollout of its new program is paused')
       else if (restartFor) this.#wait(instance, `${restartFor}: the rollout is paused`)
-      else this.#rescue(instance)
+      else this.#relocate(instance)
     }
   }
 
-  #rescue(instance: Placed): void {
-    const rescue = this.#moves.rescue(instance, this.#healths)
-    if (!rescue) return
+  #relocate(instance: Placed): void {
+    const relocation = this.#moves.relocationOf(instance, this.#healths)
+    if (!relocation) return
     this.#plan.watched.add(this.#role.name)
-    if ('why' in rescue) this.#move(instance, rescue)
-    else if (rescue.wait) this.#wait(instance, rescue.wait)
+    if ('why' in relocation) this.#move(instance, relocation)
+    else if (relocation.wait) this.#wait(instance, relocation.wait)
   }
 
   /** Why an unhealthy process should restart: a config change may fix it, or `restartAfter` has passed. */

@@ -20,7 +20,7 @@ import { maskFreeText } from '../../session/wire/free-text.js'
 import type { StoreReader } from '../../store/types.js'
 import { writeJobRuns } from './job-runs.js'
 import { maskedReport, maskOfInstance } from './masking.js'
-import { writeAbility, writeResults } from './trials.js'
+import { writeAbility, writeResults } from './preflights.js'
 import type { Agent, DeployOptions } from './types.js'
 
 const isPlacedOn = (store: StoreReader, host: string, path: string): boolean =>
@@ -139,8 +139,9 @@ function failingSince(
 ): Pick<RunRecord, 'failingSinceWallMs'> {
   if (restarts === 0) return {}
   const gapMs = (exits.at(-1)?.wallMs ?? 0) - (exits.at(-2)?.wallMs ?? 0)
-  const goesOn = before?.generation === generation && (before.restarts === restarts || gapMs <= limits.crashLoopMs)
-  return { failingSinceWallMs: (goesOn && before.failingSinceWallMs) || nowMs }
+  const isSameCrashLoop =
+    before?.generation === generation && (before.restarts === restarts || gapMs <= limits.crashLoopMs)
+  return { failingSinceWallMs: (isSameCrashLoop && before.failingSinceWallMs) || nowMs }
 }
 
 /** Frees the slot of an exited session. The next process may have replaced that session before the report arrived. */

@@ -56,7 +56,7 @@ export async function adopt(actor: Actor, claimant: Agent, follows: readonly Ord
         })
         return !isSame && next.keptRevision !== undefined
       })
-      if (kept.length > 0) hold(tx)
+      if (kept.length > 0) pauseForRestore(tx)
     })
 }
 
@@ -74,7 +74,7 @@ function placementOf(tx: Tx, { host, labels }: Agent, order: Order, role: Role |
 }
 
 /** Sets the pause `restore`, which keeps running processes unchanged until an operator resumes. */
-export function hold(tx: Tx): void {
+export function pauseForRestore(tx: Tx): void {
   if (tx.get('paused', 'restore')) return
   const reason = 'processes run other programs or files than the restored snapshot wants: `keeper ps` names them'
   tx.set('paused', 'restore', { v: 1, author: 'keeper', reason, wallMs: tx.wallMs })

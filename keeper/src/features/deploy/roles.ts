@@ -70,8 +70,10 @@ export function readDeployedRole(store: StoreReader, name: string): Role | undef
     newArtefact: previousRelease && wantedBy(newest.program, name),
     oldArtefact: previousRelease && wantedBy(previousRelease.program, name),
     releaseFor: (instance) =>
-      previousRelease && files.meantFor(instance)?.modRevision === previousRelease.revision ? previousRelease : newest,
-    isReachedByRollout: (instance) => running?.rollout.hasTurn(name, instance) === true,
+      previousRelease && files.desiredFor(instance)?.modRevision === previousRelease.revision
+        ? previousRelease
+        : newest,
+    isReachedByRollout: (instance) => running?.rollout.hasReached(name, instance) === true,
     mustJoin: running?.part.mustJoin === true,
     isChangedSince: (instance, wallMs) =>
       running

@@ -11,14 +11,14 @@ import {
 import type { Reconciler, Scope } from '../../runtime/controller.js'
 import type { RecordChange } from '../../runtime/record-watch.js'
 import type { Tx } from '../../runtime/transact.js'
+import { firstOf } from './batch-limit.js'
 import type { Fleet } from './fleet.js'
 import { FleetCache, isBarred } from './fleet.js'
 import { brakeOf, changedHosts } from './hosts.js'
 import { type Plan, plan } from './plan.js'
-import { firstOf } from './portions.js'
+import { writePreflights } from './preflights.js'
 import { writePlacement } from './reports.js'
-import { hold } from './restore.js'
-import { writeTrials } from './trials.js'
+import { pauseForRestore } from './restore.js'
 import type { Deploying } from './types.js'
 
 /** The leader's controller. It plans the roles that changed or wait on a timer, and writes the plan to the store. */
@@ -84,7 +84,7 @@ export class Scheduler implements Reconciler {
     this.waits = next.waits
     writePlan(tx, fleet, next)
     writeRestore(tx, fleet)
-    writeTrials(tx, fleet, next.trials, this.#due)
+    writePreflights(tx, fleet, next.preflights, this.#due)
     // After a write the roles stay due, because the write may fail or contain only some of the steps.
     if (tx.isEmpty) this.#due = new Set([...Array.from(next.waits.keys(), roleOf), ...next.watched])
   }
@@ -130,9 +130,9 @@ function writePlan(tx: Tx, fleet: Fleet, { steps, lost }: Plan): void {
       noteMove(tx, path, `moves from ${next.host} to ${next.movesTo}`, next.why)
   }
   // `isRestartHeld` marks a process that keeps the files found after a restore. It needs the pause `restore`.
-  const isHeldAnew = ([path, next]: [string, PlacementRecord | undefined]): boolean =>
+  const isNewlyDeferred = ([path, next]: [string, PlacementRecord | undefined]): boolean =>
     next?.isRestartHeld === true && !tx.get('placement', path)?.isRestartHeld
-  if ([...steps].some(isHeldAnew)) hold(tx)
+  if ([...steps].some(isNewlyDeferred)) pauseForRestore(tx)
 }
 
 function noteMove(tx: Tx, path: string, what: string, reason: string): void {

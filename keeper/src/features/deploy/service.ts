@@ -143,8 +143,12 @@ export async function addUsage(questions: Questions, views: readonly PlacementVi
   }
 }
 
-function requirePlaced(store: StoreReader, target: string, isMeant: (path: string) => boolean): [string, ...string[]] {
-  const [first, ...others] = selectPlaced(store, target).filter(isMeant)
+function requirePlaced(
+  store: StoreReader,
+  target: string,
+  isSelected: (path: string) => boolean,
+): [string, ...string[]] {
+  const [first, ...others] = selectPlaced(store, target).filter(isSelected)
   if (first === undefined)
     throw new KeeperError('E_NOT_FOUND', `no agent runs ${target}: \`keeper ps\` lists processes`)
   return [first, ...others]
@@ -179,7 +183,7 @@ function restart(
   rights: Rights,
 ): { processes: string[] } {
   const roles = readDeployedRoles(tx.store)
-  const obstacleOf = (path: string): string | undefined => {
+  const blockerOf = (path: string): string | undefined => {
     const instance = readInstance(tx.store, path, undefined)
     if (!roles.has(roleOf(path))) return 'its role has no deploy'
     if (instance.stopped) return `it is stopped: keeper start ${target}`
@@ -189,8 +193,8 @@ function restart(
       : undefined
   }
   const named = requirePlaced(tx.store, target, (path) => rights.may('command', path))
-  const processes = named.filter((path) => obstacleOf(path) === undefined)
-  if (processes.length === 0) throw new KeeperError('E_CONFLICT', `${target} cannot restart: ${obstacleOf(named[0])}`)
+  const processes = named.filter((path) => blockerOf(path) === undefined)
+  if (processes.length === 0) throw new KeeperError('E_CONFLICT', `${target} cannot restart: ${blockerOf(named[0])}`)
   if (dryRun) return { processes }
   for (const path of processes) {
     const placement = tx.get('placement', path)

@@ -1,4 +1,4 @@
-import { few } from '../../base/few.js'
+import { briefList } from '../../base/brief-list.js'
 import { limits } from '../../base/limits.js'
 import { groupBy } from '../../base/lists.js'
 import { type HostRecord, NOT_ADMITTED } from '../../model/records/deploy.js'
@@ -6,7 +6,7 @@ import { type HostChecks, TOO_OLD } from './checks.js'
 import { type DeployedInstance, type Fleet, mayRun } from './fleet.js'
 import { fits, labelOf, type Release, type Role } from './roles.js'
 
-// A *trial* is an agent's preflight check of a program: its user, ports, artefact and command.
+// A *preflight* is an agent's check of a program: its user, ports, artefact and command.
 
 /** The load that the instances of all roles put on a host. */
 export interface Load {
@@ -35,11 +35,11 @@ export interface Search {
   readonly among?: (host: string) => boolean
   /** True if the instance has no running process and no data, so a failed start is harmless. */
   readonly mayFail?: boolean
-  /** If true, no trial is requested: a host qualifies unless a fault is already known. */
-  readonly skipsTrial?: boolean
+  /** If true, no preflight is requested: a host qualifies unless a fault is already known. */
+  readonly skipsPreflight?: boolean
 }
 
-/** A host, or why there is none. `isPending` is true if a later round may find one, such as after a trial. */
+/** A host, or why there is none. `isPending` is true if a later round may find one, such as after a preflight. */
 export type Choice = { readonly host: string } | { readonly host: ''; readonly why: string; readonly isPending?: true }
 
 /** Chooses hosts for one role. It spreads by the labels of `place.apart`, then prefers the emptiest host. */
@@ -101,16 +101,16 @@ export class Spread {
     if (host === '') return { host, why: this.#lastWhy }
     addLoad(this.#loads, host, search.release)
     this.#checks.ports.take(host, instance.path, search.release.program)
-    // The load and ports are reserved even while the host's trial is pending.
+    // The load and ports are reserved even while the host's preflight is pending.
     return rest.why === undefined ? { host } : { host: '', why: rest.why, isPending: true }
   }
 
   /**
    * Finds the first of `hosts` that can run the instance. Returns `{host}` on success, `{host, why}` while that host's
-   * trial is pending, or `{host: '', why}` if no host can run it.
+   * preflight is pending, or `{host: '', why}` if no host can run it.
    */
   #firstAbleHost(
-    { instance, release, mayFail, skipsTrial }: Search,
+    { instance, release, mayFail, skipsPreflight }: Search,
     hosts: readonly string[],
   ): { host: string; why?: string } {
     const { abilities, nowMs } = this.#fleet
@@ -122,12 +122,12 @@ export class Spread {
       const known = isTooOld
         ? `${TOO_OLD}, and fills no values of the process into configs`
         : this.#checks.knownFault(host, instance, program)
-      // With only one host and nothing to lose, skip the trial: the real start shows the same faults.
-      if (!known && (skipsTrial || (mayFail && hosts.length === 1))) return { host }
+      // With only one host and nothing to lose, skip the preflight: the real start shows the same faults.
+      if (!known && (skipsPreflight || (mayFail && hosts.length === 1))) return { host }
       const verdict = known ? ({ state: 'unable', why: known } as const) : this.#checks.verdict(host, instance, release)
       if (verdict.state === 'able') return { host }
       if (verdict.state === 'pending')
-        return mayFail && nowMs - verdict.askedWallMs > limits.trialPatienceMs
+        return mayFail && nowMs - verdict.askedWallMs > limits.preflightTimeoutMs
           ? { host }
           : { host, why: `waits for ${host} to ${program.artefact ? 'fetch and ' : ''}check its program` }
       if ('isCommand' in verdict) withoutCommand ??= host
@@ -137,7 +137,7 @@ export class Spread {
     if (mayFail && withoutCommand) return { host: withoutCommand }
     const reasons = Array.from(
       groupBy(faults, ([, why]) => why),
-      ([why, all]) => `${few(all.map(([host]) => host))}: ${why}`,
+      ([why, all]) => `${briefList(all.map(([host]) => host))}: ${why}`,
     )
     return { host: '', why: `no host can run it: ${reasons.slice(0, limits.hostFaultsShownMax).join('; ')}` }
   }

@@ -2,13 +2,13 @@
 
 import { isOutcomeFor } from '@keeper/agent/wanted'
 import type { HostsResponse, PlacementView } from '@keeper/proto'
-import { currentRun, instanceOf, isUnmanaged, keysTrialOf, roleOf } from '../../model/process.js'
+import { currentRun, instanceOf, isUnmanaged, keysCheckOf, roleOf } from '../../model/process.js'
 import { readRecord } from '../../model/read.js'
 import { isKept, isSilent } from '../../model/records/deploy.js'
 import type { AbilityRecord } from '../../model/records/placing.js'
 import { DEFAULT_NAMESPACE as namespace } from '../../model/records.js'
 import { deployedPaths } from '../../model/role.js'
-import type { Rights } from '../../session/rights.js'
+import { ALL_NAMES, type Rights } from '../../session/rights.js'
 import type { Platform } from '../feature.js'
 import type { DeployedProcess, Deployments } from '../rollout/types.js'
 import type { Wait } from './budget.js'
@@ -35,7 +35,7 @@ export function hostsView(fleet: Fleet, rights: Rights): HostsResponse {
   const isShown = (on: readonly string[] | undefined): boolean =>
     !on ||
     // In a permission check, the empty name stands for all names.
-    rights.may('read', '') ||
+    rights.may('read', ALL_NAMES) ||
     on.some((one) => rights.may('read', one) || rights.mayBelow('read', one.replace(/\/?$/, '/')))
   const shown = (ability: AbilityRecord | undefined, kind: 'user' | 'folder'): string[] =>
     (ability?.[`${kind}s`] ?? []).filter((name) =>
@@ -148,7 +148,7 @@ function deployed(instance: DeployedInstance, context: HealthContext, wait: Wait
     up: isUp(instance, health),
     exits: run?.restarts ?? 0,
     awaitsRestart: run?.restartFor !== undefined,
-    keys: keysTrialOf(instance),
+    keys: keysCheckOf(instance),
     ...(lastExit && { lastExit }),
     ...(wait && { wait }),
   }

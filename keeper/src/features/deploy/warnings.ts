@@ -1,7 +1,7 @@
 /** Warnings of `plan` and `apply` for a change after which a role has no host, or must leave one. */
 
 import { bindingFault } from '@keeper/agent/programs'
-import { few } from '../../base/few.js'
+import { briefList } from '../../base/brief-list.js'
 import { groupBy } from '../../base/lists.js'
 import { roleOf } from '../../model/process.js'
 import { ACCESS_CONFIG } from '../../model/records/access.js'
@@ -43,6 +43,6 @@ function evictions(store: StoreReader, rights: ReadonlyMap<string, HostRights>):
   return Array.from(
     groupBy(barred, ([path]) => roleOf(path)),
     ([role, all]) =>
-      `${role} stops at once on ${few([...new Set(all.map(([, { host }]) => host))])}, because \`on\` of the agent's line does not cover it`,
+      `${role} stops at once on ${briefList([...new Set(all.map(([, { host }]) => host))])}, because \`on\` of the agent's line does not cover it`,
   )
 }

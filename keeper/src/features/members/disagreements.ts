@@ -55,8 +55,8 @@ export function commonest(members: readonly Announced[]): readonly Announced[] {
 /** Do more members have `labels` than any other labels? False in a tie. */
 export function isCommon(labels: MemberSettings['labels'], members: readonly Announced[]): boolean {
   const groups = grouped(members, ({ settings }) => labelText(settings.labels))
-  const mine = groups.get(labelText(labels))?.length ?? 0
-  return [...groups].every(([text, names]) => text === labelText(labels) || names.length < mine)
+  const ownGroupSize = groups.get(labelText(labels))?.length ?? 0
+  return [...groups].every(([text, names]) => text === labelText(labels) || names.length < ownGroupSize)
 }
 
 /**

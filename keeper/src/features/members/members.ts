@@ -71,7 +71,7 @@ export class Members {
   }
 
   /** Lists the members as the leader sees them. Rejects with E_UNAVAILABLE if no leader appears within the timeout. */
-  async list(timeoutMs: number = limits.membersPatienceMs): Promise<readonly MemberView[]> {
+  async list(timeoutMs: number = limits.membersTimeoutMs): Promise<readonly MemberView[]> {
     return (await this.#callLeader({ op: 'list' }, timeoutMs)).members
   }
 
@@ -106,7 +106,7 @@ export class Members {
   }
 
   /** Sends the request to the leader, and retries if the leader changes. */
-  async #callLeader(request: MembersRequest, timeoutMs: number = limits.membersPatienceMs): Promise<MembersAnswer> {
+  async #callLeader(request: MembersRequest, timeoutMs: number = limits.membersTimeoutMs): Promise<MembersAnswer> {
     const { member, clock } = this.#options
     const until = clock.monotonic() + timeoutMs
     for (;;) {

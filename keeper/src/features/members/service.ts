@@ -19,7 +19,7 @@ export function membersService({ member, quorum, clock }: Platform, members: Mem
       // `orOld` accepts this member's own, possibly stale, view. `lostSince` is 0 while there is a quorum.
       const oldSinceMs = orOld ? quorum.lostSince : 0
       if (oldSinceMs > 0) return { ...response({ id: 0, members: members.known() }), oldSinceMs }
-      return response({ id: 0, members: await members.list(limits.membersListPatienceMs) })
+      return response({ id: 0, members: await members.list(limits.membersListTimeoutMs) })
     }),
     Add: calls.unary(async ({ name, peer, learner }, { request }) => {
       checkName(name)

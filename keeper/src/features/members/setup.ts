@@ -213,13 +213,13 @@ interface JoinOptions {
 }
 
 /**
- * Requests this member's identity, and retries for limits.joinPatienceMs while no member answers. Rejects with
+ * Requests this member's identity, and retries for limits.memberJoinTimeoutMs while no member answers. Rejects with
  * E_MEMBER_UNKNOWN (this member was not added), E_MEMBER_DUPLICATE, E_UNSUPPORTED (this version is too old),
  * E_CONNECTION (no answer) or E_STOPPED.
  */
 async function askToJoin(options: JoinOptions, request: JoinRequest): Promise<JoinAnswer> {
   const { address, clock, logger, signal } = options
-  const until = clock.monotonic() + limits.joinPatienceMs
+  const until = clock.monotonic() + limits.memberJoinTimeoutMs
   for (let loggedCode = ''; ; ) {
     if (signal?.aborted) throw new KeeperError('E_STOPPED', 'stopped while it looked for its cluster')
     try {

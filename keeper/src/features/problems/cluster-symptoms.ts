@@ -30,7 +30,7 @@ const ofAccessFile = { kind: 'warning', subject: ACCESS_CONFIG, role: '' } as co
 
 export class ClusterSymptoms {
   readonly #actor: Actor
-  readonly #sources: Pick<ProblemSources, 'rollouts' | 'accessDoubts' | 'bridgeFaults'>
+  readonly #sources: Pick<ProblemSources, 'rollouts' | 'accessWarnings' | 'bridgeFaults'>
   /** The hosts that are not up. */
   readonly #hosts = new Map<string, HostRecord>()
   /** The handler tasks that failed or that no process can handle. */
@@ -38,7 +38,7 @@ export class ClusterSymptoms {
   /** Caches the symptoms of reverted rollouts; undefined after a change. */
   #reverted: Symptom[] | undefined
 
-  constructor(actor: Actor, sources: Pick<ProblemSources, 'rollouts' | 'accessDoubts' | 'bridgeFaults'>) {
+  constructor(actor: Actor, sources: Pick<ProblemSources, 'rollouts' | 'accessWarnings' | 'bridgeFaults'>) {
     this.#actor = actor
     this.#sources = sources
     for (const kind of ['host', 'task'] as const)
@@ -69,7 +69,7 @@ export class ClusterSymptoms {
       ...this.#reverted,
       ...this.#ofBridge(),
       ...this.#ofImports(),
-      ...this.#sources.accessDoubts().map((reason) => ({ ...ofAccessFile, item: reason, reason })),
+      ...this.#sources.accessWarnings().map((reason) => ({ ...ofAccessFile, item: reason, reason })),
     ]
   }
 

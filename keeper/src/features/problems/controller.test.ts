@@ -23,7 +23,7 @@ function lead(shop = makeShop(), symptoms = []) {
       profiles: { refusal: () => 'off' },
       vacantSlots: () => [],
       rollouts: () => ({}),
-      accessDoubts: () => [],
+      accessWarnings: () => [],
       bridgeFaults: () => [],
     },
     reports: { all: async () => ({ answers: [{ symptoms, configs: {} }], unreachable: [] }) },
@@ -103,7 +103,7 @@ test.each([
   for (const ms of [0, 0, limits.problemNewLeaderMs]) await round(ms)
   expect(await round(limits.sessionTtlMs)).toMatchObject([{ kind }])
   await round(limits.problemRestartedMs)
-  expect(await round(limits.problemCuredMs)).toEqual([])
+  expect(await round(limits.problemResolvedMs)).toEqual([])
 })
 
 test('the list says that it is incomplete while a member runs an older release', () => {

@@ -118,7 +118,7 @@ class Problems implements Reconciler {
       [...this.#records().values()].flatMap(({ record }) => (record.profile ? record : [])),
       unreachable,
     )
-    return found.size + this.#gone.size > 0 ? limits.problemLookMs : limits.problemCalmLookMs
+    return found.size + this.#gone.size > 0 ? limits.problemCheckMs : limits.problemIdleCheckMs
   }
 
   get #storeEpoch(): number {
@@ -232,11 +232,11 @@ class Problems implements Reconciler {
       const profiled = this.#withProfile(namespace, before, before)
       if (!isDeepStrictEqual(profiled.profile, before.profile)) return write(profiled)
       if (!finding) {
-        if (isUnsampled || this.#isInDoubt(before, unreachable, now)) return []
+        if (isUnsampled || this.#lacksEvidence(before, unreachable, now)) return []
         const gone = this.#gone.get(key) ?? now
         this.#gone.set(key, gone)
         // `slow` needs no debounce, because one sample already covers a longer time.
-        const debounceMs = before.kind === 'slow' ? 0 : Math.min(delayOf(before.kind), limits.problemCuredMs)
+        const debounceMs = before.kind === 'slow' ? 0 : Math.min(delayOf(before.kind), limits.problemResolvedMs)
         return now.at - gone.at >= debounceMs ? write({ ...before, endedMs: gone.wallMs }) : []
       }
       const { v, storeEpoch, sinceMs, suspects, profile } = before
@@ -263,7 +263,7 @@ class Problems implements Reconciler {
   }
 
   /** True if evidence is missing: the leader is new, a member did not report, or a process is not proven healthy. */
-  #isInDoubt(record: ProblemRecord, unreachable: ReadonlySet<string>, now: Now): boolean {
+  #lacksEvidence(record: ProblemRecord, unreachable: ReadonlySet<string>, now: Now): boolean {
     const { store } = this.#options.platform.member
     const { kind, role, member, processes } = record
     // These kinds follow from records in the store alone, so their evidence is never missing.

@@ -1,6 +1,6 @@
 /** Builds the timeline entries for the opening and the closing of a problem. */
 
-import { plainWords } from '../../model/problems/words.js'
+import { plainWords } from '../../model/problems/texts.js'
 import { instanceOf } from '../../model/process.js'
 import { ACCESS_CONFIG } from '../../model/records/access.js'
 import type { ProblemRecord } from '../../model/records/problem.js'

@@ -35,7 +35,7 @@ export interface Report {
 }
 
 /** Maps the status (`standing`) of a ledger row to a kind of problem. */
-const kindsByStanding: Readonly<Record<string, ProblemKind>> = {
+const kindsByLedgerStatus: Readonly<Record<string, ProblemKind>> = {
   rejected: 'rejected',
   failed: 'failed',
   'not yet': 'behind',
@@ -108,7 +108,7 @@ export class MemberReports implements SessionFeature {
     const [now, nowMs] = [clock.monotonic(), clock.wall()]
     const wallMs = (agoMs: number): number => Math.round(nowMs - agoMs)
     for (const session of this.#sessions) {
-      const silentMs = now - session.heardAt
+      const silentMs = now - session.lastSeenAt
       if (!session.connected) yield symptomOf(session, 'away')
       // The problem began when the first missed heartbeat was due.
       else if (silentMs > 2 * limits.heartbeatIntervalMs)
@@ -126,7 +126,7 @@ export class MemberReports implements SessionFeature {
   #ofConfigs(): Iterable<Symptom> {
     const found = new Map<string, Symptom>()
     for (const { namespace, row, standing } of this.#sources.unapplied()) {
-      const kind = kindsByStanding[standing]
+      const kind = kindsByLedgerStatus[standing]
       if (!kind) continue
       const process = pathOf(row)
       const key = `${kind} ${namespace} ${process}`

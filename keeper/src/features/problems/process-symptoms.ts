@@ -6,7 +6,7 @@ import { readHealth } from '../../model/health.js'
 import { jobFaultOf } from '../../model/job.js'
 import { kindsByCause } from '../../model/problems/list.js'
 import type { Process } from '../../model/process.js'
-import { currentRun, instanceOf, keysTrialOf, processKinds, readProcess, roleOf } from '../../model/process.js'
+import { currentRun, instanceOf, keysCheckOf, processKinds, readProcess, roleOf } from '../../model/process.js'
 import { readPaths, readRecord } from '../../model/read.js'
 import { AGENT_ROLE, DEPLOYED_LABEL } from '../../model/records/deploy.js'
 import { jobRunsSince } from '../../model/records/jobs.js'
@@ -254,7 +254,7 @@ function symptomsOf(process: Process, health: Health, { deploy }: RoleSpec): Sym
 
 function refusalOf(process: Process, { deploy }: RoleSpec): Symptom | undefined {
   const { path, placement, stopped } = process
-  const reason = keysTrialOf(process).fault
+  const reason = keysCheckOf(process).fault
   if (!reason || !placement || stopped) return undefined
   const [role, config] = [roleOf(path), { wanted: placement.revision, runs: 0, of: deploy?.count ?? 0 }]
   return { kind: 'rejected', subject: roleFileName(role), role, process: path, reason, facts: { config } }
@@ -274,7 +274,7 @@ function memoryKillOf(process: Process): MemoryKill | undefined {
   const [role, sinceMs] = [roleOf(path), run.failingSinceWallMs ?? run.sinceWallMs]
   return {
     symptom: { kind: 'crashing', subject: role, role, process: path, reason: last.reason, sinceMs },
-    untilMs: run.sinceWallMs + Math.max(limits.curedMs, lastsMs),
+    untilMs: run.sinceWallMs + Math.max(limits.crashLoopRecoveredMs, lastsMs),
   }
 }
 

@@ -43,7 +43,7 @@ function scene(stallIntervalMs = 0) {
     lead(...records) {
       const scope = { signal: new AbortController().signal, wake() {} }
       const profiles = new ProblemProfiles({ store: member.store, clock, profiler, scope })
-      return async (afterMs = limits.problemLookMs, silent = []) => {
+      return async (afterMs = limits.problemCheckMs, silent = []) => {
         await turn()
         clock.advance(afterMs)
         profiles.advance(records, silent)

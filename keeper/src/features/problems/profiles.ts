@@ -141,7 +141,8 @@ export class ProblemProfiles {
       const failures = attempts.failed.length
       const reason = `${instanceOf(choice.instance)}: ${asKeeperError(thrown).message}`.slice(0, limits.eventTextChars)
       noteProgress(attempts, 'none', reason)
-      attempts.dueAt = clock.monotonic() + Math.min(limits.problemLookMs * 2 ** (failures - 1), limits.profileTurnMs)
+      attempts.dueAt =
+        clock.monotonic() + Math.min(limits.problemCheckMs * 2 ** (failures - 1), limits.profileIntervalMs)
       this.#cooldownUntil.delete(record.role)
     }
     attempts.isRunning = false

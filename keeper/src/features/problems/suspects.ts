@@ -102,7 +102,8 @@ export class Suspects {
       const part = rollout?.part(role)
       const reachedMs = Math.min(part?.stepWallMs ?? wallMs, sinceMs)
       if (sinceMs - reachedMs > limits.suspectAgeMs) continue
-      const affected = rollout && !rollout.record.ended ? all.filter((one) => rollout.hasTurn(role, one.instance)) : all
+      const affected =
+        rollout && !rollout.record.ended ? all.filter((one) => rollout.hasReached(role, one.instance)) : all
       const reaching = [...names, ...removed].filter(
         (name) =>
           // A refusal of one config can only be caused by a change of that config.

@@ -52,7 +52,7 @@ export interface MemberSources {
 export interface ProblemSources extends MemberSources {
   readonly profiles: ProblemProfiler
   /** Warnings about parts of the live access file that have no effect. */
-  accessDoubts(): readonly string[]
+  accessWarnings(): readonly string[]
   /** On the leader: the faults of the ZooKeeper bridge. */
   bridgeFaults(): readonly BridgeFault[]
   /** The numbers of a role's slots that nobody holds. */

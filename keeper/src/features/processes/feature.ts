@@ -36,7 +36,7 @@ import { roleMetrics, roleSummaries } from './role-metrics.js'
 export interface ProcessSources {
   readonly hub: Pick<SessionHub, 'clusterInstances' | 'nameOf'>
   /** The lifecycle states of the processes. */
-  lives(target: string): Promise<{ processes: ProcessView[]; unreachableMembers: string[] }>
+  lifecycles(target: string): Promise<{ processes: ProcessView[]; unreachableMembers: string[] }>
   placements(target: string, rights: Rights, withUsage: boolean): Promise<PlacementView[]>
   usage(target: string): Promise<{ processes: ProcessUsage[]; unreachableMembers?: string[] }>
 }
@@ -75,15 +75,15 @@ async function list(
   // `isWhole` adds lifecycles, placements, usage and health to the sessions.
   const isWhole = !sessionsOnly && ['', DEFAULT_NAMESPACE].includes(namespace)
   const oldSinceMs = isWhole ? await platform.quorum.read({ orOld, signal }) : 0
-  const [{ instances, unreachableMembers }, lives, placements, usage] = await Promise.all([
+  const [{ instances, unreachableMembers }, lifecycles, placements, usage] = await Promise.all([
     sessions(platform, sources, namespace, selector),
-    isWhole ? sources.lives(target) : undefined,
+    isWhole ? sources.lifecycles(target) : undefined,
     isWhole ? sources.placements(target, rights, withAgentUsage) : [],
     isWhole ? sources.usage(target) : undefined,
   ])
   const processes = joinProcesses({
     sessions: instances,
-    lives: lives?.processes ?? [],
+    lifecycles: lifecycles?.processes ?? [],
     placements,
     usage: usage?.processes ?? [],
   })
@@ -97,7 +97,7 @@ async function list(
     roles: isWhole ? roleSummaries(platform.member.store).filter(({ role }) => rights.may('read', role)) : [],
     oldSinceMs,
     unreachableMembers,
-    membersWithoutUsage: [...new Set([lives, usage].flatMap((part) => part?.unreachableMembers ?? []))],
+    membersWithoutUsage: [...new Set([lifecycles, usage].flatMap((part) => part?.unreachableMembers ?? []))],
   }
 }
 

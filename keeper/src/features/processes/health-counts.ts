@@ -1,4 +1,4 @@
-import { type HealthState, healthStates, type Moment, readDoubtful, readHealth } from '../../model/health.js'
+import { type HealthState, healthStates, type Moment, readHealth, readPossiblyUnhealthy } from '../../model/health.js'
 import { processKinds, readProcess, roleOf } from '../../model/process.js'
 import { hasRecord, readPaths } from '../../model/read.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
@@ -58,14 +58,14 @@ export class HealthCounts implements Controller {
       healthy.clear()
     }
     // One pass over the role's reports is cheaper than reading many processes one by one.
-    const doubtful = others.size > healthy.size / 4 ? readDoubtful(store, name, moment) : others
-    const judge = (path: string): HealthState => readHealth(store, readProcess(store, path), moment, role).state
+    const possiblyUnhealthy = others.size > healthy.size / 4 ? readPossiblyUnhealthy(store, name, moment) : others
+    const healthOfPath = (path: string): HealthState => readHealth(store, readProcess(store, path), moment, role).state
     const counts = Object.fromEntries(healthStates.map((state) => [state, 0])) as Record<HealthState, number>
     counts.healthy = healthy.size
     for (const path of deployedPaths(name, role.deploy?.count ?? 0))
-      if (!healthy.has(path) && !others.has(path)) counts[judge(path)]++
+      if (!healthy.has(path) && !others.has(path)) counts[healthOfPath(path)]++
     for (const path of others) {
-      const state = doubtful.has(path) ? judge(path) : 'healthy'
+      const state = possiblyUnhealthy.has(path) ? healthOfPath(path) : 'healthy'
       counts[state]++
       if (state !== 'healthy') continue
       others.delete(path)

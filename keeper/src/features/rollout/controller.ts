@@ -16,7 +16,7 @@ import type { Compare } from '../../store/types.js'
 import type { RolloutConfigs } from '../config/types.js'
 import type { Platform } from '../feature.js'
 import type { Reported, Reports } from './reports.js'
-import { type Judgement, type Progress, RoleWatch } from './role-watch.js'
+import { type Evaluation, type Progress, RoleWatch } from './role-watch.js'
 import type { Deployments } from './types.js'
 
 export interface ControllerOptions extends Pick<Platform, 'member' | 'clock' | 'quorum'> {
@@ -35,16 +35,16 @@ const namespace = DEFAULT_NAMESPACE
 
 /**
  * Returns the role's record after a step. `turns` lists the instances of each step. If no process ran the change, the
- * instance `standIn` gets an extra step as the canary.
+ * instance `substituteCanary` gets an extra step as the canary.
  */
 function afterStep(
   part: RoleRollout,
-  { standIn, unhealthy, added, progress: { silent, processes } }: Judgement,
+  { substituteCanary, unhealthy, added, progress: { silent, processes } }: Evaluation,
 ): RoleRollout {
   const turns = part.turns.flatMap((names, at) => {
-    if (at < part.step || standIn === undefined) return [names]
-    const others = names.filter((name) => name !== standIn)
-    return at === part.step ? [[standIn], others] : [others]
+    if (at < part.step || substituteCanary === undefined) return [names]
+    const others = names.filter((name) => name !== substituteCanary)
+    return at === part.step ? [[substituteCanary], others] : [others]
   })
   // `passedOver` counts the silent processes that an operator chose to skip. It shrinks when they come back.
   const passedOver = Math.min(part.passedOver ?? 0, silent)
@@ -53,7 +53,7 @@ function afterStep(
 }
 
 /** The role's record after unhealthy processes have swapped places with healthy ones of the current step. */
-function afterSwaps(part: RoleRollout, { swaps, unhealthy }: Judgement): RoleRollout {
+function afterSwaps(part: RoleRollout, { swaps, unhealthy }: Evaluation): RoleRollout {
   const other = new Map(swaps.flatMap(([out, into]) => [[out, into] as const, [into, out] as const]))
   const turns = part.turns.map((names) => names.map((name) => other.get(name) ?? name))
   return { ...part, turns, unhealthy }
@@ -87,8 +87,8 @@ export class RolloutSteps implements Reconciler {
     if (!kv || this.#watched.size === 0) return false
     const { instance, incarnation } = decodeRecord('instance', kv.value).identity
     for (const [id, roles] of this.#watched)
-      if (readRollout(this.#options.member.store, namespace, id)?.hasTurn(roleOf(path), instance))
-        roles.get(roleOf(path))?.watch.standings.recordIncarnation(instance, incarnation)
+      if (readRollout(this.#options.member.store, namespace, id)?.hasReached(roleOf(path), instance))
+        roles.get(roleOf(path))?.watch.tracker.recordIncarnation(instance, incarnation)
     return false
   }
 
@@ -103,32 +103,35 @@ export class RolloutSteps implements Reconciler {
     const { member, clock, reports, configs } = this.#options
     const askedMs = clock.monotonic()
     const reported = await reports.gather(rollout)
-    const judged = rollout.record.roles.map((part) => ({ part, ...this.#judge(rollout, part, reported, askedMs) }))
-    const intervalMs = Math.max(limits.rolloutLookMs, reported.reports.length * limits.rolloutLookPerProcessMs)
-    const pauseMs = Math.min(intervalMs, limits.rolloutLookMaxMs)
+    const evaluated = rollout.record.roles.map((part) => ({
+      part,
+      ...this.#evaluateRole(rollout, part, reported, askedMs),
+    }))
+    const intervalMs = Math.max(limits.rolloutCheckMs, reported.reports.length * limits.rolloutCheckPerProcessMs)
+    const pauseMs = Math.min(intervalMs, limits.rolloutCheckMaxMs)
     if (isControlPaused(member.store)) return pauseMs
     const refused = reported.reports.find(({ refusal }) => refusal)
-    const fault = refused ? `${refused.instance} ${refused.refusal}` : judged.find((one) => one.fault)?.fault
+    const fault = refused ? `${refused.instance} ${refused.refusal}` : evaluated.find((one) => one.fault)?.fault
     if (fault !== undefined) {
       await configs.revert(rollout.record.id, fault.slice(0, limits.eventTextChars), termCondition(this.#scope))
       return pauseMs
     }
-    const over = judged
+    const over = evaluated
       .filter(({ part, isStepOver }) => isStepOver && !part.paused)
-      .map(({ part, ...judgement }) => afterStep(part, judgement))
-    const swapped = judged
+      .map(({ part, ...evaluation }) => afterStep(part, evaluation))
+    const swapped = evaluated
       .filter(({ part, swaps }) => swaps.length > 0 && !part.paused)
-      .map(({ part, ...judgement }) => afterSwaps(part, judgement))
+      .map(({ part, ...evaluation }) => afterSwaps(part, evaluation))
     await this.#scope.transact((tx) => advance(tx, rollout, over, swapped))
     return pauseMs
   }
 
-  #judge(rollout: Rollout, part: RoleRollout, { reports, isComplete }: Reported, askedMs: number): Judgement {
+  #evaluateRole(rollout: Rollout, part: RoleRollout, { reports, isComplete }: Reported, askedMs: number): Evaluation {
     const { member, clock, quorum, deployments } = this.#options
     const { role } = part
     const watched = this.#watchedOf(rollout, part)
     const [deployed, moment] = [deployments.processes(role), quorum.moment()]
-    const judgement = watched.watch.judge(rollout, part, {
+    const evaluation = watched.watch.evaluate(rollout, part, {
       nowMs: clock.monotonic(),
       reports: reports.filter((report) => report.role === role),
       moment,
@@ -139,14 +142,14 @@ export class RolloutSteps implements Reconciler {
       isComplete: isComplete && deployed !== undefined,
       fetching: part.restarts ? deployments.fetching(role) : { missing: [] },
       brake: deployments.brake(),
-      fateOf(instance) {
+      sessionStateOf(instance) {
         if (readRecord(member.store, namespace, 'instance', role, instance)) return 'alive'
         // The `lastword` record says how the instance's last session ended.
         return readRecord(member.store, namespace, 'lastword', role, instance)?.record.why === 'left' ? 'left' : 'lost'
       },
     })
-    watched.progress = judgement.progress
-    return judgement
+    watched.progress = evaluation.progress
+    return evaluation
   }
 
   /** Returns the role's watch, after recording the processes of the steps that have just begun. */
@@ -156,7 +159,7 @@ export class RolloutSteps implements Reconciler {
     this.#watched.set(rollout.record.id, roles.set(role, watched))
     for (const instance of turns.slice(watched.step, step).flat()) {
       const live = readRecord(this.#options.member.store, namespace, 'instance', role, instance)
-      if (live) watched.watch.standings.recordIncarnation(instance, live.record.identity.incarnation)
+      if (live) watched.watch.tracker.recordIncarnation(instance, live.record.identity.incarnation)
     }
     watched.step = step
     return watched
@@ -206,7 +209,7 @@ export const waitingChanges = ({ member: { store }, configs }: ControllerOptions
         .find(({ record }) => !record.rejected && record.guards.every(isOver))
       if (!next || isControlPaused(store)) return undefined
       await configs.resume(next.record.id, termCondition(scope))
-      return limits.rolloutLookMs
+      return limits.rolloutCheckMs
     },
   }),
 })

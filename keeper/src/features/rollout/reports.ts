@@ -103,9 +103,9 @@ export class Reports implements SessionFeature {
     const names = new Set(rollout.record.names)
     const now = clock.monotonic()
     return Array.from(this.#sessions, (session): Report => {
-      const { identity, labels, member, connected, heardAt } = session
+      const { identity, labels, member, connected, lastSeenAt } = session
       const rows = rollout.reaches(labels) ? configsOf(session).filter(({ name }) => names.has(name)) : undefined
-      const standing = standingOf(rollout, rows)
+      const progress = stateOf(rollout, rows)
       return {
         role: `${identity.cluster}/${identity.role}`,
         instance: identity.instance,
@@ -116,8 +116,8 @@ export class Reports implements SessionFeature {
           Number.MAX_SAFE_INTEGER,
           Math.ceil(now - (provenAt(session) ?? Number.NEGATIVE_INFINITY)),
         ),
-        ...standing,
-        ...(standing.state === 'due' && { silentMs: Math.ceil(now - heardAt) }),
+        ...progress,
+        ...(progress.state === 'due' && { silentMs: Math.ceil(now - lastSeenAt) }),
       }
     })
   }
@@ -131,14 +131,14 @@ export class Reports implements SessionFeature {
     return Array.from(byProcess.values(), (rows): Report => {
       const [{ cluster, role, instance, member }] = rows
       const atUnixMs = Math.max(...rows.map((row) => row.atUnixMs))
-      const standing = standingOf(rollout, rollout.reaches({ cluster, role, instance }) ? rows : undefined)
-      return { role: `${cluster}/${role}`, instance, member, connected: true, reader: true, atUnixMs, ...standing }
+      const progress = stateOf(rollout, rollout.reaches({ cluster, role, instance }) ? rows : undefined)
+      return { role: `${cluster}/${role}`, instance, member, connected: true, reader: true, atUnixMs, ...progress }
     })
   }
 }
 
 /** Derives a process's state from its ledger `rows` for the changed configs (undefined until a step reaches it). */
-function standingOf(
+function stateOf(
   { revision }: Rollout,
   rows: readonly LedgerEntry[] | undefined,
 ): Pick<Report, 'state' | 'refusal' | 'isUnchanged'> {

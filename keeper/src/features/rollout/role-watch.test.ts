@@ -22,9 +22,9 @@ function standInFor(turns, live) {
     unhealthy: new Map(),
     isComplete: true,
     fetching: { missing: [] },
-    fateOf: () => 'left',
+    sessionStateOf: () => 'left',
   }
-  return new RoleWatch().judge(rollout, part, observed).standIn
+  return new RoleWatch().evaluate(rollout, part, observed).substituteCanary
 }
 
 test.each([
@@ -32,6 +32,6 @@ test.each([
   ['a pod with a new name, when all named ones are gone', [['a'], ['b', 'c']], ['x', 'y'], 'x'],
   ['the only named one, when the last step is also for new pods', [['a'], ['b']], ['x', 'b'], 'b'],
   ['nobody, when the next step has one process anyway', [['a'], ['b'], ['c']], ['b', 'c'], undefined],
-])('after a step that nobody ran, the stand-in is %s', (_, turns, live, standIn) => {
-  expect(standInFor(turns, live)).toBe(standIn)
+])('after a step that nobody ran, the stand-in is %s', (_, turns, live, substituteCanary) => {
+  expect(standInFor(turns, live)).toBe(substituteCanary)
 })

@@ -1,13 +1,13 @@
 /**
- * Evaluates a rollout in one role: is the step over, blocked or failed? It does no I/O and reads no clock. A `Standing`
- * is the state of one process in the rollout. The *brake* halts a rollout while too many processes are silent.
+ * Evaluates a rollout in one role: is the step over, blocked or failed? It does no I/O and reads no clock.
+ * The *brake* halts a rollout while too many processes are silent.
  */
 
-import { few } from '../../base/few.js'
+import { briefList } from '../../base/brief-list.js'
 import { limits } from '../../base/limits.js'
 import type { RoleRollout } from '../../model/records/rollout.js'
 import type { Rollout } from '../../model/rollout/record.js'
-import { type Observed, type Standing, Standings, stillRuns } from './standings.js'
+import { type Observed, type ProcessState, ProcessTracker, stillRuns } from './process-tracker.js'
 
 /** The fields of `RolloutView` that only the leader knows. */
 export interface Progress {
@@ -29,12 +29,12 @@ export interface Progress {
   readonly errorsOfOthers: number
 }
 
-export interface Judgement {
+export interface Evaluation {
   /** Why the rollout must be reverted. */
   readonly fault: string | undefined
   readonly isStepOver: boolean
   /** Set if no process is healthy with the change yet: a process from a later step that becomes the canary. */
-  readonly standIn: string | undefined
+  readonly substituteCanary: string | undefined
   /** The instances that are unhealthy before their step, or were when it began. */
   readonly unhealthy: NonNullable<RoleRollout['unhealthy']>
   /** Pairs of a process of this step that cannot restart, and an unhealthy one that takes its place. */
@@ -58,9 +58,9 @@ const ERRORS_MARGIN = 0.005
 const BRAKE_SHARE = 1 / 5
 const BRAKE_SILENT_MIN = 3
 /** In a role without a healthy process, revert once this many processes stay unhealthy with the change. */
-const UNCURED_MAX = 2
+const STILL_UNHEALTHY_MAX = 2
 
-const counted = (some: readonly Standing[]): number =>
+const counted = (some: readonly ProcessState[]): number =>
   some.filter(({ state, isSilent }) => state === 'has' || isSilent).length
 
 /** Watches one role on the leader. A new leader restarts the step's watch period, because it missed the exits. */
@@ -69,16 +69,16 @@ export class RoleWatch {
   #goodSinceMs: number | undefined
   #worseSinceMs: number | undefined
   #blockedSinceMs: number | undefined
-  #excusedUntilMs = Number.NEGATIVE_INFINITY
+  #ignoreFailuresUntilMs = Number.NEGATIVE_INFINITY
   /** The instances in the steps that were seen with the change. */
   readonly #reached = new Set<string>()
   /** By instance: since when it has been healthy with the change, without a break. */
   #healthySinceMs = new Map<string, number>()
-  readonly standings = new Standings()
+  readonly tracker = new ProcessTracker()
 
-  judge(rollout: Rollout, part: RoleRollout, observed: Observed): Judgement {
+  evaluate(rollout: Rollout, part: RoleRollout, observed: Observed): Evaluation {
     const { nowMs } = observed
-    const all = this.standings.of(rollout, part, observed)
+    const all = this.tracker.of(rollout, part, observed)
     // The instances that the steps name come first in `all`.
     const named = all.slice(0, part.processes)
     const [have, others] = [inState(all, 'has'), inState(all, 'old')]
@@ -89,14 +89,14 @@ export class RoleWatch {
     const worse = `errors are ${percent(errors)} with the change, ${percent(errorsOfOthers)} without it`
     const brake = observed.brake ?? brakeOf(part, all, observed.deployed.length > 0)
     const common = commonFailure(rollout, part, all)
-    if (common) this.#excusedUntilMs = nowMs + limits.rolloutRecoveryMs
+    if (common) this.#ignoreFailuresUntilMs = nowMs + limits.rolloutRecoveryMs
     // A program may exit or be late because it could not get its configs.
     const { ledSinceMs } = observed.moment
     const isAfterOutage =
       ledSinceMs > rollout.record.wallMs && observed.moment.nowMs - ledSinceMs < limits.rolloutRecoveryMs
-    // While failures are excused, they do not revert the rollout, and exits are not counted.
-    const isExcused = nowMs < this.#excusedUntilMs || (isAfterOutage && observed.deployed.length > 0)
-    if (isExcused) this.standings.excuse(all)
+    // Ignored failures do not revert the rollout, and exits are not counted.
+    const ignoresFailures = nowMs < this.#ignoreFailuresUntilMs || (isAfterOutage && observed.deployed.length > 0)
+    if (ignoresFailures) this.tracker.resetExitCounts(all)
     const awaited = common ?? awaitedOf(rollout, part, observed, all)
     const { goodMs, unproven } = this.#watch(part, named, have, awaited === undefined, nowMs)
     const waitReason: WaitReason | undefined =
@@ -107,13 +107,13 @@ export class RoleWatch {
     return {
       fault:
         observed.fetching.fault ??
-        (isExcused ? undefined : (all.find(({ fault }) => fault)?.fault ?? curesNothing(all))) ??
+        (ignoresFailures ? undefined : (all.find(({ fault }) => fault)?.fault ?? faultIfNoneRuns(all))) ??
         (nowMs - (this.#worseSinceMs ?? nowMs) >= limits.rolloutErrorsMs ? worse : undefined),
       // Step 0 comes before any process gets the change, so it has no watch period.
       isStepOver: !waitReason && (part.step === 0 || goodMs >= part.watchMs),
-      standIn: part.step > 0 && have.length === 0 ? standInOf(part, others) : undefined,
+      substituteCanary: part.step > 0 && have.length === 0 ? substituteCanaryOf(part, others) : undefined,
       unhealthy: Object.fromEntries([
-        ...Object.entries(part.unhealthy ?? {}).filter(([name]) => rollout.hasTurn(part.role, name)),
+        ...Object.entries(part.unhealthy ?? {}).filter(([name]) => rollout.hasReached(part.role, name)),
         ...others.flatMap(({ instance, unhealthy }) => (unhealthy ? [[instance, unhealthy.cause]] : [])),
       ]),
       swaps: common ? [] : swapsOf(all),
@@ -140,8 +140,8 @@ export class RoleWatch {
    */
   #watch(
     { step, watchMs }: RoleRollout,
-    named: readonly Standing[],
-    have: readonly Standing[],
+    named: readonly ProcessState[],
+    have: readonly ProcessState[],
     mayBegin: boolean,
     nowMs: number,
   ): { goodMs: number; unproven?: WaitReason } {
@@ -161,21 +161,25 @@ export class RoleWatch {
   }
 }
 
-const inState = (all: readonly Standing[], state: Standing['state']): Standing[] =>
+const inState = (all: readonly ProcessState[], state: ProcessState['state']): ProcessState[] =>
   all.filter((one) => one.state === state)
 
-const namesOf = (some: readonly Standing[]): string => few(some.map(({ instance }) => instance))
+const namesOf = (some: readonly ProcessState[]): string => briefList(some.map(({ instance }) => instance))
 
 /** Returns a reason to wait if most processes without the change fail too, as when their database is down. */
-function commonFailure({ record }: Rollout, { step }: RoleRollout, all: readonly Standing[]): WaitReason | undefined {
-  const isRecent = ({ unhealthy }: Standing): boolean => (unhealthy?.sinceMs ?? 0) > record.wallMs
+function commonFailure(
+  { record }: Rollout,
+  { step }: RoleRollout,
+  all: readonly ProcessState[],
+): WaitReason | undefined {
+  const isRecent = ({ unhealthy }: ProcessState): boolean => (unhealthy?.sinceMs ?? 0) > record.wallMs
   const unchanged = all.filter((one) => one.isUnchanged && (!one.unhealthy || isRecent(one)))
   const failing = unchanged.filter(({ unhealthy }) => unhealthy)
-  // `isAlike` is true if a process with the change fails too. Otherwise there is nothing to excuse.
-  const isAlike = all.some(
+  // If no process with the change fails too, there is no failure to ignore.
+  const changedFailsToo = all.some(
     ({ isUnchanged, state, unhealthy, fault }) => !isUnchanged && state !== 'absent' && (unhealthy || fault),
   )
-  if (step === 0 || !isAlike || failing.length <= unchanged.length / 2) return undefined
+  if (step === 0 || !changedFailsToo || failing.length <= unchanged.length / 2) return undefined
   return {
     why: `${namesOf(failing)} without the change ${failing.length > 1 ? 'fail' : 'fails'}, too: ${failing[0]?.unhealthy?.reason}`,
     isBlocked: true,
@@ -183,12 +187,13 @@ function commonFailure({ record }: Rollout, { step }: RoleRollout, all: readonly
 }
 
 /** Returns a fault if no process of the role runs, with or without the change. Reverting allows another attempt. */
-function curesNothing(all: readonly Standing[]): string | undefined {
+function faultIfNoneRuns(all: readonly ProcessState[]): string | undefined {
   const present = all.filter(({ state }) => state !== 'absent')
-  const uncured = inState(all, 'uncured').filter(({ unhealthy }) => unhealthy?.cause !== 'start-failed')
-  const isHopeless = present.every((one) => one.unhealthy && !stillRuns(one.unhealthy?.cause))
-  const [first] = uncured
-  if (!first || !isHopeless || uncured.length < Math.min(UNCURED_MAX, present.length)) return undefined
+  const stillUnhealthy = inState(all, 'still-unhealthy').filter(({ unhealthy }) => unhealthy?.cause !== 'start-failed')
+  const isNoneRunning = present.every((one) => one.unhealthy && !stillRuns(one.unhealthy?.cause))
+  const [first] = stillUnhealthy
+  if (!first || !isNoneRunning || stillUnhealthy.length < Math.min(STILL_UNHEALTHY_MAX, present.length))
+    return undefined
   return `${first.instance} is as unhealthy as before: ${first.unhealthy?.reason}`
 }
 
@@ -197,15 +202,15 @@ function awaitedOf(
   { revision }: Rollout,
   part: RoleRollout,
   { isComplete, fetching }: Observed,
-  all: readonly Standing[],
+  all: readonly ProcessState[],
 ): WaitReason | undefined {
   if (!isComplete) return { why: 'waits for the reports of keepers and agents' }
   if (part.step === 0 && fetching.missing.length > 0)
-    return { why: `waits for the artefact on ${few(fetching.missing)}` }
-  const [due, uncured] = [inState(all, 'due'), inState(all, 'uncured')]
+    return { why: `waits for the artefact on ${briefList(fetching.missing)}` }
+  const [due, stillUnhealthy] = [inState(all, 'due'), inState(all, 'still-unhealthy')]
   const asBefore =
-    uncured[0] &&
-    `${namesOf(uncured)} as unhealthy with the change as before: ${uncured[0].unhealthy?.reason} · keeper undo r${revision} makes way for another change`
+    stillUnhealthy[0] &&
+    `${namesOf(stillUnhealthy)} as unhealthy with the change as before: ${stillUnhealthy[0].unhealthy?.reason} · keeper undo r${revision} makes way for another change`
   const cause = due.map(causeOf).sort((a, b) => Number(b?.isBlocked ?? -1) - Number(a?.isBlocked ?? -1))[0]
   if (cause?.isBlocked) return { why: [cause.why, asBefore].filter(Boolean).join(' · '), isBlocked: true }
   if (due.length > 0) return { why: `waits for ${namesOf(due)}${cause ? ` · ${cause.why}` : ''}` }
@@ -216,7 +221,7 @@ function awaitedOf(
 }
 
 /** Why a process of the current step lacks the change, if the reason is known. */
-function causeOf({ instance, run, unhealthy, isUnchanged }: Standing): WaitReason | undefined {
+function causeOf({ instance, run, unhealthy, isUnchanged }: ProcessState): WaitReason | undefined {
   if (isUnchanged && run?.wait)
     return { why: `${instance}: ${run.wait.cause ?? run.wait.why}`, isBlocked: run.wait.isBlocked === true }
   const health = unhealthy ?? run?.health
@@ -225,7 +230,7 @@ function causeOf({ instance, run, unhealthy, isUnchanged }: Standing): WaitReaso
 }
 
 /** Pairs each unhealthy process that uses up the restart budget with a process that it blocks, to swap steps. */
-function swapsOf(all: readonly Standing[]): [string, string][] {
+function swapsOf(all: readonly ProcessState[]): [string, string][] {
   const waiting = inState(all, 'due').filter(({ isUnchanged, run }) => isUnchanged && run?.up && run.wait?.isBlocked)
   const unhealthy = inState(all, 'old').filter(({ unhealthy, run }) => unhealthy && run)
   return unhealthy.flatMap(({ instance }, at) => {
@@ -235,7 +240,7 @@ function swapsOf(all: readonly Standing[]): [string, string][] {
 }
 
 /** Picks the canary from the next step. If those instances are all gone, as replaced pods are, it picks any other. */
-function standInOf({ turns, step }: RoleRollout, waiting: readonly Standing[]): string | undefined {
+function substituteCanaryOf({ turns, step }: RoleRollout, waiting: readonly ProcessState[]): string | undefined {
   const next = new Set(turns[step])
   const named = waiting.find(({ instance }) => next.has(instance))
   // The last step is also for all processes that no step names.
@@ -249,7 +254,7 @@ function standInOf({ turns, step }: RoleRollout, waiting: readonly Standing[]): 
  */
 function brakeOf(
   { passedOver = 0 }: RoleRollout,
-  standings: readonly Standing[],
+  standings: readonly ProcessState[],
   isDeployed: boolean,
 ): string | undefined {
   const all = isDeployed ? standings.filter(({ state, isSilent }) => state !== 'absent' || isSilent) : standings
@@ -259,11 +264,11 @@ function brakeOf(
   // A change that has killed both processes of a role must not count as done.
   // The brake stays off unless many processes are silent, or all of them.
   if (!areMany && (counted < all.length || counted === 0)) return undefined
-  return `${silent.length} of ${all.length} processes are silent${isDeployed ? ' or stopped' : ''} (${few(silent)})`
+  return `${silent.length} of ${all.length} processes are silent${isDeployed ? ' or stopped' : ''} (${briefList(silent)})`
 }
 
 /** Returns the mean error rate of the processes; -1 if none reports one. */
-function meanErrors(processes: readonly Standing[]): number {
+function meanErrors(processes: readonly ProcessState[]): number {
   const rates = processes.map(({ errors }) => errors).filter((rate) => rate !== undefined)
   return rates.length === 0 ? -1 : rates.reduce((sum, rate) => sum + rate, 0) / rates.length
 }

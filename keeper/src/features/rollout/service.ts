@@ -19,6 +19,9 @@ import type { Caller, Calls } from '../../session/grpc/calls.js'
 import type { StoreReader } from '../../store/types.js'
 import type { Progress } from './role-watch.js'
 
+/** The value of `errors` and `errorsOfOthers` in a view when no error rate is known. */
+const UNKNOWN_RATE = -1
+
 export interface ServiceContext extends Actor {
   /** Returns the leader's view of the progress, keyed by `ROLLOUT_ID ROLE`; empty if it does not answer. */
   progress(): Promise<Record<string, Progress | undefined>>
@@ -31,7 +34,7 @@ export const rolloutsService = (context: ServiceContext, calls: Calls): Rollouts
     while (!caller.signal.aborted) {
       sink.send(await list(context, request, caller))
       await sink.writable()
-      await delay(context.clock, limits.rolloutLookMs, caller.signal).catch(() => {})
+      await delay(context.clock, limits.rolloutCheckMs, caller.signal).catch(() => {})
     }
   }),
   Pause: calls.unary(async (request, caller) => {
@@ -90,9 +93,8 @@ function viewOf(
     watchMs,
     names: part.names.slice(0, limits.eventNamesMax),
     state: ended?.as ?? (paused ? 'paused' : 'running'),
-    // -1 means that no error rate is known.
-    errors: -1,
-    errorsOfOthers: -1,
+    errors: UNKNOWN_RATE,
+    errorsOfOthers: UNKNOWN_RATE,
     ...(by && { stateBy: by.author, stateReason: by.reason, stateMs: by.wallMs }),
   }
   if (ended) return ended.as === 'done' ? { ...view, have: Math.max(0, processes - silent), silent } : view
@@ -120,7 +122,7 @@ function viewOf(
 export async function liftBrakes(context: ServiceContext, author: string, reason: string): Promise<void> {
   // Retry, because a new leader may not have evaluated the rollouts yet.
   for (let attempt = 0; attempt < limits.publishAttemptsMax; attempt++) {
-    if (attempt > 0) await delay(context.clock, limits.rolloutLookMs)
+    if (attempt > 0) await delay(context.clock, limits.rolloutCheckMs)
     const progress = await context.progress()
     const isKnown = await transact(context, { principal: author }, (tx) => {
       const running = readRollouts(tx.store, DEFAULT_NAMESPACE).filter(({ record }) => !record.ended)

@@ -71,8 +71,10 @@ export class Stacks {
     let cancel = (): void => {}
     const found = await new Promise<Found | undefined>((resolve) => {
       cancel = clock.setTimer(limits.stackWaitMs + (mayGive ? limits.stackCaptureMs : 0), () => resolve(undefined))
-      const ways = [live && this.#bySession(path, sdk, isProxied), mayOffer ? this.#byOffer(process) : undefined]
-      void Promise.allSettled(ways.map((way) => way?.then((one) => one && resolve(one)))).then(() => resolve(undefined))
+      const attempts = [live && this.#bySession(path, sdk, isProxied), mayOffer ? this.#byOffer(process) : undefined]
+      void Promise.allSettled(attempts.map((attempt) => attempt?.then((one) => one && resolve(one)))).then(() =>
+        resolve(undefined),
+      )
     })
     cancel()
     if (found?.kind || found?.blockedMs) return found

@@ -42,7 +42,7 @@ export class BackgroundProfiles implements Controller {
 
   open(): Reconciler {
     const { member, clock } = this.#options
-    const currentPeriod = (): number => Math.floor(clock.wall() / limits.profileTurnMs)
+    const currentPeriod = (): number => Math.floor(clock.wall() / limits.profileIntervalMs)
     let period = currentPeriod()
     return {
       // A role file that sets a share takes effect without waiting for the next period.
@@ -54,7 +54,7 @@ export class BackgroundProfiles implements Controller {
       reconcile: () => {
         if (period !== currentPeriod()) void this.round()
         period = currentPeriod()
-        return limits.profileTurnMs - (clock.wall() % limits.profileTurnMs)
+        return limits.profileIntervalMs - (clock.wall() % limits.profileIntervalMs)
       },
     }
   }
@@ -65,13 +65,13 @@ export class BackgroundProfiles implements Controller {
     const { store } = member
     // The empty path tests the switch for the whole cluster.
     if (switchedOff(store, '') || member.status().alarms.length > 0) return
-    const period = Math.floor(clock.wall() / limits.profileTurnMs)
+    const period = Math.floor(clock.wall() / limits.profileIntervalMs)
     const roles = rolesOf(store)
     const alive = new Set([...roles.values()].flat().map(({ id }) => id))
     for (const [id, until] of this.#cooldownUntil) if (until <= period || !alive.has(id)) this.#cooldownUntil.delete(id)
     // Some member profiles the role in this round, so postpone this member's first profile of the role.
     if (onlyRole && roles.has(onlyRole))
-      this.#firstAttempts.set(onlyRole, { count: 0, dueAt: clock.monotonic() + limits.profileTurnMs })
+      this.#firstAttempts.set(onlyRole, { count: 0, dueAt: clock.monotonic() + limits.profileIntervalMs })
     const due = [...roles]
       .filter(([role]) => onlyRole === undefined || role === onlyRole)
       .flatMap(([role, processes]) => dueInPeriod(processes, period, readRole(store, role).profileShare))
@@ -102,7 +102,7 @@ export class BackgroundProfiles implements Controller {
         .filter(({ id }) => !this.#cooldownUntil.has(id))
       const process = ready[count % ready.length]
       if (!process) return
-      const waitMs = Math.min(2 ** count * limits.profileGraceMs, COOLDOWN_PERIODS * limits.profileTurnMs)
+      const waitMs = Math.min(2 ** count * limits.profileGraceMs, COOLDOWN_PERIODS * limits.profileIntervalMs)
       this.#firstAttempts.set(role, { count: count + 1, dueAt: now + waitMs })
       await this.#take(process)
     })
@@ -113,7 +113,7 @@ export class BackgroundProfiles implements Controller {
     const { clock, capture, isHere } = this.#options
     if (this.#running >= limits.backgroundProfilesMax) return
     this.#running++
-    this.#cooldownUntil.set(id, Math.floor(clock.wall() / limits.profileTurnMs) + COOLDOWN_PERIODS)
+    this.#cooldownUntil.set(id, Math.floor(clock.wall() / limits.profileIntervalMs) + COOLDOWN_PERIODS)
     const { pauseMs = 0, error } = await capture(path)
     this.#running--
     if (error) this.#cooldownUntil.delete(id)
@@ -142,7 +142,7 @@ const rolesOf = (store: StoreReader): Map<string, Process[]> =>
   )
 
 /** The minimum number of periods between two profiles of one process. */
-const COOLDOWN_PERIODS = Math.ceil(3_600_000 / limits.profileTurnMs)
+const COOLDOWN_PERIODS = Math.ceil(3_600_000 / limits.profileIntervalMs)
 
 /** The processes of a role that are due in a period: one process, or the fraction `share` of them. */
 function dueInPeriod(processes: readonly Process[], period: number, share: number | undefined): Process[] {

@@ -66,7 +66,7 @@ export function telemetryFeature(
     capture: (instance) => profiles.takeHere({ instance, seconds: limits.backgroundProfileSeconds, background: {} }),
   })
 
-  const firstProfiles = every('first profiles', limits.firstProfileLookMs, async () => {
+  const firstProfiles = every('first profiles', limits.firstProfileCheckMs, async () => {
     // Not awaited, because a capture takes longer than the interval.
     void background.firstRound(captures.sessions, await kept.list())
   })
@@ -122,7 +122,7 @@ export function telemetryFeature(
       every('samples by agents', limits.agentSampleMs, () =>
         sampleByAgents({ store: member.store, hour, isHere, usageAt }),
       ),
-      hourUpkeep(platform, hour),
+      lastHourCleanup(platform, hour),
       ...(files ? [files, firstProfiles] : []),
     ],
     async stop() {
@@ -133,7 +133,7 @@ export function telemetryFeature(
 }
 
 /** Expires old instances, and records the loss of a removed member's samples. */
-function hourUpkeep({ member }: Platform, hour: LastHour): Controller {
+function lastHourCleanup({ member }: Platform, hour: LastHour): Controller {
   let before = new Map<number, string>()
   return every('last hour', limits.agentSampleMs, () => {
     const members = new Map(otherMembers(member).map(({ id }) => [id, readMemberName(member.store, id)]))

@@ -54,7 +54,7 @@ export class ProblemCaptures implements ProblemProfiler {
 
   async take(capture: ProblemCapture, signal: AbortSignal): Promise<TakenProfile> {
     // Reuse or await a capture that an earlier leader requested.
-    for (; ; await delay(this.#options.clock, limits.problemLookMs, signal)) {
+    for (; ; await delay(this.#options.clock, limits.problemCheckMs, signal)) {
       const { answers } = await this.#find.all(capture.key)
       const taken = answers.find((one) => one.taken)?.taken
       if (taken) return taken

@@ -9,7 +9,7 @@ import type { Frame } from '../../base/profile/ranking.js'
 import { roleOf } from '../../model/process.js'
 import { labelsOfPath, parseSelector, selectPaths, selects } from '../../model/selector.js'
 import { MemberCall } from '../../runtime/member-call.js'
-import { allRights, type Rights } from '../../session/rights.js'
+import { ALL_NAMES, allRights, type Rights } from '../../session/rights.js'
 import type { Masking } from '../../session/wire/free-text.js'
 import type { Platform } from '../feature.js'
 import type { CaptureRequest, Captures } from './captures.js'
@@ -38,9 +38,9 @@ type LoadedProfile = KeptProfile & { readonly profile: string; readonly pprof?: 
 /** The `beforeRevision` of a plain listing, as opposed to a search for baselines. */
 const ANY_REVISION = Number.MAX_SAFE_INTEGER
 
-/** Returns the `reader` filter for a client. A client that may read '' (all names) needs none. */
+/** Returns the `reader` filter for a client. A client that may read all names needs none. */
 export const readerOf = (rights: Rights): Pick<ProfileFilter, 'reader'> =>
-  rights.may('read', '') ? {} : { reader: rights.principals }
+  rights.may('read', ALL_NAMES) ? {} : { reader: rights.principals }
 
 export const infoOf = ({ id, instance, wallMs, revision, kind }: KeptProfile): KeptProfileView => ({
   id,

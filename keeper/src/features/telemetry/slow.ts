@@ -1,5 +1,5 @@
+import { briefList } from '../../base/brief-list.js'
 import type { Clock } from '../../base/clock.js'
-import { few } from '../../base/few.js'
 import { limits } from '../../base/limits.js'
 import { groupBy } from '../../base/lists.js'
 import type { TimelineEntry } from '../../model/records.js'
@@ -57,7 +57,7 @@ function entryOf(role: string, all: readonly SlowProcess[]): TimelineEntry {
   const how = stallMs > limits.slowStallMs ? `stalls for up to ${stallMs} ms` : `is up to ${lagMs} ms late`
   return {
     kind: 'slow',
-    text: `${few(instances)} of ${role} slow: the event loop ${how}`,
+    text: `${briefList(instances)} of ${role} slow: the event loop ${how}`,
     names: instances,
     about: role,
   }

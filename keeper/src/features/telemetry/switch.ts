@@ -6,7 +6,7 @@ import { isBy, kindOf } from '../../model/records/access.js'
 import type { ProfilingRecord } from '../../model/records/control.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import type { Tx } from '../../runtime/transact.js'
-import type { Rights } from '../../session/rights.js'
+import { ALL_NAMES, type Rights } from '../../session/rights.js'
 import type { StoreReader } from '../../store/types.js'
 
 /** A stored record that turns profiling off for some processes. */
@@ -49,7 +49,7 @@ export function setProfiling(
   tx.list('profiling')
   const switches = readSwitches(tx.store)
   // The prefixes that this client can switch. '' means all processes.
-  const names = rights.may('command', '') ? [''] : rights.names('command').filter(isOfProcesses)
+  const names = rights.may('command', ALL_NAMES) ? [''] : rights.names('command').filter(isOfProcesses)
   // A client may remove a switch if it has `command` on the switch's whole prefix, or if it set the switch.
   const isOwn = ({ below, record }: Switch): boolean =>
     rights.may('command', below) || isBy(record.author, rights.principal)

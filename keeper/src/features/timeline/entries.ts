@@ -3,7 +3,7 @@
  * every member derives the same entries. A config change writes its entries in its own transaction.
  */
 
-import { few } from '../../base/few.js'
+import { briefList } from '../../base/brief-list.js'
 import { instanceOf, isAgentsSession, pathOf, roleOf } from '../../model/process.js'
 import type { PublisherLeaseRecord } from '../../model/records/config.js'
 import type { InstanceRecord } from '../../model/records/process.js'
@@ -167,7 +167,7 @@ export function mergeEntries(all: readonly NewEntry[]): Map<string, TimelineEntr
 }
 
 function grouped({ entry, group }: NewEntry, names: readonly string[]): TimelineEntry {
-  const shown = few(names, SHOWN)
+  const shown = briefList(names, SHOWN)
   return {
     kind: entry.kind,
     text: `${names.length} of ${group?.of} ${group?.verb}: ${shown}`,

@@ -1,13 +1,13 @@
 /** Control.Events: streams the timeline from a revision on, each record once and in order. */
 
 import type { ControlHandlers, EventBatch, EventsRequest__Output, EventView } from '@keeper/proto'
+import { briefList } from '../../base/brief-list.js'
 import { Changes } from '../../base/change-flag.js'
-import { few } from '../../base/few.js'
 import { principalOf } from '../../model/records/access.js'
 import { DEFAULT_NAMESPACE, recordPath, type TimelineEntry } from '../../model/records.js'
 import type { Member } from '../../node/types.js'
 import { type Caller, type Calls, type Sink, uint } from '../../session/grpc/calls.js'
-import type { Rights } from '../../session/rights.js'
+import { ALL_NAMES, type Rights } from '../../session/rights.js'
 import type { Platform } from '../feature.js'
 import { type EntryFilter, processFilter } from './process-filter.js'
 import { eventsAfter, oldestEvent, startOfLast, startOfLastShown, type TimelineRecord } from './timeline.js'
@@ -72,9 +72,9 @@ async function streamEvents(
   const shown = (one: TimelineRecord): EventView[] => viewsOf(one, rights, passes)
   let after = uint('after', request.after)
   if (after === 0 && request.last > 0)
-    // An admin (`all` on '', which means all names) sees every record, so no filter is needed to count them.
+    // An admin (`all` on all names) sees every record, so no filter is needed to count them.
     after =
-      rights.may('all', '') && !byProcess
+      rights.may('all', ALL_NAMES) && !byProcess
         ? startOfLast(store, namespace, request.last)
         : await startOfLastShown(store, namespace, request.last, (one) => shown(one).length > 0)
   let oldest = oldestEvent(store, namespace)
@@ -107,7 +107,7 @@ async function streamEvents(
 function shownTo(rights: Rights, entry: TimelineEntry): TimelineEntry[] {
   const { kind, about, names = [], author = 'a keeper' } = entry
   if (kind === 'secret') return rights.may('read', `secret:${names[0]}`) ? [entry] : []
-  if (kind === 'token') return rights.may('all', '') ? [entry] : []
+  if (kind === 'token') return rights.may('all', ALL_NAMES) ? [entry] : []
   if (kind === 'refused' && principalOf(author) === rights.principal) return [entry]
   // Every client sees the events of the keepers themselves, and problems without a subject.
   if ((kind === 'problem' || kind === 'resolved') && about === undefined) return [entry]
@@ -116,7 +116,7 @@ function shownTo(rights: Rights, entry: TimelineEntry): TimelineEntry[] {
   const readable = about === undefined ? names.filter((name) => name.includes('/') && rights.may('read', name)) : []
   if (readable.length === 0) return []
   if (readable.length === names.length) return [entry]
-  return [{ ...entry, names: readable, text: `${few(readable)} and others, by ${author}` }]
+  return [{ ...entry, names: readable, text: `${briefList(readable)} and others, by ${author}` }]
 }
 
 const viewsOf = ({ revision, record }: TimelineRecord, rights: Rights, passes: EntryFilter): EventView[] =>

@@ -33,12 +33,12 @@ export function processFilter(
     )
   const { path, labels } = parseSelector(process)
   const role = path && roleOf(path)
-  const isMeant = (one: string): boolean =>
+  const isSelected = (one: string): boolean =>
     (!role || roleOf(one) === role) && (!labels.instance || instanceOf(one) === labels.instance)
   // Include running instances, placed ones, and ended ones (`lastword` is the final state of a session).
   const known = (['instance', 'placement', 'lastword'] as const)
     .flatMap((kind) => readPaths(store, namespace, kind, ...(role ? [role] : [])))
-    .filter(isMeant)
+    .filter(isSelected)
   const paths = [...new Set([...known, ...(path ? [path] : [])])].filter((one) => rights.may('read', roleOf(one)))
   const roles = new Set(paths.map(roleOf))
   const instances = new Set(labels.instance ? [labels.instance] : known.map(instanceOf))
@@ -55,12 +55,12 @@ export function processFilter(
   }
   const isAbout = ({ kind, about = '', names = [] }: TimelineEntry): boolean => {
     if (kind === 'process-rejected' || kind === 'process-failed') return names.some((name) => instances.has(name))
-    if (kind === 'stopped' || kind === 'started') return names.some((name) => roles.has(name) || isMeant(name))
+    if (kind === 'stopped' || kind === 'started') return names.some((name) => roles.has(name) || isSelected(name))
     // An entry concerns the whole role if its list of names is truncated or has no bare instance name.
     const isOfWholeRole =
       !labels.instance || hasMoreNames({ names }) || names.every((name) => name.split('/').length !== 1)
     if (roles.has(about) && isOfWholeRole) return true
-    return about !== '' && names.some((name) => isMeant(`${about}/${name}`))
+    return about !== '' && names.some((name) => isSelected(`${about}/${name}`))
   }
   return (entry, revision) => {
     const { kind, names = [] } = entry

@@ -1,4 +1,4 @@
-import { few } from '../../base/few.js'
+import { briefList } from '../../base/brief-list.js'
 import { limits } from '../../base/limits.js'
 import { groupBy } from '../../base/lists.js'
 import type { TimelineEntry } from '../../model/records.js'
@@ -34,6 +34,6 @@ function lineOf(facts: readonly ProcessRefusal[]): TimelineEntry {
   const { name, revision, state, reason = '' } = facts[0] ?? { name: '', revision: 0, state: 'rejected' }
   const instances = [...new Set(facts.map(({ instance }) => instance))]
   const verb = state === 'rejected' ? 'rejected' : 'failed on'
-  const text = `${few(instances)} ${verb} ${name} r${revision}${reason === '' ? '' : `: ${reason}`}`
+  const text = `${briefList(instances)} ${verb} ${name} r${revision}${reason === '' ? '' : `: ${reason}`}`
   return { kind: `process-${state}`, text, names: [name, ...instances], about: name, reason }
 }

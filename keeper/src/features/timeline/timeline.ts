@@ -70,10 +70,10 @@ export function surplusEvents(store: StoreReader, namespace: string, agreedMs = 
   const repeated = surplus > 0 ? loopRecords(store, namespace, kvs.slice(0, surplus).at(-1)?.value) : []
   if (repeated.length > 0) return repeated
   // Trimming stops at the first record that is neither surplus nor too old. With `agreedMs` 0, none is too old.
-  const young = kvs.findIndex(
+  const firstKept = kvs.findIndex(
     (kv, at) => at >= surplus && decodeRecord('event', kv.value).wallMs >= agreedMs - limits.eventAgeMs,
   )
-  return (young < 0 ? kvs : kvs.slice(0, young)).map(({ key }) => key)
+  return (firstKept < 0 ? kvs : kvs.slice(0, firstKept)).map(({ key }) => key)
 }
 
 /**

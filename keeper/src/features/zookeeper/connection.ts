@@ -177,7 +177,7 @@ export class Connection implements Watcher {
   #serve(): void {
     if (this.#isClosed) return
     try {
-      if (this.#session && this.#host.member.store.tree.isWhollyClosed()) this.#serveClosed(this.#session)
+      if (this.#session && this.#host.member.store.tree.isFullyClosed()) this.#serveClosed(this.#session)
       else if (this.#session) this.#serveRequests(this.#session)
       else if (!this.#isWaiting) this.#readFirstFrame()
       this.#flush()
@@ -262,11 +262,11 @@ export class Connection implements Watcher {
     if (!mayAnswer(session, now)) {
       // The lease must be renewed before any answer. A lone ping can wait for the next batch of renewals.
       const isOnlyPing = this.#input.bytes === 4 + HEADER_BYTES && this.#input.peekInt(TYPE_OFFSET) === Op.ping
-      if (!isOnlyPing) renewals.hurry(session)
+      if (!isOnlyPing) renewals.renewNow(session)
       return
     }
     while (!this.#isWaiting && !this.socket.writableNeedDrain && this.#hasRequest()) {
-      if (this.#output.length >= limits.zkTurnBytes || clock.monotonic() - now > TIME_SLICE_MS)
+      if (this.#output.length >= limits.zkSliceBytes || clock.monotonic() - now > TIME_SLICE_MS)
         this.#waitFor(yieldToEventLoop())
       else if (this.#isWriteNext()) this.#waitFor(this.#write(session, this.#takeWrites()))
       else this.#answer(session, this.#takeRequest())
@@ -306,9 +306,9 @@ export class Connection implements Watcher {
 
   #takeWrites(): WriteRequest[] {
     const writes: WriteRequest[] = []
-    // Take about `zkTurnBytes` of input: stop when only this many bytes remain.
-    const stopAtBytes = this.#input.bytes - limits.zkTurnBytes
-    while (writes.length < limits.zkTurnRequests && this.#input.bytes > stopAtBytes && this.#isWriteNext())
+    // Take about `zkSliceBytes` of input: stop when only this many bytes remain.
+    const stopAtBytes = this.#input.bytes - limits.zkSliceBytes
+    while (writes.length < limits.zkSliceRequests && this.#input.bytes > stopAtBytes && this.#isWriteNext())
       writes.push(readWrite(this.#takeRequest(), this.client))
     return writes
   }

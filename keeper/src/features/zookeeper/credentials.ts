@@ -117,8 +117,8 @@ export class Credentials {
   /** Logs and counts a request that `may` has refused. Returns the ZooKeeper error code for the response. */
   refuse(permission: 'read' | 'write', path: string): number {
     // A digest login accepts any password, so a wrong one shows only as a missing permission.
-    const isUnsure = this.identities.some(({ scheme }) => scheme === 'digest')
-    const step = `${isUnsure ? 'check its password, or ' : ''}give it a line in _keeper/access.yaml`
+    const mayHaveWrongPassword = this.identities.some(({ scheme }) => scheme === 'digest')
+    const step = `${mayHaveWrongPassword ? 'check its password, or ' : ''}give it a line in _keeper/access.yaml`
     const message = `${this.name} lacks the permission ${permission} on zk:${path.slice(0, 200)}: ${step}`
     this.#rights?.refused(new KeeperError('E_PERMISSION', message))
     return Code.noAuth
@@ -174,10 +174,10 @@ export class Credentials {
     let chars = 0
     for (const entry of acl) {
       const { permissions } = entry
-      const meant = entry.scheme === 'auth' ? this.#proven() : [entry]
-      chars += charsOf(meant)
-      if (meant.length === 0 || !meant.every(isKnownIdentity) || chars > limits.zkAclChars) return undefined
-      for (const { scheme, id } of meant) entries.set(`${permissions} ${scheme} ${id}`, { scheme, id, permissions })
+      const expanded = entry.scheme === 'auth' ? this.#proven() : [entry]
+      chars += charsOf(expanded)
+      if (expanded.length === 0 || !expanded.every(isKnownIdentity) || chars > limits.zkAclChars) return undefined
+      for (const { scheme, id } of expanded) entries.set(`${permissions} ${scheme} ${id}`, { scheme, id, permissions })
     }
     return entries.size > 0 ? [...entries.values()] : undefined
   }

@@ -8,10 +8,10 @@ import type { AccessLine } from '../../model/records/access.js'
 import type { Controller } from '../../runtime/controller.js'
 import { isExpired } from '../../store/tree/operations.js'
 import type { Feature, Platform } from '../feature.js'
+import { LockoutCheck } from './lockout-check.js'
 import { moveService } from './move/service.js'
 import { type PortOptions, ZooKeeperPort } from './port.js'
 import { proposeTree } from './propose.js'
-import { ShutOutSurvey } from './shut-out.js'
 
 export interface ZooKeeperFeature extends Feature {
   /** Opens the port, if there is one, and resolves with its `host:port`. Rejects with E_ADDRESS_IN_USE. */
@@ -25,7 +25,7 @@ export interface ZooKeeperFeature extends Feature {
 /** Serves ZooKeeper's protocol. A member without the port still accepts imports, and expires nodes as leader. */
 export function zooKeeperFeature(platform: Platform, options: PortOptions | undefined): ZooKeeperFeature {
   const port = options && new ZooKeeperPort(platform, options)
-  const survey = new ShutOutSurvey(platform, port)
+  const lockoutCheck = new LockoutCheck(platform, port)
   return {
     services: [{ definition: services.zookeeper, handlers: (calls) => moveService(platform, calls, options) }],
     metrics: port ? readings(platform, port) : [],
@@ -37,8 +37,8 @@ export function zooKeeperFeature(platform: Platform, options: PortOptions | unde
     controllers: [reaper(platform)],
     start: () => port?.start(),
     stop: () => port?.close(),
-    shutOutBy: (lines) => survey.warnings(lines),
-    close: () => survey.close(),
+    shutOutBy: (lines) => lockoutCheck.warnings(lines),
+    close: () => lockoutCheck.close(),
   }
 }
 

@@ -90,7 +90,7 @@ async function grantSession(context: HandshakeContext, request: ConnectRequest):
   // The client may come from a member that is ahead of this one.
   if (request.session !== 0n || request.lastZxid > member.store.tree.zxid) await member.linearizableRead()
   // Throws E_TREE_CLOSED while a migration has closed the whole tree.
-  if (member.store.tree.isWhollyClosed()) member.store.tree.expectOpen('/')
+  if (member.store.tree.isFullyClosed()) member.store.tree.expectOpen('/')
   if (request.lastZxid > member.store.tree.zxid)
     throw new KeeperError(
       'E_FUTURE_REVISION',

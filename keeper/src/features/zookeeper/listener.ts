@@ -5,7 +5,7 @@ import { createServer as createTlsServer, type TlsOptions } from 'node:tls'
 import { isLoopback } from '@keeper/proto/wire'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
-import { type Certificates, isTlsTrouble, serverTls } from '../../base/tls.js'
+import { type Certificates, isTlsError, serverTls } from '../../base/tls.js'
 import type { ZooKeeperOptions } from './types.js'
 
 /**
@@ -43,7 +43,7 @@ export function newListener({ tls, mutual, accept, report }: ListenerOptions): S
   return server.on('close', stop).on('tlsClientError', (error: NodeJS.ErrnoException, socket) => {
     const message = `the TLS handshake failed (${error.code}): set up TLS in the client, or serve plain clients with --zookeeper-tls off`
     // The health check of a load balancer only connects and leaves.
-    if (isTlsTrouble(error)) report(new KeeperError('E_TLS', message), socket)
+    if (isTlsError(error)) report(new KeeperError('E_TLS', message), socket)
     socket.destroy()
   })
 }

@@ -53,7 +53,7 @@ export class Renewals {
   }
 
   /** Sends the batch at once, because a request waits for this renewal. */
-  hurry(lease: Lease): void {
+  renewNow(lease: Lease): void {
     if (this.#due.has(lease)) void this.#send()
   }
 

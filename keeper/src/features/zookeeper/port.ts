@@ -15,7 +15,7 @@ import { Connection, type ConnectionHost } from './connection.js'
 import { answerWord, type ConnectionFigures } from './four-letters.js'
 import { newListener } from './listener.js'
 import { Renewals } from './liveness.js'
-import type { ConnectedClient } from './shut-out.js'
+import type { ConnectedClient } from './lockout-check.js'
 import { Traffic } from './traffic.js'
 import type { ZooKeeperOptions } from './types.js'
 import { Watches } from './watches.js'
@@ -25,7 +25,7 @@ export interface PortOptions extends ZooKeeperOptions {
   /** The number of SDK streams at this keeper. They share one budget of file descriptors with this port. */
   readonly streams: () => number
   /** Called at each change with the number of descriptors that this port uses. */
-  readonly borrow: (descriptors: number) => void
+  readonly reserveDescriptors: (descriptors: number) => void
 }
 
 const SWEEP_MS = 200
@@ -137,10 +137,10 @@ export class ZooKeeperPort {
       return
     }
     this.#sockets.add(socket)
-    this.#options.borrow(this.#sockets.size)
+    this.#options.reserveDescriptors(this.#sockets.size)
     socket.once('close', () => {
       this.#sockets.delete(socket)
-      this.#options.borrow(this.#sockets.size)
+      this.#options.reserveDescriptors(this.#sockets.size)
     })
   }
 

@@ -1,6 +1,6 @@
 /** Records by which the scheduler chooses a host. All lie in the default namespace. */
 
-import type { Ability, Program, TrialResult } from '@keeper/agent'
+import type { Ability, PreflightResult, Program } from '@keeper/agent'
 
 /** The cluster version for these records. An older leader would move an instance away from its data. */
 export const placingSince = 9
@@ -13,26 +13,26 @@ export interface AbilityRecord extends Ability {
 }
 
 /**
- * `/default/trial/<host>/<cluster>/<role>/<revision>`: requests a trial, which is an agent's preflight check of a
+ * `/default/trial/<host>/<cluster>/<role>/<revision>`: requests an agent's preflight check of a
  * program's user, ports, artefact and command. An instance waits for the result before it is placed.
  */
-export interface TrialRecord {
+export interface PreflightRecord {
   readonly v: 1
   /**
-   * When the trial was requested. The time is part of the trial's id, so a result of an earlier trial is told apart.
+   * When the preflight was requested. The time is part of its id, so an earlier preflight's result does not match.
    */
   readonly wallMs: number
   readonly program: Program
-  readonly result?: Omit<TrialResult, 'id'>
+  readonly result?: Omit<PreflightResult, 'id'>
 }
 
-export const trialPath = (host: string, role: string, revision: number): string => `${host}/${role}/${revision}`
+export const preflightPath = (host: string, role: string, revision: number): string => `${host}/${role}/${revision}`
 
-export const hostOfTrial = (path: string): string => path.slice(0, path.indexOf('/'))
+export const hostOfPreflight = (path: string): string => path.slice(0, path.indexOf('/'))
 
-export const roleOfTrial = (path: string): string => path.split('/').slice(1, 3).join('/')
+export const roleOfPreflight = (path: string): string => path.split('/').slice(1, 3).join('/')
 
-export const trialId = (path: string, { wallMs }: TrialRecord): string => `${path}@${wallMs}`
+export const preflightId = (path: string, { wallMs }: PreflightRecord): string => `${path}@${wallMs}`
 
 /** `/default/pin/<cluster>/<role>/<instance>`: the host with the instance's data. It outlives placement, role, host. */
 export interface PinRecord {

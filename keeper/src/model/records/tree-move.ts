@@ -1,6 +1,6 @@
 /** Records of moves: migrations of subtrees between ZooKeeper and Keeper. Times are Unix milliseconds. */
 
-import { few } from '../../base/few.js'
+import { briefList } from '../../base/brief-list.js'
 import { shellWord } from '../../base/safe-text.js'
 
 export const movePurposes = ['rehearsal', 'move', 'export'] as const
@@ -44,7 +44,7 @@ export interface TreeMoveRecord {
 /** Says why a subtree is closed, and how it opens. */
 export function closureText(root: string, closure: Pick<Closure, 'purpose' | 'source' | 'excluded'>): string {
   const { purpose, source, excluded } = closure
-  const what = excluded.length > 0 ? `${root} without ${few(excluded)}` : root
+  const what = excluded.length > 0 ? `${root} without ${briefList(excluded)}` : root
   if (purpose === 'export')
     return `${what} is closed for the way back to ZooKeeper. If no client uses it there, serve it here again with: keeper export zookeeper ${shellWord(root)} --abort`
   return `${what} is closed for a ${purpose}. If that command has ended, run it again, or give up: keeper import zookeeper ${shellWord(source + root)} --tree --abort`

@@ -37,7 +37,7 @@ export class Rollout implements Stored<RolloutRecord> {
   }
 
   /** True if the rollout has reached this instance. A role without steps gets the change at once. */
-  hasTurn(role: string, instance: string): boolean {
+  hasReached(role: string, instance: string): boolean {
     const found = this.#roles.get(role)
     return !found || isAtLastStep(found.part) || found.reached.has(instance)
   }
@@ -53,7 +53,7 @@ export class Rollout implements Stored<RolloutRecord> {
     const role = `${labels.cluster}/${labels.role}`
     // A process that no agent started has no `deployed` label, and counts as running the new program.
     const deployed = Number(labels[DEPLOYED_LABEL]) || this.revision
-    return this.isNewProgram(role, deployed) && this.hasTurn(role, labels.instance ?? '')
+    return this.isNewProgram(role, deployed) && this.hasReached(role, labels.instance ?? '')
   }
 
   /** True if this revision of the role file has the program that the rollout deploys. */
@@ -124,7 +124,7 @@ export function stagedOf(store: StoreReader, namespace: string, newest: ConfigRe
 }
 
 /** Reads a config once. Returns a function that gives the revision that a process with given labels should have. */
-export function meantConfig(
+export function desiredConfig(
   store: StoreReader,
   namespace: string,
   name: string,
@@ -140,7 +140,7 @@ export interface RoleFiles {
   /** The revision that is restored if the rollout fails; undefined without a running rollout. */
   readonly before: Stored<ConfigRecord> | undefined
   /** The revision whose program an instance is meant to run. */
-  meantFor(instance: string): Stored<ConfigRecord> | undefined
+  desiredFor(instance: string): Stored<ConfigRecord> | undefined
 }
 
 export function readRoleFiles(store: StoreReader, role: string): RoleFiles {
@@ -149,7 +149,7 @@ export function readRoleFiles(store: StoreReader, role: string): RoleFiles {
   const part = staged?.rollout.part(role)
   // Only a running rollout that changes the program keeps two revisions in use.
   if (!staged || !part?.restarts || staged.rollout.record.ended)
-    return { newest, before: undefined, meantFor: () => newest }
+    return { newest, before: undefined, desiredFor: () => newest }
   const { rollout, before } = staged
-  return { newest, before, meantFor: (instance) => (rollout.hasTurn(role, instance) ? newest : before) }
+  return { newest, before, desiredFor: (instance) => (rollout.hasReached(role, instance) ? newest : before) }
 }

@@ -1,8 +1,8 @@
 /** Plans which roles get a change set step by step, and what it must wait for. Without side effects. */
 
 import type { Program } from '@keeper/agent'
+import { briefList } from '../../base/brief-list.js'
 import { KeeperError } from '../../base/errors.js'
-import { few } from '../../base/few.js'
 import { hashFor, within } from '../audience.js'
 import type { Placed } from '../placements.js'
 import type { Stored } from '../read.js'
@@ -15,7 +15,7 @@ import { decodeRole, isProxied, programOf, roleFileName } from '../role.js'
 import { labelsOfPath } from '../selector.js'
 import type { Rollout } from './record.js'
 import { rolloutsSince } from './record.js'
-import { turnsOf } from './turns.js'
+import { instancesByStep } from './steps.js'
 
 type Labels = Readonly<Record<string, string>>
 
@@ -196,7 +196,7 @@ function rolloutOf(view: StagingView, change: RoleChange, live: readonly Labels[
   return {
     role,
     names: drafts.map(({ record }) => record.name),
-    turns: turnsOf(after.steps, processes, view.slotHolders(role), unhealthy),
+    turns: instancesByStep(after.steps, processes, view.slotHolders(role), unhealthy),
     processes: processes.length,
     step: 0,
     ...(count > 0 &&
@@ -226,7 +226,7 @@ const isBlocking = (rollout: Rollout, drafts: readonly Draft[]): boolean =>
   sharedNames(rollout, drafts).length > 0 || rollout.record.roles.some(({ role }) => drafts.some(concerns(role)))
 
 const titleOf = ({ revision, record }: Rollout): string =>
-  `the rollout r${revision} of ${few(record.roles.map(({ role }) => role))}`
+  `the rollout r${revision} of ${briefList(record.roles.map(({ role }) => role))}`
 
 const rolloutGuard = (rollout: Rollout): Guard => ({
   kind: 'rollout',
@@ -270,7 +270,7 @@ export function rolloutConflicts(rollouts: readonly Rollout[], drafts: readonly 
       drafts.filter(({ operating }) => !operating),
     )
     if (names.length === 0) return []
-    const message = `${titleOf(rollout)} changes ${few(names)}, too: \`keeper undo r${rollout.revision}\` first`
+    const message = `${titleOf(rollout)} changes ${briefList(names)}, too: \`keeper undo r${rollout.revision}\` first`
     return [new KeeperError('E_ROLLING_OUT', message, { names: names.slice(0, 100), revision: rollout.revision })]
   })
 }

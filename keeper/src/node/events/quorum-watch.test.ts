@@ -29,7 +29,7 @@ test('without a leader old values are given to callers that take them, with sinc
   clock.advance(limits.quorumCheckMs)
   const since = clock.wall()
   expect(watch.lostSince, 'an election may be under way').toBe(0)
-  clock.advance(limits.quorumPatienceMs)
+  clock.advance(limits.quorumWarnAfterMs)
   expect(watch.lostSince).toBe(since)
   expect(silent.at(-1)).toEqual([2, 3])
   expect(await watch.read({ orOld: true, signal })).toBe(since)

@@ -44,7 +44,7 @@ export class QuorumWatch {
 
   /** When the leader was lost. 0 if there is a leader, or if the gap is still short enough to be an election. */
   get lostSince(): number {
-    const isLost = this.#lost && this.#clock.monotonic() - this.#lost.at >= limits.quorumPatienceMs
+    const isLost = this.#lost && this.#clock.monotonic() - this.#lost.at >= limits.quorumWarnAfterMs
     return isLost && this.#member.status().leader === 0 ? (this.#lost?.wallMs ?? 0) : 0
   }
 
@@ -88,7 +88,7 @@ export class QuorumWatch {
 
   /** Whether the periodic check is overdue, which means that this process was frozen. */
   #wasStalled(): boolean {
-    return this.#clock.monotonic() - this.#checkedAt > limits.quorumCheckMs + limits.quorumPatienceMs
+    return this.#clock.monotonic() - this.#checkedAt > limits.quorumCheckMs + limits.quorumWarnAfterMs
   }
 
   #check(): void {

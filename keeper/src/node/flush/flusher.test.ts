@@ -91,7 +91,7 @@ test('those who want a flush at once get one after the other', async () => {
 test('while the state is being replaced nothing of it is flushed, even when asked for, and the replaced one is', async () => {
   const fixture = new Fixture()
   fixture.apply('old')
-  await fixture.flusher.hold()
+  await fixture.flusher.pause()
   await expect(fixture.flusher.flushNow()).rejects.toMatchObject({ code: 'E_UNAVAILABLE' })
   expect(fixture.onDisk).toEqual([])
   fixture.replace('new')

@@ -171,7 +171,7 @@ export class Flusher {
   }
 
   /** Blocks new flushes until `replaced`. Resolves when no flush is running. */
-  async hold(): Promise<void> {
+  async pause(): Promise<void> {
     this.#isBlocked = true
     await this.settled()
   }

@@ -135,14 +135,14 @@ export function assemble(options: MemberOptions, settings: Settings, engine: Eng
     changed: host.leadershipChanged,
     confirm: host.confirm,
   })
-  const timeouts = { timeoutMs: electionMs, othersTimeoutMs: limits.handOverPatienceMs }
+  const timeouts = { timeoutMs: electionMs, othersTimeoutMs: limits.handOverTimeoutMs }
   const shutdown = new Shutdown({ ...core, ...timeouts, leadership, halted, inFlight: () => writePath.inFlight })
   const stepDown = new StepDown({
     ...core,
     leadership,
     shutdown,
     fault,
-    timeoutMs: limits.removalPatienceMs,
+    timeoutMs: limits.removalLingerMs,
     isBack: () => state.takesPart(raw.status().id),
   })
   const leader = () => leadership.leader()
@@ -209,7 +209,7 @@ export function assemble(options: MemberOptions, settings: Settings, engine: Eng
       fault,
       leader: otherLeader,
       lastIndex: () => log.lastIndex(),
-      pledge: () => raw.pledgeToLeader(),
+      recordVote: () => raw.recordVoteForLeader(),
       markClean: async () => {
         const { term, vote, commit } = raw.status()
         await disk.append({ entries: [], hardState: { term, vote, commit } })
@@ -228,7 +228,7 @@ export function assemble(options: MemberOptions, settings: Settings, engine: Eng
     clock,
     closed,
     send,
-    timeoutMs: limits.removalPatienceMs,
+    timeoutMs: limits.removalLingerMs,
     // A leader that is transferring leadership, or was removed, cannot propose the entry that `othersKnow` needs.
     leads: () => raw.role === 'leader' && raw.status().leadTransferee === NONE && state.takesPart(raw.status().id),
     othersKnow: () => membership.othersKnow(),

@@ -91,7 +91,7 @@ export class Peers implements PeerReceiver {
   }
 
   receive(from: MemberId, messages: readonly PeerMessage[]): void {
-    this.#parts.membership.heard(from)
+    this.#parts.membership.recordMessageFrom(from)
     for (const message of messages) {
       if (this.#parts.halted()) return
       this.#handle(from, message)
@@ -170,7 +170,7 @@ export class Peers implements PeerReceiver {
 
   #filterOutgoing(message: Message): Message | undefined {
     const { raw, recovery } = this.#parts
-    return recovery.active ? filterOutgoing(message, raw.commit, recovery.vouched) : message
+    return recovery.active ? filterOutgoing(message, raw.commit, recovery.isTargetConfirmed) : message
   }
 
   /** The current term if this member leads; otherwise undefined. */

@@ -27,7 +27,7 @@ export interface SpaceQuotaParts {
 export const spaceTopic = 'space'
 
 const LOW = Uint8Array.of(1)
-const AMPLE = Uint8Array.of(0)
+const NOT_LOW = Uint8Array.of(0)
 
 /**
  * True for an authenticated principal such as `token:ci`, and for `system`, which must be able to undo a failed
@@ -105,7 +105,7 @@ export class SpaceQuota {
     }
     this.#reports.clear()
     if (to === undefined) return
-    ask(to, spaceTopic, space().low ? LOW : AMPLE).then(
+    ask(to, spaceTopic, space().low ? LOW : NOT_LOW).then(
       (answer) => {
         this.#leaderResponse = { reason: decodeText(answer), at: clock.monotonic() }
       },

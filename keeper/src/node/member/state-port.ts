@@ -144,7 +144,7 @@ export class StatePort {
     const staged = this.#staged
     this.#staged = undefined
     if (staged?.snapshot.index !== snapshot.index) throw recordsMissing(snapshot)
-    await this.#parts.flusher().hold()
+    await this.#parts.flusher().pause()
     const { index, term, confState } = snapshot
     await disk.installSnapshot({ index, term, confState, staged: staged.staged })
     this.#installs++

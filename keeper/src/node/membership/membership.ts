@@ -30,7 +30,7 @@ interface PendingTransfer {
 /** Runs membership changes and leadership transfers, one at a time, and tracks which members are active. */
 export class Membership {
   readonly #parts: MembershipParts
-  readonly #heardAt = new Map<MemberId, MonotonicMs>()
+  readonly #lastSeenAt = new Map<MemberId, MonotonicMs>()
   #lastChange: Promise<unknown> = Promise.resolve()
   readonly #entries: OwnEntries
   #transfer: PendingTransfer | undefined
@@ -59,9 +59,9 @@ export class Membership {
 
   #liveness(id: MemberId, own: MemberId): Pick<MemberEntry, 'active' | 'silentMs'> {
     const active = id === own || this.isActive(id)
-    const heardAt = this.#heardAt.get(id)
-    if (active || heardAt === undefined) return { active }
-    return { active, silentMs: Math.round(this.#parts.clock.monotonic() - heardAt) }
+    const lastSeenAt = this.#lastSeenAt.get(id)
+    if (active || lastSeenAt === undefined) return { active }
+    return { active, silentMs: Math.round(this.#parts.clock.monotonic() - lastSeenAt) }
   }
 
   /** See Member.changeMembership. */
@@ -124,8 +124,8 @@ export class Membership {
   }
 
   /** Records that a message arrived from a member. */
-  heard(from: MemberId): void {
-    this.#heardAt.set(from, this.#parts.clock.monotonic())
+  recordMessageFrom(from: MemberId): void {
+    this.#lastSeenAt.set(from, this.#parts.clock.monotonic())
   }
 
   /**
@@ -133,7 +133,7 @@ export class Membership {
    * resets it.
    */
   isActive(id: MemberId): boolean {
-    const at = this.#heardAt.get(id)
+    const at = this.#lastSeenAt.get(id)
     return at !== undefined && this.#parts.clock.monotonic() - at <= this.#parts.silenceMs
   }
 

@@ -9,14 +9,14 @@ export interface RecoveryHost {
   send(to: MemberId, messages: readonly PeerMessage[]): void
   lastIndex(): number
   /** Records this term's vote as cast for the leader. Returns false while there is no leader. */
-  pledge(): boolean
-  /** Makes the pledge durable, then leaves the recovering condition. */
+  recordVote(): boolean
+  /** Makes the vote durable, then leaves the recovering condition. */
   markClean(): Promise<void>
   fault(error: unknown): void
 }
 
 const askEveryTicks = 5
-const complainEveryTicks = 300
+const logErrorEveryTicks = 300
 
 /**
  * Recovers a member that lost part of its log. The member asks the leader, which discards its old acknowledgements
@@ -45,19 +45,19 @@ export class Recovery {
   }
 
   /** True once the leader has discarded this member's old acknowledgements and sent the index to reach. */
-  get vouched(): boolean {
+  get isTargetConfirmed(): boolean {
     return this.#target !== undefined
   }
 
   tick(): void {
     if (!this.#active) return
     this.#ticks++
-    if (this.#ticks % complainEveryTicks === 0)
+    if (this.#ticks % logErrorEveryTicks === 0)
       this.#host.logger.error(
         {},
         'still recovering: no quorum of other members has confirmed where the log stands; if they are lost for ever, see keeper member recover-quorum',
       )
-    // Retry finishing, in case there was no leader to pledge to.
+    // Retry finishing, in case there was no leader to vote for.
     this.applied(this.#applied)
     const leader = this.#host.leader()
     if (leader === undefined || this.#target !== undefined || this.#ticks < this.#askAgainAt) return
@@ -72,14 +72,14 @@ export class Recovery {
   }
 
   /**
-   * Finishes recovery at the target index. The member may have lost its vote of this term too, so it first pledges
-   * that vote to the elected leader. Otherwise it could vote twice in one term.
+   * Finishes recovery at the target index. The member may have lost its vote of this term too, so it first records
+   * a vote for the elected leader. Otherwise it could vote twice in one term.
    */
   applied(index: number): void {
     this.#applied = index
     if (this.#target === undefined || index < this.#target || this.#finishing) return
-    const hasPledged = this.#host.pledge()
-    if (!hasPledged) return
+    const hasVoted = this.#host.recordVote()
+    if (!hasVoted) return
     this.#finishing = true
     this.#host.markClean().then(
       () => {
@@ -115,13 +115,14 @@ export function filterIncoming(message: Message, committed: number): Message | u
 }
 
 /**
- * Filters an outgoing message; undefined means drop it. `vouched`: the leader has discarded the old acknowledgements.
+ * Filters an outgoing message; undefined means drop it.
+ * `isTargetConfirmed` is true once the leader has discarded the old acknowledgements.
  * Before that, a rejection would make the leader resend the same append in a tight loop, because it never probes below
  * its match index. A response that acknowledges nothing always passes: it tells a stale leader of the newer term.
  */
-export function filterOutgoing(message: Message, committed: number, vouched: boolean): Message | undefined {
+export function filterOutgoing(message: Message, committed: number, isTargetConfirmed: boolean): Message | undefined {
   if (blockedOutgoing.has(message.type)) return undefined
-  if (message.type === 'MsgAppResp' && !vouched && (message.reject || message.index > 0)) return undefined
+  if (message.type === 'MsgAppResp' && !isTargetConfirmed && (message.reject || message.index > 0)) return undefined
   if (message.type === 'MsgAppResp' && !message.reject)
     // Acknowledge only entries that are already committed without this member.
     return { ...message, index: Math.min(message.index, committed) }

@@ -71,8 +71,8 @@ export class GrpcListener implements StreamHost {
   /** The clients of the calls that grpc-js serves, by CALL_NUMBER. */
   readonly #callers = new Map<string, Rights>()
   #calls = 0
-  /** The file descriptors that another port uses; see `lend`. */
-  #lent = 0
+  /** The file descriptors that another port uses; see `reserveDescriptors`. */
+  #reserved = 0
   #lingerTimer: CancelTimer | undefined
   #pingTimer: CancelTimer | undefined
   #draining = false
@@ -129,8 +129,8 @@ export class GrpcListener implements StreamHost {
   }
 
   /** Lowers the connection and session limits by `descriptors`, because another port uses these file descriptors. */
-  lend(descriptors: number): void {
-    this.#lent = descriptors
+  reserveDescriptors(descriptors: number): void {
+    this.#reserved = descriptors
     this.#server.maxConnections = ownShares.grpc - descriptors
   }
 
@@ -217,7 +217,7 @@ export class GrpcListener implements StreamHost {
 
   #refusal(attaches: boolean, { principal }: Rights): KeeperError | undefined {
     if (this.#draining) return new KeeperError('E_STOPPED', 'this keeper stops')
-    const { sessionsMax = ownShares.sessions - this.#lent } = this.#options
+    const { sessionsMax = ownShares.sessions - this.#reserved } = this.#options
     // Only session streams are limited here. Above the limit, a principal with few sessions may use a small reserve.
     if (!attaches || hasRoom(sessionsMax, this.#streams.size, () => this.#sessions.of(principal))) return undefined
     const why = sessionsMax < limits.sessionsMax ? ': `ulimit -n` allows no more' : ''

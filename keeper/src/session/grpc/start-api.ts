@@ -42,7 +42,7 @@ export interface Api {
   /** HTTP/2 connections and attached session streams. */
   stats(): { connections: number; streams: number }
   /** Lowers the connection limit of the port, so that another port can use these file descriptors. */
-  readonly lend: GrpcListener['lend']
+  readonly reserveDescriptors: GrpcListener['reserveDescriptors']
   /** Notifies the clients that watch health if readiness has changed. */
   refreshHealth(): void
   /**
@@ -76,7 +76,7 @@ export async function startApi(options: ApiOptions): Promise<Api> {
   return {
     port,
     stats: () => ({ connections: listener.connections, streams: listener.streams }),
-    lend: (descriptors) => listener.lend(descriptors),
+    reserveDescriptors: (descriptors) => listener.reserveDescriptors(descriptors),
     refreshHealth: () => health.refresh(),
     async close({ drainMs = limits.drainMs, reconnectAfterMs = limits.drainReconnectMs } = {}) {
       listener.refuse()

@@ -12,7 +12,7 @@ function made() {
   const state = { isStuck: false }
   const come = (count, more = {}) =>
     Array.from({ length: count }, () => {
-      const client = { enteredAt: undefined, gone: false, aheads: [], comeBackMs: undefined }
+      const client = { enteredAt: undefined, gone: false, aheads: [], retryAfterMs: undefined }
       queue.add({
         isReturning: false,
         hasGivenUp: () => client.gone,
@@ -22,7 +22,7 @@ function made() {
         },
         reportProgress: (ahead) => client.aheads.push(ahead),
         refuse(ms) {
-          client.comeBackMs = ms
+          client.retryAfterMs = ms
         },
         ...more,
       })
@@ -123,7 +123,7 @@ test('clients that would give up are sent away, each with a time of its own', as
   const { come, tick } = made()
   const clients = come(1_000, { maxWaitMs: 500 })
   await tick(500)
-  const times = clients.flatMap(({ comeBackMs }) => comeBackMs ?? [])
+  const times = clients.flatMap(({ retryAfterMs }) => retryAfterMs ?? [])
   expect([times.length, new Set(times).size]).toEqual([616, 616])
   expect(times.at(-1)).toBe((616 * 1000) / limits.comeBackPerSecond)
 })
@@ -138,6 +138,6 @@ test('a burst that enters in one batch is no crowd, and a crowd lasts beyond its
   expect(queue.crowd).toBe(batchMax)
   await ticks(3)
   expect([queue.waiting, queue.crowd]).toEqual([0, 1])
-  clock.advance(limits.crowdOverMs)
+  clock.advance(limits.reconnectStormOverMs)
   expect(queue.crowd).toBe(0)
 })

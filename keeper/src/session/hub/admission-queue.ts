@@ -7,7 +7,7 @@ import type { Clock } from '../../base/clock.js'
 import type { SessionLimits } from '../wire/options.js'
 
 /** A client in the queue. */
-export interface Applicant {
+export interface QueuedClient {
   /** True if the client resumes a session. Such clients go first, because a session can expire while it waits. */
   readonly isReturning: boolean
   /** Set for a client with a fixed timeout: it is refused after this wait. Others wait as long as the queue moves. */
@@ -17,11 +17,11 @@ export interface Applicant {
   enter(): Promise<boolean>
   /** Reports to the client that the queue moves, and how many clients are ahead of it. */
   reportProgress?(ahead: number): void
-  refuse(comeBackMs: number): void
+  refuse(retryAfterMs: number): void
 }
 
 interface QueueEntry {
-  readonly applicant: Applicant
+  readonly client: QueuedClient
   readonly since: number
   /** When the client gets its next progress report. */
   noticeAt: number
@@ -52,7 +52,7 @@ export class AdmissionQueue {
   /** When an admission last succeeded. */
   #enteredAt = Number.NEGATIVE_INFINITY
   /** When a client last had to wait, or when the last refused client will retry. */
-  #crowdedUntil = Number.NEGATIVE_INFINITY
+  #burstUntil = Number.NEGATIVE_INFINITY
   /** When the last refused client will retry. */
   #lastRetryAt = 0
 
@@ -69,20 +69,20 @@ export class AdmissionQueue {
 
   /** How many clients of a burst are known to wait. At least 1 during a burst, as more may await their handshake. */
   get crowd(): number {
-    const isBurst = this.#clock.monotonic() < this.#crowdedUntil + this.#limits.crowdOverMs
+    const isBurst = this.#clock.monotonic() < this.#burstUntil + this.#limits.reconnectStormOverMs
     return isBurst ? Math.max(1, this.waiting + this.#entering.size) : 0
   }
 
-  add(applicant: Applicant): void {
+  add(client: QueuedClient): void {
     const since = this.#clock.monotonic()
-    const entry = { applicant, since, noticeAt: since + this.#limits.helloQueueMs }
+    const entry = { client, since, noticeAt: since + this.#limits.helloQueueMs }
     if (this.#takeBypassToken(since)) {
       this.#admit(entry)
       return
     }
     const [resuming, withTimeout, others] = this.#lanes
-    if (applicant.isReturning) resuming.add(entry)
-    else if (applicant.maxWaitMs !== undefined) withTimeout.add(entry)
+    if (client.isReturning) resuming.add(entry)
+    else if (client.maxWaitMs !== undefined) withTimeout.add(entry)
     else others.add(entry)
     if (!this.#isTicking) this.#tickLater()
   }
@@ -109,7 +109,7 @@ export class AdmissionQueue {
 
   #admit(entry: QueueEntry): void {
     this.#entering.add(entry)
-    void entry.applicant.enter().then((hasEntered) => {
+    void entry.client.enter().then((hasEntered) => {
       this.#entering.delete(entry)
       if (hasEntered) this.#enteredAt = this.#clock.monotonic()
     })
@@ -128,7 +128,7 @@ export class AdmissionQueue {
     this.#window = Math.max(admissionBatchMin, Math.min(admissionBatchMax, wanted))
     this.#admitUpTo(this.#allowed())
     this.#hasBacklog = false
-    if (this.waiting > 0) this.#crowdedUntil = Math.max(this.#clock.monotonic(), this.#lastRetryAt)
+    if (this.waiting > 0) this.#burstUntil = Math.max(this.#clock.monotonic(), this.#lastRetryAt)
     this.#sweep()
     if (this.waiting + this.#entering.size > 0) this.#tickLater()
     else this.#isTicking = false
@@ -151,7 +151,7 @@ export class AdmissionQueue {
       for (const entry of lane) {
         if (this.#entering.size >= window) return
         lane.delete(entry)
-        if (!entry.applicant.hasGivenUp()) this.#admit(entry)
+        if (!entry.client.hasGivenUp()) this.#admit(entry)
       }
   }
 
@@ -165,18 +165,18 @@ export class AdmissionQueue {
     const reportProgress = (entry: QueueEntry, ahead: number): void => {
       if (!isQueueMoving || now < entry.noticeAt) return
       entry.noticeAt = now + queuedEveryMs
-      entry.applicant.reportProgress?.(ahead)
+      entry.client.reportProgress?.(ahead)
     }
     for (const entry of this.#entering) reportProgress(entry, 0)
     let ahead = this.#entering.size
     for (const lane of this.#lanes)
       for (const entry of lane) {
-        const { applicant, since } = entry
-        if (applicant.hasGivenUp()) lane.delete(entry)
-        else if (now - since < (applicant.maxWaitMs ?? Number.POSITIVE_INFINITY)) reportProgress(entry, ahead++)
+        const { client, since } = entry
+        if (client.hasGivenUp()) lane.delete(entry)
+        else if (now - since < (client.maxWaitMs ?? Number.POSITIVE_INFINITY)) reportProgress(entry, ahead++)
         else {
           lane.delete(entry)
-          applicant.refuse(this.#nextRetryDelayMs(now))
+          client.refuse(this.#nextRetryDelayMs(now))
         }
       }
   }
@@ -184,7 +184,7 @@ export class AdmissionQueue {
   /** A retry delay that ends after all earlier ones, so that clients do not retry together. */
   #nextRetryDelayMs(now: number): number {
     this.#lastRetryAt = Math.max(this.#lastRetryAt, now) + 1000 / this.#limits.comeBackPerSecond
-    this.#crowdedUntil = this.#lastRetryAt
+    this.#burstUntil = this.#lastRetryAt
     return Math.ceil(this.#lastRetryAt - now)
   }
 }

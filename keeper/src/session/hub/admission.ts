@@ -46,9 +46,9 @@ export class Admission {
         : { reportProgress: (ahead) => stream.queued(ahead) }),
       hasGivenUp: () => stream.ended,
       enter: () => this.#enter(stream, hello, frame),
-      refuse(comeBackMs) {
-        const text = `more processes come at once than are taken in: come back in ${comeBackMs} ms`
-        stream.goodbye(new KeeperError('E_UNAVAILABLE', text), comeBackMs)
+      refuse(retryAfterMs) {
+        const text = `more processes come at once than are taken in: come back in ${retryAfterMs} ms`
+        stream.goodbye(new KeeperError('E_UNAVAILABLE', text), retryAfterMs)
       },
     })
   }

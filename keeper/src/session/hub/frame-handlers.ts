@@ -40,7 +40,7 @@ export class FrameHandlers {
     const { stream } = session
     if (!stream || session.leaving) return
     const { parts, requests } = this.#options
-    session.heardAt = parts.clock.monotonic()
+    session.lastSeenAt = parts.clock.monotonic()
     const builtIn = frame.kind && this.#builtIn[frame.kind]
     const handler = builtIn ?? (frame.kind && parts.features.handlerOf(frame.kind))
     if (handler) {
@@ -60,11 +60,11 @@ export class FrameHandlers {
   /** Renews the session's lease after a feature's frame, which counts as a heartbeat. Renewals are rate-limited. */
   #renewIfDue(session: Session): void {
     const { limits } = this.#options.parts
-    if (session.heardAt - session.renewedAt >= limits.heartbeatIntervalMs / 2) this.#renew(session)
+    if (session.lastSeenAt - session.renewedAt >= limits.heartbeatIntervalMs / 2) this.#renew(session)
   }
 
   #renew(session: Session): void {
-    session.renewedAt = session.heardAt
+    session.renewedAt = session.lastSeenAt
     this.#options.renewals.add(session.id)
   }
 

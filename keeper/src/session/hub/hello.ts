@@ -22,7 +22,7 @@ const LISTENS_FOR_BEACONS = 4n
 const SECRET_BYTES = 16
 
 /** The version of one config that a process already has, and the state that it last reported for it. */
-export interface Held {
+export interface ReportedVersion {
   readonly storeEpoch: number
   readonly revision: number
   /** SHA-256 of the canonical JSON, in hex; '' if the process has no value. */
@@ -49,7 +49,7 @@ export interface CheckedHello {
   /** The id of the keeper cluster that the process's session and held revisions come from; '' if it states none. */
   readonly clusterId: string
   readonly subscriptions: readonly string[]
-  readonly held: ReadonlyMap<string, Held>
+  readonly held: ReadonlyMap<string, ReportedVersion>
   readonly ttlSeconds: number
 }
 
@@ -98,7 +98,7 @@ function checkSecret(secret: Uint8Array): Uint8Array {
 }
 
 /** Returns the configs that a process already has, by name. Throws E_TOO_MANY above the subscription limit. */
-export function readHeld(list: readonly HeldConfig__Output[], limits: SessionLimits): Map<string, Held> {
+export function readHeld(list: readonly HeldConfig__Output[], limits: SessionLimits): Map<string, ReportedVersion> {
   if (list.length > limits.subscriptionsPerSessionMax)
     throw new KeeperError('E_TOO_MANY', `holds more than ${limits.subscriptionsPerSessionMax} configs`)
   return new Map(

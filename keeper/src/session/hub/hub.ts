@@ -224,8 +224,8 @@ export class SessionHub {
     const welcome = features.opened(session, hello)
     this.#watch.loadNamespace(session.namespace)
     this.#table.add(session)
-    session.heardAt = clock.monotonic()
-    session.renewedAt = session.heardAt
+    session.lastSeenAt = clock.monotonic()
+    session.renewedAt = session.lastSeenAt
     session.stream = stream
     // Only a new session has a secret here. A resumed session's lease may be about to expire, so renew it.
     if (!opened.secret) this.#renewals.add(session.id)

@@ -1,6 +1,6 @@
 import { decodeRecord, recordPath } from '../../model/records.js'
 import type { AppliedEntry, Event } from '../../store/types.js'
-import { watchReturns } from '../liveness/returning-crowd.js'
+import { watchReturns } from '../liveness/reconnect-storm.js'
 import type { HubComponents } from './parts.js'
 import type { SessionTable } from './session-table.js'
 

@@ -115,7 +115,7 @@ export class SessionTable {
         member: session.member,
         startedUnixMs: session.openedWallMs,
         lagMs: session.lagMs,
-        silentMs: now - session.heardAt,
+        silentMs: now - session.lastSeenAt,
         configs: configs.length,
         configsCurrent: configs.filter(({ current }) => current).length,
       }

@@ -88,10 +88,10 @@ export class ClientStream implements OutboundStream {
   }
 
   /** Starts a committed session: `greet` sends the welcome, then the buffered frames are handled. */
-  open(session: Session, greet: () => void): void {
+  open(session: Session, sendWelcome: () => void): void {
     this.#phase = 'open'
     this.session = session
-    greet()
+    sendWelcome()
     const kept = this.#backlog
     this.#backlog = none
     for (const bytes of kept) this.onFrame(bytes)

@@ -57,7 +57,7 @@ export class Session {
   /** The event-loop lag that the process reported in its last heartbeat. */
   lagMs = 0
   /** When the last frame arrived. */
-  heardAt = 0 as MonotonicMs
+  lastSeenAt = 0 as MonotonicMs
   /** When a renewal of its lease was last queued. */
   renewedAt = 0 as MonotonicMs
 

@@ -179,7 +179,7 @@ export class LogMember implements Member {
   refuse: KeeperError | undefined
   readonly #log: SharedLog
   readonly #id: number
-  readonly answerers = new Map<string, Parameters<Member['onAsk']>[1]>()
+  readonly handlers = new Map<string, Parameters<Member['onAsk']>[1]>()
   readonly #replaced = new Set<() => void>()
   readonly #listeners = new Set<(applied: AppliedEntry) => void>()
 
@@ -246,14 +246,14 @@ export class LogMember implements Member {
 
   /** Calls the handler that member `to` has registered for the topic. Rejects if there is none. */
   async ask(to: number, topic: string, body: Uint8Array): Promise<Uint8Array> {
-    const answer = this.#log.members.find((member) => member.#id === to)?.answerers.get(topic)
+    const answer = this.#log.members.find((member) => member.#id === to)?.handlers.get(topic)
     if (!answer) throw new KeeperError('E_CONNECTION', `member ${to} is not there`)
     return await answer(body, this.#id)
   }
 
-  onAsk(topic: string, answerer: (body: Uint8Array, from: number) => Uint8Array | Promise<Uint8Array>): () => void {
-    this.answerers.set(topic, answerer)
-    return () => this.answerers.delete(topic)
+  onAsk(topic: string, handler: (body: Uint8Array, from: number) => Uint8Array | Promise<Uint8Array>): () => void {
+    this.handlers.set(topic, handler)
+    return () => this.handlers.delete(topic)
   }
 
   memberList(): readonly MemberEntry[] {

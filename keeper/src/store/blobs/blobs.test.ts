@@ -193,13 +193,13 @@ describe('blobs that a flush wrote', () => {
   test('come as the bytes that somebody lent, as long as those are the blob’s, and not once it is deleted', () => {
     const s = flushed()
     const lent = Uint8Array.from(bytes)
-    s.store.lendBlob(hash, lent.subarray(1))
+    s.store.cacheBlob(hash, lent.subarray(1))
     expect(s.store.blob(hash)?.length).toBe(bytes.length)
-    s.store.lendBlob(hash, lent)
+    s.store.cacheBlob(hash, lent)
     expect(s.store.blob(hash)?.buffer).toBe(lent.buffer)
     s.run({ kind: 'blobDelete', hashes: [hash] })
     expect(s.store.blob(hash)).toBeUndefined()
-    s.store.lendBlob(hash, lent)
+    s.store.cacheBlob(hash, lent)
     expect(s.store.blob(hash)).toBeUndefined()
   })
 

@@ -53,7 +53,7 @@ export class Blobs {
    * Lets the cache serve a large blob from the caller's immutable bytes until they are garbage-collected. This avoids
    * a second copy.
    */
-  lend(hash: string, bytes: Uint8Array): void {
+  cacheWeakly(hash: string, bytes: Uint8Array): void {
     if (bytes.length > limits.blobCachedBytesMax && this.bytesOf(hash) === bytes.length)
       this.#cache.remember(hash, bytes)
   }

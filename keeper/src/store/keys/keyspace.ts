@@ -9,7 +9,7 @@ import { eventBytes, PART, type Part, packPart } from '../history/parts.js'
 import { packJournal } from '../pages/journal.js'
 import { keyView } from '../pages/page.js'
 import type { PagedMap } from '../pages/paged-map.js'
-import { type Portion, takeRecords } from '../pages/take-records.js'
+import { type BatchLimit, takeRecords } from '../pages/take-records.js'
 import type { TreeEvent } from '../tree/types.js'
 import type { Event, Keyspace, KeyValue, Lease, RangeRequest, RangeResult } from '../types.js'
 import { finishRange, isSingle, type KeyRange, keyRange, Page, readLimit } from './key-range.js'
@@ -84,7 +84,7 @@ export class KeyspaceState {
   }
 
   /** True if the range is within these limits. Stops scanning once it exceeds one. */
-  fits(range: KeyRange, { keys, bytes }: Portion): boolean {
+  fits(range: KeyRange, { keys, bytes }: BatchLimit): boolean {
     const { kv } = this.tables
     let [keysLeft, bytesLeft] = [keys, bytes]
     kv.scan(range.low, range.high, (page, slot) => {
@@ -120,7 +120,7 @@ export class KeyspaceState {
   }
 
   /** Deletes the first keys of a range, and gives their last versions. */
-  deleteFirst(range: KeyRange, change: Change, most: Portion = PART): KeyValue[] {
+  deleteFirst(range: KeyRange, change: Change, most: BatchLimit = PART): KeyValue[] {
     return takeRecords(this.tables.kv, range.low, range.high, most).map(({ key, value }) => {
       const kv = decodeKv(key, value)
       this.#moveLease(key, kv.lease, 0n)

@@ -332,9 +332,9 @@ export class PagedMap {
     this.#directory.visit(at, (page) => {
       const to = slotsBelow(page, high)
       if (from < to) found = { page, from, to }
-      const goesOn = found === undefined && to === page.offsets.length
+      const continues = found === undefined && to === page.offsets.length
       from = 0
-      return goesOn
+      return continues
     })
     return found
   }

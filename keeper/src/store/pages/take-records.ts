@@ -7,7 +7,7 @@ export interface TakenRecord {
 }
 
 /** A batch limit: at most `keys` records, and no further record once `bytes` is reached. */
-export interface Portion {
+export interface BatchLimit {
   readonly keys: number
   readonly bytes: number
 }
@@ -19,7 +19,7 @@ export function takeRecords(
   map: PagedMap,
   low: Uint8Array,
   high: Uint8Array | undefined,
-  most: Portion,
+  most: BatchLimit,
 ): TakenRecord[] {
   const taken: TakenRecord[] = []
   let { bytes } = most

@@ -63,10 +63,12 @@ export function setAcl(path: string, node: Znode, acl: Acl, step: Step): void {
   step.tree.put(path, Object.assign(node, { aversion: nextVersion(node.aversion), acl }))
 }
 
-/** A wanted version of −1 matches any version. */
-const matches = (wanted: number, version: number): boolean => wanted === -1 || wanted === version
+/** The wanted version that matches every version. */
+const ANY_VERSION = -1
 
-/** Increments a 32-bit version. It skips −1, which means any version. */
+const matches = (wanted: number, version: number): boolean => wanted === ANY_VERSION || wanted === version
+
+/** Increments a 32-bit version. It skips `ANY_VERSION`. */
 const nextVersion = (version: number): number => (version === -2 ? 0 : (version + 1) | 0)
 
 /** Formats the suffix of a sequential node, as Java's `%010d` formats a 32-bit counter. */

@@ -172,7 +172,7 @@ export class Tree implements TreeReader {
     return this.#closedSubtrees().some((subtree) => isInSubtree(path, subtree))
   }
 
-  isWhollyClosed(): boolean {
+  isFullyClosed(): boolean {
     return this.#closedSubtrees().some(({ root, excluded }) => root === '/' && excluded.length === 0)
   }
 

@@ -62,6 +62,7 @@ export interface Znode {
   ctime: number
   mtime: number
   version: number
+  /** The version of the ACL, as ZooKeeper's `Stat` names it. */
   aversion: number
   /** Children that were ever created: the next sequence number. */
   creates: number
@@ -214,7 +215,7 @@ export interface TreeReader {
   bridged(): string[]
   /** True if the path lies in a subtree that is closed for a migration. */
   isClosed(path: string): boolean
-  isWhollyClosed(): boolean
+  isFullyClosed(): boolean
   /**
    * Throws E_TREE_CLOSED if the path is closed. With `allowAncestors`, the existing ancestors of an excluded subtree
    * count as open, because ZooKeeper recipes access them.

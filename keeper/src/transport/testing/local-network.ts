@@ -3,7 +3,7 @@ import type { MemberId, Message } from '../../raft/types.js'
 import type { PeerMessage, PeerReceiver, StateRecord, Transport } from '../types.js'
 
 /** A batch of messages in flight. */
-export interface Parcel {
+export interface MessageBatch {
   readonly from: MemberId
   readonly to: MemberId
   readonly kind: 'messages' | 'snapshot'
@@ -11,10 +11,10 @@ export interface Parcel {
 }
 
 /**
- * Decides whether and when a parcel arrives. Call `deliver` once, twice or never, but not synchronously, because the
+ * Decides whether and when a batch arrives. Call `deliver` once, twice or never, but not synchronously, because the
  * sender is still running. Call `lost` instead to report the loss to the sender.
  */
-export type Carrier = (parcel: Parcel, deliver: () => void, lost: () => void) => void
+export type Carrier = (batch: MessageBatch, deliver: () => void, lost: () => void) => void
 
 interface Attachment {
   /** Identifies one `connect` call, which stands for one process. A later call gets a greater number. */
@@ -39,12 +39,8 @@ export class LocalNetwork {
   /** A transport for member `id`. Once started, it replaces any earlier one of that id. */
   connect(id: MemberId): Transport {
     const incarnation = ++this.#incarnations
-    const post = (parcel: Parcel, arrive: (receiver: PeerReceiver) => void, lost: () => void) =>
-      this.#carrier(
-        parcel,
-        () => (this.#accepts(parcel, incarnation) ? this.#arrive(parcel, arrive, lost) : lost()),
-        lost,
-      )
+    const post = (batch: MessageBatch, arrive: (receiver: PeerReceiver) => void, lost: () => void) =>
+      this.#carrier(batch, () => (this.#accepts(batch, incarnation) ? this.#arrive(batch, arrive, lost) : lost()), lost)
     return {
       start: (receiver) => {
         this.#attached.set(id, { incarnation, receiver })
@@ -95,16 +91,16 @@ export class LocalNetwork {
     })
   }
 
-  /** Refuses a parcel from a sender's old process once one from its newer process has arrived, as `Transport` says. */
-  #accepts(parcel: Parcel, incarnation: number): boolean {
-    const path = `${parcel.from}>${parcel.to}`
+  /** Refuses a batch from a sender's old process once one from its newer process has arrived, as `Transport` says. */
+  #accepts(batch: MessageBatch, incarnation: number): boolean {
+    const path = `${batch.from}>${batch.to}`
     if (incarnation < (this.#newestDelivered.get(path) ?? 0)) return false
     this.#newestDelivered.set(path, incarnation)
     return true
   }
 
-  #arrive(parcel: Parcel, arrive: (receiver: PeerReceiver) => void, lost: () => void): void {
-    const receiver = this.#attached.get(parcel.to)?.receiver
+  #arrive(batch: MessageBatch, arrive: (receiver: PeerReceiver) => void, lost: () => void): void {
+    const receiver = this.#attached.get(batch.to)?.receiver
     if (receiver) arrive(receiver)
     else lost()
   }
@@ -112,7 +108,7 @@ export class LocalNetwork {
 
 const ignore = () => {}
 
-type Post = (parcel: Parcel, arrive: (receiver: PeerReceiver) => void, lost: () => void) => void
+type Post = (batch: MessageBatch, arrive: (receiver: PeerReceiver) => void, lost: () => void) => void
 
 async function* eachOf(records: readonly StateRecord[]): AsyncGenerator<StateRecord> {
   yield* records

@@ -1,7 +1,7 @@
 import type { VNode } from 'preact'
 import type { Change, Problem } from '../../features/console/types.js'
 import { hrefOf } from '../address.js'
-import { shownProblem } from '../problem-words.js'
+import { shownProblem } from '../problem-texts.js'
 import { Action, EditButton } from '../repair/actions.js'
 import { duration, person, sentence, t } from '../words.js'
 import { ChangedPaths } from './event-log.js'

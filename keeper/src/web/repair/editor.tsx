@@ -6,8 +6,8 @@ import type { ActionResult, LiveFile, Plan } from '../../features/console/types.
 import { hrefWith, type ViewProps } from '../address.js'
 import { act, asApiError, isRetryable, type Loaded, retryMs, useDetail, usePolling } from '../api.js'
 import { keeperCommand } from '../parts/commands.js'
+import { haltLine } from '../parts/halt.js'
 import { configLink, errorLine, mark, mono, revisionLink } from '../parts/inline.js'
-import { standstillLine } from '../parts/standstill.js'
 import { namespace } from '../settings.js'
 import { person, quoted, sentence, t } from '../words.js'
 import { useLogin, useRefusal } from './actions.js'
@@ -130,7 +130,7 @@ function FileEditor({ name, live, data: { summary, hold } }: Props & { readonly 
     return (
       <div class="outcome">
         {outcomeOf(result)}
-        {hold && [standstillLine(hold), pullInstructions(name)]}
+        {hold && [haltLine(hold), pullInstructions(name)]}
         <button type="button" class="act" onClick={() => setResult(undefined)}>
           {t('Edit again')}
         </button>

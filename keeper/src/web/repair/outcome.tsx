@@ -24,7 +24,7 @@ import {
 } from '../api.js'
 import { errorLine, mark, processLink, processState, revisionLink, shareBar } from '../parts/inline.js'
 import { startOf } from '../parts/time.js'
-import { shownProblem } from '../problem-words.js'
+import { shownProblem } from '../problem-texts.js'
 import { person, sentence, stateWord, t } from '../words.js'
 import { ActionButton } from './actions.js'
 

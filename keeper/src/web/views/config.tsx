@@ -4,9 +4,9 @@ import type { ConfigProgress, Health, LedgerRow } from '../../features/console/t
 import { hrefOf, setQuery, type ViewProps } from '../address.js'
 import { useDetail } from '../api.js'
 import { keeperCommand } from '../parts/commands.js'
+import { haltLine } from '../parts/halt.js'
 import { breakable, errorLine, mono, processLink, revisionLink, searchField, shareBar } from '../parts/inline.js'
 import { Problems } from '../parts/problems.js'
-import { standstillLine } from '../parts/standstill.js'
 import { Table } from '../parts/table.js'
 import { ago, clock } from '../parts/time.js'
 import { Action, EditButton } from '../repair/actions.js'
@@ -25,7 +25,7 @@ const healths: Readonly<Record<string, Health>> = {
 }
 
 /** Maps the status (`standing`) of a ledger row to the health that colours it. */
-export const healthOfStanding = (standing: string): Health => healths[standing] ?? 'change'
+export const healthOfLedgerStatus = (status: string): Health => healths[status] ?? 'change'
 
 /** Describes a config's progress, as in "38 of 40 processes run r214; 2 refuse the new value and run r187". */
 export function progressWords({ groups, processes }: ConfigProgress): ComponentChildren {
@@ -40,7 +40,7 @@ export function progressWords({ groups, processes }: ConfigProgress): ComponentC
     }
     return [
       at > 0 && t('; '),
-      <span class={healthOfStanding(standing)}>
+      <span class={healthOfLedgerStatus(standing)}>
         {textByStatus[standing] ?? sentence('{0} still runs {1}|{0} still run {1}', count, runs)}
       </span>,
     ]
@@ -56,7 +56,7 @@ function ConfigList({ name, query: { q }, data: { summary, unfinished } }: Props
       <ul class="list">
         {data?.configs.map((config) => {
           const progress = unfinished.find((one) => one.name === config.name)
-          const isWrong = progress?.groups.some(({ standing }) => healthOfStanding(standing) === 'wrong')
+          const isWrong = progress?.groups.some(({ standing }) => healthOfLedgerStatus(standing) === 'wrong')
           return (
             <li key={config.name}>
               <a href={hrefOf('config', config.name, { q })} aria-current={config.name === name ? 'page' : undefined}>
@@ -163,7 +163,7 @@ function OneConfig(props: Props): VNode {
         {progressWords(progress)}
         {t('. ')}
       </p>
-      {shareBar(progress.groups.map(({ standing, count }) => [healthOfStanding(standing), count]))}
+      {shareBar(progress.groups.map(({ standing, count }) => [healthOfLedgerStatus(standing), count]))}
       {errorLine(past.error)}
       {last && (
         <>
@@ -189,7 +189,7 @@ function OneConfig(props: Props): VNode {
         </>
       )}
       <Problems problems={data.problems} />
-      {hold && [standstillLine(hold), pullInstructions(name)]}
+      {hold && [haltLine(hold), pullInstructions(name)]}
       {data.exceptions.length > 0 && exceptionTable(data)}
       {past.data && (
         <div class="two uneven">

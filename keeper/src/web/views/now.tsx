@@ -4,9 +4,9 @@ import type { LiveViews } from '../../features/console/types.js'
 import { hrefOf, type ViewProps } from '../address.js'
 import { asApiError, getView, type Loaded, usePolling } from '../api.js'
 import { EventLog } from '../parts/event-log.js'
+import { haltLine } from '../parts/halt.js'
 import { errorLine, mark } from '../parts/inline.js'
 import { changeLink, Problems } from '../parts/problems.js'
-import { standstillLine } from '../parts/standstill.js'
 import { ago } from '../parts/time.js'
 import { bytes, person, sentence, t } from '../words.js'
 import { rolloutState, rolloutTitle } from './rollouts.js'
@@ -94,10 +94,10 @@ export function Now({ data }: ViewProps<'problems'>): VNode {
             {rolloutState(rollout)}
           </p>
         ))}
-        {/* Standstills are things that are paused, stopped, held, parked or drained. Skip a pause listed above. */}
+        {/* `standstills` lists the things that are paused, stopped, held, parked or drained. Skip a pause listed above. */}
         {data.standstills
           .filter(({ kind }) => kind !== 'paused' || !problems.some((one) => one.kind === kind))
-          .map(standstillLine)}
+          .map(haltLine)}
         <Counts />
         {zookeeper && (
           <p>

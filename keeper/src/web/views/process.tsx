@@ -12,7 +12,7 @@ import { Table } from '../parts/table.js'
 import { clock, startOf } from '../parts/time.js'
 import { Action } from '../repair/actions.js'
 import { sentence, stateWord, t } from '../words.js'
-import { healthOfStanding } from './config.js'
+import { healthOfLedgerStatus } from './config.js'
 import { ProfileList } from './profiles.js'
 import { useEvents } from './timeline.js'
 
@@ -63,7 +63,7 @@ function configTable({ instance, role, labels }: ProcessRow, configs: readonly L
             standing === 'applied' ? (
               clock(atUnixMs)
             ) : (
-              <span class={healthOfStanding(standing)}>
+              <span class={healthOfLedgerStatus(standing)}>
                 r{wantedRevision} {stateWord(standing)}
               </span>
             ),

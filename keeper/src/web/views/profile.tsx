@@ -1,6 +1,6 @@
 import type { ComponentChildren, VNode } from 'preact'
 import { useContext, useMemo, useState } from 'preact/hooks'
-import { BUSY_LITTLE, coresOf, isGo, isWaiting, SAMPLES_ENOUGH } from '../../base/profile/ranking.js'
+import { BUSY_LITTLE, coresOf, isGo, isWaiting, RELIABLE_SAMPLES_MIN } from '../../base/profile/ranking.js'
 import type { Change, Details, Stacks } from '../../features/console/types.js'
 import { hrefOf, setQuery, type ViewProps } from '../address.js'
 import { getPprof, useDetail, useRequest } from '../api.js'
@@ -85,7 +85,7 @@ function notesOf(profile: Stacks, busyShare: number): string {
     isTime &&
       isWaiting(profile) &&
       t('Much of this time is waiting: in a synchronous call, or for a CPU on a busy host.'),
-    isTime && samples < SAMPLES_ENOUGH && t('These are too few samples to trust small shares.'),
+    isTime && samples < RELIABLE_SAMPLES_MIN && t('These are too few samples to trust small shares.'),
     isNode && !pauseUnknown && t('The capture paused it for {0} at most.', milliseconds(pauseMs)),
     pauseTotalMs && t('All pauses took {0}.', milliseconds(pauseTotalMs)),
     heap && isNode && t('The bytes of Buffers lie outside the heap, and count for no function.'),

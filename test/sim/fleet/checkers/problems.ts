@@ -40,7 +40,7 @@ export class ProblemChecker {
 
   /** The world has settled. A problem of the harm may still open, because a condition must last for some time. */
   async expectNone(): Promise<void> {
-    await this.#fleet.pass(limits.problemUnknownMs + 2 * limits.problemLookMs)
+    await this.#fleet.pass(limits.problemUnknownMs + 2 * limits.problemCheckMs)
     await this.#expect(CLOSES_MS, (all) => all.length === 0, 'all is well')
   }
 

@@ -2,7 +2,7 @@ import { KeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
 import { invalid } from '../../../http/query.js'
 import { inAudience } from '../../../model/audience.js'
-import { meantConfig } from '../../../model/rollout/record.js'
+import { desiredConfig } from '../../../model/rollout/record.js'
 import type { Rights } from '../../../session/rights.js'
 import { maskFreeText } from '../../../session/wire/free-text.js'
 import type { ConfigContext } from '../context.js'
@@ -66,7 +66,7 @@ export const isNamed = (labels: Readonly<Record<string, string>>): boolean =>
 
 function check({ member }: ConfigContext, { reader, report }: HttpAck): void {
   const { namespace, name, labels } = reader
-  const live = meantConfig(member.store, namespace, name)(labels)
+  const live = desiredConfig(member.store, namespace, name)(labels)
   if (!live || live.record.removed) throw new KeeperError('E_NOT_FOUND', `no config ${name}`, { name })
   if (!inAudience(live.record.audience, labels))
     throw new KeeperError('E_NOT_IN_AUDIENCE', `${name} is not meant for a process with these labels`)

@@ -126,15 +126,15 @@ export class ConfigsHttp implements Route {
     })
     const tags = knownTags(request)
     const reader = readerOf(question)
-    const look = this.#lookupFor(question, rights)
-    const first = look()
+    const current = this.#lookupFor(question, rights)
+    const first = current()
     // A client that names its process gets a ledger row. `after` or its ETag tells which revision it has.
     if (reader && !('error' in first)) push.readers.onRequest(reader, question.after ?? revisionOfTag(tags[0]))
     const isChanged = changeTestFor(question, tags, this.#context)
     const seen = isChanged(first)
       ? first
       : await this.#polls.next(
-          { ...this.#pollTarget(question, look), principal: rights.principal },
+          { ...this.#pollTarget(question, current), principal: rights.principal },
           isChanged,
           question.waitMs,
           response,
@@ -151,12 +151,12 @@ export class ConfigsHttp implements Route {
     sendAnswer(request, response, answer, this.#stallMs)
   }
 
-  #answer(name: string, look: Lookup): Answer {
-    if ('error' in look) return look.answer
-    const { etag, revision, namesSecrets } = look
+  #answer(name: string, lookup: Lookup): Answer {
+    if ('error' in lookup) return lookup.answer
+    const { etag, revision, namesSecrets } = lookup
     // HTTP never delivers secrets. `keeper-secrets: unopened` says that the value still has its `${secret:…}` text.
     const headers = { etag, 'keeper-revision': String(revision), ...(namesSecrets && { 'keeper-secrets': 'unopened' }) }
-    return valueAnswer(this.#bodies.of(name, look), headers)
+    return valueAnswer(this.#bodies.of(name, lookup), headers)
   }
 
   #lookupFor({ namespace, name, instance, labels }: ConfigQuery, rights: Rights): () => Lookup {
@@ -180,9 +180,9 @@ export class ConfigsHttp implements Route {
     }
   }
 
-  #pollTarget({ namespace, name, as }: ConfigQuery, look: () => Lookup) {
+  #pollTarget({ namespace, name, as }: ConfigQuery, current: () => Lookup) {
     const key = [namespace, name, as].join('\0')
-    return { key, look, listen: (changed: () => void) => watchEffective(this.#context, namespace, name, changed) }
+    return { key, current, listen: (changed: () => void) => watchEffective(this.#context, namespace, name, changed) }
   }
 }
 
@@ -191,17 +191,17 @@ function changeTestFor(
   { after }: ConfigQuery,
   tags: readonly string[],
   { member }: ConfigContext,
-): (look: Lookup) => boolean {
+): (lookup: Lookup) => boolean {
   const { storeEpoch } = member.status().identity
   // A revision above the newest, or an ETag of another store epoch, is from before a restore.
   const isFromBeforeRestore =
     (after !== undefined && after > member.store.revision('system')) ||
     (tags.length > 0 && tags.every((tag) => revisionOfTag(tag) > 0 && !tag.startsWith(`"${storeEpoch}.`)))
-  return (look) => {
-    if ('error' in look || isFromBeforeRestore) return true
-    if (tags.includes(look.etag) || tags.includes('*')) return false
+  return (lookup) => {
+    if ('error' in lookup || isFromBeforeRestore) return true
+    if (tags.includes(lookup.etag) || tags.includes('*')) return false
     // After a restore the keepers reuse revision numbers, so a revision lower than `after` also counts as a change.
-    return after === undefined || look.revision > after || (storeEpoch > 1 && look.revision < after)
+    return after === undefined || lookup.revision > after || (storeEpoch > 1 && lookup.revision < after)
   }
 }
 
@@ -211,8 +211,10 @@ const readerOf = ({ namespace, name, labels }: ConfigQuery): Reader | undefined 
 /** The revision in an ETag, `"STORE_EPOCH.REVISION.HASH"`; 0 for any other tag. */
 const revisionOfTag = (tag = ''): number => Number(/^"\d+\.(\d{1,15})\./.exec(tag)?.[1] ?? 0)
 
-const notModified = (look: Lookup): Answer =>
-  'error' in look ? look.answer : emptyAnswer(304, { etag: look.etag, 'keeper-revision': String(look.revision) })
+const notModified = (lookup: Lookup): Answer =>
+  'error' in lookup
+    ? lookup.answer
+    : emptyAnswer(304, { etag: lookup.etag, 'keeper-revision': String(lookup.revision) })
 
 const entriesMax = 256
 const newline = Buffer.from('\n')

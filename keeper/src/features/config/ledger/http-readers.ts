@@ -6,7 +6,7 @@
 import type { Clock, MonotonicMs } from '../../../base/clock.js'
 import { KeeperError } from '../../../base/errors.js'
 import { Shares } from '../../../base/shares.js'
-import { meantConfig } from '../../../model/rollout/record.js'
+import { desiredConfig } from '../../../model/rollout/record.js'
 import type { LedgerEntry } from '../../../session/types.js'
 import type { StoreReader } from '../../../store/types.js'
 import { groupKey } from '../push/interest.js'
@@ -157,7 +157,7 @@ export class Readers {
   }
 
   #config({ namespace, name, labels }: Reader) {
-    return meantConfig(this.#options.store, namespace, name)(labels)
+    return desiredConfig(this.#options.store, namespace, name)(labels)
   }
 
   #target(reader: Reader): Target {

@@ -6,7 +6,7 @@ import { pathOf, readSession } from '../../../model/process.js'
 import { everything } from '../../../model/read.js'
 import { labelsOf } from '../../../model/records/process.js'
 import { DEFAULT_NAMESPACE, recordPath, recordRange } from '../../../model/records.js'
-import { meantConfig } from '../../../model/rollout/record.js'
+import { desiredConfig } from '../../../model/rollout/record.js'
 import type { RemoteSession } from '../../../session/hub/remote-sessions.js'
 import type { Session } from '../../../session/stream/session.js'
 import type { LedgerChange, LedgerEntry, LedgerQuery } from '../../../session/types.js'
@@ -94,11 +94,11 @@ export class Ledger {
 
   /** A row of state `unknown` for each remote session that the config is meant for. */
   *#remote(namespace: string, name: string, sessions: Iterable<Omit<RemoteSession, 'id'>>): Iterable<LedgerEntry> {
-    const meantFor = meantConfig(this.#options.store, namespace, name)
+    const desiredFor = desiredConfig(this.#options.store, namespace, name)
     for (const { namespace: own, record, since } of sessions) {
       const { identity, member } = record
       const labels = labelsOf(identity)
-      const { record: config, modRevision = 0 } = meantFor(labels) ?? {}
+      const { record: config, modRevision = 0 } = desiredFor(labels) ?? {}
       if (own !== namespace || !config || config.removed || !inAudience(config.audience, labels)) continue
       const target = targetOf(name, groupKey(config, labels), config, modRevision, () => 0)
       yield {

@@ -1,7 +1,7 @@
 /** Guards: reasons to park a change set until it is approved. Without side effects. */
 
 import { createHash } from 'node:crypto'
-import { few } from '../../../base/few.js'
+import { briefList } from '../../../base/brief-list.js'
 import { hashFor } from '../../../model/audience.js'
 import { BRIDGE_CONFIG } from '../../../model/bridge.js'
 import { ACCESS_CONFIG } from '../../../model/records/access.js'
@@ -41,7 +41,7 @@ function removals(drafts: readonly Draft[], processes: readonly Labels[]): Guard
   const descriptions = lost.map(
     ({ name, holders }) => `${name} (${holders === 1 ? '1 process' : `${holders} processes`})`,
   )
-  return [{ kind: 'removes', message: `removes what live processes hold: ${few(descriptions)}` }]
+  return [{ kind: 'removes', message: `removes what live processes hold: ${briefList(descriptions)}` }]
 }
 
 const afterRemoval: ReadonlyMap<string, string> = new Map([
@@ -60,7 +60,7 @@ const sameAudience = (a: ConfigRecord, b: ConfigRecord): boolean =>
 
 function emptied(drafts: readonly Draft[]): Guard[] {
   const names = drafts.filter(({ record, before }) => isEmpty(record) && !isEmpty(before?.record)).map(nameOf)
-  return names.length > 0 ? [{ kind: 'empties', message: `leaves nothing in ${few(names)}` }] : []
+  return names.length > 0 ? [{ kind: 'empties', message: `leaves nothing in ${briefList(names)}` }] : []
 }
 
 const nameOf = ({ record }: Draft): string => record.name

@@ -5,8 +5,8 @@ import { historyKey, historyRevisions } from '../../../model/history.js'
 import { readRecord, readRecords } from '../../../model/read.js'
 import { encodeRecord, recordKey } from '../../../model/records.js'
 import { scopeOf } from '../../../runtime/testing/scope.js'
+import { BlobCollector } from '../cleanup/blob-collector.js'
 import { compiled, type Files, makeShop, put, type Shop } from '../testing/shop.js'
-import { BlobCollector } from '../upkeep/blob-collector.js'
 
 const room = (max: number): Files => ({ 'push/room.yaml': `max: ${max}\n` })
 const common = { 'push/common.yaml': 'addr: a\n' }

@@ -9,10 +9,10 @@ import { historyAt } from '../../../model/history.js'
 import { readRecord, readRecords } from '../../../model/read.js'
 import { encodeRecord, recordKey } from '../../../model/records.js'
 import { Secrets } from '../../secrets/secrets.js'
+import { BlobCollector } from '../cleanup/blob-collector.js'
 import { Publisher } from '../publish/publisher.js'
 import { viewOf } from '../records/view.js'
 import { makeShop, put, type Shop } from '../testing/shop.js'
-import { BlobCollector } from '../upkeep/blob-collector.js'
 import { pendingDeltas } from './parking.js'
 
 const room = (max: number) => ({ 'push/room.yaml': `max: ${max}\n` })

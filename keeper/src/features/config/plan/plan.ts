@@ -12,9 +12,9 @@ import { Writes } from '../../../model/writes.js'
 import type { CompiledConfig, CompileOutput, Diagnostic } from '../compile/types.js'
 import { blobsOf, digestOf } from '../records/digest.js'
 import {
+  type OtherOwner,
+  otherOwnersOf,
   ownerProblems,
-  type Rival,
-  rivalsOf,
   sourceRecord,
   staleProblems,
   treeDigest,
@@ -46,7 +46,7 @@ export function planChangeSet(
   if (!output.ok) return refused(invalid(output))
   const proposal = propose(view, output, source?.record.published ?? {}, options)
   const problems = [
-    ...ownerProblems(proposal.rivals, source, options),
+    ...ownerProblems(proposal.otherOwners, source, options),
     ...staleProblems(view, source?.record, proposal, options),
   ]
   if (problems.length > 0) return refused(...problems)
@@ -118,7 +118,7 @@ interface Proposal {
   /** Digest of the folder. */
   readonly tree: string
   /** Other sources that own prefixes of the configs in `claimed`. */
-  readonly rivals: readonly Rival[]
+  readonly otherOwners: readonly OtherOwner[]
 }
 
 function propose(
@@ -139,10 +139,10 @@ function propose(
   )
   const gone = Object.keys(before).filter((name) => !Object.hasOwn(folder, name))
   const names = claimed.map((config) => config.name)
-  const rivals = rivalsOf(view, names, options.source)
+  const otherOwners = otherOwnersOf(view, names, options.source)
   const wanted = [
     ...claimed.flatMap((config) => draftOf(view, config, folder[config.name] ?? '', options)),
-    ...[...gone, ...rivals.flatMap(({ ownFiles }) => ownFiles)].flatMap((name) => removalOf(view, name, options)),
+    ...[...gone, ...otherOwners.flatMap(({ ownFiles }) => ownFiles)].flatMap((name) => removalOf(view, name, options)),
   ]
   const held = wanted.flatMap(({ record }) => heldName(view, record.name, options))
   const isHeld = new Set(held.map(({ name }) => name))
@@ -153,7 +153,7 @@ function propose(
     claimed: Object.fromEntries(names.map((name) => [name, folder[name] ?? ''])),
     published: publishedAs(folder, before, isHeld),
     tree: treeDigest(folder),
-    rivals,
+    otherOwners,
   }
 }
 
@@ -217,22 +217,22 @@ function writeSources(
   writes: Writes,
   view: PublishView,
   source: Stored<SourceRecord> | undefined,
-  { published, rivals, tree }: Proposal,
+  { published, otherOwners, tree }: Proposal,
   options: PublishOptions,
 ): void {
-  if (source && rivals.length === 0 && sameRecord(source.record.published, published)) return
+  if (source && otherOwners.length === 0 && sameRecord(source.record.published, published)) return
   const put = (name: string, record: SourceRecord) =>
     writes.put(recordKey(view.namespace, 'source', name), 'source', record)
   put(options.source, sourceRecord(source?.record, published, tree, options))
-  for (const rival of rivals) {
-    put(rival.source, withoutPrefixes(rival.stored.record, rival.prefixes))
-    writes.addToTimeline(view.namespace, options.wallMs, takeoverEntry(rival, options))
+  for (const owner of otherOwners) {
+    put(owner.source, withoutPrefixes(owner.stored.record, owner.prefixes))
+    writes.addToTimeline(view.namespace, options.wallMs, takeoverEntry(owner, options))
   }
 }
 
-function takeoverEntry(rival: Rival, { source, author, reason }: PublishOptions): TimelineEntry {
-  const prefixes = rival.prefixes.map((prefix) => `${prefix}/`)
-  const text = `${source} took ${prefixes.join(', ')} over from ${rival.source} (${author})`
+function takeoverEntry(owner: OtherOwner, { source, author, reason }: PublishOptions): TimelineEntry {
+  const prefixes = owner.prefixes.map((prefix) => `${prefix}/`)
+  const text = `${source} took ${prefixes.join(', ')} over from ${owner.source} (${author})`
   return { kind: 'takeover', text, author, reason, source, names: prefixes }
 }
 

@@ -1,6 +1,6 @@
 /** The configs that depend on one that is rolled back. */
 
-import { few } from '../../../base/few.js'
+import { briefList } from '../../../base/brief-list.js'
 import { isOwnFile } from '../../../model/sources.js'
 import type { Diagnostic } from '../compile/types.js'
 import { digestOf } from '../records/digest.js'
@@ -32,7 +32,7 @@ export async function withRolledBackDependents(
     if (output.configs.some((config) => digestOf(config) === digestOf(draft.record)))
       return { plan: { ...planEdit(view, output, { name }, options), blobs: output.blobs }, diagnostics: [] }
   }
-  const which = few(names.slice(1).filter(mayRead)) || 'other configs'
+  const which = briefList(names.slice(1).filter(mayRead)) || 'other configs'
   const message = `${name} goes back alone, and what depends on it stays as it is: ${which}. \`keeper undo\` takes back a whole change set`
   return { plan: alone, diagnostics: [{ severity: 'warning', rule: 'rollback/dependents', file: '', message }] }
 }

@@ -57,7 +57,7 @@ export function findChangeSet(
   const known = [...newest, ...older.map(changeSetOf)]
   if (which === '') return newestNotUndone(known, '', () => true)
   const ofRole = running.find((rollout) => rollout.part(which))?.record.id
-  const isMeant = (record: ChangeSetRecord) => record.id === ofRole || touches(record, which)
+  const matches = (record: ChangeSetRecord) => record.id === ofRole || touches(record, which)
   const revision = /^r(\d{1,15})$/.exec(which)?.[1]
   const found = known.filter(({ record, modRevision }) =>
     revision === undefined ? record.id.startsWith(which) : modRevision === Number(revision),
@@ -65,8 +65,8 @@ export function findChangeSet(
   const [only] = found
   // An exact id wins. A text that is both a name and the start of an id is refused as ambiguous.
   if (only?.record.id === which) return only
-  if (known.some(({ record }) => isMeant(record))) {
-    if (!only) return newestNotUndone(known, which, isMeant)
+  if (known.some(({ record }) => matches(record))) {
+    if (!only) return newestNotUndone(known, which, matches)
     const message = `${which} is a config, and the id of a change set begins with it: give r${only.modRevision}, or more of the id`
     throw new KeeperError('E_INVALID_ARGUMENT', message)
   }
@@ -95,7 +95,7 @@ const touches = ({ names, removed }: ChangeSetRecord, name: string): boolean =>
 function newestNotUndone(
   known: readonly Stored<ChangeSetRecord>[],
   name: string,
-  isMeant: (record: ChangeSetRecord) => boolean,
+  matches: (record: ChangeSetRecord) => boolean,
 ): Stored<ChangeSetRecord> {
   const undone = new Set<string>()
   // `known` is newest first. An undo that was itself undone is skipped, so its target counts again.
@@ -103,9 +103,9 @@ function newestNotUndone(
     const { id, undoes } = changeSet.record
     if (undone.has(id)) continue
     if (undoes !== undefined) undone.add(undoes)
-    else if (isMeant(changeSet.record)) return changeSet
+    else if (matches(changeSet.record)) return changeSet
   }
-  const isUndo = ({ record }: Stored<ChangeSetRecord>) => record.undoes !== undefined && isMeant(record)
+  const isUndo = ({ record }: Stored<ChangeSetRecord>) => record.undoes !== undefined && matches(record)
   const last = known.find(isUndo)?.record.id
   const redo = last === undefined ? '' : `: all were; \`keeper undo ${last}\` takes the last undo back`
   throw new KeeperError('E_NOT_FOUND', `there is no change set${name === '' ? '' : ` of ${name}`} to take back${redo}`)

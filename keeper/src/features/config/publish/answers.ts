@@ -1,6 +1,6 @@
 /** Stores the results of publish requests, so that a retried request gets the same result. */
 
-import { inTurns } from '../../../base/in-turns.js'
+import { mapYielding } from '../../../base/map-yielding.js'
 import { answerOf } from '../../../model/answers.js'
 import { readRecord } from '../../../model/read.js'
 import type { ClientRequest } from '../../../model/records/request.js'
@@ -85,5 +85,5 @@ async function publishedDeltas(
     const next = isRemoval.has(at) ? removed.next() : names.next()
     return next.value ?? ''
   })
-  return (await inTurns(ordered, (name) => deltaAt(store, namespace, name, revision) ?? [])).flat()
+  return (await mapYielding(ordered, (name) => deltaAt(store, namespace, name, revision) ?? [])).flat()
 }

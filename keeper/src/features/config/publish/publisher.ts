@@ -11,7 +11,7 @@ import type { Member } from '../../../node/types.js'
 import { transact } from '../../../runtime/transact.js'
 import type { Rights } from '../../../session/rights.js'
 import type { Compare } from '../../../store/types.js'
-import type { CheckChange, SurveyChange } from '../../access/types.js'
+import type { CheckChange, CollectChangeWarnings } from '../../access/types.js'
 import type { Diagnostic } from '../compile/types.js'
 import { planEdit, requireBase } from '../plan/edit.js'
 import { compileEdit } from '../plan/edit-scope.js'
@@ -59,7 +59,7 @@ export interface PublisherOptions {
   readonly random: Random
   /** Called for each plan, before anything is written or shown. */
   readonly checkChange?: CheckChange | undefined
-  readonly surveyChange?: SurveyChange | undefined
+  readonly collectChangeWarnings?: CollectChangeWarnings | undefined
   /** Called for each change set that changed something, after it is applied on this member. */
   readonly onPublished?: (published: Published) => void
   /** Why this member must not publish; undefined when it may. */
@@ -96,12 +96,20 @@ export class Publisher {
 
   constructor(options: PublisherOptions) {
     const { member, clock, random, refusedHere = () => undefined } = options
-    const { onPublished = () => {}, checkChange = () => [], surveyChange, readers = async () => [] } = options
+    const { onPublished = () => {}, checkChange = () => [], collectChangeWarnings, readers = async () => [] } = options
     this.#member = member
     this.#clock = clock
     this.#random = random
     this.refusedHere = refusedHere
-    this.#writer = new ChangeSetWriter({ member, clock, random, onPublished, checkChange, surveyChange, readers })
+    this.#writer = new ChangeSetWriter({
+      member,
+      clock,
+      random,
+      onPublished,
+      checkChange,
+      collectChangeWarnings,
+      readers,
+    })
   }
 
   /**

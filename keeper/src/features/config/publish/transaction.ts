@@ -9,7 +9,7 @@ import type { Member } from '../../../node/types.js'
 import type { Blob } from '../../../node/writes/blob-pieces.js'
 import { BLOBS_IN_FLIGHT, proposeBody, putBlobs } from '../../../node/writes/propose.js'
 import type { Compare } from '../../../store/types.js'
-import type { Change, CheckChange, SurveyChange } from '../../access/types.js'
+import type { Change, CheckChange, CollectChangeWarnings } from '../../access/types.js'
 import type { Parking } from '../plan/parking.js'
 import { changeSets, deltasOf } from '../plan/past.js'
 import { accessWarnings } from '../plan/plan.js'
@@ -25,7 +25,7 @@ export interface ChangeSetWriterOptions {
   readonly clock: Clock
   readonly random: Random
   readonly checkChange: CheckChange
-  readonly surveyChange: SurveyChange | undefined
+  readonly collectChangeWarnings: CollectChangeWarnings | undefined
   readonly onPublished: (published: Published) => void
   readonly readers: () => Promise<PublishView['readers']>
 }
@@ -152,9 +152,11 @@ export class ChangeSetWriter {
     })
     // Permissions are checked first, because a problem's message may name configs that the client may not read.
     if (problem) throw problem
-    const surveyed = await this.#options.surveyChange?.({ records, blob })
+    const memberWarnings = await this.#options.collectChangeWarnings?.({ records, blob })
     const result = await this.#execute(write, view, plan)
-    return result && { ...result, diagnostics: [...accessWarnings(warnings), ...accessWarnings(surveyed), ...resized] }
+    return (
+      result && { ...result, diagnostics: [...accessWarnings(warnings), ...accessWarnings(memberWarnings), ...resized] }
+    )
   }
 
   #execute(
@@ -191,7 +193,7 @@ export class ChangeSetWriter {
     // A few small blobs are proposed in the same tick as the transaction, just before it, so they share one log
     // entry. More or larger blobs are written first, because the transaction compares that they exist.
     if (!sharesEntry(plan, blobs)) await written
-    for (const { hash, bytes } of blobs) member.store.lendBlob(hash, bytes)
+    for (const { hash, bytes } of blobs) member.store.cacheBlob(hash, bytes)
     const changed = deltas.length > 0
     const result = {
       changed,

@@ -1,6 +1,6 @@
 import { KeeperError } from '../../../base/errors.js'
 import type { Permission } from '../../../model/records/access.js'
-import type { Rights } from '../../../session/rights.js'
+import { ALL_NAMES, type Rights } from '../../../session/rights.js'
 
 /** Runs a plan. Another team's missing secret gives E_PERMISSION, so the error does not reveal whether it exists. */
 export async function hidingSecrets<Plan>(
@@ -11,9 +11,9 @@ export async function hidingSecrets<Plan>(
     return await plan()
   } catch (error) {
     const missing = error instanceof KeeperError && error.code === 'E_SECRET_UNKNOWN' ? error.details.missing : []
-    // A secret that an access line names is hidden, unless the client may read it or may act on all names ('').
+    // A secret that an access line names is hidden, unless the client may read it or may act on all names.
     for (const name of (missing as string[]).map((one) => `secret:${one}`))
-      if (rights?.isReserved(name) && !rights.may(permission, '') && !rights.may('read', name))
+      if (rights?.isReserved(name) && !rights.may(permission, ALL_NAMES) && !rights.may('read', name))
         rights.require(permission, name)
     throw error
   }

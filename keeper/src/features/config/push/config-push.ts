@@ -4,7 +4,13 @@ import { type ClientFrame__Output, toSafe } from '@keeper/proto'
 import type { Reading } from '../../../http/metrics.js'
 import { DEFAULT_NAMESPACE } from '../../../model/records.js'
 import type { SessionFeature } from '../../../session/feature.js'
-import { type CheckedHello, type Held, readHeld, TAKES_BRIEF, TAKES_DELTAS } from '../../../session/hub/hello.js'
+import {
+  type CheckedHello,
+  type ReportedVersion,
+  readHeld,
+  TAKES_BRIEF,
+  TAKES_DELTAS,
+} from '../../../session/hub/hello.js'
 import type { Session } from '../../../session/stream/session.js'
 import {
   type LedgerChange,
@@ -36,7 +42,7 @@ export interface PushStats {
 }
 
 /** Stands for a value that a process has, but did not list in its hello. */
-const unnamedValue: Held = {
+const unnamedValue: ReportedVersion = {
   storeEpoch: 0,
   revision: 0,
   hash: 'unknown',

@@ -163,7 +163,7 @@ describe('a session whose difference is being made', () => {
 
   test('gets the value whole when it changes again and again before a difference is made', async () => {
     const { clock, log, client, last } = await world()
-    clock.msPerLook = limits.deltaPatienceMs / 10
+    clock.msPerLook = limits.deltaTimeoutMs / 10
     for (let change = 0; client.pushes.length < 2 && change < 20; change++)
       log.publish({ 'push/room': { value: changed(size, `x${change}`) } })
     expect(last()[0]?.baseHash).toBe('')

@@ -6,7 +6,7 @@ import { hashOf } from '../../../session/testing/shared-log.js'
 import { TestClient } from '../../../session/testing/test-client.js'
 import { makeHubAndLog } from '../../../session/testing/test-hub.js'
 import type { BlobPiece } from '../../../store/types.js'
-import { deltaSteps, type PiecedValue } from './delta.js'
+import { deltaSteps, type SplitValue } from './delta.js'
 
 /** All steps at once. */
 function makeDelta(base: Buffer, next: Buffer, bytesMax: number): Buffer | undefined {
@@ -20,7 +20,7 @@ function allOf(steps: Generator<undefined, Buffer | undefined>): Buffer | undefi
   }
 }
 
-const inOne = (bytes: Buffer): PiecedValue => {
+const inOne = (bytes: Buffer): SplitValue => {
   return { pieces: [{ hash: hashOf(bytes), bytes: bytes.length }], bytesOf: () => bytes }
 }
 
@@ -104,7 +104,7 @@ describe('a difference', () => {
 
 describe('a difference of values in pieces', () => {
   /** Cut where the bytes say so, that pieces are alike. */
-  const cut = (bytes: Buffer, isEnd: (at: number) => boolean): PiecedValue & { readonly read: Set<string> } => {
+  const cut = (bytes: Buffer, isEnd: (at: number) => boolean): SplitValue & { readonly read: Set<string> } => {
     const parts: Buffer[] = []
     for (let from = 0, at = 0; at < bytes.length; at++) {
       if (at + 1 < bytes.length && !isEnd(at)) continue

@@ -26,7 +26,7 @@ const COMPARE_BYTES = 64 * 1024
 const FACTOR = 0x01000193
 
 /** A value split into pieces. Equal pieces of two values have the same hash. */
-export interface PiecedValue {
+export interface SplitValue {
   readonly pieces: readonly BlobPiece[]
   /** Undefined when the store lacks the piece. */
   readonly bytesOf: (piece: BlobPiece) => Uint8Array | undefined
@@ -37,8 +37,8 @@ export interface PiecedValue {
  * Shared pieces are not read. Yields about every millisecond, so that the caller can do other work.
  */
 export function* deltaSteps(
-  base: PiecedValue,
-  next: PiecedValue,
+  base: SplitValue,
+  next: SplitValue,
   bytesMax: number,
 ): Generator<undefined, Buffer | undefined> {
   const writer = new DeltaWriter(bytesMax)
@@ -101,7 +101,7 @@ function startsOf(pieces: readonly BlobPiece[]): readonly number[] {
   return starts
 }
 
-function bytesOf({ bytesOf }: PiecedValue, pieces: readonly BlobPiece[]): Buffer | undefined {
+function bytesOf({ bytesOf }: SplitValue, pieces: readonly BlobPiece[]): Buffer | undefined {
   const parts = pieces.map(bytesOf)
   if (!parts.every((part) => part !== undefined)) return undefined
   const [only] = parts

@@ -264,12 +264,12 @@ describe('a push larger than a chunk', () => {
   test('of many chunks goes on turn by turn, for all in step: none is made twice, and no more are there at a time', async () => {
     const { hub, log, clock } = makeHubAndLog(options)
     const clients = await joinMany(hub, 3)
-    const value = 'long '.repeat(200 * limits.pushChunksPerTurn)
+    const value = 'long '.repeat(200 * limits.pushChunksPerIteration)
     log.publish({ 'push/room': { value } })
     const counts = () => clients.map((client) => client.got('chunk').length)
     let turns = 1
     for (; clients[0]?.values.length === 0; turns++) {
-      expect(counts()).toEqual(Array(3).fill(turns * limits.pushChunksPerTurn))
+      expect(counts()).toEqual(Array(3).fill(turns * limits.pushChunksPerIteration))
       clock.advance(1)
     }
     expect(turns).toBeGreaterThan(2)
@@ -284,7 +284,7 @@ describe('a push larger than a chunk', () => {
   test('whose process reads no more in the midst of it waits for nothing but that', async () => {
     const { hub, log, clock } = makeHubAndLog(options)
     const [client] = await joinMany(hub, 1)
-    const value = 'long '.repeat(200 * limits.pushChunksPerTurn)
+    const value = 'long '.repeat(200 * limits.pushChunksPerIteration)
     log.publish({ 'push/room': { value } })
     const { connection } = client as TestClient
     connection.stalled = true

@@ -173,11 +173,11 @@ export class Interest<S extends Subscriber> {
 
   /** Computes a group's target. If the store lacks the value, logs an error and keeps the previous target. */
   #target(key: string, before?: Target): Target {
-    const meant = key.startsWith(BEFORE)
+    const desired = key.startsWith(BEFORE)
       ? this.#staged?.before
       : { record: this.#record, modRevision: this.#modRevision }
     const committedMs = (revision: number) => this.#committedMs(revision)
-    const bare = targetOf(this.name, key.replace(BEFORE, ''), meant?.record, meant?.modRevision ?? 0, committedMs)
+    const bare = targetOf(this.name, key.replace(BEFORE, ''), desired?.record, desired?.modRevision ?? 0, committedMs)
     const next = this.#withSecrets(bare)
     if (next.refusal) {
       const { code, message } = next.refusal

@@ -29,7 +29,7 @@ interface MaskDeps {
   readonly secrets: SecretValues
 }
 
-const FOR_EVER = Number.POSITIVE_INFINITY
+const FOREVER = Number.POSITIVE_INFINITY
 
 export class Masks {
   readonly #deps: MaskDeps
@@ -106,9 +106,9 @@ class NamespaceMasks {
 
   present(labels: Labels): readonly string[] {
     return cached(this.#present, JSON.stringify(labels), limits.maskedProcessesMax, () => {
-      const uses = this.#uses.of(labels).filter(({ untilMs, isLogin }) => untilMs === FOR_EVER && !isLogin)
+      const uses = this.#uses.of(labels).filter(({ untilMs, isLogin }) => untilMs === FOREVER && !isLogin)
       return [...new Set(uses.map(({ secret }) => secret))]
-        .flatMap((secret) => this.#valuesOf(secret).filter(({ untilWallMs }) => untilWallMs === FOR_EVER))
+        .flatMap((secret) => this.#valuesOf(secret).filter(({ untilWallMs }) => untilWallMs === FOREVER))
         .map((value) => this.#decrypt(value))
         .filter((text) => typeof text === 'string')
     })
@@ -135,7 +135,7 @@ class NamespaceMasks {
     return [
       ...(this.#unstored.get(secret) ?? []),
       ...(readRecord(store, this.#namespace, 'retired', secret)?.record.values ?? []),
-      ...(present ? [{ sealed: present.sealed, fromWallMs: present.wallMs, untilWallMs: FOR_EVER }] : []),
+      ...(present ? [{ sealed: present.sealed, fromWallMs: present.wallMs, untilWallMs: FOREVER }] : []),
     ].map((value) => ({ ...value, secret }))
   }
 
@@ -148,7 +148,7 @@ class NamespaceMasks {
     for (const value of values) {
       const text = this.#decrypt(value)
       if (typeof text === 'string') texts.push(text)
-      else if (value.untilWallMs === FOR_EVER) return text
+      else if (value.untilWallMs === FOREVER) return text
     }
     return texts.length > 0 ? new Mask(texts) : undefined
   }

@@ -111,7 +111,7 @@ export class Outbox {
   /** The set of changes that the process lacks. Undefined while a delta for it is being computed. */
   #missing(cache: PushCache, now: MonotonicMs): PushNode | undefined {
     const { takesDeltas, takesBrief } = this.#support
-    const mayWaitForDelta = this.waitsSince === 0 || now - this.waitsSince < limits.deltaPatienceMs
+    const mayWaitForDelta = this.waitsSince === 0 || now - this.waitsSince < limits.deltaTimeoutMs
     let node: PushNode | undefined = cache.root
     for (const subscription of this.subscriptions) {
       if (!this.isDue(subscription)) continue
@@ -146,7 +146,7 @@ export class Outbox {
   /** Sends the next chunks of a large push. Returns true if the last one is out and the stream can take more. */
   #sendChunks(): boolean {
     const { session } = this
-    const end = (this.#chunks?.next ?? 0) + limits.pushChunksPerTurn
+    const end = (this.#chunks?.next ?? 0) + limits.pushChunksPerIteration
     while (this.#chunks && session.takesFrames && this.#chunks.next < end) {
       const frame = this.#chunks.frames.at(this.#chunks.next++)
       if (frame) session.send(frame)

@@ -230,8 +230,8 @@ export class StoredValue implements LoadedPart {
 
   #read(at: number): Uint8Array {
     const known = this.#known[at]
-    const lent = known?.buffer.deref()
-    if (known && lent) return new Uint8Array(lent, known.offset, known.length)
+    const cached = known?.buffer.deref()
+    if (known && cached) return new Uint8Array(cached, known.offset, known.length)
     const { hash } = this.#pieces[at] as BlobPiece
     const bytes = this.#blob(hash)
     if (!bytes) throw new KeeperError('E_UNAVAILABLE', `a piece of the value is gone while it is sent: ${hash}`)

@@ -1,7 +1,7 @@
 /** Subscribes processes to configs. Each config is checked separately, so a bad one does not fail the others. */
 
 import { asKeeperError, KeeperError } from '../../../base/errors.js'
-import type { Held } from '../../../session/hub/hello.js'
+import type { ReportedVersion } from '../../../session/hub/hello.js'
 import type { Subscribed } from '../../../session/types.js'
 import { statusOf } from '../../../session/wire/frames.js'
 import { checkConfigName } from '../../../session/wire/names.js'
@@ -24,7 +24,7 @@ export function subscribe(
   options: SubscribingOptions,
   outbox: Outbox,
   names: readonly string[],
-  held: ReadonlyMap<string, Held>,
+  held: ReadonlyMap<string, ReportedVersion>,
 ): Subscribed {
   if (names.length > options.limits.subscriptionsPerSessionMax)
     throw new KeeperError('E_TOO_MANY', `a frame names at most ${options.limits.subscriptionsPerSessionMax} configs`)
@@ -54,7 +54,12 @@ function classify(outcome: Subscribed, subscription: Subscription): void {
   else outcome.absent.push(interest.name)
 }
 
-function add(options: SubscribingOptions, outbox: Outbox, name: string, held: Held | undefined): Subscription {
+function add(
+  options: SubscribingOptions,
+  outbox: Outbox,
+  name: string,
+  held: ReportedVersion | undefined,
+): Subscription {
   const { index, limits, storeEpoch } = options
   const { session } = outbox
   checkConfigName(name, limits)
@@ -75,7 +80,7 @@ function add(options: SubscribingOptions, outbox: Outbox, name: string, held: He
 }
 
 /** Records the value that the process already has. An equal hash is current, whatever its store epoch and revision. */
-function recordHeld(subscription: Subscription, held: Held, storeEpoch: number): void {
+function recordHeld(subscription: Subscription, held: ReportedVersion, storeEpoch: number): void {
   const { target } = subscription.group
   // Processes that hold the same value share one string.
   const hash = held.hash === target.hash ? target.hash : held.hash

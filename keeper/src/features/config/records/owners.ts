@@ -4,8 +4,8 @@
  */
 
 import { createHash } from 'node:crypto'
+import { briefList } from '../../../base/brief-list.js'
 import { KeeperError } from '../../../base/errors.js'
-import { few } from '../../../base/few.js'
 import { limits } from '../../../base/limits.js'
 import { BRIDGE_CONFIG } from '../../../model/bridge.js'
 import type { Stored } from '../../../model/read.js'
@@ -16,14 +16,14 @@ import type { Owners, PublishOptions, PublishView } from '../types.js'
 import { digestOf } from './digest.js'
 
 /** A source that owns a prefix which another source wants to publish. */
-export interface Rival {
+export interface OtherOwner {
   readonly source: string
   readonly stored: Stored<SourceRecord>
   readonly prefixes: readonly string[]
-  /** The requested configs that the rival publishes. If there are none, all its configs below the prefixes. */
+  /** The requested configs that this owner publishes. If there are none, all its configs below the prefixes. */
   readonly names: readonly string[]
   /**
-   * The rival's settings and `_shared/` files that are stored under source-qualified names. Empty unless the rival
+   * This owner's settings and `_shared/` files that are stored under source-qualified names. Empty unless this owner
    * loses all its configs. The takeover removes these files.
    */
   readonly ownFiles: readonly string[]
@@ -65,18 +65,18 @@ export function losesAll({ published }: SourceRecord, prefixes: ReadonlySet<stri
   )
 }
 
-export function rivalsOf(view: PublishView, names: readonly string[], source: string): readonly Rival[] {
+export function otherOwnersOf(view: PublishView, names: readonly string[], source: string): readonly OtherOwner[] {
   const wanted = new Set(names.map(prefixOf))
   const asked = new Set(names)
   return view.sources().flatMap((other) => {
     if (other.source === source) return []
-    const theirs = Object.keys(other.stored.record.published).filter((name) => wanted.has(prefixOf(name)))
-    if (theirs.length === 0) return []
-    const shared = theirs.filter((name) => asked.has(name))
+    const contested = Object.keys(other.stored.record.published).filter((name) => wanted.has(prefixOf(name)))
+    if (contested.length === 0) return []
+    const shared = contested.filter((name) => asked.has(name))
     const { record } = other.stored
     const ownFiles = losesAll(record, wanted) ? Object.keys(record.published).filter(qualifierOf) : []
-    const prefixes = [...new Set([...theirs, ...ownFiles].map(prefixOf))]
-    return [{ ...other, prefixes, ownFiles, names: shared.length > 0 ? shared : theirs }]
+    const prefixes = [...new Set([...contested, ...ownFiles].map(prefixOf))]
+    return [{ ...other, prefixes, ownFiles, names: shared.length > 0 ? shared : contested }]
   })
 }
 
@@ -85,25 +85,25 @@ export function rivalsOf(view: PublishView, names: readonly string[], source: st
  * request arrived.
  */
 export function ownerProblems(
-  rivals: readonly Rival[],
+  otherOwners: readonly OtherOwner[],
   own: Stored<SourceRecord> | undefined,
   options: PublishOptions,
 ): KeeperError[] {
-  if (!options.takeover) return rivals.map(notOwner)
+  if (!options.takeover) return otherOwners.map(notOwner)
   const { seen } = options
   if (!seen) return []
   // `seen` has the owners when the request arrived. A prefix must not be taken from a source that got it later.
-  const lost = rivals.flatMap((rival) => {
-    const prefixes = rival.prefixes.filter((prefix) => seen.prefixes.get(prefix) !== rival.source)
-    return prefixes.length > 0 ? [takenOver(rival, prefixes)] : []
+  const lost = otherOwners.flatMap((other) => {
+    const prefixes = other.prefixes.filter((prefix) => seen.prefixes.get(prefix) !== other.source)
+    return prefixes.length > 0 ? [takenOver(other, prefixes)] : []
   })
   return [...lost, ...ownTakenOver(own, seen, options)]
 }
 
-function takenOver(rival: Rival, prefixes: readonly string[]): KeeperError {
-  const details = { ...detailsOf(rival), prefixes }
+function takenOver(other: OtherOwner, prefixes: readonly string[]): KeeperError {
+  const details = { ...detailsOf(other), prefixes }
   const listed = prefixes.map((prefix) => `${prefix}/`).join(', ')
-  return new KeeperError('E_TAKEN_OVER', `source ${rival.source} took ${listed} over meanwhile`, details)
+  return new KeeperError('E_TAKEN_OVER', `source ${other.source} took ${listed} over meanwhile`, details)
 }
 
 /** E_TAKEN_OVER if another folder published for the same source after the request came. */
@@ -116,14 +116,14 @@ function ownTakenOver(own: Stored<SourceRecord> | undefined, seen: Owners, optio
   return [new KeeperError('E_TAKEN_OVER', message, { owner: options.source, place: last.place, author: last.author })]
 }
 
-function notOwner(rival: Rival): KeeperError {
-  const { since, author } = detailsOf(rival)
+function notOwner(other: OtherOwner): KeeperError {
+  const { since, author } = detailsOf(other)
   const when = since === '' ? '' : ` since ${since}${author === '' ? '' : ` (${author})`}`
-  const message = `${few(rival.names)}: source ${rival.source} publishes ${rival.prefixes.map((one) => `${one}/`).join(', ')}${when}`
-  return new KeeperError('E_NOT_OWNER', message, detailsOf(rival))
+  const message = `${briefList(other.names)}: source ${other.source} publishes ${other.prefixes.map((one) => `${one}/`).join(', ')}${when}`
+  return new KeeperError('E_NOT_OWNER', message, detailsOf(other))
 }
 
-function detailsOf({ source, stored, prefixes, names }: Rival) {
+function detailsOf({ source, stored, prefixes, names }: OtherOwner) {
   const since = prefixes.map((prefix) => stored.record.since?.[prefix]).find((one) => one !== undefined)
   const from = since ? new Date(since.wallMs).toISOString() : ''
   return { owner: source, since: from, author: since?.author ?? '', prefixes, names: names.slice(0, 100) }

@@ -1,7 +1,7 @@
 import { limits } from '../../../base/limits.js'
-import { readDoomed } from '../../../model/doomed.js'
 import { readUnhealthy } from '../../../model/health.js'
 import { historyAt, historyRevisions } from '../../../model/history.js'
+import { readPendingDeletes } from '../../../model/pending-deletes.js'
 import { readPlaced } from '../../../model/placements.js'
 import { everything, readConfigs, readRecord, readRecords, type Stored } from '../../../model/read.js'
 import type { ChangeSetRecord } from '../../../model/records/config.js'
@@ -54,7 +54,7 @@ export function viewOf(
     configs: () => readConfigs(store, namespace),
     changeSets: (limit) => newestChangeSets(store, namespace, limit),
     surplusChangeSets: () => surplusChangeSets(store, namespace),
-    doomed: () => readDoomed(store),
+    pendingDeletes: () => readPendingDeletes(store),
     blob: (hash) => store.blob(hash),
     blobPieces: (hash) => store.blobPieces(hash),
     hasBlob: (hash) => store.hasBlob(hash),

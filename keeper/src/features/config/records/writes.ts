@@ -1,8 +1,8 @@
+import { briefList } from '../../../base/brief-list.js'
 import { KeeperError } from '../../../base/errors.js'
-import { few } from '../../../base/few.js'
 import { limits } from '../../../base/limits.js'
-import { DOOMED_KEY } from '../../../model/doomed.js'
 import { historyKey } from '../../../model/history.js'
+import { PENDING_DELETES_KEY } from '../../../model/pending-deletes.js'
 import type { ConfigRecord, HoldRecord } from '../../../model/records/config.js'
 import { recordKey, recordRange, type TimelineEntry } from '../../../model/records.js'
 import { revisionsNeededBy } from '../../../model/rollout/operating.js'
@@ -65,11 +65,11 @@ const compareBlobs = (writes: Writes, view: PublishView, drafts: readonly Draft[
 
 /** As `compareBlobs`, for any hashes. `each` adds one condition for each blob. */
 export function compareHashes(writes: Writes, view: PublishView, hashes: ReadonlySet<string>, each: boolean): void {
-  const doomed = view.doomed()
-  const meeting = [...hashes].filter((hash) => doomed.hashes.has(hash))
+  const pendingDeletes = view.pendingDeletes()
+  const meeting = [...hashes].filter((hash) => pendingDeletes.hashes.has(hash))
   if (meeting.length > 0) throw new KeeperError('E_CONFLICT', 'a value of the change set is being deleted', { meeting })
-  const operand = doomed.modRevision
-  writes.compares.push({ target: 'modRevision', key: DOOMED_KEY, comparison: 'equal', operand })
+  const operand = pendingDeletes.modRevision
+  writes.compares.push({ target: 'modRevision', key: PENDING_DELETES_KEY, comparison: 'equal', operand })
   if (!each) return
   for (const hash of hashes) writes.compares.push({ target: 'blob', hash })
 }
@@ -124,7 +124,7 @@ const approvedBy = ({ approved }: PublishOptions) => (approved ? { approved } : 
 
 function publishedEntry(names: readonly string[], options: PublishOptions): TimelineEntry {
   const { author, reason, source, action, changeSet, approved } = options
-  const what = `${action} by ${author}: ${few(names)}${approved ? `, approved by ${approved.author}` : ''}`
+  const what = `${action} by ${author}: ${briefList(names)}${approved ? `, approved by ${approved.author}` : ''}`
   return { kind: 'published', text: what, author, reason, source, names, changeSet }
 }
 

@@ -184,7 +184,7 @@ async function follow(
         throw new KeeperError('E_MOVED', `the rollout went back: ${rollout.record.ended.reason}`)
       // A process that the rollout has not reached is current in the ledger, but does not have the change yet.
       const rows = entries.rows.map((row) =>
-        rollout?.hasTurn(`${row.cluster}/${row.role}`, row.instance) === false ? { ...row, current: false } : row,
+        rollout?.hasReached(`${row.cluster}/${row.role}`, row.instance) === false ? { ...row, current: false } : row,
       )
       // The ZooKeeper nodes to which the bridge has not yet written these configs.
       const nodes = context.unbridged?.(namespace, names) ?? []

@@ -10,8 +10,8 @@ import type {
 } from '@keeper/proto'
 import { Changes } from '../../../base/change-flag.js'
 import { KeeperError } from '../../../base/errors.js'
-import { inTurns } from '../../../base/in-turns.js'
 import { limits } from '../../../base/limits.js'
+import { mapYielding } from '../../../base/map-yielding.js'
 import { Shares } from '../../../base/shares.js'
 import { audienceLabels } from '../../../model/audience.js'
 import { BRIDGE_CONFIG } from '../../../model/bridge.js'
@@ -139,7 +139,7 @@ async function history(
       historyEntry(revision, record, request.diff ? deltaAt(store, namespace, request.name, revision) : undefined),
     ]
   }
-  return { entries: (await inTurns(wanted, entryOf, signal)).flat() }
+  return { entries: (await mapYielding(wanted, entryOf, signal)).flat() }
 }
 
 function historyEntry(revision: number, record: HistoryRecord, delta: ConfigDelta | undefined): HistoryEntry {
@@ -185,7 +185,7 @@ async function watchLedger(
     sink.send(view)
     await sink.writable()
     // Poll while many processes are joining, because the end of that burst changes no row.
-    await changes.waitAtMost(context.clock, view.joining ? limits.crowdOverMs : undefined)
+    await changes.waitAtMost(context.clock, view.joining ? limits.reconnectStormOverMs : undefined)
   }
 }
 

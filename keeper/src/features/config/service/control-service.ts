@@ -5,8 +5,8 @@ import type {
   PendingSet,
   VerdictRequest__Output,
 } from '@keeper/proto'
-import { inTurns } from '../../../base/in-turns.js'
 import { limits } from '../../../base/limits.js'
+import { mapYielding } from '../../../base/map-yielding.js'
 import type { Stored } from '../../../model/read.js'
 import type { ChangeSetRecord, PendingRecord } from '../../../model/records/config.js'
 import { DEFAULT_NAMESPACE } from '../../../model/records.js'
@@ -45,7 +45,7 @@ export function controlService(context: ConfigContext, calls: Calls): Omit<Contr
         Math.min(request.limit || 20, limits.rangeLimitDefault),
       )
       const viewOfSet = (set: Stored<ChangeSetRecord>) => changeSetView(context, namespace, set, request.diff)
-      return { sets: await inTurns(sets, viewOfSet, caller.signal), oldSinceMs }
+      return { sets: await mapYielding(sets, viewOfSet, caller.signal), oldSinceMs }
     }),
   }
 }

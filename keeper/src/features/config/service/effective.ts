@@ -10,7 +10,7 @@ import { readInstances, readRecord } from '../../../model/read.js'
 import type { ConfigRecord } from '../../../model/records/config.js'
 import { labelsOf } from '../../../model/records/process.js'
 import { recordKey } from '../../../model/records.js'
-import { meantConfig, rolloutIdOf } from '../../../model/rollout/record.js'
+import { desiredConfig, rolloutIdOf } from '../../../model/rollout/record.js'
 import type { Rights } from '../../../session/rights.js'
 import type { StoreReader } from '../../../store/types.js'
 import type { Platform } from '../../feature.js'
@@ -110,10 +110,10 @@ function recordFor(
   { namespace, name }: ConfigVersion,
   viewer: Viewer,
 ): { record: ConfigRecord; revision: number } {
-  const meant = meantConfig(store, namespace, name)(viewer)
-  if (meant) return { record: meant.record, revision: meant.modRevision }
-  const coming = readRecord(store, namespace, 'config', name)
-  const yet = coming ? ` yet: the rollout r${coming.modRevision} brings it` : ''
+  const desired = desiredConfig(store, namespace, name)(viewer)
+  if (desired) return { record: desired.record, revision: desired.modRevision }
+  const staged = readRecord(store, namespace, 'config', name)
+  const yet = staged ? ` yet: the rollout r${staged.modRevision} brings it` : ''
   throw new KeeperError('E_NOT_FOUND', `no config ${name}${yet}`, { name })
 }
 

@@ -13,7 +13,7 @@ import { inAudience, variantFor } from '../../../model/audience.js'
 import { historyAt } from '../../../model/history.js'
 import { readRecord } from '../../../model/read.js'
 import { DEFAULT_NAMESPACE } from '../../../model/records.js'
-import { meantConfig, stagedOf } from '../../../model/rollout/record.js'
+import { desiredConfig, stagedOf } from '../../../model/rollout/record.js'
 import type { Rights } from '../../../session/rights.js'
 import type { StoreReader } from '../../../store/types.js'
 import { type ExplainSource, type Explanation, explainValue, type Layer, leavesOf } from '../compile/refs/explain.js'
@@ -29,7 +29,7 @@ export function explain({ member }: ConfigContext, request: ExplainRequest__Outp
   const { name, pointer } = request
   const namespace = request.namespace || DEFAULT_NAMESPACE
   const labels = viewerOf(store, rights, namespace, request.asInstance, request.asLabels)
-  const live = meantConfig(store, namespace, name)(labels)
+  const live = desiredConfig(store, namespace, name)(labels)
   if (!live || live.record.removed) throw new KeeperError('E_NOT_FOUND', `no config ${name}`, { name })
   if (labels && !inAudience(live.record.audience, labels))
     throw new KeeperError('E_NOT_IN_AUDIENCE', `${name} is not meant for a process with these labels`)

@@ -10,14 +10,14 @@ import { instanceOf, pathOf, roleOf } from '../../../model/process.js'
 import { readRecord, type Stored } from '../../../model/read.js'
 import type { ConfigRecord } from '../../../model/records/config.js'
 import { DEFAULT_NAMESPACE } from '../../../model/records.js'
-import { meantConfig, readRollouts } from '../../../model/rollout/record.js'
+import { desiredConfig, readRollouts } from '../../../model/rollout/record.js'
 import { type Caller, type Sink, uint } from '../../../session/grpc/calls.js'
 import type { LedgerEntry, Taken } from '../../../session/types.js'
 import type { ConfigContext } from '../context.js'
 import { ProcessLabels } from '../records/process-labels.js'
+import { type LedgerStatus, ledgerStatusOf, worse } from './ledger-status.js'
 import { ledgerChanges, ledgerEntries, rowOf } from './ledger-view.js'
-import { type Judged, type Readers, SettlingProcesses } from './settling.js'
-import { type Standing, standingOf, worse } from './standing.js'
+import { type AssessedProcess, type Readers, SettlingProcesses } from './settling.js'
 
 type Labels = Readonly<Record<string, string>>
 
@@ -48,14 +48,14 @@ export async function followChange(
   const changes = ledgerChanges(context, wanted.names, ended.signal)
   const labels = new ProcessLabels()
   // Only the default namespace has roles.
-  const isJudged = request.settled && wanted.namespace === DEFAULT_NAMESPACE
-  const settling = isJudged ? new SettlingProcesses(context, wanted) : undefined
+  const checksHealth = request.settled && wanted.namespace === DEFAULT_NAMESPACE
+  const settling = checksHealth ? new SettlingProcesses(context, wanted) : undefined
   const progressAt = (ledger: LedgerSummary, isFinal: boolean): Progress =>
     progressOf(context, wanted, ledger, settling?.read(ledger.readers, isFinal))
   try {
     for (;;) {
       const ledger = await readLedger(context, wanted, labels)
-      const isOver = ({ enough, hopeless }: Progress): boolean => ended.signal.aborted || enough || hopeless
+      const isOver = ({ enough, cannotSucceed }: Progress): boolean => ended.signal.aborted || enough || cannotSucceed
       const first = progressAt(ledger, false)
       const view = isOver(first) && settling?.isStale ? progressAt(ledger, true) : first
       const over = isOver(view)
@@ -63,7 +63,7 @@ export async function followChange(
       if (over) return
       await sink.writable()
       // Poll as well, because health and the end of a burst of joins depend on time, not only on events.
-      const healthMs = settling?.pauseMs ?? (view.joining > 0 ? limits.crowdOverMs : undefined)
+      const healthMs = settling?.pauseMs ?? (view.joining > 0 ? limits.reconnectStormOverMs : undefined)
       const pauseMs = view.unbridged.length > 0 ? limits.bridgeWaitMs : healthMs
       // After the timeout one last view shows the missing processes.
       await changes.waitAtMost(context.clock, pauseMs).catch(() => {})
@@ -98,13 +98,13 @@ async function awaitRevision({ member }: ConfigContext, revision: number, signal
 
 interface Row {
   readonly entry: LedgerEntry
-  readonly standing: Standing
+  readonly status: LedgerStatus
 }
 
 /** The ledger rows of the followed configs, summarized by process. */
 interface LedgerSummary {
-  /** By process path: its worst standing (state, from `rejected` to `applied`) over the followed configs. */
-  readonly worst: ReadonlyMap<string, Standing>
+  /** By process path: its worst status (state, from `rejected` to `applied`) over the followed configs. */
+  readonly worst: ReadonlyMap<string, LedgerStatus>
   /** By process path: its least confirmed delivery of a rendered file, `written` or `signalled`. */
   readonly weakest: ReadonlyMap<string, Taken>
   readonly readers: Readers
@@ -116,9 +116,9 @@ interface LedgerSummary {
 
 interface Progress extends Pick<LedgerSummary, 'missing' | 'unreachable' | 'joining'> {
   /** The state of each process that is not skipped. */
-  readonly processes: readonly (Standing | 'unhealthy')[]
+  readonly processes: readonly (LedgerStatus | 'unhealthy')[]
   /** The processes that are skipped, or that do not count as applied because of their health. */
-  readonly unsettled: readonly (readonly [path: string, Judged])[]
+  readonly unsettled: readonly (readonly [path: string, AssessedProcess])[]
   readonly unknownRoles: readonly string[]
   /** The number of processes that count as settled although their health was not checked. */
   readonly unchecked: number
@@ -128,7 +128,7 @@ interface Progress extends Pick<LedgerSummary, 'missing' | 'unreachable' | 'join
   readonly unbridged: readonly Unbridged[]
   readonly enough: boolean
   /** Too many processes refused the change for the goal to be reached. */
-  readonly hopeless: boolean
+  readonly cannotSucceed: boolean
 }
 
 async function readLedger(context: ConfigContext, wanted: Goal, known: ProcessLabels): Promise<LedgerSummary> {
@@ -136,7 +136,7 @@ async function readLedger(context: ConfigContext, wanted: Goal, known: ProcessLa
   const silent = new Set(unreachable)
   const labels = byProcess(known.read(context.member.store, wanted.namespace))
   const records = new Map(wanted.names.map((name) => [name, awaitedRecord(context, wanted, name)]))
-  const worst = new Map<string, Standing>()
+  const worst = new Map<string, LedgerStatus>()
   const weakest = new Map<string, Taken>()
   const readers = new Map<string, number>()
   const missing: Row[] = []
@@ -144,44 +144,44 @@ async function readLedger(context: ConfigContext, wanted: Goal, known: ProcessLa
     const key = processKey(entry)
     const own = labels.get(key)
     if (!matches(wanted.selector, own ?? ownLabels(entry))) continue
-    const standing = standingNow(entry, silent, records.get(entry.name)?.(own ?? ownLabels(entry)), own)
-    worst.set(key, worse(standing, worst.get(key) ?? standing))
+    const status = currentStatus(entry, silent, records.get(entry.name)?.(own ?? ownLabels(entry)), own)
+    worst.set(key, worse(status, worst.get(key) ?? status))
     if (entry.taken && weakest.get(key) !== 'written') weakest.set(key, entry.taken)
-    if (standing !== 'applied') missing.push({ entry, standing })
-    const appliedAtMs = standing === 'applied' ? entry.atUnixMs : Number.POSITIVE_INFINITY
+    if (status !== 'applied') missing.push({ entry, status })
+    const appliedAtMs = status === 'applied' ? entry.atUnixMs : Number.POSITIVE_INFINITY
     // `own` is undefined for a program that reads by HTTP, because it has no session.
     if (own) readers.set(key, Math.max(appliedAtMs, readers.get(key) ?? 0))
   }
   return { worst, weakest, readers, missing, unreachable, joining }
 }
 
-/** Combines the ledger with `judged`, the health of the processes if the request asks for it. */
+/** Combines the ledger with `assessed`, the health of the processes if the request asks for it. */
 function progressOf(
   context: ConfigContext,
   wanted: Goal,
   ledger: LedgerSummary,
-  judged: ReadonlyMap<string, Judged> = new Map(),
+  assessed: ReadonlyMap<string, AssessedProcess> = new Map(),
 ): Progress {
   const all = new Map<string, Progress['processes'][number]>(ledger.worst)
-  const unsettled: [string, Judged][] = []
-  for (const [path, one] of judged) {
-    const standing = all.get(path) ?? 'applied'
+  const unsettled: [string, AssessedProcess][] = []
+  for (const [path, one] of assessed) {
+    const status = all.get(path) ?? 'applied'
     // A process that refused the change keeps that state, whatever its health, unless it is skipped.
-    if (one.is === 'settled' || (one.is !== 'skipped' && isRefusal(standing))) {
-      all.set(path, standing)
+    if (one.is === 'settled' || (one.is !== 'skipped' && isRefusal(status))) {
+      all.set(path, status)
       continue
     }
     unsettled.push([path, one])
     if (one.is === 'skipped') all.delete(path)
     else if (one.state === 'rejected') all.set(path, 'rejected')
-    else all.set(path, one.is === 'broken' ? 'unhealthy' : worse('not yet', standing as Standing))
+    else all.set(path, one.is === 'broken' ? 'unhealthy' : worse('not yet', status as LedgerStatus))
   }
   const processes = [...all.values()]
   // Leave out skipped and unhealthy processes, because `unsettled` lists them.
   const missing = ledger.missing.filter(({ entry }) => (all.get(processKey(entry)) ?? 'unhealthy') !== 'unhealthy')
   const unknownRoles = rolesUnknown(unsettled, all)
   const taken = [...ledger.weakest].flatMap(([path, how]) => (all.get(path) === 'applied' ? [how] : []))
-  const unchecked = [...judged.values()].filter(({ is, reason }) => is === 'settled' && reason === NOT_CHECKED).length
+  const unchecked = [...assessed.values()].filter(({ is, reason }) => is === 'settled' && reason === NOT_CHECKED).length
   const { unreachable, joining } = ledger
   const isForAll = Object.keys(wanted.selector).length === 0
   const unbridged = (isForAll && context.unbridged?.(wanted.namespace, wanted.names)) || []
@@ -190,12 +190,12 @@ function progressOf(
   const rollout = readRollouts(context.member.store, wanted.namespace).find(
     ({ revision }) => revision === wanted.revision,
   )
-  if (rollout?.record.ended?.as === 'reverted') return { ...seen, enough: false, hopeless: true }
-  const { enough, hopeless } = verdict(wanted, processes, joining)
+  if (rollout?.record.ended?.as === 'reverted') return { ...seen, enough: false, cannotSucceed: true }
+  const { enough, cannotSucceed } = verdict(wanted, processes, joining)
   // With a role in an unknown state or a failed ZooKeeper node the wait fails, but only once the others finish.
   return unknownRoles.length > 0 || unbridged.some(({ failed }) => failed)
-    ? { ...seen, enough: false, hopeless: enough || hopeless }
-    : { ...seen, enough: enough && unbridged.length === 0, hopeless }
+    ? { ...seen, enough: false, cannotSucceed: enough || cannotSucceed }
+    : { ...seen, enough: enough && unbridged.length === 0, cannotSucceed }
 }
 
 /** The roles that have a process in the state `unknown` and no counted process. */
@@ -205,7 +205,7 @@ function rolesUnknown(unsettled: Progress['unsettled'], counted: ReadonlyMap<str
   return [...roles]
 }
 
-const isRefusal = (standing: string): boolean => standing === 'rejected' || standing === 'failed'
+const isRefusal = (status: string): boolean => status === 'rejected' || status === 'failed'
 
 /**
  * Decides whether the goal is reached or out of reach. A share is never reached during a burst of joins, because those
@@ -215,14 +215,14 @@ function verdict(
   { share, count }: Goal,
   processes: Progress['processes'],
   joining: number,
-): Pick<Progress, 'enough' | 'hopeless'> {
-  const applied = processes.filter((standing) => standing === 'applied').length
-  const refused = processes.filter((standing) => isRefusal(standing) || standing === 'unhealthy').length
+): Pick<Progress, 'enough' | 'cannotSucceed'> {
+  const applied = processes.filter((status) => status === 'applied').length
+  const refused = processes.filter((status) => isRefusal(status) || status === 'unhealthy').length
   // Rounds 7.000000000000001, which is 0.07 × 100 in floating point, to 7.
   const needed = count > 0 ? count : Math.ceil(processes.length * share - 1e-9)
   return {
     enough: applied >= needed && (count > 0 || joining === 0),
-    hopeless: refused > 0 && processes.length - refused < needed,
+    cannotSucceed: refused > 0 && processes.length - refused < needed,
   }
 }
 
@@ -233,23 +233,23 @@ function awaitedRecord(
   name: string,
 ): (labels: Labels) => Stored<ConfigRecord> | undefined {
   const newest = readRecord(member.store, namespace, 'config', name)
-  const meantFor = meantConfig(member.store, namespace, name)
-  return (labels) => (newest?.modRevision === revision ? newest : meantFor(labels))
+  const desiredFor = desiredConfig(member.store, namespace, name)
+  return (labels) => (newest?.modRevision === revision ? newest : desiredFor(labels))
 }
 
 /**
  * Returns a process's state with one config. It compares with this member's store, because the process's own member may
  * lag. A process outside the audience, or of a removed config, counts as done.
  */
-function standingNow(
+function currentStatus(
   entry: LedgerEntry,
   silent: ReadonlySet<number>,
   awaited: Stored<ConfigRecord> | undefined,
   labels: Labels | undefined,
-): Standing {
-  if (!awaited || awaited.record.removed) return standingOf(entry, silent, true)
+): LedgerStatus {
+  if (!awaited || awaited.record.removed) return ledgerStatusOf(entry, silent, true)
   const { record, modRevision } = awaited
-  if (labels && !inAudience(record.audience, labels)) return standingOf(entry, silent, true)
+  if (labels && !inAudience(record.audience, labels)) return ledgerStatusOf(entry, silent, true)
   // The labels of a program that reads by HTTP are not known here, so any variant may be its own.
   const variants = labels ? [variantFor(record, labels) ?? []].flat() : record.variants
   // A value with its secrets in place has another hash than its variant.
@@ -257,7 +257,7 @@ function standingNow(
     ({ hash, revision }) =>
       hash === entry.wantedHash || (record.secrets && entry.wantedRevision >= (revision || modRevision)),
   )
-  return isWanted ? standingOf(entry, silent) : standingOf({ ...entry, lacking: true }, silent, false)
+  return isWanted ? ledgerStatusOf(entry, silent) : ledgerStatusOf({ ...entry, lacking: true }, silent, false)
 }
 
 const processKey = ({ cluster = '', role = '', instance = '' }: Labels | LedgerEntry): string =>
@@ -272,7 +272,7 @@ function wireView(
   { processes, taken, missing, unreachable, joining, enough, unbridged }: Progress,
   ended: boolean,
 ): FollowView {
-  const count = (standing: Standing) => processes.filter((one) => one === standing).length
+  const count = (status: LedgerStatus) => processes.filter((one) => one === status).length
   const waiting = count('waiting')
   return {
     processes: processes.length,
@@ -296,7 +296,7 @@ function wireView(
 }
 
 function wireSettling({ unsettled, unknownRoles, unchecked }: Progress, ended: boolean): Settling {
-  const inState = (is: Judged['is']): Progress['unsettled'] => unsettled.filter(([, one]) => one.is === is)
+  const inState = (is: AssessedProcess['is']): Progress['unsettled'] => unsettled.filter(([, one]) => one.is === is)
   const [broken, coming, skipped] = [inState('broken'), inState('coming'), inState('skipped')]
   const wire = (some: Progress['unsettled'], max: number): UnsettledProcess[] =>
     some
@@ -313,5 +313,5 @@ function wireSettling({ unsettled, unknownRoles, unchecked }: Progress, ended: b
   }
 }
 
-const wireRow = (context: ConfigContext, { entry, standing }: Row): LedgerRow =>
-  rowOf(entry, standing, context.hub.nameOf(entry.member))
+const wireRow = (context: ConfigContext, { entry, status }: Row): LedgerRow =>
+  rowOf(entry, status, context.hub.nameOf(entry.member))

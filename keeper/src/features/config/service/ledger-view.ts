@@ -3,7 +3,7 @@ import { Changes } from '../../../base/change-flag.js'
 import type { Gathered } from '../../../runtime/cluster-rows.js'
 import type { LedgerEntry } from '../../../session/types.js'
 import type { ConfigContext } from '../context.js'
-import { type Standing, standingOf } from './standing.js'
+import { type LedgerStatus, ledgerStatusOf } from './ledger-status.js'
 
 const ackState: Record<LedgerEntry['state'], keyof typeof AckState> = {
   unknown: 'ACK_STATE_UNSPECIFIED',
@@ -50,7 +50,7 @@ export function ledgerView(
   const silent = new Set(unreachable)
   return {
     revision: context.member.store.revision('system'),
-    rows: rows.map((entry) => rowOf(entry, standingOf(entry, silent), context.hub.nameOf(entry.member))),
+    rows: rows.map((entry) => rowOf(entry, ledgerStatusOf(entry, silent), context.hub.nameOf(entry.member))),
     unreachableMembers: unreachable.map((member) => context.hub.nameOf(member)),
     processes: rows.length,
     joining,
@@ -60,7 +60,7 @@ export function ledgerView(
   }
 }
 
-export const rowOf = (entry: LedgerEntry, standing: Standing, member: string): LedgerRow => ({
+export const rowOf = (entry: LedgerEntry, status: LedgerStatus, member: string): LedgerRow => ({
   name: entry.name,
   cluster: entry.cluster,
   role: entry.role,
@@ -74,6 +74,6 @@ export const rowOf = (entry: LedgerEntry, standing: Standing, member: string): L
   connected: entry.connected,
   member,
   dueUnixMs: entry.dueUnixMs ?? 0,
-  standing,
+  standing: status,
   taken: entry.taken ?? '',
 })

@@ -85,10 +85,10 @@ function liveFiles(view: PublishView, isWanted: (config: string, source: string)
     .configs()
     .filter(({ record }) => !record.removed && isWanted(record.name, sourceOf(record.name) ?? ''))
   // `plainName` is the config name without its source qualifier.
-  const alike = groupBy(configs, ({ record }) => plainName(record.name))
+  const byPlainName = groupBy(configs, ({ record }) => plainName(record.name))
   const files = configs.flatMap(({ record, modRevision }) => {
     const source = sourceOf(record.name) ?? ''
-    const clashes = qualifierOf(record.name) !== undefined && alike.get(plainName(record.name))?.length !== 1
+    const clashes = qualifierOf(record.name) !== undefined && byPlainName.get(plainName(record.name))?.length !== 1
     const folder = clashes ? `_sources/${escapedSource(source)}/` : ''
     const about = { config: record.name, revision: modRevision, source }
     return filesOf(view, record).map(({ path, bytes }) => ({ path: `${folder}${path}`, bytes, ...about }))

@@ -6,7 +6,7 @@ import type { Permission } from '../../../model/records/access.js'
 import type { ChangeSetRecord } from '../../../model/records/config.js'
 import { DEFAULT_NAMESPACE } from '../../../model/records.js'
 import type { Caller } from '../../../session/grpc/calls.js'
-import type { Rights } from '../../../session/rights.js'
+import { ALL_NAMES, type Rights } from '../../../session/rights.js'
 import type { ConfigContext } from '../context.js'
 import { findChangeSet } from '../plan/undo.js'
 import { viewOf } from '../records/view.js'
@@ -24,7 +24,7 @@ export async function requireChangeSet(
   { namespace, id }: { readonly namespace: string; readonly id: string },
 ): Promise<string> {
   // In a permission check, the empty name stands for all names.
-  if (rights.may('all', '')) return id
+  if (rights.may('all', ALL_NAMES)) return id
   await member.linearizableRead({ signal })
   // The request is a retry, and its first result is stored.
   if (answerOf(member.store, namespace || DEFAULT_NAMESPACE, request)) return id
@@ -46,7 +46,7 @@ type ChangeHistory = Pick<PublishView, 'changeSets' | 'rollouts'>
 /** Hides the change sets and rollouts in which the client may not read or undo any config. */
 export function visibleTo(rights: Rights, view: ChangeHistory): ChangeHistory {
   // A client that may read all names sees everything.
-  if (rights.may('read', '')) return view
+  if (rights.may('read', ALL_NAMES)) return view
   const isSeen = (name: string): boolean => rights.may('read', name) || rights.may('undo', name)
   return {
     changeSets(limit) {

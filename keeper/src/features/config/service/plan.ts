@@ -71,7 +71,7 @@ export async function plan(
     ...idleReleases(view, options.release),
     ...lostAudiences(view, review.records),
     ...accessWarnings(warnings),
-    ...accessWarnings(await context.surveyChange?.({ records, blob })),
+    ...accessWarnings(await context.collectChangeWarnings?.({ records, blob })),
     ...slotWarnings(view, review.records, blob),
     // A plan always has the notes about released configs. The warnings about held ones come on request.
     ...driftDiagnostics(view, output, [...review.records, ...review.holds]).filter(
@@ -104,8 +104,8 @@ export async function liveProcesses(
 ): Promise<{ processes: LiveProcess[]; unreachable: string[] }> {
   const { rows, unreachable } = await hub.clusterInstances()
   const silent = new Set(unreachable)
-  const mine = rows.filter((row) => row.namespace === namespace)
-  const processes = mine.map(({ identity, connected, member }): LiveProcess => {
+  const inNamespace = rows.filter((row) => row.namespace === namespace)
+  const processes = inNamespace.map(({ identity, connected, member }): LiveProcess => {
     const { cluster, role, instance, labels } = identity
     const state = silent.has(member) ? 'unknown' : connected ? 'connected' : 'away'
     return { instance, labels: { ...labels, cluster, role, instance }, state }

@@ -2,7 +2,7 @@
 
 import { limits } from '../../../base/limits.js'
 import { inAudience, matches } from '../../../model/audience.js'
-import { type Moment, readDoubtful, readHealth, runsWantedProgram } from '../../../model/health.js'
+import { type Moment, readHealth, readPossiblyUnhealthy, runsWantedProgram } from '../../../model/health.js'
 import { readPlaced } from '../../../model/placements.js'
 import { currentRun, readProcess, roleOf } from '../../../model/process.js'
 import { readPaths, readRecord } from '../../../model/read.js'
@@ -25,7 +25,7 @@ export interface Followed {
   readonly selector: Labels
 }
 
-export interface Judged extends Settling {
+export interface AssessedProcess extends Settling {
   /** True if an agent runs the process. */
   readonly isDeployed: boolean
 }
@@ -39,7 +39,9 @@ export class SettlingProcesses {
   readonly #followed: Followed
   /** The paths of all processes that the change has concerned so far. */
   readonly #counted = new Set<string>()
-  #last: { readonly judged: ReadonlyMap<string, Judged>; readonly at: number; readonly revision: number } | undefined
+  #last:
+    | { readonly assessed: ReadonlyMap<string, AssessedProcess>; readonly at: number; readonly revision: number }
+    | undefined
 
   constructor(platform: Platform, followed: Followed) {
     this.#platform = platform
@@ -57,34 +59,34 @@ export class SettlingProcesses {
   }
 
   /** Returns the health by path. Reuses a recent result, unless `isFinal` and the store has changed. */
-  read(readers: Readers, isFinal: boolean): ReadonlyMap<string, Judged> {
+  read(readers: Readers, isFinal: boolean): ReadonlyMap<string, AssessedProcess> {
     const { member, clock } = this.#platform
     const at = clock.monotonic()
-    if (this.#last && at - this.#last.at < this.pauseMs && !(isFinal && this.isStale)) return this.#last.judged
-    this.#last = { judged: this.#judgeAll(readers), at, revision: member.store.revision('system') }
-    return this.#last.judged
+    if (this.#last && at - this.#last.at < this.pauseMs && !(isFinal && this.isStale)) return this.#last.assessed
+    this.#last = { assessed: this.#assessAll(readers), at, revision: member.store.revision('system') }
+    return this.#last.assessed
   }
 
-  #judgeAll(readers: Readers): Map<string, Judged> {
+  #assessAll(readers: Readers): Map<string, AssessedProcess> {
     const { store } = this.#platform.member
     const moment = this.#platform.quorum.moment()
-    const judge = judgeOf(store, this.#followed, moment)
-    const judged = new Map<string, Judged>()
+    const assess = assessorOf(store, this.#followed, moment)
+    const assessed = new Map<string, AssessedProcess>()
     for (const path of readers.keys()) this.#counted.add(path)
     const roles = new Set(Array.from(this.#counted, roleOf))
     for (const { path, isWanted } of instancesConcerned(store, this.#followed, roles)) {
       // Also wait for an instance that a changed role file asks for (`isWanted`), or that is not healthy yet.
-      if (isWanted || (!this.#counted.has(path) && judge(path, 0)?.is !== 'settled')) this.#counted.add(path)
+      if (isWanted || (!this.#counted.has(path) && assess(path, 0)?.is !== 'settled')) this.#counted.add(path)
     }
     // `doubtful` has the processes whose health the ledger cannot show, such as those that an agent runs.
-    const doubtful = new Set([...roles].flatMap((role) => [...readDoubtful(store, role, moment)]))
+    const possiblyUnhealthy = new Set([...roles].flatMap((role) => [...readPossiblyUnhealthy(store, role, moment)]))
     for (const path of this.#counted) {
       // The ledger alone decides about a healthy reader that no agent runs.
-      if (readers.has(path) && !doubtful.has(path)) continue
-      const one = judge(path, readers.get(path) ?? 0)
-      if (one) judged.set(path, one)
+      if (readers.has(path) && !possiblyUnhealthy.has(path)) continue
+      const one = assess(path, readers.get(path) ?? 0)
+      if (one) assessed.set(path, one)
     }
-    return judged
+    return assessed
   }
 }
 
@@ -128,11 +130,11 @@ function hasRead(store: StoreReader, path: string, names: readonly string[]): bo
 }
 
 /** Returns a function that assesses a process. It gives undefined for one that left or is no longer wanted. */
-function judgeOf(
+function assessorOf(
   store: StoreReader,
   { names, revision }: Followed,
   moment: Moment,
-): (path: string, appliedAtMs: number) => Judged | undefined {
+): (path: string, appliedAtMs: number) => AssessedProcess | undefined {
   const changedMs = availableAtMs(store, revision)
   const roles = new Map<string, RoleSpec>()
   // Do not wait for a program that a later change set deploys.
@@ -149,7 +151,7 @@ function judgeOf(
     const process = readProcess(store, path)
     const { placement, live } = process
     const isDeployed = placement !== undefined || (!live && isDeployedInstance(path, role))
-    if (!live && !isDeployed) return judgeEnded(store, path)
+    if (!live && !isDeployed) return assessEnded(store, path)
     const settling = settlingOf(process, readHealth(store, process, moment, role), {
       ...moment,
       // A process that an agent has started got the change at its start.
@@ -157,7 +159,7 @@ function judgeOf(
       appliedMs: Number.isFinite(appliedAtMs) ? appliedAtMs : 0,
       isOutdated: deployedNow.has(name) ? !runsWantedProgram(process, role) : Boolean(currentRun(process)?.restartFor),
       program: deployedNow.has(name) ? role.deploy?.program : undefined,
-      isHostAway:
+      isHostDisconnected:
         placement !== undefined && readRecord(store, DEFAULT_NAMESPACE, 'host', placement.host)?.record.state !== 'up',
     })
     return { ...settling, isDeployed }
@@ -173,7 +175,7 @@ const isDeployedInstance = (path: string, { deploy }: RoleSpec): boolean =>
   Number(/-(\d+)$/.exec(path)?.[1]) < (deploy?.count ?? 0)
 
 /** Assesses a process that no agent runs and whose session ended during the wait. */
-function judgeEnded(store: StoreReader, path: string): Judged | undefined {
+function assessEnded(store: StoreReader, path: string): AssessedProcess | undefined {
   // A process that left on purpose is not counted. Its `lastword` record says why the session ended.
   if (readRecord(store, DEFAULT_NAMESPACE, 'lastword', path)?.record.why === 'left') return undefined
   return { is: 'skipped', state: 'unknown', reason: 'its session ran out', isDeployed: false }

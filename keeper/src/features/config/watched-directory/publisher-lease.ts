@@ -70,7 +70,7 @@ export class PublisherLease {
   /** The compare that fences this member's publishes; it differs for each acquisition. Undefined without the lease. */
   condition(): LeaseCondition | undefined {
     const kv = this.#read()
-    if (!kv || !this.#isMine(kv) || this.#isClosed) return undefined
+    if (!kv || !this.#isOwnLease(kv) || this.#isClosed) return undefined
     return { target: 'createRevision', key: this.#key, comparison: 'equal', operand: kv.createRevision }
   }
 
@@ -89,7 +89,7 @@ export class PublisherLease {
   async #round({ transact }: Scope): Promise<number> {
     const { member, clock, random, source, memberName: name, directory } = this.#options
     const kv = this.#read()
-    if (kv && this.#isMine(kv)) await member.renewLeases('system', [kv.lease])
+    if (kv && this.#isOwnLease(kv)) await member.renewLeases('system', [kv.lease])
     else if (clock.monotonic() >= this.#passUntil)
       await transact((tx) => {
         if (tx.get('seat', source)) return
@@ -108,7 +108,7 @@ export class PublisherLease {
 
   async #release(): Promise<void> {
     const kv = this.#read()
-    if (!kv || !this.#isMine(kv)) return
+    if (!kv || !this.#isOwnLease(kv)) return
     await proposeBody(this.#options.member, 'system', { kind: 'leaseRevoke', keyspace: 'system', id: kv.lease })
   }
 
@@ -117,7 +117,7 @@ export class PublisherLease {
   }
 
   /** True if this member holds the lease, even if it took it before a restart. */
-  #isMine(kv: KeyValue): boolean {
+  #isOwnLease(kv: KeyValue): boolean {
     return decodeRecord('seat', kv.value).member === this.#options.member.status().identity.memberId
   }
 

@@ -7,7 +7,7 @@ import type { Controller } from '../../../runtime/controller.js'
 import { Leading } from '../../../runtime/controller.js'
 import { MemberCall } from '../../../runtime/member-call.js'
 import type { Actor } from '../../../runtime/transact.js'
-import type { LifecycleTracker } from '../lives.js'
+import type { LifecycleTracker } from '../lifecycle-tracker.js'
 import { ArgumentCheck } from './argument-check.js'
 import { CommandDelivery } from './delivery.js'
 import type { Answers, Delivery, Progress } from './messages.js'
@@ -24,10 +24,14 @@ export interface Commands {
   close(): Promise<void>
 }
 
-export function connectCommands(actor: Actor, lives: LifecycleTracker): Commands {
+export function connectCommands(actor: Actor, lifecycles: LifecycleTracker): Commands {
   const { member, clock } = actor
   const check = new ArgumentCheck(clock)
-  const delivery = new CommandDelivery({ lives, check, sendToLeader: (all) => answers.leader(all, limits.ledgerAskMs) })
+  const delivery = new CommandDelivery({
+    lifecycles,
+    check,
+    sendToLeader: (all) => answers.leader(all, limits.ledgerAskMs),
+  })
   const deliver = new MemberCall(member, 'control.deliver', (one: Delivery) => delivery.deliver(one))
   const runner = new Leading(
     'commands',
@@ -38,7 +42,7 @@ export function connectCommands(actor: Actor, lives: LifecycleTracker): Commands
     runner.current?.answered(all),
   )
   const progress = new MemberCall(member, 'control.progress', (id: string) => runner.current?.progressOf(id) ?? [])
-  const served = new MemberCall(member, 'control.served', (paths: string[]) => servedHere(lives, new Set(paths)))
+  const served = new MemberCall(member, 'control.served', (paths: string[]) => servedHere(lifecycles, new Set(paths)))
   return {
     delivery,
     controllers: [delivery, runner],
@@ -47,7 +51,7 @@ export function connectCommands(actor: Actor, lives: LifecycleTracker): Commands
       const paths = target === '' ? [] : selectLive(member.store, target).map(({ path }) => path)
       // Return early, because `servedHere` takes an empty list to mean all processes.
       if (target !== '' && paths.length === 0) return { served: [], unreachableMembers: [] }
-      const all = await served.all(paths, limits.membersListPatienceMs)
+      const all = await served.all(paths, limits.membersListTimeoutMs)
       return { served: merged(all.answers.flat()), unreachableMembers: all.unreachable }
     },
     close: () => check.close(),
@@ -55,9 +59,9 @@ export function connectCommands(actor: Actor, lives: LifecycleTracker): Commands
 }
 
 /** The commands of the locally connected processes in `wanted`, or of all of them when it is empty. */
-const servedHere = (lives: LifecycleTracker, wanted: ReadonlySet<string>): ServedCommand[] =>
+const servedHere = (lifecycles: LifecycleTracker, wanted: ReadonlySet<string>): ServedCommand[] =>
   merged(
-    [...lives.all()]
+    [...lifecycles.all()]
       .filter(({ path }) => wanted.size === 0 || wanted.has(path))
       .flatMap(({ path, commands }) => commands.map((one) => ({ ...one, role: roleOf(path), processes: 1 }))),
   )

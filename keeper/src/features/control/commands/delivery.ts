@@ -6,12 +6,12 @@ import type { AnswerEntry, AnswerState } from '../../../model/records/control.js
 import { DEFAULT_NAMESPACE } from '../../../model/records.js'
 import type { Controller, Reconciler, Scope } from '../../../runtime/controller.js'
 import type { Session } from '../../../session/stream/session.js'
-import type { LifecycleTracker, LocalLife } from '../lives.js'
+import type { LifecycleTracker, LocalLife } from '../lifecycle-tracker.js'
 import type { ArgumentCheck } from './argument-check.js'
 import { type Answers, type Delivery, inBatches, type Progress } from './messages.js'
 
 export interface DeliveryOptions {
-  readonly lives: LifecycleTracker
+  readonly lifecycles: LifecycleTracker
   readonly check: ArgumentCheck
   readonly sendToLeader: (answers: Answers) => Promise<void>
 }
@@ -61,7 +61,7 @@ export class CommandDelivery implements Controller {
   async deliver(delivery: Delivery): Promise<string[]> {
     const missed: string[] = []
     for (const { path, incarnation } of delivery.targets) {
-      const local = this.#options.lives.find(path)
+      const local = this.#options.lifecycles.find(path)
       if (local?.session.connected && local.session.identity.incarnation === incarnation)
         await this.#begin(local, path, delivery)
       else if (this.#tooOld.get(path)?.identity.incarnation === incarnation)

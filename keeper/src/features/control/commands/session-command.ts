@@ -42,8 +42,8 @@ export async function runForSession(
   // Acknowledge the command, so that the SDK stops its timeout for reaching a keeper.
   stream.send({ part: 0, answers: [] })
   const answers: AnswerEntry[] = []
-  for await (const news of followCommand(platform, record.id, stream.signal, async () => []))
-    answers.push(...news.answers)
+  for await (const update of followCommand(platform, record.id, stream.signal, async () => []))
+    answers.push(...update.answers)
   for (const [part, batch] of inBatches(answers).entries())
     if (!stream.send({ part, answers: batch.map(answerOf) })) await stream.writable()
 }

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto'
-import { few } from '../../../base/few.js'
+import { briefList } from '../../../base/brief-list.js'
 import { limits } from '../../../base/limits.js'
 import { roleOf } from '../../../model/process.js'
 import { isControlPaused, readRecords } from '../../../model/read.js'
@@ -152,7 +152,7 @@ class EventQueue implements Reconciler {
     for (const [path, { next, attempt }] of dropped)
       if (next && isKept(next)) tasks.set(path, { v: 1, event: next, attempt })
       else tasks.delete(path)
-    const text = `${dropped.length === 1 ? 'an event is' : `${dropped.length} events are`} dropped: no process of ${role.name} handles ${few(gone)} any more`
+    const text = `${dropped.length === 1 ? 'an event is' : `${dropped.length} events are`} dropped: no process of ${role.name} handles ${briefList(gone)} any more`
     if (dropped.length > 0) tx.note({ kind: 'lost', text, about: role.name })
     return handling
   }

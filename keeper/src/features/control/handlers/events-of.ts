@@ -1,6 +1,6 @@
 /** Derives handler events from record changes. It uses only the log, so that each leader finds the same events. */
 
-import { plainWords } from '../../../model/problems/words.js'
+import { plainWords } from '../../../model/problems/texts.js'
 import { instanceOf, roleOf } from '../../../model/process.js'
 import { readRecord, readRecords } from '../../../model/read.js'
 import type { HandlerEvent, SlotRecord } from '../../../model/records/control.js'

@@ -3,7 +3,7 @@
 import { KeeperError } from '../../../base/errors.js'
 import { ACCESS_CONFIG } from '../../../model/records/access.js'
 import type { HandlerEvent, ServesRecord } from '../../../model/records/control.js'
-import { allRights, type Gate, type Rights } from '../../../session/rights.js'
+import { ALL_NAMES, allRights, type Gate, type Rights } from '../../../session/rights.js'
 
 export type RightsOf = Pick<Gate, 'rightsOf'>
 
@@ -26,7 +26,7 @@ export const mayAnswer = (rights: Rights, strategy: string, role: string): boole
 export function eventFor(rights: Rights, event: HandlerEvent): HandlerEvent | undefined {
   const { role, configs, problem, schedule } = event
   // A schedule's firing reveals no name. In a permission check, the empty name stands for all names.
-  if (schedule !== undefined || rights.may('all', '')) return event
+  if (schedule !== undefined || rights.may('all', ALL_NAMES)) return event
   const mayRead = (name: string): boolean => rights.may('read', name)
   const shown = {
     ...event,
@@ -40,7 +40,7 @@ export function eventFor(rights: Rights, event: HandlerEvent): HandlerEvent | un
   if (problem?.subject.startsWith('zk:/')) return mayRead(problem.subject) ? shown : undefined
   if (problem?.kind === 'source-refused') return mayRead(`source:${problem.subject}`) ? shown : undefined
   // Any client that may read something may see events about hosts and keepers.
-  return rights.mayBelow('read', '') ? shown : undefined
+  return rights.mayBelow('read', ALL_NAMES) ? shown : undefined
 }
 
 /** Returns a message for each handler or strategy that lacks a permission. Each stays registered for a later grant. */
@@ -51,7 +51,7 @@ export function deniedParts(rights: Rights, { strategies, events }: ServesRecord
   }
   // True if the permission covers all names, or at least one name.
   const maySome = (permission: 'read' | 'command'): boolean =>
-    rights.may(permission, '') || rights.mayBelow(permission, '')
+    rights.may(permission, ALL_NAMES) || rights.mayBelow(permission, ALL_NAMES)
   return [
     ...strategies.flatMap((name) => {
       if (!mayServe(rights, name)) return denied(`the strategy ${name}`, `command on strategy:${name}`)

@@ -151,11 +151,11 @@ export class Serving implements Controller {
       const firings = record.schedules.map((schedule) => [scheduleKey(schedule), record.wallMs])
       // Keep the stored principals if they may read the same names. Each process may have its own principal, and the
       // record must not change with every registration.
-      const isAlike =
+      const hasSameScope =
         before?.principals && rightsIn(this.#platform.access, before).readScope() === session.rights.readScope()
       const after: HandlingRecord = {
         v: 1,
-        principals: (isAlike && before.principals) || session.rights.principals,
+        principals: (hasSameScope && before.principals) || session.rights.principals,
         events: { ...Object.fromEntries(kinds), ...before?.events },
         schedules: { ...Object.fromEntries(firings), ...before?.schedules },
       }

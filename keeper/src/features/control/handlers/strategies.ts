@@ -59,7 +59,7 @@ export class Strategies {
    */
   async choose(question: DiscoverQuery): Promise<readonly string[]> {
     const { strategy = '' } = question
-    for (let attempt = 0; attempt < limits.strategyTurnsMax; attempt++) {
+    for (let attempt = 0; attempt < limits.strategyAttemptsMax; attempt++) {
       const { path, session } = this.#pick(strategy, question.role)
       const { names = [], reason, moved } = await this.#ask(path, { session, question })
       if (reason !== undefined) throw new KeeperError('E_STRATEGY', `strategy ${strategy}: ${reason}`)

@@ -3,8 +3,8 @@
  * roles to ZooKeeper nodes and back. Each line of its file is one such mapping.
  */
 
+import { briefList } from '../../../base/brief-list.js'
 import { KeeperError } from '../../../base/errors.js'
-import { few } from '../../../base/few.js'
 import type { BridgeLine, ConfigLine } from '../../../model/bridge.js'
 import {
   BRIDGE_CONFIG,
@@ -21,7 +21,7 @@ import { treeEditsSince } from '../../../store/commands/cluster-version.js'
 import type { StoreReader } from '../../../store/types.js'
 import type { Change } from '../../access/types.js'
 import { Children } from './children.js'
-import { obstacleAt } from './nodes.js'
+import { blockerAt } from './nodes.js'
 import { RoleNodes } from './role-nodes.js'
 import type { WriterOptions } from './writer.js'
 
@@ -40,7 +40,7 @@ export function checkChange(parts: WriterOptions, { namespace, records, blob }: 
     if (!isNew && !changed.has(name)) return []
     const live = readRecord(store, namespace, 'config', name)?.record
     const record = changed.get(name) ?? live
-    const result = obstacleAt(store.tree, line.to) ?? configs.render(line, record, blob)
+    const result = blockerAt(store.tree, line.to) ?? configs.render(line, record, blob)
     if (typeof result === 'string') return [`the bridge cannot write ${line.to}: ${result}`]
     // Warn once: when the line is new, or when the config gets its first overlay.
     const missesOverlays = !line.labels && record?.overlays.some(({ when }) => Object.keys(when).length > 0)
@@ -73,7 +73,7 @@ function ofInstances({ platform, registry }: WriterOptions, line: Exclude<Bridge
   if (!isFromLine(line)) {
     const faults = new RoleNodes({ store, registry, moment: () => platform.quorum.moment() }, line).faults().slice(0, 1)
     if (children.others.size === 0) return faults
-    const others = few([...children.others], 3)
+    const others = briefList([...children.others], 3)
     return [
       ...faults,
       `it holds nodes that are no instances (${others}): their readers will also find the children of ${line.role}`,

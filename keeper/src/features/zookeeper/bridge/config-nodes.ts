@@ -11,7 +11,7 @@ import { DEFAULT_NAMESPACE } from '../../../model/records.js'
 import { stagedOf } from '../../../model/rollout/record.js'
 import type { BridgePut } from '../../../store/tree/types.js'
 import type { StoreReader } from '../../../store/types.js'
-import { aclFor, isWritten, obstacleAt } from './nodes.js'
+import { aclFor, blockerAt, isWritten } from './nodes.js'
 
 type Blobs = (hash: string) => Uint8Array | undefined
 
@@ -39,8 +39,8 @@ export class ConfigNodes {
   plan(line: ConfigLine): NodePlan {
     const store = this.#store
     const { tree } = store
-    const obstacle = obstacleAt(tree, line.to)
-    if (obstacle) return { fault: obstacle }
+    const blocker = blockerAt(tree, line.to)
+    if (blocker) return { fault: blocker }
     const result = this.#wanted(line)
     const fault = typeof result === 'string' && { fault: result }
     const node = tree.node(line.to)

@@ -19,7 +19,7 @@ export function aclFor(tree: TreeReader, path: string, readers: readonly string[
 }
 
 /** Returns why the bridge cannot write a node at the path; undefined if it can. */
-export function obstacleAt(tree: TreeReader, path: string): string | undefined {
+export function blockerAt(tree: TreeReader, path: string): string | undefined {
   const node = tree.node(path)
   if (node && node.origin !== 'bridge')
     return `${path} exists, and the bridge changes only its own nodes: delete that node, or choose another path`

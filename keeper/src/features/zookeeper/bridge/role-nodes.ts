@@ -10,7 +10,7 @@ import { type Presence, plainAddress, Roster, type RosterProcess, type RosterSou
 import type { Acl, BridgePut, TreeEdit, TreeReader } from '../../../store/tree/types.js'
 import type { Child, Children } from './children.js'
 import { childFormats, DEFAULT_ADDRESS } from './formats.js'
-import { aclFor, isClosedAt, isWritten, obstacleAt } from './nodes.js'
+import { aclFor, blockerAt, isClosedAt, isWritten } from './nodes.js'
 
 export class RoleNodes {
   readonly line: RoleLine
@@ -128,7 +128,7 @@ export class RoleNodes {
     const process = own.length === present.length ? this.#pickedAt(address) : undefined
     const put = process && this.#putOf(address, process, own, acl)
     const isDue = put && !isWritten(tree, put)
-    const fault = isDue ? obstacleAt(tree, put.path) : undefined
+    const fault = isDue ? blockerAt(tree, put.path) : undefined
     // Delete each of the bridge's children for this address, except the one that should exist.
     const edits: TreeEdit[] = own.filter((path) => path !== put?.path).map((path) => ({ kind: 'bridgeDelete', path }))
     if (isDue && !fault) edits.push(put)

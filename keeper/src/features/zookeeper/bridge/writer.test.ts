@@ -39,8 +39,8 @@ function lead(shop = makeShop()) {
     },
     /** Runs the rounds of one look, and gives the bridge's nodes. */
     async settle() {
-      nowMs += limits.bridgeLookMs
-      while ((await writer.reconcile()) < limits.bridgeLookMs);
+      nowMs += limits.bridgeCheckMs
+      while ((await writer.reconcile()) < limits.bridgeCheckMs);
       return member.store.tree.bridged()
     },
   }

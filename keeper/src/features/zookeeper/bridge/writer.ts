@@ -139,7 +139,7 @@ export class BridgeWriter implements Reconciler {
       this.#unsettled.has(line) || !isDeepStrictEqual(tree.node(line.to)?.acl, aclFor(tree, line.to, line.readers))
     for (const nodes of this.#roles()) nodes.recheck()
     this.#markDue([...this.#roles(), ...[...this.#byPath.values()].filter(mayBeStale)])
-    this.#nextRecheckAt = clock.monotonic() + limits.bridgeLookMs
+    this.#nextRecheckAt = clock.monotonic() + limits.bridgeCheckMs
   }
 
   async #deleteOrphans(): Promise<void> {

@@ -5,8 +5,8 @@
  */
 
 import { createHash } from 'node:crypto'
+import { briefList } from '../../../base/brief-list.js'
 import { KeeperError } from '../../../base/errors.js'
-import { few } from '../../../base/few.js'
 import { limits } from '../../../base/limits.js'
 import { type Closure, closureText, type MovePurpose, type TreeMoveRecord } from '../../../model/records/tree-move.js'
 import type { Tx } from '../../../runtime/transact.js'
@@ -125,7 +125,7 @@ export function openSubtree(tx: Tx, { root, run, aborted, nodes, discarded, sour
     ? [`has had its ${purpose} aborted`, isPartial && 'its nodes were deleted']
     : [
         `${hasMoved ? 'has moved' : 'is copied for a rehearsal'} from ${source} and is open: ${nodes} nodes`,
-        excluded.length > 0 && `without ${few(excluded)}`,
+        excluded.length > 0 && `without ${briefList(excluded)}`,
         discarded > 0 && `forced over ${discarded} written on Keeper`,
       ]
   note(tx, root, closure, facts.filter(Boolean).join(', '))

@@ -113,7 +113,12 @@ export async function openApi(options: ApiFixtureOptions = {}): Promise<ApiFixtu
   })
   const members = new Members({ ...platform, own, founders: [] })
   const control = controlFeature(platform)
-  const sources = { hub, lives: control.processes, placements: async () => [], usage: async () => ({ processes: [] }) }
+  const sources = {
+    hub,
+    lifecycles: control.processes,
+    placements: async () => [],
+    usage: async () => ({ processes: [] }),
+  }
   const served = [
     ...(kvFeature(platform).services ?? []),
     ...(secretsFeature(platform, keys && { keys }).services ?? []),

@@ -29,14 +29,14 @@ export function blame(
   const isNew = (key: string) => !reported.has(key) && reported.add(key) !== undefined
   return (set, faults) =>
     faults.flatMap((fault): Finding[] => {
-      const { schemaPointer: _, isContainer, ...remark } = fault
+      const { schemaPointer: _, isContainer, ...issue } = fault
       const source = sourceOf(fault, set)
       const what = `${fault.rule} ${fault.pointer} ${fault.message}`
       if (!isNew(isContainer && !source.isExact ? what : `${source.file} ${what}`)) return []
       return [
         {
           severity: 'error',
-          ...remark,
+          ...issue,
           file: source.file,
           ...(source.anchor !== undefined && { anchor: source.anchor }),
         },

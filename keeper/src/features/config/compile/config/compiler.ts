@@ -95,9 +95,9 @@ export class IncrementalCompiler {
       const names = new Set(groups.map(({ name }) => name))
       for (const name of units.keys()) if (!names.has(name)) units.delete(name)
     }
-    const { order, circles } = orderByRefs(units)
-    for (const name of circles.keys()) units.get(name)?.forgetResult()
-    for (const unit of order) unit.compile(units, circles.get(unit.group.name))
+    const { order, cycles } = orderByRefs(units)
+    for (const name of cycles.keys()) units.get(name)?.forgetResult()
+    for (const unit of order) unit.compile(units, cycles.get(unit.group.name))
   }
 
   #readSettings(file: SourceFile | undefined): ReadSettings {
@@ -149,13 +149,13 @@ interface RefOrder {
   /** The configs with references, each after those that it references. */
   readonly order: readonly ConfigUnit[]
   /** For each config in a reference cycle: its name → the names in the cycle, starting with its own. */
-  readonly circles: ReadonlyMap<string, readonly string[]>
+  readonly cycles: ReadonlyMap<string, readonly string[]>
 }
 
 /** Sorts the configs topologically and finds cycles. It does not recurse, because a chain may be very long. */
 function orderByRefs(units: ReadonlyMap<string, ConfigUnit>): RefOrder {
   const order: ConfigUnit[] = []
-  const circles = new Map<string, readonly string[]>()
+  const cycles = new Map<string, readonly string[]>()
   // Depth-first search. `open` marks the configs on the current path, so a reference to one of them closes a cycle.
   const state = new Map<ConfigUnit, 'open' | 'done'>()
   for (const root of units.values()) {
@@ -175,14 +175,14 @@ function orderByRefs(units: ReadonlyMap<string, ConfigUnit>): RefOrder {
         path.push({ unit: target, next: 0 })
       } else if (state.get(target) === 'open') {
         const names = path.map(({ unit }) => unit.group.name)
-        recordCycle(names.slice(names.indexOf(name)), circles)
+        recordCycle(names.slice(names.indexOf(name)), cycles)
       }
     }
   }
-  return { order, circles }
+  return { order, cycles }
 }
 
-function recordCycle(circle: readonly string[], circles: Map<string, readonly string[]>): void {
-  for (const [at, name] of circle.entries())
-    if (!circles.has(name)) circles.set(name, [...circle.slice(at), ...circle.slice(0, at)])
+function recordCycle(cycle: readonly string[], cycles: Map<string, readonly string[]>): void {
+  for (const [at, name] of cycle.entries())
+    if (!cycles.has(name)) cycles.set(name, [...cycle.slice(at), ...cycle.slice(0, at)])
 }

@@ -143,25 +143,25 @@ class Variants {
   }
 
   /** Moves a fault in a referenced value to the reference. Drops it if the reference was not resolved. */
-  #throughRef(fault: SchemaFault, { spots, unknown }: Resolved, set: readonly number[]): SchemaFault[] {
-    const spot = [...spots.keys()].find((one) => fault.pointer === one || fault.pointer.startsWith(`${one}/`))
-    if (spot === undefined) return [fault]
-    if (unknown.has(spot)) return []
-    const text = spots.get(spot) ?? ''
+  #throughRef(fault: SchemaFault, { refTexts, unknown }: Resolved, set: readonly number[]): SchemaFault[] {
+    const refPointer = [...refTexts.keys()].find((one) => fault.pointer === one || fault.pointer.startsWith(`${one}/`))
+    if (refPointer === undefined) return [fault]
+    if (unknown.has(refPointer)) return []
+    const text = refTexts.get(refPointer) ?? ''
     const labels = Object.assign({}, ...set.map((index) => this.overlays[index]?.when))
     // A missing property has no place in the file, but the object that lacks it has.
-    const place = fault.anchor?.startsWith(spot) ? fault.anchor : fault.pointer
-    const origin = this.#originOf(text, place.slice(spot.length), labels)
-    const { spot: _, ...rest } = fault
-    return [{ ...rest, anchor: spot, message: `${fault.message} (from ${text}${origin ? `, ${origin}` : ''})` }]
+    const place = fault.anchor?.startsWith(refPointer) ? fault.anchor : fault.pointer
+    const origin = this.#originOf(text, place.slice(refPointer.length), labels)
+    const { side: _, ...rest } = fault
+    return [{ ...rest, anchor: refPointer, message: `${fault.message} (from ${text}${origin ? `, ${origin}` : ''})` }]
   }
 
   #reportTooMany(): void {
     const ofOthers = this.#refs.overlays.length
     const others = ofOthers > 0 ? `, ${ofOthers} of them of what it refers to,` : ''
     const labels = [...new Set(this.overlays.flatMap(({ when }) => Object.keys(when)))].join(', ')
-    const wayOut = `split the config so that each part depends on fewer of the labels ${labels}, or name labels that go together in one \`when\` of ${this.#reader.group.name}.overlays.yaml`
-    const message = `${this.overlays.length} overlays${others} make too many combinations, more than ${limits.overlayCombinationsMax}: ${wayOut}`
+    const advice = `split the config so that each part depends on fewer of the labels ${labels}, or name labels that go together in one \`when\` of ${this.#reader.group.name}.overlays.yaml`
+    const message = `${this.overlays.length} overlays${others} make too many combinations, more than ${limits.overlayCombinationsMax}: ${advice}`
     this.#findings.push(...inFile(this.#base.file.path, [{ rule: 'limit/overlay-combinations', message }]))
   }
 

@@ -7,7 +7,7 @@ import { mergePatch } from '../overlays/overlays.js'
 import { isCertain } from '../refs/placeholders.js'
 import { type ConfigSchema, SchemaCompiler } from '../schema/schema.js'
 import { canonicalText } from '../text/canonical.js'
-import { type Finding, inFile, type Remark } from '../text/finding.js'
+import { type Finding, type Issue, inFile } from '../text/finding.js'
 import { at, child, copy, isObject, type Json, type JsonObject, shown } from '../text/json.js'
 import { decodeSource, sourceText } from '../text/text.js'
 import type { CompileOutput, Diagnostic, SourceFile, SourceTree } from '../types.js'
@@ -64,21 +64,21 @@ class TestRunner {
 
   runFile(file: SourceFile): TestReport {
     const decoded = decodeSource(file.bytes)
-    if ('remark' in decoded) return broken(file, '', [decoded.remark])
+    if ('issue' in decoded) return broken(file, '', [decoded.issue])
     const parsed = parseYaml(decoded.text)
-    if (parsed.value === undefined) return broken(file, decoded.text, parsed.remarks)
+    if (parsed.value === undefined) return broken(file, decoded.text, parsed.issues)
     const { value, faults } = this.#shape.check(copy(parsed.value))
     if (faults.length > 0) return broken(file, decoded.text, faults)
     const tests = value as unknown as readonly ConfigTest[]
-    const remarks = tests.map((test, index) => this.#run(test, child('', index)))
+    const issues = tests.map((test, index) => this.#run(test, child('', index)))
     return {
       run: tests.length,
-      failed: remarks.filter((found) => found.length > 0).length,
-      diagnostics: placed(file, decoded.text, remarks.flat()),
+      failed: issues.filter((found) => found.length > 0).length,
+      diagnostics: placed(file, decoded.text, issues.flat()),
     }
   }
 
-  #run(test: ConfigTest, pointer: string): Remark[] {
+  #run(test: ConfigTest, pointer: string): Issue[] {
     const hasOneExpectation = (test.expect === undefined) !== (test.expectError === undefined)
     if (!hasOneExpectation)
       return [{ rule: 'test/shape', pointer, message: 'a test has expect, or expectError, and not both' }]
@@ -86,7 +86,7 @@ class TestRunner {
     const found =
       test.expectError === undefined ? valueFaults(test, pointer, outcome) : errorFaults(test, pointer, outcome)
     const who = test.name === undefined ? test.config : `${test.config}, ${test.name}`
-    return found.map((remark) => ({ ...remark, message: `${who}: ${remark.message}` }))
+    return found.map((issue) => ({ ...issue, message: `${who}: ${issue.message}` }))
   }
 
   #outcome({ config: name, as, set }: ConfigTest): Outcome {
@@ -117,7 +117,7 @@ const errorText = ({ rule, pointer }: { rule: string; pointer: string }): string
 const isByPointer = (expected: Json): expected is JsonObject =>
   isObject(expected) && Object.keys(expected).length > 0 && Object.keys(expected).every((key) => /^(?:\/|$)/.test(key))
 
-function valueFaults({ expect: expected = null }: ConfigTest, test: string, outcome: Outcome): Remark[] {
+function valueFaults({ expect: expected = null }: ConfigTest, test: string, outcome: Outcome): Issue[] {
   const pointer = child(test, 'expect')
   if ('errors' in outcome) {
     const message = `expected a value, got ${outcome.errors.map(errorText).join(', ')}`
@@ -132,15 +132,15 @@ function valueFaults({ expect: expected = null }: ConfigTest, test: string, outc
   })
 }
 
-const wholeFaults = (expected: Json, value: Json, pointer: string): Remark[] =>
+const wholeFaults = (expected: Json, value: Json, pointer: string): Issue[] =>
   diffValues(expected, value).map(({ pointer: path, before, after }) => ({
     rule: 'test/value',
-    // `before` is the expected value. An unexpected key has no place in the test, so the remark points at `expect`.
+    // `before` is the expected value. An unexpected key has no place in the test, so the issue points at `expect`.
     pointer: before === undefined ? pointer : pointer + path,
     message: `${path || 'the value'}: expected ${shown(before)}, got ${shown(after)}`,
   }))
 
-function errorFaults({ expectError = '' }: ConfigTest, test: string, outcome: Outcome): Remark[] {
+function errorFaults({ expectError = '' }: ConfigTest, test: string, outcome: Outcome): Issue[] {
   const wanted = typeof expectError === 'string' ? { rule: expectError } : expectError
   const fits = ({ rule, pointer }: { rule: string; pointer: string }) =>
     (wanted.rule ?? rule) === rule && (wanted.pointer ?? pointer) === pointer
@@ -150,11 +150,11 @@ function errorFaults({ expectError = '' }: ConfigTest, test: string, outcome: Ou
   return [{ rule: 'test/error', pointer: child(test, 'expectError'), message }]
 }
 
-function broken(file: SourceFile, text: string, remarks: readonly Remark[]): TestReport {
-  return { run: 0, failed: 0, diagnostics: placed(file, text, remarks) }
+function broken(file: SourceFile, text: string, issues: readonly Issue[]): TestReport {
+  return { run: 0, failed: 0, diagnostics: placed(file, text, issues) }
 }
 
-function placed({ path }: SourceFile, text: string, remarks: readonly Remark[]): Diagnostic[] {
-  const findings: Finding[] = inFile(path, remarks)
+function placed({ path }: SourceFile, text: string, issues: readonly Issue[]): Diagnostic[] {
+  const findings: Finding[] = inFile(path, issues)
   return locate(findings, () => (text === '' ? undefined : { text, format: 'yaml' }))
 }

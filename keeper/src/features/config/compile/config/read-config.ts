@@ -4,14 +4,14 @@ import { ACCESS_CONFIG } from '../../../../model/records/access.js'
 import type { Parsed } from '../formats/json.js'
 import type { LocatableText } from '../formats/locate.js'
 import { isTextFormat } from '../formats/parse.js'
-import { textDoubtRule } from '../formats/yaml-doubts.js'
+import { ambiguousTextRule } from '../formats/yaml-ambiguities.js'
 import type { When } from '../overlays/combinations.js'
 import { checkOverlayList, listedOverlays } from '../overlays/overlay-list.js'
 import { byPrecedence, checkBase, checkOverlay, whenKey } from '../overlays/overlays.js'
 import { eachTemplate, placeholderProblems, placeholdersIn, type Ref } from '../refs/placeholders.js'
 import { typesOf, typeText } from '../schema/convert.js'
 import { withIndexedLists } from '../schema/indexed-lists.js'
-import { letterCaseRemarks } from '../schema/letter-case.js'
+import { letterCaseIssues } from '../schema/letter-case.js'
 import type { ConfigSchema, SchemaResult } from '../schema/schema.js'
 import { schemasAt } from '../schema/walk.js'
 import { accessProblems } from '../source/access-checks.js'
@@ -20,7 +20,7 @@ import { type ConfigGroup, filesOf, type GroupFile, groupProblems } from '../sou
 import { builtInSchema, rolesFolder } from '../source/role-files.js'
 import { parseFile } from '../source/role-literals.js'
 import { inOrder } from '../text/canonical.js'
-import { type Finding, inFile, type Remark } from '../text/finding.js'
+import { type Finding, type Issue, inFile } from '../text/finding.js'
 import { isArray, isObject, type Json, at as valueAt } from '../text/json.js'
 import { decodeSource } from '../text/text.js'
 import type { ConfigContext } from './context.js'
@@ -69,7 +69,7 @@ export class ConfigReader {
     this.findings = groupProblems(group)
     const schemaFile = group.schemas[0] ?? builtInSchema(group.name)
     this.schemaResult = schema ?? (schemaFile && this.#readSchema(schemaFile))
-    if (schemaFile && this.schemaResult) this.findings.push(...inFile(schemaFile.file.path, this.schemaResult.remarks))
+    if (schemaFile && this.schemaResult) this.findings.push(...inFile(schemaFile.file.path, this.schemaResult.issues))
     this.schema = this.schemaResult?.schema
     this.isSchemaBroken = schemaFile !== undefined && this.schema === undefined
     this.base = this.#readBase()
@@ -125,15 +125,15 @@ export class ConfigReader {
   }
 
   /** Parses and checks one file, and records its findings. Returns undefined if it does not parse. */
-  #read({ file, format }: GroupFile, kind: string, check: (value: Json) => Remark[]): Json | undefined {
+  #read({ file, format }: GroupFile, kind: string, check: (value: Json) => Issue[]): Json | undefined {
     this.#context.onProgress(file.path)
     const cacheKind = `${kind} ${format} ${file.path.startsWith(rolesFolder)}`
     const written = parseOnce(file.bytes, cacheKind, () => parseBytes({ file, format }, check))
     const parsed = withIndexedLists(written, format, this.schema?.source)
-    const { value = null, remarks } = parsed
-    // Drop the parser's doubts about whether a value is meant as text where the schema expects a string.
-    const open = remarks.filter(
-      ({ rule, pointer = '' }) => rule !== textDoubtRule || !this.#isText(kind, value, pointer),
+    const { value = null, issues } = parsed
+    // Drop the parser's warnings about whether a value is meant as text where the schema expects a string.
+    const open = issues.filter(
+      ({ rule, pointer = '' }) => rule !== ambiguousTextRule || !this.#isText(kind, value, pointer),
     )
     this.findings.push(...inFile(file.path, open))
     return parsed.value
@@ -151,7 +151,7 @@ export class ConfigReader {
   /** Returns a file's value. For a format that has only strings, it converts them to the schema's types. */
   #typed({ file, value, format }: ReadFile, at: string): Json {
     if (!this.schema) return value
-    this.findings.push(...inFile(file.path, letterCaseRemarks(this.schema.source, value, at)))
+    this.findings.push(...inFile(file.path, letterCaseIssues(this.schema.source, value, at)))
     return isTextFormat(format) ? typeText(this.schema.source, value) : value
   }
 
@@ -184,8 +184,8 @@ export class ConfigReader {
       else if (known.at !== '' || overlay.at !== '') {
         const [{ file, at }, other] = overlay.at === '' ? [known, overlay] : [overlay, known]
         const place = other.at === '' ? other.file.path : `entry ${other.at.split('/')[1]} of ${other.file.path}`
-        const remark = { rule: 'overlay/twice', pointer: at, message: `the same labels as ${place}: put both into one` }
-        this.findings.push(...inFile(file.path, [remark]))
+        const issue = { rule: 'overlay/twice', pointer: at, message: `the same labels as ${place}: put both into one` }
+        this.findings.push(...inFile(file.path, [issue]))
       }
     }
   }
@@ -193,7 +193,7 @@ export class ConfigReader {
   #readSchema({ file }: GroupFile): SchemaResult {
     this.#context.onProgress(file.path)
     const decoded = decodeSource(file.bytes)
-    return 'text' in decoded ? this.#context.schemas.compile(decoded.text) : { remarks: [decoded.remark] }
+    return 'text' in decoded ? this.#context.schemas.compile(decoded.text) : { issues: [decoded.issue] }
   }
 
   #writtenRefs(): WrittenRef[] {
@@ -251,14 +251,14 @@ function eachDefault(schema: Json, pointer: string, visit: (value: Json, pointer
   }
 }
 
-function parseBytes({ file, format }: GroupFile, check: (value: Json) => Remark[]): Parsed {
+function parseBytes({ file, format }: GroupFile, check: (value: Json) => Issue[]): Parsed {
   const decoded = decodeSource(file.bytes)
-  if ('remark' in decoded) return { remarks: [decoded.remark] }
+  if ('issue' in decoded) return { issues: [decoded.issue] }
   const parsed = parseFile(file.path, format, decoded.text)
   if (parsed.value === undefined) return parsed
-  const remarks = check(parsed.value)
-  eachTemplate(parsed.value, (text, pointer) => remarks.push(...placeholderProblems(text, pointer)))
-  return remarks.length === 0 ? { ...parsed, value: inOrder(parsed.value) } : { remarks }
+  const issues = check(parsed.value)
+  eachTemplate(parsed.value, (text, pointer) => issues.push(...placeholderProblems(text, pointer)))
+  return issues.length === 0 ? { ...parsed, value: inOrder(parsed.value) } : { issues }
 }
 
 /** Larger files are parsed each time, because few configs have them. */
@@ -270,17 +270,17 @@ const cachedBytesMax = 256 * 1024
  */
 const parsedFiles = new WeakMap<
   Uint8Array,
-  { readonly kind: string; readonly json: Uint8Array; readonly remarks: readonly Remark[] }
+  { readonly kind: string; readonly json: Uint8Array; readonly issues: readonly Issue[] }
 >()
 
 /** Calls `parse`, or returns the cached result. Calls with the same `bytes` and `kind` must parse alike. */
 function parseOnce(bytes: Uint8Array, kind: string, parse: () => Parsed): Parsed {
   const known = parsedFiles.get(bytes)
-  if (known?.kind === kind) return { value: JSON.parse(decodeText(known.json)), remarks: known.remarks }
+  if (known?.kind === kind) return { value: JSON.parse(decodeText(known.json)), issues: known.issues }
   const parsed = parse()
   if (parsed.value === undefined || bytes.length > cachedBytesMax) return parsed
   const json = encodeText(JSON.stringify(parsed.value))
   // YAML aliases can make a value much larger than its file.
-  if (json.length <= bytes.length * 2) parsedFiles.set(bytes, { kind, json, remarks: parsed.remarks })
+  if (json.length <= bytes.length * 2) parsedFiles.set(bytes, { kind, json, issues: parsed.issues })
   return parsed
 }

@@ -3,7 +3,7 @@ import { audienceText, covers } from '../overlays/audience.js'
 import type { Ref } from '../refs/placeholders.js'
 import { BoundRefs } from '../refs/resolve.js'
 import { type RefTarget, refTarget } from '../refs/target.js'
-import { type Finding, inFile, type Remark } from '../text/finding.js'
+import { type Finding, type Issue, inFile } from '../text/finding.js'
 import type { ConfigContext } from './context.js'
 import type { ConfigReader } from './read-config.js'
 import type { ConfigResults } from './result.js'
@@ -16,7 +16,7 @@ export interface Referenced {
   /** The target of each reference, in the order of the reader's `refs`. */
   readonly targets: readonly Target[]
   /** The reference cycle that contains the config, starting with the config itself. Empty if there is none. */
-  readonly circle: readonly string[]
+  readonly cycle: readonly string[]
   /** The results of all configs, used to find the file and line of a referenced value. */
   readonly results: ConfigResults
 }
@@ -39,15 +39,15 @@ export interface Bound {
 export function bindRefs(
   { group, overlays, refs: written }: ConfigReader,
   context: ConfigContext,
-  { targets, circle }: Referenced,
+  { targets, cycle }: Referenced,
   findings: Finding[],
 ): Bound {
   const refs = new BoundRefs(overlays.length)
   let isBlocked = false
   for (const [index, { ref, file, pointer }] of written.entries()) {
     const target = targets[index]
-    const problem = circle.includes(ref.name)
-      ? cycleError(circle)
+    const problem = cycle.includes(ref.name)
+      ? cycleError(cycle)
       : target === undefined
         ? missing(ref)
         : audienceError(group.name, ref.name, context)
@@ -59,18 +59,18 @@ export function bindRefs(
 }
 
 /** The error for a missing target. It is also used for a config of another source, or one hidden from the client. */
-const missing = (ref: Ref): Remark => ({
+const missing = (ref: Ref): Issue => ({
   rule: 'ref/missing',
   message: `there is no config ${ref.name} in this directory, and a reference reaches no other source`,
   missingRef: { name: ref.name, pointer: ref.pointer },
 })
 
-const cycleError = (circle: readonly string[]) => ({
+const cycleError = (cycle: readonly string[]) => ({
   rule: 'ref/cycle',
   message:
-    circle.length > 1
-      ? `${[...circle, circle[0]].join(' → ')} refer to each other in a circle`
-      : `${circle[0]} refers to itself: repeat the value, or move it to a config of its own`,
+    cycle.length > 1
+      ? `${[...cycle, cycle[0]].join(' → ')} refer to each other in a circle`
+      : `${cycle[0]} refers to itself: repeat the value, or move it to a config of its own`,
 })
 
 const isShared = (name: string): boolean => name.startsWith('_shared/')

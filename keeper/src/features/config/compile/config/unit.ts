@@ -106,16 +106,16 @@ export class ConfigUnit {
    * Compiles the config unless its result is still valid. The configs that it references must be compiled first, except
    * those in `circle`, its reference cycle.
    */
-  compile(results: ConfigResults, circle: readonly string[] = []): void {
+  compile(results: ConfigResults, cycle: readonly string[] = []): void {
     const targets = this.#refs.map(({ ref }) => targetOf(ref, results))
-    const names = [...circle, ...targets.map((target) => (typeof target === 'object' ? target.key : target))].join()
+    const names = [...cycle, ...targets.map((target) => (typeof target === 'object' ? target.key : target))].join()
     // A result with errors is never reused, because an error names the line of a referenced value, which may move.
     if (this.#targets === names && this.#result?.diagnostics.every(({ severity }) => severity !== 'error')) return
     // Clear the result first, so that a stale one does not remain if compiling throws.
     this.#result = undefined
     this.#targets = names
     const reader = this.#reader ?? new ConfigReader(this.group, this.#context, this.#schema)
-    this.#result = compileConfig(reader, this.#context, { targets, circle, results })
+    this.#result = compileConfig(reader, this.#context, { targets, cycle, results })
     this.#reader = undefined
   }
 

@@ -1,6 +1,6 @@
 /** Names the usual causes of syntax errors. A parser knows what it expected, but not what the author did. */
 
-import { type Remark, warning } from '../text/finding.js'
+import { type Issue, warning } from '../text/finding.js'
 import { LineIndex } from '../text/text.js'
 import type { Parsed } from './json.js'
 
@@ -11,7 +11,7 @@ const outerMarker = /(?:<{7,64}|>{7,64}|\|{7})(?!\S)/y
 const anyMarker = /^(?:(?:<{7,64}|>{7,64})(?!\S)|\|{7} |={7}$)/m
 
 /** Returns an error if the line at `offset` is a git conflict marker. For formats in which a marker would parse. */
-export function conflictAt(text: string, offset: number): Remark | undefined {
+export function conflictAt(text: string, offset: number): Issue | undefined {
   outerMarker.lastIndex = offset
   return outerMarker.test(text) ? { rule: 'text/merge-conflict', offset, message: conflictMessage } : undefined
 }
@@ -46,23 +46,23 @@ const lineCharsMax = 500
 export function withCauses(format: string, text: string, parsed: Parsed): Parsed {
   const marker = text.search(anyMarker)
   if (marker >= 0) {
-    const remark = warning('text/merge-conflict', marker, conflictMessage)
+    const issue = warning('text/merge-conflict', marker, conflictMessage)
     // In a file that parses, the marker is inside a string and may be intended, so it is only a warning.
-    if (parsed.value !== undefined) return { ...parsed, remarks: [remark, ...parsed.remarks] }
-    return { remarks: [{ ...remark, severity: 'error' }] }
+    if (parsed.value !== undefined) return { ...parsed, issues: [issue, ...parsed.issues] }
+    return { issues: [{ ...issue, severity: 'error' }] }
   }
   if (text.trimStart().startsWith('```'))
     return {
-      remarks: [{ rule: 'text/markdown', offset: 0, message: 'delete the ``` lines of Markdown around the text' }],
+      issues: [{ rule: 'text/markdown', offset: 0, message: 'delete the ``` lines of Markdown around the text' }],
     }
-  const [first, ...others] = parsed.remarks
+  const [first, ...others] = parsed.issues
   if (!first || format === 'csv' || parsed.value !== undefined || !syntaxRules.test(first.rule)) return parsed
   const number = first.line ?? new LineIndex(text).position(first.offset ?? text.search(/^[^#\s]/m)).line
   if (/\r./.test(text.split('\n', number).at(-1) ?? ''))
-    return { remarks: [{ ...first, message: `${strayReturn} (${first.message})` }, ...others] }
+    return { issues: [{ ...first, message: `${strayReturn} (${first.message})` }, ...others] }
   const line = text.split(/\r?\n|\r/, number).at(-1) ?? ''
   // A top-level text without `:` or `=` is no mistyped `key: value`, so none of the causes applies.
   if (line.length > lineCharsMax || (first.rule === 'value/top-level' && !/[:=：]/.test(line))) return parsed
   const cause = causes.find(([formats, pattern]) => formats.test(format) && pattern.test(line))?.[2]
-  return cause ? { remarks: [{ ...first, message: `${cause} (${first.message})` }, ...others] } : parsed
+  return cause ? { issues: [{ ...first, message: `${cause} (${first.message})` }, ...others] } : parsed
 }

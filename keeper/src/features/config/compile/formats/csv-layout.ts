@@ -1,13 +1,13 @@
 /** Finds the separator of a CSV file, and a title above its header, from the first rows. */
 
-import { type Remark, warning } from '../text/finding.js'
+import { type Issue, warning } from '../text/finding.js'
 import { type Cell, CsvScanner, isEmpty } from './csv-scanner.js'
 
 export interface CsvLayout {
   readonly separator: string
   /** Offset of the table, after any `sep=` line. */
   readonly start: number
-  readonly remarks: readonly Remark[]
+  readonly issues: readonly Issue[]
 }
 
 /** The first rows of a file, split by one separator. */
@@ -33,15 +33,15 @@ export function layoutOf(text: string): CsvLayout {
   const [best, next] = samples.toSorted((a, b) => splits(b) - splits(a) || b.width - a.width) as [Sample, Sample?]
   if (named === undefined && isOneColumn(best, samples[0] as Sample)) {
     const message = `read as one column, because only the header has ${JSON.stringify(best.separator)}: if that is meant, write a first line sep=,`
-    return { separator: ',', start: 0, remarks: [warning('csv/separator', 0, message)] }
+    return { separator: ',', start: 0, issues: [warning('csv/separator', 0, message)] }
   }
-  const remarks = titleRemarks(text, best, splits(best) ? [best] : samples)
+  const issues = titleIssues(text, best, splits(best) ? [best] : samples)
   if (next && splits(next)) {
     const [taken, other] = [best, next].map(({ separator }) => JSON.stringify(separator))
     const message = `read as separated by ${taken}, but ${other} fits too: name the separator in a first line, as sep=;`
-    remarks.push(warning('csv/separator', 0, message))
+    issues.push(warning('csv/separator', 0, message))
   }
-  return { separator: best.separator, start: line.length, remarks }
+  return { separator: best.separator, start: line.length, issues }
 }
 
 /** True if the file has one column, and only its header contains another separator, as in `allow|deny`. */
@@ -58,20 +58,20 @@ function sampleOf(text: string, separator: string, start: number): Sample {
   // Drop rows such as `;;;`. They are empty rows of a file that uses another separator.
   const filled = rows.filter((row) => row.length > 1 || !/^[,;\t|]+$/.test(row[0]?.text ?? ''))
   const width = filled[0]?.length ?? 0
-  const isTable = scanner.remarks.length === 0 && filled.every((row) => row.length === width)
+  const isTable = scanner.issues.length === 0 && filled.every((row) => row.length === width)
   return { separator, rows: filled, width, isTable }
 }
 
 /** Reports a title line above the header. It is not skipped, because it could be a header that lacks names. */
-function titleRemarks(text: string, best: Sample, samples: readonly Sample[]): Remark[] {
+function titleIssues(text: string, best: Sample, samples: readonly Sample[]): Issue[] {
   const [first, second, third] = best.rows.map((row) => row[0])
   if (!first || !second) return []
   const hasGap = (from: Cell, to: Cell): boolean => /\n[,;\t ]*\r?\n$/.test(text.slice(from.offset, to.offset))
-  const standsApart = third !== undefined && hasGap(first, second) && !hasGap(second, third)
+  const isSeparated = third !== undefined && hasGap(first, second) && !hasGap(second, third)
   const table = samples.map(tableBelowTitle).find((rows) => rows !== undefined)
   if (!table) {
     const message = 'this row names the columns, but stands apart like a title: delete the title or the empty row'
-    return standsApart ? [warning('csv/title', first.offset, message)] : []
+    return isSeparated ? [warning('csv/title', first.offset, message)] : []
   }
   const [header = []] = table
   const names = header.map((cell) => cell.text).join(', ')

@@ -1,5 +1,5 @@
 import { limits } from '../../../../base/limits.js'
-import type { Remark } from '../text/finding.js'
+import type { Issue } from '../text/finding.js'
 
 export interface Cell {
   readonly text: string
@@ -10,7 +10,7 @@ export const isEmpty = ({ text }: Cell): boolean => text.trim() === ''
 
 /** Splits a text into rows and cells by RFC 4180, with any separator and any line ends. */
 export class CsvScanner {
-  readonly remarks: Remark[] = []
+  readonly issues: Issue[] = []
   readonly #text: string
   readonly #separator: string
   #at: number
@@ -76,6 +76,6 @@ export class CsvScanner {
   }
 
   #error(offset: number, message: string): void {
-    if (this.remarks.length <= limits.diagnosticsMax) this.remarks.push({ rule: 'csv/syntax', offset, message })
+    if (this.issues.length <= limits.diagnosticsMax) this.issues.push({ rule: 'csv/syntax', offset, message })
   }
 }

@@ -1,5 +1,5 @@
 import { limits } from '../../../../base/limits.js'
-import { isError, type OnPlace, type Remark, tooManyValues, warning } from '../text/finding.js'
+import { type Issue, isError, type OnPlace, tooManyValues, warning } from '../text/finding.js'
 import { child, type Json, keyProblem, shown } from '../text/json.js'
 import { conflictAt } from './causes.js'
 import { layoutOf } from './csv-layout.js'
@@ -12,23 +12,23 @@ import type { Parsed } from './json.js'
  */
 export function parseCsv(text: string, onPlace?: OnPlace): Parsed {
   const layout = layoutOf(text)
-  if (layout.remarks.some(isError)) return { remarks: layout.remarks }
+  if (layout.issues.some(isError)) return { issues: layout.issues }
   const scanner = new CsvScanner(text, layout.separator, layout.start)
   onPlace?.('', 0, 0)
   const header = scanner.row()
-  if (!header) return { remarks: [{ rule: 'csv/empty', message: 'empty file: the first row names the columns' }] }
+  if (!header) return { issues: [{ rule: 'csv/empty', message: 'empty file: the first row names the columns' }] }
   const names = namesOf(header, new CsvScanner(text, layout.separator, layout.start))
   while (names.at(-1) === '') names.pop()
-  const remarks = [...layout.remarks, ...headerProblems(header)]
+  const issues = [...layout.issues, ...headerProblems(header)]
   const rows: Json[] = []
-  for (let row = scanner.row(); row && remarks.length <= limits.diagnosticsMax; row = scanner.row()) {
-    if ((rows.length + 1) * names.length > limits.valuesPerFileMax) return { remarks: [tooManyValues(offsetOf(row))] }
+  for (let row = scanner.row(); row && issues.length <= limits.diagnosticsMax; row = scanner.row()) {
+    if ((rows.length + 1) * names.length > limits.valuesPerFileMax) return { issues: [tooManyValues(offsetOf(row))] }
     const problem = conflictAt(text, offsetOf(row)) ?? rowProblem(names, header.length, row)
-    if (problem) remarks.push(problem)
+    if (problem) issues.push(problem)
     rows.push(rowOf(names, row, child('', rows.length), onPlace))
   }
-  remarks.push(...scanner.remarks)
-  return remarks.some(isError) ? { remarks } : { value: rows, remarks }
+  issues.push(...scanner.issues)
+  return issues.some(isError) ? { issues } : { value: rows, issues }
 }
 
 const offsetOf = (row: readonly Cell[]): number => row[0]?.offset ?? 0
@@ -43,10 +43,10 @@ function namesOf(header: readonly Cell[], scanner: CsvScanner): string[] {
   return names
 }
 
-function headerProblems(header: readonly Cell[]): Remark[] {
+function headerProblems(header: readonly Cell[]): Issue[] {
   const seen = new Set<string>()
   const named = header.filter((cell) => !isEmpty(cell))
-  return named.flatMap(({ text, offset }): Remark[] => {
+  return named.flatMap(({ text, offset }): Issue[] => {
     const unsafe = keyProblem(text)
     if (unsafe) return [{ rule: 'value/unsafe-key', offset, message: unsafe }]
     if (seen.has(text)) return [{ rule: 'csv/header', offset, message: `duplicate column ${shown(text)}` }]
@@ -60,7 +60,7 @@ function headerProblems(header: readonly Cell[]): Remark[] {
  * Checks one row against the header. `names` has '' for an unnamed column, and ends with the last named one. `width` is
  * the number of cells in the header.
  */
-function rowProblem(names: readonly string[], width: number, row: readonly Cell[]): Remark | undefined {
+function rowProblem(names: readonly string[], width: number, row: readonly Cell[]): Issue | undefined {
   const offset = offsetOf(row)
   const stray = row.find((cell, at) => !names[at] && !isEmpty(cell))
   if (row.length < names.length || (stray && row.length > width))

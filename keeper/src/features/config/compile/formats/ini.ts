@@ -30,15 +30,15 @@ export function parseIni(text: string, onPlace?: OnPlace): Parsed {
     .filter(hasContent)
     .map((line): Entry => [line])
   // `entries` is Python's reading, and `lines` is Git's. Git's is used only if it alone has no errors (`areKeys`).
-  if (read(lines).remarks.some(isError)) return read(entries, onPlace)
-  const areKeys = read(entries).remarks.some(isError)
+  if (read(lines).issues.some(isError)) return read(entries, onPlace)
+  const areKeys = read(entries).issues.some(isError)
   const parsed = read(areKeys ? lines : entries, onPlace)
   const indented = (areKeys ? entries : entries.filter(mayBeTwoKeys)).map(secondLine).find(Boolean)
   if (!indented) return parsed
   const message = areKeys
     ? 'indented lines are read as keys and sections here, but Python continues the value above: indent all keys alike'
     : 'this indented line continues the value above it: if it is a key, indent it like the others'
-  return { ...parsed, remarks: [warning('ini/indent', indented.offset, message), ...parsed.remarks] }
+  return { ...parsed, issues: [warning('ini/indent', indented.offset, message), ...parsed.issues] }
 }
 
 /** A header, or a key's line, followed by the lines that continue it. */

@@ -1,11 +1,11 @@
 import { limits } from '../../../../base/limits.js'
-import type { OnPlace, Remark } from '../text/finding.js'
+import type { Issue, OnPlace } from '../text/finding.js'
 import { child, type Json, keyProblem, numberProblem } from '../text/json.js'
 
-/** The result of a parser: a value, unless there is an error, and all remarks. */
+/** The result of a parser: a value, unless there is an error, and all issues. */
 export interface Parsed {
   readonly value?: Json
-  readonly remarks: readonly Remark[]
+  readonly issues: readonly Issue[]
 }
 
 /**
@@ -40,11 +40,11 @@ export const parseJsonc = (text: string, onPlace?: OnPlace, onLiteral?: OnLitera
 function parsed(parser: JsonParser): Parsed {
   try {
     const value = parser.document()
-    return parser.remarks.length === 0 ? { value, remarks: [] } : { remarks: parser.remarks }
+    return parser.issues.length === 0 ? { value, issues: [] } : { issues: parser.issues }
   } catch (thrown) {
     if (!(thrown instanceof SyntaxFault)) throw thrown
     const { rule, offset, message } = thrown
-    return { remarks: [...parser.remarks, { rule, offset, message }] }
+    return { issues: [...parser.issues, { rule, offset, message }] }
   }
 }
 
@@ -54,7 +54,7 @@ const commentPattern = /\/\/[^\r\n]*|\/\*[\s\S]*?\*\//y
 const words: Readonly<Record<string, Json>> = { true: true, false: false, null: null }
 
 class JsonParser {
-  readonly remarks: Remark[] = []
+  readonly issues: Issue[] = []
   readonly #text: string
   readonly #onPlace: OnPlace | undefined
   readonly #onLiteral: OnLiteral | undefined
@@ -113,9 +113,9 @@ class JsonParser {
     const key = this.#string()
     const here = child(pointer, key)
     const refused = keyProblem(key)
-    if (refused) this.remarks.push({ rule: 'value/unsafe-key', offset, pointer: here, message: refused })
+    if (refused) this.issues.push({ rule: 'value/unsafe-key', offset, pointer: here, message: refused })
     else if (Object.hasOwn(object, key))
-      this.remarks.push({
+      this.issues.push({
         rule: 'json/duplicate-key',
         offset,
         pointer: here,
@@ -173,7 +173,7 @@ class JsonParser {
     const value = Number(literal)
     if (this.#onLiteral) return this.#onLiteral(literal, value)
     const message = numberProblem(literal, value)
-    if (message) this.remarks.push({ rule: 'value/number', offset, pointer, message })
+    if (message) this.issues.push({ rule: 'value/number', offset, pointer, message })
     return value
   }
 

@@ -28,20 +28,20 @@ function locateIn(findings: readonly Finding[], source: LocatableText | undefine
   if (!source) return findings.map((finding) => diagnostic(finding))
   const wanted = new Set<string>([''])
   for (const finding of findings)
-    if (isUnplaced(finding)) for (const pointer of upwards(spotOf(finding))) wanted.add(pointer)
+    if (isUnplaced(finding)) for (const pointer of upwards(shownPointerOf(finding))) wanted.add(pointer)
   const places = wanted.size > 1 || findings.some(isUnplaced) ? placesOf(source.format, source.text, wanted) : new Map()
   const lines = new LineIndex(source.text)
   return findings.map((finding) => {
     if (finding.line !== undefined) return diagnostic(finding)
     if (finding.offset !== undefined) return diagnostic(finding, lines.position(finding.offset))
     if (!isUnplaced(finding)) return diagnostic(finding)
-    const exact = spotOf(finding)
+    const exact = shownPointerOf(finding)
     const found = upwards(exact).find((pointer) => places.has(pointer))
     const place = found === undefined ? undefined : places.get(found)
     return diagnostic(
       finding,
       // If the pointer is not in the file, the finding goes to the value of the nearest container that is.
-      place && lines.position(finding.spot === 'key' && found === exact ? place.key : place.value),
+      place && lines.position(finding.side === 'key' && found === exact ? place.key : place.value),
     )
   })
 }
@@ -50,7 +50,7 @@ function locateIn(findings: readonly Finding[], source: LocatableText | undefine
 const isUnplaced = ({ line, offset, pointer, anchor }: Finding): boolean =>
   line === undefined && offset === undefined && (pointer ?? anchor) !== undefined
 
-const spotOf = ({ anchor, pointer }: Finding): string => anchor ?? pointer ?? ''
+const shownPointerOf = ({ anchor, pointer }: Finding): string => anchor ?? pointer ?? ''
 
 /** The pointer, its container, and so on up to the root. */
 function upwards(pointer: string): string[] {

@@ -52,11 +52,11 @@ export const isTextFormat = (format: Format): boolean => textFormats.has(format)
 
 /** The value of a config file, which is an object or an array, with its first warnings; or its errors alone. */
 export function parseConfig(format: Format, text: string, onLiteral?: OnLiteral): Parsed {
-  const { value, remarks } = parsers[format](text, undefined, onLiteral)
+  const { value, issues } = parsers[format](text, undefined, onLiteral)
   if (isObject(value) || isArray(value))
-    return withCauses(format, text, { value, remarks: remarks.slice(0, limits.warningsPerFileMax) })
+    return withCauses(format, text, { value, issues: issues.slice(0, limits.warningsPerFileMax) })
   const topLevel = { rule: 'value/top-level', pointer: '', message: 'expected an object or an array at the top' }
-  return withCauses(format, text, { remarks: value === undefined ? remarks.filter(isError) : [topLevel] })
+  return withCauses(format, text, { issues: value === undefined ? issues.filter(isError) : [topLevel] })
 }
 
 /** The places of the values at `pointers`, in a text without errors. Values that do not exist have none. */

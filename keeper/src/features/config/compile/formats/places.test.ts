@@ -12,8 +12,8 @@ function pointersOf(value: Json, pointer = ''): string[] {
 
 /** Text from where a value stands, for every scalar of a file. */
 function scalarsAt(format: Format, text: string): Record<string, string> {
-  const { value = {}, remarks } = parseConfig(format, text)
-  expect(remarks).toEqual([])
+  const { value = {}, issues } = parseConfig(format, text)
+  expect(issues).toEqual([])
   const pointers = pointersOf(value)
   const places = placesOf(format, text, new Set(pointers))
   expect(pointers.filter((pointer) => !places.has(pointer))).toEqual([])

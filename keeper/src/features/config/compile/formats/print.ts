@@ -120,9 +120,12 @@ function lines(format: string, value: Json, nameOf: (path: Path) => string, quot
   const named = new Map<string, { readonly path: Path; readonly text: string }>()
   for (const [path, leaf] of leaves(objectFor(format, value), [])) {
     const [name, text] = [nameOf(path), quote(String(leaf))]
-    const twin = named.get(name)
-    if (twin && twin.text !== text)
-      throw cannotHold(format, `both ${pointerOf(twin.path)} and ${pointerOf(path)}, because each is named ${name}`)
+    const collision = named.get(name)
+    if (collision && collision.text !== text)
+      throw cannotHold(
+        format,
+        `both ${pointerOf(collision.path)} and ${pointerOf(path)}, because each is named ${name}`,
+      )
     if (text.includes('\0')) throw cannotHold(format, `the zero byte in ${pointerOf(path)}`)
     named.set(name, { path, text })
   }

@@ -11,10 +11,10 @@ const isPair = (node: Required<Node>): node is Required<Pair> => node.type === '
 export function parseProperties(text: string, onPlace?: OnPlace): Parsed {
   const parsed = read(text, (key) => key.split('.'), onPlace)
   const hint = '; to keep the dots in the keys, list the config under flatProperties in _keeper/settings.yaml'
-  const remarks = parsed.remarks.map((one) =>
+  const issues = parsed.issues.map((one) =>
     one.rule === 'text/conflict' || one.rule === 'text/key' ? { ...one, message: one.message + hint } : one,
   )
-  return { ...parsed, remarks }
+  return { ...parsed, issues }
 }
 
 /** Like `parseProperties`, but does not split keys at dots. */
@@ -40,7 +40,7 @@ function read(source: string, pathOf: (key: string) => readonly string[], onPlac
 function checkPair(text: string, { range }: Required<Pair>, tree: TextTree): void {
   const [start = 0, keyEnd = 0, valueAt = 0, end = 0] = range
   const conflict = conflictAt(text, start)
-  if (conflict) tree.remarks.push(conflict)
+  if (conflict) tree.issues.push(conflict)
   for (const { 0: found, index } of text.slice(start, end).matchAll(/\\\\|\\u(?![\da-fA-F]{4})/g))
     if (found === '\\u')
       tree.error(

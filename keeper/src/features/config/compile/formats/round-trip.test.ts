@@ -38,8 +38,8 @@ const pythonWith = (module: string) =>
 function expectRead(format: Format, texts: readonly string[], wanted: readonly unknown[]) {
   expect(wanted).toHaveLength(texts.length)
   for (const [at, one] of texts.entries()) {
-    const { value, remarks } = parseConfig(format, one)
-    expect(value ?? remarks, JSON.stringify(one)).toEqual(wanted[at])
+    const { value, issues } = parseConfig(format, one)
+    expect(value ?? issues, JSON.stringify(one)).toEqual(wanted[at])
   }
 }
 
@@ -148,9 +148,9 @@ describe('INI', () => {
 
 test.each([...new Set(formats.values())])('any text gives a value or an error as %s', (format) => {
   for (const one of cases(() => some(8, text).join(''))) {
-    const { value, remarks } = parseConfig(format, one)
+    const { value, issues } = parseConfig(format, one)
     expect(
-      remarks.some(({ severity }) => severity !== 'warning'),
+      issues.some(({ severity }) => severity !== 'warning'),
       JSON.stringify(one),
     ).toBe(value === undefined)
   }

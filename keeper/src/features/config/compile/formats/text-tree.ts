@@ -1,5 +1,5 @@
 import { limits } from '../../../../base/limits.js'
-import { isError, type OnPlace, type Remark, tooManyValues, warning } from '../text/finding.js'
+import { type Issue, isError, type OnPlace, tooManyValues, warning } from '../text/finding.js'
 import { child, type Json, keyProblem } from '../text/json.js'
 import type { Parsed } from './json.js'
 
@@ -7,10 +7,10 @@ type Mutable = Record<string, Json>
 
 /**
  * Builds the value of a format whose values are all text (.properties, .env, INI), path by path. Duplicate keys,
- * prototype keys, a key that is a value and a group at once, and more nesting or values than the limits are remarks.
+ * prototype keys, a key that is a value and a group at once, and more nesting or values than the limits are issues.
  */
 export class TextTree {
-  readonly remarks: Remark[] = []
+  readonly issues: Issue[] = []
   readonly #root: Mutable = {}
   readonly #onPlace: OnPlace | undefined
   #values = 0
@@ -22,15 +22,15 @@ export class TextTree {
 
   /** The value, unless there are errors. */
   get parsed(): Parsed {
-    return this.remarks.some(isError) ? { remarks: this.remarks } : { value: this.#root, remarks: this.remarks }
+    return this.issues.some(isError) ? { issues: this.issues } : { value: this.#root, issues: this.issues }
   }
 
   warn(rule: string, offset: number, message: string): void {
-    this.remarks.push(warning(rule, offset, message))
+    this.issues.push(warning(rule, offset, message))
   }
 
   error(rule: string, offset: number, message: string, pointer?: string): void {
-    this.remarks.push({ rule, offset, message, ...(pointer !== undefined && { pointer }) })
+    this.issues.push({ rule, offset, message, ...(pointer !== undefined && { pointer }) })
   }
 
   /** Sets `text` at `path`. `key` and `value` are offsets in the file. */
@@ -45,7 +45,7 @@ export class TextTree {
     }
     if (++this.#values > limits.valuesPerFileMax) {
       // Only the first value over the limit is reported.
-      if (this.#values === limits.valuesPerFileMax + 1) this.remarks.push(tooManyValues(key))
+      if (this.#values === limits.valuesPerFileMax + 1) this.issues.push(tooManyValues(key))
       return
     }
     if (/^[“„‘].*[”“’]$/.test(text))

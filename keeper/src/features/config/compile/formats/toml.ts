@@ -1,6 +1,6 @@
 import type { TomlError } from 'smol-toml'
 import { limits } from '../../../../base/limits.js'
-import type { OnPlace, Remark } from '../text/finding.js'
+import type { Issue, OnPlace } from '../text/finding.js'
 import { child, type Json, keyProblem, numberProblem } from '../text/json.js'
 import { toml } from '../text/libraries.js'
 import type { OnLiteral, Parsed } from './json.js'
@@ -19,18 +19,18 @@ export function parseToml(text: string, onPlace?: OnPlace, onLiteral?: OnLiteral
     })
   } catch (thrown) {
     if (!(thrown instanceof toml().TomlError)) throw thrown
-    return { remarks: [syntaxRemark(thrown)] }
+    return { issues: [syntaxIssue(thrown)] }
   }
   if (onPlace) tomlPlaces(text, onPlace)
-  const remarks = impossibleDates(text)
+  const issues = impossibleDates(text)
   // The second pass runs only for `onLiteral`, or for a time that is finer than milliseconds.
   const literals = onLiteral || /:\d\d\.\d{4}/.test(text) ? literalsOf(text) : undefined
-  const value = jsonOf(table, '', 0, { remarks, literals, onLiteral })
-  return remarks.length === 0 ? { value, remarks } : { remarks }
+  const value = jsonOf(table, '', 0, { issues, literals, onLiteral })
+  return issues.length === 0 ? { value, issues } : { issues }
 }
 
 interface Conversion {
-  readonly remarks: Remark[]
+  readonly issues: Issue[]
   readonly literals: ReadonlyMap<string, string> | undefined
   readonly onLiteral: OnLiteral | undefined
 }
@@ -53,8 +53,8 @@ function timeText(time: Date, literal: string): string {
 }
 
 /** Reports dates that do not exist, because the library would silently turn 31 April into 1 May. */
-function impossibleDates(text: string): Remark[] {
-  const found = new Map<number, Remark>()
+function impossibleDates(text: string): Issue[] {
+  const found = new Map<number, Issue>()
   if (!/\d-(?:29|3[01])/.test(text)) return []
   tomlPlaces(text, (pointer, _, offset) => {
     const date = text.slice(offset, offset + 10)
@@ -66,7 +66,7 @@ function impossibleDates(text: string): Remark[] {
 }
 
 /** Takes the library's message without its source excerpt. */
-const syntaxRemark = ({ message, line, column }: TomlError): Remark => ({
+const syntaxIssue = ({ message, line, column }: TomlError): Issue => ({
   rule: 'toml/syntax',
   line,
   column,
@@ -78,7 +78,7 @@ function jsonOf(value: unknown, pointer: string, depth: number, conversion: Conv
     return scalarOf(value, pointer, conversion)
   if (typeof value !== 'object' || value === null) return value as Json
   if (depth >= limits.nestingDepthMax) {
-    conversion.remarks.push({ rule: 'limit/nesting', message: `nested deeper than ${limits.nestingDepthMax} levels` })
+    conversion.issues.push({ rule: 'limit/nesting', message: `nested deeper than ${limits.nestingDepthMax} levels` })
     return null
   }
   return Array.isArray(value)
@@ -86,14 +86,14 @@ function jsonOf(value: unknown, pointer: string, depth: number, conversion: Conv
     : objectOf(value as Record<string, unknown>, pointer, depth, conversion)
 }
 
-function scalarOf(given: bigint | number | Date, pointer: string, { remarks, literals, onLiteral }: Conversion): Json {
+function scalarOf(given: bigint | number | Date, pointer: string, { issues, literals, onLiteral }: Conversion): Json {
   const literal = literals?.get(pointer)
   const value = typeof given === 'object' ? timeText(given, literal ?? '') : Number(given)
   if (onLiteral) return onLiteral(literal ?? String(value), value)
   if (typeof value === 'string') return value
   // A float is passed in exponent form, so that it is not checked as an integer literal.
   const message = numberProblem(typeof given === 'number' ? given.toExponential() : String(given), value)
-  if (message) remarks.push({ rule: 'value/number', pointer, message })
+  if (message) issues.push({ rule: 'value/number', pointer, message })
   return value
 }
 
@@ -102,7 +102,7 @@ function objectOf(table: Record<string, unknown>, pointer: string, depth: number
   for (const [key, item] of Object.entries(table)) {
     const here = child(pointer, key)
     const message = keyProblem(key)
-    if (message) conversion.remarks.push({ rule: 'value/unsafe-key', pointer: here, spot: 'key', message })
+    if (message) conversion.issues.push({ rule: 'value/unsafe-key', pointer: here, side: 'key', message })
     else object[key] = jsonOf(item, here, depth + 1, conversion)
   }
   return object

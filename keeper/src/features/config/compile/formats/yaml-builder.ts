@@ -1,11 +1,11 @@
 import { isDeepStrictEqual } from 'node:util'
 import type { Alias, Node, Pair, Scalar, YAMLMap, YAMLSeq } from 'yaml'
 import { limits } from '../../../../base/limits.js'
-import { type OnPlace, type Remark, warning } from '../text/finding.js'
+import { type Issue, type OnPlace, warning } from '../text/finding.js'
 import { child, isArray, isObject, type Json, type JsonObject, keyProblem, numberProblem } from '../text/json.js'
 import { yaml } from '../text/libraries.js'
 import type { OnLiteral } from './json.js'
-import { lacksSpace, numberDoubt, textDoubt, textDoubtRule } from './yaml-doubts.js'
+import { ambiguousNumberWarning, ambiguousTextRule, ambiguousTextWarning, lacksSpace } from './yaml-ambiguities.js'
 
 interface Built {
   readonly value: Json
@@ -32,8 +32,8 @@ const splitHint = 'split the file into several configs'
  * out, and gives errors without a place.
  */
 export class YamlBuilder {
-  readonly remarks: Remark[] = []
-  readonly warnings: Remark[] = []
+  readonly issues: Issue[] = []
+  readonly warnings: Issue[] = []
   readonly #text: string
   readonly #onPlace: OnPlace | undefined
   readonly #onLiteral: OnLiteral | undefined
@@ -168,7 +168,12 @@ export class YamlBuilder {
     if (!lacksSpace(plainText(node))) return
     // A value such as `host:80` on its key's line is normal. Warn only for a lone key or a value on a later line.
     if (node === key || this.#text.slice(offsetOf(key), offsetOf(value)).includes('\n'))
-      this.#warn(node, textDoubtRule, pointer, 'this is one text: quote it, unless a space is missing behind the colon')
+      this.#warn(
+        node,
+        ambiguousTextRule,
+        pointer,
+        'this is one text: quote it, unless a space is missing behind the colon',
+      )
   }
 
   /** `<<: *a` or `<<: [*a, *b]`: keys that the map itself lacks; earlier sources win (yaml.org/type/merge.html). */
@@ -188,17 +193,17 @@ export class YamlBuilder {
     if (typeof value === 'number') {
       const problem = numberProblem(source, value)
       if (problem && !this.#onLiteral) this.#error(node, 'value/number', pointer, problem)
-      else if (!node.tag) this.#warn(node, 'yaml/number-like', pointer, numberDoubt(source, value, pointer))
+      else if (!node.tag) this.#warn(node, 'yaml/number-like', pointer, ambiguousNumberWarning(source, value, pointer))
     }
     if (typeof value === 'number' || typeof value === 'boolean')
       return scalar(this.#onLiteral?.(source, value) ?? value)
-    this.#warn(node, textDoubtRule, pointer, textDoubt(plainText(node)))
+    this.#warn(node, ambiguousTextRule, pointer, ambiguousTextWarning(plainText(node)))
     if (typeof value === 'string' || value === null) return scalar(value)
     return this.#error(node, 'yaml/type', pointer, 'a value that JSON does not have')
   }
 
   #error(node: unknown, rule: string, pointer: string, message: string): Built {
-    this.remarks.push({ rule, offset: offsetOf(node), pointer, message })
+    this.issues.push({ rule, offset: offsetOf(node), pointer, message })
     return nothing
   }
 
@@ -208,7 +213,7 @@ export class YamlBuilder {
   }
 
   #stop(node: unknown, rule: string, message: string): Built {
-    if (!this.#stopped) this.remarks.push({ rule, offset: offsetOf(node), message })
+    if (!this.#stopped) this.issues.push({ rule, offset: offsetOf(node), message })
     this.#stopped = true
     return nothing
   }

@@ -1,6 +1,6 @@
 import type { CST, Document, Node, YAMLError } from 'yaml'
 import { limits } from '../../../../base/limits.js'
-import type { OnPlace, Remark } from '../text/finding.js'
+import type { Issue, OnPlace } from '../text/finding.js'
 import { yaml } from '../text/libraries.js'
 import { withLineFeeds } from '../text/text.js'
 import type { OnLiteral, Parsed } from './json.js'
@@ -14,7 +14,7 @@ import { YamlBuilder } from './yaml-builder.js'
 export function parseYaml(text: string, onPlace?: OnPlace, onLiteral?: OnLiteral): Parsed {
   if (hasTooManyScalars(text)) return tooLarge
   const documents = compose(withLineFeeds(text))
-  if ('remark' in documents) return { remarks: [documents.remark] }
+  if ('issue' in documents) return { issues: [documents.issue] }
   // A `---` with nothing after it does not count as a document.
   const [document, second] = documents.documents.filter(
     (one) => problems(one) || (one.contents && !isEmpty(one.contents)),
@@ -22,7 +22,7 @@ export function parseYaml(text: string, onPlace?: OnPlace, onLiteral?: OnLiteral
   if (!document?.contents || isEmpty(document.contents)) return problems(document) ?? emptyFile
   if (second)
     return {
-      remarks: [
+      issues: [
         { rule: 'yaml/documents', offset: second.range[0], message: 'several documents in one file; write one' },
       ],
     }
@@ -30,11 +30,11 @@ export function parseYaml(text: string, onPlace?: OnPlace, onLiteral?: OnLiteral
   if (broken) return broken
   const builder = new YamlBuilder(text, onPlace, onLiteral)
   const value = builder.build(document.contents)
-  return builder.remarks.length === 0 ? { value, remarks: builder.warnings } : { remarks: builder.remarks }
+  return builder.issues.length === 0 ? { value, issues: builder.warnings } : { issues: builder.issues }
 }
 
 const tooLarge: Parsed = {
-  remarks: [
+  issues: [
     {
       rule: 'limit/values',
       message: `more than ${limits.yamlScalarsMax} keys and values in a YAML file: write it as JSON, or split it`,
@@ -55,7 +55,7 @@ function hasTooManyScalars(text: string): boolean {
 }
 
 const emptyFile: Parsed = {
-  remarks: [{ rule: 'yaml/empty', message: 'empty file: write {} for a config without values' }],
+  issues: [{ rule: 'yaml/empty', message: 'empty file: write {} for a config without values' }],
 }
 
 /** True if the document has no content. An explicit `null` or `~` counts as content. */
@@ -64,7 +64,7 @@ const isEmpty = (node: Node): boolean => yaml().isScalar(node) && node.value ===
 type Documents = Document.Parsed[]
 
 /** Parses the documents. It limits the depth before composing, because the library's composer is recursive. */
-function compose(text: string): { documents: Documents } | { remark: Remark } {
+function compose(text: string): { documents: Documents } | { issue: Issue } {
   const { Composer, Lexer, Parser } = yaml()
   const parser = new Parser()
   const tokens: CST.Token[] = []
@@ -72,7 +72,7 @@ function compose(text: string): { documents: Documents } | { remark: Remark } {
     for (const token of parser.next(lexeme)) tokens.push(token)
     if (parser.stack.length > limits.nestingDepthMax + 2)
       return {
-        remark: {
+        issue: {
           rule: 'limit/nesting',
           offset: parser.offset,
           message: `nested deeper than ${limits.nestingDepthMax} levels`,
@@ -88,7 +88,7 @@ function problems(document: Document.Parsed | undefined): Parsed | undefined {
   const found: YAMLError[] = [...(document?.errors ?? []), ...(document?.warnings ?? [])]
   // Report only the tabs, because the library lists their follow-up errors first.
   const tabs = found.filter(({ code }) => code === 'TAB_AS_INDENT')
-  const remarks: Remark[] = (tabs.length > 0 ? tabs : found).map((error) => ({
+  const issues: Issue[] = (tabs.length > 0 ? tabs : found).map((error) => ({
     rule: `yaml/${error.code.toLowerCase().replaceAll('_', '-')}`,
     offset: error.pos[0],
     message: error.message.startsWith('Unresolved tag: !')
@@ -96,6 +96,6 @@ function problems(document: Document.Parsed | undefined): Parsed | undefined {
       : error.message,
   }))
   const { version, explicit } = document?.directives?.yaml ?? {}
-  if (explicit && version !== '1.2') remarks.push({ rule: 'yaml/version', message: `YAML ${version}; write YAML 1.2` })
-  return remarks.length > 0 ? { remarks } : undefined
+  if (explicit && version !== '1.2') issues.push({ rule: 'yaml/version', message: `YAML ${version}; write YAML 1.2` })
+  return issues.length > 0 ? { issues } : undefined
 }

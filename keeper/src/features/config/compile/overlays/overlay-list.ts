@@ -1,5 +1,5 @@
 import { limits } from '../../../../base/limits.js'
-import type { Remark } from '../text/finding.js'
+import type { Issue } from '../text/finding.js'
 import { child, isArray, isObject, type Json, type JsonObject, shown } from '../text/json.js'
 import type { When } from './combinations.js'
 import { checkOverlay } from './overlays.js'
@@ -13,7 +13,7 @@ export interface ListedOverlay {
 }
 
 /** The errors in a list of overlays. `listedOverlays` reads only lists without errors. */
-export function checkOverlayList(list: Json): Remark[] {
+export function checkOverlayList(list: Json): Issue[] {
   if (!isArray(list)) return [listError('', `expected a list of {when, set}, got ${shown(list)}`)]
   return list.flatMap((entry, at) => checkEntry(entry, child('', at)))
 }
@@ -34,25 +34,25 @@ const expand = (when: JsonObject): When[] =>
     [{}],
   )
 
-function checkEntry(entry: Json, pointer: string): Remark[] {
+function checkEntry(entry: Json, pointer: string): Issue[] {
   if (!isObject(entry)) return [listError(pointer, `expected {when, set}, got ${shown(entry)}`)]
   const unknown = Object.keys(entry)
     .filter((key) => key !== 'when' && key !== 'set')
     .map((key) => ({
       ...listError(child(pointer, key), `unknown key ${JSON.stringify(key)}: expected when and set`),
-      spot: 'key' as const,
+      side: 'key' as const,
     }))
   return [...unknown, ...checkWhens(entry.when, pointer), ...checkSet(entry.set, pointer)]
 }
 
-function checkSet(set: Json | undefined, pointer: string): Remark[] {
+function checkSet(set: Json | undefined, pointer: string): Issue[] {
   const here = child(pointer, 'set')
   if (set === undefined) return [listError(pointer, 'set is missing: what is laid over the base')]
   if (!isObject(set) && !isArray(set)) return [listError(here, `expected an object or an array, got ${shown(set)}`)]
   return checkOverlay(set, here)
 }
 
-function checkWhens(when: Json | undefined, pointer: string): Remark[] {
+function checkWhens(when: Json | undefined, pointer: string): Issue[] {
   const here = child(pointer, 'when')
   if (when === undefined) return [listError(pointer, 'when is missing: the labels that a process must have')]
   if (!isArray(when)) return [...checkWhen(when, here), ...tooMany(when, pointer)]
@@ -61,7 +61,7 @@ function checkWhens(when: Json | undefined, pointer: string): Remark[] {
 }
 
 /** Reports a `when` that expands to too many overlays. It only counts them, because short lists multiply quickly. */
-function tooMany(when: Json, pointer: string): Remark[] {
+function tooMany(when: Json, pointer: string): Issue[] {
   const count = (isArray(when) ? when : [when]).reduce<number>(
     (sum, one) =>
       sum + Object.values(isObject(one) ? one : {}).reduce<number>((n, v) => n * (isArray(v) ? v.length : 1), 1),
@@ -72,7 +72,7 @@ function tooMany(when: Json, pointer: string): Remark[] {
   return [{ rule: 'limit/overlay-combinations', pointer: child(pointer, 'when'), message }]
 }
 
-function checkWhen(when: Json, pointer: string): Remark[] {
+function checkWhen(when: Json, pointer: string): Issue[] {
   if (!isObject(when)) return [listError(pointer, `expected labels, e.g. {zone: bj}, got ${shown(when)}`)]
   const labels = Object.entries(when)
   if (labels.length === 0)
@@ -82,9 +82,9 @@ function checkWhen(when: Json, pointer: string): Remark[] {
 }
 
 /** The errors in a label and its value or values. The settings check their audiences with it, too. */
-export function checkLabel(label: string, value: Json, pointer: string): Remark[] {
+export function checkLabel(label: string, value: Json, pointer: string): Issue[] {
   if (!/^[\w.-]+$/.test(label))
-    return [{ ...listError(pointer, `a label is of letters, digits, _, - and ., not ${shown(label)}`), spot: 'key' }]
+    return [{ ...listError(pointer, `a label is of letters, digits, _, - and ., not ${shown(label)}`), side: 'key' }]
   if (isArray(value) && value.length === 0) return [listError(pointer, 'expected a value, got an empty list')]
   return [value].flat().flatMap((one, at) => {
     const here = isArray(value) ? child(pointer, at) : pointer
@@ -94,4 +94,4 @@ export function checkLabel(label: string, value: Json, pointer: string): Remark[
   })
 }
 
-const listError = (pointer: string, message: string): Remark => ({ rule: 'overlay/list', pointer, message })
+const listError = (pointer: string, message: string): Issue => ({ rule: 'overlay/list', pointer, message })

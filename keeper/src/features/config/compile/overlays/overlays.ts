@@ -1,4 +1,4 @@
-import type { Remark } from '../text/finding.js'
+import type { Issue } from '../text/finding.js'
 import { below, child, isArray, isObject, type Json, type JsonObject, steps } from '../text/json.js'
 import type { When } from './combinations.js'
 
@@ -60,9 +60,9 @@ export function mergePatch(target: Json, patch: Json): Json {
 }
 
 /** The errors with `$delete` and null in an overlay. Arrays are replaced as a whole, so null is a value there. */
-export function checkOverlay(patch: Json, pointer = ''): Remark[] {
+export function checkOverlay(patch: Json, pointer = ''): Issue[] {
   if (!isObject(patch)) return checkBase(patch, pointer)
-  return Object.entries(patch).flatMap(([key, value]): Remark[] => {
+  return Object.entries(patch).flatMap(([key, value]): Issue[] => {
     const here = child(pointer, key)
     if (value === null)
       return [{ rule: 'overlay/null', pointer: here, message: 'null in an overlay: write {$delete: true} to delete' }]
@@ -73,27 +73,27 @@ export function checkOverlay(patch: Json, pointer = ''): Remark[] {
   })
 }
 
-const wrongDelete = (pointer: string): Remark => ({
+const wrongDelete = (pointer: string): Issue => ({
   rule: 'overlay/delete',
   pointer,
   message: 'deletion is written KEY: {$delete: true}, with nothing beside it',
 })
 
-const noRemarks: Remark[] = []
+const noIssues: Issue[] = []
 
 /** The errors with `$delete` in a base file, where there is nothing to delete. */
-export function checkBase(value: Json, pointer = ''): Remark[] {
+export function checkBase(value: Json, pointer = ''): Issue[] {
   if (isArray(value))
-    return value.flatMap((item, at) => (typeof item === 'object' ? checkBase(item, child(pointer, at)) : noRemarks))
+    return value.flatMap((item, at) => (typeof item === 'object' ? checkBase(item, child(pointer, at)) : noIssues))
   if (!isObject(value)) return []
-  return Object.entries(value).flatMap(([key, item]): Remark[] => {
+  return Object.entries(value).flatMap(([key, item]): Issue[] => {
     const here = child(pointer, key)
     if (key === '$delete')
       return [
         {
           rule: 'overlay/delete',
           pointer: here,
-          spot: 'key',
+          side: 'key',
           message: '$delete works in an overlay, outside of arrays',
         },
       ]

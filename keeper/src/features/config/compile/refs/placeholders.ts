@@ -1,6 +1,6 @@
 import type { SecretUse } from '../../../../model/records/config.js'
 import { isSecretName } from '../../../../model/records/secret.js'
-import type { Remark } from '../text/finding.js'
+import type { Issue } from '../text/finding.js'
 import { child, isArray, isObject, type Json } from '../text/json.js'
 
 /** `${ref:push/common#/redis/addr}`: a value of another config. */
@@ -62,16 +62,16 @@ export function eachTemplate(value: Json, visit: (text: string, pointer: string)
 }
 
 /** The syntax errors in the placeholders of a string. */
-export function placeholderProblems(text: string, pointer: string): Remark[] {
+export function placeholderProblems(text: string, pointer: string): Issue[] {
   const found = placeholdersIn(text)
-  const remarks = found.flatMap((one): Remark[] => {
+  const issues = found.flatMap((one): Issue[] => {
     const message =
       one.kind === 'ref' ? refProblem(one) : one.kind === 'secret' ? secretProblem(one) : processProblem(one)
     return message ? [{ rule: `${one.kind === 'secret' ? 'secret' : 'ref'}/syntax`, pointer, message }] : []
   })
   if ([...text.matchAll(opened)].length > found.length)
-    remarks.push({ rule: 'ref/syntax', pointer, message: 'a \u0024{ref:…} or \u0024{secret:…} without its }' })
-  return remarks
+    issues.push({ rule: 'ref/syntax', pointer, message: 'a \u0024{ref:…} or \u0024{secret:…} without its }' })
+  return issues
 }
 
 function refProblem({ text, name, pointer }: Ref): string | undefined {
@@ -95,7 +95,7 @@ const processProblem = ({ text, pointer }: ProcessRef): string | undefined =>
  * secret or process placeholder, only a type error is certain. The filled value will be a string, or a number if a
  * port placeholder is the whole value.
  */
-export function isCertain({ rule, message }: Pick<Remark, 'rule' | 'message'>, value: Json | undefined): boolean {
+export function isCertain({ rule, message }: Pick<Issue, 'rule' | 'message'>, value: Json | undefined): boolean {
   const late = typeof value === 'string' ? placeholdersIn(value).find(({ kind }) => kind !== 'ref') : undefined
   if (!late) return true
   const isPort = late.kind === 'process' && late.text === value && late.pointer.startsWith('/ports/')

@@ -8,7 +8,7 @@ import type { RefTarget } from './target.js'
 export interface Resolved {
   readonly value: Json
   /** Pointer of each string that had references → its text as written. */
-  readonly spots: ReadonlyMap<string, string>
+  readonly refTexts: ReadonlyMap<string, string>
   /** Pointers of the strings that could not be resolved, and are unchanged. */
   readonly unknown: ReadonlySet<string>
   readonly faults: readonly { readonly pointer: string; readonly rule: string; readonly message: string }[]
@@ -35,7 +35,7 @@ export class BoundRefs {
   resolve(value: Json, set: readonly number[]): Resolved {
     const walk = new RefWalk((ref) => this.#valueOf(ref, set))
     const resolved = walk.resolve(value, '')
-    return { value: resolved, spots: walk.spots, unknown: walk.unknown, faults: walk.faults }
+    return { value: resolved, refTexts: walk.refTexts, unknown: walk.unknown, faults: walk.faults }
   }
 
   #indexOf(overlay: ConfigOverlay): number {
@@ -59,7 +59,7 @@ export class BoundRefs {
 const keyOf = ({ name, pointer }: Ref): string => `${name}#${pointer}`
 
 class RefWalk {
-  readonly spots = new Map<string, string>()
+  readonly refTexts = new Map<string, string>()
   readonly unknown = new Set<string>()
   readonly faults: { pointer: string; rule: string; message: string }[] = []
   readonly #lookUp: (ref: Ref) => { readonly value: Json | undefined } | null
@@ -83,7 +83,7 @@ class RefWalk {
   #string(text: string, pointer: string): Json {
     const refs = placeholdersIn(text).filter((one): one is Ref => one.kind === 'ref')
     if (refs.length === 0) return text
-    this.spots.set(pointer, text)
+    this.refTexts.set(pointer, text)
     const [only] = refs
     // A reference that is the whole string keeps the type of its value. Inside a longer string it becomes text.
     if (only && only.text === text) {

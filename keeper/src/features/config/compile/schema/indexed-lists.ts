@@ -1,7 +1,7 @@
 import { hasIndexedKeys, splitKey } from '../formats/indexed-keys.js'
 import type { Parsed } from '../formats/json.js'
 import type { Format } from '../formats/parse.js'
-import { isError, type Remark } from '../text/finding.js'
+import { type Issue, isError } from '../text/finding.js'
 import { below, child, copy, isObject, type Json, type JsonObject } from '../text/json.js'
 import { typesOf } from './convert.js'
 import { schemasBelow, walkSchema } from './walk.js'
@@ -18,16 +18,16 @@ type Report = (item: Item, severity: 'error' | 'warning', message: string) => vo
 /** Makes the list `hosts` of the keys `hosts[0]` and `hosts[1]`, where the schema asks for a list. */
 export function withIndexedLists(parsed: Parsed, format: Format, root: Json | undefined): Parsed {
   if (root === undefined || parsed.value === undefined || !hasIndexedKeys(format)) return parsed
-  const remarks: Remark[] = [...parsed.remarks]
+  const issues: Issue[] = [...parsed.issues]
   const value = walkSchema(root, root, copy(parsed.value), (schemas, part, path) => {
     const report: Report = ({ key }, severity, message) => {
       const { name = key, indices = [] } = splitKey(key) ?? {}
       const pointer = [...path, name, ...indices].reduce<string>(child, '')
-      remarks.push({ severity, rule: 'text/list', pointer, spot: 'key', message: `${key} ${message}` })
+      issues.push({ severity, rule: 'text/list', pointer, side: 'key', message: `${key} ${message}` })
     }
     return isObject(part) ? withLists(root, schemas, part, report) : part
   })
-  return remarks.some(isError) ? { remarks } : { value, remarks }
+  return issues.some(isError) ? { issues } : { value, issues }
 }
 
 function withLists(root: Json, schemas: readonly JsonObject[], object: JsonObject, report: Report): Json {

@@ -1,5 +1,5 @@
 import { limits } from '../../../../base/limits.js'
-import type { Remark } from '../text/finding.js'
+import type { Issue } from '../text/finding.js'
 import { child, isArray, isObject, type Json } from '../text/json.js'
 import { walkSchema } from './walk.js'
 
@@ -9,8 +9,8 @@ const folded = (key: string): string => key.trim().toLowerCase()
  * Warns of keys that the schema spells in another letter case. The schema does not validate the value of such a key,
  * and the correctly spelled key gets its default. `at` is the pointer of `value` in its file.
  */
-export function letterCaseRemarks(schema: Json, value: Json, at: string): Remark[] {
-  const found = new Map<string, Remark>()
+export function letterCaseIssues(schema: Json, value: Json, at: string): Issue[] {
+  const found = new Map<string, Issue>()
   walkSchema(schema, schema, firstItems(value), (schemas, part, path) => {
     if (!isObject(part)) return part
     const names = new Set(schemas.flatMap(({ properties }) => (isObject(properties) ? Object.keys(properties) : [])))
@@ -21,7 +21,7 @@ export function letterCaseRemarks(schema: Json, value: Json, at: string): Remark
       if (name === undefined || names.has(key) || found.has(key)) continue
       const message = `the schema spells ${JSON.stringify(key)} as ${JSON.stringify(name)}: letter case and spaces count`
       const pointer = [...path, key].reduce<string>(child, at)
-      found.set(key, { severity: 'warning', rule: 'schema/letter-case', pointer, spot: 'key', message })
+      found.set(key, { severity: 'warning', rule: 'schema/letter-case', pointer, side: 'key', message })
     }
     return part
   })

@@ -1,11 +1,11 @@
 import type { ErrorObject } from 'ajv'
 import { limits } from '../../../../base/limits.js'
-import type { Remark } from '../text/finding.js'
+import type { Issue } from '../text/finding.js'
 import { child, isArray, isObject, type Json, shown } from '../text/json.js'
 import { units } from '../text/units.js'
 
 /** An error that a schema finds in a value. */
-export interface SchemaFault extends Remark {
+export interface SchemaFault extends Issue {
   readonly pointer: string
   /** JSON pointer into the schema. */
   readonly schemaPointer: string
@@ -14,7 +14,7 @@ export interface SchemaFault extends Remark {
 }
 
 type Params = Readonly<Record<string, Json>>
-type Message = Pick<Remark, 'message' | 'spot'> & { readonly pointer?: string; readonly anchor?: string }
+type Message = Pick<Issue, 'message' | 'side'> & { readonly pointer?: string; readonly anchor?: string }
 type MessageWriter = (params: Params, error: ErrorObject, pointer: string) => Message
 
 const got = (error: ErrorObject) => `, got ${shown(error.data as Json)}`
@@ -30,7 +30,7 @@ const unknownKey =
   (key: string): MessageWriter =>
   (params, _, pointer) => ({
     pointer: child(pointer, String(params[key])),
-    spot: 'key',
+    side: 'key',
     message: `unknown property ${JSON.stringify(params[key])}`,
   })
 const missing: MessageWriter = ({ missingProperty, property }, _, pointer) => ({
@@ -51,7 +51,7 @@ const messages: Readonly<Record<string, MessageWriter>> = {
   unevaluatedProperties: unknownKey('unevaluatedProperty'),
   propertyNames: ({ propertyName }, _, pointer) => ({
     pointer: child(pointer, String(propertyName)),
-    spot: 'key',
+    side: 'key',
     message: `the key ${JSON.stringify(propertyName)} is not allowed here`,
   }),
   enum: plain(({ allowedValues }) => `one of ${(allowedValues as readonly Json[]).map(shown).join(', ')}`),

@@ -1,7 +1,7 @@
 import type { Ajv, Options, ValidateFunction } from 'ajv'
 import { parseJson } from '../formats/json.js'
 import { Generations } from '../text/cache.js'
-import type { Remark } from '../text/finding.js'
+import type { Issue } from '../text/finding.js'
 import { child, copy, isObject, type Json, type JsonObject } from '../text/json.js'
 import { ajvDraft07, ajvDraft2020, ajvFormats } from '../text/libraries.js'
 import { units } from '../text/units.js'
@@ -18,7 +18,7 @@ export interface ConfigSchema {
 
 export interface SchemaResult {
   readonly schema?: ConfigSchema
-  readonly remarks: readonly Remark[]
+  readonly issues: readonly Issue[]
 }
 
 const draft07 = /^https?:\/\/json-schema\.org\/draft-07\/schema#?$/
@@ -52,27 +52,27 @@ export class SchemaCompiler {
     const dialect = source.$schema ?? 'https://json-schema.org/draft/2020-12/schema'
     const draft = typeof dialect !== 'string' ? undefined : draftOf(dialect)
     if (!draft) return invalidSchema('/$schema', 'expected JSON Schema draft-07 or 2020-12')
-    const remarks = checkStrings(source)
-    return remarks.length > 0 ? { remarks } : this.#compile(source, draft)
+    const issues = checkStrings(source)
+    return issues.length > 0 ? { issues } : this.#compile(source, draft)
   }
 
   #compile(source: JsonObject, draft: '07' | '2020'): SchemaResult {
     const instance = this.#instance(draft)
     // Drop `$id`. A schema may refer only to its own file, and the id could collide with another file's.
     const { $id: _, $schema: __, ...schema } = copy(source) as Record<string, Json>
-    if (!instance.ajv.validateSchema(schema)) return { remarks: distinct(faultsOf(instance.ajv.errors ?? [])) }
+    if (!instance.ajv.validateSchema(schema)) return { issues: distinct(faultsOf(instance.ajv.errors ?? [])) }
     instance.warnings = []
     try {
       const hasUnits = usesUnits(schema)
       const prepared = (hasUnits ? withUnitDefaults(schema) : schema) as JsonObject
       const unknown = allowUnknownFormats(instance.ajv, prepared)
       const validate = instance.ajv.compile(prepared)
-      const remarks = instance.warnings.map(
-        (message): Remark => ({ severity: 'warning', rule: 'schema/strict', message }),
+      const issues = instance.warnings.map(
+        (message): Issue => ({ severity: 'warning', rule: 'schema/strict', message }),
       )
       return {
         schema: configSchema(source, hasUnits ? prepared : undefined, validate),
-        remarks: [...unknown, ...remarks],
+        issues: [...unknown, ...issues],
       }
     } catch (thrown) {
       return invalidSchema(
@@ -130,9 +130,9 @@ function decimalOf(value: number): { digits: bigint; exponent: number } {
 const anyText = (): boolean => true
 
 /** Makes Ajv accept the unknown `format` values of a schema, as JSON Schema allows. Returns a warning for each. */
-function allowUnknownFormats(ajv: Ajv, schema: Json, pointer = ''): Remark[] {
+function allowUnknownFormats(ajv: Ajv, schema: Json, pointer = ''): Issue[] {
   if (typeof schema !== 'object' || schema === null) return []
-  return Object.entries(schema).flatMap(([key, value]): Remark[] => {
+  return Object.entries(schema).flatMap(([key, value]): Issue[] => {
     // Skip data such as a `default`, unless the key is only the user's name for a property or definition.
     if (dataKeywords.test(key) && !namingKeywords.test(pointer)) return []
     if (key !== 'format' || typeof value !== 'string') return allowUnknownFormats(ajv, value, child(pointer, key))
@@ -157,7 +157,7 @@ const draftOf = (dialect: string) =>
 const endlessRecursionMessage = 'the schema refers to itself without end'
 
 const invalidSchema = (pointer: string, message: string): SchemaResult => ({
-  remarks: [{ rule: 'schema/invalid', pointer, message }],
+  issues: [{ rule: 'schema/invalid', pointer, message }],
 })
 
 function configSchema(source: Json, unitSchema: Json | undefined, validate: ValidateFunction): ConfigSchema {
@@ -188,23 +188,23 @@ function configSchema(source: Json, unitSchema: Json | undefined, validate: Vali
 }
 
 /** Errors for which Ajv gives no place: references to other files, and invalid patterns. */
-function checkStrings(schema: Json, pointer = '', remarks: Remark[] = []): Remark[] {
-  if (typeof schema !== 'object' || schema === null) return remarks
+function checkStrings(schema: Json, pointer = '', issues: Issue[] = []): Issue[] {
+  if (typeof schema !== 'object' || schema === null) return issues
   for (const [key, value] of Object.entries(schema)) {
     const here = child(pointer, key)
     if (typeof value === 'string') {
       const message = stringProblem(key, value, pointer === '')
-      if (message) remarks.push({ rule: key === 'pattern' ? 'schema/pattern' : 'schema/ref', pointer: here, message })
+      if (message) issues.push({ rule: key === 'pattern' ? 'schema/pattern' : 'schema/ref', pointer: here, message })
     } else if (dataKeywords.test(key)) continue
     else if (namingKeywords.test(key) && isObject(value))
       for (const [name, part] of Object.entries(value)) {
         const message = key === 'patternProperties' ? patternProblem(name) : undefined
-        if (message) remarks.push({ rule: 'schema/pattern', pointer: child(here, name), spot: 'key', message })
-        checkStrings(part, child(here, name), remarks)
+        if (message) issues.push({ rule: 'schema/pattern', pointer: child(here, name), side: 'key', message })
+        checkStrings(part, child(here, name), issues)
       }
-    else checkStrings(value, here, remarks)
+    else checkStrings(value, here, issues)
   }
-  return remarks
+  return issues
 }
 
 function stringProblem(key: string, value: string, isRoot: boolean): string | undefined {
@@ -223,7 +223,7 @@ function patternProblem(pattern: string): string | undefined {
   }
 }
 
-function distinct(faults: readonly SchemaFault[]): Remark[] {
+function distinct(faults: readonly SchemaFault[]): Issue[] {
   // The first error at a pointer is the cause. The others come from branches of the meta-schema.
   const seen = new Map(faults.toReversed().map((fault) => [fault.pointer, fault]))
   return [...seen.values()].map(({ schemaPointer: _, isContainer: __, ...fault }) => ({

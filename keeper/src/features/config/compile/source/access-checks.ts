@@ -1,17 +1,17 @@
-import { doubtsOf, isLine } from '../../../../model/access-doubts.js'
+import { accessWarningsOf, isLine } from '../../../../model/access-warnings.js'
 import { AT_PORT, isPortPrincipal, networkBits, withoutHash } from '../../../../model/port-principals.js'
 import { type AccessLine, kindOf } from '../../../../model/records/access.js'
 import { eachTemplate, placeholdersIn } from '../refs/placeholders.js'
-import type { Remark } from '../text/finding.js'
+import type { Issue } from '../text/finding.js'
 import { isArray, isObject, type Json } from '../text/json.js'
 
 /** Checks the rules of the access file that its schema cannot express. */
-export function accessProblems(lines: Json): Remark[] {
-  const remarks: Remark[] = []
+export function accessProblems(lines: Json): Issue[] {
+  const issues: Issue[] = []
   // With a reference, a publisher of the other config could grant permissions.
   eachTemplate(lines, (text, pointer) => {
     if ([...placeholdersIn(text)].length > 0)
-      remarks.push({
+      issues.push({
         rule: 'access/placeholder',
         pointer,
         message: 'the access file takes no ${ref:…} and no ${secret:…}',
@@ -20,16 +20,16 @@ export function accessProblems(lines: Json): Remark[] {
   const mayAll = (line: Json): boolean =>
     isObject(line) && isArray(line.may) && line.may.includes('all') && line.on === undefined
   if (isArray(lines) && !lines.some(mayAll))
-    remarks.push({
+    issues.push({
       rule: 'access/locked',
       message: 'nobody could change this file afterwards: add a line with `may: [all]` and without `on`',
     })
   for (const [index, line] of (isArray(lines) ? lines : []).entries())
     for (const [at, message] of isLine(line) && isPortPrincipal(line.who) ? portProblems(line) : [])
-      remarks.push({ rule: 'access/zookeeper', pointer: `/${index}${at}`, message })
-  for (const { line, at, message } of isArray(lines) ? doubtsOf(lines) : [])
-    remarks.push({ severity: 'warning', rule: 'access/no-effect', pointer: `/${line}${at}`, message })
-  return remarks
+      issues.push({ rule: 'access/zookeeper', pointer: `/${index}${at}`, message })
+  for (const { line, at, message } of isArray(lines) ? accessWarningsOf(lines) : [])
+    issues.push({ severity: 'warning', rule: 'access/no-effect', pointer: `/${line}${at}`, message })
+  return issues
 }
 
 /** The errors of a line for ZooKeeper's clients, each with its JSON pointer. */

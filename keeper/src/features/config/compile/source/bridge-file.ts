@@ -22,7 +22,7 @@ import { isValidPath } from '../../../zookeeper/types.js'
 import type { ConfigResults } from '../config/result.js'
 import { locate } from '../formats/locate.js'
 import { eachTemplate, placeholdersIn } from '../refs/placeholders.js'
-import { inFile, type Remark } from '../text/finding.js'
+import { type Issue, inFile } from '../text/finding.js'
 import { isArray, isObject, type Json } from '../text/json.js'
 import { decodeSource } from '../text/text.js'
 import type { Diagnostic } from '../types.js'
@@ -80,23 +80,23 @@ export function isForeignToBridge(source: string, value: Json | undefined): bool
 }
 
 /** Checks the rules that the schema cannot express. */
-export function bridgeProblems(value: Json): Remark[] {
+export function bridgeProblems(value: Json): Issue[] {
   if (!isArray(value) || value.length > limits.bridgeLinesMax) return []
-  const remarks: Remark[] = []
+  const issues: Issue[] = []
   // With a reference, a publisher of the other config could choose the paths.
   eachTemplate(value, (template, pointer) => {
     if (placeholdersIn(template).length > 0)
-      remarks.push({ rule: 'bridge/placeholder', pointer, message: 'this file takes no ${ref:…} and no ${secret:…}' })
+      issues.push({ rule: 'bridge/placeholder', pointer, message: 'this file takes no ${ref:…} and no ${secret:…}' })
   })
   const validLines = new Map<number, BridgeLine>()
   for (const [index, written] of value.entries()) {
     if (!isObject(written) || !isWellTyped(written)) continue
     const line = written as unknown as BridgeLine
     const [at, message] = shapeFault(line) ?? nameFault(line) ?? pathFault(line) ?? collision(line, validLines) ?? []
-    if (message) remarks.push({ rule: 'bridge/line', pointer: `/${index}${at}`, message })
+    if (message) issues.push({ rule: 'bridge/line', pointer: `/${index}${at}`, message })
     else validLines.set(index, line)
   }
-  return remarks
+  return issues
 }
 
 /** Does the line have only known keys, of the right types? The schema reports a line that does not. */
@@ -166,12 +166,12 @@ function whyColliding(one: BridgeLine, other: BridgeLine): string | undefined {
 export function bridgedSecrets(results: ConfigResults): Diagnostic[] {
   const { config, blobs } = results.get(BRIDGE_CONFIG)?.result ?? {}
   if (!config || !blobs) return []
-  const remarks = decodeLines(config, (hash) => blobs.get(hash)).flatMap((line, index): Remark[] => {
+  const issues = decodeLines(config, (hash) => blobs.get(hash)).flatMap((line, index): Issue[] => {
     const bridged = isConfigLine(line) && results.get(configOfLine(line).name)?.result?.config
     const message = bridged && secretFault(bridged)
     return message ? [{ rule: 'bridge/secret', pointer: `/${index}/config`, message }] : []
   })
-  return locate(inFile(bridgePath, remarks), () => {
+  return locate(inFile(bridgePath, issues), () => {
     const decoded = decodeSource(blobs.get(config.files[0]?.hash ?? '') ?? new Uint8Array())
     return 'text' in decoded ? { text: decoded.text, format: 'yaml' } : undefined
   })

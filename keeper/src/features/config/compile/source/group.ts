@@ -46,7 +46,7 @@ export function groupFiles(
   for (const file of files) {
     const naming = namingOf(file.path)
     if (naming.kind === 'settings' || naming.kind === 'other') continue
-    if (naming.kind === 'refused') findings.push(...inFile(shownPath(file.path), [naming.remark]))
+    if (naming.kind === 'refused') findings.push(...inFile(shownPath(file.path), [naming.issue]))
     else if (naming.kind === 'ignored') findings.push(ignoredNote(shownPath(file.path), naming.why))
     else {
       const group = groups.get(naming.name) ?? emptyGroup(naming.name)
@@ -136,11 +136,11 @@ function newPrefixes(name: string, seen: Set<string>): string[] {
 export function groupProblems(group: ConfigGroup): Finding[] {
   const findings: Finding[] = []
   if (group.bases.length === 0) {
-    const lone = (rule: string, what: string) => (one: GroupFile) =>
+    const orphanError = (rule: string, what: string) => (one: GroupFile) =>
       inFile(one.file.path, [{ rule, message: `${what} without its config: ${group.name}.yaml is missing` }])
-    findings.push(...group.overlays.flatMap(lone('overlay/no-base', 'overlay')))
-    findings.push(...group.overlayLists.flatMap(lone('overlay/no-base', 'list of overlays')))
-    findings.push(...group.schemas.flatMap(lone('schema/no-base', 'schema')))
+    findings.push(...group.overlays.flatMap(orphanError('overlay/no-base', 'overlay')))
+    findings.push(...group.overlayLists.flatMap(orphanError('overlay/no-base', 'list of overlays')))
+    findings.push(...group.schemas.flatMap(orphanError('schema/no-base', 'schema')))
   }
   findings.push(...twice(group.bases, `config ${group.name}`))
   findings.push(...twice(group.overlayLists, `overlays of ${group.name}`))

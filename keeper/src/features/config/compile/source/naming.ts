@@ -2,7 +2,7 @@ import { limits } from '../../../../base/limits.js'
 import { BRIDGE_CONFIG } from '../../../../model/bridge.js'
 import { ACCESS_CONFIG } from '../../../../model/records/access.js'
 import { type Format, formatOf, formats } from '../formats/parse.js'
-import type { Remark } from '../text/finding.js'
+import type { Issue } from '../text/finding.js'
 
 /** The role of a file, derived from its path. `name` is the config name: the path without extension and label. */
 export type Naming =
@@ -20,7 +20,7 @@ export type Naming =
   /** A file in `_keeper/tests/`, which the compiler does not read. */
   | { readonly kind: 'other' }
   | { readonly kind: 'ignored'; readonly why: string }
-  | { readonly kind: 'refused'; readonly remark: Remark }
+  | { readonly kind: 'refused'; readonly issue: Issue }
 
 /** Vim creates a file named `4913` to test whether a folder is writable. */
 const editorTempFiles = /~$|\.sw[a-z]$|^#.*#$|\.(?:bak|orig|rej|tmp|old|dpkg-\w+|rpm\w+)$|^4913$/i
@@ -148,4 +148,4 @@ export function badPath(path: string, segments: readonly string[] = path.split('
   return segments.some((segment) => segment === '' || segment === '..') ? 'a path with empty or ".." parts' : undefined
 }
 
-const refused = (rule: string, message: string): Naming => ({ kind: 'refused', remark: { rule, message } })
+const refused = (rule: string, message: string): Naming => ({ kind: 'refused', issue: { rule, message } })

@@ -199,8 +199,8 @@ class TreeWalk {
       if (target === this.root || target.startsWith(this.root + sep)) return target
       this.#problem(path, 'read/symlink', 'a symlink that leads out of the directory')
     } catch (thrown) {
-      const circle = codeOf(thrown) === 'ELOOP'
-      this.#problem(path, 'read/symlink', circle ? 'a symlink that leads in a circle' : 'a symlink that leads nowhere')
+      const isLoop = codeOf(thrown) === 'ELOOP'
+      this.#problem(path, 'read/symlink', isLoop ? 'a symlink that leads in a circle' : 'a symlink that leads nowhere')
     }
     return ''
   }

@@ -2,7 +2,7 @@
 
 import { type OnLiteral, type Parsed, parseJson } from '../formats/json.js'
 import { type Format, isTextFormat, parseConfig } from '../formats/parse.js'
-import type { Remark } from '../text/finding.js'
+import type { Issue } from '../text/finding.js'
 import { child, isArray, isObject, type Json, numberProblem } from '../text/json.js'
 import { rolesFolder } from './role-files.js'
 
@@ -23,7 +23,7 @@ class RoleParser {
   readonly #format: Format
   readonly #literals: Parameters<OnLiteral>[] = []
   readonly #indices = new Map<string, number>()
-  readonly #problems: Remark[] = []
+  readonly #problems: Issue[] = []
 
   constructor(format: Format) {
     this.#format = format
@@ -34,11 +34,11 @@ class RoleParser {
     if (parsed.value === undefined) return parsed
     const value = this.#restore(parsed.value, '')
     // No warning about a number is needed where the text is kept. `<<` merge steps are not part of the final pointer.
-    const remarks = parsed.remarks.filter(
+    const issues = parsed.issues.filter(
       ({ rule, pointer = '' }) =>
         rule !== 'yaml/number-like' || !textPointer.test(pointer.replace(/\/<<(?:\/\d+)?/g, '')),
     )
-    return this.#problems.length > 0 ? { remarks: this.#problems } : { value, remarks }
+    return this.#problems.length > 0 ? { issues: this.#problems } : { value, issues }
   }
 
   readonly #indexOf: OnLiteral = (literal, value) => {

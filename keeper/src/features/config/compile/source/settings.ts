@@ -5,7 +5,7 @@ import { parseConfig } from '../formats/parse.js'
 import { audienceOf } from '../overlays/audience.js'
 import { checkLabel } from '../overlays/overlay-list.js'
 import { defaultOverlayOrder } from '../overlays/overlays.js'
-import { inFile, type Remark } from '../text/finding.js'
+import { type Issue, inFile } from '../text/finding.js'
 import { at, child, isArray, isObject, type Json, shown } from '../text/json.js'
 import { decodeSource } from '../text/text.js'
 import type { Diagnostic, SourceFile } from '../types.js'
@@ -39,18 +39,16 @@ export const defaultSettings: Settings = {
 /** Reads `_keeper/settings.yaml`. If it has errors, returns the default settings. */
 export function readSettings(file: SourceFile): { settings: Settings; diagnostics: Diagnostic[] } {
   const decoded = decodeSource(file.bytes)
-  const parsed = 'text' in decoded ? parseConfig('yaml', decoded.text) : { remarks: [decoded.remark] }
-  const place = (remarks: readonly Remark[]): Diagnostic[] =>
-    locate(inFile(settingsPath, remarks), () =>
-      'text' in decoded ? { text: decoded.text, format: 'yaml' } : undefined,
-    )
-  if (parsed.value === undefined) return { settings: defaultSettings, diagnostics: place(parsed.remarks) }
-  const remarks = check(parsed.value)
-  if (remarks.length > 0) return { settings: defaultSettings, diagnostics: place(remarks) }
+  const parsed = 'text' in decoded ? parseConfig('yaml', decoded.text) : { issues: [decoded.issue] }
+  const place = (issues: readonly Issue[]): Diagnostic[] =>
+    locate(inFile(settingsPath, issues), () => ('text' in decoded ? { text: decoded.text, format: 'yaml' } : undefined))
+  if (parsed.value === undefined) return { settings: defaultSettings, diagnostics: place(parsed.issues) }
+  const issues = check(parsed.value)
+  if (issues.length > 0) return { settings: defaultSettings, diagnostics: place(issues) }
   return { settings: settingsOf(parsed.value, place), diagnostics: [] }
 }
 
-type Check = (value: Json, pointer: string) => Remark[]
+type Check = (value: Json, pointer: string) => Issue[]
 
 const checks: Readonly<Record<string, Check>> = {
   overlayOrder: (value, pointer) => checkNames(value, pointer, /^[\w.-]+$/, 'label'),
@@ -65,16 +63,16 @@ const checks: Readonly<Record<string, Check>> = {
 /** A config's name, or `folder/*` for all below a folder. */
 const patternPattern = /^[^\s*/]+(?:\/[^\s*/]+)*(?:\/\*)?$/
 
-function check(value: Json): Remark[] {
+function check(value: Json): Issue[] {
   if (!isObject(value)) return [settingsError('', `expected ${Object.keys(checks).join(', ')}, got ${shown(value)}`)]
-  return Object.entries(value).flatMap(([key, part]): Remark[] => {
+  return Object.entries(value).flatMap(([key, part]): Issue[] => {
     const pointer = child('', key)
     if (Object.hasOwn(checks, key)) return checks[key]?.(part, pointer) ?? []
-    return [{ ...settingsError(pointer, `unknown setting; there are ${Object.keys(checks).join(', ')}`), spot: 'key' }]
+    return [{ ...settingsError(pointer, `unknown setting; there are ${Object.keys(checks).join(', ')}`), side: 'key' }]
   })
 }
 
-function checkNames(value: Json, pointer: string, pattern: RegExp, what: string): Remark[] {
+function checkNames(value: Json, pointer: string, pattern: RegExp, what: string): Issue[] {
   if (!isArray(value)) return [settingsError(pointer, `expected a list, got ${shown(value)}`)]
   return value.flatMap((name, index) => {
     const here = child(pointer, index)
@@ -84,13 +82,13 @@ function checkNames(value: Json, pointer: string, pattern: RegExp, what: string)
   })
 }
 
-function checkAudience(name: string, audience: Json, pointer: string): Remark[] {
+function checkAudience(name: string, audience: Json, pointer: string): Issue[] {
   if (!patternPattern.test(name))
     return [
-      { ...settingsError(pointer, `expected a config's name, or FOLDER/* for all below: ${shown(name)}`), spot: 'key' },
+      { ...settingsError(pointer, `expected a config's name, or FOLDER/* for all below: ${shown(name)}`), side: 'key' },
     ]
   if (audience !== 'nobody' && fits(name, ACCESS_CONFIG))
-    return [{ ...settingsError(pointer, `no process may get ${ACCESS_CONFIG}`), spot: 'key' }]
+    return [{ ...settingsError(pointer, `no process may get ${ACCESS_CONFIG}`), side: 'key' }]
   if (audience === 'nobody' || audience === 'everyone') return []
   if (!isObject(audience) || Object.keys(audience).length === 0)
     return [
@@ -102,9 +100,9 @@ function checkAudience(name: string, audience: Json, pointer: string): Remark[] 
   return Object.entries(audience).flatMap(([label, value]) => checkLabel(label, value, child(pointer, label)))
 }
 
-const settingsError = (pointer: string, message: string): Remark => ({ rule: 'settings/invalid', pointer, message })
+const settingsError = (pointer: string, message: string): Issue => ({ rule: 'settings/invalid', pointer, message })
 
-function settingsOf(value: Json, place: (remarks: readonly Remark[]) => Diagnostic[]): Settings {
+function settingsOf(value: Json, place: (issues: readonly Issue[]) => Diagnostic[]): Settings {
   const list = (key: string) => (at(value, child('', key)) ?? []) as readonly string[]
   const declared = new DeclaredAudiences((at(value, '/audiences') ?? {}) as Record<string, Json>)
   const order = list('overlayOrder')
@@ -129,25 +127,25 @@ function memoizeLast<T>(answer: (names: readonly string[]) => T): (names: readon
   }
 }
 
-function overlaps(declared: DeclaredAudiences, names: readonly string[]): Remark[] {
+function overlaps(declared: DeclaredAudiences, names: readonly string[]): Issue[] {
   if (declared.all.length < 2) return []
-  const found = new Map<string, Remark>()
+  const found = new Map<string, Issue>()
   for (const name of names) {
     const [first, second] = declared.allOf(name)
     if (!first || !second) continue
     const pointer = child('/audiences', second.pattern)
     const message = `${first.pattern} and ${second.pattern} both say who gets ${name}: name the config itself`
-    found.set(pointer, { rule: 'settings/overlap', pointer, spot: 'key', message })
+    found.set(pointer, { rule: 'settings/overlap', pointer, side: 'key', message })
   }
   return [...found.values()]
 }
 
 /** Warns of patterns that match no config: they are misspelled, or belong to another source. */
-function unusedPatterns(value: Json, { all }: DeclaredAudiences, names: readonly string[]): Remark[] {
+function unusedPatterns(value: Json, { all }: DeclaredAudiences, names: readonly string[]): Issue[] {
   const flat = (at(value, '/flatProperties') ?? []) as readonly string[]
   const patterns = [
-    ...all.map(({ pattern }) => ({ pattern, pointer: child('/audiences', pattern), spot: 'key' as const })),
-    ...flat.map((pattern, index) => ({ pattern, pointer: child('/flatProperties', index), spot: 'value' as const })),
+    ...all.map(({ pattern }) => ({ pattern, pointer: child('/audiences', pattern), side: 'key' as const })),
+    ...flat.map((pattern, index) => ({ pattern, pointer: child('/flatProperties', index), side: 'value' as const })),
   ]
   if (patterns.length === 0) return []
   const known = new Set(names)
@@ -155,9 +153,9 @@ function unusedPatterns(value: Json, { all }: DeclaredAudiences, names: readonly
     pattern.endsWith('/*') ? names.some((name) => fits(pattern, name)) : known.has(pattern)
   return patterns
     .filter(({ pattern }) => !isUsed(pattern))
-    .map(({ pattern, pointer, spot }) => {
+    .map(({ pattern, pointer, side }) => {
       const none = pattern.endsWith('/*') ? `no config below ${pattern.slice(0, -2)}` : `no config ${pattern}`
       const message = `${none} in this directory, and settings reach no other source`
-      return { severity: 'warning', rule: 'settings/unused', pointer, spot, message }
+      return { severity: 'warning', rule: 'settings/unused', pointer, side, message }
     })
 }

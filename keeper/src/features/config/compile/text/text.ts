@@ -1,9 +1,9 @@
 import { isUtf8 } from 'node:buffer'
 import { limits } from '../../../../base/limits.js'
-import type { Remark } from './finding.js'
+import type { Issue } from './finding.js'
 
 /** A file's text (a byte order mark stripped), or why it has none. */
-export type Decoded = { readonly text: string } | { readonly remark: Remark }
+export type Decoded = { readonly text: string } | { readonly issue: Issue }
 
 export const fileTooLarge = (bytes: number | bigint): string =>
   `file of ${bytes} bytes; at most ${limits.fileBytesMax} are allowed: split it into several configs`
@@ -23,24 +23,24 @@ const signatures: readonly (readonly [RegExp, string])[] = [
  */
 export function decodeSource(bytes: Uint8Array): Decoded {
   if (bytes.length > limits.fileBytesMax)
-    return { remark: { rule: 'limit/file-size', message: fileTooLarge(bytes.length) } }
+    return { issue: { rule: 'limit/file-size', message: fileTooLarge(bytes.length) } }
   const head = Buffer.from(bytes.subarray(0, 4)).toString('hex')
   const message = signatures.find(([pattern]) => pattern.test(head))?.[1]
-  if (message) return { remark: { rule: 'text/utf8', message } }
+  if (message) return { issue: { rule: 'text/utf8', message } }
   // UTF-16 shows in its byte order mark, or in the zero byte of a first character from ASCII.
   const encoding = /^(?:fffe|..00)/.test(head) ? 'utf-16le' : /^(?:feff|00)/.test(head) ? 'utf-16be' : 'utf-8'
   let text: string
   try {
     text = new TextDecoder(encoding, { fatal: true }).decode(bytes)
   } catch {
-    return { remark: invalidUtf8(bytes) }
+    return { issue: invalidUtf8(bytes) }
   }
   // A single zero byte inside a line may be part of a value. Zero bytes close together or at the start of a line mean
   // UTF-16 or a damaged file.
   const zero = text.search(/\0[\s\S]?\0|^\0/m)
   if (zero < 0) return { text: tidied(text) }
   const mixed = 'a zero byte: the file is damaged, or a part of it is UTF-16; save it as UTF-8'
-  return { remark: { rule: 'text/utf8', ...new LineIndex(text).position(zero), message: mixed } }
+  return { issue: { rule: 'text/utf8', ...new LineIndex(text).position(zero), message: mixed } }
 }
 
 /** The text of a file that compiled. */
@@ -61,7 +61,7 @@ function tidied(raw: string): string {
 /** Turns each carriage return that ends a line alone into a line feed. Offsets stay the same. */
 export const withLineFeeds = (text: string): string => text.replace(/\r(?!\n)/g, '\n')
 
-function invalidUtf8(bytes: Uint8Array): Remark {
+function invalidUtf8(bytes: Uint8Array): Issue {
   const buffer = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length)
   let start = 0
   for (let line = 1; ; line++) {

@@ -31,7 +31,7 @@ const compiler = new IncrementalCompiler(
 let savedSteps = Atomics.load(progressCounters, 1)
 
 /** Writes the cache file, but only after many files were compiled, because each write serializes every config. */
-function saveIfWorth(): void {
+function saveIfManyCompiled(): void {
   const steps = Atomics.load(progressCounters, 1)
   if (
     cacheFile === undefined ||
@@ -50,7 +50,7 @@ function compile(request: CompileRequest): CompileResponse {
     files: [...files.values()],
     problems: request.problems,
   })
-  saveIfWorth()
+  saveIfManyCompiled()
   if (!ok) return { ok, diagnostics }
   const before = sent
   sent = new Map(configs.map((one) => [one.config.name, one]))

@@ -1,4 +1,4 @@
-/** Trials are dry runs: the keepers ask whether this host can run a program before they place or restart it. */
+/** A preflight is a dry run: the keepers ask whether this host can run a program before they place or restart it. */
 
 import { isDeepStrictEqual } from 'node:util'
 import { allowedFor, allowedUser } from './allow-list.js'
@@ -7,61 +7,63 @@ import type { Host } from './host.js'
 import { limits } from './limits.js'
 import { sleep } from './machine.js'
 import { rangeOf } from './port-range.js'
-import type { Trial, TrialResult, WantedArtefact } from './protocol.js'
+import type { Preflight, PreflightResult, WantedArtefact } from './protocol.js'
 import { wantedBy } from './wanted.js'
 
-/** Returns the `cluster/role` of a trial. Its id begins with `host/cluster/role/`. */
-const roleOf = ({ id }: Trial): string => id.split('/').slice(1, 3).join('/')
+/** Returns the `cluster/role` of a preflight. Its id begins with `host/cluster/role/`. */
+const roleOf = ({ id }: Preflight): string => id.split('/').slice(1, 3).join('/')
 
-export class Trials {
-  /** The newest result of each trial that is still requested. A change replaces the list. */
-  results: readonly TrialResult[] = []
+export class Preflights {
+  /** The newest result of each preflight that is still requested. A change replaces the list. */
+  results: readonly PreflightResult[] = []
   readonly #host: Host
-  #requested = new Map<string, Trial>()
+  #requested = new Map<string, Preflight>()
 
   constructor(host: Host) {
     this.#host = host
   }
 
   get artefacts(): WantedArtefact[] {
-    return [...this.#requested.values()].flatMap((trial) => wantedBy(trial.program, roleOf(trial)) ?? [])
+    return [...this.#requested.values()].flatMap((preflight) => wantedBy(preflight.program, roleOf(preflight)) ?? [])
   }
 
-  follow(trials: readonly Trial[]): void {
+  follow(preflights: readonly Preflight[]): void {
     const before = this.#requested
-    this.#requested = new Map(trials.map((trial) => [trial.id, before.get(trial.id) ?? trial]))
+    this.#requested = new Map(preflights.map((preflight) => [preflight.id, before.get(preflight.id) ?? preflight]))
     if (this.results.some(({ id }) => !this.#requested.has(id)))
       this.results = this.results.filter(({ id }) => this.#requested.has(id))
-    for (const trial of trials) if (!before.has(trial.id)) void this.#repeat(trial)
+    for (const preflight of preflights) if (!before.has(preflight.id)) void this.#repeat(preflight)
   }
 
-  /** Repeats a trial, because its result can change: an operator copies the artefact, or a program takes a port. */
-  async #repeat(trial: Trial): Promise<void> {
+  /** Repeats a preflight, because its result can change: an operator copies the artefact, or a program takes a port. */
+  async #repeat(preflight: Preflight): Promise<void> {
     const { machine, report } = this.#host
-    // Compared by identity, so this loop ends even if the trial was withdrawn and then requested again.
-    const isRequested = (): boolean => this.#requested.get(trial.id) === trial
-    const pauseMsMax = trial.program.artefact?.from.startsWith('https://') ? limits.backoffMsMax : limits.trialMsMax
+    // Compared by identity, so this loop ends even if the preflight was withdrawn and then requested again.
+    const isRequested = (): boolean => this.#requested.get(preflight.id) === preflight
+    const pauseMsMax = preflight.program.artefact?.from.startsWith('https://')
+      ? limits.backoffMsMax
+      : limits.preflightMsMax
     for (let pauseMs: number = limits.backoffFirstMs; isRequested(); pauseMs = Math.min(pauseMsMax, 2 * pauseMs)) {
       const beganMs = machine.monotonicMs()
-      const result = { id: trial.id, ...(await tryProgram(this.#host, trial)) }
+      const result = { id: preflight.id, ...(await tryProgram(this.#host, preflight)) }
       if (isRequested() && !this.results.some((one) => isDeepStrictEqual(one, result))) {
-        this.results = [...this.results.filter(({ id }) => id !== trial.id), result]
+        this.results = [...this.results.filter(({ id }) => id !== preflight.id), result]
         void report()
       }
-      // The pause grows with the trial's duration, so that a large artefact with a wrong checksum cannot hog the disk.
+      // The pause grows with the check's duration, so that a large artefact with a wrong checksum cannot hog the disk.
       await sleep(machine, Math.max(pauseMs, Math.min(limits.backoffMsMax, 10 * (machine.monotonicMs() - beganMs))))
     }
   }
 }
 
 /** Checks a program without starting it or binding a port. The fetched artefact is kept for the real start. */
-async function tryProgram(host: Host, trial: Trial): Promise<Omit<TrialResult, 'id'>> {
+async function tryProgram(host: Host, preflight: Preflight): Promise<Omit<PreflightResult, 'id'>> {
   const { artefacts, machine } = host
-  const { program } = trial
+  const { program } = preflight
   try {
-    const allowed = allowedFor(host.allowed, roleOf(trial), program)
+    const allowed = allowedFor(host.allowed, roleOf(preflight), program)
     const user = allowedUser(allowed, program.user)
-    const wanted = wantedBy(program, roleOf(trial))
+    const wanted = wantedBy(program, roleOf(preflight))
     const cwd = wanted ? await artefacts.fetch(wanted) : allowed.folders[0]
     const ranges = Object.values(program.ports ?? {}).map(rangeOf)
     const listening = ranges.length > 0 ? await machine.listeningPorts() : []

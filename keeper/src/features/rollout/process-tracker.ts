@@ -29,19 +29,19 @@ export interface Observed {
   /** Why the scheduler has halted: too many hosts are silent. Undefined if it has not halted. */
   readonly brake: string | undefined
   /** The stored state of a process without a stream: its session is alive, it left cleanly, or it was lost. */
-  fateOf(instance: string): Fate
+  sessionStateOf(instance: string): SessionState
 }
 
-type Fate = 'alive' | 'left' | 'lost'
+type SessionState = 'alive' | 'left' | 'lost'
 
 /** The state of one process in a rollout. */
-export interface Standing {
+export interface ProcessState {
   readonly instance: string
   /**
-   * `old`: no step has reached it. `due`: the step waits for it. `has`: it is healthy with the change. `uncured`: it is
-   * as unhealthy with the change as before. `absent`: it is skipped.
+   * `old`: no step has reached it. `due`: the step waits for it. `has`: it is healthy with the change.
+   * `still-unhealthy`: it is as unhealthy with the change as before. `absent`: it is skipped.
    */
-  readonly state: 'old' | 'due' | 'has' | 'uncured' | 'absent'
+  readonly state: 'old' | 'due' | 'has' | 'still-unhealthy' | 'absent'
   /** True if the process runs without the change, whether a step has reached it or not. */
   readonly isUnchanged: boolean
   readonly isSilent: boolean
@@ -72,7 +72,7 @@ function isAsBefore(before: Cause | undefined, cause: Cause | undefined, exits: 
 }
 
 /** Remembers what a leader has seen of each process. */
-export class Standings {
+export class ProcessTracker {
   readonly #dueSinceMs = new Map<string, number>()
   readonly #unhealthySinceMs = new Map<string, number>()
   /** By instance: the incarnations that had the change. */
@@ -88,17 +88,17 @@ export class Standings {
   }
 
   /** Resets the exit counts, because the failures so far were not caused by the change. */
-  excuse(all: readonly Standing[]): void {
+  resetExitCounts(all: readonly ProcessState[]): void {
     this.#incarnations.clear()
     for (const { instance, run } of all) if (run) this.#exitsBefore.set(instance, run.exits)
   }
 
   /** Classifies all processes of the role. The instances listed in the steps come first. */
-  of(rollout: Rollout, part: RoleRollout, observed: Observed): Standing[] {
+  of(rollout: Rollout, part: RoleRollout, observed: Observed): ProcessState[] {
     const reports = new Map(observed.reports.filter((one) => one.connected).map((one) => [one.instance, one]))
     const deployed = new Map(observed.deployed.map((one) => [one.instance, one]))
     const [named, causes] = [new Set(part.turns.flat()), new Map(Object.entries(part.unhealthy ?? {}))]
-    return Array.from(new Set([...named, ...reports.keys(), ...deployed.keys()]), (instance): Standing => {
+    return Array.from(new Set([...named, ...reports.keys(), ...deployed.keys()]), (instance): ProcessState => {
       const [report, run] = [reports.get(instance), deployed.get(instance)]
       const unhealthy = observed.unhealthy.get(instance)
       if (report && report.state !== 'old' && !report.isUnchanged) this.#concerned.add(instance)
@@ -107,13 +107,13 @@ export class Standings {
       const isConcerned = isProgram || named.has(instance) || this.#concerned.has(instance)
       // A smaller `count` has removed the instance.
       const isRemoved = part.restarts !== undefined && deployed.size > 0 && !run
-      const fateOf = (): Fate =>
-        isRemoved && observed.fateOf(instance) === 'lost' ? 'left' : observed.fateOf(instance)
-      const { isAbsent, isSilent } = presenceOf(isProgram ? undefined : report, run, fateOf)
+      const sessionStateOf = (): SessionState =>
+        isRemoved && observed.sessionStateOf(instance) === 'lost' ? 'left' : observed.sessionStateOf(instance)
+      const { isAbsent, isSilent } = presenceOf(isProgram ? undefined : report, run, sessionStateOf)
       const agentMs = provenMsOf(observed.agents.get(run?.host ?? ''), observed)
       const provenMs = report ? provenMsOf(report, observed) : agentMs
       const base = { instance, isSilent: isSilent && isConcerned, unhealthy, run, provenMs, errors: report?.errors }
-      const isReached = rollout.hasTurn(part.role, instance)
+      const isReached = rollout.hasReached(part.role, instance)
       const lacksProgram = isProgram && !rollout.isNewProgram(part.role, run.revision)
       // The process lacks the change: no step has reached it, it has the old program, or it is not affected.
       if (!isReached || lacksProgram || !isConcerned) {
@@ -148,7 +148,7 @@ export class Standings {
         : isHealthy
           ? 'has'
           : wasUnhealthy && unhealthy && !isUnchanged
-            ? 'uncured'
+            ? 'still-unhealthy'
             : 'due'
       return { ...base, state, isUnchanged, exits, fault: fault && `${instance}: ${fault}` }
     })
@@ -156,13 +156,13 @@ export class Standings {
 
   /**
    * Counts a process's exits since the change. If a new program is first seen up despite too many exits, those exits do
-   * not count: an earlier leader must have excused them, or it would have reverted the rollout.
+   * not count: an earlier leader must have ignored them, or it would have reverted the rollout.
    */
   #exitsOf(instance: string, run: DeployedProcess | undefined, isProgram: boolean): number {
     if (!run) return (this.#incarnations.get(instance)?.size ?? 1) - 1
     if (!run.reachable) return 0
-    const wereExitsExcused = run.up && run.exits > EXITS_MAX
-    const atFirst = isProgram && !wereExitsExcused ? 0 : run.exits
+    const wereExitsIgnored = run.up && run.exits > EXITS_MAX
+    const atFirst = isProgram && !wereExitsIgnored ? 0 : run.exits
     const before = Math.min(run.exits, this.#exitsBefore.get(instance) ?? atFirst)
     this.#exitsBefore.set(instance, before)
     return run.exits - before
@@ -202,12 +202,12 @@ export class Standings {
       this.#dueSinceMs.delete(instance)
       return undefined
     }
-    const heardMs = nowMs - report.silentMs
+    const lastSeenMs = nowMs - report.silentMs
     // The time counts from the first sign of life, because a process that was cut off has not seen the change yet.
     const wasSilent = report.silentMs > 1.5 * limits.heartbeatIntervalMs
     const sinceMs = wasSilent ? nowMs : (this.#dueSinceMs.get(instance) ?? nowMs)
     this.#dueSinceMs.set(instance, sinceMs)
-    return heardMs - sinceMs > startMs ? `did not apply the change within ${startMs / 1_000} s` : undefined
+    return lastSeenMs - sinceMs > startMs ? `did not apply the change within ${startMs / 1_000} s` : undefined
   }
 }
 
@@ -215,12 +215,12 @@ export class Standings {
 function presenceOf(
   report: Report | undefined,
   run: DeployedProcess | undefined,
-  fateOf: () => Fate,
+  sessionStateOf: () => SessionState,
 ): { isAbsent: boolean; isSilent: boolean } {
   if (run?.reachable || report) return { isAbsent: false, isSilent: false }
   if (run) return { isAbsent: true, isSilent: run.host !== '' }
-  const fate = fateOf()
-  return { isAbsent: fate !== 'alive', isSilent: fate !== 'left' }
+  const sessionState = sessionStateOf()
+  return { isAbsent: sessionState !== 'alive', isSilent: sessionState !== 'left' }
 }
 
 /** Returns the time of the last sign of life. It is infinite for an HTTP reader, or if an older member reports. */

@@ -1,15 +1,15 @@
-/** Shows a standstill, which is something that is paused, stopped, held, parked or drained, as one line. */
+/** Shows a halt, which is something that is paused, stopped, held, parked or drained, as one line. */
 
 import type { ComponentChildren, VNode } from 'preact'
-import type { Standstill } from '../../features/console/types.js'
+import type { Halt } from '../../features/console/types.js'
 import { hrefOf } from '../address.js'
 import { Action, type Intent } from '../repair/actions.js'
 import { person, sentence, t } from '../words.js'
 import { configLink, mark, mono } from './inline.js'
 import { ago } from './time.js'
 
-/** For each kind of standstill: its description, and the action that ends it. */
-const standstills: Readonly<Record<Standstill['kind'], (name: string) => [ComponentChildren, Intent['name']?]>> = {
+/** For each kind of halt: its description, and the action that ends it. */
+const haltKinds: Readonly<Record<Halt['kind'], (name: string) => [ComponentChildren, Intent['name']?]>> = {
   paused: () => [t('Slots, events and schedules are paused.'), 'control-resume'],
   stopped: (name) => [sentence('{0} is stopped.', mono(name)), 'start'],
   held: (name) => [sentence('{0} is held: its source cannot change it.', configLink(name)), 'release'],
@@ -24,8 +24,8 @@ const standstills: Readonly<Record<Standstill['kind'], (name: string) => [Compon
   drained: (name) => [sentence('Host {0} takes no processes.', mono(name)), 'host-resume'],
 }
 
-export function standstillLine({ kind, name, author, reason, wallMs }: Standstill): VNode {
-  const [text, action] = standstills[kind](name)
+export function haltLine({ kind, name, author, reason, wallMs }: Halt): VNode {
+  const [text, action] = haltKinds[kind](name)
   return (
     <div class="standstill" key={`${kind} ${name}`}>
       <p>

@@ -87,7 +87,7 @@ export class LifecycleTracker implements Controller {
   /** The monotonic time of the last successful probe, or of the last frame for a process without probes. */
   provenAt(session: Session): number | undefined {
     const local = this.#of(session)
-    return local?.life.probes ? local.probedAt : session.heardAt
+    return local?.life.probes ? local.probedAt : session.lastSeenAt
   }
 
   /** Handles a lifecycle report from a process. */
@@ -265,9 +265,9 @@ function withTimes(record: LifeRecord, stored: LifeRecord | undefined, nowMs: nu
   const lastReason = record.state === 'starting' ? (before?.reason ?? before?.lastReason) : undefined
   const next = { ...record, ...(lastReason !== undefined && { lastReason }) }
   // Says which of three faults are present: a disconnection, a probe fault, a failed start.
-  const troubleOf = (life: LifeRecord | undefined): string =>
+  const faultsOf = (life: LifeRecord | undefined): string =>
     [life?.away, life?.probeFault, life?.reason ?? life?.lastReason].map((one) => one !== undefined).join()
-  const sinceWallMs = troubleOf(next) === troubleOf(before) ? before?.sinceWallMs : nowMs
+  const sinceWallMs = faultsOf(next) === faultsOf(before) ? before?.sinceWallMs : nowMs
   const isSameFailure = before?.reason === record.reason && before?.epoch === record.epoch
   return {
     ...next,

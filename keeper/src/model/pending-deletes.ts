@@ -7,19 +7,21 @@
 import { decodeText, encodeText } from '../base/codec.js'
 import type { StoreReader } from '../store/types.js'
 
-export const DOOMED_KEY: Uint8Array = encodeText('/_keeper/blob/doomed')
+/** The system key of the list. */
+export const PENDING_DELETES_KEY: Uint8Array = encodeText('/_keeper/blob/doomed')
 
-/** The "doomed" blobs are those on the list. */
-export interface Doomed {
+/** The hashes of the blobs that are about to be deleted. */
+export interface PendingDeletes {
   readonly hashes: ReadonlySet<string>
   /** 0: there is no list. */
   readonly modRevision: number
 }
 
-export const encodeDoomed = (hashes: readonly string[]): Uint8Array => encodeText(JSON.stringify({ v: 1, hashes }))
+export const encodePendingDeletes = (hashes: readonly string[]): Uint8Array =>
+  encodeText(JSON.stringify({ v: 1, hashes }))
 
-export function readDoomed(store: StoreReader): Doomed {
-  const kv = store.get('system', DOOMED_KEY)
+export function readPendingDeletes(store: StoreReader): PendingDeletes {
+  const kv = store.get('system', PENDING_DELETES_KEY)
   if (!kv) return { hashes: new Set(), modRevision: 0 }
   const { hashes } = JSON.parse(decodeText(kv.value)) as { hashes: string[] }
   return { hashes: new Set(hashes), modRevision: kv.modRevision }

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest'
 import { limits } from '../../base/limits.js'
 import { ManualClock } from '../testing/manual-clock.js'
-import { watchReturns } from './returning-crowd.js'
+import { watchReturns } from './reconnect-storm.js'
 
 test('a crowd that has lasted may pause for longer, and a later one begins anew', () => {
   const clock = new ManualClock()
   let postponedMs
   const returned = watchReturns({ postponeSessionExpiry: (ms) => (postponedMs = ms) }, clock, limits)
-  const waveAfter = (ms, count = limits.returningCrowdMin) => {
+  const waveAfter = (ms, count = limits.reconnectStormMin) => {
     postponedMs = undefined
     clock.advance(ms)
     for (let left = count; left > 0; left--) returned()

@@ -1,10 +1,10 @@
 /** Warns of unquoted values that YAML 1.2 reads differently from YAML 1.1 (Spring, PyYAML) or the author's intent. */
 
 /** The rule id of warnings about an ambiguous string. They are dropped where the schema expects a string. */
-export const textDoubtRule = 'yaml/text-like'
+export const ambiguousTextRule = 'yaml/text-like'
 
 /** Returns a warning if the number `value`, written as `source` at `pointer`, was probably meant otherwise. */
-export function numberDoubt(source: string, value: number, pointer: string): string | undefined {
+export function ambiguousNumberWarning(source: string, value: number, pointer: string): string | undefined {
   if (/^0[0-7]+$/.test(source))
     return `${source} is ${value} here: write 0o${source.slice(1)} for an octal number, or quote it`
   // A code looks like an id with leading zeros, a phone number, or a hash such as `12e345`.
@@ -13,8 +13,8 @@ export function numberDoubt(source: string, value: number, pointer: string): str
   return isCode || isVersion ? `${source} is the number ${value} here: quote it if text is meant` : undefined
 }
 
-/** Like `numberDoubt`, for a string. */
-export function textDoubt(text: string): string | undefined {
+/** Like `ambiguousNumberWarning`, for a string. */
+export function ambiguousTextWarning(text: string): string | undefined {
   if (text.length > 40) return undefined
   if (/^(?:yes|no|on|off)$/i.test(text))
     return `${text} is a text here, but a boolean in YAML 1.1: write ${/^(?:yes|on)$/i.test(text)}, or quote it`

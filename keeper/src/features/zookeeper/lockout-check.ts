@@ -15,7 +15,7 @@ export interface ConnectedClient {
   readonly watched: readonly string[]
 }
 
-interface SurveyedPort {
+interface CheckedPort {
   clients(): Iterable<ConnectedClient>
   /** Is it a user of the JAAS file? */
   hasUser(name: string): boolean
@@ -34,11 +34,11 @@ const forPort = (lines: readonly AccessLine[]): AccessLine[] =>
 const userOf = ({ who, may }: AccessLine): string | undefined =>
   may.length > 0 ? /^(?:sasl|digest):([^:*]+)$/.exec(who)?.[1] : undefined
 
-export class ShutOutSurvey {
+export class LockoutCheck {
   readonly #platform: Platform
   readonly #call: MemberCall<readonly AccessLine[], string[]>
 
-  constructor(platform: Platform, port: SurveyedPort | undefined) {
+  constructor(platform: Platform, port: CheckedPort | undefined) {
     this.#platform = platform
     this.#call = new MemberCall(platform.member, 'zookeeper.shut-out', (lines) =>
       port ? [...this.#unknownUsers(port, lines), ...this.#shutOut(port, lines)].map(visible) : [],
@@ -61,7 +61,7 @@ export class ShutOutSurvey {
     this.#call.close()
   }
 
-  #unknownUsers(port: SurveyedPort, lines: readonly AccessLine[]): string[] {
+  #unknownUsers(port: CheckedPort, lines: readonly AccessLine[]): string[] {
     return lines.flatMap((line) => {
       const user = userOf(line)
       if (user === undefined || port.hasUser(user)) return []
@@ -70,7 +70,7 @@ export class ShutOutSurvey {
     })
   }
 
-  #shutOut(port: SurveyedPort, lines: readonly AccessLine[]): string[] {
+  #shutOut(port: CheckedPort, lines: readonly AccessLine[]): string[] {
     const { access, memberName } = this.#platform
     const byPrincipals = new Map<string, Rights>()
     const found: string[] = []

@@ -2,7 +2,7 @@
 
 import type { ComponentChildren, VNode } from 'preact'
 import type { Problem } from '../features/console/types.js'
-import { type Part, type Sentence, wordingOf } from '../model/problems/words.js'
+import { type Part, problemTextOf, type Sentence } from '../model/problems/texts.js'
 import { hrefOf } from './address.js'
 import { Command, keeperCommand } from './parts/commands.js'
 import { configLink, mono, processLink, shortList } from './parts/inline.js'
@@ -59,7 +59,7 @@ function commandOf(argv: readonly string[]): ComponentChildren {
 }
 
 export function shownProblem(problem: Problem): Shown {
-  const { title, detail, advice, command = [] } = wordingOf(problem)
+  const { title, detail, advice, command = [] } = problemTextOf(problem)
   // `web.test.ts` checks that each phrase has a translation.
   const translate = ([phrase, ...parts]: Sentence): ComponentChildren[] =>
     sentence(phrase as Phrase, ...parts.map(shownPart))

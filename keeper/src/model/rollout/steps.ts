@@ -15,7 +15,7 @@ const byName = new Intl.Collator('en', { numeric: true })
  * out. The `unhealthy` come first, because the change may fix them. The `holders` of slots come last, so that each slot
  * moves once.
  */
-export function turnsOf(
+export function instancesByStep(
   steps: readonly RolloutStep[],
   processes: readonly Labels[],
   holders: ReadonlySet<string>,
@@ -25,16 +25,16 @@ export function turnsOf(
   let rest = processes
     .map((labels) => ({ labels, name: labels.instance ?? '' }))
     .sort((a, b) => rankOf(a.name) - rankOf(b.name) || byName.compare(a.name, b.name))
-  const turns: string[][] = []
+  const byStep: string[][] = []
   for (const step of [...steps, '100%'].map(String)) {
     const selector = step.includes('=') ? parseLabels('rollout.steps', step) : undefined
     // A number or share is the total after this step, so subtract the processes of the earlier steps.
     const more = selector ? 0 : Math.ceil(amountOf(step, processes.length)) - (processes.length - rest.length)
     const taken = new Set(rest.filter(({ labels }, at) => (selector ? matches(selector, labels) : at < more)))
     // If the first step's labels match nobody, take one process, so that a typo cannot send the change to all at once.
-    if (selector && turns.length + taken.size === 0 && rest[0]) taken.add(rest[0])
-    if (taken.size > 0) turns.push(Array.from(taken, ({ name }) => name))
+    if (selector && byStep.length + taken.size === 0 && rest[0]) taken.add(rest[0])
+    if (taken.size > 0) byStep.push(Array.from(taken, ({ name }) => name))
     rest = rest.filter((process) => !taken.has(process))
   }
-  return turns
+  return byStep
 }

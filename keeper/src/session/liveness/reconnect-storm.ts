@@ -8,19 +8,19 @@ import type { SessionLimits } from '../wire/options.js'
 export function watchReturns(
   member: Pick<Member, 'postponeSessionExpiry'>,
   clock: Pick<Clock, 'monotonic'>,
-  { returningCrowdMin, returningCrowdMs, returningCrowdMsMax }: SessionLimits,
+  { reconnectStormMin, reconnectStormMs, reconnectStormMsMax }: SessionLimits,
 ): () => void {
-  // The times of the most recent reconnects. A burst is `returningCrowdMin` reconnects within `pauseMs`.
+  // The times of the most recent reconnects. A burst is `reconnectStormMin` reconnects within `pauseMs`.
   const times: number[] = []
   // When the current burst began, and when its postponement runs out.
   let [beganAt, endsAt] = [0, Number.NEGATIVE_INFINITY]
   return () => {
     const now = clock.monotonic()
     times.push(now)
-    const oldest = times.length >= returningCrowdMin ? times.shift() : undefined
+    const oldest = times.length >= reconnectStormMin ? times.shift() : undefined
     if (now >= endsAt) beganAt = now
     // Slow mass reconnects come in waves. So the tolerated pause grows with the time since the first wave.
-    const pauseMs = Math.min(Math.max(now - beganAt, returningCrowdMs), returningCrowdMsMax)
+    const pauseMs = Math.min(Math.max(now - beganAt, reconnectStormMs), reconnectStormMsMax)
     if (oldest === undefined || now - oldest > pauseMs) return
     endsAt = now + pauseMs
     member.postponeSessionExpiry(pauseMs)

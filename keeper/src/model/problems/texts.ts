@@ -16,7 +16,7 @@ export type Part =
 /** A phrase with placeholders `{0}`, `{1}`. In "singular|plural", the first argument selects the form. */
 export type Sentence = readonly [phrase: string, ...parts: Part[]]
 
-export interface Wording {
+export interface ProblemText {
   readonly title: Sentence
   readonly detail: readonly Sentence[]
   readonly advice: readonly Sentence[]
@@ -83,7 +83,7 @@ function keepersLeft(spare: number): Sentence[] {
   ]
 }
 
-const wordings: Readonly<Record<ProblemKind, (problem: Problem) => Wording>> = {
+const problemTexts: Readonly<Record<ProblemKind, (problem: Problem) => ProblemText>> = {
   'no-leader': ({ subject }) => ({
     title: ['The keepers have no leader'],
     detail: [
@@ -331,7 +331,8 @@ const wordings: Readonly<Record<ProblemKind, (problem: Problem) => Wording>> = {
 }
 
 /** Returns a problem's wording. An unknown kind, which a console may get during an upgrade, is worded as `unread`. */
-export const wordingOf = (problem: Problem): Wording => (wordings[problem.kind] ?? wordings.unread)(problem)
+export const problemTextOf = (problem: Problem): ProblemText =>
+  (problemTexts[problem.kind] ?? problemTexts.unread)(problem)
 
 function textOf(part: Part): string {
   if (typeof part !== 'object') return String(part)
@@ -343,14 +344,14 @@ function textOf(part: Part): string {
 const inEnglish = (sentences: readonly Sentence[]): string =>
   sentences.map(([phrase, ...parts]) => filled(phrase, parts[0] === 1, parts.map(textOf)).join('')).join(' ')
 
-export interface PlainWords {
+export interface PlainProblemText {
   readonly title: string
   readonly detail: string
   readonly advice: string
   readonly command: string[]
 }
 
-export function plainWords(problem: Problem): PlainWords {
-  const { title, detail, advice, command = [] } = wordingOf(problem)
+export function plainWords(problem: Problem): PlainProblemText {
+  const { title, detail, advice, command = [] } = problemTextOf(problem)
   return { title: inEnglish([title]), detail: inEnglish(detail), advice: inEnglish(advice), command: [...command] }
 }

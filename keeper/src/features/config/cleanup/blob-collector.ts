@@ -1,6 +1,6 @@
 import { type Clock, delay } from '../../../base/clock.js'
 import { limits } from '../../../base/limits.js'
-import { DOOMED_KEY, encodeDoomed, readDoomed } from '../../../model/doomed.js'
+import { encodePendingDeletes, PENDING_DELETES_KEY, readPendingDeletes } from '../../../model/pending-deletes.js'
 import { everything } from '../../../model/read.js'
 import { decodeRecord, recordPath } from '../../../model/records.js'
 import { putOf, unchanged } from '../../../model/writes.js'
@@ -60,19 +60,19 @@ export class BlobCollector {
 
   /** Runs one round, and returns the number of deleted blobs. Rejects if a proposal fails. */
   async round(): Promise<number> {
-    const [before, { modRevision }] = [this.#seenList, readDoomed(this.#member.store)]
+    const [before, { modRevision }] = [this.#seenList, readPendingDeletes(this.#member.store)]
     this.#seenList = modRevision
     // A deletion list already exists. Its writer may be another leader whose deletes are still in progress, so finish
     // the list only if the previous round saw it too.
     if (modRevision > 0) return modRevision === before ? this.#finish() : 0
     const referenced = await this.#referenced()
     const unreferenced = new Set([...this.#member.store.blobHashes()].filter((hash) => !referenced.has(hash)))
-    const doomed = [...unreferenced].filter((hash) => this.#unreferenced.has(hash))
+    const deletable = [...unreferenced].filter((hash) => this.#unreferenced.has(hash))
     this.#unreferenced = unreferenced
     let deleted = 0
-    for (let at = 0; at < doomed.length && !this.#scope.signal.aborted; at += LISTED_MAX) {
+    for (let at = 0; at < deletable.length && !this.#scope.signal.aborted; at += LISTED_MAX) {
       // Revision 0 requires that no deletion list exists.
-      if (!(await this.#replaceList(0, doomed.slice(at, at + LISTED_MAX)))) break
+      if (!(await this.#replaceList(0, deletable.slice(at, at + LISTED_MAX)))) break
       deleted += await this.#finish()
     }
     return deleted
@@ -96,7 +96,7 @@ export class BlobCollector {
 
   /** Deletes the blobs on the list that are still unreferenced, then the list. */
   async #finish(): Promise<number> {
-    const list = readDoomed(this.#member.store)
+    const list = readPendingDeletes(this.#member.store)
     const referenced = await this.#referenced()
     const hashes = [...list.hashes].filter((hash) => !referenced.has(hash))
     if (this.#member.status().term !== this.#scope.term) return 0
@@ -109,10 +109,10 @@ export class BlobCollector {
   /** Writes or deletes the deletion list. Resolves with false if the list has changed since `modRevision`. */
   #replaceList(modRevision: number, hashes: readonly string[] | undefined): Promise<boolean> {
     return this.#scope.transact((tx) => {
-      if (readDoomed(tx.store).modRevision !== modRevision) return false
-      tx.compares.push(unchanged(DOOMED_KEY, { modRevision }))
-      if (hashes) tx.puts.push(putOf(DOOMED_KEY, encodeDoomed(hashes)))
-      else tx.delete(DOOMED_KEY)
+      if (readPendingDeletes(tx.store).modRevision !== modRevision) return false
+      tx.compares.push(unchanged(PENDING_DELETES_KEY, { modRevision }))
+      if (hashes) tx.puts.push(putOf(PENDING_DELETES_KEY, encodePendingDeletes(hashes)))
+      else tx.delete(PENDING_DELETES_KEY)
       return true
     })
   }

@@ -5,7 +5,7 @@ const SLICE_MS = 8
  * Like `all.map(make)`, but yields to the event loop every `sliceMs`. One item may take 100 ms, and a history may
  * have a thousand. If `signal` aborts, it returns the results so far.
  */
-export async function inTurns<From, To>(
+export async function mapYielding<From, To>(
   all: readonly From[],
   make: (one: From) => To,
   signal?: AbortSignal,

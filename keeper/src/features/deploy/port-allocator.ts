@@ -25,10 +25,10 @@ function choose({ ports = {} }: Program, isTaken: (port: number) => boolean): nu
 
 type InstancesByHost = ReadonlyMap<string, readonly DeployedInstance[]>
 
-export class PortBook {
+export class PortAllocator {
   readonly #fleet: Fleet
   /** The instances by their current host (`here`), and by the host that they are moving to (`coming`). */
-  #placed: { readonly here: InstancesByHost; readonly coming: InstancesByHost } | undefined
+  #placed: { readonly here: InstancesByHost; readonly incoming: InstancesByHost } | undefined
   /** Host → port → the path of the instance that uses it. */
   readonly #portOwners = new Map<string, Map<number, string>>()
 
@@ -69,12 +69,12 @@ export class PortBook {
     if (!this.#placed) {
       const all = [...this.#fleet.instances.values()].flat()
       const by = (key: 'host' | 'movesTo'): InstancesByHost => groupBy(all, ({ placement }) => placement?.[key] ?? '')
-      this.#placed = { here: by('host'), coming: by('movesTo') }
+      this.#placed = { here: by('host'), incoming: by('movesTo') }
     }
-    const [here = [], coming = []] = [this.#placed.here.get(host), this.#placed.coming.get(host)]
+    const [here = [], incoming = []] = [this.#placed.here.get(host), this.#placed.incoming.get(host)]
     for (const instance of here) for (const port of portsOf(instance)) owners.set(port, instance.path)
     // Instances that have not started here yet will take ports too, so reserve those.
-    for (const { path, placement } of [...here.filter((instance) => !currentRun(instance)?.pid), ...coming])
+    for (const { path, placement } of [...here.filter((instance) => !currentRun(instance)?.pid), ...incoming])
       if (placement) this.take(host, path, placement.program)
     return owners
   }

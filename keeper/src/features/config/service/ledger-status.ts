@@ -1,21 +1,21 @@
 import type { LedgerEntry } from '../../../session/types.js'
 
 /**
- * A standing is a process's state with one config. They are ordered from worst to best, so that a process with several
- * configs can show its worst.
+ * A ledger status is a process's state with one config. The list is ordered from worst to best, so that a process with
+ * several configs can show its worst.
  */
-export const standings = ['rejected', 'failed', 'unknown', 'away', 'not yet', 'waiting', 'applied'] as const
-export type Standing = (typeof standings)[number]
+export const statuses = ['rejected', 'failed', 'unknown', 'away', 'not yet', 'waiting', 'applied'] as const
+export type LedgerStatus = (typeof statuses)[number]
 
 /**
- * Derives the standing from a ledger row. `silent` lists the members that do not answer; their processes are `unknown`.
+ * Derives the status from a ledger row. `silent` lists the members that do not answer; their processes are `unknown`.
  * `current` says whether the process runs the live value, by default as its own member reports it.
  */
-export function standingOf(
+export function ledgerStatusOf(
   entry: LedgerEntry,
   silent: ReadonlySet<number>,
   current: boolean = entry.current,
-): Standing {
+): LedgerStatus {
   if (silent.has(entry.member)) return 'unknown'
   if (current) return 'applied'
   // `lacking` means that the process has not been sent the wanted value, so a refusal is about an older value.
@@ -26,7 +26,8 @@ export function standingOf(
   return entry.lacking && (entry.dueUnixMs ?? 0) > 0 ? 'waiting' : 'not yet'
 }
 
-const rank = new Map(standings.map((standing, at) => [standing, at]))
+const rank = new Map(statuses.map((status, at) => [status, at]))
 
-/** Returns the worse of two standings. */
-export const worse = (a: Standing, b: Standing): Standing => ((rank.get(a) ?? 0) <= (rank.get(b) ?? 0) ? a : b)
+/** Returns the worse of two statuses. */
+export const worse = (a: LedgerStatus, b: LedgerStatus): LedgerStatus =>
+  (rank.get(a) ?? 0) <= (rank.get(b) ?? 0) ? a : b

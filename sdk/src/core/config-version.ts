@@ -3,7 +3,7 @@ import { cutReason } from '../errors.js'
 import { limits } from '../limits.js'
 
 /** One version of a config that the process has received: its value, and its position in the keepers' history. */
-export interface Held {
+export interface ConfigVersion {
   readonly name: string
   /** The keeper cluster that sent the value. Revisions of different keeper clusters are not comparable. */
   readonly clusterId: string
@@ -29,7 +29,7 @@ export const wireState: Record<Reported, AckState> = {
 }
 
 /** A position in a keeper cluster's history. */
-export type Position = Pick<Held, 'clusterId' | 'storeEpoch' | 'revision'>
+export type Position = Pick<ConfigVersion, 'clusterId' | 'storeEpoch' | 'revision'>
 
 /**
  * Returns true if `position` is later than `held`, the position of the current value. If the store epochs differ, the
@@ -46,7 +46,7 @@ export function isLater(position: Position, held: Position | undefined): boolean
 /** Builds the report of a config's version and state, for a hello or an ack. Without a value the revision is 0. */
 export function heldConfig(
   name: string,
-  held: Held | undefined,
+  held: ConfigVersion | undefined,
   reported: Reported,
   reason: string,
   atUnixMs: number,

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest'
 import { systemClock } from '../../../base/clock.js'
 import { limits } from '../../../base/limits.js'
 import { silentLogger } from '../../../base/logger.js'
-import { DOOMED_KEY, encodeDoomed, readDoomed } from '../../../model/doomed.js'
+import { encodePendingDeletes, PENDING_DELETES_KEY, readPendingDeletes } from '../../../model/pending-deletes.js'
 import { putBlob } from '../../../node/writes/propose.js'
 import { Controllers } from '../../../runtime/controller.js'
 import { scopeOf } from '../../../runtime/testing/scope.js'
@@ -33,7 +33,7 @@ test('a blob that nothing names goes in the second round; what history names sta
   expect(shop.member.store.hasBlob(hash)).toBe(true)
   expect(await collector.round()).toBe(1)
   expect(shop.member.store.hasBlob(hash)).toBe(false)
-  expect(readDoomed(shop.member.store).modRevision).toBe(0)
+  expect(readPendingDeletes(shop.member.store).modRevision).toBe(0)
   await shop.publisher.rollback({ name: 'push/room', stepsBack: 1, author: 'o', reason: '' })
   expect(shop.value('push/room')).toEqual({ max: 1 })
 })
@@ -53,7 +53,7 @@ describe('thousands that nothing names, as there are pieces of large values', ()
   test('go in one round', async () => {
     const { shop, collector } = await shopWithMany()
     expect(await collector.round()).toBe(2_501)
-    expect(readDoomed(shop.member.store).modRevision).toBe(0)
+    expect(readPendingDeletes(shop.member.store).modRevision).toBe(0)
   })
 
   test('hold nobody up who stops', async () => {
@@ -65,7 +65,7 @@ describe('thousands that nothing names, as there are pieces of large values', ()
       return propose(command)
     }
     expect(await collector.round()).toBeLessThan(2_501)
-    expect(readDoomed(shop.member.store).modRevision).toBe(0)
+    expect(readPendingDeletes(shop.member.store).modRevision).toBe(0)
   })
 })
 
@@ -107,7 +107,7 @@ test('a value that is published while it is being deleted is written anew', asyn
 test('a list that another leader left is finished a round later, and spares what is named', async () => {
   const { shop, hash } = await shopWithStray()
   const named = [...shop.member.store.blobHashes()].filter((other) => other !== hash)
-  put(shop.log, DOOMED_KEY, encodeDoomed([hash, ...named]))
+  put(shop.log, PENDING_DELETES_KEY, encodePendingDeletes([hash, ...named]))
   const collector = collectorOf(shop)
   expect(await collector.round()).toBe(0)
   expect(shop.member.store.hasBlob(hash)).toBe(true)

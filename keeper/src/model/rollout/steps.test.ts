@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { turnsOf } from './turns.js'
+import { instancesByStep } from './steps.js'
 
 const rooms = (count: number) =>
   Array.from({ length: count }, (_, at) => ({ instance: `room-${at}`, zone: at % 3 === 0 ? 'bj' : 'sh' })).reverse()
@@ -12,14 +12,14 @@ test.each([
   [[1], 1, [1]],
   [[], 3, [3]],
 ])('the steps %j of %i rooms add %j', (steps, count, sizes) => {
-  expect(turnsOf(steps, rooms(count), new Set()).map(({ length }) => length)).toEqual(sizes)
+  expect(instancesByStep(steps, rooms(count), new Set()).map(({ length }) => length)).toEqual(sizes)
 })
 
 test('standbys come first, in the order of their numbers', () => {
-  expect(turnsOf([2], rooms(12), new Set(['room-0', 'room-1']))[0]).toEqual(['room-2', 'room-3'])
+  expect(instancesByStep([2], rooms(12), new Set(['room-0', 'room-1']))[0]).toEqual(['room-2', 'room-3'])
 })
 
 test('a first step whose labels match nobody takes one process', () => {
   const processes = ['a', 'b', 'c'].map((instance) => ({ instance, zone: 'bj' }))
-  expect(turnsOf(['zome=bj'], processes, new Set())).toEqual([['a'], ['b', 'c']])
+  expect(instancesByStep(['zome=bj'], processes, new Set())).toEqual([['a'], ['b', 'c']])
 })

@@ -2,8 +2,8 @@
 
 import { type AccessLine, fits, kindOf, type NameKind, type Permission, permissions } from './records/access.js'
 
-/** A doubt is a warning about one part of the access file. */
-export interface Doubt {
+/** A warning about one part of the access file. */
+export interface AccessWarning {
   /** Index of the line. */
   readonly line: number
   /** JSON pointer of the part, within its line. */
@@ -24,7 +24,7 @@ const permissionsOn: Readonly<Record<NameKind | 'plain', readonly Permission[]>>
 }
 
 /** Returns the warnings for an access file. It skips lines that do not fit the schema. */
-export function doubtsOf(lines: readonly unknown[]): Doubt[] {
+export function accessWarningsOf(lines: readonly unknown[]): AccessWarning[] {
   const wide = lines.filter(isLine).filter(({ may, on }) => !on && may.includes('agent'))
   const warningsOf = (one: AccessLine): LineWarning[] =>
     [checkInvisible, checkWho, checkAs, checkOn].flatMap((check) => check(one))
@@ -92,15 +92,15 @@ function checkOn({ may, on }: AccessLine): LineWarning[] {
   if (may.length === 0) return [['/on', '`on` has no effect: an empty `may` shuts the principal out of everything']]
   if (may.every((one) => one === 'join'))
     return [['/on', '`on` has no effect on `join`, which is for the role in `as`']]
-  const meant = (name: string): readonly Permission[] => permissionsOn[kindOf(name) ?? 'plain']
+  const applicable = (name: string): readonly Permission[] => permissionsOn[kindOf(name) ?? 'plain']
   const names = on.flatMap((name, at): LineWarning[] => {
-    const isUsed = may.includes('all') || meant(name).some((one) => may.includes(one))
-    const fault = faultOf(name) ?? (isUsed ? undefined : `it takes ${meant(name).join(', ')}`)
+    const isUsed = may.includes('all') || applicable(name).some((one) => may.includes(one))
+    const fault = faultOf(name) ?? (isUsed ? undefined : `it takes ${applicable(name).join(', ')}`)
     return fault === undefined ? [] : [[`/on/${at}`, `${name} has no effect in this line: ${fault}`]]
   })
   // Find the permissions that apply to none of the names. `all` and `join` are exempt, and so are unknown ones.
   const unused = may.flatMap((one, at): LineWarning[] =>
-    one === 'all' || one === 'join' || !permissions.includes(one) || on.some((name) => meant(name).includes(one))
+    one === 'all' || one === 'join' || !permissions.includes(one) || on.some((name) => applicable(name).includes(one))
       ? []
       : [
           [

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { inTurns } from './in-turns.js'
+import { mapYielding } from './map-yielding.js'
 
 test('others get their turn between two that are slow, and nothing is made for who is gone', async () => {
   const gone = new AbortController()
@@ -9,7 +9,7 @@ test('others get their turn between two that are slow, and nothing is made for w
     if (turns < 10) setImmediate(count)
   }
   setImmediate(count)
-  const made = await inTurns(
+  const made = await mapYielding(
     [1, 2, 3, 4],
     (one) => {
       if (one === 3) gone.abort()
@@ -28,5 +28,5 @@ test('others get their turn between two that are slow, and nothing is made for w
 test('what is quick is made in one turn', async () => {
   let turns = 0
   setImmediate(() => turns++)
-  expect(await inTurns([1, 2, 3], () => turns, undefined, Number.POSITIVE_INFINITY)).toEqual([0, 0, 0])
+  expect(await mapYielding([1, 2, 3], () => turns, undefined, Number.POSITIVE_INFINITY)).toEqual([0, 0, 0])
 })

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { doubtsOf } from './access-doubts.js'
+import { accessWarningsOf } from './access-warnings.js'
 
 const who = 'token:ci'
 
@@ -21,7 +21,7 @@ test.each([
   [{ who, may: ['publish'], on: ['push/', 'kv:jobs/'] }, '/on/1', 'it takes read, write'],
   [{ who, may: ['read', 'write'], on: ['push/'] }, '/may/1', '`write` has no effect'],
 ])('%j is doubted', (line, at, words) => {
-  expect(doubtsOf([line])).toEqual([{ line: 0, at, message: expect.stringContaining(words) }])
+  expect(accessWarningsOf([line])).toEqual([{ line: 0, at, message: expect.stringContaining(words) }])
 })
 
 test('sound lines, and those that the schema refuses, are not doubted', () => {
@@ -42,7 +42,7 @@ test('sound lines, and those that the schema refuses, are not doubted', () => {
     { who: 'cert:*.hosts', may: ['agent'], on: ['push/'] },
     ...[null, 1, { who: 1 }, { who, may: 'all' }, { who, may: [], on: [1] }],
   ]
-  expect(doubtsOf(lines)).toEqual([])
+  expect(accessWarningsOf(lines)).toEqual([])
 })
 
 test('a wider line for the same host voids `on`', () => {
@@ -51,5 +51,5 @@ test('a wider line for the same host voids `on`', () => {
     { who: 'cert:h7.hosts', may: ['agent'], on: ['push/'] },
     { who: 'cert:h8', may: ['agent'], on: ['push/'] },
   ]
-  expect(doubtsOf(lines)).toMatchObject([{ line: 1, message: expect.stringContaining('cert:*.hosts') }])
+  expect(accessWarningsOf(lines)).toMatchObject([{ line: 1, message: expect.stringContaining('cert:*.hosts') }])
 })
