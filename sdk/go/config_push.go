@@ -183,9 +183,9 @@ func rejection(name string, value *lastgood.Value, err error) error {
 	return fault.Wrap(err, fault.Rejected, "%s: %s", name, text)
 }
 
-func (c *configs) reject(push *pb.Push, changes []*change, culprit *change, cause error) {
-	err := rejection(culprit.entry.name, culprit.value, cause)
-	reason := fault.Reason(culprit.entry.name + ": " + fault.ReasonOf(cause))
+func (c *configs) reject(push *pb.Push, changes []*change, rejected *change, cause error) {
+	err := rejection(rejected.entry.name, rejected.value, cause)
+	reason := fault.Reason(rejected.entry.name + ": " + fault.ReasonOf(cause))
 	c.k.log.Error("rejected a change of configs", "revision", push.Revision, "error", err)
 	c.withheld = append(c.withheld, changes)
 	entries := make([]*entry, len(changes))

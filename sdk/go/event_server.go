@@ -140,7 +140,7 @@ func (h *handlers) serve() {
 func (h *handlers) call(ctx context.Context, sent func()) {
 	defer sent()
 	for {
-		_, err := h.k.session.Call(ctx, session.Call{Request: h.request, Sent: sent, Part: h.take, Standing: true})
+		_, err := h.k.session.Call(ctx, session.Call{Request: h.request, Sent: sent, Part: h.take, LongLived: true})
 		if state := h.k.Status().State; ctx.Err() != nil || state == Closed || state == Fenced {
 			return
 		}
@@ -322,7 +322,7 @@ func (h *handlers) run(handler *eventHandler, sent *pb.HandlerTask, done func(er
 // report sends the outcome of a task to the keepers, and forgets a success once they have confirmed it.
 func (h *handlers) report(t *task) {
 	defer h.running.Add(-1)
-	err := h.k.session.Insist(h.k.ctx, &pb.Call{Request: &pb.Call_HandlersDone{HandlersDone: t.outcome}})
+	err := h.k.session.AskUntilAccepted(h.k.ctx, &pb.Call{Request: &pb.Call_HandlersDone{HandlersDone: t.outcome}})
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	if err == nil && t.outcome.Reason == nil && h.tasks[t.outcome.Task] == t {

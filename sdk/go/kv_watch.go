@@ -115,7 +115,7 @@ func (w *watch) follow() {
 	defer context.AfterFunc(w.k.ctx, cancel)()
 	for {
 		call, pause := context.WithCancel(ctx)
-		_, err := w.k.session.Call(call, session.Call{Standing: true, Request: w.request, Part: func(result *pb.Result) {
+		_, err := w.k.session.Call(call, session.Call{LongLived: true, Request: w.request, Part: func(result *pb.Result) {
 			if call.Err() == nil && w.take(result.GetKvWatch()) {
 				pause()
 			}

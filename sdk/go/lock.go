@@ -148,7 +148,7 @@ func (l *locks) release(name string, q *lockQueue, epoch uint64) <-chan struct{}
 	released := make(chan struct{})
 	l.k.group.Go(func() {
 		defer close(released)
-		err := l.k.session.Insist(l.k.ctx, &pb.Call{Request: &pb.Call_LockRelease{LockRelease: &pb.LockRelease{Name: name, Epoch: epoch}}})
+		err := l.k.session.AskUntilAccepted(l.k.ctx, &pb.Call{Request: &pb.Call_LockRelease{LockRelease: &pb.LockRelease{Name: name, Epoch: epoch}}})
 		if err != nil && epoch != 0 && l.k.Status().State == Live {
 			l.k.log.Warn("the keepers refuse the release of a lock", "lock", name, "error", err)
 		}

@@ -17,20 +17,20 @@ const (
 
 // The stream.
 const (
-	FrameOut      = 4<<20 - 1024 // the keepers' limit, less room for the envelope
-	FrameIn       = 9 << 20
-	SocketBuffer  = 8 << 10
-	JoinTimeout   = 5 * time.Second        // by default; time in a keeper's queue does not count
-	LeaveWait     = 2 * time.Second        // for the keeper to end the stream
-	DialStagger   = 300 * time.Millisecond // between parallel dials of different endpoints
-	WelcomeWait   = 2 * time.Second        // the first timeout for a keeper's welcome
-	WelcomeSingle = 5 * time.Second        // WelcomeWait if there is only one endpoint
-	WelcomeMax    = 20 * time.Second       // the timeout for a welcome doubles up to this
-	BacklogAfter  = time.Second            // an unanswered attempt counts as waiting in a keeper's queue from this age
-	BacklogMax    = 30 * time.Second       // an unanswered attempt stops counting as queued at this age
-	HandshakeMax  = 2 * time.Minute        // BacklogMax once TCP is up: a slow keeper needs a minute for 10,000 handshakes
-	BusyStretch   = 4                      // the most by which a busy process multiplies a timeout
-	StayAwayMax   = time.Minute            // the longest reconnect delay that a keeper may request
+	FrameOut          = 4<<20 - 1024 // the keepers' limit, less room for the envelope
+	FrameIn           = 9 << 20
+	SocketBuffer      = 8 << 10
+	JoinTimeout       = 5 * time.Second        // by default; time in a keeper's queue does not count
+	LeaveWait         = 2 * time.Second        // for the keeper to end the stream
+	DialStagger       = 300 * time.Millisecond // between parallel dials of different endpoints
+	WelcomeWait       = 2 * time.Second        // the first timeout for a keeper's welcome
+	WelcomeSingle     = 5 * time.Second        // WelcomeWait if there is only one endpoint
+	WelcomeMax        = 20 * time.Second       // the timeout for a welcome doubles up to this
+	BacklogAfter      = time.Second            // an unanswered attempt counts as waiting in a keeper's queue from this age
+	BacklogMax        = 30 * time.Second       // an unanswered attempt stops counting as queued at this age
+	HandshakeMax      = 2 * time.Minute        // BacklogMax once TCP is up: a slow keeper needs a minute for 10,000 handshakes
+	BusyStretch       = 4                      // the most by which a busy process multiplies a timeout
+	ReconnectDelayMax = time.Minute            // the longest reconnect delay that a keeper may request
 
 	// The means of the waits between two rounds over the endpoints.
 	ReconnectFirst  = 100 * time.Millisecond

@@ -10,8 +10,8 @@ import (
 	"example.com/keeper/internal/pb"
 )
 
-// greet sends the hello on an open stream. If the keeper welcomes the process, that stream becomes the live one.
-func (s *Session) greet(st *Stream, limit time.Duration) error {
+// handshake sends the hello on an open stream. If the keeper welcomes the process, that stream becomes the live one.
+func (s *Session) handshake(st *Stream, limit time.Duration) error {
 	s.attempt++
 	known, _ := s.Status()
 	hello := &pb.Hello{
@@ -136,7 +136,7 @@ func (s *Session) serve(st *Stream) {
 }
 
 func (s *Session) take(frame *pb.ServerFrame) error {
-	s.heard()
+	s.frameReceived()
 	switch kind := frame.Kind.(type) {
 	case *pb.ServerFrame_Heartbeat:
 		return s.heartbeatReply(kind.Heartbeat)
@@ -159,7 +159,7 @@ func (s *Session) goodbye(goodbye *pb.Goodbye) error {
 		reported = &pb.Status{Code: fault.Connection, Message: "the keeper said goodbye"}
 	}
 	err := fault.Of(reported)
-	s.requestedDelay = min(clock.Millis(goodbye.ReconnectAfterMs), limits.StayAwayMax)
+	s.requestedDelay = min(clock.Millis(goodbye.ReconnectAfterMs), limits.ReconnectDelayMax)
 	// Without an id, the next hello asks for a new session.
 	if reported.Code == fault.SessionUnknown || reported.Code == fault.Unauthenticated {
 		s.id, s.secret = 0, nil

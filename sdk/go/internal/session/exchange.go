@@ -220,10 +220,10 @@ type Call struct {
 	Sent func()
 	// Part receives each partial result (Result.More). It runs in the reading goroutine, so it must not block.
 	Part func(*pb.Result)
-	// A Standing call stays open by design, so a missing answer is no sign of a hung keeper.
-	Standing bool
-	// An Insistent call is also retried after the error codes that the variable insisted lists.
-	Insistent bool
+	// A LongLived call stays open by design, so a missing answer is no sign of a hung keeper.
+	LongLived bool
+	// A RetryWhenBusy call is also retried after the error codes that the variable busyCodes lists.
+	RetryWhenBusy bool
 	// Receipt, if set, is the timeout for the keeper's first partial result, which acknowledges the call.
 	Receipt time.Duration
 }
@@ -234,17 +234,17 @@ type openCall struct {
 	result   chan *pb.Result
 }
 
-// insisted lists the error codes that only an Insistent call retries.
-var insisted = []string{fault.NoSpace, fault.TooMany, fault.Timeout, fault.Conflict, fault.Internal}
+// busyCodes lists the error codes that only a RetryWhenBusy call retries.
+var busyCodes = []string{fault.NoSpace, fault.TooMany, fault.Timeout, fault.Conflict, fault.Internal}
 
 // Ask makes a call that has one result.
 func (s *Session) Ask(ctx context.Context, request *pb.Call) (*pb.Result, error) {
 	return s.Call(ctx, Call{Request: func() *pb.Call { return request }})
 }
 
-// Insist is like Ask, but also retries after the error codes that the variable insisted lists.
-func (s *Session) Insist(ctx context.Context, request *pb.Call) error {
-	_, err := s.Call(ctx, Call{Request: func() *pb.Call { return request }, Insistent: true})
+// AskUntilAccepted is like Ask, but also retries after the error codes that the variable busyCodes lists.
+func (s *Session) AskUntilAccepted(ctx context.Context, request *pb.Call) error {
+	_, err := s.Call(ctx, Call{Request: func() *pb.Call { return request }, RetryWhenBusy: true})
 	return err
 }
 
@@ -256,7 +256,7 @@ func (s *Session) Call(ctx context.Context, call Call) (*pb.Result, error) {
 		return nil, err
 	}
 	open := &openCall{part: call.Part, received: make(chan struct{}, 1), result: make(chan *pb.Result, 1)}
-	id, err := s.register(open, call.Insistent)
+	id, err := s.register(open, call.RetryWhenBusy)
 	if err != nil {
 		return nil, err
 	}
@@ -265,7 +265,7 @@ func (s *Session) Call(ctx context.Context, call Call) (*pb.Result, error) {
 		defer s.mu.Unlock()
 		delete(s.exchange.calls, id)
 	}()
-	if !call.Standing {
+	if !call.LongLived {
 		defer s.Waiting()()
 	}
 	var due time.Time // the deadline for the receipt; zero once it has arrived
@@ -295,7 +295,7 @@ func (s *Session) Call(ctx context.Context, call Call) (*pb.Result, error) {
 			return result, nil
 		} else if result != nil {
 			last = fault.Of(result.Error)
-			if !result.Error.Retryable && !(call.Insistent && slices.Contains(insisted, result.Error.Code)) {
+			if !result.Error.Retryable && !(call.RetryWhenBusy && slices.Contains(busyCodes, result.Error.Code)) {
 				return nil, last
 			}
 			backOff(ctx, &tries)
@@ -306,12 +306,12 @@ func (s *Session) Call(ctx context.Context, call Call) (*pb.Result, error) {
 	}
 }
 
-// register gives a call its id. The call limit exempts insistent calls, because they release locks and tasks.
-func (s *Session) register(open *openCall, insistent bool) (uint64, error) {
+// register gives a call its id. The call limit exempts retryWhenBusy calls, because they release locks and tasks.
+func (s *Session) register(open *openCall, retryWhenBusy bool) (uint64, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	e := &s.exchange
-	if len(e.calls) >= limits.Calls && !insistent {
+	if len(e.calls) >= limits.Calls && !retryWhenBusy {
 		return 0, fault.New(fault.TooMany, "%d commands, locks and watches are open, which is the limit", limits.Calls)
 	}
 	e.lastCall++

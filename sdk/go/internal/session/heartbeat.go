@@ -48,8 +48,8 @@ type beat struct {
 	sent     clock.Time
 }
 
-// pulse is the state of heartbeats. One timer serves both the next heartbeat and the timeout for its response.
-type pulse struct {
+// heartbeats is the state of heartbeats. One timer serves both the next heartbeat and the timeout for its response.
+type heartbeats struct {
 	interval, reconnect, silence time.Duration // as the keeper sets them
 
 	timer      *time.Timer
@@ -66,15 +66,15 @@ type pulse struct {
 
 	holders, waiters int // the counts of Holding and of Waiting
 	waitingSince     clock.Time
-	hurry            work.Signal // shortens the wait before a reconnect
+	wake             work.Signal // shortens the wait before a reconnect
 }
 
 // Holding adjusts the count of slots and locks that the process has or wants. Above 0, heartbeats are more frequent.
 func (s *Session) Holding(delta int) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.pulse.holders += delta
-	s.pulse.hurry.Fire()
+	s.heartbeats.holders += delta
+	s.heartbeats.wake.Fire()
 	s.schedule()
 }
 
@@ -82,15 +82,15 @@ func (s *Session) Holding(delta int) {
 func (s *Session) Waiting() (done func()) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if s.pulse.waiters++; s.pulse.waiters == 1 {
-		s.pulse.waitingSince = clock.Now()
-		s.pulse.hurry.Fire()
+	if s.heartbeats.waiters++; s.heartbeats.waiters == 1 {
+		s.heartbeats.waitingSince = clock.Now()
+		s.heartbeats.wake.Fire()
 		s.schedule()
 	}
 	return func() {
 		s.mu.Lock()
 		defer s.mu.Unlock()
-		s.pulse.waiters--
+		s.heartbeats.waiters--
 	}
 }
 
@@ -98,21 +98,21 @@ func (s *Session) Waiting() (done func()) {
 func (s *Session) isUrgent() bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	return s.pulse.waiters > 0 || s.pulse.holders > 0 && clock.Now() < s.lease.Alive()
+	return s.heartbeats.waiters > 0 || s.heartbeats.holders > 0 && clock.Now() < s.lease.Alive()
 }
 
 // Beat sends a heartbeat now, so that it shares a packet with another frame. It does nothing just after a heartbeat.
 func (s *Session) Beat() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if now := clock.Now(); s.live != nil && now-s.pulse.last >= limits.BeatMin {
+	if now := clock.Now(); s.live != nil && now-s.heartbeats.last >= limits.BeatMin {
 		s.beat(now)
 		s.schedule()
 	}
 }
 
 func (s *Session) startPulse(welcome *pb.Welcome) {
-	p := &s.pulse
+	p := &s.heartbeats
 	p.interval, p.silence = s.lease.TTL/3, clock.Millis(welcome.SilenceMs)
 	p.adopt(welcome.HeartbeatIntervalMs, welcome.ReconnectDelayMs)
 	p.began, p.unanswered, p.beats = clock.Now(), 0, nil
@@ -124,16 +124,16 @@ func (s *Session) startPulse(welcome *pb.Welcome) {
 }
 
 func (s *Session) stopPulse() {
-	s.pulse.timer.Stop()
+	s.heartbeats.timer.Stop()
 }
 
 // adopt takes the times that the keeper sets. A value of 0 leaves a time as it is.
-func (p *pulse) adopt(intervalMs, reconnectMs uint32) {
+func (p *heartbeats) adopt(intervalMs, reconnectMs uint32) {
 	if intervalMs > 0 {
 		p.interval = clock.Millis(intervalMs)
 	}
 	if reconnectMs > 0 {
-		p.reconnect = min(clock.Millis(reconnectMs), limits.StayAwayMax)
+		p.reconnect = min(clock.Millis(reconnectMs), limits.ReconnectDelayMax)
 	}
 }
 
@@ -145,7 +145,7 @@ func (s *Session) tick() {
 	if s.live == nil {
 		return
 	}
-	p, now := &s.pulse, clock.Now()
+	p, now := &s.heartbeats, clock.Now()
 	late := now - p.due
 	p.lag = max(p.lag, late)
 	if p.unanswered != 0 && late > limits.OwnPause {
@@ -167,7 +167,7 @@ func (s *Session) tick() {
 }
 
 func (s *Session) beat(now clock.Time) {
-	p := &s.pulse
+	p := &s.heartbeats
 	p.sequence++
 	p.beats = append(p.beats[max(0, len(p.beats)+1-limits.BeatsRemembered):], beat{p.sequence, now})
 	p.last, p.lastWall = now, time.Now()
@@ -183,7 +183,7 @@ func (s *Session) schedule() {
 	if s.live == nil {
 		return
 	}
-	p, now := &s.pulse, clock.Now()
+	p, now := &s.heartbeats, clock.Now()
 	if p.unanswered != 0 && now-p.due > limits.OwnPause && p.due > p.began {
 		return // The timer is overdue. Leave due as it is, so that tick detects the pause of this process.
 	}
@@ -196,7 +196,7 @@ func (s *Session) schedule() {
 }
 
 func (s *Session) nextBeat(now clock.Time) clock.Time {
-	p, ttl := &s.pulse, s.lease.TTL
+	p, ttl := &s.heartbeats, s.lease.TTL
 	interval := p.interval
 	// A holder of a slot or lock sends heartbeats more often as its lease runs out.
 	if p.holders > 0 {
@@ -220,12 +220,12 @@ func (s *Session) nextBeat(now clock.Time) clock.Time {
 
 // allowedSilence is how long the keeper may leave a heartbeat unanswered.
 func (s *Session) allowedSilence() time.Duration {
-	p, ttl := &s.pulse, s.lease.TTL
+	p, ttl := &s.heartbeats, s.lease.TTL
 	allowed := max(ttl/5, 4*p.slowest)
 	switch {
 	case !s.hasOthers():
 		allowed = ttl * 2 / 3
-	case p.waiters > 0 && p.silence > 0 && !s.wasQueuedLately():
+	case p.waiters > 0 && p.silence > 0 && !s.wasQueuedRecently():
 		allowed = min(ttl/5, p.silence)
 	}
 	allowed = work.Doubled(allowed, min(p.silences, limits.SilenceDoublings), ttl)
@@ -236,18 +236,18 @@ func (s *Session) allowedSilence() time.Duration {
 	return allowed
 }
 
-// wasQueuedLately reports whether the process recently waited in a keeper's admission queue.
+// wasQueuedRecently reports whether the process recently waited in a keeper's admission queue.
 // If it switched keepers during such a burst, it would have to queue again.
-func (s *Session) wasQueuedLately() bool {
+func (s *Session) wasQueuedRecently() bool {
 	last := s.queueWait.last()
 	return last != 0 && clock.Now()-last < limits.BusyAfterQueue
 }
 
-// heard notes a frame. Any frame is an answer, but only a heartbeat's reply confirms the lease.
-func (s *Session) heard() {
+// frameReceived notes a frame. Any frame is an answer, but only a heartbeat's reply confirms the lease.
+func (s *Session) frameReceived() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if p := &s.pulse; p.unanswered != 0 {
+	if p := &s.heartbeats; p.unanswered != 0 {
 		p.slowest = max(p.slowest*7/8, min(clock.Now()-p.unanswered, s.lease.TTL/4))
 		p.unanswered = 0
 	}
@@ -255,7 +255,7 @@ func (s *Session) heard() {
 
 func (s *Session) heartbeatReply(reply *pb.HeartbeatReply) error {
 	s.mu.Lock()
-	p := &s.pulse
+	p := &s.heartbeats
 	p.adopt(reply.HeartbeatIntervalMs, reply.ReconnectDelayMs)
 	at := slices.IndexFunc(p.beats, func(b beat) bool { return b.sequence == reply.Confirmed })
 	if at >= 0 {

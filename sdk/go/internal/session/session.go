@@ -95,16 +95,16 @@ type Session struct {
 	failures       map[string]error // by endpoint, in this round of connection attempts
 	timedOut       bool             // an endpoint of this round did not answer
 
-	mu        sync.Mutex
-	status    Status
-	changed   work.Signal
-	live      *Stream
-	leaving   bool
-	learned   []string // endpoints that keepers named, beyond the configured ones
-	queueWait queueWait
-	lease     Lease
-	pulse     pulse
-	exchange  exchange
+	mu         sync.Mutex
+	status     Status
+	changed    work.Signal
+	live       *Stream
+	leaving    bool
+	learned    []string // endpoints that keepers named, beyond the configured ones
+	queueWait  queueWait
+	lease      Lease
+	heartbeats heartbeats
+	exchange   exchange
 }
 
 // New returns a session that does nothing until Start.
@@ -113,7 +113,7 @@ func New(options Options, handler Handler) *Session {
 	s.ctx, s.end = context.WithCancelCause(context.Background())
 	s.inFlight = semaphore.NewWeighted(limits.RequestBytes)
 	s.status.ClusterID, s.status.Endpoint = options.ClusterID, options.LastEndpoint
-	s.pulse.reconnect, s.queueWait.progress = limits.ReconnectFirst, clock.Now()
+	s.heartbeats.reconnect, s.queueWait.progress = limits.ReconnectFirst, clock.Now()
 	s.exchange.requests, s.exchange.calls = map[uint64]chan *pb.Reply{}, map[uint64]*openCall{}
 	return s
 }
@@ -177,7 +177,7 @@ func (s *Session) pause(rounds int) {
 		return
 	}
 	s.mu.Lock()
-	first, hurry, longest := s.pulse.reconnect, s.pulse.hurry.Next(), limits.ReconnectMax
+	first, wake, longest := s.heartbeats.reconnect, s.heartbeats.wake.Next(), limits.ReconnectMax
 	// A short TTL shortens the waits, because restarted keepers give a session only one TTL to return.
 	if ttl := s.lease.TTL; ttl > 0 {
 		longest = max(limits.ReconnectUrgent, min(longest, ttl/8))
@@ -190,7 +190,7 @@ func (s *Session) pause(rounds int) {
 		select {
 		case <-time.After(wait(longest)):
 			return
-		case <-hurry:
+		case <-wake:
 		case <-s.ctx.Done():
 		}
 	}
@@ -211,7 +211,7 @@ func (s *Session) round(silentRounds int) (lasted time.Duration, welcomed bool) 
 		if st, endpoints = s.race(endpoints, limit); st == nil {
 			break
 		}
-		err := s.greet(st, limit)
+		err := s.handshake(st, limit)
 		if err == nil {
 			began := clock.Now()
 			s.serve(st)
