@@ -108,8 +108,7 @@ export class Agent {
       firstOrders: new Promise((resolve) => {
         this.#resolveFirstOrders = resolve
       }),
-      drain: async (request, signal) =>
-        void (await this.#link.ask('agent.drain', request, signal, limits.disconnectedMs)),
+      drain: async (request, signal) => void (await this.#link.ask('agent.drain', request, signal, limits.outageMs)),
       report: () => this.#report(),
     }
     this.#preflights = new Preflights(this.#host)
@@ -123,7 +122,7 @@ export class Agent {
       this.#scrubSomeLogs()
     })
     this.#every(limits.usageMs, () => void Promise.all([this.#checkDisk(), this.#link.reconnectIfCertificateRenewed()]))
-    this.#every(limits.tidyMs, () => void this.#cleanUp().catch(() => {}))
+    this.#every(limits.cleanUpMs, () => void this.#cleanUp().catch(() => {}))
     this.#every(limits.dataFoldersMs, () => void this.#report())
     machine.setTimer(limits.firstOrdersMs, () => {
       if (!this.#inventory) tell(`no orders from ${connection.endpoints.join(', ')} yet: following the saved ones`)
@@ -153,7 +152,7 @@ export class Agent {
     host.isShuttingDown = true
     for (const supervisor of this.#supervisors.values()) supervisor.wake()
     while (![...this.#supervisors.values()].every(isStopped)) await sleep(host.machine, limits.pollMs)
-    await Promise.race([this.#report(), sleep(host.machine, limits.disconnectedMs)])
+    await Promise.race([this.#report(), sleep(host.machine, limits.outageMs)])
     return paths
   }
 
@@ -298,7 +297,7 @@ export class Agent {
   }
 
   async #login({ from, login }: Artefact): Promise<string> {
-    const answer = (await this.#link.ask('agent.login', { from, login }, undefined, limits.disconnectedMs))?.response
+    const answer = (await this.#link.ask('agent.login', { from, login }, undefined, limits.outageMs))?.response
     if (answer?.login !== undefined) return answer.login
     throw new Error(`cannot get its login: ${answer?.error ?? 'no keeper of 0.6.0 or later answers'}`)
   }

@@ -80,7 +80,7 @@ export class Job {
   /** The time until the next check of the timeout, for a process of this age; undefined without a timeout. */
   leftMs(ageMs: number): number | undefined {
     const timeoutMs = this.#rules?.timeoutMs
-    return timeoutMs === undefined ? undefined : Math.min(limits.tidyMs, Math.max(0, timeoutMs - ageMs))
+    return timeoutMs === undefined ? undefined : Math.min(limits.cleanUpMs, Math.max(0, timeoutMs - ageMs))
   }
 
   /** Why a process of this age must stop. */

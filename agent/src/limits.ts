@@ -72,7 +72,7 @@ export const limits = {
   /** How long a starting agent waits for orders before it follows its saved ones. */
   firstOrdersMs: 5_000,
   /** How long the agent waits for unreachable keepers. A drain thus survives a reconnect, but not an outage. */
-  disconnectedMs: 3_000,
+  outageMs: 3_000,
   /** How long a draining program without the SDK stays up for clients that have just picked it. */
   lastRequestsMs: 1_000,
   /** How long a start waits for the keepers to store the process's credential. */
@@ -85,7 +85,7 @@ export const limits = {
   /** The interval of checks for data folders that an operator has copied or removed. */
   dataFoldersMs: 5_000,
   dataFoldersMax: 2_000,
-  tidyMs: 60_000,
+  cleanUpMs: 60_000,
   reportsPerCall: 100,
   /** The size of the orders that an agent lists when it connects. */
   followedBytesMax: 900 * 1024,

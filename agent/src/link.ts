@@ -61,8 +61,7 @@ export class Link {
       this.#cancelDisconnectTimer()
       // Fenced means that another agent has joined under this host's name.
       if (state === 'fenced') fenced.abort(error)
-      else if (state !== 'live')
-        this.#cancelDisconnectTimer = this.#machine.setTimer(limits.disconnectedMs, onDisconnected)
+      else if (state !== 'live') this.#cancelDisconnectTimer = this.#machine.setTimer(limits.outageMs, onDisconnected)
       else if (this.#reachable.signal.aborted) this.#onReconnected()
     })
     // `agent.follow` streams the orders. When the stream ends for any reason, a new one is opened.
