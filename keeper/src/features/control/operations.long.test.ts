@@ -109,6 +109,41 @@ test('a new number of slots waits while control is paused, for holders and for c
   expect(planned.stdout).toContain('changes for 2 processes')
 })
 
+test('`plan` counts the processes that a slot count restarts, and `apply --wait` waits for their start', async () => {
+  const slots = (text) => [
+    server.directoryWith('_keeper/roles/bank/saver.yaml', `away: 1\n${text}`),
+    '--source',
+    'savers',
+  ]
+  const active = new Map()
+  const slowly = () => new Promise((resolve) => setTimeout(resolve, 300))
+  let fault
+  for (const name of ['a', 'b', 'c'])
+    (await server.join('bank/saver', name)).run({
+      async start({ slot }) {
+        await slowly()
+        if (fault) throw fault
+        active.set(name, slot ? `${slot.number} of ${slot.of}` : 'no slot')
+      },
+      drain: slowly,
+      stop: () => void active.delete(name),
+    })
+  const running = () => [...active.values()].sort()
+  await expect.poll(running, soon).toEqual(['no slot', 'no slot', 'no slot'])
+
+  expect((await keeper('plan', ...slots('slots: 1\n'))).stdout).toContain('new for 3 processes')
+  expect(await done('apply', ...slots('slots: 1\n'), '--wait')).not.toContain('skipped')
+  expect(running()).toEqual(['0 of 1'])
+  await done('apply', ...slots('slots: 2\n'), '--wait')
+  expect(running()).toEqual(['0 of 2', '1 of 2'])
+  await done('apply', ...slots(''), '--wait')
+  expect(running()).toEqual(['no slot', 'no slot', 'no slot'])
+
+  fault = new Error('the disk is full')
+  const failed = await keeper('apply', ...slots('slots: 3\n'), '--wait')
+  expect(failed).toMatchObject({ code: 5, stderr: expect.stringContaining('the disk is full') })
+})
+
 test('a released lock leaves the store, and its next epoch is greater', async () => {
   const app = await server.join('app', 'app-1')
   const first = await app.lock('once')

@@ -9,22 +9,23 @@ type View = Pick<PublishView, 'namespace' | 'config'>
 export interface Resizing {
   /** `CLUSTER/ROLE`. */
   readonly role: string
-  readonly from: number
+  /** A count is undefined for a role without slots. */
+  readonly from: number | undefined
   readonly to: number | undefined
 }
 
-/** How a role file changes the slot count of a role that has slots. Such a change restarts every holder. */
+/** How a role file changes its role's slot count. Such a change restarts every active process of the role. */
 export function resizingBy(view: View, record: ConfigRecord, blob: PublishView['blob']): Resizing | undefined {
   const role = view.namespace === DEFAULT_NAMESPACE ? roleOfFile(record.name) : undefined
   if (role === undefined) return undefined
   const [from, to] = [view.config(record.name)?.record, record].map((file) => decodeRole(file, blob).slots)
-  return from === undefined || from === to ? undefined : { role, from, to }
+  return from === to ? undefined : { role, from, to }
 }
 
 export function slotWarnings(view: View, records: readonly ConfigRecord[], blob: PublishView['blob']): Diagnostic[] {
   return records.flatMap((record): Diagnostic[] => {
     const resizing = resizingBy(view, record, blob)
-    if (!resizing) return []
+    if (resizing?.from === undefined) return []
     const { role, from, to } = resizing
     const effect =
       to === undefined

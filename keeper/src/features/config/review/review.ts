@@ -2,7 +2,7 @@ import type { KeeperError } from '../../../base/errors.js'
 import type { CompileOutput } from '../compile/types.js'
 import { comparisonOf } from '../plan/deltas.js'
 import { planChangeSet } from '../plan/plan.js'
-import { resizingBy } from '../plan/slot-notes.js'
+import { type Resizing, resizingBy } from '../plan/slot-notes.js'
 import { staleness } from '../plan/staleness.js'
 import type { ChangeSetPlan, PlannedName, PublishOptions, PublishView } from '../types.js'
 import { ProcessIndex } from './process-index.js'
@@ -72,9 +72,8 @@ function reviewDrafts(
   const affected = new Set<LiveProcess>()
   const blob = (hash: string) => output.blobs.get(hash) ?? view.blob(hash)
   const configs = plan.drafts.map((draft) => {
-    // A role file that changes the number of slots restarts the role's slot holders.
     const resizing = resizingBy(view, draft.record, blob)
-    const restarted = resizing ? holdersOf(view, resizing.role, index) : []
+    const restarted = resizing ? restartedBy(resizing, view, index) : []
     // A comparison keeps parsed values, so each config gets its own.
     const comparison = comparisonOf({ fresh: output.blobs, stored: view })
     return reviewConfig(draft, index, comparison, (process) => affected.add(process), restarted)
@@ -89,9 +88,10 @@ function reviewDrafts(
   }
 }
 
-function holdersOf(view: PublishView, role: string, index: ProcessIndex): LiveProcess[] {
+/** The processes that a new slot count restarts: the slot holders, or all processes of a role that had no slots. */
+function restartedBy({ role, from }: Resizing, view: PublishView, index: ProcessIndex): LiveProcess[] {
+  const processes = index.all.filter(({ labels }) => `${labels.cluster}/${labels.role}` === role)
+  if (from === undefined) return processes
   const holders = view.slotHolders(role)
-  return index.all.filter(
-    ({ instance, labels }) => holders.has(instance) && `${labels.cluster}/${labels.role}` === role,
-  )
+  return processes.filter(({ instance }) => holders.has(instance))
 }

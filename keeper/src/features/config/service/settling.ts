@@ -12,6 +12,7 @@ import { deployedPaths, type RoleSpec, readRole, readRoleNames, roleFileName, ro
 import { readRollouts } from '../../../model/rollout/record.js'
 import { labelsOfPath } from '../../../model/selector.js'
 import { type Settling, settlingOf } from '../../../model/settled.js'
+import { readPendingForSlots } from '../../../model/slot-count.js'
 import { revisionSuffix } from '../../../store/keys/key-range.js'
 import type { StoreReader } from '../../../store/types.js'
 import type { Platform } from '../../feature.js'
@@ -78,13 +79,19 @@ export class SettlingProcesses {
       // Also wait for an instance that a changed role file asks for (`isWanted`), or that is not healthy yet.
       if (isWanted || (!this.#counted.has(path) && assess(path, 0)?.is !== 'settled')) this.#counted.add(path)
     }
-    // `doubtful` has the processes whose health the ledger cannot show, such as those that an agent runs.
+    // The ledger cannot show the health of these processes, such as those that an agent runs.
     const possiblyUnhealthy = new Set([...roles].flatMap((role) => [...readPossiblyUnhealthy(store, role, moment)]))
+    const changedRoles = this.#followed.names.flatMap((name) => roleOfFile(name) ?? [])
+    const pendingForSlots = new Map(changedRoles.flatMap((role) => readPendingForSlots(store, role)))
     for (const path of this.#counted) {
+      const reason = pendingForSlots.get(path)
       // The ledger alone decides about a healthy reader that no agent runs.
-      if (readers.has(path) && !possiblyUnhealthy.has(path)) continue
+      if (readers.has(path) && !possiblyUnhealthy.has(path) && !reason) continue
       const one = assess(path, readers.get(path) ?? 0)
-      if (one) assessed.set(path, one)
+      if (!one) continue
+      // A new slot count restarts the holders. Their health is `healthy` before that, and `stopped` while they drain.
+      const isRestarting = reason && (one.is === 'settled' || one.state === 'stopped')
+      assessed.set(path, isRestarting ? { ...one, is: 'coming', state: 'not yet', reason } : one)
     }
     return assessed
   }
