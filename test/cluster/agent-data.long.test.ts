@@ -122,7 +122,9 @@ describe.concurrent('a role with data', { timeout }, () => {
     expect(await run('ps', 'db-0')).toContain(`it cannot leave ${host}: its data is there`)
     expect(await run('data', 'delete', 'db-0', '--yes')).toContain(`db-0 uses its data on ${host}`)
     expect(await run('data', 'move', 'db-0', '--to', other)).toContain(`${other} has no data folder of db-0`)
-    expect(await run('data', 'move', 'db-0', '--empty')).toContain('without its data? Say --yes')
+    expect(await run('data', 'move', 'db-0', '--empty')).toContain(
+      'without its data? There is no terminal to ask at: add --yes',
+    )
     expect(await redis('get', 'key')).toBe('kept')
 
     await site.keeper('stop', 'db-0')

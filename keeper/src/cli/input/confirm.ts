@@ -6,7 +6,7 @@ import { safeLine } from '../../base/safe-text.js'
 export async function confirmed(question: string, yes: boolean | undefined): Promise<boolean> {
   if (yes) return true
   if (!process.stdin.isTTY)
-    throw new KeeperError('E_INVALID_ARGUMENT', `${question} Say --yes where nobody can answer.`)
+    throw new KeeperError('E_INVALID_ARGUMENT', `${question} There is no terminal to ask at: add --yes.`)
   const terminal = createInterface({ input: process.stdin, output: process.stderr })
   try {
     return /^y(es)?$/i.test((await terminal.question(`${safeLine(question)} [y/N] `)).trim())

@@ -29,5 +29,9 @@ function tableOf(configs: Configs): string[] {
       .map(([label, value]) => `${label}=${value}`)
       .join(',') || 'nobody',
   ])
-  return table(['CONFIG', 'REVISION', 'STATE', 'APPLIED', 'AUDIENCE'], rows, 'no configs yet: keeper apply DIR')
+  return table(
+    ['CONFIG', 'REVISION', 'STATE', 'APPLIED', 'AUDIENCE'],
+    rows,
+    'no configs yet, or none that you may read; keeper apply DIR publishes some',
+  )
 }

@@ -136,7 +136,7 @@ function unknownLines(output: Output, { unknown, unreachableMembers }: PlanSumma
   if (unreachableMembers.length === 0) return []
   const silent = `${unreachableMembers.join(', ')} ${unreachableMembers.length === 1 ? 'does' : 'do'} not answer`
   return [
-    `${paint(output, 'yellow', 'unknown')} · ${silent}: how ${counted(unknown, 'process')} affected are, nobody says`,
+    `${paint(output, 'yellow', 'unknown')} · ${silent}: the state of ${counted(unknown, 'affected process')} is unknown`,
   ]
 }
 
