@@ -13,10 +13,11 @@ export interface DownloadOptions extends Pick<RequestInit, 'method' | 'headers' 
   readonly signal?: AbortSignal
 }
 
-/** One HTTP request, without redirects. Rejects as `fetch` does. */
+/** Makes one HTTP request and reads its body. Rejects as `fetch` does, and also on a redirect or a timeout. */
 export async function download(url: string | URL, options: DownloadOptions): Promise<Download> {
   const { timeoutMs, bytesMax, signal: given, ...request } = options
-  // Node 20 may collect the signal of `AbortSignal.timeout` inside `AbortSignal.any` before it fires.
+  // `late` aborts at the timeout. `AbortSignal.timeout` is unsafe here: inside `AbortSignal.any`, Node 20 may
+  // garbage-collect it before it fires.
   const late = new AbortController()
   const timer = setTimeout(() => late.abort(new Error('no answer in time')), timeoutMs)
   const signal = AbortSignal.any(given ? [late.signal, given] : [late.signal])
@@ -24,7 +25,7 @@ export async function download(url: string | URL, options: DownloadOptions): Pro
     const response = await fetch(url, { ...request, signal, redirect: 'error' })
     const chunks: Buffer[] = []
     let size = 0
-    // `fetch` can miss an abort that comes after the headers. A read of the body then waits for ever.
+    // Pass the signal to the body's stream too. `fetch` can miss an abort after the headers, and a read then hangs.
     for await (const chunk of response.body ? Readable.fromWeb(response.body, { signal }) : []) {
       size += chunk.length
       if (size > bytesMax) return { response, bytes: undefined }

@@ -1,5 +1,6 @@
 /**
- * The `state` database:
+ * The keys and records of the `state` database. A *flush* writes the store's state to it, and a *manifest* describes
+ * one flush. To *seal* a record is to add a format version and a checksum. The keys are:
  *
  *     m <number u64>             manifest of a flush; the newest two are kept
  *     s <generation u32> <key>   a record of the state
@@ -12,8 +13,10 @@ import { ByteReader, ByteWriter } from '../base/codec.js'
 import type { ConfState } from '../raft/types.js'
 import { asBuffer, seal, unseal } from './record.js'
 
+// The first byte of a key: ASCII `m` or `s`.
 const MANIFEST = 0x6d
 const STATE = 0x73
+/** The bytes of a state record's key before the store's own key: `s` and the generation. */
 const PREFIX = 5
 
 /** Describes the state after one flush. */
@@ -22,15 +25,17 @@ export interface Manifest {
   readonly number: number
   /** Checksum of the previous manifest; 0 for the first flush, or the first after damage. */
   readonly link: number
+  /** The Raft index and term of the last log entry that the state includes. */
   readonly index: number
   readonly term: number
-  /** Checksum of the log entry at `index`. The checksum chain of the next entry must continue from it. */
+  /** Checksum of the log entry at `index`. Log checksums are chained, so the next entry's must continue from it. */
   readonly chain: number
   readonly generation: number
-  /** The epoch of the log that continues this state. It is incremented when the whole log is replaced. */
+  /** Identifies the log that continues this state. It is incremented when the whole log is replaced. */
   readonly logEpoch: number
+  /** The Raft membership at `index`. */
   readonly confState: ConfState
-  /** The number of live records in the generation, and the sum of their checksums modulo 2^48. */
+  /** The number of state records in the generation, and the sum of their checksums modulo 2^48. */
   readonly count: number
   readonly sum: number
 }
@@ -56,6 +61,7 @@ export const emptyManifest: Manifest = {
   sum: 0,
 }
 
+// These update `Manifest.sum` when a state record is written or deleted.
 export const addToSum = (sum: number, checksum: number): number => (sum + checksum) % 2 ** 48
 export const takeFromSum = (sum: number, checksum: number): number => (sum - checksum + 2 ** 48) % 2 ** 48
 
@@ -70,6 +76,7 @@ export function manifestKey(number: number): Buffer {
 export const manifestNumber = (key: Uint8Array): number | undefined =>
   key[0] === MANIFEST ? Number(asBuffer(key).readBigUInt64BE(1)) : undefined
 
+/** The key range of all manifests. `high` is exclusive. */
 export const allManifests = { low: Uint8Array.of(MANIFEST), high: Uint8Array.of(MANIFEST + 1) }
 
 export function stateKey(generation: number, key: Uint8Array): Buffer {
@@ -80,11 +87,12 @@ export function stateKey(generation: number, key: Uint8Array): Buffer {
   return whole
 }
 
-/** The store's key in a state record's key. */
+/** Strips the prefix from a state record's key, which leaves the key that the store uses. */
 export const userKey = (key: Uint8Array): Uint8Array => key.subarray(PREFIX)
 
 export const generationOf = (key: Uint8Array): number => asBuffer(key).readUInt32BE(1)
 
+/** The key range of the generations `from` to `to`, both included. */
 export const generationRange = (from: number, to = from): { low: Buffer; high: Buffer } => ({
   low: stateKey(from, new Uint8Array(0)),
   high: stateKey(to + 1, new Uint8Array(0)),
@@ -109,7 +117,7 @@ export function readConfState(reader: ByteReader): ConfState {
   }
 }
 
-/** The manifest's record and its checksum, which the next one links to. */
+/** Encodes a manifest. The returned `sum` is the record's checksum (the next manifest's `link`), not `Manifest.sum`. */
 export function sealManifest(manifest: Manifest): { key: Buffer; record: Buffer; sum: number } {
   const key = manifestKey(manifest.number)
   const writer = new ByteWriter().uint(manifest.number).uint32(manifest.link)
@@ -119,7 +127,7 @@ export function sealManifest(manifest: Manifest): { key: Buffer; record: Buffer;
   return { key, ...seal(key, writer.finish()) }
 }
 
-/** Throws E_CORRUPT, E_DATA_VERSION. */
+/** Decodes a manifest. The returned `sum` is the record's checksum. Throws E_CORRUPT or E_DATA_VERSION. */
 export function unsealManifest(key: Uint8Array, record: Uint8Array): { manifest: Manifest; sum: number } {
   const { body, sum } = unseal(key, record)
   const reader = new ByteReader(body)

@@ -4,5 +4,5 @@ package keepertest
 
 import "os/exec"
 
-// endWithParent does nothing: it is implemented only for Linux.
+// endWithParent does nothing on this system. On Linux it makes the kernel kill the command when the test binary ends.
 func endWithParent(*exec.Cmd) {}

@@ -21,18 +21,23 @@ export interface HoldOptions {
   /** For messages: `slot 2`, `lock jobs`. */
   readonly what: string
   readonly code: 'E_SLOT_LOST' | 'E_LOCK_LOST'
-  /** If it returns true, the process keeps the slot or lock after `untilMs`. */
+  /** If it returns true, the process keeps the slot after `untilMs`, as the role's `whenCutOff: keep` asks. */
   readonly outlivesLease?: () => boolean
   /** Called once, when the slot or lock is lost or released, after its signals have aborted. */
   readonly onEnd?: () => void
 }
 
-/** A slot or lock that this process holds. Each check reads the clock, because timers do not fire in a busy process. */
+/**
+ * A slot or lock that this process holds. It is unrelated to the hold on a config. Each check reads the clock, because
+ * timers do not fire in a busy process.
+ */
 export class Hold implements Holding {
   readonly epoch: number
   readonly #options: HoldOptions
   readonly #controller = new AbortController()
+  /** The controllers to abort when the slot or lock is lost. */
   readonly #bound = new Set<AbortController>()
+  /** The error that says why it was lost; undefined while it is held. */
   #ended: KeeperClientError | undefined
   #cancel: CancelTimer = () => {}
 
@@ -51,11 +56,13 @@ export class Hold implements Holding {
     return this.#ended !== undefined
   }
 
+  /** Throws unless this process is still the holder, and `epoch` is its epoch. */
   check(epoch: number = this.epoch): void {
     if (!Number.isSafeInteger(epoch)) throw invalidArgument(`epoch: expected an integer, got ${String(epoch)}`)
     const { code, what } = this.#options
     this.#loseIfExpired()
-    // A greater epoch proves a successor only once the lease has expired. Before, it belongs to another slot or lock.
+    // After the lease has expired, a greater epoch proves that a successor holds it. While the lease is valid, no
+    // successor can exist, so that epoch must be of another slot or lock.
     if (epoch > this.epoch && this.#leftMs <= 0) this.lose(`epoch ${epoch} holds it`)
     if (this.#ended) throw this.#ended
     if (epoch < this.epoch)
@@ -80,6 +87,7 @@ export class Hold implements Holding {
     const { signal } = controller
     if (this.#ended) controller.abort(this.#ended)
     this.#bound.add(controller)
+    // Shadow these members of the signal, so that a busy loop which polls it sees the expiry without a timer.
     for (const name of ['aborted', 'reason', 'throwIfAborted'])
       Object.defineProperty(signal, name, {
         get: (): unknown => {
@@ -98,9 +106,10 @@ export class Hold implements Holding {
     if (this.#leftMs <= 0 && !this.#options.outlivesLease?.()) this.lose('no keeper confirmed it in time')
   }
 
+  /** Sets a timer for the expiry. Heartbeats extend the lease meanwhile, so the timer checks and sets itself again. */
   #watch(): void {
     const leftMs = this.#leftMs
-    // A hold that outlives its lease has no deadline left, so it is polled.
+    // A slot that is kept after its lease has no deadline left, so it is polled.
     const delayMs = leftMs > 0 ? Math.min(Math.ceil(leftMs), limits.timerMsMax) : limits.confirmEveryMs
     this.#cancel = this.#options.runtime.setTimer(delayMs, () => {
       this.#loseIfExpired()

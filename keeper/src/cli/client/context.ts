@@ -13,13 +13,14 @@ import { type Client, LazyClient } from './lazy-client.js'
 export interface Context {
   readonly output: Output
   readonly client: Client
+  /** The namespace of `--namespace`. It is a separate set of configs and records in one keeper cluster. */
   readonly namespace: string
   /** Aborts on Ctrl-C and when the output's reader closes the pipe, so that long commands end cleanly. */
   readonly signal: AbortSignal
 }
 
 export interface ContextOptions {
-  /** The command continues when the output's reader closes the pipe. */
+  /** If true, the command continues when the output's reader closes the pipe. */
   readonly outlivesReader?: boolean
 }
 
@@ -35,7 +36,7 @@ export interface GlobalOptions {
   tokenFile?: string
 }
 
-/** A command's action. It resolves with the exit code. */
+/** A command's action. It resolves with the exit code. `never[]` admits a function with any further parameters. */
 export type Action = (context: Context, ...rest: never[]) => Promise<number | undefined>
 
 /** Wraps an action for commander: creates its context, records its exit code, and closes the client. */
@@ -54,6 +55,7 @@ export function withContext<Options, Args extends unknown[]>(
     const stop = () => abort.abort()
     process.once('SIGINT', stop)
     process.once('SIGTERM', stop)
+    // Under `npx`, also stop when the parent shell ends, because `npx` kills only that shell.
     const unfollow = followShell(stop)
     if (!outlivesReader) process.stdout.once('error', stop)
     const endpoints = parseEndpoints(options.endpoints)
@@ -69,6 +71,7 @@ export function withContext<Options, Args extends unknown[]>(
         namespace: namespaceOf(options),
         signal: abort.signal,
       }
+      // `exitWith` only records the code. The process does not exit here.
       exitWith(command, (await body(context, received.slice(0, -2) as Args, options)) ?? 0)
     } finally {
       await client.close()
@@ -80,6 +83,7 @@ export function withContext<Options, Args extends unknown[]>(
   }
 }
 
+/** Returns the root command's options, which no subcommand's option hides. */
 function globalsOf(command: Command): GlobalOptions {
   let root = command
   while (root.parent) root = root.parent

@@ -27,6 +27,7 @@ interface PutOptions {
   reason: string
 }
 
+/** Adds the options that `put` and `rotate` share. */
 const withInput = (command: Command): Command =>
   command
     .option(
@@ -70,16 +71,19 @@ Examples:
     )
 }
 
+/** Stores a secret's value. `rotate` sets `mustExist`, so that it never creates a secret. */
 async function put(
   { client, output, namespace }: Context,
   name: string,
   options: PutOptions,
   mustExist: boolean,
 ): Promise<number> {
+  // The second argument is the prompt, for a value that is typed in.
   const bytes = await readSecret(options.fromFile, `${name}: `)
   const value = options.keepNewline ? bytes : withoutNewline(name, bytes, output)
   const request = { namespace, name, value, author: await authorOf(), reason: options.reason, mustExist }
   const done = await client.call('secrets', 'Put', request)
+  // `plain` converts a protobuf message to the form of `--output json`.
   if (output.json) output.value({ name, ...(plain(done) as object) })
   else {
     const uses = done.usedBy.length > 0 ? `used by ${done.usedBy.join(', ')}` : 'no config uses it yet'
@@ -88,6 +92,7 @@ async function put(
   return 0
 }
 
+/** Re-encrypts ("reseals") all secrets with the newest key. */
 async function reseal({ client, output, namespace }: Context): Promise<number> {
   const done = await client.call('secrets', 'Reseal', { namespace })
   if (output.json) output.value(plain(done))
@@ -104,6 +109,7 @@ function listCommand(): Command {
         const { secrets } = await client.call('secrets', 'List', { namespace })
         if (output.json) for (const secret of secrets) output.value(plain(secret))
         else {
+          // `key` is the id of the key that encrypts a secret. `opens` is true if the answering keeper has that key.
           const rows = secrets.map((secret) => [
             ...[secret.name, secret.version, `r${secret.revision}`, ago(Number(secret.wallMs), Date.now())],
             ...[secret.author, secret.opens ? secret.key : `${secret.key} (not here)`, secret.usedBy.join(', ') || '-'],
@@ -147,6 +153,7 @@ snapshot cannot be decrypted without the key.`,
     )
     .action(
       withContext<object, [string]>(async ({ output }, [file]) => {
+        // A sealing key encrypts secrets. `isFirst` is true if the file had no key before.
         const { id, isFirst } = await addSealingKey(file)
         if (output.json) output.value({ file, key: id })
         else output.line(`${file}: key ${id}${isFirst ? '' : ', in front of the others'}`)

@@ -1,4 +1,8 @@
-/** Checks that the client may make each write of a change set, and that a new access file keeps an administrator. */
+/**
+ * Checks that the client may make each write of a change set, and that a new access file keeps an administrator.
+ * Each *line* of the access file grants a principal (`who`) permissions (`may`) on names. A *name* identifies a config,
+ * a role, a process or another resource. The *cluster version* is the feature level that all members support.
+ */
 
 import { KeeperError } from '../../base/errors.js'
 import { isPortPrincipal } from '../../model/port-principals.js'
@@ -17,61 +21,69 @@ import type { Change } from './types.js'
 
 /** The cluster version that introduced the access file. Older members would ignore it and admit every client. */
 const ACCESS_SINCE = 5
-/** The cluster version that introduced lines for ZooKeeper clients. Older members would ignore those lines. */
+/** The cluster version that introduced lines for clients of the ZooKeeper port. Older members would ignore them. */
 const PORT_PRINCIPALS_SINCE = 11
 
 export interface ChangeContext {
   readonly store: StoreReader
+  /** Looks up the rights of principals. */
   readonly gate: Pick<Gate, 'rightsOf'>
   readonly tokens: Pick<Tokens, 'valid'>
   /** True if the client port requests client certificates. */
   readonly mutual: boolean
 }
 
-/** Implements `CheckChange`. */
+/** Throws if the client may not make the change, or if a new access file is unacceptable. Returns warnings. */
 export function checkChange(context: ChangeContext, change: Change): string[] {
   const { rights, records, namespace, waitedFor } = change
   // An administrator, who has `all` on all names, needs no further check. Nor do the keeper's own changes.
   if (rights && !rights.may('all', ALL_NAMES)) requireRights(context, rights, change)
+  // `waitedFor` is the author of a parked change set that the keeper publishes by itself after a delay.
   if (waitedFor) recheckSecrets(context, waitedFor, change)
   const file = records.find(({ name, removed }) => name === ACCESS_CONFIG && !removed)
   if (!file) return []
   if (namespace !== DEFAULT_NAMESPACE)
     throw refused(`it counts only in the namespace ${DEFAULT_NAMESPACE}, for all namespaces`)
   requireKnownToAll(context.store, ACCESS_SINCE, 'it')
+  // A variant is a config's value for one set of labels. The access file is read from its first variant.
   const lines = linesOf(change.blob(file.variants[0]?.hash ?? ''))
   if (lines.some(({ who }) => isPortPrincipal(who)))
     requireKnownToAll(context.store, PORT_PRINCIPALS_SINCE, 'its lines for digest:, sasl:, ip: and anonymous')
-  // Only a client's change has `rights`. A watched directory needs no administrator to change the file again.
+  // Only a client's change has `rights`. A directory that a keeper watches can fix the file without an administrator.
   if (rights && !hasAdmin(context, lines))
     throw refused(
       'nobody could change it afterwards. Give `all` to a token that exists (`keeper token create`), or to a certificate where keepers run with --client-cert-auth',
     )
+  // Warn about live configs that use a secret which the new lines grant only to other teams.
   return foreignSecrets(context.store, lines)
 }
 
 const refused = (why: string): KeeperError => new KeeperError('E_ACCESS_FILE', `${ACCESS_CONFIG} is refused: ${why}`)
 
 function requireRights({ store, gate }: ChangeContext, rights: Rights, change: Change): void {
+  // A plan is a dry run. It needs the same permission as the real change, or `read` if the client has that nowhere.
   const permission = change.isPlan && !mayAct(rights, change.permission) ? 'read' : change.permission
   const changed = new Set(change.records.map(({ name }) => name))
   requireEffect(rights, permission, { names: [...changed], what: 'a config that this change set changes or removes' })
   for (const operation of change.operations) {
+    // An effect lists the names on which a store operation needs the permission. With `anyOf`, one of them suffices.
     const effect = effectOf(store, operation)
     // Skip the changed configs, which were checked above.
     if (!effect || (effect.anyOf && effect.names.some((name) => changed.has(name)))) continue
     requireEffect(rights, permission, { ...effect, names: effect.names.filter((name) => !changed.has(name)) })
   }
   requireSecrets(store, rights, permission, change)
+  // A config must not start a rollout in another team's cluster, or send a secret there.
   if (permission === 'publish') requireAudiences(store, gate, rights, change)
 }
 
-/** Whether the client has the permission on at least one name. A client without it may still review a plan. */
+/** Whether the client has the permission on at least one name. `deploy` also counts as `publish`. */
 const mayAct = (rights: Rights, permission: Permission): boolean =>
   rights.mayBelow(permission, ALL_NAMES) || (permission === 'publish' && rights.mayBelow('deploy', ALL_NAMES))
 
+/** Throws unless the client has the permission on the effect's names. `what` describes them without revealing them. */
 function requireEffect(rights: Rights, permission: Permission, { names, anyOf, or, what }: Effect): void {
-  // A plan needs only `read`, and a client that may publish a name may also plan it.
+  // `other` is a second permission that also suffices. For a plan it is `publish`, and otherwise the effect's `or`.
   const other = permission === 'read' ? 'publish' : or
   const may = (name: string): boolean => rights.may(permission, name) || (!!other && rights.may(other, name))
   // The first name that the client lacks. With `anyOf`, one permitted name means that it lacks none.
@@ -79,7 +91,7 @@ function requireEffect(rights: Rights, permission: Permission, { names, anyOf, o
   if (name === undefined) return
   // `require` throws an error that shows the name. The errors below are for a client that may not read the name.
   if (rights.may('read', name)) rights.require(permission, name)
-  // `_keeper/NAME` other than the settings needs the permission `all`, so it gets a separate message.
+  // Keeper's own configs `_keeper/NAME`, except the settings, need the permission `all`. Their error says so.
   if (!/^_keeper\/(?!settings)[^/]+$/.test(name)) throw lacks(rights, permission, what)
   const message = `${rights.principal} lacks the permission all, which a change of ${name} needs`
   throw rights.refused(new KeeperError('E_PERMISSION', message))
@@ -106,7 +118,7 @@ function hasAdmin({ tokens, mutual }: ChangeContext, lines: readonly AccessLine[
   const isAdmin = (principal: string): boolean => new Grants(lines, [principal]).isAdmin
   const named = lines.filter(({ who, may }) => may.includes('all') && isAdmin(who)).map(({ who }) => who)
   if (mutual && named.some((who) => who.startsWith('cert:'))) return true
-  // The token of `keeper access init` can still create the token that a line names.
+  // The `init` token, from `keeper access init`, has every permission. It can create the token that a line names.
   const mayCreate = named.some((who) => who.startsWith('token:'))
   return tokens.valid().some(({ name, init }) => (init ? mayCreate : isAdmin(`token:${name}`)))
 }

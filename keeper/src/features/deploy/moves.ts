@@ -1,6 +1,11 @@
 /**
- * Decides where the instances of one role go, and when one must leave its host. It does no I/O. A *pin* ties an
- * instance to the host with its data folder. A *preflight* is an agent's dry run of a program.
+ * Decides where the instances of one role go, and when one must leave its host. It does no I/O.
+ * - A *pin* ties an instance to the host with its data folder. A program with `data` has such a folder.
+ * - A *preflight* is an agent's dry run of a program. `HostChecks.verdict` requests one and returns the result.
+ * - A *release* is a program with the revision of its role file.
+ * - A *job* is an instance that runs on a schedule.
+ * - The *fleet* is the current state of all hosts and instances. `Spread` chooses among the hosts.
+ * - A `Choice` is a host, or `host: ''` with the reason why there is none.
  */
 
 import { isDeepStrictEqual } from 'node:util'
@@ -16,7 +21,10 @@ import { findFolder, moveAdvice, pinOf, whyHostRefuses } from './pins.js'
 import { fits, type Release, type Role } from './roles.js'
 import type { Choice, Spread } from './spread.js'
 
-/** The decision on a failing instance: it moves for the reason `why`, or stays for the reason `wait`. */
+/**
+ * The decision on a failing instance: it moves for the reason `why`, or stays for the reason `wait`. `wait` is
+ * undefined if there is no reason to show. `failedOn` records the hosts on which it has kept failing.
+ */
 export type Relocation =
   | ({ readonly why: string } & Pick<PlacementRecord, 'movesTo' | 'failedOn'>)
   | { readonly wait: string | undefined }
@@ -29,9 +37,11 @@ export class Moves {
   readonly #role: Role
   readonly #spread: Spread
   readonly #checks: HostChecks
+  /** How long this keeper has led. After a restore, `findFolder` gives the agents time to report their data folders. */
   readonly #leaderForMs: number
   /** Caches `#isJobBetterElsewhere`, because each call of `elsewhere` adds the instance to a host's load. */
   readonly #jobsBetterElsewhere = new Map<DeployedInstance, boolean>()
+  /** The hosts on which the role works, and those on which it fails. Computed on first use. */
   #evidence: Evidence | undefined
 
   constructor(fleet: Fleet, role: Role, spread: Spread, checks: HostChecks, leaderForMs: number) {
@@ -46,6 +56,7 @@ export class Moves {
   pinOf(instance: DeployedInstance): string | undefined {
     const { program } = this.#releaseOf(instance)
     if (instance.pin || !program.data) return pinOf(instance, program)
+    // The instance has data but no pin yet, so look for a host whose agent has reported its folder.
     return findFolder(this.#fleet, instance.path, this.#leaderForMs).host
   }
 
@@ -62,13 +73,15 @@ export class Moves {
     const pin = release.program.data ? (instance.pin?.host ?? found.host) : undefined
     const blocker = pin && whyHostRefuses(this.#fleet, this.#role, pin)
     if (blocker) return { host: '', why: `its data is on ${pin}, which ${blocker}, or ${moveAdvice(path)}` }
-    // The target of a move has passed its preflight. A pinned instance needs none, because it has no alternative.
+    // Try the pinned host, or the target of a move. Neither needs a preflight: the target has passed one, and a pinned
+    // instance has no alternative.
     const known = pin ?? placement?.movesTo
     const choice =
       known && this.#spread.choose({ instance, release, among: (host) => host === known, skipsPreflight: true })
     // A pinned instance takes this answer even without a host. A moving instance may try other hosts.
     if (choice && (choice.host || pin)) return choice
     if (this.#isSettling()) return { host: '', why: 'waits a moment for more agents' }
+    // `mayFail`: a failed start is harmless without data, so the preflight is skipped if there is only one host.
     return this.#spread.choose({ instance, release, mayFail: !release.program.data })
   }
 
@@ -77,7 +90,7 @@ export class Moves {
     const isRecent = (wallMs: number, times = 1): boolean =>
       Math.abs(this.#fleet.nowMs - wallMs) < times * limits.hostSettleMs
     const { candidates } = this.#spread
-    // Wait only while all hosts are fairly new, so that one flapping host cannot delay placements for ever.
+    // Stop waiting once any host has been up for five settle times, so that a flapping host cannot delay placements.
     return (
       candidates.some(([, host]) => isRecent(host.sinceWallMs)) &&
       candidates.every(([, host]) => isRecent(host.sinceWallMs, 5))
@@ -118,6 +131,7 @@ export class Moves {
     if (why) return { state: 'unable', why }
     if (!isNew || currentRun(instance)?.state !== 'running') return { state: 'able' }
     const verdict = this.#checks.verdict(host, instance, next)
+    // Reserve the ports, so that no other instance is planned with them.
     if (verdict.state !== 'unable') this.#checks.ports.take(host, instance.path, next.program)
     return verdict
   }
@@ -134,6 +148,7 @@ export class Moves {
   /** Whether a failing job should move. Only a failed preflight counts, because most failures are the job's own. */
   #isJobBetterElsewhere(instance: Placed): boolean {
     const { host, job } = instance.placement
+    // Its last run failed, or its current run (`isDue`) has had a failed attempt.
     const hasFailed =
       job?.fault?.kind === 'job-failed' || (job?.isDue && (currentRun(instance)?.job?.failures ?? 0) > 0)
     if (!hasFailed || !this.#hasOtherHost(instance)) return false
@@ -157,17 +172,21 @@ export class Moves {
     const health = healths.get(instance)
     const failure = health && failureOf(instance, health, nowMs)
     if (!failure || this.pinOf(instance) !== undefined || !this.#hasOtherHost(instance)) return undefined
-    // A move would erase the failure that the rollout needs to see in order to revert.
+    // Stay if a rollout has reached the instance, because a move would erase the failure that makes the rollout revert.
+    // Also stay until the failure has lasted `refusedMoveMs`.
     if (this.#role.isReachedByRollout(instanceOf(path)) || nowMs - failure.sinceMs < limits.refusedMoveMs)
       return { wait: undefined }
+    // The hosts that the instance has already left because of this failure.
     const left = hostsLeft(instance, failure)
+    // If the process could not even be launched, a preflight on its own host tells whether the host is the cause.
     const own = failure.isAtStart ? this.#checks.verdict(host, instance, placement) : undefined
     if (own?.state === 'unable') {
       const choice = this.elsewhere(instance)
       if ('why' in choice) return { wait: choice.why }
       return { why: `${host} cannot run it: ${own.why}`, movesTo: choice.host }
     }
-    // Move nothing during a rollout, which compares its new processes with those that lack its change.
+    // Otherwise move only after a lasting failure. Move nothing during a rollout, which compares its new processes with
+    // those that lack its change.
     if (!failure.isPersistent || this.#role.isRollingOut) return { wait: undefined }
     this.#evidence ??= new Evidence(healths, nowMs)
     const evidence = this.#evidence

@@ -27,9 +27,13 @@ export interface AgreementOptions {
 /**
  * Checks that all keepers were started with compatible settings. Each stores its settings in its member record.
  * `keeper status` shows the differences, and operations that a difference would make harmful are refused.
+ *
+ * To *seal* a secret is to encrypt it, and to *open* it is to decrypt it. `sealingKeys` holds the ids of a member's
+ * keys. A member's `labels` come from `keeper serve --label`, and select the overlays of the configs it publishes.
  */
 export class Agreement {
   readonly #options: AgreementOptions
+  /** The texts of the disagreements that the last `logChanges` found. */
   #logged: readonly string[] = []
 
   constructor(options: AgreementOptions) {
@@ -48,6 +52,7 @@ export class Agreement {
   requireOpenable(): void {
     // A member encrypts with its first key. Its other keys only decrypt.
     const [key] = this.settings.sealingKeys
+    // The names of the members that lack this key.
     const without = key === undefined ? [] : lacking(this.#members(), key)
     if (key === undefined || without.length === 0) return
     const [names, one] = [without.join(', '), without[0]]
@@ -57,7 +62,7 @@ export class Agreement {
     throw new KeeperError('E_SECRET_KEY', text, { key, members: without })
   }
 
-  /** Returns an error unless this member's labels are the most common ones. With that error it must not publish. */
+  /** Returns why this member must not publish; undefined if more members have its labels than any other labels. */
   labelMismatch(): KeeperError | undefined {
     const { labels } = this.settings
     const members = this.#members()
@@ -65,6 +70,7 @@ export class Agreement {
     const others = members.filter(({ settings }) => labelText(settings.labels) !== labelText(labels))
     const text = others.map(({ name, settings }) => `${name} with ${labelText(settings.labels)}`).join(', ')
     const why = `this keeper was started with labels ${labelText(labels)} and publishes nothing while as many have others: ${text}`
+    // A member with the most common of the other labels, as the example in the advice.
     const [common] = commonest(others)
     const remedy =
       common &&
@@ -74,6 +80,7 @@ export class Agreement {
 
   /** Returns an error if stored secrets need a key that only other members have. This member is then not ready. */
   notReady(): KeeperError | undefined {
+    // Maps the id of each key that this member lacks to a member that has it.
     const others = new Map(
       this.#members().flatMap(({ name, settings }) => settings.sealingKeys.map((key) => [key, name])),
     )
@@ -95,6 +102,7 @@ export class Agreement {
     const { logger } = this.#options
     const found = this.disagreements()
     for (const { code, text } of found) {
+      // The error is created only to look up the advice (`fix`) for its code.
       const { kind } = new KeeperError(code, text)
       if (!this.#logged.includes(text))
         logger.warn({ code, fix: kind.fix }, `the keepers were not started alike: ${text}`)
@@ -103,7 +111,7 @@ export class Agreement {
     this.#logged = found.map(({ text }) => text)
   }
 
-  /** The settings of all members. This member's come from its options, because its record may be outdated. */
+  /** Each member's name and settings. This member's come from its options, because its record may be outdated. */
   #members(): Announced[] {
     const { member, name, settings } = this.#options
     const others = announced(readMembers(member.store)).filter((one) => one.name !== name)

@@ -18,6 +18,7 @@ export function roleMetrics(
       help: 'Processes of a role by health; the same at every keeper that has a quorum.',
       labels: ['role', 'health'],
       *readAll() {
+        // The current time, and since when this member has had a leader. Health is judged against both.
         const moment = quorum.moment()
         for (const role of rolesOf(store, counts)) {
           const byHealth = counts.count(role, moment)
@@ -34,7 +35,10 @@ export function roleMetrics(
   ]
 }
 
-/** The wanted count and slots of each role file. */
+/**
+ * Summarizes each role file. `wanted` is the number of processes that the role should have. `slots` is 0 for a role
+ * without slots. `deployed` means that agents run the role, and `job` that they run it on a schedule.
+ */
 export const roleSummaries = (store: StoreReader): (RoleSummary & { role: string })[] =>
   readRoleNames(store).map((role) => {
     const { deploy, slots } = readRole(store, role)
@@ -51,7 +55,7 @@ export const roleSummaries = (store: StoreReader): (RoleSummary & { role: string
 const wantedCounts = (store: StoreReader): (readonly [role: string, count: number])[] =>
   roleSummaries(store).flatMap(({ role, wanted }) => (wanted === undefined ? [] : [[role, wanted] as const]))
 
-/** Returns the roles that have processes or should have some, except the agents' role. */
+/** Returns the roles that have processes or should have some. It omits the built-in role under which agents join. */
 function rolesOf(store: StoreReader, counts: HealthCounts): string[] {
   const roles = new Set([...wantedCounts(store).map(([role]) => role), ...counts.roles()])
   return [...roles].filter((role) => role !== AGENT_ROLE)

@@ -1,5 +1,7 @@
 /**
- * Profiles a process that has a problem, at the member it is connected to. The profile stays while the problem does.
+ * Profiles a process that has a problem. The leader requests the profile, and the member that the process is connected
+ * to takes and stores it. One such profiling run is a *capture*. Its `key` identifies the problem. The profile is kept
+ * as long as the problem's record exists.
  */
 
 import { delay } from '../../base/clock.js'
@@ -22,8 +24,11 @@ import type { ProblemCapture, ProblemProfiler, TakenProfile } from './types.js'
 
 export interface ProblemCapturesOptions extends Pick<Platform, 'member' | 'memberName' | 'clock'> {
   readonly profiles: Pick<Profiles, 'takeHere' | 'list'>
+  /** The profiles on this member's disk. */
   readonly kept: Pick<KeptProfiles, 'list'>
+  /** `pauses` holds, for each process, how many milliseconds its last automatic profile paused it. */
   readonly background: Pick<BackgroundProfiles, 'pauses'>
+  /** `stallIntervalMs` is the time between a process's last two long stalls, or 0 if that is unknown. */
   readonly samples: Pick<Samples, 'stallIntervalMs'>
 }
 
@@ -31,7 +36,9 @@ export class ProblemCaptures implements ProblemProfiler {
   readonly #options: ProblemCapturesOptions
   /** The keys of the captures that run here. */
   readonly #running = new Set<string>()
+  /** Asks a member to run a capture. */
   readonly #take: MemberCall<ProblemCapture, TakenProfile>
+  /** Asks a member whether it runs the capture with a key, or has already stored its profile (`taken`). */
   readonly #find: MemberCall<string, { isRunning: boolean; taken: TakenProfile | undefined }>
 
   constructor(options: ProblemCapturesOptions) {
@@ -45,13 +52,16 @@ export class ProblemCaptures implements ProblemProfiler {
     })
   }
 
+  /** Returns why the keepers may not profile the process automatically; undefined if they may. */
   refusal(instance: string): string | undefined {
     const { store } = this.#options.member
+    // `evidenceSince` is the first cluster version (the feature level of all members) that can store these profiles.
     if (store.clusterVersion() < evidenceSince) return 'it needs 0.11.0 on every keeper'
     if (readRole(store, roleOf(instance)).profileShare === 0) return 'the role file says `profile: off`'
     return switchedOff(store, instance)?.message
   }
 
+  /** Resolves with the stored profile for a problem. Rejects with the reason why none was taken. */
   async take(capture: ProblemCapture, signal: AbortSignal): Promise<TakenProfile> {
     // Reuse or await a capture that an earlier leader requested.
     for (; ; await delay(this.#options.clock, limits.problemCheckMs, signal)) {
@@ -61,10 +71,12 @@ export class ProblemCaptures implements ProblemProfiler {
       if (!answers.some(({ isRunning }) => isRunning)) break
     }
     signal.throwIfAborted()
+    // The longest profile, plus the time to deliver it, plus the call between the members.
     const timeoutMs = limits.profileSecondsMax * 1_000 + limits.profileGraceMs + limits.peerAskTimeoutMs
     return await this.#take.memberOf(capture.instance, capture, timeoutMs)
   }
 
+  /** Whether a profile of the role from before `revision` may exist. An unreachable member may have one. */
   async mayHaveBefore(role: string, revision: number): Promise<boolean> {
     const { profiles, unreachableMembers } = await this.#options.profiles.list({ target: role }, revision)
     return profiles.length + unreachableMembers.length > 0
@@ -74,12 +86,13 @@ export class ProblemCaptures implements ProblemProfiler {
     const { member, memberName, profiles, background, samples } = this.#options
     const refused = (why: string): KeeperError => new KeeperError('E_REJECTED', why)
     const noRoom = `keeper ${memberName} has no room for profiles`
+    // Every alarm means that the store or a disk is short of space.
     if (member.status().alarms.length > 0) throw refused(noRoom)
     if (this.#running.has(key)) throw refused('another profile is running')
     const earlierMs = background.pauses.get(instance) ?? 0
     if (earlierMs > limits.problemProfilePauseMsMax)
       throw refused(`its last profile paused it for ${Math.round(earlierMs)} ms`)
-    // Add 20 %, because stalls are not exactly periodic.
+    // A CPU profile must last one stall interval to include a stall. Add 20 %, because stalls are not exactly periodic.
     const interval = Math.ceil((samples.stallIntervalMs(instance) * 1.2) / 1_000)
     const what =
       kind === 'heap'
@@ -94,7 +107,10 @@ export class ProblemCaptures implements ProblemProfiler {
   }
 }
 
-/** Returns the ids of the profiles that problems link to or use as baselines. `all` is sorted newest first. */
+/**
+ * Returns the ids of the profiles that must be kept: each problem's own profile, and its baselines. A baseline is an
+ * ordinary CPU profile of the same role, for comparison. `all` is sorted newest first.
+ */
 export function neededProfiles(store: StoreReader, all: readonly KeptProfile[]): Set<string> {
   const baselines = groupBy(all.filter(isBaseline), ({ instance }) => roleOf(instance))
   return new Set(

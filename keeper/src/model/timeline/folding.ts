@@ -1,6 +1,11 @@
 /**
  * Folds each crash loop of the timeline into one line. It parses the lines' texts, because stored lines have no field
- * that says how a process ended.
+ * that says how a process ended. Every end has the kind `left` and the text "INSTANCE of ROLE VERB", with these verbs:
+ * - "left": the process closed its session.
+ * - "fell silent": its session expired.
+ * - "exited": its session ended, and an agent reported why.
+ * - "gave way": a newer process of the same instance replaced it.
+ * - "ended on HOST": the agent of that host reported the exit.
  */
 
 import { limits } from '../../base/limits.js'
@@ -14,6 +19,7 @@ export interface Line {
   readonly text: string
   readonly author?: string
   readonly reason?: string
+  /** What the line is about. In a line about processes, these are the instance names. */
   readonly names?: readonly string[]
 }
 
@@ -26,11 +32,17 @@ export interface CrashLoop {
   readonly firstRevision: number
 }
 
+/** A line after folding. `bad` marks a fault. `loop` is set if the line replaces a crash loop. */
 export type Folded<One extends Line> = One & { readonly bad: boolean; readonly loop?: CrashLoop }
 
+/** The number of exits in a streak that makes it a crash loop. */
 const EXITS_MIN = 3
-/** The kinds of lines that report a step in a process's lifecycle. */
+/** The kinds of lines about a process's lifecycle. `slot`: it got a slot. `lost`: it vanished while it worked. */
 const lifeKinds = ['joined', 'active', 'draining', 'slot', 'lost', 'left']
+/**
+ * The kinds of lines that always report a fault. `refused`: a keeper refused a change or a client. `process-rejected`
+ * and `process-failed`: a process refused a config, or failed to apply it. `gap`: timeline entries are missing.
+ */
 const badKinds = ['problem', 'refused', 'process-rejected', 'process-failed', 'gap', 'lost', 'slow']
 
 const verbOf = ({ kind, text }: Line): string | undefined =>
@@ -40,7 +52,7 @@ const verbOf = ({ kind, text }: Line): string | undefined =>
 export function isBad(line: Line): boolean {
   const [verb, reason = ''] = [verbOf(line), line.reason]
   if (verb === 'ended on') return !/^exit code 0\b/.test(reason)
-  // `keeper exec` leaves with its program's exit code. 130 and 143 follow SIGINT and SIGTERM.
+  // `keeper exec` wraps a program and reports its exit code. 130 and 143 (SIGINT, SIGTERM) are requested stops.
   if (verb === 'left') return /^exit code (?!(?:0|130|143)\b)/.test(reason)
   return verb === 'exited' || verb === 'fell silent' || badKinds.includes(line.kind)
 }
@@ -66,16 +78,18 @@ interface ExitStreak {
   lastAt: number
   exits: number
   reason: string
-  /** The session and the agent may both report an exit. This is the first report, until the second comes. */
+  /** One exit may be reported twice: by the session's end and by the agent. This is a report without its second. */
   unpaired?: Line | undefined
 }
 
 /** "ended on HOST" comes from the report of an agent. The other verbs come from the end of a session. */
 const isByAgent = (line: Line): boolean => verbOf(line) === 'ended on'
 
+/** Whether two lines report one exit. Their reasons must match, unless the first is "fell silent", which has none. */
 const isSameExit = (first: Line, second: Line): boolean =>
   isByAgent(first) !== isByAgent(second) && (first.reason === second.reason || verbOf(first) === 'fell silent')
 
+/** Adds the exit in `line`, at index `at`, to the streak `before`. After too long a gap it begins a new streak. */
 function withExit(before: ExitStreak | undefined, process: string, line: Line, at: number): ExitStreak {
   const continues = before && line.wallMs - before.last.wallMs <= limits.crashLoopMs
   const streak = continues ? before : { process, first: line, last: line, lastAt: at, exits: 0, reason: '' }
@@ -108,8 +122,10 @@ export function foldLoops<One extends Line>(lines: readonly One[]): Folded<One>[
   const streaks = streaksOf(lines)
   return lines.flatMap((line, at) => {
     const own = streaks[at] ?? []
+    // The crash loops that this line is part of. A line after a loop's last exit is not part of it.
     const loops = own.flatMap((streak) => (streak && streak.exits >= EXITS_MIN && at <= streak.lastAt ? [streak] : []))
     const isFolded = loops.length > 0 && loops.length === own.length && !hasMoreNames(line)
+    // The summary lines of the loops whose last exit is this line.
     const ending = loops.filter(({ lastAt }) => lastAt === at).map((streak) => loopLine(line, streak))
     return isFolded ? ending : [unfolded(line), ...ending]
   })
@@ -121,6 +137,7 @@ export const hasMoreNames = ({ names = [] }: Pick<Line, 'names'>): boolean => na
 /** A line that is not folded, with its `bad` flag. */
 export const unfolded = <One extends Line>(line: One): Folded<One> => ({ ...line, bad: isBad(line) })
 
+/** Builds the summary line of a crash loop from the line of its last exit. */
 function loopLine<One extends Line>(last: One, { process, exits, first, reason }: ExitStreak): Folded<One> {
   const loop = { process, exits, firstWallMs: first.wallMs, firstRevision: first.revision }
   const verb = verbOf(last) === 'fell silent' ? 'hung or exited' : 'exited'

@@ -12,6 +12,7 @@ import type { Alarm } from '../types.js'
 import type { Topic } from './topics.js'
 
 export interface SpaceQuotaParts {
+  /** This member's Raft state machine. */
   readonly raw: RawNode
   readonly store: StoreReader
   readonly clock: Clock
@@ -19,19 +20,22 @@ export interface SpaceQuotaParts {
   /** Free space on this member's disk. */
   readonly space: () => DiskSpace
   readonly leader: () => MemberId | 'self' | undefined
+  /** Sends a request to another member, and resolves with the response. `topic` selects the handler there. */
   readonly ask: (to: MemberId, topic: Topic, body: Uint8Array) => Promise<Uint8Array>
+  /** Schedules the member's loop, which sends the messages that Raft has queued. */
   readonly wake: () => void
 }
 
 /** Topic on which followers report their disk space. The leader's response says whether writes are allowed. */
 export const spaceTopic = 'space'
 
+// The body of a follower's report: whether its disk is low, that is, almost full.
 const LOW = Uint8Array.of(1)
 const NOT_LOW = Uint8Array.of(0)
 
 /**
- * True for an authenticated principal such as `token:ci`, and for `system`, which must be able to undo a failed
- * rollout.
+ * True for an authenticated principal such as `token:ci`. Also true for `system`, the principal of the keepers' own
+ * writes, because they must be able to undo a failed rollout.
  */
 const isAuthenticated = (principal: string): boolean => principal.includes(':') || principal === 'system'
 
@@ -49,6 +53,7 @@ export class SpaceQuota {
   readonly #reports = new Map<MemberId, { readonly isLow: boolean; readonly at: MonotonicMs }>()
   /** The leader's last response. `reason` is empty if writes are allowed. */
   #leaderResponse: { readonly reason: string; readonly at: MonotonicMs } | undefined
+  /** When `tick` next checks the disk. */
   #nextAt: number
   /** Bytes that each principal has written through this member since the store went over its quota. */
   readonly #reserveUsed = new Map<string, number>()
@@ -67,11 +72,12 @@ export class SpaceQuota {
     return reason === '' ? undefined : new KeeperError('E_NO_SPACE', reason)
   }
 
-  /** Lets a command pass the quota if its principal has some of the reserve left, and counts it. */
+  /** Returns true if the command may exceed the quota, and then charges its size to its principal's reserve. */
   useReserve(command: Command): boolean {
     const { store, quotaBytes } = this.#parts
     const { principal } = command
     if (!isAuthenticated(principal) || !this.#overQuota() || this.#diskRefusal() !== '') return false
+    // The reserve is a fraction of the quota. A principal may use 1/`storeReserveClients` of it through this member.
     const reserve = quotaBytes * limits.reserveShare
     const used = this.#reserveUsed.get(principal) ?? 0
     if (used >= reserve / limits.storeReserveClients || store.bytesInUse() >= quotaBytes + reserve) return false
@@ -79,6 +85,7 @@ export class SpaceQuota {
     return true
   }
 
+  /** `disk-low` is about this member's disk. `cluster-disk-low` means that the leader refuses writes for disk space. */
   alarms(): readonly Alarm[] {
     const { low } = this.#parts.space()
     const alarms: Alarm[] = this.#overQuota() ? ['quota'] : []
@@ -93,6 +100,7 @@ export class SpaceQuota {
     return encodeText(this.#parts.leader() === 'self' ? this.#diskRefusal() : '')
   }
 
+  /** Checks the disk once per interval. A follower reports to the leader. A leader with a low disk may step down. */
   tick(): void {
     const { clock, leader, ask, space } = this.#parts
     if (clock.monotonic() < this.#nextAt) return
@@ -136,6 +144,7 @@ export class SpaceQuota {
       : 'the disks of so many members are almost full that the others are no majority'
   }
 
+  /** Whether the voters that pass `counts` are a majority. In a membership change, both voter sets need one. */
   #isMajority(counts: (member: MemberId) => boolean): boolean {
     const { config } = this.#parts.raw.status()
     return jointVote(config.voters, config.votersOutgoing, counts) === 'won'
@@ -147,6 +156,7 @@ export class SpaceQuota {
     return report && this.#isFresh(report.at) ? report.isLow : undefined
   }
 
+  /** A report or a response is valid for three check intervals. */
   #isFresh(at: MonotonicMs): boolean {
     return this.#parts.clock.monotonic() - at < 3 * limits.diskCheckIntervalMs
   }
@@ -162,6 +172,7 @@ export class SpaceQuota {
     const candidates = [...raw.status().progress].filter(
       ([other, one]) => !one.isLearner && one.recentActive && hasSpace(other),
     )
+    // `match` is the last log index that a member is known to have.
     const successor = candidates.sort(([, a], [, b]) => b.match - a.match)[0]?.[0]
     if (successor === undefined) return
     raw.transferLeader(successor)

@@ -4,8 +4,8 @@
  *     magic (8 bytes) · block…
  *     block: kind (1 byte) · length (4 bytes LE) · body · CRC-32 of kind, length and body
  *
- * The blocks are one header, the records, and one end. Each CRC is seeded with the previous block's, which detects
- * missing, duplicate and reordered blocks.
+ * A file has one header block, any number of record blocks, and one end block. Each CRC is seeded with the previous
+ * block's, which detects missing, duplicate and reordered blocks.
  */
 
 import { crc32 } from '../../base/checksum.js'
@@ -16,6 +16,7 @@ import { limits } from '../../base/limits.js'
 export const SNAPSHOT_FORMAT = 1
 const magic = Buffer.from('KEEPSNAP', 'latin1')
 const blockKinds = { header: 1, records: 2, end: 3 } as const
+/** The size of a block's kind and length. The body follows, and then the 4 bytes of the CRC. */
 const headBytes = 5
 
 /** The metadata at the start of a snapshot file. */
@@ -24,17 +25,21 @@ export interface SnapshotHeader {
   readonly clusterId: string
   readonly storeEpoch: number
   readonly memberName: string
+  /** The Raft index and term of the last entry that the snapshot includes. */
   readonly index: number
   readonly term: number
-  /** Revisions of the two keyspaces. */
+  /** Revisions of the store's two keyspaces: `user` holds the clients' keys, and `system` Keeper's own records. */
   readonly userRevision: number
   readonly systemRevision: number
+  /** The number of records in the file. */
   readonly records: number
+  /** When the snapshot was taken, in Unix milliseconds. */
   readonly wallMs: number
   /** Version of the keeper that wrote it. */
   readonly version: string
 }
 
+/** One key and value of the store's state on disk. */
 interface StateRecord {
   readonly key: Uint8Array
   readonly value: Uint8Array
@@ -102,6 +107,7 @@ async function* readRecords(blocks: AsyncGenerator<Block>): AsyncGenerator<State
 /** Yields the blocks, and verifies the checksum of each. */
 async function* readBlocks(pieces: AsyncIterable<Uint8Array>): AsyncGenerator<Block> {
   let buffered = Buffer.alloc(0)
+  // True once the magic has been read.
   let begun = false
   let sum = 0
   for await (const piece of pieces) {
@@ -128,6 +134,7 @@ async function* readBlocks(pieces: AsyncIterable<Uint8Array>): AsyncGenerator<Bl
 }
 
 class BlockEncoder {
+  /** The CRC of the previous block. */
   #sum = 0
 
   encode(kind: keyof typeof blockKinds, body: Uint8Array): Buffer {

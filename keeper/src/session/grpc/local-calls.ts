@@ -9,23 +9,24 @@ export interface LocalCaller {
   readonly rights: Rights
   /** Ends the call. */
   readonly signal: AbortSignal
-  /** Makes it safe to repeat the request. */
+  /** The idempotency key. A request that is repeated with the same id is executed once. */
   readonly requestId?: string | undefined
 }
 
 /**
- * Calls this keeper's gRPC methods without a connection, with the permissions of a client. Requests and answers pass
- * through their codecs, so they have all their fields. Calls reject with the handler's KeeperError.
+ * Calls this keeper's gRPC methods without a connection, with the permissions of a client. Requests and answers are
+ * encoded and decoded as on the wire, so omitted fields get their defaults. Calls reject with the handler's
+ * KeeperError. The type `Exact` makes an unknown field in a request a compile error.
  */
 export class LocalCalls {
   readonly #served = new Map<ServiceDefinition, { calls: Calls; handlers: Readonly<Record<string, object>> }>()
 
-  /** Registers a service. The gRPC port calls this for each service that it serves. */
+  /** Registers a service of the gRPC port. `calls` made its grpc-js `handlers` by wrapping plain functions. */
   serve(service: ServiceDefinition, calls: Calls, handlers: Readonly<Record<string, object>>): void {
     this.#served.set(service, { calls, handlers })
   }
 
-  /** Calls a method and returns its first response. */
+  /** Calls a method and returns its first answer. */
   async call<
     Service extends ServiceName,
     Method extends MethodOf<Service, 'unary' | 'serverStream'>,
@@ -59,7 +60,7 @@ export class LocalCalls {
     return this.#run(by, service, method, [request], take)
   }
 
-  /** Sends a stream of requests, and resolves with all responses. */
+  /** Sends a stream of requests, and resolves with all answers. */
   async exchange<Service extends ServiceName, Method extends MethodOf<Service, 'bidi'>>(
     by: LocalCaller,
     service: Service,
@@ -80,19 +81,23 @@ export class LocalCalls {
   ): Promise<void> {
     const served = this.#served.get(services[service])
     const codec: MethodDefinition<object, unknown> | undefined = services[service][method]
+    // The plain function inside the grpc-js handler; undefined if the method has no handler.
     const run = served?.calls.methodOf(served.handlers[method] ?? {})
     if (!run || !codec) throw new KeeperError('E_UNSUPPORTED', `this keeper does not serve ${method}`)
     by.signal.throwIfAborted()
     const done = new AbortController()
     const abort = (): void => done.abort(by.signal.reason)
     by.signal.addEventListener('abort', abort)
+    // Passes an answer to `take`. Returns false once the call has ended.
     const send = (answer: unknown): boolean => {
       if (!done.signal.aborted) take(codec.responseDeserialize(codec.responseSerialize(answer)) as Answer)
       return !done.signal.aborted
     }
     try {
       const caller: Caller = callerOf(by.rights, codec.path, by.requestId, done.signal)
+      // The handler writes its answers to `sink`. A local call has no backpressure, so `writable` never waits.
       const sink = { send, writable: async () => done.signal.throwIfAborted() }
+      // The requests with all their default fields.
       const whole = requests.map((request) => codec.requestDeserialize(codec.requestSerialize(request)))
       await run(codec.requestStream ? whole : (whole[0] ?? {}), sink, caller)
     } finally {

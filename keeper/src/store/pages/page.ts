@@ -1,5 +1,5 @@
 /**
- * A page: sorted records packed into one buffer and edited in place. A flush writes its bytes up to `used`.
+ * A page: sorted records packed into one buffer and edited in place. A flush writes changed pages to disk.
  * Format: a version byte, then per record: varint key length, varint tag, key, value. The tag is twice the value's
  * length, or 1 for an overflow value, which is stored outside the page and represented by its six-byte id.
  * Names in this file call an overflow value "big". A slot is the index of a record in its page.
@@ -18,13 +18,15 @@ const BIG_ID_BYTES = 6
 export interface Page {
   readonly id: number
   bytes: Buffer
+  /** The number of bytes in use, including the version byte. A flush writes only these. */
   used: number
   /** Where each record begins, in key order. */
   offsets: number[]
-  /** True if a flush or a loaded record shares `bytes`, so they must be copied before the next edit. */
+  /** True if a flush or the buffer read from disk shares `bytes`, so they must be copied before the next edit. */
   shared: boolean
+  /** True if the page has changed since the last flush. */
   dirty: boolean
-  /** True if the page is on disk, so dropping it must delete its record. */
+  /** True if the page is on disk, so dropping it must also delete it there. */
   stored: boolean
 }
 
@@ -37,6 +39,7 @@ export function emptyPage(id: number): Page {
 const varintSize = (value: number): number =>
   value < 0x80 ? 1 : value < 0x4000 ? 2 : value < 0x200000 ? 3 : value < 0x10000000 ? 4 : 5
 
+/** Returns the offset after the varint. */
 function writeVarint(bytes: Buffer, at: number, value: number): number {
   let rest = value
   let to = at
@@ -57,6 +60,7 @@ function readVarint(bytes: Buffer, at: number): number {
 
 export const keyLength = (page: Page, slot: number): number => readVarint(page.bytes, page.offsets[slot] as number)
 
+/** Reads a record's tag. `length` is the length of its key. */
 const tagAt = (page: Page, slot: number, length: number): number =>
   readVarint(page.bytes, (page.offsets[slot] as number) + varintSize(length))
 
@@ -65,7 +69,7 @@ export function keyStart(page: Page, slot: number): number {
   return (page.offsets[slot] as number) + varintSize(length) + varintSize(tagAt(page, slot, length))
 }
 
-/** A view, valid until the page's next edit. */
+/** Returns the key without copying it. The view is valid until the page's next edit. */
 export function keyView(page: Page, slot: number): Buffer {
   const start = keyStart(page, slot)
   return page.bytes.subarray(start, start + keyLength(page, slot))
@@ -114,7 +118,7 @@ export function lowerBound(page: Page, key: Uint8Array): number {
   return low
 }
 
-/** How many of a page's keys are < `high`. */
+/** How many of a page's keys are < `high`. An undefined `high` means no upper bound. */
 export function slotsBelow(page: Page, high: Uint8Array | undefined): number {
   const { length } = page.offsets
   return high === undefined || length === 0 || compareKey(page, length - 1, high) < 0 ? length : lowerBound(page, high)
@@ -162,7 +166,7 @@ export function removeRecords(page: Page, from: number, to: number): void {
   shiftOffsets(page, from, -size)
 }
 
-/** The slot that halves a page's bytes. */
+/** The slot at which to split a page into halves by bytes. Each half keeps at least one record. */
 export function middleOf(page: Page): number {
   const half = page.offsets.findIndex((offset) => offset > page.used / 2)
   return Math.min(Math.max(half, 1), page.offsets.length - 1)
@@ -176,6 +180,7 @@ export const joinable = (left: Page, right: Page): boolean =>
 export function splitPage(page: Page, slot: number, into: Page): void {
   const from = page.offsets[slot] as number
   const moved = page.used - from
+  // Each `1` below accounts for the version byte.
   into.bytes = Buffer.allocUnsafeSlow(capacityFor(1 + moved))
   into.bytes[0] = PAGE_FORMAT
   page.bytes.copy(into.bytes, 1, from, page.used)
@@ -190,6 +195,7 @@ export function splitPage(page: Page, slot: number, into: Page): void {
 /** Appends all records of `next`, whose keys are greater, to `page`. */
 export function joinPages(page: Page, next: Page): void {
   const at = page.used
+  // The version byte of `next` is not copied.
   const moved = next.used - 1
   resize(page, at, 0, moved)
   next.bytes.copy(page.bytes, at, 1, next.used)
@@ -212,6 +218,7 @@ export function readPage(id: number, stored: Uint8Array): Page {
   let at = 1
   while (at < bytes.length) {
     page.offsets.push(at)
+    // `key` is the key's length, and half of `tag` is the length of an inline value.
     const key = readVarint(bytes, at)
     const tag = readVarint(bytes, at + varintSize(key))
     at += varintSize(key) + varintSize(tag) + key + (tag === BIG_TAG ? BIG_ID_BYTES : tag >>> 1)
@@ -220,13 +227,17 @@ export function readPage(id: number, stored: Uint8Array): Page {
   return page
 }
 
+/** The size up to which a page's buffer grows by doubling. */
 const DOUBLING_BYTES_MAX = 4 * 1024
 
-/** Room to grow. A small page rounds up to a power of two. A large one gains about 1/16, in steps of 256 bytes. */
+/**
+ * The buffer size for `bytes` of content. A small page rounds up to a power of two. A large one gains 1/16 plus 256
+ * bytes, rounded up to a multiple of 256.
+ */
 const capacityFor = (bytes: number): number =>
   bytes <= DOUBLING_BYTES_MAX ? 1 << (32 - Math.clz32(bytes - 1)) : (bytes + (bytes >>> 4) + 511) & ~255
 
-/** Copies the page into a new buffer of its own. */
+/** Copies the page into a new buffer of its own. `allocUnsafeSlow` keeps it out of Node's shared buffer pool. */
 function reallocate(page: Page, capacity: number): void {
   const bytes = Buffer.allocUnsafeSlow(capacity)
   page.bytes.copy(bytes, 0, 0, page.used)
@@ -249,6 +260,7 @@ function shiftOffsets(page: Page, from: number, by: number): void {
   for (let i = from; i < offsets.length; i++) offsets[i] = (offsets[i] as number) + by
 }
 
+/** Adds the offset of a new record of `size` bytes at `start`, and moves the offsets of the later records. */
 function insertOffset(page: Page, slot: number, start: number, size: number): void {
   if (slot === page.offsets.length) {
     page.offsets.push(start)

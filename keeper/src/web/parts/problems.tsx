@@ -1,3 +1,8 @@
+/**
+ * The console's table of problems. `t` translates a text, and `sentence` translates one that contains elements.
+ * CSS classes: `asks` is the table, `ask` is a row, and `q` is a cell's label, which only narrow screens show.
+ */
+
 import type { VNode } from 'preact'
 import type { Change, Problem } from '../../features/console/types.js'
 import { hrefOf } from '../address.js'
@@ -8,7 +13,7 @@ import { ChangedPaths } from './event-log.js'
 import { configLink, mark, mono, revisionLink, shortList } from './inline.js'
 import { when } from './time.js'
 
-/** Links to a change set and its config, as in `r214 push/room`. */
+/** Links to a change set and its config, as in `r214 push/room`. `others` counts the other configs that it changed. */
 export const changeLink = ({ revision, name, others, action }: Change): VNode => (
   <>
     {revisionLink(revision)}{' '}
@@ -28,6 +33,8 @@ function suspectCell(
   if (kind === 'source-refused') return <p>{t('The edit itself. It was not published.')}</p>
   if (!suspect)
     return <p>{t(isIncomplete ? 'Not known: a part of the data is missing.' : 'Nothing that Keeper knows of.')}</p>
+  // `reachedMs` is when the change reached the processes. `sinceMs` is when the problem began, or 0 if that is unknown.
+  // `config.wanted` is the revision that they should run. If that is the suspect, the problem is the change "itself".
   const { revision, name, reachedMs, author, reason, action } = suspect
   return (
     <>
@@ -57,8 +64,8 @@ function suspectCell(
 }
 
 /**
- * Explains that the suspect cannot be undone, because its config has changed again in `change`. If processes are
- * `hung`, it adds that they need a restart to apply a change.
+ * Explains that the suspect cannot be undone, because its config has changed again in `change`. `hung` lists the
+ * processes that hang. If there are any, it adds that they need a restart to apply a change.
  */
 const changedSince = (change: Change, hung: readonly string[] = []): VNode => (
   <p>
@@ -91,6 +98,7 @@ export function Problems({ problems }: { readonly problems: readonly Problem[] }
         const isRepeated = rowsAbove.some(
           ({ before }) => before?.revision === problem.before?.revision && before?.name === problem.before?.name,
         )
+        // The revision that an undo would revert, such as `r12`. Undefined if the first suspect cannot be undone.
         const target = problem.undo
         const { title, detail, advice } = shownProblem(problem)
         return (

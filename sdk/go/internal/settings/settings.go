@@ -24,7 +24,9 @@ import (
 	"example.com/keeper/internal/pb"
 )
 
-// Given holds the options of a program. A zero value leaves the choice to the variable.
+// Given holds the options that a program passed. For a zero value, the matching KEEPER_* variable decides.
+// NoState keeps nothing on disk, NoProfiles refuses the keepers' requests for profiles, and NoEnvironment ignores all
+// KEEPER_* variables.
 type Given struct {
 	Cluster, Role, Instance, Version, Namespace string
 	Labels, Addresses                           map[string]string
@@ -38,7 +40,8 @@ type Given struct {
 	Log                                         *slog.Logger
 }
 
-// Settings are what a client runs with.
+// Settings are what a client runs with. StateDir is the folder for the last good values, and LastGoodKey encrypts them.
+// Profiles says whether keepers may profile the process. A TTL or JoinTimeout of 0 selects the default.
 type Settings struct {
 	Identity    *pb.ProcessIdentity
 	Namespace   string
@@ -50,10 +53,11 @@ type Settings struct {
 	LastGoodKey []byte
 	Profiles    bool
 	Log         *slog.Logger
-	// Release frees a default name for another process.
+	// Release frees the instance name for another process, if Resolve picked that name. Otherwise it does nothing.
 	Release func()
 }
 
+// environment returns the value of an environment variable, or "" if it is unset.
 type environment func(name string) string
 
 // Resolve returns the settings, or an E_INVALID_ARGUMENT that names the option or variable to correct.
@@ -85,6 +89,7 @@ func Resolve(given Given) (*Settings, error) {
 	return s, nil
 }
 
+// identity sets s.Identity. Its Incarnation is a random id that tells the starts of one instance apart.
 func (s *Settings) identity(given Given, env environment) (err error) {
 	host, _ := os.Hostname()
 	id := &pb.ProcessIdentity{
@@ -97,7 +102,7 @@ func (s *Settings) identity(given Given, env environment) (err error) {
 		Pid:         uint32(os.Getpid()),
 	}
 	s.Identity = id
-	// An empty instance is allowed, because Resolve picks a default name later.
+	// An empty instance is allowed, because Resolve picks a name later. "default" only lets it pass this check.
 	for _, part := range [][2]string{{"Cluster", id.Cluster}, {"Role", id.Role}, {"Instance", cmp.Or(id.Instance, "default")}} {
 		kind, name := strings.ToLower(part[0]), part[1]
 		if name == "" {
@@ -147,6 +152,7 @@ func (env environment) pairs(variable string, given map[string]string) (map[stri
 	return pairs, nil
 }
 
+// list splits text at commas, and drops spaces and empty parts.
 func list(text string) (parts []string) {
 	for part := range strings.SplitSeq(text, ",") {
 		if part = strings.TrimSpace(part); part != "" {
@@ -156,6 +162,7 @@ func list(text string) (parts []string) {
 	return parts
 }
 
+// flag reads an on/off variable. unset is the result if the variable is not set.
 func (env environment) flag(variable string, unset bool) (bool, error) {
 	switch strings.ToLower(env(variable)) {
 	case "":
@@ -188,18 +195,21 @@ func (s *Settings) endpoints(given Given, env environment) error {
 func IsEndpoint(text string) bool {
 	host, port, err := net.SplitHostPort(text)
 	number, _ := strconv.ParseUint(port, 10, 32)
+	// A DNS name has at most 255 bytes.
 	return err == nil && IsText(host, 255) && !strings.ContainsAny(host, "/ ") && number >= 1 && number <= math.MaxUint16
 }
 
+// times sets s.TTL and s.JoinTimeout.
 func (s *Settings) times(given Given, env environment) error {
 	ttl, err := env.millis("KEEPER_TTL_MS", given.TTL)
 	if err != nil {
 		return err
 	}
+	// A negative TTL is an error only if the program passed it.
 	if ttl < 0 && given.TTL < 0 {
 		return fault.Invalid("the TTL is %v: expected %v to %v", ttl, limits.TTLMin, limits.TTLMax)
 	}
-	// Keepers clamp the TTL to their own limits. A negative value here means that the variable asked for no limit.
+	// Keepers enforce the minimum. A TTL that is still negative came from a huge KEEPER_TTL_MS, and gets the maximum.
 	s.TTL = min(ttl, limits.TTLMax)
 	if ttl < 0 {
 		s.TTL = limits.TTLMax
@@ -209,7 +219,8 @@ func (s *Settings) times(given Given, env environment) error {
 	return err
 }
 
-// millis returns the given time, or else the variable's. A negative time stands for no limit.
+// millis returns the given time, or else the variable's, or else 0. A variable above math.MaxInt32 ms (about 25 days)
+// gives -1, which stands for no limit.
 func (env environment) millis(variable string, given time.Duration) (time.Duration, error) {
 	if given != 0 || env(variable) == "" {
 		return given, nil
@@ -225,6 +236,7 @@ func (env environment) millis(variable string, given time.Duration) (time.Durati
 	return time.Duration(ms * float64(time.Millisecond)), nil
 }
 
+// state sets s.StateDir and s.LastGoodKey.
 func (s *Settings) state(given Given, env environment) error {
 	if given.NoState {
 		return nil
@@ -248,6 +260,7 @@ func (s *Settings) state(given Given, env environment) error {
 	return s.key(given.LastGoodKey, env)
 }
 
+// key sets s.LastGoodKey from the option, the variable or the key file, in that order. It stays nil without any.
 func (s *Settings) key(given []byte, env environment) error {
 	const keyBytes = 32
 	if s.LastGoodKey = given; given != nil {

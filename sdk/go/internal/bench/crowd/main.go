@@ -1,6 +1,6 @@
 // Crowd is the Go load generator of `npm run bench -- crowd`: many clients in one process.
-// It reads requests and writes responses as lines of JSON on Node's IPC channel. test/bench/crowd/messages.ts describes
-// them.
+// It reads requests ("orders") and writes responses as lines of JSON on Node's IPC channel.
+// test/bench/crowd/messages.ts describes them.
 package main
 
 import (
@@ -19,12 +19,15 @@ import (
 // The IPC channel is the fourth entry of the child's stdio.
 const channelFD = 3
 
+// spec is the program's argument. It asks for Count clients, numbered from First. A failed join is retried after
+// RetryMs, or never if that is 0. CA is the path of the CA file, or empty without TLS.
 type spec struct {
 	Endpoints             []string
 	CA                    string
 	First, Count, RetryMs int
 }
 
+// room is the value of the config push/room, which every client watches.
 type room struct {
 	Payload string `json:"payload"`
 	Seq     int    `json:"seq"`
@@ -35,6 +38,7 @@ func main() {
 	if len(os.Args) != 2 || json.Unmarshal([]byte(os.Args[1]), &given) != nil {
 		log.Fatal("start this program with `npm run bench -- crowd`")
 	}
+	// counts holds the statistics of all clients. watchGRPC adds their connections and streams, from gRPC's logs.
 	counts := newTally()
 	counts.watchGRPC()
 	channel := os.NewFile(channelFD, "channel")
@@ -45,6 +49,7 @@ func main() {
 		if orders.Decode(&order) != nil {
 			return
 		}
+		// "go" starts all clients, and "mark" resets the counts. Every request is answered with a report.
 		switch order.Do {
 		case "go":
 			for at := range given.Count {
@@ -57,7 +62,7 @@ func main() {
 	}
 }
 
-// supervise joins, and starts a failed join again if the spec says so.
+// supervise runs one client. It counts each failed start by its error, and retries if the spec says so.
 func supervise(given spec, index int, counts *tally) {
 	for {
 		err := serve(given, index, counts)
@@ -76,9 +81,10 @@ func supervise(given spec, index int, counts *tally) {
 	}
 }
 
-// serve is one service. It returns an error only if it did not start.
+// serve runs one client as a service would. It returns an error only if the client did not start.
 func serve(given spec, index int, counts *tally) error {
 	ctx := context.Background()
+	// The log handler welcomes prints nothing. It counts how often a keeper accepts the client's session.
 	options := []keeper.Option{
 		keeper.WithoutEnvironment(), keeper.WithoutState(), keeper.WithLogger(slog.New(&welcomes{counts: counts})),
 		keeper.WithCluster("push"), keeper.WithRole("room"), keeper.WithInstance(fmt.Sprintf("room-%d", index)),
@@ -97,6 +103,7 @@ func serve(given spec, index int, counts *tally) error {
 		return err
 	}
 	config.OnUpdate(func(context.Context, *room, *room) error {
+		// change edits the counts under their lock.
 		counts.change(func(r *report) { r.Updated, r.LastValueAt = r.Updated+1, now() })
 		return nil
 	})
@@ -106,6 +113,7 @@ func serve(given spec, index int, counts *tally) error {
 			started = true
 			counts.joined(k)
 		}
+		// Ready makes the process active. Its channel closes when the process must drain.
 		<-run.Ready()
 		return nil
 	})

@@ -1,3 +1,8 @@
+/**
+ * Selects and runs the parser for a config file. A *pointer* is a JSON Pointer such as `/redis/port`. A *place* holds
+ * the offsets of a value and of its key in the text. A parser calls `onPlace` for every value.
+ */
+
 import { limits } from '../../../../base/limits.js'
 import { isError, type OnPlace, type Place, type Places } from '../text/finding.js'
 import { isArray, isObject } from '../text/json.js'
@@ -11,6 +16,7 @@ import { parseFlatProperties, parseProperties } from './properties.js'
 import { parseToml } from './toml.js'
 import { parseYaml } from './yaml.js'
 
+/** `properties-flat` is a .properties file whose keys are not split at dots. `_keeper/settings.yaml` selects it. */
 export type Format = 'yaml' | 'json' | 'jsonc' | 'toml' | 'properties' | 'properties-flat' | 'env' | 'ini' | 'csv'
 
 /** Extension (lower case, without the dot) → format. */
@@ -50,7 +56,11 @@ const textFormats: ReadonlySet<Format> = new Set(['properties', 'properties-flat
 /** True for formats whose values are all strings. Only a schema gives them types. */
 export const isTextFormat = (format: Format): boolean => textFormats.has(format)
 
-/** The value of a config file, which is an object or an array, with its first warnings; or its errors alone. */
+/**
+ * Parses a config file, which must hold an object or an array. Returns the value with a limited number of warnings, or
+ * only the errors. `withCauses` adds the likely cause to the first error, such as a merge conflict. `onLiteral` may
+ * replace the value of each number, boolean and date.
+ */
 export function parseConfig(format: Format, text: string, onLiteral?: OnLiteral): Parsed {
   const { value, issues } = parsers[format](text, undefined, onLiteral)
   if (isObject(value) || isArray(value))
@@ -63,6 +73,7 @@ export function parseConfig(format: Format, text: string, onLiteral?: OnLiteral)
 export function placesOf(format: Format, text: string, pointers: ReadonlySet<string>): Places {
   const places = new Map<string, Place>()
   parsers[format](text, (pointer, key, value) => {
+    // In some formats a key names a list item. The key `a[0]` then also gives the place of `/a/0` and of `/a`.
     for (const one of hasIndexedKeys(format) ? listPointers(pointer) : [pointer])
       if (pointers.has(one) && !places.has(one)) places.set(one, { key, value })
   })
