@@ -322,7 +322,7 @@ export class Agent {
       if (!started && (isDismissed || order.want !== 'run')) return []
       const { holder: _, ...followed } = { ...order, ...started?.launch.order, storeEpoch: order.storeEpoch ?? 1 }
       bytes += Buffer.byteLength(JSON.stringify(followed))
-      return bytes > limits.followedBytesMax ? [] : [followed]
+      return bytes > limits.listedOrdersBytesMax ? [] : [followed]
     })
   }
 

@@ -111,7 +111,7 @@ test.each([
   ['a link out of a zip', made('ln -s /etc l; zip -qy a.zip l', 'a.zip'), /l leads out of the artefact \(\/etc\)/],
   ['a sparse file', made('truncate -s 1M s; tar cSf a.tar s', 'a.tar'), /without --sparse/],
   ['an archive that is too large', () => archiveOf({ path: 'a', size: 2 ** 34 }), /takes more than/],
-  ['text in place of an archive', made('echo text > a.tar', 'a.tar'), /no tar or zip archive/],
+  ['text in place of an archive', made('echo text > a.tar', 'a.tar'), /not a tar or zip archive/],
   ['a missing file', () => 'absent', /does not exist/],
   ['a pipe', made('mkfifo pipe', 'pipe'), /neither a file nor a folder/],
   ['a link out of the allowed folders', made('ln -s ../outside link', 'link'), /not below an --allow-dir/],

@@ -30,7 +30,7 @@ test.each([
 ])('a crash loop with %s keeps its first exit and its last, and counts the rest', (_what, reasonOf) => {
   let exits = bounded([])
   for (let pid = 1; pid <= 300; pid++) exits = bounded([...exits, exitOf(pid, { reason: reasonOf(pid) })])
-  expect(exits).toHaveLength(limits.keptExitsMax)
+  expect(exits).toHaveLength(limits.storedExitsMax)
   expect(exits.map(({ pid }) => pid)).toEqual(expect.arrayContaining([1, 30, 31, 299, 300]))
   expect(exits.reduce((sum, { omittedBefore }) => sum + 1 + omittedBefore, 0)).toBe(300)
 })
@@ -48,7 +48,7 @@ test('the next agent has each exit once, masks it when it learns the secrets, an
   await next.flush()
   expect(next.read(path)).toMatchObject([{ log: 'bad ***' }])
   expect(readFileSync(join(folder, 'exits.json'), 'utf8')).not.toContain(SECRET)
-  expect([next.paths(limits.exitsKeptMs), next.paths(2 * limits.exitsKeptMs)]).toEqual([[path], []])
+  expect([next.paths(limits.storedExitsMs), next.paths(2 * limits.storedExitsMs)]).toEqual([[path], []])
   await next.flush()
   expect(readdirSync(folder)).toEqual([])
 })

@@ -53,7 +53,7 @@ export function bounded(all: readonly KeptExit[]): KeptExit[] {
       return before && exit && isSameSeries(before, exit)
     })
   const isTooMuch = (): boolean =>
-    exits.length > limits.keptExitsMax || Buffer.byteLength(JSON.stringify(exits)) > limits.keptExitsBytes
+    exits.length > limits.storedExitsMax || Buffer.byteLength(JSON.stringify(exits)) > limits.storedExitsBytes
   while (exits.length > 2 && isTooMuch()) {
     const hourAgoMs = (exits.at(-1)?.wallMs ?? 0) - limits.recentExitsMs
     const inside = exits.findIndex(isInside)
@@ -86,7 +86,7 @@ export class Exits {
 
   /** Lists the instances with stored exits. It first forgets each instance whose newest exit is over a day old. */
   paths(nowMs: number): string[] {
-    for (const [path, wallMs] of this.#newest) if (nowMs - wallMs > limits.exitsKeptMs) this.#save(path, [])
+    for (const [path, wallMs] of this.#newest) if (nowMs - wallMs > limits.storedExitsMs) this.#save(path, [])
     return [...this.#newest.keys()].slice(-limits.exitNamesMax).sort()
   }
 

@@ -61,7 +61,7 @@ function runOnce(job: Job, onProgress: (text: string) => void): Promise<Installe
       child.kill('SIGKILL')
     }
     const timer = setTimeout(
-      () => end(new Error(`it is not there after ${limits.fetchMs / 60_000} minutes`)),
+      () => end(new Error(`it is not installed after ${limits.fetchMs / 60_000} minutes`)),
       limits.fetchMs,
     )
     child.on('message', (notice: Notice) => {

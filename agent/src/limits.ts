@@ -65,11 +65,11 @@ export const limits = {
   standbyMs: 1_000,
   /** A larger file of an adopted program is not read, and counts as changed. */
   renderedBytesMax: 64 * MiB,
-  /** How long a version without last good values waits for a keeper. */
+  /** How long a program that cannot start on last good values waits for a keeper. */
   firstJoinMs: 7 * 86_400_000,
   /** Linux keeps a port for up to 61 s after its process ended. */
   portWaitMs: 65_000,
-  /** How long a starting agent waits for orders before it follows its saved ones. */
+  /** How long a starting agent waits for orders (what to run, by the keepers) before it follows its saved ones. */
   firstOrdersMs: 5_000,
   /** How long the agent waits for unreachable keepers. A drain thus survives a reconnect, but not an outage. */
   outageMs: 3_000,
@@ -88,14 +88,14 @@ export const limits = {
   cleanUpMs: 60_000,
   reportsPerCall: 100,
   /** The size of the orders that an agent lists when it connects. */
-  followedBytesMax: 900 * 1024,
+  listedOrdersBytesMax: 900 * 1024,
   /** The number of recent exits in a report to the keepers. */
-  exitsKept: 5,
-  /** The number of exits stored on disk for each instance, with log lines and stacks. */
-  keptExitsMax: 100,
-  keptExitsBytes: MiB,
-  exitsKeptMs: 86_400_000,
-  /** When a list of exits is trimmed, an oldest exit this close to the newest is kept, and a middle one is dropped. */
+  reportedExitsMax: 5,
+  /** The number, size and age of the exits on disk for each instance, with their log lines and stacks. */
+  storedExitsMax: 100,
+  storedExitsBytes: MiB,
+  storedExitsMs: 86_400_000,
+  /** Trimming keeps the first exit of a crash loop, if it is at most this much older than the newest. */
   recentExitsMs: 3_600_000,
   /** The longest time between two exits of one series. */
   exitSeriesMs: 300_000,

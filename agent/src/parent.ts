@@ -38,7 +38,8 @@ const blanks = Buffer.alloc(4_096, '\n')
 /**
  * The parent's script. It prints the pid, the shell's own message if a signal ended the program, and the exit code.
  * Descriptor 3 is the program's output. On descriptor 4 it sends the pid and waits for the agent's go-ahead. The shell
- * reads the script from stdin, so that `pkill -f` matches only the program.
+ * reads the script from stdin, so that `pkill -f` matches only the program. `marker` is the folder of the process; as
+ * KEEPER_PROCESS it also identifies the program's descendants.
  */
 const scriptOf = (marker: string, argv: readonly string[]): string => `{
 trap : HUP INT QUIT TERM USR1 USR2

@@ -63,7 +63,7 @@ export class Ports {
     for (const [name, range] of Object.entries(ranges)) {
       const [first, last] = rangeOf(range)
       if (!(first >= 1 && first <= last && last <= 65_535))
-        throw new Error(`ports.${name}: ${range} is no range of ports`)
+        throw new Error(`ports.${name}: ${range} is not a range of ports`)
       const old = former[name] ?? 0
       let found = old >= first && old <= last && isNew(old) && (await this.reserve(old)) ? old : undefined
       for (let port = first; found === undefined && port <= last; port++)

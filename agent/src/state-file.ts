@@ -34,7 +34,7 @@ export function readState(folder: string): Saved {
   const { v, order, report, ports, started } = saved
   const isWhole =
     order?.path && order.program && report?.exits && ports && (!started || (started.id && started.launch?.order))
-  if (v !== 1 || !isWhole) throw new Error('it is no state of this version')
+  if (v !== 1 || !isWhole) throw new Error('it is not a state file of this version')
   return saved
 }
 

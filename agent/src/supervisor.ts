@@ -357,7 +357,7 @@ export class Supervisor {
       ...(session && { ended: { session, wasAsked: wasAsked || isDone, reason } }),
     }
     const last = { wallMs: exit.wallMs ?? this.#machine.wallMs(), reason, ageMs: exit.ageMs ?? 0 }
-    const exits = [...report.exits, last].slice(-limits.exitsKept)
+    const exits = [...report.exits, last].slice(-limits.reportedExitsMax)
     keepExit(this.#host, started, this.log, { ...last, planned: isDone || (wasAsked && !stop.wantsStack) })
     this.saved.started = this.saved.session = undefined
     this.#failures = wasAsked ? 0 : this.#failures + 1

@@ -207,7 +207,10 @@ function advertisedAddresses(
 ): string[] {
   if (advertiseClient !== undefined) return [advertiseClient]
   if (!isAnyAddress(host)) return [hostPortOf(host, port)]
-  logger.warn({}, `processes are not told of this keeper: ${host} is no address to go to; --advertise-client names one`)
+  logger.warn(
+    {},
+    `this keeper is not advertised to processes: they cannot connect to ${host}; --advertise-client names one`,
+  )
   return []
 }
 
@@ -220,7 +223,7 @@ function timing(options: KeeperOptions) {
   if (!(heartbeatIntervalMs >= 10 && electionTimeoutTicks >= 5))
     throw new KeeperError(
       'E_INVALID_ARGUMENT',
-      `an election timeout of ${electionTimeoutMs} ms needs a heartbeat of 10 ms at least, and a fifth of it at most`,
+      `an election timeout of ${electionTimeoutMs} ms needs a heartbeat of at least 10 ms, and at most a fifth of the timeout`,
     )
   return { tickMs: heartbeatIntervalMs, electionTimeoutTicks }
 }

@@ -17,7 +17,7 @@ type changeSet struct {
 	stream               *session.Stream // nil for the first call of OnValue, which answers no push
 	storeEpoch, revision uint64
 	values               map[*entry]uint64 // entry.swaps of each config when this set was swapped in
-	named                []*entry          // configs that the ack must list explicitly
+	named                []*entry          // an ack covers the whole push; these configs are listed as exceptions
 	waiting              int               // listeners that have not finished
 	failure              string
 	slow                 *time.Timer

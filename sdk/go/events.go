@@ -64,7 +64,7 @@ func (k *Client) OnEvent(filter EventFilter, fn func(ctx context.Context, event 
 	handler := &eventHandler{filter: &pb.EventFilter{Kind: filter.Kind}, fn: fn}
 	switch {
 	case !slices.Contains(eventKinds, filter.Kind):
-		err = fault.Invalid("%.64q is no kind of event: expected one of %s", filter.Kind, strings.Join(eventKinds, ", "))
+		err = fault.Invalid("%.64q is not a kind of event: expected one of %s", filter.Kind, strings.Join(eventKinds, ", "))
 	// An empty role matches every role, and needs no check.
 	case filter.Role == "":
 	case strings.HasPrefix(filter.Kind, "config.") || strings.HasPrefix(filter.Kind, "host."):

@@ -50,8 +50,8 @@ describe('a value', () => {
   test.each([
     ['__proto__', '{"a":{"__proto__":{"polluted":true}}}', 'a key is named __proto__'],
     ['constructor', '{"constructor":{"prototype":{"polluted":true}}}', 'a key is named constructor'],
-    ['no JSON', '{"a":', 'its bytes are no JSON'],
-    ['invalid UTF-8', Buffer.from([0x22, 0xff, 0x22]).toString('latin1'), 'its bytes are no JSON'],
+    ['no JSON', '{"a":', 'its bytes are not valid JSON'],
+    ['invalid UTF-8', Buffer.from([0x22, 0xff, 0x22]).toString('latin1'), 'its bytes are not valid JSON'],
   ])('with %s is rejected, and what was there stays', async (_what, bytes, reason) => {
     const keeper = await started()
     const room = await keeper.config('push/room', 4, { a: 1 })

@@ -76,8 +76,8 @@ describe('last good values with secrets', () => {
     expect(await store(key).load()).toBeUndefined()
     expect(lines.map((line) => line.replace(/^.*last-good: /, ''))).toEqual([
       'it is sealed, and this process has no KEEPER_LAST_GOOD_KEY',
-      'it does not open: another key sealed it, or it was changed',
-      'it does not open: another key sealed it, or it was changed',
+      'it cannot be decrypted: another key sealed it, or it was changed',
+      'it cannot be decrypted: another key sealed it, or it was changed',
     ])
   })
 

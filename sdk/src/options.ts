@@ -275,6 +275,6 @@ function joinTimeoutMs(value: number | string | undefined): number | undefined {
 function milliseconds(option: string, value: number | string | undefined, fallback: number): number {
   const number = value === undefined || value === '' ? fallback : Number(value)
   if (!(number >= 0 && number <= limits.timerMsMax))
-    throw invalidArgument(`${option}: ${value} is no number of milliseconds`)
+    throw invalidArgument(`${option}: ${value} is not a number of milliseconds`)
   return Math.floor(number)
 }

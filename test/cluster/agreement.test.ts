@@ -62,8 +62,8 @@ test('a keeper with another key and other labels is named by all, told what to d
   await until('a word in the log', () => cluster.process('n3').errorOutput.includes('E_SETTINGS_DIFFER'))
 
   expect(await ready('n1')).toBe('200 ok\n')
-  expect(await ready('n3')).toMatch(/^503 1 secrets do not open here: key .* is at n[12] \(E_SECRET_KEY\)/)
-  expect(await put('n1', 'password')).toMatchObject({ code: 1, stderr: expect.stringContaining('n3 could not open') })
+  expect(await ready('n3')).toMatch(/^503 1 secrets cannot be decrypted here: key .* is at n[12] \(E_SECRET_KEY\)/)
+  expect(await put('n1', 'password')).toMatchObject({ code: 1, stderr: expect.stringContaining('n3 lacked the key') })
   expect(await at('n3', 'apply', file('config'))).toMatchObject({
     code: 4,
     stderr: expect.stringContaining('E_SETTINGS_DIFFER'),

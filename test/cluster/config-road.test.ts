@@ -94,7 +94,7 @@ test('what is wrong is told at once with its places, and nothing moves', async (
   expect(checked.code).toBe(3)
   for (const line of [
     'push/common.yaml:1:16: error: push/common refers to itself: repeat the value, or move it to a config of its own',
-    'push/gate.yaml:1:7: error: push/gate may not take from push/room: it is for cluster=push role=gate, and push/room is only for cluster=push role=room',
+    'push/gate.yaml:1:7: error: push/gate may not refer to push/room: it is for cluster=push role=gate, and push/room is only for cluster=push role=room',
     'push/gate.yaml:2:4: error: there is no config push/nowhere in this directory, and a reference reaches no other source',
   ])
     expect(checked.stdout + checked.stderr).toContain(line.split(': ').at(-1))

@@ -188,7 +188,7 @@ test('an edit that is left as it is, empty, wrong for good, or without an editor
     stderr: expect.stringContaining('cannot be started'),
   })
   const mangled = await edit(await editor('mangled', `printf '{"max": "\\377"}' > "$1"`))
-  expect(mangled).toMatchObject({ code: 2, stderr: expect.stringContaining('is no UTF-8') })
+  expect(mangled).toMatchObject({ code: 2, stderr: expect.stringContaining('is not UTF-8') })
   await rm(/kept in (.*)\/room.json/.exec(mangled.stderr)?.[1] ?? '', { recursive: true })
   const stubborn = await edit(await editor('stubborn', `sed -i 's/1}/1/' "$1"`))
   expect(stubborn).toMatchObject({ code: 3, stderr: expect.stringContaining('still not valid') })
@@ -294,7 +294,7 @@ test('pull and plan name what keeps a folder from being as live is: an undone ov
   const { stdout, stderr } = await run('plan', dir)
   expect(stdout + stderr).toContain('back/room differs from its files')
   await rm(overlay)
-  expect(await pull()).toMatchObject({ stdout: expect.stringContaining('is as live is'), stderr: '' })
+  expect(await pull()).toMatchObject({ stdout: expect.stringContaining('matches live'), stderr: '' })
   await writeFile(join(dir, 'back/common.yaml'), 'port: 2\n')
   expect((await pull()).stderr).toMatch(/db 1 → 2.*files that it refers to/s)
 })

@@ -134,7 +134,7 @@ test('no wait succeeds for a program that no process runs', async () => {
   const dir = await write('idle', 1, roleFile('v2', '1ms'))
   expect(await keeper('apply', dir, '--source', 'idle', '--wait', '100%')).toMatch(/^5 .*room-0 .*no host takes it/s)
   const waited = apply('idle', files('idle', 1, roleFile('v3', '1h')), { waitShare: 1, waitTimeoutMs: 1_000 })
-  await expect(waited).rejects.toThrow('still on its way')
+  await expect(waited).rejects.toThrow('still being deployed')
 }, 120_000)
 
 test.each(['resume', 'lift-brakes'])(

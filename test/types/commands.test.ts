@@ -57,7 +57,7 @@ test('from values to a schema, from the schema to the editor, in two commands th
   await writeFile(join(folder, '.vscode/settings.json'), '[]')
   expect(await keeperCommand(['schema', 'export', config])).toMatchObject({
     code: 3,
-    stderr: expect.stringContaining('settings.json is no JSON object'),
+    stderr: expect.stringContaining('settings.json is not a JSON object'),
   })
   expect(await readFile(join(folder, '.vscode/settings.json'), 'utf8')).toBe('[]')
 })

@@ -36,6 +36,6 @@ async function unpacked({ artefact, work, user }: Job, file: string, budget: Dis
   const format = formatOf(file)
   const tree = new Tree(join(work, 'unpacked'), budget)
   if (format && (await (await import('./unpack.js')).unpack({ file, format, user }, tree))) return tree
-  if (isTarName(fileNameOf(artefact))) throw new Error('it is no tar or zip archive')
+  if (isTarName(fileNameOf(artefact))) throw new Error('it is not a tar or zip archive')
   return undefined
 }

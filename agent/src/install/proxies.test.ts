@@ -22,6 +22,6 @@ test.each([
 test('a proxy of another kind is refused without its login', () => {
   const env = { https_proxy: 'socks5://me:hunter2@proxy.example' }
   expect(() => proxyFor(new URL('https://files.example'), env)).toThrow(
-    /^the agent's https_proxy is no http or https URL$/,
+    /^the agent's https_proxy is not an http or https URL$/,
   )
 })

@@ -10,7 +10,7 @@ export function proxyFor(url: URL, env: NodeJS.ProcessEnv): URL | undefined {
   if (given === '' || exceptions.split(/[,\s]+/).some((one) => covers(one, url))) return undefined
   const proxy = given.includes('://') ? given : `http://${given}`
   if (/^https?:/i.test(proxy) && URL.canParse(proxy)) return new URL(proxy)
-  throw new Error(`the agent's ${name} is no http or https URL`)
+  throw new Error(`the agent's ${name} is not an http or https URL`)
 }
 
 /** Matches a `no_proxy` entry: `*`, a domain with its subdomains, an address or a network, with an optional port. */

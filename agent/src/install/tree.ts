@@ -145,7 +145,8 @@ export class Tree {
   hardLink(path: string, to: string): void {
     if (escapesRoot(to)) throw new Error(`the hard link ${path} leads out of the artefact, to ${to}`)
     const found = this.#entries.get(safePath(to))
-    if (!found || found === 'folder') throw new Error(`the hard link ${path} names ${to}, which is no file before it`)
+    if (!found || found === 'folder')
+      throw new Error(`the hard link ${path} names ${to}, which is not an earlier file of the archive`)
     // tar writes a file that is listed twice as a link to itself.
     if (safePath(path) === safePath(to)) return
     const at = this.#add(safePath(path), found)
@@ -193,7 +194,7 @@ export class Tree {
       const entry = this.#entries.get([...at, part].join('/'))
       if (typeof entry !== 'object') at.push(part)
       else {
-        if (through.push(entry.target) > HOPS_MAX) throw new Error(`the link ${link} leads in a circle`)
+        if (through.push(entry.target) > HOPS_MAX) throw new Error(`the link ${link} forms a loop`)
         if (entry.target.startsWith('/')) throw leadsOut(link, through)
         ahead.push(...entry.target.split('/').reverse())
       }

@@ -171,7 +171,7 @@ export class FileCertificates implements Certificates {
       for (const listener of [...this.#listeners]) listener()
     } catch (thrown) {
       const { message } = asKeeperError(thrown)
-      if (message !== this.#lastError) this.#logger.warn({}, `the old certificate goes on: ${message}`)
+      if (message !== this.#lastError) this.#logger.warn({}, `the old certificate stays in use: ${message}`)
       this.#lastError = message
     }
   }

@@ -68,7 +68,7 @@ export class SealingKeys {
       opening.setAAD(Buffer.from(`${key.id} ${context}`)).setAuthTag(bytes.subarray(-tagBytes))
       return Buffer.concat([opening.update(bytes.subarray(0, -tagBytes)), opening.final()])
     } catch (cause) {
-      throw new KeeperError('E_CORRUPT', `${context} does not open: its bytes were changed`, {}, { cause })
+      throw new KeeperError('E_CORRUPT', `${context} cannot be decrypted: its bytes were changed`, {}, { cause })
     }
   }
 }

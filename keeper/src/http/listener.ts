@@ -139,7 +139,7 @@ const refuseUnlessGet = ({ method }: IncomingMessage): Answer | undefined =>
 function refuse(request: IncomingMessage, response: ServerResponse, error: KeeperError): void {
   if (response.headersSent) response.destroy()
   else if (error.code === 'E_TLS')
-    sendText(request, response, { status: 401, body: 'show a certificate that this keeper takes (E_TLS)\n' })
+    sendText(request, response, { status: 401, body: 'present a certificate that this keeper accepts (E_TLS)\n' })
   else if (error.code === 'E_INTERNAL') sendText(request, response, { status: 500, body: 'failed\n' })
   else sendAnswer(request, response, errorAnswer(error), limits.httpStallMs)
 }

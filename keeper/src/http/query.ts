@@ -20,7 +20,7 @@ export function decodePath(path: string, what: string): string {
     if (Buffer.byteLength(name) > limits.nameBytesMax) throw invalid(`a name has at most ${limits.nameBytesMax} bytes`)
     return name
   } catch (error) {
-    if (error instanceof URIError) throw invalid(`the path is no UTF-8: ${path}`)
+    if (error instanceof URIError) throw invalid(`the path is not UTF-8: ${path}`)
     throw error
   }
 }

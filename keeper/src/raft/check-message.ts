@@ -80,24 +80,24 @@ function checkNumbers(message: Message): void {
   checkIndex(message.index, 'index')
   checkIndex(message.commit, 'commit')
   checkIndex(message.rejectHint, 'rejectHint')
-  must(message.vote === 0, `vote is ${message.vote}, which is for the own disk only`)
+  must(message.vote === 0, `vote is ${message.vote}, which is only for local storage`)
 }
 
 function checkParts(message: Message, parts: readonly Part[]): void {
   const { type, entries, snapshot, reject, context, responses } = message
-  must(Array.isArray(entries) && Array.isArray(responses), 'entries or responses are no list')
-  must(responses.length === 0, 'responses are for the own disk only')
+  must(Array.isArray(entries) && Array.isArray(responses), 'entries or responses are not a list')
+  must(responses.length === 0, 'responses are only for local storage')
   must(entries.length === 0 || parts.includes('entries'), `entries in ${type}`)
   must(snapshot === undefined || parts.includes('snapshot'), `snapshot in ${type}`)
-  must(typeof reject === 'boolean', 'reject is no truth value')
+  must(typeof reject === 'boolean', 'reject is not a boolean')
   must(!reject || parts.includes('reject'), `reject in ${type}`)
-  must(context === undefined || context instanceof Uint8Array, 'context is no bytes')
+  must(context === undefined || context instanceof Uint8Array, 'context is not a byte array')
   for (const entry of entries) checkEntry(entry)
 }
 
 /** Rejects a malformed entry before it reaches a log, where it would halt every member. */
 function checkEntry({ type, data }: Entry): void {
-  must(data instanceof Uint8Array, 'entries: data is no bytes')
+  must(data instanceof Uint8Array, 'entries: data is not a byte array')
   must(type === 'normal' || type === 'confChange' || type === 'confChangeV2', `entries: no type ${String(type)}`)
   if (type !== 'normal') checkConfChange(data)
 }
@@ -156,7 +156,7 @@ function checkSnapshotMessage({ term, snapshot }: Message): void {
   checkIndex(snapshot.index, 'snapshot: index')
   must(snapshot.index > 0 && snapshot.term > 0, 'snapshot of an empty log')
   must(snapshot.term <= term, `snapshot: term ${snapshot.term} is above term ${term}`)
-  must(snapshot.data instanceof Uint8Array, 'snapshot: data is no bytes')
+  must(snapshot.data instanceof Uint8Array, 'snapshot: data is not a byte array')
   checkConfState(snapshot)
 }
 
@@ -175,7 +175,7 @@ function checkConfState({ confState }: Snapshot): void {
     learnersNext.every((id) => !voters.includes(id)),
     'snapshot: learnersNext are voters, too',
   )
-  must(typeof autoLeave === 'boolean', 'snapshot: autoLeave is no truth value')
+  must(typeof autoLeave === 'boolean', 'snapshot: autoLeave is not a boolean')
   must(!autoLeave || votersOutgoing.length > 0, 'snapshot: autoLeave of a configuration that is not joint')
 }
 

@@ -3,7 +3,7 @@ export type RaftLogFault = 'compacted' | 'unavailable' | 'snapshotOutOfDate' | '
 const meanings: Record<RaftLogFault, string> = {
   compacted: 'the requested index is compacted away',
   unavailable: 'the requested index is beyond the end of the log',
-  snapshotOutOfDate: 'the snapshot is older than the one there is',
+  snapshotOutOfDate: 'the snapshot is older than the existing one',
   snapshotTemporarilyUnavailable: 'a snapshot is being made',
 }
 

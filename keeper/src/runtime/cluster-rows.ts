@@ -157,7 +157,7 @@ async function readPages<T>(ask: (after: string) => Promise<unknown>): Promise<A
 function checkPage<T>(answer: unknown): Page<T> {
   const page = answer as Page<T> | undefined
   if (Array.isArray(page?.items) && Number.isSafeInteger(page.revision)) return page
-  throw new KeeperError('E_FRAME_GARBAGE', 'a member answered with something else than a page')
+  throw new KeeperError('E_FRAME_GARBAGE', 'a member answered with something other than a page')
 }
 
 /** True if `row` is a newer report of the same HTTP reader. Such a process may poll another member each time. */

@@ -75,7 +75,7 @@ function redoFor(log: FoundLog, state: FoundState, mark: Mark): { redo?: Redo; d
   // A `chain` is an entry's checksum, which also covers all entries before it.
   const chain = before === manifest.index ? manifest.chain : log.chains[before - manifest.index - 1]
   if (chain === mark.redo.chainBefore) return { redo: mark.redo }
-  return { damage: { reason: 'hole', detail: `entry ${before}, on which the newest append rests, is not in the log` } }
+  return { damage: { reason: 'hole', detail: `entry ${before}, which precedes the newest append, is not in the log` } }
 }
 
 /** True if the log continues the state. False if the state is damaged, or the log follows a snapshot that was lost. */

@@ -105,7 +105,7 @@ export function decodeMark(slot: Uint8Array): Mark {
 function readRedo(reader: ByteReader, outer: ByteReader, head: LogHead): Redo {
   const redo = { chainBefore: reader.uint32(), count: reader.uint(), bytes: Buffer.from(outer.raw(reader.uint())) }
   if (readEntries(redo.bytes, redo.count, redo.chainBefore)?.chain !== head.chain)
-    throw new KeeperError('E_CORRUPT', `the entries of mark ${head.sequence} do not fit their sum`)
+    throw new KeeperError('E_CORRUPT', `the entries of mark ${head.sequence} do not match their checksum`)
   return redo
 }
 

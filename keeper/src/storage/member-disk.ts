@@ -80,7 +80,7 @@ export async function claimFolder(
 }
 
 const sideFileMissing = () =>
-  new KeeperError('E_CORRUPT', 'side file member.json is missing beside a log: nothing says whose data this is')
+  new KeeperError('E_CORRUPT', 'side file member.json is missing beside a log: the owner of this data is unknown')
 
 async function createFolder(raw: RawDisk, { log }: Stores, options: OpenOptions): Promise<Side> {
   const { identity, create = true, home = { folder: '', founders: [] }, condition = 'clean' } = options

@@ -151,7 +151,7 @@ class Scan {
   /** Reclassifies a lost tail as a bad checksum if invalid bytes follow the last record. */
   classify(damage: Damage): Damage {
     if (damage.reason !== 'lost-tail' || !this.#hasTrailingBytes) return damage
-    return { reason: 'bad-sum', detail: `${damage.detail}; what stands behind that does not fit its sum` }
+    return { reason: 'bad-sum', detail: `${damage.detail}; the data after it does not match its checksum` }
   }
 }
 
@@ -173,7 +173,7 @@ export function compareHead(
   if (sequence > mark.head.sequence + 1)
     return { reason: 'bad-sum', detail: `the marks end at append ${mark.head.sequence}, the log at ${sequence}` }
   if (head && sequence === mark.head.sequence && !sameEnd(head, mark.head))
-    return { reason: 'hole', detail: `append ${sequence} of the log is not the one that the marks tell of` }
+    return { reason: 'hole', detail: `append ${sequence} of the log is not the one that the marks record` }
   if (Math.max(head?.epoch ?? 0, mark.head.epoch) > flush.logEpoch)
     return { reason: 'hole', detail: 'the log follows a snapshot that the state does not have' }
   const last = flush.index + entries.length

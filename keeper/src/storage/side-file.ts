@@ -30,7 +30,7 @@ export function encodeSide(side: Side | Forming): Uint8Array {
 /** Throws E_DATA_VERSION for another format, E_CORRUPT for anything else that encodeSide did not write. */
 export function decodeSide(bytes: Uint8Array): Side | Forming {
   const [line = '', sum] = decodeText(bytes).split('\n')
-  if (sumOf(line) !== sum) throw garbage('its checksum does not fit')
+  if (sumOf(line) !== sum) throw garbage('its checksum does not match')
   const { format, identity, condition, reason, forming, home } = parse(line)
   if (format !== DATA_FORMAT)
     throw new KeeperError('E_DATA_VERSION', `data format ${String(format)}, this keeper knows ${DATA_FORMAT}`)
@@ -53,7 +53,7 @@ function parse(line: string): Record<string, unknown> {
 const garbage = (why: string): KeeperError =>
   new KeeperError(
     'E_CORRUPT',
-    `side file member.json is damaged (${why}): nothing says which votes this member gave. ` +
+    `side file member.json is damaged (${why}): this member’s votes are unknown. ` +
       'Remove the data folder and let the member join again, or restore a snapshot',
   )
 

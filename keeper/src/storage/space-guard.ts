@@ -132,7 +132,7 @@ export class SpaceGuard {
     if (low !== this.#space.low)
       logger.warn(
         { freeBytes },
-        low ? 'the disk is almost full: nothing is taken that grows' : 'the disk has space again',
+        low ? 'the disk is almost full: writes that need space are refused' : 'the disk has space again',
       )
     this.#space = { freeBytes, low }
   }

@@ -184,7 +184,7 @@ export class StateWriter {
     const draft: ManifestDraft = { number, link: this.#manifestSum }
     await this.#db.batch(withManifest(changes, draft), { sync: true })
     const { written } = draft
-    if (!written) throw new KeeperError('E_INTERNAL', `flush ${number} was not asked for its end`)
+    if (!written) throw new KeeperError('E_INTERNAL', `flush ${number} was not finished`)
     this.#manifest = written.manifest
     this.#manifestSum = written.sum
     this.#numberMax = number

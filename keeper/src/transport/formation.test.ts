@@ -195,7 +195,7 @@ describe('members that do not agree', () => {
     await swapped.kill()
   })
 
-  test('as the others are of two clusters find none', async () => {
+  test('as the others belong to two clusters find none', async () => {
     const planned = await foundersOf(3)
     for (const id of [1, 2]) await answering(planned[id - 1] as Founder, { ...formedAnswer, clusterId: `c${id}` })
     expect(await codeOf(new FormingMember(planned, 3).found)).toBe('E_CLUSTER_FOREIGN')

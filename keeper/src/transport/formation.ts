@@ -98,7 +98,7 @@ class Formation {
     const { listener, clock, signal } = this.#options
     listener.onQuestion(formationTopic, () => this.#answer())
     for (;;) {
-      if (signal?.aborted) throw new KeeperError('E_STOPPED', 'stopped while it looked for its cluster')
+      if (signal?.aborted) throw new KeeperError('E_STOPPED', 'stopped while it was discovering its cluster')
       const formed = await this.#ask()
       if (formed) return formed
       this.#options.onWaiting?.(this.#missing().map(({ name }) => name))
@@ -148,7 +148,10 @@ class Formation {
     const { own, logger } = this.#options
     const other = all.find((one) => one.clusterId !== clusterId)
     if (other)
-      throw new KeeperError('E_CLUSTER_FOREIGN', `the others are of two clusters, ${clusterId} and ${other.clusterId}`)
+      throw new KeeperError(
+        'E_CLUSTER_FOREIGN',
+        `the others belong to two clusters, ${clusterId} and ${other.clusterId}`,
+      )
     const lostDisk = folder !== own.folder
     if (lostDisk)
       logger.warn(
@@ -191,7 +194,7 @@ class Formation {
     const missing = this.#missing().map(
       ({ name, peer }) => `${name} (${peer}${this.#errors.has(peer) ? `: ${this.#errors.get(peer)}` : ''})`,
     )
-    logger.info({}, `waits for ${missing.join(', ')}: a new cluster begins once all of its members were heard`)
+    logger.info({}, `waits for ${missing.join(', ')}: a new cluster begins once all of its members have answered`)
   }
 }
 

@@ -105,7 +105,7 @@ export class FrameReader {
 
 function unsealed(bytes: Buffer): Frame {
   if (crc32(bytes.subarray(8)) !== bytes.readUInt32LE(4))
-    throw new KeeperError('E_FRAME_GARBAGE', 'the checksum of a frame does not fit')
+    throw new KeeperError('E_FRAME_GARBAGE', 'the checksum of a frame does not match')
   const kind = frameKinds[bytes[8] as number]
   if (!kind) throw new KeeperError('E_FRAME_GARBAGE', `frame of unknown kind ${bytes[8]}`)
   return { kind, body: bytes.subarray(HEADER) }

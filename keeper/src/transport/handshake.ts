@@ -120,4 +120,4 @@ function readText(value: unknown, name: string): string {
   return value
 }
 
-const garbage = (name: string) => new KeeperError('E_FRAME_GARBAGE', `a greeting whose ${name} is not as it should be`)
+const garbage = (name: string) => new KeeperError('E_FRAME_GARBAGE', `a greeting whose ${name} is invalid`)

@@ -38,7 +38,7 @@ export class PeerBook {
   /** Throws E_MEMBER_UNKNOWN for an unknown id, and E_MEMBER_DUPLICATE if the id belongs to another name. */
   admit({ from, name, address }: { from: MemberId; name: string; address: string }): void {
     const entry = this.#entries.get(from)
-    if (!entry) throw new KeeperError('E_MEMBER_UNKNOWN', `${name} at ${address} (${from}) is none of this cluster`)
+    if (!entry) throw new KeeperError('E_MEMBER_UNKNOWN', `${name} at ${address} (${from}) is not in this cluster`)
     if (entry.name !== name)
       throw new KeeperError('E_MEMBER_DUPLICATE', `member ${from} is ${entry.name}, not ${name} at ${address}`)
   }
@@ -46,7 +46,7 @@ export class PeerBook {
   /** The recorded folder id of a member that is looking for its cluster. Throws E_MEMBER_UNKNOWN. */
   folderOf({ id, name }: Record<string, unknown>): string {
     const entry = [...this.#entries.values()].find((one) => one.id === id && one.name === name)
-    if (!entry) throw new KeeperError('E_MEMBER_UNKNOWN', `${String(name)} is none of this cluster`)
+    if (!entry) throw new KeeperError('E_MEMBER_UNKNOWN', `${String(name)} is not in this cluster`)
     return entry.folder ?? ''
   }
 }

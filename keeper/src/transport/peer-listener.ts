@@ -105,7 +105,7 @@ export class PeerListener {
     // The TLS handshake accepts any certificate, so it is checked here, where the peer can be told the reason.
     const reason = socket instanceof TLSSocket ? certificateRejection(socket) : undefined
     if (reason)
-      connection.refuse(new KeeperError('E_TLS', `this keeper does not take the other’s certificate: ${reason}`))
+      connection.refuse(new KeeperError('E_TLS', `this keeper does not accept the peer’s certificate: ${reason}`))
     else connection.send(challengeFrame({ protocol: peerProtocol, nonce }))
   }
 
@@ -113,7 +113,7 @@ export class PeerListener {
   #makeRoom(): void {
     const [oldest] = this.#awaitingHello
     if (oldest && this.#awaitingHello.size >= limits.peerHandshakesMax)
-      oldest.refuse(new KeeperError('E_TOO_MANY', 'too many connections that do not say who they are'))
+      oldest.refuse(new KeeperError('E_TOO_MANY', 'too many connections have not completed their handshake'))
   }
 
   #hello(connection: Connection, { kind, body }: Frame, nonce: string): void {

@@ -125,7 +125,7 @@ export class SnapshotReceiver {
   #end(body: Buffer): void {
     const { chunks, records, sum } = readEnd(body)
     if (chunks !== this.#next || records !== this.#records || sum !== this.#sum) {
-      const error = new KeeperError('E_FRAME_GARBAGE', 'the end of a snapshot does not fit what came before')
+      const error = new KeeperError('E_FRAME_GARBAGE', 'the end of a snapshot does not match its chunks')
       this.#error = error
       this.#wake()
       throw error

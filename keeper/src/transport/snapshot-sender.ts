@@ -82,7 +82,7 @@ export class SnapshotSender {
     const { clock } = this.#parts
     const remainingMs = this.#ackedAt + limits.snapshotStallMs - clock.monotonic()
     if (remainingMs <= 0)
-      throw new KeeperError('E_TIMEOUT', `nothing of a snapshot taken for ${limits.snapshotStallMs} ms`)
+      throw new KeeperError('E_TIMEOUT', `the receiver acknowledged no snapshot chunk for ${limits.snapshotStallMs} ms`)
     let cancel = () => {}
     await new Promise<void>((resolve) => {
       this.#wake = resolve
@@ -117,7 +117,7 @@ export class SnapshotSender {
   #resume(connection: Connection, next: number): void {
     // The transfer can resume only within the window, because acknowledged chunks are not kept.
     if (next < this.#first || next > this.#first + this.#window.length)
-      throw new KeeperError('E_UNAVAILABLE', 'the receiver has forgotten the beginning of the snapshot')
+      throw new KeeperError('E_UNAVAILABLE', 'the receiver has discarded the beginning of the snapshot')
     this.#connection = connection
     connection.handOver({
       onFrame: ({ kind, body }) => {

@@ -256,7 +256,7 @@ describe('a snapshot', () => {
   })
 })
 
-describe('a snapshot that is not as it should be', () => {
+describe('a snapshot that is invalid', () => {
   /** Speaks as member 1 to member 2, after the welcome. */
   async function sender(transfer = 't1'): Promise<RawClient> {
     const about = { from: 1, to: 2, name: 'n1', folder: 'f1', purpose: 'snapshot', transfer }

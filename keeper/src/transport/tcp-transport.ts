@@ -91,7 +91,7 @@ export class TcpTransport implements Transport {
     const { signal } = this.#stop
     const connect = async () => {
       const dialled = this.#dial(to, { purpose: 'snapshot', transfer }, signal)
-      if (!dialled) throw new KeeperError('E_CONNECTION', `nobody knows where member ${to} listens`)
+      if (!dialled) throw new KeeperError('E_CONNECTION', `the address of member ${to} is unknown`)
       const { connection, welcome } = await dialled
       return { connection, next: welcome.next ?? 0 }
     }
@@ -105,7 +105,7 @@ export class TcpTransport implements Transport {
 
   /** Closes the streams of a member that left the cluster. */
   forget(id: MemberId): void {
-    const reason = new KeeperError('E_MEMBER_UNKNOWN', `member ${id} is none of this cluster`)
+    const reason = new KeeperError('E_MEMBER_UNKNOWN', `member ${id} is not in this cluster`)
     this.#announcedAddresses.delete(id)
     this.#outbound.get(id)?.close(reason)
     this.#outbound.delete(id)
@@ -208,13 +208,13 @@ export class TcpTransport implements Transport {
     if (before && before.folder !== hello.folder)
       throw new KeeperError(
         'E_MEMBER_DUPLICATE',
-        `${hello.name} speaks from ${before.address} already, with another data folder than the one at ${hello.address}`,
+        `${hello.name} is connected from ${before.address} already, with another data folder than the one at ${hello.address}`,
       )
     // A new process of the member may take over only once the old process's stream has gone silent or closed.
     if (before?.alive && before.incarnation !== hello.incarnation)
       throw new KeeperError(
         'E_MEMBER_DUPLICATE',
-        `${hello.name} speaks from ${before.address} already; the one at ${hello.address} is another process`,
+        `${hello.name} is connected from ${before.address} already; the one at ${hello.address} is another process`,
       )
     this.#incarnations.see(hello)
     if (hello.address !== '') this.#announcedAddresses.set(hello.from, hello.address)

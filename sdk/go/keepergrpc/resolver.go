@@ -112,7 +112,7 @@ func (b *builder) Build(target resolver.Target, conn resolver.ClientConn, option
 func withBalancer(serviceConfig string) (string, error) {
 	var config map[string]any
 	if err := json.Unmarshal([]byte(serviceConfig), &config); err != nil || config == nil {
-		return "", fmt.Errorf("keeper: the service config is no JSON object: %s", serviceConfig)
+		return "", fmt.Errorf("keeper: the service config is not a JSON object: %s", serviceConfig)
 	}
 	config["loadBalancingConfig"] = []any{map[string]any{name: struct{}{}}}
 	text, err := json.Marshal(config)

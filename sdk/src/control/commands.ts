@@ -188,6 +188,9 @@ function ackOf(outcome: Ending): CommandAck {
     const reason = `done, but its result has ${result.length} bytes: at most ${limits.commandBytesMax}`
     return { state: 'ACK_STATE_FAILED', reason }
   } catch (error) {
-    return { state: 'ACK_STATE_FAILED', reason: cutReason(`done, but its result is no JSON: ${messageOf(error)}`) }
+    return {
+      state: 'ACK_STATE_FAILED',
+      reason: cutReason(`done, but its result is not valid JSON: ${messageOf(error)}`),
+    }
   }
 }

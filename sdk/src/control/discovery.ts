@@ -121,7 +121,12 @@ export class Discovery {
     if (!this.#live && remembered.has(role)) return list
     await new Promise<void>((resolve, reject) => {
       const cancel = runtime.setDeadline(limits.configTimeoutMs, () =>
-        reject(new KeeperClientError('E_TIMEOUT', `no keeper told who is ${role} within ${limits.configTimeoutMs} ms`)),
+        reject(
+          new KeeperClientError(
+            'E_TIMEOUT',
+            `no keeper listed the instances of ${role} within ${limits.configTimeoutMs} ms`,
+          ),
+        ),
       )
       void first.then(() => {
         cancel()

@@ -101,8 +101,7 @@ export class Handlers {
     if (!kinds.includes(kind)) throw invalidArgument(`kind ${shown(kind)}: expected one of ${kinds.join(', ')}`)
     if (role !== undefined && (typeof role !== 'string' || !/^[^/]+\/[^/]+$/.test(role)))
       throw invalidArgument(`role ${shown(role)}: expected CLUSTER/ROLE, e.g. push/room`)
-    if (role !== undefined && /^(config|host)\./.test(kind))
-      throw invalidArgument(`${kind} is of no role: leave it out`)
+    if (role !== undefined && /^(config|host)\./.test(kind)) throw invalidArgument(`${kind} has no role: leave it out`)
     return this.#add({ events: { kind, ...(role !== undefined && { role }) }, run: handler })
   }
 

@@ -61,8 +61,8 @@ export class Hold implements Holding {
     if (!Number.isSafeInteger(epoch)) throw invalidArgument(`epoch: expected an integer, got ${String(epoch)}`)
     const { code, what } = this.#options
     this.#loseIfExpired()
-    // After the lease has expired, a greater epoch proves that a successor holds it. While the lease is valid, no
-    // successor can exist, so that epoch must be of another slot or lock.
+    // With `whenCutOff: keep`, a slot outlives its lease, and a greater epoch then proves that a successor holds it.
+    // While the lease is valid, no successor can exist, so that epoch must be of another slot or lock.
     if (epoch > this.epoch && this.#leftMs <= 0) this.lose(`epoch ${epoch} holds it`)
     if (this.#ended) throw this.#ended
     if (epoch < this.epoch)

@@ -109,7 +109,8 @@ export class Lifecycle {
 
   /** Throws E_INVALID_ARGUMENT when it was called before. */
   run(life: Life<StartTask>, needsSlot: boolean): void {
-    if (this.#hooks) throw new KeeperClientError('E_INVALID_ARGUMENT', 'run was called before: a process has one life')
+    if (this.#hooks)
+      throw new KeeperClientError('E_INVALID_ARGUMENT', 'run was called before: a process may call it only once')
     this.#hooks = life
     this.#needsSlot = needsSlot
     this.#setState(this.#active ? this.#state : 'standby')

@@ -35,7 +35,7 @@ export function ofBrief(
 /** Throws E_FRAME_GARBAGE unless there is a value, and its hash begins with `check`. */
 function checked(change: ConfigChange__Output, value: Buffer | undefined, check: string): ConfigChange__Output {
   const hash = value && hashOf(value)
-  if (!hash?.startsWith(check)) throw garbage(`for ${change.name} from what is not held`)
+  if (!hash?.startsWith(check)) throw garbage(`for ${change.name} from a value that this process does not have`)
   return withValue(change, value as Buffer, hash)
 }
 
@@ -58,7 +58,7 @@ export function applyDelta(base: Buffer, delta: Buffer): Buffer {
     const isCopy = instruction.value % 2 === 0
     const from = isCopy ? readVarint(delta, at) : { value: at, end: at + count }
     const source = isCopy ? base : delta
-    if (from.value + count > source.length) throw garbage('with more than there is')
+    if (from.value + count > source.length) throw garbage('with more bytes than the old value has')
     length += count
     if (length > limits.pushBytesMax)
       throw new KeeperClientError('E_TOO_LARGE', `a value of over ${limits.pushBytesMax} bytes`)

@@ -215,7 +215,7 @@ function timeout({
   refused,
   maybeDone,
 }: Pick<Pending<unknown, never>, 'timeoutMs' | 'refused' | 'maybeDone'>): KeeperClientError {
-  const text = `no answer within ${timeoutMs} ms: ${maybeDone ? 'it may still happen, look before you repeat' : 'it was not sent to any keeper'}`
+  const text = `no answer within ${timeoutMs} ms: ${maybeDone ? 'it may still happen, check before you retry' : 'it was not sent to any keeper'}`
   return refused === ''
     ? new KeeperClientError('E_TIMEOUT', text)
     : new KeeperClientError('E_TIMEOUT', `${text} (the keepers said ${refused})`, { refused })

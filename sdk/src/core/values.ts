@@ -22,7 +22,7 @@ function parse(bytes: Uint8Array): unknown {
   try {
     return JSON.parse(utf8.decode(bytes))
   } catch (cause) {
-    throw new KeeperClientError('E_CORRUPT', 'its bytes are no JSON', {}, { cause })
+    throw new KeeperClientError('E_CORRUPT', 'its bytes are not valid JSON', {}, { cause })
   }
 }
 

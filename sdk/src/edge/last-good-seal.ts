@@ -55,7 +55,7 @@ export function openText(text: string, key: LastGoodKey | undefined): string {
   } catch (cause) {
     throw new KeeperClientError(
       'E_CORRUPT',
-      'it does not open: another key sealed it, or it was changed',
+      'it cannot be decrypted: another key sealed it, or it was changed',
       {},
       { cause },
     )

@@ -94,7 +94,7 @@ export class Metrics {
       if (metric.slowReadings >= limits.metricSlowReadingsMax)
         this.#suspend(
           metric,
-          `${metric.slowReadings} readings in a row held the process, the last for ${Math.round(tookMs)} ms`,
+          `${metric.slowReadings} readings in a row blocked the process, the last for ${Math.round(tookMs)} ms`,
         )
     }
   }

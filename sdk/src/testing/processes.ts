@@ -198,4 +198,4 @@ export class Processes {
 
 const fenced = (): KeeperClientError => new KeeperClientError('E_FENCED', 'a newer process has this instance name')
 const sessionUnknown = (): KeeperClientError =>
-  new KeeperClientError('E_SESSION_UNKNOWN', 'the session ended or never was')
+  new KeeperClientError('E_SESSION_UNKNOWN', 'the session ended or never existed')

@@ -82,8 +82,8 @@ export const state: readonly Mutant[] = [
     patches: [
       {
         file: 'keeper/src/node/writes/forwarding.ts',
-        find: "new KeeperError('E_UNCERTAIN', 'the leader did not say where the proposal went')",
-        replace: "new KeeperError('E_PROPOSAL_DROPPED', 'the leader did not say where the proposal went')",
+        find: "new KeeperError('E_UNCERTAIN', 'the leader did not report the proposal’s log index')",
+        replace: "new KeeperError('E_PROPOSAL_DROPPED', 'the leader did not report the proposal’s log index')",
       },
     ],
     noticed: ['blind writes', 'linearizable', 'serializable'],

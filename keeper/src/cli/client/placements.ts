@@ -48,11 +48,12 @@ export async function untilFinished(
       return asKeeperError(thrown).message
     })
     if (line === undefined) return ExitCode.done
-    if (performance.now() > deadline) throw new KeeperError('E_TIMEOUT', `the keepers go on with it: ${line}`)
+    if (performance.now() > deadline)
+      throw new KeeperError('E_TIMEOUT', `the keepers continue in the background: ${line}`)
     if (line !== shown && !output.json) output[output.terminal ? 'progress' : 'error'](line)
     shown = line
   }
-  output.error('the keepers go on with it: `keeper ps` shows how far they are')
+  output.error('the keepers continue in the background: `keeper ps` shows how far they are')
   return ExitCode.failed
 }
 

@@ -39,9 +39,9 @@ export async function untilRestarted(
   if (!broken) return code === ExitCode.done ? exitCodeOfJobs(context, target, ended) : code
   const { name } = broken.placed
   context.output.error(
-    oneLine(`${name} does not come up, and its agent tries on: ${faultOf(broken)} · keeper logs ${name}`),
+    oneLine(`${name} does not come up, and its agent keeps trying: ${faultOf(broken)} · keeper logs ${name}`),
   )
-  if (paths.size > 1) context.output.error('the other restarts stay ordered, and follow when it is up')
+  if (paths.size > 1) context.output.error('the other restarts stay queued, and follow when it is up')
   return ExitCode.failed
 }
 

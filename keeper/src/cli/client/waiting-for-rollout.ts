@@ -88,7 +88,7 @@ async function afterDone(context: Context, changed: Changed, wait: Wait, views: 
   // `have` counts the processes with the change, and `silent` those that the rollout skipped as unresponsive.
   const unreached = views.find(({ have, silent }) => have === 0 && silent > 0)
   if (unreached) {
-    context.output.error(`no process of ${unreached.role} is known to have the change: all were passed over`)
+    context.output.error(`no process of ${unreached.role} is known to have the change: all were skipped`)
     return ExitCode.timedOut
   }
   // Roles without steps, and processes that the rollout skipped, may not have applied the change yet.

@@ -248,7 +248,7 @@ function printResult(output: Output, view: FollowView__Output, all: FollowView__
   if (!output.json) for (const line of deliveryAdvice(view)) output.line(line)
   if (!output.json && view.settling?.unchecked)
     output.line(
-      `not checked: ${counted(view.settling.unchecked)}, only known to live; the SDK or deploy.up would tell more`,
+      `not checked: ${counted(view.settling.unchecked)}, only known to run; use the SDK or deploy.up for a health check`,
     )
   if (view.enough) return ExitCode.done
   if (!output.json)

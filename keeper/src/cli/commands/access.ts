@@ -63,6 +63,7 @@ async function initToken({ output, signal }: Context, dataDir: string): Promise<
   if (output.json) output.value({ token, valid })
   else output.line(token)
   if (!valid) output.error(`the token is not valid yet: it will be once the keeper of ${dataDir} runs and has a quorum`)
-  else if (output.terminal) output.error('It may do all for a day, and is not shown again. Use it as KEEPER_TOKEN.')
+  else if (output.terminal)
+    output.error('It has every permission for a day, and is not shown again. Use it as KEEPER_TOKEN.')
   return 0
 }

@@ -140,7 +140,7 @@ async function run(context: Context, _args: [], options: Options): Promise<numbe
 /** Sends a request to the local agent. Without --name and --data-dir, that is this user's only agent. */
 async function askAgent<Answer>({ dataDir, name }: Options, request: LocalRequest): Promise<Answer> {
   const known = dataDir || name ? [] : await readdir(stateHome()).catch(() => [])
-  if (known.length > 1) throw usageError(`this host has several agents: say --name ${known.join(' or --name ')}`)
+  if (known.length > 1) throw usageError(`this host has several agents: give --name ${known.join(' or --name ')}`)
   const { askLocally } = await import('@keeper/agent')
   return askLocally<Answer>(dataDir ?? join(stateHome(), name ?? known[0] ?? hostname()), request).catch(
     (error: unknown) => {

@@ -133,7 +133,7 @@ async function send(context: Context, header: ApplyHeader, tree: SourceTree): Pr
 async function isAccepted({ output }: Context, message: string, path: string): Promise<boolean> {
   if (!output.terminal || process.stdin.isTTY !== true) return false
   output.line([message, `no schema says which is right (\`keeper schema init ${path}\` writes one to review)`])
-  return confirm('publish it all the same?')
+  return confirm('publish it anyway?')
 }
 
 /** Asks at the terminal. Every answer but yes means no, also Ctrl-C and Ctrl-D. */

@@ -69,7 +69,7 @@ async function run(
     if (last && last.endedMs === '0') output.progress(progressText(last, answers))
   }
   if (signal.aborted || !last) {
-    output.error(`the keepers go on with it: keeper cmd cancel ${request.id}`)
+    output.error(`the keepers continue in the background: keeper cmd cancel ${request.id}`)
     return ExitCode.failed
   }
   return summary(context, last)
@@ -124,7 +124,7 @@ const endedOf = ({ done, failed, refused, unknown }: CommandView__Output): numbe
 function summary({ output }: Context, view: CommandView__Output): number {
   const { targets, done, failed, refused, unknown, target } = view
   if (targets === 0) {
-    output.error(`nobody is ${target}: \`keeper ps\` lists processes`)
+    output.error(`no process matches ${target}: \`keeper ps\` lists processes`)
     return ExitCode.failed
   }
   if (!output.json) {
@@ -191,7 +191,7 @@ function checkedJson(text: string): string {
     if (text !== '') JSON.parse(text)
     return text
   } catch {
-    throw new KeeperError('E_INVALID_ARGUMENT', `the arguments are no JSON: ${text}`)
+    throw new KeeperError('E_INVALID_ARGUMENT', `the arguments are not valid JSON: ${text}`)
   }
 }
 
@@ -199,5 +199,5 @@ function checkedJson(text: string): string {
 function parseCount(option: string, text: string | undefined): number {
   if (text === undefined) return 0
   if (/^[1-9]\d{0,5}$/.test(text)) return Number(text)
-  throw new KeeperError('E_INVALID_ARGUMENT', `${option}: expected a whole number from 1 on, got "${text}"`)
+  throw new KeeperError('E_INVALID_ARGUMENT', `${option}: expected a whole number of at least 1, got "${text}"`)
 }

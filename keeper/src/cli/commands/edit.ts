@@ -111,7 +111,7 @@ async function editUntilAccepted(
 }
 
 const intro = ({ name, baseRevision }: EditHeader, { path }: LiveText): string[] => [
-  `${path}, of ${name} as it is live, r${baseRevision}. These lines are no part of it.`,
+  `${path}, of ${name} as it is live, r${baseRevision}. These lines are not part of it.`,
   'Save and close: it is checked, published and held. Leave it as it is, or empty, to do nothing.',
 ]
 

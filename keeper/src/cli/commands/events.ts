@@ -155,5 +155,5 @@ function isBy({ author }: EventView__Output, name: string | undefined): boolean 
 
 function count(option: string, text: string): number {
   if (/^r?\d{1,15}$/.test(text)) return Number(text.replace('r', ''))
-  throw new KeeperError('E_INVALID_ARGUMENT', `${option}: expected a whole number from 0 on, got "${text}"`)
+  throw new KeeperError('E_INVALID_ARGUMENT', `${option}: expected a whole number of at least 0, got "${text}"`)
 }

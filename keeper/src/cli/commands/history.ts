@@ -37,7 +37,7 @@ export function historyCommand(): Command {
         const name = given && (await storedName(context, given))
         const { limit, diff = false, changesets = false } = options
         if (!/^\d{1,6}$/.test(limit))
-          throw new KeeperError('E_INVALID_ARGUMENT', `--limit: expected a whole number from 1 on, got "${limit}"`)
+          throw new KeeperError('E_INVALID_ARGUMENT', `--limit: expected a whole number of at least 1, got "${limit}"`)
         // Exactly one of a name and `--changesets` is required.
         if (changesets === (name !== undefined))
           throw new KeeperError('E_INVALID_ARGUMENT', 'give the name of a config, or --changesets')

@@ -227,7 +227,7 @@ function printSummary(
   )
   const some = `${configs.length} ${configs.length === 1 ? 'config' : 'configs'}`
   if (ok) output.line(`${paint(output, 'green', 'ok')} · ${some} · look at them, then: keeper apply ${out}`)
-  else output.line(`${paint(output, 'red', 'invalid')} · correct what is said above, then: keeper check ${out}`)
+  else output.line(`${paint(output, 'red', 'invalid')} · correct the errors above, then: keeper check ${out}`)
 }
 
 interface Imported {

@@ -120,7 +120,7 @@ async function addHosts(context: Context, [folder]: [string], options: Options):
 async function renewHosts(context: Context, [folder, names]: [string, string[]], options: Options): Promise<number> {
   const { keepers, alias, agents, clients, team, label, allowUser, allowDir, ca = false } = options
   if (keepers || alias || agents || clients || team || label || allowUser || allowDir)
-    throw usageError('renew takes only --days and --ca; name the hosts behind the folder: keeper init renew cluster n1')
+    throw usageError('renew takes only --days and --ca; name the hosts after the folder: keeper init renew cluster n1')
   const written = await (await load()).renewHosts(folder, names, daysOf(options), ca)
   const hasHosts = written.hosts.some(({ address }) => address)
   return report(context, folder, written, hasHosts ? [`${installStep(folder)}. Nothing needs a restart`] : [])

@@ -91,12 +91,7 @@ function removeCommand(): Command {
     .action(
       withContext<{ force?: boolean }, [string]>(async (context, [name], { force = false }) => {
         const { members, memberId } = await context.client.call('members', 'Remove', { name, force })
-        return printMemberResult(
-          context.output,
-          members,
-          memberId,
-          `${name} removed; its data folder is of no use any more`,
-        )
+        return printMemberResult(context.output, members, memberId, `${name} removed; you can delete its data folder`)
       }),
     )
 }

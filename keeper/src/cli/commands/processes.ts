@@ -145,6 +145,6 @@ export function discoverCommand(): Command {
 function countOf({ count, key }: DiscoverOptions): number {
   if (count === undefined) return key === undefined ? 0 : 1
   if (!/^[1-9]\d{0,5}$/.test(count))
-    throw new KeeperError('E_INVALID_ARGUMENT', `--count: expected a whole number from 1 on, got "${count}"`)
+    throw new KeeperError('E_INVALID_ARGUMENT', `--count: expected a whole number of at least 1, got "${count}"`)
   return Number(count)
 }

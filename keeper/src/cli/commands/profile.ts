@@ -120,7 +120,7 @@ async function run(context: Context, [target]: [string], options: Options): Prom
   if (options.stack) return await printStacks(context, target)
   const answer = await take(context, target, options)
   if (!answer || answer.processes === 0) {
-    output.error(`nobody is ${target}: \`keeper ps\` lists processes, and --stack reaches one that hangs`)
+    output.error(`no process matches ${target}: \`keeper ps\` lists processes, and --stack reaches one that hangs`)
     return ExitCode.failed
   }
   for (const member of answer.unreachableMembers)

@@ -260,7 +260,7 @@ export function psCommand(): Command {
         async (context, [target = ''], { sort, wide = false, all = false }) => {
           const rows = await rowsOf(context, target, all)
           if (sort) rows.sort((a, b) => orders[sort](b) - orders[sort](a))
-          printProcesses(context, rows, target === '' ? 'no processes' : `nobody is ${target}`, wide)
+          printProcesses(context, rows, target === '' ? 'no processes' : `no process matches ${target}`, wide)
           return target !== '' && rows.length === 0 ? ExitCode.failed : ExitCode.done
         },
       ),

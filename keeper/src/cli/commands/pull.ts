@@ -122,8 +122,7 @@ function printWritten({ output }: Context, dir: string, changed: readonly string
     return
   }
   for (const path of changed) output.line(`wrote ${join(dir, path)}`)
-  if (changed.length === 0)
-    output.line(`${dir} is as live is: ${files.length} ${files.length === 1 ? 'file' : 'files'}`)
+  if (changed.length === 0) output.line(`${dir} matches live: ${files.length} ${files.length === 1 ? 'file' : 'files'}`)
 }
 
 /** Writes the files and returns the changed paths. Writes nothing when one path is not allowed. */

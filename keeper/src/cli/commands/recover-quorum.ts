@@ -37,25 +37,25 @@ export function recoverQuorumCommand(): Command {
             `its log ends at entry ${lastIndex} of term ${lastTerm}${atTime(lastWallMs)}; it knows ${commit} to be committed; last written${atTime(writtenWallMs)}`,
           )
           output.line(
-            `lost: every write that the others acknowledged after entry ${lastIndex}${atTime(lastWallMs)}: how many, only they knew`,
+            `lost: every write that the others acknowledged after entry ${lastIndex}${atTime(lastWallMs)}: their number is unknown`,
           )
           if (lastIndex > commit)
             output.line(
               `${lastIndex - commit} entries after ${commit} may never have been acknowledged; they count from now on`,
             )
           if (condition === 'recovering')
-            output.line('this folder is damaged itself: acknowledged writes before its last entry may be missing too')
+            output.line('this folder is damaged too: acknowledged writes before its last entry may be missing too')
         }
         if (!yes) {
           if (output.json) output.value(remains)
-          throw new KeeperError('E_INVALID_ARGUMENT', 'nothing was done: say --yes to do it')
+          throw new KeeperError('E_INVALID_ARGUMENT', 'nothing was done: add --yes to do it')
         }
         const made = await recoverQuorum(dataDir, out)
         if (output.json) output.value({ ...remains, made })
         else
           for (const line of [
             `${out} is ${made.memberName}, alone in the new cluster ${made.clusterId}, epoch ${made.storeEpoch} · start it: keeper serve --name ${made.memberName} --data-dir ${out}`,
-            `keep the number: to restore a snapshot of the old cluster once this one has run, use \`keeper snapshot restore FILE --epoch ${made.storeEpoch + 1}\` or more`,
+            `note the epoch: to restore a snapshot of the old cluster once this one has run, use \`keeper snapshot restore FILE --epoch ${made.storeEpoch + 1}\` or more`,
           ])
             output.line(line)
         return 0

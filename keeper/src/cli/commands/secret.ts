@@ -62,7 +62,8 @@ function rotateCommand(): Command {
       `
 Examples:
   keeper secret rotate redis/password --from-file new.txt
-  keeper secret keygen /etc/keeper/secret.key && keeper secret rotate    # restart every keeper in between`,
+  keeper secret keygen /etc/keeper/secret.key    # add a key; then restart every keeper with this file
+  keeper secret rotate                           # encrypt all secrets with the new key`,
     )
     .action(
       withContext<PutOptions, [string | undefined]>((context, [name], options) =>

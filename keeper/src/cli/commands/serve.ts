@@ -371,7 +371,7 @@ function clientTls({ certFile: cert, keyFile: key, trustedCaFile: ca, clientCert
   if (cert === undefined && key === undefined && ca === undefined && !clientCertAuth) return {}
   if (cert === undefined || key === undefined) throw incomplete('TLS for clients needs --cert-file and --key-file')
   if (ca === undefined && clientCertAuth) throw incomplete('--client-cert-auth needs --trusted-ca-file')
-  if (ca !== undefined && !clientCertAuth) throw incomplete('--trusted-ca-file is of use with --client-cert-auth only')
+  if (ca !== undefined && !clientCertAuth) throw incomplete('--trusted-ca-file needs --client-cert-auth')
   return { tls: { cert, key, ...(ca === undefined ? {} : { ca }), mutual: clientCertAuth } }
 }
 

@@ -113,7 +113,7 @@ async function save({ client, output, signal }: Context, file: string): Promise<
   const partial = `${file}.tmp`
   try {
     const { bytes, records } = await writePieces(partial, call, output)
-    if (signal.aborted) throw new KeeperError('E_TIMEOUT', 'stopped before the snapshot was whole')
+    if (signal.aborted) throw new KeeperError('E_TIMEOUT', 'stopped before the snapshot was complete')
     // Verify the file before the rename, so that only a complete snapshot gets the final name.
     const { examineSnapshot } = await import('../../main.js')
     const { systemRevision, userRevision } = await examineSnapshot(partial)

@@ -45,7 +45,7 @@ const timeOf = (ms: string): string => `${new Date(Number(ms)).toISOString().sli
 async function create({ client, output }: Context, [name]: [string], { ttl }: { ttl: string }): Promise<number> {
   const ttlMs = Math.round(parseDuration('--ttl', ttl))
   if (ttlMs === 0)
-    throw new KeeperError('E_INVALID_ARGUMENT', '--ttl: every token has an end; expected a time such as 30d')
+    throw new KeeperError('E_INVALID_ARGUMENT', '--ttl: every token must expire; expected a time such as 30d')
   const token = newToken()
   // The keeper gets only the hash. The token itself stays in this process.
   const request = { name: bare(name), hash: tokenHash(token), ttlMs, author: await authorOf() }

@@ -105,5 +105,5 @@ function packageFor({ out, package: given }: Options): string {
       .toLowerCase()
       .replace(/[^a-z0-9_]/g, '')
   if (/^[A-Za-z_]\w*$/.test(name) && !goKeywords.test(name)) return name
-  throw new KeeperError('E_INVALID_ARGUMENT', `"${name}" is no name of a Go package: name one with --package`)
+  throw new KeeperError('E_INVALID_ARGUMENT', `"${name}" is not a valid Go package name: name one with --package`)
 }

@@ -7,7 +7,9 @@ const usageError = (message: string): KeeperError => new KeeperError('E_INVALID_
 export function parseOnChange(given: string | undefined, hasSignal: boolean): SupervisorOptions['onChange'] {
   if (given === undefined) return hasSignal ? 'signal' : undefined
   if (given === 'restart')
-    throw usageError('--on-change restart: only an agent restarts a role in turn. Use deploy.onChange, or --signal')
+    throw usageError(
+      '--on-change restart: only an agent restarts a role’s processes one after the other. Use deploy.onChange, or --signal',
+    )
   if (given !== 'signal' && given !== 'reread')
     throw usageError(`--on-change: expected signal or reread, got "${given}"`)
   if (given === 'signal' && !hasSignal) throw usageError('--on-change signal: name it, as in --signal HUP')

@@ -45,7 +45,7 @@ test.runIf(isPosix).each([
   ['no/room.json', 'its folder does not exist'],
   ['file/room.json', 'its folder is a file'],
   ['.', 'it is a folder'],
-  ['circle', 'its links lead in a circle'],
+  ['circle', 'its links form a loop'],
 ])('%s is refused before anything starts: %s', async (file, why) => {
   await writeFile(join(folder, 'file'), '')
   await symlink('circle', join(folder, 'circle'))

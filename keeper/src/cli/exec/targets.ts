@@ -205,9 +205,9 @@ async function resolveLinks(
   const folder = await realpath(dirname(file))
   const path = join(folder, basename(file))
   const old = await lstat(path).catch(() => undefined)
-  if (links.length > linksMax) throw new Error('its links lead in a circle')
+  if (links.length > linksMax) throw new Error('its links form a loop')
   if (old?.isSymbolicLink()) return resolveLinks(resolve(folder, await readlink(path)), [...links, old])
-  if (old && !old.isFile()) throw new Error(old.isDirectory() ? 'it is a folder' : 'it is no regular file')
+  if (old && !old.isFile()) throw new Error(old.isDirectory() ? 'it is a folder' : 'it is not a regular file')
   // Each link must belong to root, this user or the destination's owner. Otherwise a service could point its link at
   // any file, and root would overwrite that file.
   const trusted = [0, process.geteuid?.(), (old ?? (await stat(folder))).uid]

@@ -32,7 +32,7 @@ export async function exportSchemas(tree: SourceTree, dir: string, workspace?: s
   // `home` is the workspace. `inside` is the config directory and `base` the schemas' folder, both relative to it.
   const inside = withSlashes(relative(home, resolve(dir)))
   if (inside.startsWith('..'))
-    throw new KeeperError('E_INVALID_ARGUMENT', `--workspace ${home} is no folder above ${dir}`)
+    throw new KeeperError('E_INVALID_ARGUMENT', `--workspace ${home} is not a folder above ${dir}`)
   const base = ['.vscode/keeper', inside].filter(Boolean).join('/')
   const files = new Map<string, string>()
   const associations: Association[] = []
@@ -89,7 +89,7 @@ async function mergedSettings(file: string, base: string, associations: readonly
   })
   const merged = mergeSettings(existing, base, associations)
   if (merged !== undefined) return merged
-  throw new KeeperError('E_INVALID_CONFIG', `${file} is no JSON object: correct it first; it was left as it is`)
+  throw new KeeperError('E_INVALID_CONFIG', `${file} is not a JSON object: correct it first; it was left as it is`)
 }
 
 /**

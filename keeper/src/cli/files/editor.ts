@@ -51,7 +51,7 @@ export class Draft {
     try {
       return new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(bytes)
     } catch (cause) {
-      const message = `what you saved is no UTF-8; nothing was changed, and it is kept in ${this.path}`
+      const message = `what you saved is not UTF-8; nothing was changed, and it is kept in ${this.path}`
       throw new KeeperError('E_INVALID_ARGUMENT', message, { path: this.path }, { cause })
     }
   }

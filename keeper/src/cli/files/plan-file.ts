@@ -56,7 +56,7 @@ export async function readPlanFile(path: string): Promise<PlanFile> {
     .split('\n')
     .slice(0, -1)
     .map((line) => parsed(path, line))
-  if (head?.keeperPlan === undefined) throw noPlan(path, 'it is no plan: `keeper plan DIR --out FILE` makes one')
+  if (head?.keeperPlan === undefined) throw noPlan(path, 'it is not a plan: `keeper plan DIR --out FILE` makes one')
   if (head.keeperPlan !== FORMAT) throw noPlan(path, `it has format ${String(head.keeperPlan)}: make it again`)
   const { sha256 } = parsed(path, text.slice(end + 1))
   if (sha256 !== createHash('sha256').update(body).digest('hex')) throw noPlan(path, 'it is cut, or was changed')
@@ -78,7 +78,7 @@ function parsed(path: string, line: string): Record<string, unknown> {
   } catch {
     // The error is thrown below.
   }
-  throw noPlan(path, 'it is no plan: `keeper plan DIR --out FILE` makes one')
+  throw noPlan(path, 'it is not a plan: `keeper plan DIR --out FILE` makes one')
 }
 
 const noPlan = (path: string, why: string): KeeperError =>

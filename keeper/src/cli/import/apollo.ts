@@ -67,7 +67,7 @@ async function* items(
     if (cluster === base) bases.set(id, entry)
     if (cluster === base || isSkipped(entry)) yield entry
     else if (under && !isSkipped(under)) yield overlayOf(under, entry)
-    else yield { path: file.path, reason: `the cluster ${base} has no ${name} for it to lie over` }
+    else yield { path: file.path, reason: `the cluster ${base} has no ${name} that it could overlay` }
   }
   for (const { path } of others) yield { path, reason: 'it is not named app+cluster+namespace' }
   for (const one of all)

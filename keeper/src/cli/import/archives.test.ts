@@ -79,7 +79,7 @@ describe('an archive of Apollo', () => {
     expect(await gives(source)).toEqual([
       'push/application.properties = a=2',
       'push/application@idc=bj.properties = a=3',
-      'ops/push/PRO/push+bj+other.yaml: the cluster default has no other for it to lie over',
+      'ops/push/PRO/push+bj+other.yaml: the cluster default has no other that it could overlay',
       'ops/push/DEV/push+default+application.properties: of another environment: import it with --env DEV',
     ])
   })

@@ -80,14 +80,14 @@ test('a name that has its extension already keeps it once', async () => {
 
 test.each([
   ['push/../../etc/passwd', 'a path with empty or ".." parts'],
-  ['push/./room', 'a name that is no file name'],
+  ['push/./room', 'a name that is not a valid file name'],
   ['push/.hidden', 'its name begins with a dot'],
   ['push/_private', 'its name begins with an underscore'],
-  ['_keeper/settings', 'a name that means something here'],
+  ['_keeper/settings', 'a name that is reserved here'],
   ['push/room@zone=bj', 'a name with @, \\ or :'],
   ['push/a\\b', 'a name with @, \\ or :'],
   ['push/room.yaml/inner', 'a folder that is named like a config file'],
-  ['push/room.schema.json', 'a name that means something here'],
+  ['push/room.schema.json', 'a name that is reserved here'],
   ['push/a\nb', 'a name with control characters, or not UTF-8'],
   [`push/${'x'.repeat(200)}`, 'file or folder name longer than 128 bytes'],
 ])('%j is left out: %s', async (path, reason) => {

@@ -136,7 +136,7 @@ export class ConfigWriter {
     const whole = path.join('/')
     const name = extensionOf(path.at(-1) ?? '') === '' ? whole : whole.slice(0, whole.lastIndexOf('.'))
     const config = name.replace(/@.*/, '')
-    if (isOverlay && !this.#configs.has(config)) return `${config}, which it lies over, was left out`
+    if (isOverlay && !this.#configs.has(config)) return `${config}, which it overlays, was left out`
     // The first flat config adds two entries: the settings file and its folder.
     if (content.isFlat && this.#flat.size === 0) this.#entries += 2
     const reason = pathProblem(path, isOverlay) ?? (await this.#write(name, content.extension, bytes))
@@ -202,7 +202,7 @@ export class ConfigWriter {
 }
 
 const examplesMax = 10
-const reservedName = 'a name that means something here'
+const reservedName = 'a name that is reserved here'
 
 const full = (most: string): string =>
   `a directory has at most ${most}: import a part of it, into a directory of its own`
@@ -219,7 +219,7 @@ function pathProblem(path: readonly string[], isOverlay = false): string | undef
   const bad = badPath(path.join('/'), path)
   if (bad !== undefined) return bad
   for (const [at, segment] of path.entries()) {
-    if (segment === '.') return 'a name that is no file name'
+    if (segment === '.') return 'a name that is not a valid file name'
     if (at === 0 && segment === keeperFolder) return reservedName
     const why = whyIgnored(segment, at === 0)
     if (why !== undefined) return why

@@ -47,7 +47,7 @@ function parseExport(file: string, text: string): Exported[] {
   } catch {
     // the error is thrown below
   }
-  throw new KeeperError('E_INVALID_ARGUMENT', `${file} is no export of \`consul kv export\``, { file })
+  throw new KeeperError('E_INVALID_ARGUMENT', `${file} is not an export of \`consul kv export\``, { file })
 }
 
 async function* walk(servers: HttpServers, { path, isContent, text }: SourceAddress): AsyncIterable<ImportEntry> {
@@ -82,7 +82,7 @@ async function* folder(
   for (const name of jsonOf(names) as readonly string[]) {
     const isFolder = name.endsWith('/') && name !== prefix
     const answer = await read(servers, name, isFolder ? keysQuery : 'raw')
-    if (!answer) yield { path: name, reason: 'it went away meanwhile' }
+    if (!answer) yield { path: name, reason: 'it was deleted during the import' }
     else yield* isFolder ? folder(servers, name, answer, dropped) : entriesOfKey(name, answer.bytes, dropped)
   }
 }

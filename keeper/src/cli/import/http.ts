@@ -77,6 +77,11 @@ export function jsonOf({ bytes }: HttpAnswer): unknown {
   try {
     return JSON.parse(bytes.toString('utf8'))
   } catch (cause) {
-    throw new KeeperError('E_INVALID_ARGUMENT', 'the server answers no JSON: is this its client port?', {}, { cause })
+    throw new KeeperError(
+      'E_INVALID_ARGUMENT',
+      'the server does not answer with JSON: is this its client port?',
+      {},
+      { cause },
+    )
   }
 }

@@ -32,7 +32,7 @@ async function contentOf(zip: ZipFile, path: string, entry: Entry, fileBytesMax:
   if (size > fileBytesMax) throw damaged(`${path} has ${size} bytes, at most ${fileBytesMax} are read`)
   if (entry.isEncrypted()) throw damaged(`${path} is encrypted`)
   if (!entry.canDecodeFileData())
-    throw damaged(`${path} is compressed by method ${method}; there are store and deflate`)
+    throw damaged(`${path} is compressed by method ${method}; only store and deflate are supported`)
   try {
     // The stream fails when it inflates to more than the entry says.
     return await buffer(await zip.openReadStreamPromise(entry))

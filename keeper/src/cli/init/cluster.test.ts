@@ -97,9 +97,9 @@ test('a refused command changes no file', async () => {
 
 test('wrong names, addresses and options are refused', () => {
   const refused = [
-    [{ keepers: ['../x=10.0.0.1'] }, 'is no name'],
+    [{ keepers: ['../x=10.0.0.1'] }, 'is not a valid name'],
     [{ keepers: ['Admin=10.0.0.1'] }, 'is taken'],
-    [{ clients: ['c'.repeat(65)] }, 'is no name'],
+    [{ clients: ['c'.repeat(65)] }, 'is not a valid name'],
     [{ keepers: ['10.0.0.256'] }, 'expected [NAME=]ADDRESS'],
     [{ keepers: ['0.0.0.0'] }, 'expected [NAME=]ADDRESS'],
     [{ keepers: ['10.0.0.1,'] }, 'expected [NAME=]ADDRESS'],

@@ -105,7 +105,7 @@ export function checkHosts(hosts: readonly Host[]): void {
     const { name } = host
     if (!/^\w[\w.-]*$/.test(name) || name.length > limits.initNameCharsMax)
       throw usageError(
-        `"${name}" is no name: expected up to ${limits.initNameCharsMax} letters, digits, ".", "_" or "-". NAME=ADDRESS gives a host one`,
+        `"${name}" is not a valid name: expected up to ${limits.initNameCharsMax} letters, digits, ".", "_" or "-". NAME=ADDRESS gives a host one`,
       )
     take(name, `the name ${name} is taken: choose another`)
     for (const port of host.keeper ? (['client', 'peer', 'http'] as const) : []) {

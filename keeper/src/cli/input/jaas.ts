@@ -48,7 +48,7 @@ export function parseJaasUsers(source: string): Map<string, string> {
     take('{')
     while (next.kind !== '}') {
       take('text', 'a login module or "}"')
-      take('text', '"required" behind the login module; only its last option ends with ";"')
+      take('text', '"required" after the login module; only its last option ends with ";"')
       while (next.kind !== ';') {
         const [{ text: key }, , { text, line }] = [
           take('text', 'an option or ";"'),

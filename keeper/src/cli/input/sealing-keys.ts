@@ -25,7 +25,7 @@ async function readPrivate(file: string): Promise<string> {
   try {
     const stats = await handle.stat()
     if (!stats.isFile() || stats.size > limits.secretKeyFileBytesMax)
-      throw new KeeperError('E_SECRET_KEY', `${file} is no key file`, { file })
+      throw new KeeperError('E_SECRET_KEY', `${file} is not a key file`, { file })
     if ((stats.mode & 0o077) !== 0 && platform.hasFileModes)
       throw new KeeperError('E_SECRET_KEY', `${file} can be read by others: chmod 600 ${file}`, { file })
     return await handle.readFile('utf8')

@@ -18,7 +18,7 @@ test.each([
   [{ zookeeperMaxRequest: '16777217' }, '1KiB to 16MiB'],
   [{ zookeeperMaxRequest: 'large' }, '1KiB to 16MiB'],
   [{ zookeeperTls: 'yes' }, 'off, on or mutual'],
-  [{ zookeeperSuperUser: 'root' }, 'no user of --zookeeper-jaas-file'],
+  [{ zookeeperSuperUser: 'root' }, 'not a user in --zookeeper-jaas-file'],
 ])('%j is refused', async (flags, words) => {
   await expect(zooKeeperOptions({ listenZookeeper, ...flags })).rejects.toThrow(words)
 })

@@ -42,7 +42,7 @@ export async function zooKeeperOptions(flags: ZooKeeperFlags): Promise<ZooKeeper
   const users = flags.zookeeperJaasFile === undefined ? undefined : await readJaasUsers(flags.zookeeperJaasFile)
   const superUsers = flags.zookeeperSuperUser?.split(',').map((name) => name.trim())
   const unknown = superUsers?.find((name) => !users?.has(name))
-  if (unknown !== undefined) throw usage(`--zookeeper-super-user: "${unknown}" is no user of --zookeeper-jaas-file`)
+  if (unknown !== undefined) throw usage(`--zookeeper-super-user: "${unknown}" is not a user in --zookeeper-jaas-file`)
   return { listen: parseHostPort(listen), tlsMode, requestBytesMax, timeoutMsMax, superDigest, users, superUsers }
 }
 

@@ -150,18 +150,19 @@ function printRefused(output: Output, result: PublishResult__Output): number {
 export const ledgerSummary = (view: LedgerView__Output): string =>
   `${deliverySummary({ ...deliveryCounts(view), applied: view.current, processes: view.processes })}${view.rejected > 0 ? `, ${view.rejected} rejected` : ''}${view.failed > 0 ? `, ${view.failed} failed` : ''}${fencedIn(view) > 0 ? `, ${fencedIn(view)} fenced` : ''}`
 
+/** Counts the programs without the SDK whose file was only written, or written and signalled. */
 export const deliveryCounts = ({ rows }: LedgerView__Output): { written: number; signalled: number } => ({
   written: rows.filter(({ taken }) => taken === 'written').length,
   signalled: rows.filter(({ taken }) => taken === 'signalled').length,
 })
 
-/** Counts the processes that a newer process of the same instance has replaced. `standing` is a state summary. */
+/** Counts the processes that a newer process of the same instance has replaced. */
 export const fencedIn = ({ rows }: LedgerView__Output): number =>
   rows.filter(({ standing }) => standing === 'fenced').length
 
 /**
  * True if the process received a value but has not confirmed it, for example because a callback blocks. That value need
- * not be the newest.
+ * not be the newest. `standing` compares the process with the live value, and `state` is its last ack.
  */
 export const isUnconfirmed = ({ standing, state }: Pick<LedgerRow__Output, 'standing' | 'state'>): boolean =>
   standing === 'not yet' && stateWord(state) === 'received'

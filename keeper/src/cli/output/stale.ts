@@ -7,5 +7,5 @@ import { ago, type Output, paint } from './output.js'
 export function warnIfStale(output: Output, sinceMs: string): void {
   if (sinceMs === '0') return
   const since = `${new Date(Number(sinceMs)).toISOString()} (${ago(Number(sinceMs), Date.now())})`
-  output.error(paint(output, 'yellow', `old · no leader since ${since}: what this keeper has, there may be newer`))
+  output.error(paint(output, 'yellow', `old · no leader since ${since}: this keeper’s data may be outdated`))
 }

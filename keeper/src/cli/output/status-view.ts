@@ -127,7 +127,7 @@ function sourceLine(output: Output, source: SourceStatus__Output): string[] {
     source.waitsFor && `  stands by: ${source.waitsFor}`,
     source.pending && paint(output, 'yellow', `  parked: keeper pending ${source.pending}`),
     source.held.length > 0 && paint(output, 'yellow', `  its change waits for a release: ${briefList(source.held)}`),
-    source.drift.length > 0 && `  live is not as it last published: ${briefList(source.drift)}`,
+    source.drift.length > 0 && `  live differs from its last publish: ${briefList(source.drift)}`,
   ]
   const head = `source ${source.source} · ${source.configs} configs${owns ? ` · owns ${owns}` : ''}${commit}${watches}`
   return [head, ...notes.filter((note) => typeof note === 'string' && note !== '').map(String)]

@@ -52,7 +52,7 @@ export async function printStacks({ client, namespace, output }: Context, target
     .call('stacks', 'Take', { namespace, target }, STACK_TIMEOUT_MS)
     .catch(needsNewKeeper('--stack'))
   if (processes === 0) {
-    output.error(`nobody is ${target}: \`keeper ps\` lists processes`)
+    output.error(`no process matches ${target}: \`keeper ps\` lists processes`)
     return ExitCode.failed
   }
   for (const stack of stacks)

@@ -87,7 +87,7 @@ export class BesideKeeper {
     const pingTimer = setInterval(() => {
       if (++unanswered > limits.runMissedChecksMax) {
         const { file, logger } = this.#options
-        logger.warn({ file }, `${file} is blocked: something in it never ends`)
+        logger.warn({ file }, `${file} is blocked: its event loop does not respond`)
         child.kill('SIGKILL')
       } else if (child.connected) child.send('alive?', () => {})
     }, limits.runCheckMs)

@@ -22,7 +22,7 @@ const loaded = (await import(pathToFileURL(file).href)) as { default?: unknown }
 const inner = (loaded.default as { default?: unknown } | undefined)?.default
 const begin = typeof loaded.default === 'function' ? loaded.default : inner
 if (typeof begin !== 'function') {
-  console.error(`${file}: its default export is no function; write: export default (keeper) => { … }`)
+  console.error(`${file}: its default export is not a function; write: export default (keeper) => { … }`)
   process.exit(1)
 }
 keeper = await Keeper.join({ handleSignals: true })

@@ -61,7 +61,7 @@ export function checkChange(context: ChangeContext, change: Change): string[] {
 const refused = (why: string): KeeperError => new KeeperError('E_ACCESS_FILE', `${ACCESS_CONFIG} is refused: ${why}`)
 
 function requireRights({ store, gate }: ChangeContext, rights: Rights, change: Change): void {
-  // A plan is a dry run. It needs the same permission as the real change, or `read` if the client has that nowhere.
+  // A plan is a dry run, and needs the real change's permission. A client that has it on no name needs only `read`.
   const permission = change.isPlan && !mayAct(rights, change.permission) ? 'read' : change.permission
   const changed = new Set(change.records.map(({ name }) => name))
   requireEffect(rights, permission, { names: [...changed], what: 'a config that this change set changes or removes' })
@@ -83,7 +83,7 @@ const mayAct = (rights: Rights, permission: Permission): boolean =>
 
 /** Throws unless the client has the permission on the effect's names. `what` describes them without revealing them. */
 function requireEffect(rights: Rights, permission: Permission, { names, anyOf, or, what }: Effect): void {
-  // `other` is a second permission that also suffices. For a plan it is `publish`, and otherwise the effect's `or`.
+  // `other` is a second permission that also suffices: `publish` in place of `read`, or else the effect's `or`.
   const other = permission === 'read' ? 'publish' : or
   const may = (name: string): boolean => rights.may(permission, name) || (!!other && rights.may(other, name))
   // The first name that the client lacks. With `anyOf`, one permitted name means that it lacks none.
@@ -110,7 +110,10 @@ function requireKnownToAll(store: StoreReader, since: number, what: string): voi
   if (store.clusterVersion() >= since) return
   const older = readOlderMembers(store, since)
   if (older.length > 0) throw refused(`${older.join(', ')} would ignore ${what}: upgrade every member first`)
-  throw new KeeperError('E_UNAVAILABLE', `${ACCESS_CONFIG} waits until every member has said that it knows this file`)
+  throw new KeeperError(
+    'E_UNAVAILABLE',
+    `${ACCESS_CONFIG} waits until every member has reported that it supports this file`,
+  )
 }
 
 /** Whether some client could still authenticate as an administrator under these lines. */

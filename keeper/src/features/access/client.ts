@@ -15,7 +15,7 @@ export interface Authority {
   /** Grows whenever the permissions of any client may have changed. */
   readonly generation: number
   onChange(listener: () => void): () => void
-  /** Whether a line of the access file lists the name in `on`. */
+  /** Whether the access file grants this resource by name. Other clients then need a grant of their own to use it. */
   isReserved(name: string): boolean
   refused(principal: string, error: KeeperError): void
 }
@@ -88,7 +88,7 @@ export class Client implements Rights, Requester {
     return error
   }
 
-  /** Throws unless the rule in table.ts allows the operation. Without `request`, no names are checked. */
+  /** Throws unless the rule in table.ts allows the operation. Without `request`, no resource is checked. */
   ask(operation: string, request?: unknown): void {
     // `maySome('all')` is true only for an administrator.
     if (this.maySome('all')) return
@@ -107,6 +107,7 @@ export class Client implements Rights, Requester {
     return show ? { ...response, ...show(response as never, this) } : response
   }
 
+  /** Returns a cache key that is equal for clients that may read the same resources. */
   readScope(): string {
     const grants = this.#grants()
     if (grants instanceof KeeperError) return '[]'

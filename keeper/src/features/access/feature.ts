@@ -148,7 +148,7 @@ export function accessFeature(
 function warningsOf(gate: AccessGate, options: AccessOptions, nowMs: number): string[] {
   const step = `run \`keeper access init --data-dir ${options.dataDir}\`, then publish _keeper/access.yaml (docs/operating/access.md)`
   if (gate.lines) return expiringHosts(gate, nowMs)
-  if (gate.isEnforced) return [`this keeper is closed and lets nobody in: ${step}`]
+  if (gate.isEnforced) return [`this keeper is closed and refuses every client: ${step}`]
   const isLocal = [options.listenClient, options.listenHttp].every(({ host }) => isLoopback(host))
   return isLocal ? [] : [`every client that reaches this keeper may do everything: ${step}`]
 }

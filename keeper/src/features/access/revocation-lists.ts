@@ -67,7 +67,7 @@ function revokedBy(list: Buffer): string[] {
   if (fields.peek() === INTEGER) take(fields, INTEGER)
   take(fields, SEQUENCE)
   const issuer = take(fields, SEQUENCE).toString('base64')
-  if (!TIMES.includes(fields.peek())) throw new Error('it is something else')
+  if (!TIMES.includes(fields.peek())) throw new Error('it has another format')
   while (TIMES.includes(fields.peek())) take(fields, fields.peek() ?? 0)
   if (fields.peek() !== SEQUENCE) return []
   const ids: string[] = []
@@ -85,6 +85,6 @@ const enter = (reader: asn1.BerReader): asn1.BerReader => new asn1.BerReader(tak
 function take(reader: asn1.BerReader, tag: number): Buffer {
   const content = reader.peek() === tag ? reader.readString(tag, true) : null
   // `asn1` reads a length of 2 GiB or more as a negative number.
-  if (content === null || reader.length < 0) throw new Error('it is cut off, or something else')
+  if (content === null || reader.length < 0) throw new Error('it is truncated, or has another format')
   return content
 }

@@ -61,7 +61,7 @@ export class Tokens {
         throw new KeeperError('E_TOO_MANY', `there are ${limits.tokensMax} tokens already`)
       const record: TokenRecord = { v: 1, ...token, wallMs: tx.wallMs, endsMs: tx.wallMs + ttlMs }
       tx.set('token', hash, record)
-      const text = `token ${name}${init ? ', which may do all,' : ''} is created by ${author}`
+      const text = `token ${name}${init ? ', which has every permission,' : ''} is created by ${author}`
       tx.note({ kind: 'token', text, author, names: [name] })
       return record
     })

@@ -84,7 +84,7 @@ export class DiscoverHttp implements Route {
     const { member, clock } = this.#platform
     const signal = AbortSignal.timeout(limits.httpReadTimeoutMs)
     await member.linearizableRead({ signal }).catch((error) => {
-      throw signal.aborted ? new KeeperError('E_UNAVAILABLE', 'no quorum confirms who is there') : error
+      throw signal.aborted ? new KeeperError('E_UNAVAILABLE', 'no quorum can confirm the instances') : error
     })
     const known = knownTags(request)
     const wanted = { ...this.#wanted(question.role), principal }
@@ -164,6 +164,6 @@ function readQuery(path: string, query: URLSearchParams): HttpQuery {
 /** Parses `count`. As in `keeper discover`, the default is 1 if a key is given, and otherwise 0, which means all. */
 function readCount(text: string | null, hasKey: boolean): number {
   if (text === null || text === '') return hasKey ? 1 : 0
-  if (!/^[1-9]\d{0,5}$/.test(text)) throw invalid(`count: expected a whole number from 1 on, got "${text}"`)
+  if (!/^[1-9]\d{0,5}$/.test(text)) throw invalid(`count: expected a whole number of at least 1, got "${text}"`)
   return Number(text)
 }

@@ -222,7 +222,7 @@ function setStopped(
   const named = parseSelector(target).path
   const lifted = stopped ? [] : stopsOf(store, target, found).filter(isOwn)
   if (found.length === 0 && lifted.length === 0)
-    throw new KeeperError('E_NOT_FOUND', `nobody is ${target}: \`keeper ps\` lists processes`)
+    throw new KeeperError('E_NOT_FOUND', `no process matches ${target}: \`keeper ps\` lists processes`)
   if (dryRun) return found
   const stops = named ? [named] : found
   const paths = stopped ? stops : [...new Set([...stops, ...lifted])]

@@ -145,7 +145,7 @@ function move(tx: Tx, fleet: Fleet, path: string, request: Request): ChangeDataR
   const instance = instanceOf(path)
   const { empty, dryRun } = request
   if (request.host === '' && !empty)
-    throw new KeeperError('E_INVALID_ARGUMENT', 'say --to HOST for a folder that you have copied there, or --empty')
+    throw new KeeperError('E_INVALID_ARGUMENT', 'give --to HOST for a folder that you have copied there, or --empty')
   const [before, placement] = [tx.get('pin', path), tx.get('placement', path)]
   const folderHosts = hostsWithFolder(fleet, path)
   const host = request.host || emptyHostFor(fleet, path, folderHosts)
@@ -158,7 +158,7 @@ function move(tx: Tx, fleet: Fleet, path: string, request: Request): ChangeDataR
     )
   if (!empty && !folderHosts.includes(host))
     throw conflict(
-      `${host} has no data folder of ${instance}: copy data/${path.replaceAll('/', ',')} into the --data-dir of its agent, or say --empty`,
+      `${host} has no data folder of ${instance}: copy data/${path.replaceAll('/', ',')} into the --data-dir of its agent, or give --empty`,
     )
   const role = fleet.roles.get(roleOf(path))
   const blocker = role && whyHostRefuses(fleet, role, host)
@@ -217,7 +217,10 @@ export function requireKeysKnown(store: StoreReader, { records, blob }: Change):
     if (!file) continue
     const older = readOlderMembers(store, since)
     if (older.length === 0)
-      throw new KeeperError('E_UNAVAILABLE', `${file.name} waits until every member has said that it knows ${key}`)
+      throw new KeeperError(
+        'E_UNAVAILABLE',
+        `${file.name} waits until every member has reported that it supports ${key}`,
+      )
     throw new KeeperError(
       'E_UNSUPPORTED',
       `${file.name}: ${briefList(older)} would ignore ${key}: upgrade every member first`,

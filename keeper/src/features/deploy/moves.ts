@@ -81,7 +81,7 @@ export class Moves {
     // A pinned instance takes this answer even without a host. A moving instance may try other hosts.
     if (choice && (choice.host || pin)) return choice
     if (this.#isSettling()) return { host: '', why: 'waits a moment for more agents' }
-    // `mayFail`: a failed start is harmless without data, so the preflight is skipped if there is only one host.
+    // `mayFail`: without data a failed start is harmless. `Spread` then skips the preflight if it has only one host.
     return this.#spread.choose({ instance, release, mayFail: !release.program.data })
   }
 
@@ -124,12 +124,13 @@ export class Moves {
   /** Can the instance's host run `next`? A preflight is requested only if a running process would be stopped for it. */
   check(instance: Placed, next: Release): Verdict {
     const { host, program } = instance.placement
-    const isNew = !isDeepStrictEqual(needsOf(next.program), needsOf(program))
-    const why = isNew
+    // The running process holds its ports. So check the ports too only if the new program has other needs.
+    const needsChanged = !isDeepStrictEqual(needsOf(next.program), needsOf(program))
+    const why = needsChanged
       ? this.#checks.knownFault(host, instance, next.program)
       : this.#checks.refusal(host, this.#role.name, next.program)
     if (why) return { state: 'unable', why }
-    if (!isNew || currentRun(instance)?.state !== 'running') return { state: 'able' }
+    if (!needsChanged || currentRun(instance)?.state !== 'running') return { state: 'able' }
     const verdict = this.#checks.verdict(host, instance, next)
     // Reserve the ports, so that no other instance is planned with them.
     if (verdict.state !== 'unable') this.#checks.ports.take(host, instance.path, next.program)

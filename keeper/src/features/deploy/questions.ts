@@ -72,7 +72,7 @@ export class Questions {
     const { clock, random } = this.#platform
     if (!stream) return {}
     if (!this.#shares.hasRoom(host, limits.agentQuestionsMax))
-      throw new KeeperError('E_TOO_MANY', `${limits.agentQuestionsMax} questions to agents wait already`)
+      throw new KeeperError('E_TOO_MANY', `${limits.agentQuestionsMax} requests to agents wait already`)
     const id = Buffer.from(random.bytes(8)).toString('hex')
     const free = this.#shares.add(host)
     return new Promise((resolve) => {

@@ -25,14 +25,14 @@ import type { Deploying } from './types.js'
 export class Scheduler implements Reconciler {
   static readonly watches = [
     ...processKinds,
-    'lastword',
+    'lastword', // how an instance's last session ended
     'config',
     'rollout',
     'host',
     'paused',
-    'ability',
-    'trial',
-    'pin',
+    'ability', // what a host's agent supports and allows
+    'trial', // a preflight check of a program on a host
+    'pin', // the host that has an instance's data
   ] as const
   /** Why instances wait, as of the newest plan. */
   waits: Plan['waits'] = new Map()
@@ -129,10 +129,11 @@ function writePlan(tx: Tx, fleet: Fleet, { steps, lost }: Plan): void {
     else if (next?.movesTo && next.leaving && !leaving)
       noteMove(tx, path, `moves from ${next.host} to ${next.movesTo}`, next.why)
   }
-  // `isRestartHeld` marks a process that keeps the files found after a restore. It needs the pause `restore`.
-  const isNewlyDeferred = ([path, next]: [string, PlacementRecord | undefined]): boolean =>
+  // A restore must not roll running processes back by itself. So their restarts are held, and a `paused` record named
+  // `restore` asks the operator to lift the brakes.
+  const isNewlyHeld = ([path, next]: [string, PlacementRecord | undefined]): boolean =>
     next?.isRestartHeld === true && !tx.get('placement', path)?.isRestartHeld
-  if ([...steps].some(isNewlyDeferred)) pauseForRestore(tx)
+  if ([...steps].some(isNewlyHeld)) pauseForRestore(tx)
 }
 
 function noteMove(tx: Tx, path: string, what: string, reason: string): void {

@@ -98,4 +98,4 @@ function revisionRead({ at, operations, revision }: OperationInTxn, range: Range
 }
 
 const forgotten = (revision: number, why: string): KeeperError =>
-  new KeeperError('E_REQUEST_FORGOTTEN', `the request was carried out at r${revision}; its answer is gone: ${why}`)
+  new KeeperError('E_REQUEST_FORGOTTEN', `the request was executed at r${revision}; its answer is gone: ${why}`)

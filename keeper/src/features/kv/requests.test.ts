@@ -68,7 +68,7 @@ test('a write that means nothing keeps none of the others', async () => {
 
 test('what befalls them all is told to each', async () => {
   const { execute } = executorOf(async () => {
-    throw new KeeperError('E_UNCERTAIN', 'leadership changed while the proposal was under way')
+    throw new KeeperError('E_UNCERTAIN', 'leadership changed while the proposal was in flight')
   })
   expect(await execute(session, putsOf('a', 'b'))).toMatchObject([
     { sequence: '1', error: { code: 'E_UNCERTAIN' } },

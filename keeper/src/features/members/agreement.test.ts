@@ -94,7 +94,7 @@ test('nothing is sealed with a key that a member lacks', () => {
       code: 'E_SECRET_KEY',
       details: { key: 'aa', members: ['n2'] },
       message:
-        'n2 could not open what this keeper seals with key aa, as n2 said when last started: start n2 with a key file that has this key, or, should it not come back, `keeper member remove n2`',
+        'n2 lacked the key aa at the last start, and could not decrypt what this keeper encrypts: start n2 with a key file that has this key, or, should it not come back, `keeper member remove n2`',
     }),
   )
 })
@@ -115,7 +115,7 @@ test('who publishes nothing for its labels names those of the others, and how to
       others.map((labels, at) => record(at + 2, { labels })),
     ).agreement.labelMismatch()?.message
   expect(why({}, { env: 'prod', idc: 'a' })).toBe(
-    'this keeper was started with labels none and publishes nothing while as many have others: n2 with env=prod,idc=a; start this one with --label env=prod --label idc=a, as n2, or n2 with no --label',
+    'this keeper was started with labels none and publishes nothing, because at least as many keepers share other labels: n2 with env=prod,idc=a; start this one with --label env=prod --label idc=a, as n2, or n2 with no --label',
   )
   expect(why({ env: 'b' }, {}, { env: 'a' }, { env: 'a' })).toMatch(
     /n2 with none, n3 with env=a, n4 with env=a; start this one with --label env=a, as n3, or n3 with --label env=b$/,
@@ -142,7 +142,9 @@ test('what differs is said in the log once, not again with each look', () => {
   const { agreement, warnings, log } = fixture({}, [record(2, { labels: {} })])
   agreement.logChanges()
   agreement.logChanges()
-  expect(warnings).toEqual(['the keepers were not started alike: labels (--label): env=prod at n1; none at n2'])
+  expect(warnings).toEqual([
+    'the keepers were started with different options: labels (--label): env=prod at n1; none at n2',
+  ])
   put(log, recordKey('default', 'member', '2'), encodeRecord('member', record(2, {})))
   agreement.logChanges()
   put(log, recordKey('default', 'member', '2'), encodeRecord('member', record(2, { labels: {} })))

@@ -56,7 +56,7 @@ export class Agreement {
     const without = key === undefined ? [] : lacking(this.#members(), key)
     if (key === undefined || without.length === 0) return
     const [names, one] = [without.join(', '), without[0]]
-    const what = `${names} could not open what this keeper seals with key ${key}, as ${names} said when last started`
+    const what = `${names} lacked the key ${key} at the last start, and could not decrypt what this keeper encrypts`
     const remedy = `start ${names} with a key file that has this key, or, should it not come back, \`keeper member remove ${one}\``
     const text = `${what}: ${remedy}`
     throw new KeeperError('E_SECRET_KEY', text, { key, members: without })
@@ -69,7 +69,7 @@ export class Agreement {
     if (isCommon(labels, members)) return undefined
     const others = members.filter(({ settings }) => labelText(settings.labels) !== labelText(labels))
     const text = others.map(({ name, settings }) => `${name} with ${labelText(settings.labels)}`).join(', ')
-    const why = `this keeper was started with labels ${labelText(labels)} and publishes nothing while as many have others: ${text}`
+    const why = `this keeper was started with labels ${labelText(labels)} and publishes nothing, because at least as many keepers share other labels: ${text}`
     // A member with the most common of the other labels, as the example in the advice.
     const [common] = commonest(others)
     const remedy =
@@ -93,7 +93,7 @@ export class Agreement {
     const [first] = undecryptable
     if (!first) return undefined
     const { key } = first.record.sealed
-    const text = `${undecryptable.length} secrets do not open here: key ${key} is at ${others.get(key)}`
+    const text = `${undecryptable.length} secrets cannot be decrypted here: key ${key} is at ${others.get(key)}`
     return new KeeperError('E_SECRET_KEY', text, { key })
   }
 
@@ -105,9 +105,9 @@ export class Agreement {
       // The error is created only to look up the advice (`fix`) for its code.
       const { kind } = new KeeperError(code, text)
       if (!this.#logged.includes(text))
-        logger.warn({ code, fix: kind.fix }, `the keepers were not started alike: ${text}`)
+        logger.warn({ code, fix: kind.fix }, `the keepers were started with different options: ${text}`)
     }
-    if (found.length === 0 && this.#logged.length > 0) logger.info({}, 'the keepers are started alike now')
+    if (found.length === 0 && this.#logged.length > 0) logger.info({}, 'the options of the keepers agree again')
     this.#logged = found.map(({ text }) => text)
   }
 

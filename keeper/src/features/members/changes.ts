@@ -115,7 +115,7 @@ export class MemberChanges {
   #serialized<T>(work: (term: number) => Promise<T>): Promise<T> {
     const done = this.#queue.then(async () => {
       const { role, term } = this.#member.status()
-      if (role !== 'leader') throw new KeeperError('E_NOT_LEADER', 'this member does not lead')
+      if (role !== 'leader') throw new KeeperError('E_NOT_LEADER', 'this member is not the leader')
       // Decide on a state that includes every acknowledged write.
       await this.#member.linearizableRead()
       return await work(term)
@@ -239,7 +239,7 @@ function expectSafeToPromote(members: readonly MemberEntry[], learner: MemberEnt
 }
 
 function lagOf({ active, state, match = 0, lag = 0 }: MemberEntry, name: string): string {
-  if (!active) return `${name} is not there: nothing was heard of it lately`
+  if (!active) return `${name} is unreachable: it has not answered recently`
   if (state === 'snapshot') return `${name} is still receiving a snapshot`
   return `${name} is at entry ${match} of ${match + lag}: ${lag} behind, ${limits.promoteLagEntriesMax} are allowed`
 }
@@ -252,6 +252,6 @@ export function expectSafeToRemove(members: readonly MemberEntry[], leaving: Mem
   const stay = active - (leaving.active ? 1 : 0)
   if (stay >= needed) return
   throw atRisk(
-    `without ${name} ${count - 1} voters are left, of which ${stay} answer and ${needed} have to; --force does it all the same`,
+    `without ${name} ${count - 1} voters are left, of which ${stay} answer and ${needed} have to; --force does it anyway`,
   )
 }

@@ -158,7 +158,7 @@ export class Members {
     switch (request.op) {
       case 'list':
         if (this.#options.member.status().role !== 'leader')
-          throw new KeeperError('E_NOT_LEADER', 'this member does not lead')
+          throw new KeeperError('E_NOT_LEADER', 'this member is not the leader')
         return 0
       case 'add':
         return await changes.add(request, request.request)
@@ -226,7 +226,7 @@ export class Members {
     const least = Math.min(...member.memberList().map(({ id }) => formats.get(id) ?? 0))
     if (least <= member.store.clusterVersion()) return
     await proposeBody(member, 'system', { kind: 'clusterVersion', version: least })
-    logger.info({ version: least }, 'every member understands more: the cluster has a new version')
+    logger.info({ version: least }, 'every member supports a newer cluster version: the cluster uses it')
   }
 }
 

@@ -221,7 +221,7 @@ async function askToJoin(options: JoinOptions, request: JoinRequest): Promise<Jo
   const { address, clock, logger, signal } = options
   const until = clock.monotonic() + limits.memberJoinTimeoutMs
   for (let loggedCode = ''; ; ) {
-    if (signal?.aborted) throw new KeeperError('E_STOPPED', 'stopped while it looked for its cluster')
+    if (signal?.aborted) throw new KeeperError('E_STOPPED', 'stopped while it was discovering its cluster')
     try {
       return (await askAddress(options, topic, request)) as unknown as JoinAnswer
     } catch (thrown) {

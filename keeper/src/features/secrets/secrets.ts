@@ -188,6 +188,6 @@ function checkValue(value: Uint8Array): string {
   if (value.length > limits.secretBytesMax)
     throw new KeeperError('E_TOO_LARGE', `a secret has at most ${limits.secretBytesMax} bytes, not ${value.length}`)
   if (!isUtf8(value))
-    throw new KeeperError('E_INVALID_ARGUMENT', 'the secret is not UTF-8: encode it, in base64 for one')
+    throw new KeeperError('E_INVALID_ARGUMENT', 'the secret is not UTF-8: encode it, for example in base64')
   return decodeText(value)
 }

@@ -49,7 +49,7 @@ export async function readExits(
   // Look among past instances only if no present one matches.
   const [path, ...others] = present.length > 0 ? present : readable([...kept(), ...selectEnded(store, target)])
   if (path === undefined)
-    throw new KeeperError('E_NOT_FOUND', `nobody is or was ${target}: \`keeper ps\` lists processes`)
+    throw new KeeperError('E_NOT_FOUND', `no process is known as ${target}: \`keeper ps\` lists processes`)
   if (others.length > 0)
     throw new KeeperError(
       'E_INVALID_ARGUMENT',

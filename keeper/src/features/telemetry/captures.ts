@@ -129,7 +129,7 @@ export class Captures {
   /** `profile.part`: the next part of a profile, or an `error` in place of it. */
   readonly receive: CallHandler<'profile.part'> = (session, { id, data: part, last, error, longPause, pauseMs }) => {
     const capture = this.#captures.get(id)
-    if (capture?.session !== session) throw new KeeperError('E_NOT_FOUND', 'nobody waits for this profile')
+    if (capture?.session !== session) throw new KeeperError('E_NOT_FOUND', 'no request waits for this profile')
     // The capture was preempted, so this part only confirms that the process has stopped.
     if (capture.waiting) return capture.reject(busyError())
     if (error !== undefined)

@@ -105,7 +105,7 @@ describe('the recorder', () => {
     ])
   })
 
-  test('says what it cannot know when history was compacted before it was told', async () => {
+  test('says what it cannot know when history was compacted before it was recorded', async () => {
     const shop = makeShop()
     shop.enter('push', 'room', 'room-1')
     shop.enter('push', 'room', 'room-2')

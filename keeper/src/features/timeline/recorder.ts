@@ -49,7 +49,7 @@ const gap = ({ from, to }: { from: number; to: number }): NewEntry => ({
   namespace: DEFAULT_NAMESPACE,
   entry: {
     kind: 'gap',
-    text: `what processes and members did between r${from} and r${to} was compacted before it was told`,
+    text: `what processes and members did between r${from} and r${to} was compacted before it was recorded`,
   },
 })
 

@@ -74,7 +74,7 @@ export function admit(
         resolve(granted)
         return granted.then(Boolean, () => false)
       },
-      refuse: () => reject(new KeeperError('E_TOO_MANY', 'more clients connect at once than are taken in')),
+      refuse: () => reject(new KeeperError('E_TOO_MANY', 'more clients connect at once than this keeper admits')),
     })
   })
 }

@@ -98,7 +98,7 @@ export class LeaseAges {
         noted.set(member, isNoted)
         const result = vote()
         if (result === 'won') resolve()
-        if (result === 'lost') reject(new KeeperError('E_UNAVAILABLE', 'no majority noted the renewal of leases'))
+        if (result === 'lost') reject(new KeeperError('E_UNAVAILABLE', 'no majority confirmed the renewal of leases'))
       }
       for (const member of this.#others())
         ask(member, renewedTopic, encodeIds(ids), limits.peerAskTimeoutMs).then(

@@ -78,7 +78,7 @@ function unrecoverableError({ reason, notes, identity }: Recovered): KeeperError
   const what = [reason, ...notes].filter((part) => part !== undefined).join(': ')
   return new KeeperError(
     code,
-    `the data folder of ${identity.memberName} is damaged (${what}) and no other member can vouch for it; ` +
+    `the data folder of ${identity.memberName} is damaged (${what}) and no other member can confirm its data; ` +
       'keep a copy of the folder, then put back what is missing, or restore the last snapshot with `keeper snapshot restore`',
     { reason, notes },
   )

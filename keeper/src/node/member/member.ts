@@ -327,5 +327,5 @@ async function openedSnapshot(disk: MemberDisk, flusher: Flusher, store: StoreRe
     // End the iterator to release the view that is not used.
     await view.records[Symbol.asyncIterator]().return?.()
   }
-  throw new KeeperError('E_UNAVAILABLE', 'the state is flushed too often to be read in between')
+  throw new KeeperError('E_UNAVAILABLE', 'the state is flushed too often for a consistent read')
 }

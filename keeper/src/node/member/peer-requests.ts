@@ -90,7 +90,7 @@ export class PeerRequests {
   async #answer(from: MemberId, id: string, topic: string, body: Uint8Array): Promise<Message<'answer'>> {
     try {
       const handler = this.#handlers.get(topic)
-      if (!handler) throw new KeeperError('E_UNSUPPORTED', `this member knows no answer to "${topic}"`)
+      if (!handler) throw new KeeperError('E_UNSUPPORTED', `this member has no handler for "${topic}"`)
       const answer = await handler(body, from)
       if (answer.length > limits.peerAnswerBytesMax)
         throw new KeeperError(

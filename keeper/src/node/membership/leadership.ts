@@ -75,7 +75,7 @@ export class Leadership {
   async confirmLeading(): Promise<void> {
     const { raw, halted, confirm } = this.#parts
     const { term } = raw
-    const notLeader = () => new KeeperError('E_NOT_LEADER', 'this member does not lead')
+    const notLeader = () => new KeeperError('E_NOT_LEADER', 'this member is not the leader')
     if (raw.role !== 'leader' || halted()) throw notLeader()
     await confirm()
     if (raw.role !== 'leader' || raw.term !== term) throw notLeader()

@@ -80,7 +80,7 @@ export class Membership {
     await this.othersKnow().catch((cause) => {
       throw new KeeperError(
         'E_UNCERTAIN',
-        'the change is made, but the others are not known to have heard of it: let the removed keeper run until it ends by itself',
+        'the change is made, but the others have not confirmed it: let the removed keeper run until it ends by itself',
         {},
         { cause },
       )
@@ -96,7 +96,7 @@ export class Membership {
     const { raw, closed, confirmLeading, wake } = this.#parts
     const refusal = closed()
     if (refusal) throw refusal
-    if (raw.role !== 'leader') throw new KeeperError('E_NOT_LEADER', 'this member does not lead')
+    if (raw.role !== 'leader') throw new KeeperError('E_NOT_LEADER', 'this member is not the leader')
     // A leader that was removed, or is transferring leadership, cannot propose. It falls back to a leadership check.
     if (raw.propose(noData) !== 'ok') return await confirmLeading()
     const known = this.#entries.applied({ index: raw.lastIndex, term: raw.term })
@@ -110,13 +110,13 @@ export class Membership {
     const refusal = closed()
     if (refusal) throw refusal
     const { role, id } = raw.status()
-    if (role !== 'leader') throw new KeeperError('E_NOT_LEADER', 'this member does not lead')
+    if (role !== 'leader') throw new KeeperError('E_NOT_LEADER', 'this member is not the leader')
     const target = to ?? successor()
     if (target === undefined) throw new KeeperError('E_UNAVAILABLE', 'no other voter is there to take over')
     if (target === id) return id
     this.#assertCanLead(target)
     return await new Promise((resolve, reject) => {
-      this.#transfer?.reject(new KeeperError('E_CONFLICT', 'leadership is to go to another member meanwhile'))
+      this.#transfer?.reject(new KeeperError('E_CONFLICT', 'a transfer to another member was requested meanwhile'))
       this.#transfer = { to: target, ticksLeft: timeoutTicks, resolve, reject }
       raw.transferLeader(target)
       wake()
@@ -194,7 +194,7 @@ export class Membership {
     if (refusal) throw refusal
     // This also waits until an entry of this term is applied. Raft accepts no change before that.
     await confirmLeading()
-    if (raw.proposeConfChange(change) !== 'ok') throw dropped('leadership is on its way to another member')
+    if (raw.proposeConfChange(change) !== 'ok') throw dropped('leadership is being transferred to another member')
     const { lastIndex: index, term } = raw
     const done = this.#entries.applied({ index, term }, () => this.#outcome(index))
     wake()
@@ -204,9 +204,9 @@ export class Membership {
   /** Throws unless the member can take over at once. */
   #assertCanLead(id: MemberId): void {
     const entry = this.list().find((one) => one.id === id)
-    if (!entry) throw new KeeperError('E_MEMBER_UNKNOWN', `member ${id} is none of this cluster`)
+    if (!entry) throw new KeeperError('E_MEMBER_UNKNOWN', `member ${id} is not in this cluster`)
     if (!entry.voter) throw new KeeperError('E_INVALID_ARGUMENT', `member ${id} is a learner: it cannot lead`)
-    if (!entry.active) throw new KeeperError('E_UNAVAILABLE', `nothing was heard of member ${id} lately`)
+    if (!entry.active) throw new KeeperError('E_UNAVAILABLE', `member ${id} has not answered recently`)
   }
 }
 

@@ -45,14 +45,14 @@ export class OwnEntries {
   skippedTo(index: number): void {
     const overtaken = this.#take((one) => one.index <= index)
     for (const { reject } of overtaken)
-      reject(new KeeperError('E_UNCERTAIN', 'a snapshot overtook the change of the membership'))
+      reject(new KeeperError('E_UNCERTAIN', 'a snapshot replaced the log before the membership change was applied'))
   }
 
-  /** Times out the waiting callers. Call it on each tick while this member does not lead. */
+  /** Times out the waiting callers. Call it on each tick while this member is not the leader. */
   tick(): void {
     const timedOut = this.#take((one) => --one.ticksLeft <= 0)
     for (const { reject } of timedOut)
-      reject(new KeeperError('E_UNCERTAIN', 'leadership changed while the change was under way'))
+      reject(new KeeperError('E_UNCERTAIN', 'leadership changed while the change was in flight'))
   }
 
   rejectAll(error: KeeperError): void {

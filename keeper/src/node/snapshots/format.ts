@@ -90,7 +90,7 @@ async function* readRecords(blocks: AsyncGenerator<Block>): AsyncGenerator<State
   let count = 0
   let ended = false
   for await (const { kind, body } of blocks) {
-    if (ended) throw bad('something stands behind its end')
+    if (ended) throw bad('it has data after its end')
     if (kind === blockKinds.end) {
       const { records } = JSON.parse(decodeText(body)) as { records: number }
       if (records !== count) throw bad(`it has ${count} records, and should have ${records}`)
@@ -114,7 +114,7 @@ async function* readBlocks(pieces: AsyncIterable<Uint8Array>): AsyncGenerator<Bl
     buffered = Buffer.concat([buffered, piece])
     if (!begun) {
       if (buffered.length < magic.length) continue
-      if (!buffered.subarray(0, magic.length).equals(magic)) throw bad('it is no snapshot of a keeper')
+      if (!buffered.subarray(0, magic.length).equals(magic)) throw bad('it is not a keeper’s snapshot')
       buffered = buffered.subarray(magic.length)
       begun = true
     }
@@ -125,7 +125,7 @@ async function* readBlocks(pieces: AsyncIterable<Uint8Array>): AsyncGenerator<Bl
       const end = headBytes + length
       if (buffered.length < end + 4) break
       sum = crc32(buffered.subarray(0, end), sum)
-      if (buffered.readUInt32LE(end) !== sum) throw bad('a checksum does not fit')
+      if (buffered.readUInt32LE(end) !== sum) throw bad('a checksum does not match')
       yield { kind: buffered[0] ?? 0, body: buffered.subarray(headBytes, end) }
       buffered = buffered.subarray(end + 4)
     }
@@ -148,4 +148,4 @@ class BlockEncoder {
   }
 }
 
-const bad = (why: string) => new KeeperError('E_BAD_SNAPSHOT', `the file is no whole snapshot: ${why}`)
+const bad = (why: string) => new KeeperError('E_BAD_SNAPSHOT', `the file is not a complete snapshot: ${why}`)

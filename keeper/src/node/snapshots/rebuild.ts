@@ -59,7 +59,7 @@ export async function rebuild(disk: MemberDisk, old: OldState, voters: readonly 
     const applied = store.apply({ index: at, term: of, data: type === 'normal' ? data : new Uint8Array() })
     // Old entries may contain refused commands. Only the added entry must succeed.
     const failed = at > last.index && applied.results.find((result) => !result.ok)
-    if (failed) throw new KeeperError('E_INTERNAL', 'the members of the old cluster could not be forgotten')
+    if (failed) throw new KeeperError('E_INTERNAL', 'the members of the old cluster could not be removed')
   }
   await disk.flush(store.takeFlush(), confState)
 }

@@ -61,7 +61,7 @@ export class Forwarding {
       if (sent.term >= term) continue
       for (const bundle of this.#take(id))
         bundle.refuse(
-          new KeeperError('E_UNCERTAIN', 'leadership changed before the leader said where the proposal went'),
+          new KeeperError('E_UNCERTAIN', 'leadership changed before the leader reported the proposal’s log index'),
         )
     }
   }
@@ -104,7 +104,7 @@ export class Forwarding {
     for (const [id, sent] of this.#sent) {
       if (--sent.ticksLeft > 0) continue
       for (const bundle of this.#take(id))
-        bundle.refuse(new KeeperError('E_UNCERTAIN', 'the leader did not say where the proposal went'))
+        bundle.refuse(new KeeperError('E_UNCERTAIN', 'the leader did not report the proposal’s log index'))
     }
   }
 

@@ -15,7 +15,7 @@ interface Placed {
   readonly term: number
   readonly offset: number
   readonly waiter: Waiter
-  /** Remaining ticks until the outcome is reported as unknown. It counts down only while this member does not lead. */
+  /** Remaining ticks until the outcome is reported as unknown. They pass only while this member is not the leader. */
   ticksLeft: number
 }
 
@@ -67,11 +67,12 @@ export class Waiters {
     this.#applied = index
     for (const at of [...this.#placed.keys()]) {
       if (at <= index)
-        for (const { waiter } of this.#take(at)) waiter.reject(uncertain('a snapshot overtook the proposal'))
+        for (const { waiter } of this.#take(at))
+          waiter.reject(uncertain('a snapshot replaced the log before the proposal was applied'))
     }
   }
 
-  /** Times out the waiters. Call it on each tick while this member does not lead. */
+  /** Times out the waiters. Call it on each tick while this member is not the leader. */
   tick(): void {
     for (const [index, list] of this.#placed) {
       const remaining = list.filter((placed) => --placed.ticksLeft > 0)
@@ -80,13 +81,13 @@ export class Waiters {
       if (remaining.length > 0) this.#placed.set(index, remaining)
       else this.#placed.delete(index)
       for (const { waiter, ticksLeft } of list)
-        if (ticksLeft <= 0) waiter.reject(uncertain('leadership changed while the proposal was under way'))
+        if (ticksLeft <= 0) waiter.reject(uncertain('leadership changed while the proposal was in flight'))
     }
   }
 
   /** Rejects all waiters. After a normal stop they get E_UNCERTAIN, because a restart may still apply their entries. */
   rejectAll(error: KeeperError): void {
-    const reason = error.code === 'E_STOPPED' ? uncertain(`${error.message} while the proposal was under way`) : error
+    const reason = error.code === 'E_STOPPED' ? uncertain(`${error.message} while the proposal was in flight`) : error
     for (const index of [...this.#placed.keys()]) for (const { waiter } of this.#take(index)) waiter.reject(reason)
   }
 
@@ -108,7 +109,7 @@ export class Waiters {
   #settleLate(index: number, placed: Placed): void {
     const entry = this.#recent.get(index)
     if (entry) settle(placed, entry)
-    else placed.waiter.reject(uncertain('the proposal was applied before its place was known'))
+    else placed.waiter.reject(uncertain('the proposal was applied before its log index was known'))
   }
 
   #remember({ index, term, results }: AppliedEntry): void {

@@ -94,7 +94,7 @@ export class Writes {
       if (refusal) return reject(refusal)
       if (signal?.aborted) return reject(signal.reason)
       if (queue.count + waiters.count + forwarded() >= limits.proposalQueueMax)
-        return reject(new KeeperError('E_TOO_MANY', `${limits.proposalQueueMax} proposals are under way already`))
+        return reject(new KeeperError('E_TOO_MANY', `${limits.proposalQueueMax} proposals are in flight already`))
       const onResults = (results: readonly CommandResult[]) => resolve(outcome(results))
       const waiter = {
         count: commands.count,

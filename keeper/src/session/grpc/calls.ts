@@ -271,6 +271,6 @@ function numeric<T>(field: string, read: () => T): T {
   try {
     return read()
   } catch (cause) {
-    throw new KeeperError('E_INVALID_ARGUMENT', `${field} is no number that fits`, { field }, { cause })
+    throw new KeeperError('E_INVALID_ARGUMENT', `${field} is not a number in the allowed range`, { field }, { cause })
   }
 }

@@ -14,8 +14,8 @@ const DETAILS_CHARS_MAX = 2_048
 /** The error that a client may see. The text of an internal error goes only to the keeper's log. */
 export function publicError(thrown: unknown, logger: Logger): KeeperError {
   if (thrown instanceof KeeperError && thrown.code !== 'E_INTERNAL') return thrown
-  logger.error({ err: thrown }, 'a request met a defect')
-  return new KeeperError('E_INTERNAL', 'a defect in the keeper; its log says more')
+  logger.error({ err: thrown }, 'a request failed with an internal error')
+  return new KeeperError('E_INTERNAL', 'an internal error in the keeper; see its log')
 }
 
 /** keeper.v1.Status of an error; details that are too large are left out. */

@@ -47,7 +47,7 @@ export class Admission {
       hasGivenUp: () => stream.ended,
       enter: () => this.#enter(stream, hello, frame),
       refuse(retryAfterMs) {
-        const text = `more processes come at once than are taken in: come back in ${retryAfterMs} ms`
+        const text = `more processes connect at once than this keeper admits: retry in ${retryAfterMs} ms`
         stream.goodbye(new KeeperError('E_UNAVAILABLE', text), retryAfterMs)
       },
     })

@@ -87,7 +87,7 @@ export class LogWatch {
       act()
     } catch (err) {
       // The message means that the hub could not process all of the entry's changes.
-      this.#parts.logger.error({ err }, 'an applied entry could not be taken in full')
+      this.#parts.logger.error({ err }, 'an applied entry could not be processed completely')
     }
   }
 }

@@ -83,7 +83,7 @@ export class SessionTable {
     const endedWallMs = clock.wall()
     clock.setTimer(limits.finalStateGraceMs, () => {
       log.writeBareFinalState(namespace, identity, endedWallMs).catch((err: unknown) => {
-        logger.warn({ err, instance: identity.instance }, 'the end of a session was not noted')
+        logger.warn({ err, instance: identity.instance }, 'the end of a session was not recorded')
       })
     })
   }

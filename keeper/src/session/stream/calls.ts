@@ -86,7 +86,7 @@ export class SessionCalls {
     let stopPermissionChecks = (): void => {}
     try {
       if (open.calls.size >= limits.callsInFlightMax)
-        throw new KeeperError('E_TOO_MANY', `a process has at most ${limits.callsInFlightMax} calls under way`)
+        throw new KeeperError('E_TOO_MANY', `a process has at most ${limits.callsInFlightMax} calls in flight`)
       open.calls.set(id, controller)
       const method = methodOf(call)
       const handler = method && this.#handlerOf(method)
@@ -126,7 +126,7 @@ function requestOf<M extends Method>(form: CallForm, method: M, call: Call__Outp
     return form.readCall(method, call)
   } catch (cause) {
     // The message of a SyntaxError quotes the body, which may hold a secret.
-    const why = cause instanceof SyntaxError ? 'its body is no JSON' : (cause as Error).message
+    const why = cause instanceof SyntaxError ? 'its body is not valid JSON' : (cause as Error).message
     throw new KeeperError('E_INVALID_ARGUMENT', `the call ${method} is malformed: ${why}`)
   }
 }

@@ -106,7 +106,7 @@ export class ClientStream implements OutboundStream {
   control(frame: ServerFrame): void {
     if (this.#phase === 'ended') return
     if (this.connection.queuedBytes > this.#host.limits.sessionQueueBytesMax + this.#largestBytes) {
-      this.goodbye(new KeeperError('E_TOO_MANY', 'answers are not read'))
+      this.goodbye(new KeeperError('E_TOO_MANY', 'the client does not read its answers'))
       return
     }
     const encoded = encodeFrame(frame)

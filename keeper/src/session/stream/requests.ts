@@ -51,7 +51,7 @@ export class Requests {
     const { requestsInFlightPerSession } = this.#options.limits
     // A client that reads its replies has about one window of them unsent. Twice that means that it does not read.
     if (pending.replies.length > 2 * requestsInFlightPerSession) {
-      stream.goodbye(new KeeperError('E_TOO_MANY', 'answers are not read'))
+      stream.goodbye(new KeeperError('E_TOO_MANY', 'the client does not read its answers'))
       return
     }
     const free = requestsInFlightPerSession - pending.inFlight

@@ -236,7 +236,7 @@ export class SessionLog {
     const holder = this.instance(namespace, identity)
     return holder && holder.identity.incarnation !== identity.incarnation
       ? newerProcessError()
-      : new KeeperError('E_SESSION_UNKNOWN', 'the session ended or never was')
+      : new KeeperError('E_SESSION_UNKNOWN', 'the session ended or never existed')
   }
 
   /** Returns an agent's principals for its instance record. The scheduler uses them to check what the host may run. */
@@ -267,7 +267,7 @@ export class SessionLog {
       if (result && !result.ok && result.code !== 'E_LEASE_NOT_FOUND' && result.code !== 'E_LEASE_EXISTS')
         throw new KeeperError(result.code, result.message)
     }
-    throw new KeeperError('E_UNAVAILABLE', 'others take the same session or instance name at the same time')
+    throw new KeeperError('E_UNAVAILABLE', 'other processes claim the same session or instance name at the same time')
   }
 
   /**

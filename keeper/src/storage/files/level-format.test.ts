@@ -68,7 +68,7 @@ describe('what LevelDB wrote', () => {
     const table = await readFile(join(folder, (await tables(folder))[0] ?? ''))
     for (const length of [0, 1, 47, 48, 1_000, table.length - 1])
       expect(tableDamage(table.subarray(0, length)), `${length} bytes`).toBeDefined()
-    expect(tableDamage(Buffer.from(table).fill(0, 4_096, 8_192))).toMatch('does not fit its checksum')
+    expect(tableDamage(Buffer.from(table).fill(0, 4_096, 8_192))).toMatch('does not match its checksum')
   })
 
   test('may be followed in the manifest by a record that a crash cut off', async () => {
@@ -104,7 +104,7 @@ describe('a database', () => {
   test('with a damaged table is touched by nobody until it is begun anew', async () => {
     await spoil()
     const db = await LevelDb.open(state(), options)
-    const corrupt = { code: 'E_CORRUPT', message: expect.stringContaining('does not fit its checksum') }
+    const corrupt = { code: 'E_CORRUPT', message: expect.stringContaining('does not match its checksum') }
     await expect(db.get(bytes('a'))).rejects.toMatchObject(corrupt)
     await expect(db.batch([{ type: 'del', key: bytes('a') }], { sync: true })).rejects.toMatchObject(corrupt)
     await db.renew()
@@ -124,7 +124,7 @@ describe('a database', () => {
     await rm(state(), { recursive: true })
     await fill(state())
     await spoil()
-    expect(await known.damage(state())).toMatch('does not fit its checksum')
+    expect(await known.damage(state())).toMatch('does not match its checksum')
   })
 
   test('that another process has is in use, whatever its tables look like', async () => {

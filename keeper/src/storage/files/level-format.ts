@@ -122,7 +122,7 @@ function verifiedBlock(table: Buffer, { at, size }: Handle): Buffer {
   const end = at + size
   if (end + BLOCK_TRAILER_BYTES > table.length) throw new KeeperError('E_CORRUPT', `it ends before its block at ${at}`)
   if (masked(crc32c(table.subarray(at, end + 1))) !== table.readUInt32LE(end + 1))
-    throw new KeeperError('E_CORRUPT', `its block at ${at} does not fit its checksum`)
+    throw new KeeperError('E_CORRUPT', `its block at ${at} does not match its checksum`)
   return table.subarray(at, end + 1)
 }
 

@@ -231,7 +231,7 @@ export class Blobs {
       const manifest = this.#manifest(key)
       if (!manifest?.whole) throw new KeeperError('E_NOT_FOUND', `no blob ${hexOf(key)} to be a piece of another`)
       if (manifest.composed)
-        throw new KeeperError('E_INVALID_ARGUMENT', `blob ${hexOf(key)} is made of pieces itself: it can be none`)
+        throw new KeeperError('E_INVALID_ARGUMENT', `blob ${hexOf(key)} is made of pieces, so it cannot be a piece`)
       bytes += manifest.bytes
     }
     if (bytes > limits.blobBytesMax)

@@ -145,7 +145,7 @@ function expectFormat(from: ByteReader): void {
 }
 
 function expectEnd(from: ByteReader): void {
-  if (from.remaining > 0) throw new KeeperError('E_CORRUPT', `${from.remaining} bytes behind the last command`)
+  if (from.remaining > 0) throw new KeeperError('E_CORRUPT', `${from.remaining} bytes after the last command`)
 }
 
 /** Encodes one command, as the content of a blob for `blobExecute`. Throws E_TOO_LARGE for too deep nesting. */

@@ -34,7 +34,7 @@ function suspectCell(
   if (!suspect)
     return <p>{t(isIncomplete ? 'Not known: a part of the data is missing.' : 'Nothing that Keeper knows of.')}</p>
   // `reachedMs` is when the change reached the processes. `sinceMs` is when the problem began, or 0 if that is unknown.
-  // `config.wanted` is the revision that they should run. If that is the suspect, the problem is the change "itself".
+  // Only a problem about an unapplied revision has `config`. If that revision is the suspect, show "r12 itself".
   const { revision, name, reachedMs, author, reason, action } = suspect
   return (
     <>

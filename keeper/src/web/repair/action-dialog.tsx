@@ -55,7 +55,7 @@ export function ActionDialog({ intent, onClose }: { readonly intent: Intent; rea
               />
             </label>
           )}
-          {!isReady && <p class="wrong">{t('Give a whole number from 0 on.')}</p>}
+          {!isReady && <p class="wrong">{t('Give a whole number of at least 0.')}</p>}
           {previewed.includes(name) && isReady && <Preview key={typed} name={name} {...request} />}
           {mayRestart && (
             <label class="choice">

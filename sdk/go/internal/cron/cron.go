@@ -101,7 +101,7 @@ func CheckZone(zone string) error {
 	_, probeErr := time.LoadLocation("Asia/Shanghai")
 	hasDatabase := probeErr == nil
 	if zone == "Local" || err != nil && hasDatabase {
-		return fault.Invalid(`%q is no time zone such as "Asia/Shanghai" or "UTC"`, zone)
+		return fault.Invalid(`%q is not a time zone such as "Asia/Shanghai" or "UTC"`, zone)
 	}
 	return nil
 }

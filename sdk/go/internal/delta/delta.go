@@ -107,7 +107,7 @@ func (c *Chunks) Add(chunk *pb.PushChunk) (*pb.Push, error) {
 	err := proto.Unmarshal(c.bytes.Bytes(), push)
 	*c = Chunks{}
 	if err != nil {
-		return nil, fault.New(fault.FrameGarbage, "the pieces of a push make no push")
+		return nil, fault.New(fault.FrameGarbage, "the pieces of a push do not form a valid push")
 	}
 	return push, nil
 }

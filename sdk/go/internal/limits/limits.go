@@ -32,7 +32,7 @@ const (
 	BusyStretch       = 4                      // the most by which a busy process multiplies a timeout
 	ReconnectDelayMax = time.Minute            // the longest reconnect delay that a keeper may request
 
-	// The means of the waits between two rounds over the endpoints.
+	// The average delays between two rounds over the endpoints. Jitter varies them.
 	ReconnectFirst  = 100 * time.Millisecond
 	ReconnectMax    = 2 * time.Second
 	ReconnectUrgent = 400 * time.Millisecond
@@ -43,11 +43,11 @@ const (
 const (
 	BeatMin          = 100 * time.Millisecond
 	BeatWaiting      = 250 * time.Millisecond // while a caller waits
-	BeatSteps        = 20                     // heartbeats are aligned to this many instants of an interval
+	BeatSteps        = 20                     // heartbeat times are rounded to 1/20 of the interval
 	BeatsRemembered  = 256
 	OwnPause         = 50 * time.Millisecond   // a timer that is later than this means that the process was paused
 	SilenceDoublings = 4                       // how often the timeout for a heartbeat's reply may double
-	BusyAfterQueue   = 10 * time.Second        // for this long after queueing, a pending call does not shorten the timeout
+	BusyAfterQueue   = 10 * time.Second        // a keeper counts as busy for this long after it queued this process
 	SilenceForgotten = time.Minute             // a stream of this age resets that doubling
 	Leaderless       = 5 * time.Second         // the process leaves a keeper that has had no leader for this long
 	LeaderlessUrgent = 1250 * time.Millisecond // Leaderless while a caller waits, or the process has or wants a slot or lock
@@ -79,7 +79,7 @@ const (
 	ReceivedAfter   = 100 * time.Millisecond // callbacks that take longer cause an interim ack
 	PathDepth       = 64                     // of the path in a decoding error
 	SaveDelay       = 100 * time.Millisecond
-	SavePeers       = 10 * time.Second
+	SavePeers       = 10 * time.Second // the delay before discovered instances are saved
 	StateFile       = 512 << 20
 )
 
@@ -102,8 +102,8 @@ const (
 	CommandListBytes   = 1 << 20 // of all names, descriptions and schemas
 	CommandsRunning    = 1000
 	CommandsRemembered = 10_000
-	AnswerBytes        = 32 << 20 // of all remembered answers
-	Ask                = 5 * time.Second
+	AnswerBytes        = 32 << 20        // of all remembered answers
+	Ask                = 5 * time.Second // the timeout of a call to another process's strategy
 	Strategy           = 2 * time.Second
 	StrategiesRunning  = 256
 	Handlers           = 1024
@@ -115,7 +115,7 @@ const (
 const (
 	SampleEvery    = 10 * time.Second
 	SampleStep     = 250 * time.Millisecond // the step of heartbeats at the default interval
-	ShareEvery     = time.Second            // load and errors
+	ShareEvery     = time.Second            // how often load and errors are reported to the keeper
 	Reader         = time.Second            // the timeout for reading a metric
 	Metrics        = 16
 	Buckets        = 256

@@ -124,7 +124,7 @@ func (s *Session) Request(ctx context.Context, request *pb.Request) (*pb.Reply, 
 	// The minimum weight also limits the number of requests in flight.
 	weight := int64(max(size, limits.RequestBytes/limits.Requests))
 	if s.inFlight.Acquire(ctx, weight) != nil {
-		return nil, fault.Ended(ctx, "the time was over before the request could be sent")
+		return nil, fault.Ended(ctx, "the deadline passed before the request could be sent")
 	}
 	defer s.inFlight.Release(weight)
 	defer s.Waiting()()

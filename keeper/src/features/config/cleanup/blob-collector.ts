@@ -35,7 +35,7 @@ export const blobCollector = (options: ControllersOptions): Controller => ({
         const deleted = await collector.round().finally(() => {
           dueAtMs = clock.monotonic() + limits.blobCollectIntervalMs
         })
-        if (deleted > 0) logger.info({ deleted }, 'deleted blobs that nothing names')
+        if (deleted > 0) logger.info({ deleted }, 'deleted unreferenced blobs')
         return limits.blobCollectIntervalMs
       },
     }

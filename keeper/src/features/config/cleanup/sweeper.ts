@@ -80,7 +80,7 @@ function expirePending(tx: Tx, oldMs: number): void {
   for (const { path, record, kv } of readRecords(tx.store, tx.namespace, 'pending')) {
     if (record.wallMs >= oldMs || wallBefore(tx.store, tx.namespace, kv) >= oldMs) continue
     tx.set('pending', path, undefined)
-    const text = `${titleOf(record)} was decided upon by nobody in time`
+    const text = `${titleOf(record)} expired without an approval or rejection`
     if (!record.rejected) tx.note({ kind: 'expired', text, source: record.source, changeSet: record.id })
   }
 }

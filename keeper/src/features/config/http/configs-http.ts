@@ -122,7 +122,7 @@ export class ConfigsHttp implements Route {
     )
     const signal = AbortSignal.timeout(limits.httpReadTimeoutMs)
     await member.linearizableRead({ signal }).catch((error) => {
-      throw signal.aborted ? new KeeperError('E_UNAVAILABLE', 'no quorum confirms what is newest') : error
+      throw signal.aborted ? new KeeperError('E_UNAVAILABLE', 'no quorum can confirm the newest value') : error
     })
     const tags = knownTags(request)
     const reader = readerOf(question)

@@ -97,7 +97,9 @@ function editedBy(path: string, scope: Scope, { name, rights }: Edit): string {
   const record = scope.get(config)
   rights?.require('read', record?.name ?? config)
   if (record) return config
-  throw new KeeperError('E_INVALID_ARGUMENT', `${path} is no file of a live config in the source of ${name}`, { path })
+  throw new KeeperError('E_INVALID_ARGUMENT', `${path} is not a file of a live config in the source of ${name}`, {
+    path,
+  })
 }
 
 /** The references that only `after` has. An existing reference reveals nothing new to the client. */

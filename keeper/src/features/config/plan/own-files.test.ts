@@ -79,7 +79,7 @@ describe('two sources with own files of one name', () => {
 
   test('an edit takes no file of the other source', async () => {
     await expect(edit(await twoTeams(), 'billing/api', { 'push/api.yaml': 'a: 1' })).rejects.toThrow(
-      'is no file of a live config in the source',
+      'is not a file of a live config in the source',
     )
   })
 

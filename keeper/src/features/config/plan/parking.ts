@@ -158,7 +158,7 @@ export function findPending(view: Pick<PublishView, 'pending'>, id: string): Sto
   if (exact) return exact
   if (found.length > 1)
     throw new KeeperError('E_INVALID_ARGUMENT', `${found.length} parked change sets begin with ${id}`)
-  const message = `no change set ${id} is parked (\`keeper pending\` shows those that are): it was decided upon, a newer one of its source took its place, or it was too old`
+  const message = `no change set ${id} is parked (\`keeper pending\` shows those that are): it was approved or rejected, a newer one of its source replaced it, or it was too old`
   throw new KeeperError('E_NOT_FOUND', message, { id })
 }
 
@@ -220,7 +220,7 @@ export function planResumption(view: PublishView, options: PublishOptions): Chan
 const days = limits.pendingAgeMs / 86_400_000
 
 const pendingStale = ({ id }: PendingRecord, why: string, names: readonly string[] = []): KeeperError =>
-  new KeeperError('E_PENDING_STALE', `${id} can be approved no more: ${why}`, { id, names: names.slice(0, 100) })
+  new KeeperError('E_PENDING_STALE', `${id} can no longer be approved: ${why}`, { id, names: names.slice(0, 100) })
 
 /** What approving the change set would change. */
 export const pendingDeltas = (view: PublishView, record: PendingRecord): ChangeSetPlan['deltas'] =>

@@ -35,9 +35,9 @@ function describeChange(view: PublishView, name: string, was?: PlannedName, is?:
   const live = view.config(name)?.modRevision ?? 0
   if (was && live !== was.fromRevision)
     return `${name} was ${revisionText(was.fromRevision)} and is ${revisionText(live)} now`
-  if (!was) return `${name} would change now, and would not then`
+  if (!was) return `${name} would change, although the plan left it unchanged`
   if (!is) return `${name} would not change any more`
-  return `${name} would become something else`
+  return `${name} would get another value than planned`
 }
 
 const revisionText = (revision: number): string => (revision === 0 ? 'not there' : `r${revision}`)

@@ -73,7 +73,7 @@ export function findChangeSet(
   if (only && found.length === 1) return only
   const some = known.slice(0, 5).map(({ record, modRevision }) => `${record.id} (r${modRevision}, ${record.action})`)
   if (found.length > 1)
-    throw new KeeperError('E_INVALID_ARGUMENT', `${which} begins several change sets: give more of it`)
+    throw new KeeperError('E_INVALID_ARGUMENT', `${which} matches several change sets: give more of the id`)
   const hint = some.length > 0 ? `; the newest are ${some.join(', ')}` : ''
   throw new KeeperError(
     'E_NOT_FOUND',

@@ -285,7 +285,7 @@ export class Publisher {
     // The conflict may come from a retry of this same request, whose stored answer then counts.
     const meanwhile = answered()
     if (meanwhile) return meanwhile
-    throw new KeeperError('E_CONFLICT', `somebody decided about ${record.id} at the same time`)
+    throw new KeeperError('E_CONFLICT', `somebody else approved or rejected ${record.id} at the same time`)
   }
 
   /** Writes a refusal into the timeline. Ignores errors. */

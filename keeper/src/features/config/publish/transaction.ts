@@ -271,6 +271,6 @@ const sharesEntry = (plan: ChangeSetPlan, blobs: readonly Blob[]): boolean =>
 const blobsOf = (write: WriteRequest, plan: ChangeSetPlan): Blob[] =>
   plan.blobsNeeded.map((hash) => {
     const bytes = write.blobs().get(hash) ?? plan.blobs?.get(hash)
-    if (!bytes) throw new KeeperError('E_INTERNAL', `the compile names ${hash} and does not give it`)
+    if (!bytes) throw new KeeperError('E_INTERNAL', `the compiler’s output lacks the value ${hash}`)
     return { hash, bytes }
   })

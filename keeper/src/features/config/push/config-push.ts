@@ -72,7 +72,7 @@ export class ConfigPush implements SessionFeature {
     },
     {
       name: 'keeper_push_acks_ignored_total',
-      help: 'Acks that named nothing that was sent.',
+      help: 'Acks that matched no push.',
       type: 'counter',
       read: () => this.stats().acksIgnored,
     },

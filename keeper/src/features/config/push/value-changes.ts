@@ -163,7 +163,7 @@ export class ValueChanges {
     try {
       act()
     } catch (err) {
-      this.#parts.logger.error({ err }, 'an applied entry could not be taken in full')
+      this.#parts.logger.error({ err }, 'an applied entry could not be processed completely')
     }
   }
 }

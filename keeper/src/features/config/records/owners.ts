@@ -189,7 +189,7 @@ export function staleProblems(
   // With the same commit only the files count, because they may have uncommitted edits.
   const byCommit = gitCommit !== '' && last.gitCommit !== '' && !isSameCommit(gitCommit, last.gitCommit)
   const same = older.find((one) => (byCommit ? isSameCommit(one.gitCommit, gitCommit) : one.tree === folder.tree))
-  if (same) return [stale(last, `it is as it was published at ${new Date(same.wallMs).toISOString()}`)]
+  if (same) return [stale(last, `it matches the publish of ${new Date(same.wallMs).toISOString()}`)]
   const old = byCommit ? undefined : outdatedName(view, folder.claimed)
   return old ? [stale(last, `${old.name} is as in r${old.revision}`)] : []
 }

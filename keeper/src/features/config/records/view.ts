@@ -61,6 +61,7 @@ export function viewOf(
     blobBytes: (hash) => store.blobBytes(hash),
     hasSecret: (name) => store.get('system', recordKey(namespace, 'secret', name)) !== undefined,
     processes: () => labels.read(store, namespace),
+    // HTTP readers are not in the store. A caller that needs them asks the members.
     readers: [],
     clusterVersion: store.clusterVersion(),
     rollouts: () => readRollouts(store, namespace),
@@ -70,6 +71,7 @@ export function viewOf(
         // A slot record outlives its holder. Its `session` is empty once the holder is known to have ended.
         readRecords(store, namespace, 'slot', role).flatMap(({ record }) => (record.session ? [record.instance] : [])),
       ),
+    // `ledSinceMs: 0` allows no grace period after an outage of the keepers.
     unhealthy: (role) =>
       new Set(nowMs === undefined ? [] : readUnhealthy(store, role, { nowMs, ledSinceMs: 0 }).keys()),
     placed: (role) => readPlaced(store, role),

@@ -134,8 +134,13 @@ describe('a change set that was planned', () => {
   test.each<[string, (shop: Shop) => Promise<unknown>, Files, RegExp]>([
     ['the config was changed', (shop) => shop.publish(room(9)), room(2), /push\/room was r\d+ and is r\d+ now/],
     ['it was published already', (shop) => shop.publish(room(2)), room(2), /push\/room was r\d+ and is r\d+ now/],
-    ['the files are others', async () => {}, room(3), /push\/room would become something else/],
-    ['there is more to do', async () => {}, { ...room(2), ...bj, 'push/x.yaml': 'a: 1\n' }, /push\/x would change now/],
+    ['the files are others', async () => {}, room(3), /push\/room would get another value than planned/],
+    [
+      'there is more to do',
+      async () => {},
+      { ...room(2), ...bj, 'push/x.yaml': 'a: 1\n' },
+      /push\/x would change, although/,
+    ],
   ])('is refused when %s', async (_what, meanwhile, files, words) => {
     const shop = makeShop()
     await shop.publish(room(1))

@@ -203,7 +203,7 @@ async function follow(
     // After the timeout the call ends normally: the last view shows the missing processes.
     if (!ended.signal.aborted) throw error
     if (isRestarting)
-      throw new KeeperError('E_ROLLING_OUT', 'the wait is over, and the new program is still on its way')
+      throw new KeeperError('E_ROLLING_OUT', 'the wait timed out while the new program was still being deployed')
   } finally {
     unlisten()
     cancel()

@@ -94,6 +94,6 @@ async function undo(
 /** Returns a function that limits how many calls run at once. It rejects with E_TOO_MANY above `max`. */
 function atMost(max: number): (caller: Requester, run: () => Promise<void>) => Promise<void> {
   const running = new Shares()
-  const tooMany = (): KeeperError => new KeeperError('E_TOO_MANY', `${max} directories are being looked at already`)
+  const tooMany = (): KeeperError => new KeeperError('E_TOO_MANY', `${max} directories are being planned already`)
   return ({ principal }, run) => running.run(principal, max, tooMany, run)
 }

@@ -92,7 +92,7 @@ class OpenFile {
   }
 
   #otherLength({ length }: Uint8Array): KeeperError {
-    return new KeeperError('E_INVALID_ARGUMENT', `${this.path} has not the ${length} bytes that were said`)
+    return new KeeperError('E_INVALID_ARGUMENT', `${this.path} does not have the announced ${length} bytes`)
   }
 }
 

@@ -79,7 +79,7 @@ export class SourceReport {
       logger.info({ ...fields, revision, changeSet, configs: deltas.map(({ name }) => name) }, `published r${revision}`)
     }
     if (held.length > 0)
-      this.#warnOnce({ ...fields, code: 'E_HELD', held }, `left as they are, for they are held: ${held.join(', ')}`)
+      this.#warnOnce({ ...fields, code: 'E_HELD', held }, `left unchanged, because they are held: ${held.join(', ')}`)
   }
 
   #warnOnce(fields: object, message: string): void {

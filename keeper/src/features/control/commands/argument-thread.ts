@@ -15,6 +15,6 @@ function faultOf(schema: string, args: string): string {
     if (validate(args === '' ? {} : JSON.parse(args))) return ''
     return ajv.errorsText(validate.errors, { dataVar: 'arguments' })
   } catch (thrown) {
-    return `the schema of its arguments is not sound: ${thrown instanceof Error ? thrown.message : String(thrown)}`
+    return `the schema of its arguments is invalid: ${thrown instanceof Error ? thrown.message : String(thrown)}`
   }
 }

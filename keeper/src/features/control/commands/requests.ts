@@ -178,7 +178,7 @@ function checkRequest({ id, name, args, atOnce, timeoutMs }: CommandRequest): vo
   try {
     if (args !== '') JSON.parse(args)
   } catch {
-    throw invalid('the arguments are no JSON')
+    throw invalid('the arguments are not valid JSON')
   }
 }
 

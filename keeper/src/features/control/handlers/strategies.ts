@@ -124,7 +124,7 @@ export class Strategies {
         resolve(reply)
       }
       if (!hasRoom(limits.strategyAsksMax, this.#pending.size, () => this.#pendingAt(session).length))
-        return reject(new KeeperError('E_TOO_MANY', `${limits.strategyAsksMax} questions wait for strategies already`))
+        return reject(new KeeperError('E_TOO_MANY', `${limits.strategyAsksMax} requests wait for strategies already`))
       this.#pending.set(id, { session, resolve: finish })
       cancel = this.#platform.clock.setTimer(limits.strategyMs, () => {
         this.#markLate(session)

@@ -126,10 +126,10 @@ export async function recoverQuorum(from: string, dataDir: string): Promise<Iden
 async function withRemains<T>(dataDir: string, use: (remains: Remains, old: OldState) => Promise<T>): Promise<T> {
   // Every data folder has the file `marks`. Its modification time serves as the time of the last write.
   const marks = await stat(join(dataDir, 'marks')).catch(() => {
-    throw new KeeperError('E_NOT_FOUND', `${dataDir} is no data folder of a keeper`)
+    throw new KeeperError('E_NOT_FOUND', `${dataDir} is not a keeper’s data folder`)
   })
   const { identity } = await claimFolder(new LevelDisk(dataDir), '', () => '')
-  if (!identity) throw new KeeperError('E_NOT_FOUND', `${dataDir} was claimed, but never of any cluster`)
+  if (!identity) throw new KeeperError('E_NOT_FOUND', `${dataDir} was claimed, but never joined a cluster`)
   const disk = await openMemberDisk(new LevelDisk(dataDir), { identity, create: false, keepStaged: true })
   try {
     const { entries, hardState, flush, condition } = disk.recovered
@@ -148,7 +148,7 @@ async function withRemains<T>(dataDir: string, use: (remains: Remains, old: OldS
     if (last.index === 0)
       throw new KeeperError(
         'E_CORRUPT',
-        `nothing in ${dataDir} can be believed: take another survivor, or restore a snapshot`,
+        `nothing in ${dataDir} can be trusted: use another survivor, or restore a snapshot`,
       )
     return await use(remains, { index: flush.index, term: flush.term, records: disk.stateRecords(), entries })
   } finally {

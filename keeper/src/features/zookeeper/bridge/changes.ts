@@ -63,7 +63,10 @@ function requireEffect(store: StoreReader, namespace: string): void {
   const older = readOlderMembers(store, treeEditsSince)
   throw older.length > 0
     ? new KeeperError('E_UNSUPPORTED', `${older.join(', ')} would ignore ${BRIDGE_CONFIG}: upgrade every member first`)
-    : new KeeperError('E_UNAVAILABLE', `${BRIDGE_CONFIG} waits until every member has said that it knows this file`)
+    : new KeeperError(
+        'E_UNAVAILABLE',
+        `${BRIDGE_CONFIG} waits until every member has reported that it supports this file`,
+      )
 }
 
 /** Returns the warnings for a new line that mirrors a role's instances, in either direction. */

@@ -157,7 +157,7 @@ function occupants(tree: TreeReader, root: string): string[] {
 const invalid = (message: string): KeeperError => new KeeperError('E_INVALID_ARGUMENT', message)
 
 function expectPath(path: string): void {
-  if (!isValidPath(path)) throw invalid(`${JSON.stringify(path.slice(0, 200))} is no valid path`)
+  if (!isValidPath(path)) throw invalid(`${JSON.stringify(path.slice(0, 200))} is not a valid path`)
   if (isWithin(path, '/zookeeper')) throw invalid('/zookeeper belongs to the server and cannot move')
 }
 

@@ -84,7 +84,7 @@ func supervise(given spec, index int, counts *tally) {
 // serve runs one client as a service would. It returns an error only if the client did not start.
 func serve(given spec, index int, counts *tally) error {
 	ctx := context.Background()
-	// The log handler welcomes prints nothing. It counts how often a keeper accepts the client's session.
+	// This log handler prints nothing. It counts how often a keeper accepts the client's session.
 	options := []keeper.Option{
 		keeper.WithoutEnvironment(), keeper.WithoutState(), keeper.WithLogger(slog.New(&welcomes{counts: counts})),
 		keeper.WithCluster("push"), keeper.WithRole("room"), keeper.WithInstance(fmt.Sprintf("room-%d", index)),

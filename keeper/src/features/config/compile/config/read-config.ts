@@ -167,7 +167,7 @@ export class ConfigReader {
     if (env !== undefined && environments.length > 0 && !environments.includes(env))
       return report(
         'overlay/environment',
-        `env=${env} is none of the environments in the settings: ${environments.join(', ')}`,
+        `env=${env} is not one of the environments in the settings: ${environments.join(', ')}`,
         at === '' ? undefined : at,
       )
     if (!this.base || isArray(this.base.value) === isArray(value)) return true

@@ -69,7 +69,7 @@ const cycleError = (cycle: readonly string[]) => ({
   rule: 'ref/cycle',
   message:
     cycle.length > 1
-      ? `${[...cycle, cycle[0]].join(' → ')} refer to each other in a circle`
+      ? `${[...cycle, cycle[0]].join(' → ')} refer to each other in a cycle`
       : `${cycle[0]} refers to itself: repeat the value, or move it to a config of its own`,
 })
 
@@ -77,13 +77,13 @@ const isShared = (name: string): boolean => name.startsWith('_shared/')
 
 /** Returns an error if some process may get the config `reader` but not the config `target` that it references. */
 function audienceError(reader: string, target: string, { settings, labels }: ConfigContext) {
-  if (target === ACCESS_CONFIG) return { rule: 'ref/audience', message: 'no config may take from the access file' }
+  if (target === ACCESS_CONFIG) return { rule: 'ref/audience', message: 'no config may refer to the access file' }
   // Every config may reference a shared file. So a shared file may reference only configs that every process may get.
   if (isShared(target)) return undefined
   const seenBy = isShared(reader) ? { labels: {}, nobody: true } : settings.audienceOf(reader)
   const may = settings.audienceOf(target)
   if (covers(may, { ...seenBy, labels: { ...labels, ...seenBy.labels } })) return undefined
   const who = seenBy.nobody ? 'every config may refer to it' : `it is for ${audienceText(seenBy)}`
-  const message = `${reader} may not take from ${target}: ${who}, and ${target} is only for ${audienceText(may)}`
+  const message = `${reader} may not refer to ${target}: ${who}, and ${target} is only for ${audienceText(may)}`
   return { rule: 'ref/audience', message }
 }

@@ -172,7 +172,7 @@ export class YamlBuilder {
         node,
         ambiguousTextRule,
         pointer,
-        'this is one text: quote it, unless a space is missing behind the colon',
+        'this is one text: quote it, unless a space is missing after the colon',
       )
   }
 

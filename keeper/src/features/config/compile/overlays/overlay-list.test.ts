@@ -45,11 +45,11 @@ test('what is wrong with a list is told at once, each at its place', () => {
     '- text',
   ].join('\n')
   expect(diagnosticsOf({ ...base, 'push/room.overlays.yaml': text })).toEqual([
-    'error push/room.overlays.yaml:1:3 /0: set is missing: what is laid over the base',
+    'error push/room.overlays.yaml:1:3 /0: set is missing: the values that override the base',
     'error push/room.overlays.yaml:2:3 /1: when is missing: the labels that a process must have',
     'error push/room.overlays.yaml:3:17 /2/when/zone: expected text, got 1: quote it',
     'error push/room.overlays.yaml:3:30 /2/set/a: null in an overlay: write {$delete: true} to delete',
-    'error push/room.overlays.yaml:4:10 /3/when: expected at least one label: what is for everyone stands in the base',
+    'error push/room.overlays.yaml:4:10 /3/when: expected at least one label: values for all processes belong in the base',
     'error push/room.overlays.yaml:4:23 /3/unless: unknown key "unless": expected when and set',
     'error push/room.overlays.yaml:5:10 /4/when: expected labels, got an empty list',
     'error push/room.overlays.yaml:5:19 /4/set: expected an object or an array, got 5',

@@ -47,7 +47,7 @@ function checkEntry(entry: Json, pointer: string): Issue[] {
 
 function checkSet(set: Json | undefined, pointer: string): Issue[] {
   const here = child(pointer, 'set')
-  if (set === undefined) return [listError(pointer, 'set is missing: what is laid over the base')]
+  if (set === undefined) return [listError(pointer, 'set is missing: the values that override the base')]
   if (!isObject(set) && !isArray(set)) return [listError(here, `expected an object or an array, got ${shown(set)}`)]
   return checkOverlay(set, here)
 }
@@ -76,7 +76,7 @@ function checkWhen(when: Json, pointer: string): Issue[] {
   if (!isObject(when)) return [listError(pointer, `expected labels, e.g. {zone: bj}, got ${shown(when)}`)]
   const labels = Object.entries(when)
   if (labels.length === 0)
-    return [listError(pointer, 'expected at least one label: what is for everyone stands in the base')]
+    return [listError(pointer, 'expected at least one label: values for all processes belong in the base')]
   if (labels.length > limits.labelsMax) return [listError(pointer, `more than ${limits.labelsMax} labels`)]
   return labels.flatMap(([label, value]) => checkLabel(label, value, child(pointer, label)))
 }
@@ -84,7 +84,9 @@ function checkWhen(when: Json, pointer: string): Issue[] {
 /** The errors in a label and its value or values. The settings check their audiences with it, too. */
 export function checkLabel(label: string, value: Json, pointer: string): Issue[] {
   if (!/^[\w.-]+$/.test(label))
-    return [{ ...listError(pointer, `a label is of letters, digits, _, - and ., not ${shown(label)}`), side: 'key' }]
+    return [
+      { ...listError(pointer, `a label consists of letters, digits, _, - and ., not ${shown(label)}`), side: 'key' },
+    ]
   if (isArray(value) && value.length === 0) return [listError(pointer, 'expected a value, got an empty list')]
   return [value].flat().flatMap((one, at) => {
     const here = isArray(value) ? child(pointer, at) : pointer

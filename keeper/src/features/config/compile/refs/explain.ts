@@ -73,10 +73,7 @@ export function explainValue(
 ): Explanation {
   const explanation = explain(name, pointer, labels ?? {}, source)
   if (explanation.value === undefined && explanation.layers.length === 0)
-    throw new KeeperError(
-      'E_NOT_FOUND',
-      `${name} has nothing at ${pointer || 'its root'}, and no file says anything of it`,
-    )
+    throw new KeeperError('E_NOT_FOUND', `${name} has nothing at ${pointer || 'its root'}, and no file mentions it`)
   return explanation
 }
 

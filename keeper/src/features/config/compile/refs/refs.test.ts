@@ -94,12 +94,12 @@ describe('a reference that may not be', () => {
         '_shared/y.yaml': `a: "${ref('push/gate#/a')}"`,
       }),
     ).toEqual([
-      'error _shared/y.yaml:1:4 /a: _shared/y may not take from push/gate: every config may refer to it, and push/gate is only for cluster=push role=gate',
-      'error push/common.yaml:1:4 /x: push/common may not take from push/gate: it is for cluster=push, and push/gate is only for cluster=push role=gate',
+      'error _shared/y.yaml:1:4 /a: _shared/y may not refer to push/gate: every config may refer to it, and push/gate is only for cluster=push role=gate',
+      'error push/common.yaml:1:4 /x: push/common may not refer to push/gate: it is for cluster=push, and push/gate is only for cluster=push role=gate',
       'error push/room.yaml:1:4 /a: there is no config push/nowhere in this directory, and a reference reaches no other source',
-      'error push/room.yaml:2:4 /b: push/room may not take from push/gate: it is for cluster=push role=room, and push/gate is only for cluster=push role=gate',
+      'error push/room.yaml:2:4 /b: push/room may not refer to push/gate: it is for cluster=push role=room, and push/gate is only for cluster=push role=gate',
       'error push/room.yaml:3:4 /c: _shared/x has nothing at /none',
-      `error push/room.yaml:4:4 /d: ${ref('_shared/x')} is an object: inside a text only text, numbers and booleans can stand`,
+      `error push/room.yaml:4:4 /d: ${ref('_shared/x')} is an object: a text can embed only text, numbers and booleans`,
     ])
   })
 
@@ -112,8 +112,8 @@ describe('a reference that may not be', () => {
         '_shared/y.yaml': `x: "${ref('_shared/z#/x')}"`,
       }),
     ).toEqual([
-      'error _shared/y.yaml:1:4 /x: _shared/y → _shared/z → _shared/y refer to each other in a circle',
-      'error _shared/z.yaml:1:4 /x: _shared/z → _shared/y → _shared/z refer to each other in a circle',
+      'error _shared/y.yaml:1:4 /x: _shared/y → _shared/z → _shared/y refer to each other in a cycle',
+      'error _shared/z.yaml:1:4 /x: _shared/z → _shared/y → _shared/z refer to each other in a cycle',
       'error push/common.yaml:2:7 /self: push/common refers to itself: repeat the value, or move it to a config of its own',
     ])
   })

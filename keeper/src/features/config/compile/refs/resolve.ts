@@ -102,7 +102,7 @@ class RefWalk {
   #embedded(ref: Ref, pointer: string): string {
     const value = this.#found(ref, pointer)
     if (typeof value === 'object') {
-      const message = `${ref.text} is ${value === null ? 'null' : shown(value)}: inside a text only text, numbers and booleans can stand`
+      const message = `${ref.text} is ${value === null ? 'null' : shown(value)}: a text can embed only text, numbers and booleans`
       this.#fault(pointer, 'ref/embedded', message)
     }
     return value === undefined || typeof value === 'object' ? ref.text : String(value)

@@ -79,7 +79,7 @@ const messages: Readonly<Record<string, MessageWriter>> = {
   uniqueItems: ({ i, j }) => ({
     message: `expected different items, but items ${String(j)} and ${String(i)} are equal`,
   }),
-  contains: plain(() => 'an array with a certain item that it lacks'),
+  contains: plain(() => 'an array with an item that matches the schema’s contains'),
   not: plain(() => 'another value: this one is excluded'),
   oneOf: ({ passingSchemas }) => ({
     message: `matches several of the shapes of which one is allowed (${String(passingSchemas)})`,

@@ -248,9 +248,9 @@ export function deployFaults(name: string, value: Json): SchemaFault[] {
   if (JSON.stringify(deploy).length > limits.programCharsMax)
     refuse('', `deploy has more than ${limits.programCharsMax} characters`)
   for (const pointer of secretsOf([deploy]).flatMap(({ pointers }) => pointers))
-    if (pointer === '/artefact/from') refuse(pointer, 'a secret may not stand in the URL: name it in artefact.login')
+    if (pointer === '/artefact/from') refuse(pointer, 'a secret is not allowed in the URL: name it in artefact.login')
     else if (pointer !== '/artefact/login')
-      refuse(pointer, 'a secret may not stand in deploy: put it into a config that the process reads')
+      refuse(pointer, 'a secret is not allowed in deploy: put it into a config that the process reads')
   faults.push(...loginFaults((deploy as Partial<Program>).artefact), ...placeholderWarnings(deploy as Partial<Program>))
   eachTemplate(deploy, (text, pointer) => {
     if (placeholdersIn(text).some(({ kind }) => kind === 'process'))

@@ -66,12 +66,12 @@ test.runIf(isPosix)('symlinks out of the directory, in a circle, or to nowhere',
   symlinkSync('.', join(dir, 'push/self'))
   symlinkSync('gone.yaml', join(dir, 'push/nowhere.yaml'))
   expect(await said()).toEqual([
-    'error push/a.yaml: a symlink that leads in a circle',
-    'error push/b.yaml: a symlink that leads in a circle',
+    'error push/a.yaml: a symlink that forms a loop',
+    'error push/b.yaml: a symlink that forms a loop',
     'error push/nowhere.yaml: a symlink that leads nowhere',
     'error push/out.yaml: a symlink that leads out of the directory',
     'error push/outside: a symlink that leads out of the directory',
-    'error push/self: a symlink that leads in a circle',
+    'error push/self: a symlink that forms a loop',
   ])
 })
 

@@ -200,7 +200,7 @@ class TreeWalk {
       this.#problem(path, 'read/symlink', 'a symlink that leads out of the directory')
     } catch (thrown) {
       const isLoop = codeOf(thrown) === 'ELOOP'
-      this.#problem(path, 'read/symlink', isLoop ? 'a symlink that leads in a circle' : 'a symlink that leads nowhere')
+      this.#problem(path, 'read/symlink', isLoop ? 'a symlink that forms a loop' : 'a symlink that leads nowhere')
     }
     return ''
   }
@@ -215,7 +215,7 @@ class TreeWalk {
     if (nameOf(path).kind === 'other') return
     if (looksLikeConfig(name))
       return this.#problem(path, 'name/directory', `${name} is a directory, not a file: rename it`)
-    if (folders.includes(target)) return this.#problem(path, 'read/symlink', 'a symlink that leads in a circle')
+    if (folders.includes(target)) return this.#problem(path, 'read/symlink', 'a symlink that forms a loop')
     await this.folder(path, [...folders, target], id)
   }
 
@@ -269,7 +269,7 @@ const reasons: Readonly<Record<string, string>> = {
   EACCES: 'permission denied (EACCES)',
   EPERM: 'permission denied (EPERM)',
   EISDIR: 'it is a directory (EISDIR)',
-  ELOOP: 'a symlink in a circle (ELOOP)',
+  ELOOP: 'a symlink loop (ELOOP)',
 }
 const reasonOf = (thrown: unknown): string => reasons[codeOf(thrown)] ?? codeOf(thrown)
 

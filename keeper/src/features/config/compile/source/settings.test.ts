@@ -38,7 +38,7 @@ describe('audiences', () => {
       'push/hidden: nobody',
     ]
     expect(diagnosticsOf({ ...files, ...settings(`audiences:\n  ${audiences.join('\n  ')}\n`) })).toEqual([
-      'error push/both.yaml:1:4 /a: push/both may not take from push/rooms: it is for cluster=push role=room|dispatcher, and push/rooms is only for cluster=push role=room|gate',
+      'error push/both.yaml:1:4 /a: push/both may not refer to push/rooms: it is for cluster=push role=room|dispatcher, and push/rooms is only for cluster=push role=room|gate',
     ])
   })
 
@@ -77,7 +77,9 @@ test('what is wrong with the settings is told at once, each at its place', () =>
     ),
     expect.stringContaining('error _keeper/settings.yaml:5:11 /audiences/push~1a: expected labels'),
     'error _keeper/settings.yaml:6:18 /audiences/push~1b/zone: expected text, got 1: quote it',
-    expect.stringContaining('error _keeper/settings.yaml:6:21 /audiences/push~1b/bad label: a label is of letters'),
+    expect.stringContaining(
+      'error _keeper/settings.yaml:6:21 /audiences/push~1b/bad label: a label consists of letters',
+    ),
     expect.stringContaining('error _keeper/settings.yaml:7:1 /colour: unknown setting; there are overlayOrder'),
   ])
 })
@@ -139,7 +141,7 @@ describe('environments', () => {
         'push/a.yaml': 'a: 1',
         'push/a@env=porduction.yaml': 'a: 2',
       }),
-    ).toEqual(['error push/a@env=porduction.yaml: env=porduction is none of the environments in the settings: prod'])
+    ).toEqual(['error push/a@env=porduction.yaml: env=porduction is not one of the environments in the settings: prod'])
   })
 
   test('an audience of one is delivered there, and to nobody elsewhere', () => {

@@ -15,6 +15,7 @@ export interface Grouped {
   readonly findings: readonly Finding[]
 }
 
+/** Whether the keys of a config's .properties file keep their dots, instead of being nested. */
 type IsFlat = (name: string) => boolean
 
 /** Config name → path → the new or changed file, or undefined for a deleted one. */
@@ -33,7 +34,7 @@ export class TreeGroups {
   #spellings = new Map<string, string>()
   readonly #namings = new Generations<Naming>()
 
-  /** `flat` is `Settings.flatProperties`. */
+  /** `flat` has the patterns of the config names for which `IsFlat` holds. */
   update(files: readonly SourceFile[], flat: readonly string[]): Grouped {
     const isFlat = (name: string) => flat.some((pattern) => fits(pattern, name))
     const changes = this.#flat === flat.join('\n') ? changesOf(this.#files, files) : undefined

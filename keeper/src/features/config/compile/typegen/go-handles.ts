@@ -43,7 +43,7 @@ export function sdkImport(module: string): string {
   if (!/^\w[\w.~-]*(?:\/[\w~-][\w.~-]*)*$/.test(module))
     throw new KeeperError(
       'E_INVALID_ARGUMENT',
-      `${JSON.stringify(module)} is no path of a Go module: give --sdk-module the path in the SDK's go.mod, such as ${goSdkModule}`,
+      `${JSON.stringify(module)} is not a Go module path: give --sdk-module the path in the SDK's go.mod, such as ${goSdkModule}`,
     )
   return module.endsWith('/keeper') ? `"${module}"` : `keeper "${module}"`
 }

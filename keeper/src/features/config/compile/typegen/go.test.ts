@@ -109,5 +109,5 @@ test('the SDK is imported as keeper from any module, and only if there is a hand
   )
   expect(textFor({ '_shared/db.yaml': 'a: 1' }, 'example.com/keeper')).not.toContain('import')
   for (const module of ['', 'a"; import "os', '../keeper', 'https://example.com/keeper'])
-    expect(() => textFor({ 'push/a.yaml': 'a: 1' }, module)).toThrow('is no path of a Go module')
+    expect(() => textFor({ 'push/a.yaml': 'a: 1' }, module)).toThrow('is not a Go module path')
 })
