@@ -15,7 +15,7 @@ import { tables } from './tables.js'
 const help = `npm run bench -- all [--write] [--keep FILE]
 
 Measures every figure of docs/performance.md as the median of three rounds, and prints that page. It takes over an hour, and
-needs an idle machine with etcd, ZooKeeper and Go. The first etcd on the PATH counts; ZOOKEEPER_HOME names an unpacked
+needs an idle machine with etcd, ZooKeeper, Go and Chromium. The first etcd on the PATH counts; ZOOKEEPER_HOME names an unpacked
 release of ZooKeeper in place of Debian's.
 
   --write       writes docs/performance.md and the README's table

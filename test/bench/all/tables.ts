@@ -137,8 +137,8 @@ const crowds: Table = {
       ['afterwards: CPU of the three servers', 'rest $ medians serverCpuPercent', '% of a core'],
       ['their memory', 'rest $ medians residentMb', 'MB'],
     ),
-    ...rowsOf('crowd --tls --scenes join --only keeper,etcd', [
-      '2,000 join over TLS',
+    ...rowsOf('crowd --tls --sessions 1000 --scenes join --only keeper,etcd', [
+      '1,000 join over TLS',
       'join $ medians allMs',
       's',
       { ...seconds, only: ['keeper', 'etcd'] },
@@ -192,8 +192,8 @@ const configs: Table = {
 }
 
 const control: Table = {
-  title: 'Roles and rollouts',
-  intro: 'Three keepers.',
+  title: 'Roles, rollouts and the console',
+  intro: 'Three keepers. The browser runs on the same machine.',
   subjects: ['keeper'],
   rows: [
     ...rowsOf(
@@ -207,8 +207,45 @@ const control: Table = {
       ['a config that 2 of 30 processes refuse is back everywhere', 'medianBackMs', 'ms'],
       ['the leader during ten steps through 3,000 processes', 'rolloutCores', '% of a core', percent],
     ),
+    ...rowsOf(
+      'console --seconds 3',
+      ['the console shows the problems of 3,000 processes', 'first page, ms', 'ms'],
+      ['and their count', 'fine processes, ms', 'ms'],
+    ),
     ...rowsOf('access', ['a permission check with 1,000 lines', 'cpuMicroseconds', 'µs']),
   ],
 }
 
-export const tables: readonly Table[] = [changes, keys, crowds, zooKeeper, configs, control]
+const sdks: Table = {
+  title: 'SDKs and agents',
+  intro:
+    'One keeper. The memory of an SDK is that above the same program without it. A restart includes 500 ms of backoff.',
+  subjects: ['keeper'],
+  rows: [
+    ...rowsOf(
+      'telemetry --seconds 30 --turns 2',
+      ['the Node SDK at rest', 'sdk cores', '% of a core', percent],
+      ['its memory', 'sdk bytes', 'MB', megabytes],
+      ['a keeper with 3,000 processes of 16 metrics', 'keeper cores', '% of a core', percent],
+    ),
+    ...rowsOf(
+      'stacks --captures 60 --exits 2',
+      ['a Node process at rest', 'without stacks, MB', 'MB'],
+      ['with stacks on', 'with stacks, MB', 'MB'],
+    ),
+    ...rowsOf(
+      'go --seconds 20',
+      ['memory of the Go SDK after 20 s', 'default bytes', 'MB', megabytes],
+      ['with `CGO_ENABLED=0` and `-tags grpcnotrace`', 'small bytes', 'MB', megabytes],
+    ),
+    ...rowsOf(
+      'agent --seconds 5',
+      ['an agent with 50 processes', 'agent with 50 started processes, MB', 'MB'],
+      ['from `kill -9` until a standby is active', 'holder is active, median ms', 'ms'],
+      ['until the process runs again', 'process runs, median ms', 'ms'],
+      ['requests refused while 30 processes restart under 200 a second', 'requests refused'],
+    ),
+  ],
+}
+
+export const tables: readonly Table[] = [changes, keys, crowds, zooKeeper, configs, control, sdks]
