@@ -109,8 +109,7 @@ export class Lifecycle {
 
   /** Throws E_INVALID_ARGUMENT when it was called before. */
   run(life: Life<StartTask>, needsSlot: boolean): void {
-    if (this.#hooks)
-      throw new KeeperClientError('E_INVALID_ARGUMENT', 'run was called before: a process may call it only once')
+    if (this.#hooks) throw new KeeperClientError('E_INVALID_ARGUMENT', 'run was called before: call it only once')
     this.#hooks = life
     this.#needsSlot = needsSlot
     this.#setState(this.#active ? this.#state : 'standby')
