@@ -219,7 +219,9 @@ test('a watch tells each change of its keys once, in order, and pauses for a slo
 test('with fewer slots both holders drain and stop, and then one starts anew', async () => {
   write('_keeper/roles/push/shard.yaml', 'slots: 2\n')
   const calls = []
-  for (const name of ['shard-1', 'shard-2']) (await joinAs('shard', name)).run({ needsSlot: true, ...life(calls) })
+  // With a TTL of 3 s, a short stall of the machine costs a holder its slot, and it stops without a drain.
+  for (const name of ['shard-1', 'shard-2'])
+    (await server.join('shard', name, { ttlMs: 60_000 })).run({ needsSlot: true, ...life(calls) })
   await expect.poll(() => calls.length, { timeout: 10_000 }).toBe(2)
   write('_keeper/roles/push/shard.yaml', 'slots: 1\n')
   await expect.poll(() => calls.length, { timeout: 10_000 }).toBe(7)
