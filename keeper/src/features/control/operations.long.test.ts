@@ -119,7 +119,7 @@ test('`plan` counts the processes that a slot count restarts, and `apply --wait`
   const slowly = () => new Promise((resolve) => setTimeout(resolve, 300))
   let fault
   for (const name of ['a', 'b', 'c'])
-    (await server.join('bank/saver', name)).run({
+    (await server.join('bank/saver', name, { ttlMs: 60_000 })).run({
       async start({ slot }) {
         await slowly()
         if (fault) throw fault
