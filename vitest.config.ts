@@ -92,7 +92,8 @@ export default defineConfig({
     ...(isLong && { expect: { poll: { interval: 300 } } }),
     // With this variable each Node parses all root certificates at its start. Only installs need them.
     env: { NODE_EXTRA_CA_CERTS: '', REGISTRY_CA_CERTS: process.env.NODE_EXTRA_CA_CERTS ?? '' },
-    reporters: ['default', './test/closing-line.ts'],
+    setupFiles: ['./test/cost-of-file.ts'],
+    reporters: ['default', './test/cost-table.ts', './test/closing-line.ts'],
   },
 })
 
