@@ -151,7 +151,7 @@ describe('the modules', () => {
     const breaches: string[] = []
     const table: Record<string, RegExp> = {
       sdk: /^(?:\.|node:|@keeper\/proto\/wire$)/,
-      proto: /^(?:\.|node:|@grpc\/(?:grpc-js|proto-loader)$)/,
+      proto: /^(?:\.|node:|@grpc\/(?:grpc-js|proto-loader)$|protobufjs\/light\.js$)/,
       agent: /^(?:\.|node:|@keeper\/(?:sdk|sdk\/host-lock|proto\/wire)$|(?:tar|yauzl|https-proxy-agent)$)/,
     }
     // they are built into no package

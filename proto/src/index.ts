@@ -4,8 +4,9 @@
  */
 
 export { type ChannelSecurity, channelSecurity } from './channel-security.js'
+export { definition } from './definition.js'
 export { fileDescriptors } from './gen/file-descriptors.js'
 export type * from './methods.js'
 export { fromPlain, toPlain } from './plain.js'
-export { definition, services } from './services.js'
+export { services } from './services.js'
 export * from './wire.js'

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
-import { definition, services } from './services.js'
+import { definition } from './definition.js'
+import { services } from './services.js'
 
 /** A value for every field, down to `depth` messages. */
 function filled({ field, nestedType = [] }, depth) {
