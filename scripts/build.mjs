@@ -1,5 +1,5 @@
-// Builds every package: types and ES modules with tsc, CommonJS for what services embed with esbuild. With --clean it
-// first deletes what earlier builds left, so that no output of a deleted source is packed.
+// Builds every package: types and ES modules with tsc, CommonJS for what services embed and the command's bundles with
+// esbuild. With --clean it first deletes what earlier builds left, so that no output of a deleted source is packed.
 import { execFileSync } from 'node:child_process'
 import { rmSync } from 'node:fs'
 
@@ -18,4 +18,5 @@ if (process.argv.includes('--clean'))
 run('node_modules/typescript/bin/tsc', '-b')
 run('scripts/build-imports.mjs')
 run('scripts/build-cjs.mjs')
+run('scripts/build-bundles.mjs')
 run('scripts/build-web.mjs')

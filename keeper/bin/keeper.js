@@ -1,4 +1,11 @@
 #!/usr/bin/env node
-import { launch } from '../dist/cli/launch.js'
+// This folder is CommonJS, because Node starts it faster than an ES module.
+const { launch } = require('../dist/bundles/launch.cjs')
 
-process.exitCode = await launch(process.argv.slice(2))
+// A command that runs out of work before it returns has failed.
+process.once('beforeExit', () => {
+  process.exitCode ??= 1
+})
+launch(process.argv.slice(2)).then((code) => {
+  process.exitCode = code
+})

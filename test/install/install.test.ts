@@ -198,6 +198,7 @@ describe.each(ways)('installed by $name', ({ name, install, runner, isReleased }
   test('holds what runs: no tests, no sources, no source maps', async () => {
     const installed = await readdir(join(project, 'node_modules/keeper'), { recursive: true })
     expect(installed).toContain('keeper/bin/keeper.js')
+    expect(installed).toContain('keeper/dist/bundles/NOTICES.txt')
     const needless = /\.map$|\.test\.|(?<!\.d)\.ts$|\.tsbuildinfo$|^test|^keeper\/.*\/testing/
     expect(installed.filter((file) => needless.test(file))).toEqual([])
   })

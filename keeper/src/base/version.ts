@@ -1,6 +1,6 @@
 import { createRequire } from 'node:module'
 
-const manifest = createRequire(import.meta.url)('../../package.json') as { version: string }
+const require = createRequire(import.meta.url)
 
 /** The version of this keeper, from its package. */
-export const version: string = manifest.version
+export const version: string = require('../../package.json').version

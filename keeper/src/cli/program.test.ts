@@ -3,7 +3,9 @@ import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { commandNames, loadCommands } from './commands.js'
 
-const bin = join(import.meta.dirname, '../../bin/keeper.js')
+/** The modules that the bundle is made of. It evaluates the same ones. */
+const program = new URL('../../dist/cli/program.js', import.meta.url)
+const running = `import('${program}').then(async ({ run }) => { process.exitCode = await run(process.argv.slice(1)) })`
 /** Tells each module that is loaded, in a line of its own. */
 const telling = `data:text/javascript,import { register } from 'node:module'
 register('data:text/javascript,' + encodeURIComponent(
@@ -12,9 +14,8 @@ register('data:text/javascript,' + encodeURIComponent(
 
 /** What the command line loads for these arguments. */
 function loadedBy(...args: string[]): string[] {
-  const { status, stderr } = spawnSync(process.execPath, ['--import', encodeURI(telling), bin, ...args], {
-    encoding: 'utf8',
-  })
+  const flags = ['--import', encodeURI(telling), '--eval', running]
+  const { status, stderr } = spawnSync(process.execPath, [...flags, '--', ...args], { encoding: 'utf8' })
   expect(status).toBe(0)
   return stderr.split(/\r?\n/).flatMap((line) => /^loads (.*)$/.exec(line)?.[1] ?? [])
 }

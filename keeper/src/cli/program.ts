@@ -2,19 +2,20 @@ import { Command, CommanderError, Option } from 'commander'
 import { asKeeperError, ExitCode, KeeperError } from '../base/errors.js'
 import { version } from '../base/version.js'
 import { isHiddenCommand, loadCommands } from './commands.js'
-import { tuneHeap } from './heap.js'
 import { withOverview } from './help.js'
 import { exitCodeOf } from './output/exit-codes.js'
 import { createOutput } from './output/output.js'
+import { type ProcessIo, withIo } from './process-io.js'
 
 /** The program with all its commands. `env` supplies the defaults of options. */
 export const createProgram = async (env: NodeJS.ProcessEnv = process.env): Promise<Command> =>
-  withCommands(bareProgram(env), await loadCommands())
+  withCommands(bareProgram(env, process), await loadCommands())
 
 /** The program without its commands. */
-function bareProgram(env: NodeJS.ProcessEnv): Command {
+function bareProgram(env: NodeJS.ProcessEnv, io: ProcessIo): Command {
   const fromEnv = (name: string): string | undefined => env[name] || undefined
-  return withOverview(new Command('keeper'))
+  const output = createOutput(false, io.stdout, io.stderr)
+  return withOverview(withIo(new Command('keeper'), io))
     .description('Configure, discover and deploy the processes of a cluster.')
     .version(version, '-V, --version')
     .option(
@@ -50,7 +51,7 @@ function bareProgram(env: NodeJS.ProcessEnv): Command {
     .showHelpAfterError('(add --help for usage)')
     .configureOutput({
       // A usage error quotes the argument, which may be a pasted PEM key. The key's text is cut out.
-      outputError: (text) => createOutput(false).error(indentedLines(text.replace(/-----BEGIN[^']*/g, '-----BEGIN…'))),
+      outputError: (text) => output.error(indentedLines(text.replace(/-----BEGIN[^']*/g, '-----BEGIN…'))),
     })
     .exitOverride()
     .hook('preAction', (_, command) => {
@@ -88,13 +89,12 @@ function ignoreClosedPipe(error: NodeJS.ErrnoException): void {
 }
 
 /** Runs the command line; returns the exit code. */
-export async function run(argv: readonly string[]): Promise<number> {
-  for (const stream of [process.stdout, process.stderr]) stream.on('error', ignoreClosedPipe)
-  const program = bareProgram(process.env)
+export async function run(argv: readonly string[], io: ProcessIo = process): Promise<number> {
+  for (const stream of [io.stdout, io.stderr]) stream.on('error', ignoreClosedPipe)
+  const program = bareProgram(io.env, io)
   try {
     // --version exits here, before any command is loaded.
-    const [name] = bareProgram(process.env).parseOptions([...argv]).operands
-    tuneHeap(name)
+    const [name] = bareProgram(io.env, io).parseOptions([...argv]).operands
     const commands = await loadCommands(name)
     removeShadowedOptions(
       program,
@@ -105,7 +105,7 @@ export async function run(argv: readonly string[]): Promise<number> {
   } catch (thrown) {
     if (thrown instanceof CommanderError) return thrown.exitCode === 0 ? ExitCode.done : ExitCode.usage
     // Parsing may have failed, so the output format is read from the raw arguments.
-    return report(asKeeperError(thrown), argv.includes('json') || argv.includes('--output=json'))
+    return report(asKeeperError(thrown), argv.includes('json') || argv.includes('--output=json'), io)
   }
 }
 
@@ -116,12 +116,12 @@ const indentedLines = (text: string): string[] =>
     .split('\n')
     .map((line, at) => (at === 0 ? line : `        ${line.trimStart()}`))
 
-function report(error: KeeperError, json: boolean): number {
-  const output = createOutput(json, process.stderr)
+function report(error: KeeperError, json: boolean, { env, stderr }: ProcessIo): number {
+  const output = createOutput(json, stderr, stderr)
   if (json) output.value({ error: { code: error.code, message: error.message, ...error.details } })
   else {
     output.error(indentedLines(`keeper: ${error.message} (${error.code})\n${error.kind.fix}`))
-    if (error.code === 'E_INTERNAL' && process.env.KEEPER_DEBUG)
+    if (error.code === 'E_INTERNAL' && env.KEEPER_DEBUG)
       output.error(indentedLines(`${error.stack}\n${String(error.cause)}`))
   }
   return error.kind.exit

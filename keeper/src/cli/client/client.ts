@@ -241,6 +241,8 @@ export class KeeperClient {
       ...options,
       'grpc.max_receive_message_length': limits.treeBytesMax,
       'grpc.enable_http_proxy': 0,
+      // A new client must not inherit the backoff of an earlier one in this process.
+      'grpc.use_local_subchannel_pool': 1,
       'grpc.initial_reconnect_backoff_ms': 100,
       'grpc.max_reconnect_backoff_ms': 1_000,
       // Keepalives detect a host that lost power, which never closes its connections.

@@ -7,6 +7,7 @@ import { followShell } from '../follow-parent.js'
 import { parseEndpoints } from '../input/arguments.js'
 import { exitWith } from '../output/exit-codes.js'
 import { createOutput, type Output } from '../output/output.js'
+import { ioOf } from '../process-io.js'
 import { type Client, LazyClient } from './lazy-client.js'
 
 /** The client and output of one run of a command. */
@@ -51,23 +52,24 @@ export function withContext<Options, Args extends unknown[]>(
     const globals = command.optsWithGlobals<Options & GlobalOptions>()
     for (const own of command.options) Reflect.deleteProperty(globals, own.attributeName())
     const options = { ...globals, ...(command.opts() as Options) }
+    const io = ioOf(command)
     const abort = new AbortController()
     const stop = () => abort.abort()
-    process.once('SIGINT', stop)
-    process.once('SIGTERM', stop)
+    io.once('SIGINT', stop)
+    io.once('SIGTERM', stop)
     // Under `npx`, also stop when the parent shell ends, because `npx` kills only that shell.
     const unfollow = followShell(stop)
-    if (!outlivesReader) process.stdout.once('error', stop)
+    if (!outlivesReader) io.stdout.once('error', stop)
     const endpoints = parseEndpoints(options.endpoints)
     const client = new LazyClient(endpoints, {
       tls: tlsFiles(globalsOf(command)),
-      token: process.env.KEEPER_TOKEN || undefined,
+      token: io.env.KEEPER_TOKEN || undefined,
       tokenFile: globalsOf(command).tokenFile,
     })
     try {
       const context: Context = {
         client,
-        output: createOutput(options.output === 'json'),
+        output: createOutput(options.output === 'json', io.stdout, io.stderr),
         namespace: namespaceOf(options),
         signal: abort.signal,
       }
@@ -75,10 +77,10 @@ export function withContext<Options, Args extends unknown[]>(
       exitWith(command, (await body(context, received.slice(0, -2) as Args, options)) ?? 0)
     } finally {
       await client.close()
-      process.off('SIGINT', stop)
-      process.off('SIGTERM', stop)
+      io.off('SIGINT', stop)
+      io.off('SIGTERM', stop)
       unfollow()
-      process.stdout.off('error', stop)
+      io.stdout.off('error', stop)
     }
   }
 }

@@ -1,5 +1,6 @@
 import { Command } from 'commander'
 import { exitCodesHelp, globalOptionsHelp } from '../help.js'
+import { ioOf } from '../process-io.js'
 
 /** `keeper help`. It replaces commander's own, which knows no topics. */
 export const helpCommand = (): Command =>
@@ -9,7 +10,7 @@ export const helpCommand = (): Command =>
     .addHelpText('after', '\nExamples:\n  keeper help secret put\n  keeper help options')
     .action((topic: string[], _options: object, self: Command) => {
       const program = self.parent ?? self
-      if (topic[0] === 'options') process.stdout.write(`${globalOptionsHelp(program)}\n\n${exitCodesHelp}\n`)
+      if (topic[0] === 'options') ioOf(self).stdout.write(`${globalOptionsHelp(program)}\n\n${exitCodesHelp}\n`)
       else showHelp(program, topic)
     })
 

@@ -73,7 +73,7 @@ export async function printLog(
       cursor = page.cursor
       lastError = ''
       const text = decoder.write(page.text)
-      if (!output.json) await write(raw ? page.text : asText(page.text))
+      if (!output.json) await output.raw(raw ? page.text : asText(page.text))
       else if (text !== '') output.value({ text })
       if (page.more) continue
       if (!follow) break
@@ -81,7 +81,7 @@ export async function printLog(
     await sleep(POLL_MS)
   }
   // Without an argument, `asText` returns the text that it still holds back.
-  await write(asText())
+  await output.raw(asText())
   return ExitCode.done
 }
 
@@ -90,5 +90,3 @@ export function linesOf(lines: string): number {
   if (/^\d{1,9}$/.test(lines)) return Number(lines)
   throw new KeeperError('E_INVALID_ARGUMENT', `--lines: expected a whole number, got "${lines}"`)
 }
-
-const write = (text: string | Buffer): Promise<unknown> => new Promise((resolve) => process.stdout.write(text, resolve))

@@ -55,7 +55,7 @@ async function pullOne(context: Context, name: string, files: readonly LiveText[
   if (!base) throw new KeeperError('E_NOT_FOUND', `${name} has no text`)
   const others = files.filter((file) => file !== base)
   if (to === undefined) {
-    process.stdout.write(base.bytes)
+    await output.raw(base.bytes)
   } else if (await isFolder(to)) {
     // Compare with the live values only if the folder already has the config, because that sends it to a keeper.
     const isSource = existsSync(join(to, base.path))

@@ -1,7 +1,7 @@
 import { access, readFile, rm } from 'node:fs/promises'
 import { homedir } from 'node:os'
 import { dirname, join, relative, resolve, sep } from 'node:path'
-import jsonc, { type ParseError } from 'jsonc-parser'
+import { applyEdits, modify, type ParseError, parse } from 'jsonc-parser'
 import { KeeperError } from '../../base/errors.js'
 import { withSlashes } from '../../base/platform.js'
 import { testsSchema } from '../../features/config/compile/config/expectations-schema.js'
@@ -129,7 +129,7 @@ const options = { formattingOptions: { insertSpaces: true, tabSize: 2 } }
  */
 export function mergeSettings(text: string, base: string, associations: readonly Association[]): string | undefined {
   const errors: ParseError[] = []
-  const settings: unknown = jsonc.parse(text, errors, { allowTrailingComma: true, allowEmptyContent: true })
+  const settings: unknown = parse(text, errors, { allowTrailingComma: true, allowEmptyContent: true })
   if (errors.length > 0 || (settings !== undefined && !isRecord(settings))) return undefined
   const own = (url: unknown) => typeof url === 'string' && url.replace(/^\.?\//, '').startsWith(`${base}/`)
   const { 'json.schemas': jsonSchemas, 'yaml.schemas': yamlSchemas } = settings ?? {}
@@ -145,7 +145,7 @@ export function mergeSettings(text: string, base: string, associations: readonly
   return [
     ['json.schemas', json],
     ['yaml.schemas', yaml],
-  ].reduce((now, [key, value]) => jsonc.applyEdits(now, jsonc.modify(now, [key as string], value, options)), whole)
+  ].reduce((now, [key, value]) => applyEdits(now, modify(now, [key as string], value, options)), whole)
 }
 
 const isRecord = (value: unknown): value is Record<string, unknown> =>

@@ -13,6 +13,8 @@ export interface Output {
   error(text: Lines): void
   /** Prints a value for scripts: unchanged in a pipe, with control characters escaped on a terminal. */
   data(text: string): void
+  /** Writes bytes or text unchanged, and resolves when the stream has taken them. */
+  raw(data: string | Uint8Array): Promise<void>
   /** One JSON value per line. */
   value(value: unknown): void
   /** Replaces the previous progress line. Prints nothing when piped. */
@@ -20,7 +22,7 @@ export interface Output {
 }
 
 interface Stream {
-  write(text: string): unknown
+  write(data: string | Uint8Array, done?: () => void): unknown
   readonly isTTY?: boolean
 }
 
@@ -45,6 +47,7 @@ export function createOutput(json: boolean, stdout: Stream = process.stdout, std
       endProgress()
       stdout.write(`${stdout.isTTY === true ? safeLines(text) : text}\n`)
     },
+    raw: (data) => new Promise((resolve) => stdout.write(data, () => resolve())),
     value(value) {
       endProgress()
       stdout.write(`${safeJson(JSON.stringify(value) ?? 'null')}\n`)

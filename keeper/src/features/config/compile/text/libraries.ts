@@ -5,20 +5,21 @@
 
 import { createRequire } from 'node:module'
 
-const load = createRequire(import.meta.url)
+// The bundler follows the calls below, because they have this name and a literal argument.
+const require = createRequire(import.meta.url)
 
-const once = <Library>(name: string): (() => Library) => {
+const once = <Library>(load: () => Library): (() => Library) => {
   let loaded: Library | undefined
   return () => {
-    loaded ??= load(name) as Library
+    loaded ??= load()
     return loaded
   }
 }
 
-export const yaml = once<typeof import('yaml')>('yaml')
-export const jsonc = once<typeof import('jsonc-parser')>('jsonc-parser')
-export const toml = once<typeof import('smol-toml')>('smol-toml')
-export const properties = once<typeof import('dot-properties')>('dot-properties')
-export const ajvDraft07 = once<typeof import('ajv')>('ajv')
-export const ajvDraft2020 = once<typeof import('ajv/dist/2020.js')>('ajv/dist/2020.js')
-export const ajvFormats = once<typeof import('ajv-formats')>('ajv-formats')
+export const yaml = once<typeof import('yaml')>(() => require('yaml'))
+export const jsonc = once<typeof import('jsonc-parser')>(() => require('jsonc-parser'))
+export const toml = once<typeof import('smol-toml')>(() => require('smol-toml'))
+export const properties = once<typeof import('dot-properties')>(() => require('dot-properties'))
+export const ajvDraft07 = once<typeof import('ajv')>(() => require('ajv'))
+export const ajvDraft2020 = once<typeof import('ajv/dist/2020.js')>(() => require('ajv/dist/2020.js'))
+export const ajvFormats = once<typeof import('ajv-formats')>(() => require('ajv-formats'))

@@ -1,5 +1,6 @@
-import { fileURLToPath } from 'node:url'
+import { join } from 'node:path'
 import { Worker } from 'node:worker_threads'
+import { bundleFolder } from '../../../../base/bundle-folder.js'
 import { KeeperError } from '../../../../base/errors.js'
 import { limits } from '../../../../base/limits.js'
 import { shared } from '../../../../base/shared-bytes.js'
@@ -30,13 +31,8 @@ export class ThreadEnd extends Error {
   }
 }
 
-/** From TypeScript sources (tests) the thread runs the built file: Node 20 cannot run TypeScript in a worker. */
-const threadUrl = (): string => {
-  const here = import.meta.url
-  return here.endsWith('.ts')
-    ? fileURLToPath(new URL('../../../../../dist/features/config/compile/worker/entry.js', here))
-    : fileURLToPath(new URL('./entry.js', here))
-}
+/** The bundle of `entry.ts`. */
+const threadScript = join(bundleFolder, 'compiler.cjs')
 
 /**
  * The compiler's thread. Each side keeps the files and configs that were sent, so that only changed ones are sent
@@ -63,7 +59,7 @@ export class CompileThread {
       progress: this.#progress.buffer as SharedArrayBuffer,
     }
     const resourceLimits = { maxOldGenerationSizeMb: heapMegabytes, stackSizeMb: 4 }
-    this.#worker = new Worker(threadUrl(), { workerData, resourceLimits })
+    this.#worker = new Worker(threadScript, { workerData, resourceLimits })
     this.started = new Promise<void>((resolve) => {
       this.#worker.once('message', () => resolve())
       this.#worker.once('exit', () => {

@@ -5,9 +5,9 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { afterEach, beforeEach, expect, test } from 'vitest'
-import { platform } from '../base/platform.js'
+import { platform } from '../../base/platform.js'
 
-const bin = join(import.meta.dirname, '../../bin/keeper.js')
+const bin = join(import.meta.dirname, '../../../bin/keeper.js')
 let cwd: string
 
 beforeEach(async () => {

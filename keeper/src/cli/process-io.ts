@@ -1,0 +1,25 @@
+import type { Command } from 'commander'
+
+/** What a command takes from its process. Tests give their own, to run a command without starting a process. */
+export interface ProcessIo {
+  readonly env: NodeJS.ProcessEnv
+  readonly stdout: NodeJS.WritableStream
+  readonly stderr: NodeJS.WritableStream
+  once(signal: NodeJS.Signals, listener: () => void): unknown
+  off(signal: NodeJS.Signals, listener: () => void): unknown
+}
+
+const ioOfProgram = new WeakMap<Command, ProcessIo>()
+
+/** Makes a program and its commands use `io`. */
+export function withIo(program: Command, io: ProcessIo): Command {
+  ioOfProgram.set(program, io)
+  return program.configureOutput({
+    writeOut: (text) => io.stdout.write(text),
+    writeErr: (text) => io.stderr.write(text),
+  })
+}
+
+/** The `io` of a command's program; without one, this process. */
+export const ioOf = (command: Command): ProcessIo =>
+  command.parent ? ioOf(command.parent) : (ioOfProgram.get(command) ?? process)
