@@ -1,6 +1,10 @@
 import { spawn } from 'node:child_process'
-import { once } from 'node:events'
+import { EventEmitter, once } from 'node:events'
 import { join } from 'node:path'
+import { PassThrough } from 'node:stream'
+import { text } from 'node:stream/consumers'
+import { type LoadedProgram, loadProgram } from '../../keeper/src/cli/start/bundle.js'
+import { commandNameOf } from '../../keeper/src/cli/start/command-name.js'
 
 const bin = join(import.meta.dirname, '../../keeper/bin/keeper.js')
 
@@ -10,8 +14,47 @@ export interface Ended {
   readonly stderr: string
 }
 
-/** Runs the real command line to its end. `program` names that of a release. */
-export async function keeperCommand(
+/** These commands start programs or servers, or read variables of other systems. */
+const needOwnProcess: readonly string[] = ['serve', 'dev', 'agent', 'exec', 'edit', 'import']
+/** The variables that a command takes from its `ProcessIo`. */
+const passedVariables = /^KEEPER_(?:ENDPOINTS|TOKEN|TOKEN_FILE|CACERT|CERT|KEY|TLS|TLS_SERVER_NAME)$/
+
+/**
+ * Runs the built command line to its end: in this process if it can, which takes a tenth of the CPU. `program` names
+ * that of a release.
+ */
+export function keeperCommand(
+  args: readonly string[],
+  env: Record<string, string> = {},
+  program: string = bin,
+): Promise<Ended> {
+  const fitsHere =
+    program === bin &&
+    !needOwnProcess.includes(commandNameOf(args)) &&
+    // `-` stands for standard input.
+    !args.includes('-') &&
+    Object.keys(env).every((name) => passedVariables.test(name))
+  return fitsHere ? runHere(args, env) : keeperProcess(args, env, program)
+}
+
+let loaded: LoadedProgram | undefined
+
+async function runHere(args: readonly string[], env: Record<string, string>): Promise<Ended> {
+  loaded ??= loadProgram('status')
+  const stdout = new PassThrough()
+  const stderr = new PassThrough()
+  const texts = [text(stdout), text(stderr)] as const
+  const code = await loaded.run(
+    args,
+    Object.assign(new EventEmitter(), { env: { ...process.env, ...env }, stdout, stderr }),
+  )
+  stdout.end()
+  stderr.end()
+  return { code, stdout: await texts[0], stderr: await texts[1] }
+}
+
+/** Runs the command line as a process of its own, as the tests of the command line itself do. */
+export async function keeperProcess(
   args: readonly string[],
   env: Record<string, string> = {},
   program: string = bin,
