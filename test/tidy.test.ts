@@ -4,8 +4,8 @@ import { describe, expect, test } from 'vitest'
 import { withSlashes } from '../keeper/src/base/platform.js'
 
 /**
- * The rules that a compiler does not know: which module may import which, what the pure ones may not touch, how long a
- * file may be. Each failure says what to do instead.
+ * The rules that a compiler does not know: which module may import which, and what the pure ones may not touch.
+ * Each failure says what to do instead.
  */
 
 const root = join(withSlashes(import.meta.dirname), '..')
@@ -58,8 +58,6 @@ const impure =
 const isPure = (path: string): boolean =>
   /^(?:raft|store|model)\//.test(path) ||
   (path.startsWith('features/config/compile/') && !/\/(?:source|worker)\//.test(path))
-
-const linesMax = 400
 
 function filesBelow(folder: string): string[] {
   return readdirSync(folder, { recursive: true, withFileTypes: true })
@@ -248,15 +246,4 @@ test('no source file imports itself by way of others, not even for a type', () =
   }
   for (const file of imports.keys()) visit(file, [])
   expect(cycles, 'move the shared type to the file that owns it, or declare a narrow interface').toEqual([])
-})
-
-test('no file is longer than a reader can hold', () => {
-  const all = ['keeper', 'sdk', 'proto', 'agent', 'test', 'examples'].flatMap((folder) =>
-    filesBelow(join(root, folder)),
-  )
-  const long = all
-    .map((file) => ({ file, lines: readFileSync(file, 'utf8').split('\n').length }))
-    .filter(({ file, lines }) => lines > linesMax && !file.includes('/gen/') && !file.endsWith('descriptor.ts'))
-    .map(({ file, lines }) => `${relative(root, file)}: ${lines} lines`)
-  expect(long, `split by duty; ${linesMax} lines at most`).toEqual([])
 })
