@@ -8,8 +8,8 @@ export const agent: readonly Mutant[] = [
     name: 'agent-adopts-nothing',
     bug: 'a new agent takes the processes of the last one for ended, and starts others beside them',
     patches: [
-      { file: supervisor, find: '      await this.#watch(started)\n', replace: '' },
-      { file: supervisor, find: 'if (this.#host.survivors.has(this.#folder))', replace: 'if (false)' },
+      { file: supervisor, find: '      await this.#watch.untilGone(started)\n', replace: '' },
+      { file: supervisor, find: 'if (survivors.has(folder))', replace: 'if (false)' },
     ],
     noticed: ['one process'],
   },
@@ -29,7 +29,7 @@ export const agent: readonly Mutant[] = [
   {
     name: 'agent-keeps-a-name-that-moved',
     bug: 'an agent that comes back keeps the processes that were replaced while it was away',
-    patches: [{ file: 'agent/src/agent.ts', find: 'if (!paths.has(path))', replace: 'if (false)' }],
+    patches: [{ file: 'agent/src/supervisors.ts', find: 'if (!paths.has(path))', replace: 'if (false)' }],
     noticed: ['liveness'],
   },
 ]

@@ -1,0 +1,76 @@
+import type { Plain } from '@keeper/proto/wire'
+import { reasonOf } from './errors.js'
+import type { Host } from './host.js'
+import { type LocalExits, type LocalProcess, type LocalRequest, pathNamed } from './local.js'
+import { maskLog } from './log-masking.js'
+import type { LogPage, LogQuestion, Question } from './protocol.js'
+import type { Supervisors } from './supervisors.js'
+
+/** Answers the requests of the keepers and of the command line on this host. */
+export class Answers {
+  readonly #host: Host
+  readonly #supervisors: Supervisors
+
+  constructor(host: Host, supervisors: Supervisors) {
+    this.#host = host
+    this.#supervisors = supervisors
+  }
+
+  /** Serves `keeper agent ps`, `logs`, `stop`, `start` and `shutdown`. Rejects as `Supervisors.named` throws. */
+  async toCommandLine(request: LocalRequest): Promise<unknown> {
+    if (request.kind === 'shutdown') return this.#supervisors.shutDown()
+    if (request.kind === 'ps') {
+      const usage = await this.#supervisors.usage()
+      const reports = this.#supervisors.reports()
+      return reports.map(
+        ({ ended: _ended, credential: _credential, ...report }): LocalProcess => ({ ...report, ...usage[report.path] }),
+      )
+    }
+    if (request.kind === 'logs') return request.exits ? this.#readExits(request.path) : this.#readLog(request)
+    const supervisor = this.#supervisors.named(request.path)
+    maskLog(this.#host, supervisor)
+    supervisor.setStoppedHere(request.kind === 'stop')
+    await supervisor.file.save()
+    if (request.kind === 'stop') await supervisor.running?.gone
+    return supervisor.saved.order
+  }
+
+  /** Never rejects: the answer has the reason of a failure as `error`. */
+  async toKeepers({ id, question }: Plain.AgentAsk): Promise<Plain.AgentAnswer> {
+    const answer = await this.#answer(question).catch((error: unknown) => ({ error: reasonOf(error) }))
+    return { id, ...answer }
+  }
+
+  async #answer({ kind, path = '', lines = 0, cursor = '' }: Question): Promise<Omit<Plain.AgentAnswer, 'id'>> {
+    if (kind === 'usage') return { usage: await this.#supervisors.usage() }
+    if (kind === 'exits') return { exits: this.#host.exits.read(path) }
+    if (kind === 'logs') {
+      const { base64, ...page } = await this.#readLog({ kind, path, lines, cursor })
+      return { logs: { ...page, text: Buffer.from(base64, 'base64') } }
+    }
+    if (kind === 'delete-data') await this.#deleteData(path)
+    await this.#host.report()
+    return {}
+  }
+
+  #readLog(question: LogQuestion): Promise<LogPage> {
+    const supervisor = this.#supervisors.named(question.path)
+    maskLog(this.#host, supervisor)
+    return supervisor.log.read(question)
+  }
+
+  /** Reads an instance's stored exits, even if it is no longer placed here. */
+  #readExits(name: string): LocalExits {
+    const { exits, machine } = this.#host
+    const path = pathNamed(this.#host.name, name, [...this.#supervisors.paths, ...exits.paths(machine.wallMs())])
+    return { path, exits: exits.read(path) }
+  }
+
+  async #deleteData(path: string): Promise<void> {
+    const { saved, isDismissed } = this.#supervisors.get(path) ?? {}
+    if (saved?.started?.launch.data || (saved?.order.program.data && !isDismissed))
+      throw new Error(`${path} still uses its data folder on ${this.#host.name}`)
+    await this.#host.data.remove(path)
+    this.#host.tell(`${path}: its data folder is deleted`)
+  }
+}

@@ -1,0 +1,38 @@
+/** The periodic care of the agent's disk. */
+
+import { join } from 'node:path'
+import { roleOfName } from './bindings.js'
+import type { Host } from './host.js'
+import type { Preflights } from './preflights.js'
+import type { Inventory, Order, WantedArtefact } from './protocol.js'
+import { folderOf } from './state-file.js'
+import type { Supervisors } from './supervisors.js'
+import { wantedBy } from './wanted.js'
+
+/** Updates `host.diskFault`, and wakes the supervisors so that they report a change of it. */
+export async function checkDisk(host: Host, supervisors: Supervisors): Promise<void> {
+  const isFull = await host.machine.isFull(host.dataDir)
+  const fault = isFull ? 'the disk of its agent is full: its log lines are lost' : ''
+  if (fault === host.diskFault) return
+  host.diskFault = fault
+  supervisors.wake()
+}
+
+/** Removes old artefacts, and the folders of instances that left this host long ago. */
+export async function cleanUp(
+  { artefacts, data, dataDir, machine }: Host,
+  supervisors: Supervisors,
+  inventory: Inventory,
+  preflights: Preflights,
+): Promise<void> {
+  const orders = supervisors.all.flatMap(({ saved }) => [saved.order, saved.started?.launch.order])
+  await artefacts.prune([...inventory.fetch, ...orders.flatMap(artefactsOf), ...preflights.artefacts])
+  await data.sweep()
+  const isInUse = (folder: string): boolean => supervisors.paths.some((path) => folderOf(dataDir, path) === folder)
+  await machine.removeLeftovers(join(dataDir, 'processes'), isInUse)
+}
+
+function artefactsOf(order: Order | undefined): WantedArtefact[] {
+  const artefact = order && wantedBy(order.program, roleOfName(order.path))
+  return artefact ? [artefact] : []
+}

@@ -1,0 +1,102 @@
+import type { Instance } from './instance.js'
+import { needsProxy } from './launch.js'
+import { limits } from './limits.js'
+import { lacksOwnFolder, withNewKeys, workingOrder } from './new-keys.js'
+import type { Report } from './protocol.js'
+import { ProxySession } from './proxy.js'
+import type { Running } from './running.js'
+import type { Launch } from './saved-state.js'
+import { slotOfEarlierAgent } from './slot-guard.js'
+import { hasJoinedItself } from './up.js'
+
+/** Opens and closes an instance's proxy session: the session that the agent keeps for a program without the SDK. */
+export class InstanceProxy {
+  readonly #instance: Instance
+  #session: ProxySession | undefined
+
+  constructor(instance: Instance) {
+    this.#instance = instance
+  }
+
+  /** Undefined for a program with the SDK, and between attempts. */
+  get session(): ProxySession | undefined {
+    return this.#session
+  }
+
+  /**
+   * Waits until a program without the SDK may start: its files are written, and it has a slot if it needs one.
+   * Resolves with the launch to use. With `isRetry`, the report keeps the last failure meanwhile.
+   */
+  async awaitMayStart(launch: Launch, isRetry: boolean): Promise<Launch> {
+    const instance = this.#instance
+    const proxy = this.#open(launch)
+    while (instance.isCurrent(launch.order)) {
+      if (!proxy || proxy.state === 'wanted') return proxy?.launch ?? launch
+      if (proxy.state === 'joining' && instance.hasOtherKeys(launch.order)) break
+      proxy.followKeys()
+      if (proxy.state === 'failed' || proxy.state === 'over') throw new Error(proxy.reason || 'it lost its slot')
+      if (proxy.state === 'standby' && launch.order.hasSlots)
+        instance.setState('running', 'it starts when it gets a slot')
+      else if (proxy.reason) instance.setState('failed', proxy.reason)
+      else if (!isRetry) instance.setState('launching', 'waits for its configs')
+      await instance.wakeups.next()
+    }
+    throw new Error('stopped before it started')
+  }
+
+  /** Resumes the slot of an adopted program without the SDK early: the slot must be confirmed within its TTL. */
+  keepSlot({ started, exit }: Running): void {
+    const { saved, host } = this.#instance
+    if (this.#session) this.#session.guard()
+    else if (!exit && needsProxy(started.launch.order.program) && slotOfEarlierAgent(saved, host))
+      this.#open(started.launch)
+  }
+
+  /** Keeps the session of a running program open. If the session fails, the program runs on. */
+  async keepOpen({ started }: Running): Promise<void> {
+    const instance = this.#instance
+    const { saved, host } = instance
+    if (this.#session?.state === 'failed') {
+      instance.setState('running', this.#session.reason)
+      await this.close(this.#session.reason)
+      await instance.wakeups.next(limits.steadyMs)
+    }
+    if (!needsProxy(started.launch.order.program)) {
+      const next = withNewKeys(started.launch, workingOrder(saved))
+      // Take the changed `deploy` settings. Not with slots: a new proxy session would stop a program that has no slot.
+      if (next && !saved.session && !next.order.hasSlots && !lacksOwnFolder(started.launch, next)) started.launch = next
+    }
+    // A second session would take the instance from a program that has the SDK after all.
+    if (!this.#session && hasJoinedItself(saved, host)) return
+    if (!this.#session) this.#open(started.launch)
+    this.#session?.followKeys()
+    if (!this.#session && saved.report.revision !== undefined)
+      instance.amendReport({ revision: undefined, keysFault: undefined })
+  }
+
+  async close(reason: string): Promise<void> {
+    await this.#session?.close(reason)
+    this.#session = undefined
+  }
+
+  /** Opens a session if the program needs one. */
+  #open(launch: Launch): ProxySession | undefined {
+    if (!needsProxy(launch.order.program)) return undefined
+    const instance = this.#instance
+    this.#session = new ProxySession({
+      host: instance.host,
+      launch,
+      saved: instance.saved,
+      running: () => instance.running,
+      save: (more) => {
+        if (!more) void instance.file.save()
+        else if (differsFrom(instance.saved.report, more)) instance.amendReport(more)
+      },
+      changed: () => instance.wakeups.wake(),
+    })
+    return this.#session
+  }
+}
+
+const differsFrom = (report: Report, more: Partial<Report>): boolean =>
+  Object.entries(more).some(([key, value]) => report[key as keyof Report] !== value)

@@ -1,0 +1,145 @@
+import type { Backoff } from './backoff.js'
+import { keepExit } from './exits.js'
+import type { Instance } from './instance.js'
+import type { InstanceProxy } from './instance-proxy.js'
+import type { Job } from './job.js'
+import { noteJoined } from './last-good.js'
+import { limits } from './limits.js'
+import type { Child } from './parent.js'
+import { Running } from './running.js'
+import type { Started } from './saved-state.js'
+import { stopProcess } from './stop-process.js'
+import { reasonToStop } from './stops.js'
+import { UpWatch } from './up.js'
+
+/** Watches the current process of an instance: reports its state, stops it when it must, and records its end. */
+export class ProcessWatch {
+  /** Describes the processes that the last stop had to kill; empty if there were none. */
+  forced = ''
+  readonly #instance: Instance
+  readonly #proxy: InstanceProxy
+  readonly #job: Job
+  readonly #backoff: Backoff
+  readonly #upWatch: UpWatch
+
+  constructor(instance: Instance, proxy: InstanceProxy, job: Job, backoff: Backoff) {
+    this.#instance = instance
+    this.#proxy = proxy
+    this.#job = job
+    this.#backoff = backoff
+    this.#upWatch = new UpWatch({
+      host: instance.host,
+      saved: instance.saved,
+      setState: (state, reason, more) => instance.setState(state, reason, more),
+      changed: () => instance.wakeups.wake(),
+    })
+  }
+
+  /** Resolves when the process and all that it started are gone. Without `child` it is adopted. */
+  async untilGone(started: Started, child?: Child): Promise<void> {
+    const { host, saved, log, wakeups } = this.#instance
+    const proxy = this.#proxy
+    const running = this.#begin(started, child)
+    proxy.keepSlot(running)
+    await Promise.race([host.firstOrders, running.ended])
+    proxy.keepSlot(running)
+
+    while (!running.exit) {
+      await this.#recogniseSession(running)
+      const stop = reasonToStop(saved, host, running, proxy.session) ?? this.#job.reasonToStop(running.ageMs)
+      if (running.exit) break
+      if (stop) {
+        await stopProcess(this.#instance, running, proxy.session, stop)
+        break
+      }
+      await proxy.keepOpen(running)
+      await this.#upWatch.check(running, proxy.session)
+      await wakeups.next(saved.report.state === 'running' ? this.#job.leftMs(running.ageMs) : limits.pollMs)
+    }
+
+    this.#upWatch.stop()
+    await running.gone
+    await this.#recogniseSession(running)
+    const exit = running.exit ?? { reason: '' }
+    if ((exit.ageMs ?? 0) >= limits.steadyMs && !started.stop?.isFault) this.#backoff.reset()
+    this.#instance.running = undefined
+    this.forced = running.forced
+    await Promise.all([log.end(started), proxy.close(exit.reason)])
+    this.#recordEnd(started, exit)
+  }
+
+  /** Makes the process the instance's running one. */
+  #begin(started: Started, child: Child | undefined): Running {
+    const instance = this.#instance
+    this.forced = ''
+    const running: Running = new Running({
+      machine: instance.host.machine,
+      started,
+      child,
+      stopMs: () => instance.saved.order.stopMs,
+      changed: () => {
+        const why = started.stop?.why ?? running.exit?.reason
+        if (running.delay) instance.setState('stopping', `${why} · ${running.delay}`)
+        void instance.file.save()
+      },
+    })
+    instance.running = running
+    void running.ended.then(() => instance.wakeups.wake())
+    return running
+  }
+
+  /** Records the instance's current session, if it belongs to this process or to its proxy session. */
+  async #recogniseSession({ pid, started, tree }: Running): Promise<void> {
+    const { saved, host } = this.#instance
+    const { holder } = saved.order
+    const { hostname, pid: agentPid } = host.machine
+    if (!holder || holder.session === saved.session || holder.machine !== hostname()) return
+    if (holder.pid !== pid && holder.pid !== agentPid && !(await tree.find()).includes(holder.pid)) return
+    saved.session = holder.session
+    started.hasSdk = holder.pid !== agentPid
+    if (started.hasSdk) noteJoined(saved, started.launch.order.program)
+    this.#instance.amendReport({})
+  }
+
+  /** Keeps the exit, and reports it as a requested stop, a finished job or a crash. */
+  #recordEnd(started: Started, exit: NonNullable<Running['exit']>): void {
+    const instance = this.#instance
+    const { host, saved, log } = instance
+    const { stop } = started
+    const { isJob, generation } = started.launch.order
+    this.#job.ended(exit, stop)
+
+    const { session, report } = saved
+    const isDone = isJob && !stop && exit.code === 0
+    const wasAsked = stop !== undefined && !stop.isFault
+    const reason = [stop?.why ?? exit.reason, this.forced].filter(Boolean).join(' · ').slice(0, limits.reasonChars)
+    const last = { wallMs: exit.wallMs ?? host.machine.wallMs(), reason, ageMs: exit.ageMs ?? 0 }
+    keepExit(host, started, log, { ...last, planned: isDone || (wasAsked && !stop.wantsStack) })
+
+    saved.session = undefined
+    saved.started = undefined
+    if (wasAsked) this.#backoff.reset()
+    else this.#backoff.countFailure()
+    instance.tell(exit.reason)
+    if (this.forced && !exit.reason.startsWith('killed for')) instance.tell(this.forced)
+    if (isDone) saved.done = generation
+
+    const exits = [...report.exits, last].slice(-limits.reportedExitsMax)
+    const gone = {
+      pid: 0,
+      restartFor: undefined,
+      probeFault: undefined,
+      ...(session && { ended: { session, wasAsked: wasAsked || isDone, reason } }),
+    }
+    if (wasAsked) {
+      // A stop after a steady run resets `restarts`. Otherwise the keepers would link the next start to the last crash.
+      const wasStable = !isJob && last.ageMs >= limits.steadyMs
+      instance.setState('stopping', reason, {
+        ...gone,
+        ...(stop.wantsStack && { exits }),
+        ...(wasStable && { restarts: 0 }),
+      })
+    } else if (isDone) instance.setState('done', '', { ...gone, exits })
+    else instance.setState('backoff', reason, { ...gone, exits, restarts: report.restarts + 1 })
+  }
+}

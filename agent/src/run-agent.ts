@@ -1,0 +1,48 @@
+/** Starts an agent on this machine: checks the host, takes the data folder, and runs until it is told to end. */
+
+import { once } from 'node:events'
+import { mkdir, realpath } from 'node:fs/promises'
+import { join } from 'node:path'
+import { Agent } from './agent.js'
+import { readAllowList } from './allow-list.js'
+import { withDefaultUser } from './default-user.js'
+import { AgentError, reasonOf } from './errors.js'
+import { serveLocally } from './local.js'
+import { thisMachine } from './machine.js'
+import type { AgentOptions } from './options.js'
+import { closeDataFolder } from './own-files.js'
+import { isHostStopping, requireLinux } from './platform.js'
+import { readMarkers } from './proc.js'
+import { requireTools } from './shell.js'
+
+/**
+ * Runs an agent until `signal` aborts. The caller must then exit: the programs keep running, and the next agent adopts
+ * them. If the host is shutting down, the agent stops them first. Rejects with E_INVALID_ARGUMENT, E_DATA_LOCKED or
+ * E_UNSUPPORTED. It also rejects when the keepers refuse the agent.
+ */
+export async function runAgent(options: AgentOptions, signal: AbortSignal): Promise<void> {
+  requireLinux()
+  requireTools()
+  const stopped = once(signal, 'abort').then(isHostStopping)
+  const allowed = await readAllowList(options.allowUsers, options.allowDirs)
+  // The programs' users must be able to read their artefacts.
+  process.umask(0o022)
+  await mkdir(join(options.dataDir, 'processes'), { recursive: true }).catch((error: unknown) => {
+    throw new AgentError('E_INVALID_ARGUMENT', `--data-dir: ${reasonOf(error)}`)
+  })
+  const dataDir = await realpath(options.dataDir)
+  const agent = new Agent(
+    { ...options, dataDir },
+    thisMachine,
+    await withDefaultUser(allowed, dataDir),
+    await readMarkers(),
+  )
+  await serveLocally(options.dataDir, (request) => agent.answer(request))
+  await closeDataFolder(
+    dataDir,
+    allowed,
+    thisMachine.readStates(dataDir, () => {}),
+  ).catch((error: unknown) => options.tell(`cannot set the modes in --data-dir: ${reasonOf(error)}`))
+  const ended = stopped.then((isForHost) => (isForHost ? agent.shutDown() : []))
+  await Promise.race([agent.run(), ended]).finally(() => agent.close())
+}
