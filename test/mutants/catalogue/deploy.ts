@@ -19,7 +19,7 @@ export const deploy: readonly Mutant[] = [
     bug: 'a name that has stopped for a move never leaves its host',
     patches: [
       {
-        file: 'keeper/src/features/deploy/plan.ts',
+        file: 'keeper/src/features/deploy/role-planner.ts',
         find: 'mustIdleJobMove || (placement.leaving && hasEnded(instance)) ||',
         replace: 'mustIdleJobMove ||',
       },
@@ -31,7 +31,7 @@ export const deploy: readonly Mutant[] = [
     bug: '`restartAfter` restarts no process that hangs',
     patches: [
       {
-        file: 'keeper/src/features/deploy/plan.ts',
+        file: 'keeper/src/features/deploy/restarts.ts',
         find: 'if (restartAfterMs === undefined) return undefined',
         replace: 'if (restartAfterMs !== 0) return undefined',
       },

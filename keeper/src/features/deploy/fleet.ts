@@ -38,6 +38,8 @@ export interface DeployedInstance extends Process {
 
 export type Placed = DeployedInstance & { readonly placement: PlacementRecord }
 
+export const isPlaced = (instance: DeployedInstance): instance is Placed => instance.placement !== undefined
+
 /** Whether the agent has reported that the current placement has no process and will start none. */
 export const hasEnded = (instance: DeployedInstance): boolean =>
   ['stopped', 'done'].includes(currentRun(instance)?.state ?? '')

@@ -1,0 +1,101 @@
+/** A plan, and the draft through which the rules for one role write into it. */
+
+import type { Program } from '@keeper/agent'
+import type { Health } from '../../model/health.js'
+import type { PlacementRecord } from '../../model/records/deploy.js'
+import { type Disruption, spendBudget, type Wait } from './budget.js'
+import type { DeployedInstance, Fleet, Placed } from './fleet.js'
+import type { Role } from './roles.js'
+
+export interface Plan {
+  /** The next placement of each instance, by path; undefined removes it. Any subset may be written on its own. */
+  readonly steps: Map<string, PlacementRecord | undefined>
+  /** By instance path: why the next step must wait. */
+  readonly waits: Map<string, Wait>
+  /** Roles to plan again on a timer, although none of their instances waits. */
+  readonly watched: Set<string>
+  /** The silent hosts whose processes this plan replaces. */
+  readonly lost: Set<string>
+  /** The preflight checks of programs that instances wait for, by record path. */
+  readonly preflights: ReadonlyMap<string, Program>
+}
+
+/** One role's part of a plan. A step that stops a process enters the plan only if the restart budget allows it. */
+export class Draft {
+  readonly fleet: Fleet
+  readonly role: Role
+  /** The health of the role's wanted instances. */
+  readonly healths: ReadonlyMap<DeployedInstance, Health>
+  readonly #plan: Plan
+  readonly #disruptions: Disruption[] = []
+
+  constructor(fleet: Fleet, role: Role, healths: ReadonlyMap<DeployedInstance, Health>, plan: Plan) {
+    this.fleet = fleet
+    this.role = role
+    this.healths = healths
+    this.#plan = plan
+  }
+
+  /** The number of steps of all roles so far. */
+  get stepCount(): number {
+    return this.#plan.steps.size
+  }
+
+  /** Sets the next placement at once, outside the restart budget; undefined removes it. */
+  step({ path }: DeployedInstance, next: PlacementRecord | undefined): void {
+    this.#plan.steps.set(path, next)
+  }
+
+  /** Records why the next step of the instance cannot happen yet. */
+  wait({ path }: DeployedInstance, why: string, more: Pick<Wait, 'isBlocked' | 'fault'> = {}): void {
+    this.#plan.waits.set(path, { why, isBlocked: false, ...more })
+  }
+
+  /** Has the role planned again on a timer. */
+  watch(): void {
+    this.#plan.watched.add(this.role.name)
+  }
+
+  /** Records that this plan replaces the processes of a silent host. */
+  giveUp(host: string): void {
+    this.#plan.lost.add(host)
+  }
+
+  /** Proposes a restart with `next`, within the restart budget. */
+  restart(instance: Placed, next: PlacementRecord): void {
+    this.#disruptions.push({ instance, next })
+  }
+
+  /** Proposes that the process stops in order to leave its host, within the restart budget. */
+  move(instance: Placed, { why, ...more }: Pick<PlacementRecord, 'why' | 'movesTo' | 'failedOn'>): void {
+    this.#disruptions.push({ instance, next: { ...this.nextGeneration(instance, why), ...more, leaving: true } })
+  }
+
+  /** Turns each proposed restart and move into a step or a wait. Call it last. */
+  finish(): void {
+    for (const [{ instance, next }, wait] of spendBudget(this.role, this.healths, this.#disruptions)) {
+      if (wait) this.#plan.waits.set(instance.path, { ...wait, cause: wait.why, why: `${next.why}: ${wait.why}` })
+      else this.step(instance, next)
+    }
+  }
+
+  /** Returns the instance's placement in a new generation, which makes its agent replace the process. */
+  nextGeneration(instance: Placed, why: string): PlacementRecord {
+    const { placement } = instance
+    const { nowMs } = this.fleet
+    return {
+      ...placement,
+      generation: generationAfter(placement, nowMs),
+      wallMs: nowMs,
+      why,
+      restart: undefined,
+      claimedWallMs: undefined,
+      isRestartHeld: undefined,
+      wasCrashing: this.healths.get(instance)?.cause === 'crashing' || undefined,
+    }
+  }
+}
+
+/** Generations follow the wall clock, so that they also differ after an instance was removed and placed again. */
+export const generationAfter = (placement: PlacementRecord | undefined, nowMs: number): number =>
+  Math.max((placement?.generation ?? 0) + 1, nowMs)

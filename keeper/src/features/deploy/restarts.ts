@@ -1,0 +1,87 @@
+/** Judges the health of a role's processes for the scheduler, and decides when an unhealthy one restarts. Pure. */
+
+import { limits } from '../../base/limits.js'
+import { type Health, NOT_CHECKED } from '../../model/health.js'
+import { currentRun, instanceOf } from '../../model/process.js'
+import { isFromBeforeRestore, UNHEALTHY_FOR } from '../../model/records/deploy.js'
+import type { Draft } from './draft.js'
+import { type DeployedInstance, type Fleet, healthIn, type Placed } from './fleet.js'
+import type { Role } from './roles.js'
+
+/** In a smaller role, failures of the other processes say nothing about a common cause. */
+const COMPARABLE_COUNT_MIN = 3
+
+/** As `healthIn`, but stricter after a restore, and for a role whose processes must join. */
+export function healthForPlan(fleet: Fleet, role: Role, instance: DeployedInstance): Health {
+  const health = healthIn(fleet, instance)
+  // The snapshot's records may describe a process that is gone.
+  if (instance.placement && isFromBeforeRestore(instance.placement, fleet.storeEpoch ?? 1))
+    return { state: 'unknown', reason: 'its agent has not reported since the restore', sinceMs: 0 }
+  const isUnjoined = role.mustJoin && health.reason === NOT_CHECKED
+  if (!isUnjoined) return health
+  const isLate = fleet.nowMs - health.sinceMs > role.startMs
+  return {
+    ...health,
+    reason: 'it has not joined',
+    ...(isLate ? { state: 'unhealthy', cause: 'late' } : { state: 'starting' }),
+  }
+}
+
+/** The restarts of one role for ill health. */
+export class Restarts {
+  readonly #draft: Draft
+  /** If true, nothing restarts for ill health: the cause is likely external, such as a database that is down. */
+  readonly #areMostUnhealthy: boolean
+
+  constructor(draft: Draft) {
+    this.#draft = draft
+    const healths = [...draft.healths.values()]
+    // `unknown` counts too: processes that hang together are detected one by one, and are unknown until then.
+    const unhealthy = healths.filter(({ state }) => state === 'unhealthy' || state === 'unknown')
+    this.#areMostUnhealthy = healths.length >= COMPARABLE_COUNT_MIN && unhealthy.length > healths.length / 2
+  }
+
+  /**
+   * Why an unhealthy process should restart: a config change may fix it, or `restartAfter` has passed. If that restart
+   * is not due yet, records the wait.
+   */
+  reasonFor(instance: Placed): string | undefined {
+    const draft = this.#draft
+    const { fleet, role } = draft
+    const { restartAfterMs } = role
+    const health = draft.healths.get(instance)
+    const run = currentRun(instance)
+    if (!health || !run || health.state === 'healthy' || health.state === 'stopped') return undefined
+
+    if (run.state === 'failed' || (run.state === 'backoff' && run.restarts >= limits.longBackoffExits)) {
+      draft.watch()
+      const triedMs = run.state === 'failed' ? 0 : run.sinceWallMs - (run.exits.at(-1)?.ageMs ?? 0)
+      const isChanged = role.isChangedSince(instanceOf(instance.path), Math.max(triedMs, instance.placement.wallMs))
+      return isChanged ? 'its configs have changed' : undefined
+    }
+
+    if (restartAfterMs === undefined) return undefined
+    draft.watch()
+    // The agent itself restarts a process that exits.
+    if (health.state !== 'unhealthy' || health.cause === 'crashing' || run.pid === 0) return undefined
+    const beganMs = Math.max(health.sinceMs + (health.cause === 'late' ? role.startMs : 0), run.sinceWallMs)
+    const leftMs = beganMs + Math.max(restartAfterMs, this.#graceMs(instance, health)) - fleet.nowMs
+    if (this.#areMostUnhealthy)
+      draft.wait(instance, 'most of the role is unhealthy or unknown, so restartAfter restarts none')
+    else if (leftMs > 0) draft.wait(instance, `restarts in ${Math.ceil(leftMs / 1_000)} s`)
+    else return `${UNHEALTHY_FOR} ${restartAfterMs / 1_000} s: ${health.reason}`
+    return undefined
+  }
+
+  /** The least time for which an unhealthy process is left running, however short `restartAfter` is. */
+  #graceMs(instance: Placed, health: Health): number {
+    const { role } = this.#draft
+    // A restart would erase the failure that the rollout needs to see in order to revert.
+    const rolloutMs = role.isReachedByRollout(instanceOf(instance.path))
+      ? Math.max(role.startMs, limits.launchMsMin) + limits.rolloutAlikeMs
+      : 0
+    // Wait for the probes of the other processes, which may be about to fail too.
+    const othersMs = health.cause === 'probe' && role.count >= COMPARABLE_COUNT_MIN ? limits.rolloutAlikeMs : 0
+    return Math.max(rolloutMs, othersMs)
+  }
+}

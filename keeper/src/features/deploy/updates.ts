@@ -1,0 +1,93 @@
+import { limits } from '../../base/limits.js'
+import { currentRun, instanceOf } from '../../model/process.js'
+import { isFromBeforeRestore, isKept, type PlacementRecord } from '../../model/records/deploy.js'
+import { programOf } from '../../model/role.js'
+import type { Draft } from './draft.js'
+import type { Placed } from './fleet.js'
+import { jobFor } from './jobs.js'
+import type { Moves } from './moves.js'
+import { Restarts } from './restarts.js'
+
+/** Plans the instances of a role that may stay on their host: a new program, a new revision or a restart. Pure. */
+export class Updates {
+  readonly #draft: Draft
+  readonly #moves: Moves
+  readonly #restarts: Restarts
+
+  constructor(draft: Draft, moves: Moves) {
+    this.#draft = draft
+    this.#moves = moves
+    this.#restarts = new Restarts(draft)
+  }
+
+  /** False also while the agent has not reported since a restore, because the program is unknown then. */
+  hasWantedProgram({ path, placement }: Placed): boolean {
+    const { fleet, role } = this.#draft
+    const { program } = role.releaseFor(instanceOf(path))
+    const isKnown = !isFromBeforeRestore(placement, fleet.storeEpoch ?? 1)
+    const isJob = Boolean(role.schedule)
+    const wasJob = Boolean(placement.job)
+    return isKnown && programOf(program) === programOf(placement.program) && isJob === wasJob
+  }
+
+  /** Applies the first rule that fits the instance. */
+  plan(instance: Placed): void {
+    const draft = this.#draft
+    const { fleet, role } = draft
+    const { path, placement } = instance
+    const release = role.releaseFor(instanceOf(path))
+    const needsNewProgram = !this.hasWantedProgram(instance)
+    const restartFor = currentRun(instance)?.restartFor
+    const isJustClaimed =
+      placement.claimedWallMs !== undefined && fleet.nowMs - placement.claimedWallMs < limits.restoredFilesMs
+
+    if (needsNewProgram && !role.isRolloutPaused) {
+      const next = draft.nextGeneration(instance, `r${release.revision} has another program`)
+      const job = jobFor(fleet, role)
+      // The old process keeps its configs until it exits.
+      const keptRevision = placement.keptRevision === release.revision ? undefined : placement.keptRevision
+      this.#replace(instance, { ...next, ...release, job, keptRevision, stray: undefined, failedOn: undefined })
+    } else if (!needsNewProgram && (release.revision !== placement.revision || isKept(placement))) {
+      draft.step(instance, { ...placement, ...release, keptRevision: undefined, stray: undefined })
+    } else if (restartFor && isJustClaimed) {
+      // The changed files come from a restored snapshot, so the restart waits for an operator.
+      draft.step(instance, { ...placement, claimedWallMs: undefined, isRestartHeld: true })
+    } else if (restartFor && placement.isRestartHeld && fleet.restore && placement.restart === undefined) {
+      const why = `${restartFor}: it keeps the files that the restore found: keeper control lift-brakes`
+      draft.wait(instance, why, { isBlocked: true })
+    } else {
+      const why =
+        placement.restart ?? (role.isRolloutPaused ? undefined : restartFor) ?? this.#restarts.reasonFor(instance)
+      if (why !== undefined) this.#replace(instance, draft.nextGeneration(instance, why))
+      else if (needsNewProgram) draft.wait(instance, 'the rollout of its new program is paused')
+      else if (restartFor) draft.wait(instance, `${restartFor}: the rollout is paused`)
+      else this.#relocate(instance)
+    }
+  }
+
+  /** Schedules a restart with `next` if the host can run it, or else a move. If no host can, nothing stops. */
+  #replace(instance: Placed, next: PlacementRecord): void {
+    const draft = this.#draft
+    const { host } = instance.placement
+    const verdict = this.#moves.check(instance, next)
+    if (verdict.state === 'able') draft.restart(instance, next)
+    else if (verdict.state === 'pending') draft.wait(instance, `${next.why}: waits for ${host} to check it`)
+    else {
+      const fault = `${host} cannot run r${next.revision}: ${verdict.why}`
+      const choice = this.#moves.elsewhere(instance)
+      if (!('why' in choice)) draft.move(instance, { why: fault, movesTo: choice.host })
+      else if (choice.isPending) draft.wait(instance, `${fault} · ${choice.why}`)
+      else draft.wait(instance, `${fault} · ${choice.why}`, { isBlocked: true, fault })
+    }
+  }
+
+  /** Moves an instance that needs no update, if `Moves.relocationOf` finds a reason. */
+  #relocate(instance: Placed): void {
+    const draft = this.#draft
+    const relocation = this.#moves.relocationOf(instance, draft.healths)
+    if (!relocation) return
+    draft.watch()
+    if ('why' in relocation) draft.move(instance, relocation)
+    else if (relocation.wait) draft.wait(instance, relocation.wait)
+  }
+}
