@@ -42,7 +42,7 @@ export type {
   Strategy,
   Task,
 } from './control/types.js'
-export type { Connection, ConnectionState } from './core/client.js'
+export type { Connection, ConnectionState } from './core/connection.js'
 export type { ConfigReader, FedConfigs, Taken } from './core/feed.js'
 export { type ClientErrorCode, KeeperClientError } from './errors.js'
 export { Keeper } from './keeper.js'

@@ -1,5 +1,7 @@
 import { hostname } from 'node:os'
-import { Client, type Connection, type Memory } from './core/client.js'
+import { Client } from './core/client.js'
+import type { Memory } from './core/client-deps.js'
+import type { Connection } from './core/connection.js'
 import { Saver } from './core/saver.js'
 import { waitWhileResponsive } from './core/timeouts.js'
 import { captureProfile } from './edge/capture-profile.js'

@@ -1,18 +1,9 @@
 import type { Method, Plain } from '@keeper/proto/wire'
-import {
-  checkFunction,
-  checkName,
-  checkObject,
-  checkOptions,
-  checkWait,
-  invalidArgument,
-  namesOf,
-  shown,
-  type Wait,
-  waitOf,
-} from './arguments.js'
+import { acquireLock } from './acquire-lock.js'
+import { checkFunction, checkObject, checkOptions, namesOf } from './arguments.js'
 import { type ChangeCallback, onChange } from './change-set.js'
-import { Config, type ConfigOptions, type ConfigValue, type KnownName } from './config.js'
+import type { Config, ConfigOptions, ConfigValue, KnownName } from './config.js'
+import { ConfigOpener } from './config-opener.js'
 import type { CommandHandler, CommandOptions } from './control/commands.js'
 import type {
   Answer,
@@ -31,20 +22,15 @@ import type {
   Task,
 } from './control/types.js'
 import type { CallOptions, RequestOf } from './core/calls.js'
-import type { Connection } from './core/client.js'
 import { ClientUse } from './core/client-use.js'
-import type { Entry } from './core/entry.js'
-import { waitOutsideQueue } from './core/timeouts.js'
-import type { Validate } from './core/validators.js'
+import type { Connection } from './core/connection.js'
 import { leaveOnSignals } from './edge/signals.js'
-import { cutReason, KeeperClientError, messageOf } from './errors.js'
+import { cutReason, messageOf } from './errors.js'
 import { joinOverGrpc } from './join.js'
 import type { KeeperParts } from './keeper-parts.js'
 import { Kv } from './kv.js'
-import { limits } from './limits.js'
 import type { JoinOptions } from './options.js'
 import { type ProgramLink, programLink } from './program-link.js'
-import type { CancelTimer } from './runtime.js'
 import type { PromMetric } from './telemetry/metrics.js'
 
 /**
@@ -56,6 +42,7 @@ export class Keeper {
   readonly kv: Kv
   readonly #parts: KeeperParts
   readonly #use: ClientUse
+  readonly #configs: ConfigOpener
   #left: Promise<void> | undefined
   /** True if `run` was called on this `Keeper`, and not on another one that shares the connection. */
   #runs = false
@@ -64,6 +51,7 @@ export class Keeper {
   constructor(parts: KeeperParts) {
     this.#parts = parts
     this.#use = new ClientUse(parts.client)
+    this.#configs = new ConfigOpener(this.#use, parts.runtime)
     this.kv = new Kv(this.#use, parts.client.control)
   }
 
@@ -105,26 +93,8 @@ export class Keeper {
     name: Name,
     options?: ConfigOptions<ConfigValue<Name>>,
   ): Promise<Config<ConfigValue<Name>>>
-  async config<T>(name: string, options: ConfigOptions<T> = {}): Promise<Config<T>> {
-    checkName(name)
-    const wait = waitOf(options, limits.configTimeoutMs)
-    if (options.validate) checkFunction('validate', options.validate)
-    this.#use.check()
-    wait.signal?.throwIfAborted()
-    const { configs } = this.#parts.client
-    const validate = (options.validate || undefined) as Validate | undefined
-    const entry = configs.want(name, validate, this.#use)
-    try {
-      if (!entry.held) await this.#firstValue(entry, wait, options.timeoutMs === undefined)
-      this.#use.keep(entry)
-      const config = new Config<T>(this.#use, entry)
-      if (validate) entry.validators.endWith(config, validate, this.#use)
-      return config
-    } catch (error) {
-      if (validate) entry.validators.delete(validate, this.#use)
-      configs.unsubscribe(entry)
-      throw error
-    }
+  config<T>(name: string, options: ConfigOptions<T> = {}): Promise<Config<T>> {
+    return this.#configs.open(name, options)
   }
 
   /**
@@ -151,12 +121,8 @@ export class Keeper {
   }
 
   /** Resolves when every requested config has a value and no callback is running. Rejects if a request fails. */
-  async ready(): Promise<void> {
-    this.#use.check()
-    const { client } = this.#parts
-    const waiting = client.configs.waiting()
-    await Promise.all(waiting.map((entry) => this.#waitFor(entry)))
-    await client.applier.idle()
+  ready(): Promise<void> {
+    return this.#configs.ready()
   }
 
   /**
@@ -249,22 +215,8 @@ export class Keeper {
    * Acquires a distributed lock. It waits without a timeout; `signal` ends the wait, and rejects with its reason. The
    * lock is released at `release`, at `leave`, or when the session expires.
    */
-  async lock(name: string, options: { readonly signal?: AbortSignal } = {}): Promise<Lock> {
-    this.#use.check()
-    checkWait(options)
-    if (typeof name !== 'string' || name === '') throw invalidArgument(`a lock's name is ${shown(name)}, not text`)
-    const ended = new AbortController()
-    const forget = this.#use.untilEnd((reason) => reason && ended.abort(reason))
-    const signal = options.signal ? AbortSignal.any([options.signal, ended.signal]) : ended.signal
-    try {
-      const lock = await this.#parts.client.control.locks.acquire(name, signal)
-      ended.signal.addEventListener('abort', () => void lock.release())
-      lock.signal.addEventListener('abort', forget)
-      return lock
-    } catch (error) {
-      forget()
-      throw error
-    }
+  lock(name: string, options: { readonly signal?: AbortSignal } = {}): Promise<Lock> {
+    return acquireLock(this.#use, name, options)
   }
 
   /**
@@ -332,6 +284,7 @@ export class Keeper {
     await this.leave()
   }
 
+  /** Ends this `Keeper`'s share of the connection, and the connection itself if no other one shares it. */
   async #leave(reason: string): Promise<void> {
     const { lifecycle, handlers } = this.#parts.client.control
     if (this.#runs) await lifecycle.leave()
@@ -344,56 +297,5 @@ export class Keeper {
     if (!isLast) return
     await gone
     await this.#parts.end()
-  }
-
-  /**
-   * Waits for a config's first value. With the default timeout and no last good value, time in a keeper's admission
-   * queue does not count.
-   */
-  #firstValue(entry: Entry, { timeoutMs, signal }: Wait, isDefaultTimeout = false): Promise<void> {
-    const { state, error } = this.status
-    if (state === 'fenced') throw error
-    const { runtime, client } = this.#parts
-    const cancelHintTimer = runtime.setTimer(limits.configHintAfterMs, () => client.logWaiting(entry))
-    let cancel: CancelTimer = () => {}
-    let onAbort = () => {}
-    const waited = this.#waitFor(entry, (fail) => {
-      onAbort = () => fail(signal?.reason)
-      signal?.addEventListener('abort', onAbort, { once: true })
-      if (timeoutMs > limits.timerMsMax) return
-      const expire = () => fail(this.#missing(entry, timeoutMs))
-      const excludesQueueTime = isDefaultTimeout && !entry.good
-      cancel = excludesQueueTime
-        ? waitOutsideQueue(runtime, client.session, timeoutMs, expire)
-        : runtime.setDeadline(timeoutMs, expire)
-    })
-    return waited.finally(() => {
-      cancelHintTimer()
-      cancel()
-      signal?.removeEventListener('abort', onAbort)
-    })
-  }
-
-  #missing(entry: Entry, timeoutMs: number): KeeperClientError {
-    if (entry.absent) return new KeeperClientError('E_NOT_FOUND', `there is no config ${entry.name}`)
-    const { state } = this.status
-    const text = `no value of config ${entry.name} within ${timeoutMs} ms (keeper ${state})`
-    return new KeeperClientError('E_TIMEOUT', text)
-  }
-
-  /** Resolves at the entry's first value, and rejects when this process leaves. `arm` gets a `fail` function. */
-  #waitFor(entry: Entry, arm: (fail: (reason: unknown) => void) => void = () => {}): Promise<void> {
-    let forget = () => {}
-    const waited = new Promise<void>((resolve, reject) => {
-      const waiter = { resolve, reject }
-      entry.waiters.add(waiter)
-      const fail = (reason: unknown) => {
-        entry.waiters.delete(waiter)
-        reject(reason)
-      }
-      forget = this.#use.untilEnd((reason) => reason && fail(reason))
-      arm(fail)
-    })
-    return waited.finally(forget)
   }
 }

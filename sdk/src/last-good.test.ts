@@ -3,7 +3,7 @@ import { chmod, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promis
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
-import type { Memory } from './core/client.js'
+import type { Memory } from './core/client-deps.js'
 import { hashOf } from './core/values.js'
 import { parseLastGoodKey, readLastGoodKey } from './edge/last-good-seal.js'
 import { fileStore } from './edge/last-good-store.js'

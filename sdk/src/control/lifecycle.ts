@@ -1,10 +1,12 @@
 import { type Assignment__Output, toSafe } from '@keeper/proto/wire'
 import { cutReason, KeeperClientError } from '../errors.js'
-import { limits } from '../limits.js'
 import type { Logger } from '../logger.js'
-import type { CancelTimer, Runtime } from '../runtime.js'
-import { Hold, type HoldOptions, type SessionLease } from './hold.js'
-import { defaultPolicy, policyOf, type RolePolicy, slotEndsAtMs, stopEndsAtMs } from './role-policy.js'
+import type { Runtime } from '../runtime.js'
+import { type Activation, activate, type HeldSlot, type SlotAssignment } from './activation.js'
+import { DesiredState } from './desired-state.js'
+import type { SessionLease } from './hold.js'
+import { defaultPolicy, type RolePolicy } from './role-policy.js'
+import { StartRetry } from './start-retry.js'
 import { type Ending, type Outcome, runTask, within } from './task.js'
 import type { Life, LifeState, Slot, StartTask } from './types.js'
 
@@ -36,61 +38,43 @@ export interface LifecycleDeps {
   outside<Result>(run: () => Result): Result
 }
 
-/** The desired state of this process. */
-type Goal = { readonly runs: false; readonly drain: boolean } | { readonly runs: true; readonly slot?: SlotAssignment }
-export type SlotAssignment = Pick<Slot, 'number' | 'epoch' | 'of'>
-type HeldSlot = Hold & Slot
-
-interface Active {
-  readonly controller: AbortController
-  readonly slot?: HeldSlot
-  /** A second lease on the slot, which ends when the keepers may name a successor: the deadline for `stop`. */
-  readonly exclusive?: Hold
-}
-
 /**
- * The lifecycle state machine of a process. The keepers send the desired state, and this class calls `start`, `drain`
- * and `stop`, one at a time, until it is reached. Without a keeper the process starts alone, unless it needs a slot.
+ * The lifecycle state machine of a process. It calls `start`, `drain` and `stop`, one at a time, until the goal of
+ * `DesiredState` is reached. Without a keeper the process starts alone, unless it needs a slot.
  */
 export class Lifecycle {
   readonly #deps: LifecycleDeps
+  readonly #desired: DesiredState
+  readonly #retry: StartRetry
+  /** The callbacks that were given to `run`. */
   #hooks: Life<StartTask> | undefined
-  #needsSlot = false
   #state: LifeState = 'joined'
   #reason = ''
-  #assignment: Assignment__Output | undefined
-  #policy: RolePolicy
-  /** No assignment will come, because no keeper answers, or the keeper is too old. */
-  #alone = false
-  #leaving = false
-  #isFenced = false
-  #warning = ''
+  /** The last reason for a missing slot that was logged. */
+  #warning: string | undefined
   /** The callback sets whose `start` resolved after its timeout, and whose `stop` has not been called yet. */
   readonly #unstopped: (Life<StartTask> | undefined)[] = []
-  /** From the call of `start` until it has failed or `stop` has ended. */
-  #active: Active | undefined
+  #active: Activation | undefined
+  /** Set while the process drains. */
   #drain: AbortController | undefined
+  /** The newest run of the loop that calls the callbacks. */
   #advancing: Promise<void> | undefined
   #isAdvancing = false
   /** Something changed since the last reconciliation. */
   #isDue = false
-  /** This process has lost or released all epochs up to this one. An assignment with epoch 0 has no slot. */
-  #lostEpoch = 0
-  #failures = 0
-  #cancelRetry: CancelTimer | undefined
 
   constructor(deps: LifecycleDeps) {
     this.#deps = deps
-    this.#policy = deps.rememberedPolicy ?? defaultPolicy
+    this.#desired = new DesiredState(deps.runtime, deps.lease, deps.rememberedPolicy ?? defaultPolicy)
+    this.#retry = new StartRetry(deps.runtime, () => this.#advance())
     if (!deps.resumedSlot) return
-    const controller = new AbortController()
-    this.#active = { controller, ...this.#hold(deps.resumedSlot, controller) }
+    this.#activate(deps.resumedSlot)
     this.#state = 'active'
   }
 
   get report(): LifeReport {
-    const epoch = this.#active ? (this.slot?.epoch ?? 0) : this.#lostEpoch
-    return { state: this.#state, epoch, needsSlot: this.#needsSlot, reason: this.#reason }
+    const epoch = this.#active ? (this.slot?.epoch ?? 0) : this.#desired.lostEpoch
+    return { state: this.#state, epoch, needsSlot: this.#desired.needsSlot, reason: this.#reason }
   }
 
   get slot(): HeldSlot | undefined {
@@ -99,28 +83,26 @@ export class Lifecycle {
 
   /** The last policy from the keepers, in this run or an earlier one. */
   get policy(): RolePolicy {
-    return this.#policy
+    return this.#desired.policy
   }
 
   /** Does this process run in a slot, or may it be given one? */
   get takesSlots(): boolean {
-    return this.#needsSlot || this.#policy.hasSlots
+    return this.#desired.takesSlots
   }
 
   /** Throws E_INVALID_ARGUMENT when it was called before. */
   run(life: Life<StartTask>, needsSlot: boolean): void {
     if (this.#hooks) throw new KeeperClientError('E_INVALID_ARGUMENT', 'run was called before: call it only once')
     this.#hooks = life
-    this.#needsSlot = needsSlot
+    this.#desired.needsSlot = needsSlot
     this.#setState(this.#active ? this.#state : 'standby')
     this.#advance()
   }
 
   /** Takes a new assignment from the keepers. */
   assigned(assignment: Assignment__Output): void {
-    this.#assignment = assignment
-    this.#policy = policyOf(assignment)
-    this.#alone = false
+    this.#desired.assigned(assignment)
     const { slot } = this
     const epoch = toSafe(assignment.epoch)
     if (slot && epoch !== slot.epoch)
@@ -130,19 +112,19 @@ export class Lifecycle {
 
   /** Proceeds without an assignment. */
   startAlone(): void {
-    this.#alone = true
+    this.#desired.startAlone()
     this.#advance()
   }
 
   /** Called when a confirmed heartbeat has extended `aliveUntilMs`. An assigned slot (epoch not '0') may now start. */
   confirmed(): void {
-    if (!this.slot && this.#assignment?.epoch !== '0') this.#advance()
+    if (!this.slot && this.#desired.assignment?.epoch !== '0') this.#advance()
   }
 
   /** Drains and stops the process if it has started, and ends the commands. Never rejects. */
   async leave(): Promise<void> {
-    this.#leaving = true
-    this.#cancelRetry?.()
+    this.#desired.isLeaving = true
+    this.#retry.cancel()
     this.#advance()
     while (this.#isAdvancing) await this.#advancing
     await this.#deps.endCommands()
@@ -151,50 +133,29 @@ export class Lifecycle {
   /** Resets after `leave` while the session continues, so that `run` may be called again. */
   forget(): void {
     this.#hooks = undefined
-    this.#needsSlot = false
-    this.#leaving = false
+    this.#desired.needsSlot = false
+    this.#desired.isLeaving = false
     this.#setState('joined')
   }
 
   /** Gives up the slot after the session expired, because it may have a new holder. */
   sessionEnded(): void {
-    if (this.slot && this.#policy.keepWhenCutOff) return
-    this.#lostEpoch = Math.max(this.#lostEpoch, toSafe(this.#assignment?.epoch ?? '0'))
+    if (this.slot && this.policy.keepWhenCutOff) return
+    this.#desired.giveUpAssigned()
     this.#takenOver('its session ended')
   }
 
   /** Stops permanently, because a newer process joined as the same instance. */
   async fenced(): Promise<void> {
-    this.#isFenced = true
+    this.#desired.isFenced = true
     this.slot?.lose('another process has the name of this one')
     await this.leave()
   }
 
   /** Loses the slot to a successor that may be running. With `whenCutOff: keep`, `stop` still gets its full time. */
   #takenOver(reason: string): void {
-    if (!this.#policy.keepWhenCutOff) this.#active?.exclusive?.lose(reason)
+    if (!this.policy.keepWhenCutOff) this.#active?.exclusive?.lose(reason)
     this.slot?.lose(reason)
-  }
-
-  #goal(): Goal {
-    const assignment = this.#assignment
-    if (this.#leaving || this.#isFenced) return { runs: false, drain: !this.slot?.isLost }
-    if (!assignment) {
-      if (this.#alone && !this.takesSlots) return { runs: true }
-      return this.#active ? { runs: true, ...(this.slot && { slot: this.slot }) } : { runs: false, drain: false }
-    }
-    if (assignment.stopped) return { runs: false, drain: !assignment.atOnce }
-    if (!assignment.hasSlots && !this.#needsSlot) return { runs: true }
-    const epoch = toSafe(assignment.epoch)
-    if (epoch <= this.#lostEpoch) return { runs: false, drain: true }
-    // After a lost stream the slot is valid only once a heartbeat is confirmed. `takesSlots` speeds heartbeats up.
-    if (epoch !== this.slot?.epoch && !assignment.keepWhenCutOff && !this.#isAlive())
-      return { runs: false, drain: false }
-    return { runs: true, slot: { number: assignment.slot, epoch, of: assignment.slots } }
-  }
-
-  #isAlive(): boolean {
-    return this.#deps.runtime.monotonicMs() < slotEndsAtMs(this.#deps.lease, this.#policy)
   }
 
   /** Runs callbacks until the state matches the goal. Only one such loop runs at a time. */
@@ -210,38 +171,23 @@ export class Lifecycle {
 
   /** Warns once if a process that needs a slot cannot get one. */
   #warnWithoutSlots(): void {
-    const why = this.#assignment
-      ? !this.#policy.hasSlots && 'its role has none: set `slots` in _keeper/roles/CLUSTER/ROLE.yaml'
-      : this.#alone && 'no keeper can give it one'
-    const warning = this.#hooks && this.takesSlots && why
+    const warning = this.#hooks && this.#desired.whyNoSlot
     if (warning && warning !== this.#warning)
       this.#deps.log.warn({}, `keeper: this process stands by, because it needs a slot and ${warning}`)
-    this.#warning = warning || ''
+    this.#warning = warning
   }
 
   /** Aborts the signal of a `start` or `drain` whose work has become pointless. */
   #interrupt(): void {
-    if (this.#state === 'starting' && !this.#goal().runs) this.#active?.controller.abort(this.#stopped())
-    if (this.#assignment?.atOnce || this.slot?.isLost) this.#drain?.abort(this.#stopped())
-  }
-
-  /** Returns the abort reason for the signal of `start`. */
-  #stopped(): KeeperClientError {
-    if (this.#isFenced) return new KeeperClientError('E_FENCED', 'another process has the name of this one')
-    const { stopped, resized, hasSlots } = this.#assignment ?? {}
-    // Without `stopped`, it is a resize if the role now has slots and the process has none, or the reverse.
-    const isResized = stopped ? resized : hasSlots === !this.slot
-    return isResized && !this.#leaving
-      ? new KeeperClientError('E_STOPPED', 'the number of slots changed', { resized: true })
-      : new KeeperClientError('E_STOPPED', 'this process is no longer active')
+    const desired = this.#desired
+    if (this.#state === 'starting' && !desired.goal(this.#active).runs)
+      this.#active?.controller.abort(desired.abortReason(this.slot))
+    if (desired.assignment?.atOnce || this.slot?.isLost) this.#drain?.abort(desired.abortReason(this.slot))
   }
 
   /** Releases an assigned slot that this process will not start with, so that another process can take it. */
   #decline(): void {
-    const epoch = toSafe(this.#assignment?.epoch ?? '0')
-    if (epoch <= this.#lostEpoch || !(this.#assignment?.stopped || this.#leaving)) return
-    this.#lostEpoch = epoch
-    this.#setState('standby', this.#reason)
+    if (this.#desired.isStopped && this.#desired.giveUpAssigned()) this.#setState('standby', this.#reason)
   }
 
   async #run(): Promise<void> {
@@ -252,32 +198,43 @@ export class Lifecycle {
     this.#isAdvancing = false
   }
 
+  /** Takes one step after another, until the process is where its goal wants it or must wait. */
   async #reconcile(): Promise<void> {
     for (;;) {
-      const goal = this.#goal()
+      const goal = this.#desired.goal(this.#active)
       const active = this.#active
       if (active) {
         const stays = goal.runs && !active.controller.signal.aborted && goal.slot?.epoch === active.slot?.epoch
         // A pending `stop` of an earlier `start` would also end the current work, so the current work is stopped first.
         if (stays && this.#unstopped.length === 0) return
         await this.#end(active, goal.runs || goal.drain)
-      } else if (this.#unstopped.length > 0) await this.#stop(this.#unstopped.shift())
-      else {
+      } else if (this.#unstopped.length > 0) {
+        await this.#stop(this.#unstopped.shift())
+      } else {
         if (!this.#hooks) return
-        if (!goal.runs || this.#cancelRetry) return this.#decline()
+        if (!goal.runs || this.#retry.isPending) return this.#decline()
         await this.#begin(goal.slot)
       }
     }
   }
 
+  #activate(assigned: SlotAssignment | undefined): Activation {
+    const { runtime, lease } = this.#deps
+    const onSlotEnd = (epoch: number): void => {
+      this.#desired.giveUp(epoch)
+      this.#advance()
+    }
+    this.#active = activate({ runtime, lease, policy: () => this.policy, onSlotEnd }, assigned)
+    return this.#active
+  }
+
+  /** Calls `start`. If it fails, the process releases its slot and goes back to standby. */
   async #begin(assigned: SlotAssignment | undefined): Promise<void> {
-    const controller = new AbortController()
-    this.#active = { controller, ...(assigned && this.#hold(assigned, controller)) }
-    const { slot } = this
+    const { controller, slot } = this.#activate(assigned)
     this.#setState('starting')
     const outcome = await this.#call('start', controller, this.#hooks, slot)
     if (outcome.kind === 'done') {
-      this.#failures = 0
+      this.#retry.succeeded()
       if (!controller.signal.aborted) this.#setState('active')
       return
     }
@@ -285,16 +242,18 @@ export class Lifecycle {
     controller.abort(new KeeperClientError('E_STOPPED', 'start failed'))
     if (outcome.kind === 'late') await this.#stopLateStart(outcome)
     this.#releaseSlot()
-    if (this.#leaving || this.#assignment?.stopped) return this.#setState('standby')
+    if (this.#desired.isStopped) return this.#setState('standby')
     this.#warn('start', outcome)
-    this.#retryLater()
+    this.#retry.failed()
     this.#setState('standby', outcome.reason)
   }
 
+  /** A `start` that timed out may still succeed, and then gets its `stop`: here, or later through `#unstopped`. */
   async #stopLateStart({ ended, reason }: Extract<Outcome, { kind: 'late' }>): Promise<void> {
     const life = this.#hooks
     if (this.slot) this.#setState('stopping', reason)
-    if ((await this.#keepSlotUntil(ended))?.kind === 'done') return await this.#stop(life)
+    const ending = await this.#keepSlotUntil(ended)
+    if (ending?.kind === 'done') return await this.#stop(life)
     void ended.then(({ kind }) => {
       if (kind !== 'done') return
       this.#unstopped.push(life)
@@ -302,6 +261,7 @@ export class Lifecycle {
     })
   }
 
+  /** Calls `stop`. Its signal aborts when the keepers may name a successor. */
   async #stop(life: Life<StartTask> | undefined): Promise<void> {
     const controller = new AbortController()
     const unbind = this.#active?.exclusive?.bind(controller)
@@ -323,8 +283,9 @@ export class Lifecycle {
     return this.slot && (await within(this.#deps.runtime, this.#deps.lease.ttlMs, ended))
   }
 
-  async #end({ slot, controller }: Active, drain: boolean): Promise<void> {
-    const why = this.#stopped()
+  /** Ends an activation: drains if asked to, stops, and goes back to standby. */
+  async #end({ slot, controller }: Activation, drain: boolean): Promise<void> {
+    const why = this.#desired.abortReason(this.slot)
     if (drain && !slot?.isLost) {
       this.#setState('draining')
       this.#drain = new AbortController()
@@ -335,7 +296,7 @@ export class Lifecycle {
     this.#setState('stopping')
     controller.abort(why)
     await this.#stop(this.#hooks)
-    if (this.#leaving) await this.#deps.endCommands()
+    if (this.#desired.isLeaving) await this.#deps.endCommands()
     this.#releaseSlot()
     this.#setState('standby')
   }
@@ -344,6 +305,7 @@ export class Lifecycle {
     if (outcome.kind !== 'done') this.#deps.log.warn({ reason: outcome.reason }, `${name} failed: ${outcome.reason}`)
   }
 
+  /** Runs one callback, with the timeout that the role's policy gives it. */
   #call(
     name: 'start' | 'drain' | 'stop',
     controller: AbortController,
@@ -351,44 +313,10 @@ export class Lifecycle {
     slot?: Slot,
   ): Promise<Outcome> {
     return runTask(this.#deps.runtime, (task) => life?.[name]?.({ ...task, ...(slot && { slot }) }), {
-      limitMs: this.#policy[`${name}Ms`],
+      limitMs: this.policy[`${name}Ms`],
       controller,
       endsOnAbort: name === 'drain',
     })
-  }
-
-  #hold(
-    { number, epoch, of }: SlotAssignment,
-    controller: AbortController,
-  ): Pick<Required<Active>, 'slot' | 'exclusive'> {
-    const { runtime, lease } = this.#deps
-    const options: HoldOptions = {
-      runtime,
-      what: `slot ${number}`,
-      code: 'E_SLOT_LOST',
-      untilMs: () => stopEndsAtMs(lease),
-      outlivesLease: () => this.#policy.keepWhenCutOff,
-    }
-    const onEnd = (): void => {
-      this.#lostEpoch = Math.max(this.#lostEpoch, epoch)
-      this.#advance()
-    }
-    const slot = new Hold(epoch, { ...options, untilMs: () => slotEndsAtMs(lease, this.#policy), onEnd })
-    slot.bind(controller)
-    return { slot: Object.assign(slot, { number, of }), exclusive: new Hold(epoch, options) }
-  }
-
-  #retryLater(): void {
-    const delayMs = Math.min(limits.startRetryMsMax, limits.startRetryFirstMs * 2 ** Math.min(this.#failures++, 16))
-    this.#cancelRetry?.()
-    const cancel = this.#deps.runtime.setTimer(delayMs, () => {
-      this.#cancelRetry = undefined
-      this.#advance()
-    })
-    this.#cancelRetry = () => {
-      cancel()
-      this.#cancelRetry = undefined
-    }
   }
 
   #setState(state: LifeState, reason = ''): void {

@@ -1,6 +1,7 @@
 import type { Reply__Output } from '@keeper/proto/wire'
 import { KeeperClientError } from '../errors.js'
-import type { Client, Connection } from './client.js'
+import type { Client } from './client.js'
+import type { Connection } from './connection.js'
 import type { Entry } from './entry.js'
 import type { Listener } from './listener.js'
 import type { RequestBody, RequestOptions } from './requests.js'

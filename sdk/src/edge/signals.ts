@@ -1,5 +1,5 @@
 import { constants } from 'node:os'
-import type { Connection } from '../core/client.js'
+import type { Connection } from '../core/connection.js'
 
 /** The part of a `Keeper` that signal handling uses. */
 interface Leavable {

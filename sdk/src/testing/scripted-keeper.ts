@@ -1,5 +1,6 @@
 import type { ClientFrame__Output, ConfigChange, ServerFrame } from '@keeper/proto/wire'
-import { Client, type Memory } from '../core/client.js'
+import { Client } from '../core/client.js'
+import type { Memory } from '../core/client-deps.js'
 import { hashOf } from '../core/values.js'
 import { KeeperClientError } from '../errors.js'
 import { Keeper } from '../keeper.js'

@@ -1,0 +1,46 @@
+import { limits } from '../limits.js'
+import type { CancelTimer, Runtime } from '../runtime.js'
+
+const DOUBLINGS_MAX = 16
+
+/** The pause after a failed `start`. It doubles with each failure in a row. */
+export class StartRetry {
+  readonly #runtime: Runtime
+  readonly #onDue: () => void
+  #failures = 0
+  #cancelTimer: CancelTimer | undefined
+
+  /** `onDue` is called at the end of each pause. */
+  constructor(runtime: Runtime, onDue: () => void) {
+    this.#runtime = runtime
+    this.#onDue = onDue
+  }
+
+  /** True during a pause. */
+  get isPending(): boolean {
+    return this.#cancelTimer !== undefined
+  }
+
+  /** Counts a failure, and begins its pause. */
+  failed(): void {
+    const doublings = Math.min(this.#failures, DOUBLINGS_MAX)
+    const delayMs = Math.min(limits.startRetryMsMax, limits.startRetryFirstMs * 2 ** doublings)
+    this.#failures++
+    this.cancel()
+    this.#cancelTimer = this.#runtime.setTimer(delayMs, () => {
+      this.#cancelTimer = undefined
+      this.#onDue()
+    })
+  }
+
+  /** Makes the next pause the shortest again. */
+  succeeded(): void {
+    this.#failures = 0
+  }
+
+  /** Ends the pause without a call of `onDue`. */
+  cancel(): void {
+    this.#cancelTimer?.()
+    this.#cancelTimer = undefined
+  }
+}

@@ -1,0 +1,46 @@
+/** What a `Client` is given: its identity, its means of I/O, and the memory of an earlier run. */
+
+import type { ProcessIdentity } from '@keeper/proto/wire'
+import type { RememberedPeers } from '../control/peer-list.js'
+import type { RolePolicy } from '../control/role-policy.js'
+import type { SlotHolding } from '../control/slot-holding.js'
+import type { Logger } from '../logger.js'
+import type { Runtime } from '../runtime.js'
+import type { CaptureProfile } from '../telemetry/profiler.js'
+import type { Usage } from '../telemetry/sampler.js'
+import type { Transport } from '../transport.js'
+import type { ConfigVersion } from './config-version.js'
+
+/** The content of the last-good file. */
+export interface Memory {
+  readonly clusterId: string
+  readonly endpoint: string | undefined
+  readonly good: ReadonlyMap<string, ConfigVersion>
+  /** The discovery lists by role; absent if there are none. */
+  readonly lists?: ReadonlyMap<string, RememberedPeers>
+  /** Absent in files of earlier versions. */
+  readonly policy?: RolePolicy | undefined
+}
+
+export interface ClientDeps {
+  readonly runtime: Runtime
+  readonly transport: Transport
+  readonly log: Logger
+  readonly identity: ProcessIdentity
+  readonly namespace: string
+  readonly sdk: string
+  readonly endpoints: readonly string[]
+  readonly ttlMs: number
+  readonly memory: Memory
+  /** Samples the process's resource usage; absent in a simulation. */
+  readonly takeUsage?: (() => Usage | undefined) | undefined
+  /** Profiles the process; absent where that is forbidden. */
+  readonly captureProfile?: CaptureProfile | undefined
+  /** Has this process joined twice as the same instance, with different options? */
+  isNamedTwice?(): boolean
+  readonly resumed?: SlotHolding | undefined
+  /** Called when a keeper has confirmed a heartbeat. */
+  confirmed?(): void
+  /** Something that the last-good file keeps has changed. */
+  goodChanged(): void
+}
