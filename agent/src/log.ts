@@ -20,6 +20,7 @@ import { killScript, startScript, toolOf } from './shell.js'
  * The relay: it copies the pipe to the log until the last writer closes the pipe. Each `dd` stops after `count` reads
  * and leaves the rest in the pipe, so a rotation between two of them loses nothing. `dd` prints its reads as `3+5
  * records in`; fewer than `count` means EOF. Output that cannot be written is dropped, so the program never blocks.
+ * After short reads GNU `dd` may print a warning before the count, so the script takes only the last number.
  */
 const relayScript = `umask 077
 size=$1 keep=$2 lost=

@@ -28,6 +28,7 @@ test.skipIf(!hasGo)(
   `a Go program is kept current, and its death is the ledger’s${hasGo ? '' : ' (skipped: no go on the PATH)'}`,
   async () => {
     const binary = join(folder, 'gate')
+    // It uses Go's shared build cache, because an empty one makes a busy machine miss the test's timeout.
     await go(['build', '-o', binary, '.'], import.meta.dirname)
     keeper = await KeeperProcess.start({ dataDir: join(folder, 'data'), configDir: config })
     const env = { KEEPER_ENDPOINTS: keeper.endpoint, KEEPER_STATE_DIR: join(folder, 'state') }

@@ -18,7 +18,7 @@ export function asDiskError(thrown: unknown, doing: string): KeeperError {
   return new KeeperError('E_DISK', message, {}, { cause })
 }
 
-/** A file of the database is missing or truncated. */
+/** A file of the database is missing or truncated. LevelDB calls that an IO error, but the disk itself works. */
 const lostFile = /No such file or directory|Invalid argument|cannot find the (?:file|path)|File not found/
 const fullDisk = /No space left on device|Disk quota exceeded|not enough space on the disk/
 
