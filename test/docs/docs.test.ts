@@ -20,7 +20,7 @@ const isGenerated = (page: string) =>
   /^docs\/(?:reference\/(?:cli|errors|limits|role-file)|performance)\.md$/.test(page)
 const manual = markdownIn('docs').filter((page) => !isGenerated(page))
 /** Pages whose commands are run. */
-const pages = ['README.md', 'CONTRIBUTING.md', 'test/README.md', 'sdk/DETAILS.md', ...manual]
+const pages = ['README.md', 'CONTRIBUTING.md', 'test/README.md', ...manual]
 
 /** Pages for developers: they name files by their path from the root, from `keeper/src`, or from their own folder. */
 const inside = ['keeper/src', 'sdk', 'agent', 'proto'].flatMap(markdownIn)
@@ -35,8 +35,20 @@ const anchorsOf = (page: string) =>
       .replaceAll(' ', '-'),
   )
 
-test('the manual has at most 25,000 words, and its index lists every page', () => {
-  expect(manual.flatMap((page) => textOf(page).split(/\s+/)).length).toBeLessThanOrEqual(25_000)
+test('a guide has at most 1,500 words, and all guides together at most 25,000', () => {
+  const guides = manual.filter((page) => !page.startsWith('docs/reference/'))
+  const wordsOf = (page: string) => textOf(page).split(/\s+/)
+  const long = guides.filter((page) => wordsOf(page).length > 1_500)
+  expect(long, 'move exact rules and rare cases to docs/reference/').toEqual([])
+  expect(guides.flatMap(wordsOf).length).toBeLessThanOrEqual(25_000)
+})
+
+test('no DETAILS.md keeps words outside the manual', () => {
+  const details = [...inside, ...others, ...markdownIn('test')].filter((page) => page.endsWith('/DETAILS.md'))
+  expect(details, 'facts for users belong in docs/reference/, reasons in the README of the module').toEqual([])
+})
+
+test('the index of the manual lists every page', () => {
   const index = textOf('docs/README.md')
   const unlisted = markdownIn('docs').filter((page) => !index.includes(`(${page.slice('docs/'.length)})`))
   expect(unlisted).toEqual(['docs/README.md'])
