@@ -1,5 +1,6 @@
 import { fileURLToPath } from 'node:url'
 import { defineConfig } from 'vitest/config'
+import { builtFiles, builtModules } from './test/built-modules.js'
 
 const source = (path: string) => fileURLToPath(new URL(path, import.meta.url))
 
@@ -17,7 +18,7 @@ const long = [
   'keeper/src/session/hub/random-walk.test.ts',
   'examples/monitoring/monitoring.test.ts',
   'keeper/src/features/config/compile/{source/watcher,config/incremental,config/robust,worker/worker}.test.ts',
-  'keeper/src/features/{config/records/retained,members/members,control/control,control/strategies}.test.ts',
+  'keeper/src/features/{members/members,control/control,control/strategies}.test.ts',
   'keeper/src/{store/model,storage/reserve,node/membership/membership}.test.ts',
   'sdk/src/package.test.ts',
   'test/sim/*.test.ts',
@@ -32,14 +33,10 @@ const long = [
 ]
 
 /**
- * Long tests that keep dozens of processes busy. They run last and alone. Linux shares the CPU among sessions, and each deployed
- * program has its own, so another file would starve beside them.
+ * Long tests with short real deadlines, or with dozens of busy processes. They run last, one file at a time. Linux shares the CPU
+ * among sessions, and each deployed program has its own, so another file would starve beside them.
  */
-const alone = [
-  'test/cluster/{agent-files,problems}.long.test.ts',
-  'examples/{deployment,push-cluster}/*.long.test.ts',
-  'test/sdk-conformance/*.long.test.ts',
-]
+const alone = ['{keeper,sdk,agent,test,examples}/**/*.alone.test.ts']
 
 /** The agent needs Linux, and so do the tests that start one. */
 const linuxOnly = [
@@ -47,26 +44,30 @@ const linuxOnly = [
   'agent/src/install/*.test.ts',
   'test/cluster/agent*.test.ts',
   'test/teams/whole-day.long.test.ts',
-  'examples/{deployment,push-cluster}/*.long.test.ts',
+  'examples/{deployment,push-cluster}/*.{long,alone}.test.ts',
 ]
 
 const isLong = process.argv.includes('--mode=long') || process.env.KEEPER_TESTS === 'long'
+const namesFiles = process.argv.slice(2).some((word) => !/^(-|run$|\d+$)/.test(word))
+
+/** `npm test` and `npm run test:long` have just built the tree. Any other run takes the sources, as they are saved. */
+const isBuilt = process.argv.includes('--mode=long') || process.argv.includes('--mode=quick')
 
 /** A long test may need 20 s of CPU for its commands and keepers, and shares two cores with two other files. */
-const hangsAfterMs = isLong || namesFiles() ? 120_000 : 30_000
+const hangsAfterMs = isLong || namesFiles ? 120_000 : 30_000
+
+const sources = [
+  { find: '@keeper/proto/wire', replacement: source('./proto/src/wire.ts') },
+  { find: '@keeper/proto', replacement: source('./proto/src/index.ts') },
+  { find: '@keeper/agent/mask', replacement: source('./agent/src/mask.ts') },
+  { find: '@keeper/agent/wanted', replacement: source('./agent/src/wanted.ts') },
+  { find: '@keeper/sdk/testing', replacement: source('./sdk/src/testing/index.ts') },
+  { find: '@keeper/sdk/host-lock', replacement: source('./sdk/src/edge/host-lock.ts') },
+  { find: '@keeper/sdk', replacement: source('./sdk/src/index.ts') },
+]
 
 export default defineConfig({
-  resolve: {
-    alias: [
-      { find: '@keeper/proto/wire', replacement: source('./proto/src/wire.ts') },
-      { find: '@keeper/proto', replacement: source('./proto/src/index.ts') },
-      { find: '@keeper/agent/mask', replacement: source('./agent/src/mask.ts') },
-      { find: '@keeper/agent/wanted', replacement: source('./agent/src/wanted.ts') },
-      { find: '@keeper/sdk/testing', replacement: source('./sdk/src/testing/index.ts') },
-      { find: '@keeper/sdk/host-lock', replacement: source('./sdk/src/edge/host-lock.ts') },
-      { find: '@keeper/sdk', replacement: source('./sdk/src/index.ts') },
-    ],
-  },
+  ...(isBuilt ? { plugins: [builtModules] } : { resolve: { alias: sources } }),
   test: {
     ...(isLong
       ? {
@@ -80,23 +81,20 @@ export default defineConfig({
     // a file that is named on the command line is run whatever it is
     exclude: [
       '**/node_modules/**',
-      ...(isLong || namesFiles() ? [] : long),
+      ...(isLong || namesFiles ? [] : [...long, ...alone]),
       ...(process.platform === 'linux' ? [] : linuxOnly),
     ],
+    server: { deps: { external: [builtFiles] } },
     testTimeout: hangsAfterMs,
     hookTimeout: hangsAfterMs,
     maxWorkers: 2,
-    // Quick tests share their modules, which halves their time. So they cannot use `vi.mock`, and must undo what they stub.
-    isolate: isLong || namesFiles(),
-    // A poll of a long test may start a command, which takes the CPU from what it waits for.
-    ...(isLong && { expect: { poll: { interval: 300 } } }),
+    // Quick tests share their modules, which halves their time. So they must undo what they stub.
+    isolate: isLong || namesFiles,
+    // A poll ends as soon as it holds, so its timeout only bounds a failure. It must not take the CPU from what it waits for.
+    expect: { poll: { timeout: hangsAfterMs / 2, ...(isLong && { interval: 100 }) } },
     // With this variable each Node parses all root certificates at its start. Only installs need them.
     env: { NODE_EXTRA_CA_CERTS: '', REGISTRY_CA_CERTS: process.env.NODE_EXTRA_CA_CERTS ?? '' },
     setupFiles: ['./test/cost-of-file.ts'],
     reporters: ['default', './test/cost-table.ts', './test/closing-line.ts'],
   },
 })
-
-function namesFiles(): boolean {
-  return process.argv.slice(2).some((word) => !/^(-|run$|\d+$)/.test(word))
-}

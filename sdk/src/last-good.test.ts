@@ -1,5 +1,7 @@
 import { randomBytes } from 'node:crypto'
+import fs from 'node:fs'
 import { chmod, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises'
+import { syncBuiltinESMExports } from 'node:module'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
@@ -7,7 +9,7 @@ import type { Memory } from './core/client-deps.js'
 import { hashOf } from './core/values.js'
 import { parseLastGoodKey, readLastGoodKey } from './edge/last-good-seal.js'
 import { fileStore } from './edge/last-good-store.js'
-import * as system from './edge/platform.js'
+import { platform } from './edge/platform.js'
 import { resolveOptions } from './options.js'
 
 const identity = { namespace: '', cluster: 'push', role: 'room', instance: 'room-1' }
@@ -103,7 +105,7 @@ describe('the key', () => {
     expect(resolveOptions({}, { ...names, KEEPER_LAST_GOOD_KEY_FILE: file }).lastGoodKeyFile).toBe(file)
     expect(await readLastGoodKey(file)).toEqual(key)
     await chmod(file, 0o640)
-    if (system.platform.hasFileModes) await expect(readLastGoodKey(file)).rejects.toThrow(invalid)
+    if (platform.hasFileModes) await expect(readLastGoodKey(file)).rejects.toThrow(invalid)
     await expect(readLastGoodKey(join(folder, 'none'))).rejects.toThrow(invalid)
   })
 
@@ -118,8 +120,14 @@ describe('the key', () => {
 
 test('last good values are kept where writes are allowed and fsync is not', async () => {
   const refused = Object.assign(new Error('Access to this API has been restricted'), { code: 'ERR_ACCESS_DENIED' })
-  const sync = vi.spyOn(system, 'syncFile').mockRejectedValue(refused)
-  await store(key).save(memory)
-  sync.mockRestore()
+  const sync = vi.spyOn(fs, 'fsync').mockImplementation((_, done) => done(refused))
+  syncBuiltinESMExports()
+  try {
+    await store(key).save(memory)
+    expect(sync).toHaveBeenCalled()
+  } finally {
+    sync.mockRestore()
+    syncBuiltinESMExports()
+  }
   expect((await store(key).load())?.good.size).toBe(2)
 })

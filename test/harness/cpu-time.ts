@@ -5,7 +5,7 @@ import { existsSync, readFileSync } from 'node:fs'
 const ticksPerSecond = 100
 
 /** User and system time of a process, and of its children that have exited. */
-function readCpu(pid: number): { own: number; children: number } {
+export function readCpu(pid: number): { own: number; children: number } {
   const stat = readFileSync(`/proc/${pid}/stat`, 'utf8')
   const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ')
   const [user = 0, system = 0, childUser = 0, childSystem = 0] = fields.slice(11, 15).map(Number)

@@ -10,11 +10,10 @@ import { otherPids, signal, statOf } from '../../agent/src/proc.js'
 import { KeeperClient } from '../../keeper/src/cli/client/client.js'
 import { type Ended, keeperCommand } from './command-line.js'
 import { KeeperCluster } from './keeper-cluster.js'
-import { until } from './keeper-process.js'
+import { PATIENCE_MS, until } from './keeper-process.js'
 import { writeTree } from './tree.js'
 
 const root = join(import.meta.dirname, '../..')
-const PATIENCE_MS = 60_000
 
 export interface DeploymentOptions {
   /** The `keeper` program of the keepers. Default: that of this tree. */

@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'
 import { asShipped } from './as-shipped.js'
+import { readCpu } from './cpu-time.js'
 
 export interface ReadyLine {
   readonly client: string
@@ -53,6 +54,7 @@ export class KeeperProcess {
       '--listen-http',
       '127.0.0.1:0',
       ...(options.configDir ? ['--config-dir', options.configDir] : []),
+      ...generousElections(options.extra ?? []),
       ...(options.extra ?? []),
     ]
     const env = { ...process.env, ...shipped.env }
@@ -105,6 +107,16 @@ export class KeeperProcess {
   }
 }
 
+/**
+ * Under vitest, a keeper with peers gets an election timeout that a busy machine does not miss. A later option overrides
+ * it: see `short-timings.ts`. Benchmarks and tools run keepers as they are shipped.
+ */
+function generousElections(extra: readonly string[]): string[] {
+  const founders = extra.includes('--initial-cluster') ? extra[extra.indexOf('--initial-cluster') + 1] : undefined
+  const hasPeers = extra.includes('--join') || founders?.includes(',')
+  return hasPeers && process.env.VITEST ? ['--election-timeout', '3s'] : []
+}
+
 async function readyLine(child: ChildProcess, errors: readonly string[]): Promise<ReadyLine> {
   const lines = createInterface({ input: child.stdout as NodeJS.ReadableStream })
   return await new Promise((resolve, reject) => {
@@ -117,11 +129,7 @@ async function readyLine(child: ChildProcess, errors: readonly string[]): Promis
 }
 
 /** CPU seconds (user + system) that a process has used, from /proc. */
-export async function cpuSeconds(pid: number): Promise<number> {
-  const stat = await readFile(`/proc/${pid}/stat`, 'utf8')
-  const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ')
-  return (Number(fields[11]) + Number(fields[12])) / 100
-}
+export const cpuSeconds = async (pid: number): Promise<number> => readCpu(pid).own
 
 /** Resident bytes of a process, from /proc. */
 export async function residentBytes(pid: number): Promise<number> {
@@ -147,12 +155,17 @@ export async function withFolder<T>(body: (folder: string) => Promise<T>): Promi
   }
 }
 
+/** A wait ends as soon as its condition holds, so this time only bounds a failure. */
+export const PATIENCE_MS = 60_000
+/** A condition that calls a keeper takes the CPU from what it waits for. Only benchmarks need the exact time. */
+const PAUSE_MS = process.env.VITEST ? 50 : 5
+
 /** Waits until `condition` gives something; fails with `what` after `timeoutMs`. */
 export async function until<T>(
   what: string,
   condition: () => Promise<T | undefined | false> | T | undefined | false,
-  timeoutMs = 10_000,
-  pauseMs = 5,
+  timeoutMs = PATIENCE_MS,
+  pauseMs = PAUSE_MS,
 ): Promise<T> {
   const deadline = performance.now() + timeoutMs
   for (;;) {

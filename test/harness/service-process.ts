@@ -2,7 +2,7 @@ import { type ChildProcess, fork } from 'node:child_process'
 import { once } from 'node:events'
 import { join } from 'node:path'
 import type { JoinOptions, Keeper } from '@keeper/sdk'
-import { until } from './keeper-process.js'
+import { PATIENCE_MS, until } from './keeper-process.js'
 
 /** What a service told, and when, by `performance.now()` of the test. */
 export interface Said {
@@ -43,7 +43,7 @@ export class ServiceProcess {
   }
 
   /** Waits until it has said this so many times; gives the last of them. */
-  async says(what: string, times = 1, timeoutMs = 20_000): Promise<Said> {
+  async says(what: string, times = 1, timeoutMs = PATIENCE_MS): Promise<Said> {
     return await until(
       `"${what}" among ${this.said.map((one) => one.what).join(', ')}`,
       () => this.said.filter((one) => one.what === what)[times - 1],

@@ -6,7 +6,7 @@ import { Keeper } from '@keeper/sdk'
 const [, , options, body, given] = process.argv
 const say = (what, more = {}) => process.connected && process.send({ what, ...more })
 const logger = { info() {}, warn() {} }
-const keeper = await Keeper.join({ logger, ttlMs: 3_000, stateDir: false, ...JSON.parse(options) })
+const keeper = await Keeper.join({ logger, stateDir: false, ...JSON.parse(options) })
 keeper.onConnection(({ state, error }) => say(`connection ${state}`, { reason: error?.message }))
 say('joined')
 // Compilers that keep the names of functions call this.

@@ -1,13 +1,8 @@
-import { expect, test, vi } from 'vitest'
+import { expect, onTestFinished, test, vi } from 'vitest'
+import { limits } from '../../../base/limits.js'
 import { seededRandom } from '../../../base/testing/seeded-random.js'
 import { historyRevisions } from '../../../model/history.js'
 import { makeShop, type Shop } from '../testing/shop.js'
-
-/** Room for six revisions of a value of 10 KB, whose file has the very same bytes. */
-vi.mock('../../../base/limits.js', async (original) => {
-  const { limits } = await original<typeof import('../../../base/limits.js')>()
-  return { limits: { ...limits, historyBytesPerConfig: 64 * 1024 } }
-})
 
 const random = seededRandom(3)
 const words = (count: number) =>
@@ -16,6 +11,9 @@ const words = (count: number) =>
 const kept = (shop: Shop, name: string) => historyRevisions(shop.member.store, 'default', name).length
 
 test('of a large value as many revisions are kept as fit, of a small one beside it all', async () => {
+  // Room for six revisions of a value of 10 KB, whose file has the very same bytes.
+  const limit = vi.spyOn(limits, 'historyBytesPerConfig', 'get').mockReturnValue(64 * 1024)
+  onTestFinished(() => limit.mockRestore())
   const shop = makeShop()
   for (let revision = 0; revision < 10; revision++)
     await shop.publish({ 'push/room.json': JSON.stringify([words(200)]), 'push/common.json': `[${revision}]` })

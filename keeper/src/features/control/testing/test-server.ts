@@ -55,7 +55,7 @@ export async function startTestServer(files: Readonly<Record<string, string>> = 
     async join(name, instance, options = {}) {
       const [cluster, role] = name.includes('/') ? name.split('/') : ['push', name]
       const endpoints = [server.addresses.client]
-      const given = { cluster, role, instance, endpoints, stateDir: false, ttlMs: 3_000, ...options }
+      const given = { cluster, role, instance, endpoints, stateDir: false, ...options }
       const keeper = await Keeper.join(given as object)
       joined.push(keeper)
       return keeper
