@@ -156,6 +156,6 @@ export class Agent {
   async #login({ from, login }: Artefact): Promise<string> {
     const answer = (await this.#link.ask('agent.login', { from, login }, undefined, limits.outageMs))?.response
     if (answer?.login !== undefined) return answer.login
-    throw new Error(`cannot get its login: ${answer?.error ?? 'no keeper of 0.6.0 or later answers'}`)
+    throw new Error(`cannot get its login: ${answer?.error ?? 'no keeper of 0.12.0 or later answers'}`)
   }
 }

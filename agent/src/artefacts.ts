@@ -24,7 +24,7 @@ function nameOf(artefact: Artefact, ...more: unknown[]): string {
   return `${readable.slice(0, 80)}-${hash.digest('hex').slice(0, 16)}`
 }
 
-/** Returns the folder name that agents up to 0.5.0 used. They made one copy of an artefact for all users. */
+/** Returns the folder name that agents up to 0.2.0 used. They made one copy of an artefact for all users. */
 const sharedNameOf = (artefact: Artefact): string => nameOf(artefact)
 const isSharedName = (name: string): boolean => /-[0-9a-f]{16}$/.test(name)
 
@@ -168,7 +168,7 @@ async function giveTo(user: User, folder: string): Promise<void> {
 }
 
 /**
- * The users to fetch for. A prefetch without `staysFile` comes from keepers up to 0.5.0. They name no user, so each
+ * The users to fetch for. A prefetch without `staysFile` comes from keepers up to 0.2.0. They name no user, so each
  * allowed user is tried.
  */
 const usersOf = (allowed: AllowList, { user, staysFile }: WantedArtefact): [User, ...User[]] =>

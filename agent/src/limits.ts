@@ -29,7 +29,7 @@ export const limits = {
   logReadAttempts: 20,
   /** A disk with less room counts as full. */
   fullBytes: 16 * 1024,
-  /** A slot that an agent before 0.6.0 held must be confirmed within this time. */
+  /** A slot that an agent before 0.12.0 held must be confirmed within this time. */
   claimMs: 15_000,
   systemdMs: 5_000,
   /** The probe timeout is shorter than the interval, so a hung program is unhealthy after at most 17 s. */

@@ -71,7 +71,7 @@ function pageOf(parts: readonly LogFile[], { lines, cursor }: Pick<LogQuestion, 
 function positionOf(parts: readonly LogFile[], cursor: string): [age: number, offset: number] {
   const [id = '', text = ''] = cursor.split(':')
   const offset = Math.max(0, Number.parseInt(text, 10) || 0)
-  // An all-digit id is the rotation count of an agent before 0.6.0. It is taken to mean the newest file.
+  // An all-digit id is the rotation count of an agent before 0.12.0. It is taken to mean the newest file.
   const age = /^\d+$/.test(id) ? 0 : parts.findIndex((part) => part.id === id)
   if (age < 0) return [parts.length - 1, 0]
   // An offset beyond the end means that the file was copied and truncated. The copy is the next older file.

@@ -1,4 +1,4 @@
-/** Log rotation for a program that an agent before 0.6.0 started, which writes to its log file directly. */
+/** Log rotation for a program that an agent before 0.12.0 started, which writes to its log file directly. */
 
 import { fstatSync, ftruncateSync, readSync, statSync } from 'node:fs'
 import { type FileHandle, open, rename, rm } from 'node:fs/promises'

@@ -85,7 +85,7 @@ async function artefactFolder(
 async function dataFolder({ host, order }: Preparation, user: User): Promise<string | undefined> {
   const { path, program, pin } = order
   if (!program.data) return undefined
-  if (!pin) throw new Error('the keepers have not pinned it to this host: deploy.data needs keepers of 0.6.0 or later')
+  if (!pin) throw new Error('the keepers have not pinned it to this host: deploy.data needs keepers of 0.12.0 or later')
   // A pin ties the instance to this host. `made` means that the folder has existed here before.
   if (pin === 'made' && !(await host.data.list()).includes(path)) {
     const folder = join(host.dataDir, 'data', folderNameOf(path))

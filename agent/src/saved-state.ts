@@ -38,7 +38,7 @@ export interface Stop {
 /** What an agent must remember of a process to adopt it. */
 export interface Started {
   readonly id: ProcessId
-  /** The shell that records its exit code. Absent if an agent before 0.6.0 started the process. */
+  /** The shell that records its exit code. Absent if an agent before 0.12.0 started the process. */
   readonly parent?: ProcessId | undefined
   /** The script that copies its output to the log. */
   relay?: ProcessId | undefined

@@ -69,7 +69,7 @@ function slotFileOf({ id, launch }: Started): SlotFile | undefined {
 export const wasCutOff = (started: Started): boolean =>
   slotFileOf(started) !== undefined && existsSync(join(started.launch.marker, 'cut-off'))
 
-/** The slot that the previous agent held for the running process. Before 0.6.0 only the order records it. */
+/** The slot that the previous agent held for the running process. Before 0.12.0 only the order records it. */
 export function slotOfEarlierAgent(
   { started, order: { holder }, session }: Saved,
   host: Host,

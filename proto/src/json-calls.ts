@@ -1,5 +1,5 @@
 /**
- * The encoding of calls before 0.8.0: a method name and JSON. Keepers use it with older SDKs and agents, and the Node
+ * The encoding of calls before 0.12.0: a method name and JSON. Keepers use it with older SDKs and agents, and the Node
  * SDK with older keepers. The JSON is the plain value (see plain.ts), except for the cases listed here.
  */
 

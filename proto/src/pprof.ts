@@ -15,9 +15,9 @@ export interface Profile {
   readonly durationMs: number
   /** The longest pause that profiling caused in the process. */
   readonly pauseMs: number
-  /** All pauses together: start, stop and reading source maps. SDKs before 0.11.0 do not report it. */
+  /** All pauses together: start, stop and reading source maps. SDKs before 0.12.0 do not report it. */
   readonly pauseTotalMs?: number
-  /** Set if `pauseMs` is 0 only because a keeper before 0.11.0 did not store it. */
+  /** Set if `pauseMs` is 0 only because a keeper before 0.12.0 did not store it. */
   readonly pauseUnknown?: true
   /** Set if the stacks have wall time, as V8 samples it. A function that waits synchronously then counts too. */
   readonly wall?: true
@@ -65,7 +65,7 @@ const units = {
 
 /**
  * Encodes a profile as gzipped pprof, for `go tool pprof` and speedscope. Figures without a pprof field go into a JSON
- * comment. `wallType` is the sample type for wall time, because keepers before 0.11.0 read only `cpu`.
+ * comment. `wallType` is the sample type for wall time, because keepers before 0.12.0 read only `cpu`.
  */
 export function pprofOf(profile: Profile, wallType: 'wall' | 'cpu' = 'wall'): Buffer {
   const { frames, stacks, samples, durationMs, heap, kind } = profile

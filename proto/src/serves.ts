@@ -3,7 +3,7 @@ export const Serves = { control: 1, telemetry: 2, receipts: 4, typed: 8 } as con
 
 /**
  * The error codes after which a client may send the same request again. Keepers set `Status.retryable` for them.
- * Keepers before 0.8.0 never set that flag, so a client checks this list too.
+ * Keepers before 0.12.0 never set that flag, so a client checks this list too.
  */
 export const retryableCodes: ReadonlySet<string> = new Set([
   'E_UNAVAILABLE',

@@ -36,7 +36,7 @@ func TestAnOldKeeperIsNamedAndLeft(t *testing.T) {
 	t.Parallel()
 	old := script(t, &pb.Welcome{Serves: 7, MemberName: "n1"})
 	_, err := keeper.Join(t.Context(), old.options()...)
-	if !errors.Is(err, keeper.ErrUnsupported) || !strings.Contains(err.Error(), "n1") || !strings.Contains(err.Error(), "0.8.0") {
+	if !errors.Is(err, keeper.ErrUnsupported) || !strings.Contains(err.Error(), "n1") || !strings.Contains(err.Error(), "0.12.0") {
 		t.Fatal(err)
 	}
 	old.await(func(f *pb.ClientFrame) bool { return f.GetLeave() != nil })

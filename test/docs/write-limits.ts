@@ -30,7 +30,7 @@ export function valueText(name: string, value: number): string {
   if (/Megabytes/.test(name)) return `${count(value)} MiB`
   if (/Ms(?:M|$)/.test(name)) {
     const [size, unit] = units.find(([size]) => value % size === 0) ?? [1, 'ms']
-    return `${count(value / size)} ${unit}`
+    return `${count(value / size)} ${value === size && unit === 'days' ? 'day' : unit}`
   }
   if (!/Bytes/.test(name)) return count(value)
   const power = [3, 2, 1].find((power) => value >= 1024 ** power) ?? 0

@@ -27,7 +27,7 @@ export function attemptsOf(instance: Job): Attempts {
   }
 }
 
-/** The attempts on the current host. For an agent before 0.6.0, they are derived from its count of exits. */
+/** The attempts on the current host. For an agent before 0.12.0, they are derived from its count of exits. */
 export function attemptsHere(instance: Job): Attempts {
   const report = currentRun(instance)
   if (!report || report.job) return report?.job ?? { attempts: 0, failures: 0, reason: '' }

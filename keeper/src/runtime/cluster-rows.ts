@@ -103,7 +103,7 @@ export class ClusterRows<T extends ProcessRow> {
 interface Page<T> {
   /** The system revision that the member had applied. */
   readonly revision: number
-  /** Absent in the answer of a member before 0.9.0. */
+  /** Absent in the answer of a member before 0.12.0. */
   readonly joining?: number
   readonly items: readonly T[]
   /** Key of the last item, if more pages follow. */

@@ -120,9 +120,9 @@ export interface AgentExit {
 /** An artefact that was fetched ahead of its rollout. */
 export interface AgentFetched {
   readonly artefact: AgentWantedArtefact
-  /** the outcome is for `artefact.user` only; up to 0.5.0 it is for all users */
+  /** the outcome is for `artefact.user` only; up to 0.2.0 it is for all users */
   readonly isForUser?: boolean | undefined
-  /** the outcome is for `artefact.role` only; before 0.7.0 it is for all roles */
+  /** the outcome is for `artefact.role` only; before 0.12.0 it is for all roles */
   readonly isForRole?: boolean | undefined
   /** absent: it was fetched, and its checksum matches */
   readonly error?: string | undefined
@@ -169,7 +169,7 @@ export interface AgentInventory {
   readonly roles: readonly string[]
   /** artefacts to fetch ahead of their rollouts */
   readonly fetch: readonly AgentWantedArtefact[]
-  /** absent while any keeper is older than 0.6.0 */
+  /** absent while any keeper is older than 0.12.0 */
   readonly trials?: AgentTrialList | undefined
 }
 
@@ -421,9 +421,9 @@ export interface AgentWantedArtefact {
   readonly sha256?: string | undefined
   readonly login?: string | undefined
   readonly user?: string | undefined
-  /** The program opens the file itself, so it is not unpacked. Keepers up to 0.5.0 do not send it. */
+  /** The program opens the file itself, so it is not unpacked. Keepers up to 0.2.0 do not send it. */
   readonly staysFile?: boolean | undefined
-  /** cluster/role; absent from keepers before 0.7.0 */
+  /** cluster/role; absent from keepers before 0.12.0 */
   readonly role?: string | undefined
 }
 

@@ -49,7 +49,7 @@ export class Profiler {
     const { sendPart } = this.#deps
     try {
       const { pprof, ...profile } = await this.#take(command)
-      // Keepers before 0.8.0 take only JSON. The sample type is `cpu`, because keepers before 0.11.0 read no other.
+      // Keepers before 0.12.0 take only JSON. The sample type is `cpu`, because keepers before 0.12.0 read no other.
       const bytes = takesPprof ? (pprof ?? pprofOf(profile, 'cpu')) : gzipSync(JSON.stringify(profile))
       // Parts go one at a time, so that heartbeats never queue behind a profile.
       for (let at = 0; at < bytes.length; at += limits.profilePartBytes) {
@@ -100,7 +100,7 @@ export class Profiler {
 const refusal = (message: string) => new KeeperClientError('E_REJECTED', message)
 
 function requestOf({ profile, payload }: Command__Output): Request {
-  // Keepers before 0.8.0 send JSON.
+  // Keepers before 0.12.0 send JSON.
   if (!profile) return JSON.parse(payload.toString())
   const { kind, seconds, allowLongPause } = profile
   if (kind === 'PROFILE_KIND_CPU') return { seconds }

@@ -100,7 +100,7 @@ function readingOf([name, reading]: [string, Reading]): MetricReading {
   return { name, histogram: { buckets } }
 }
 
-/** Encodes the readings as JSON, for keepers before 0.8.0. */
+/** Encodes the readings as JSON, for keepers before 0.12.0. */
 function asJson(readings: Record<string, Reading>): Sample {
   const text = JSON.stringify(readings)
   return text !== '{}' && text.length <= limits.sampleBytesMax ? { metrics: Buffer.from(text) } : {}

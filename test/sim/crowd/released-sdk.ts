@@ -1,4 +1,4 @@
-/** Makes the SDK's core wait for a welcome as the SDK of Keeper 0.8.0 does. */
+/** Makes the SDK's core wait for a welcome as an SDK before 0.12.0 does. */
 
 import { TAKES_QUEUED } from '../../../keeper/src/session/hub/hello.js'
 import type { Transport } from '../../../sdk/src/transport.js'

@@ -13,7 +13,7 @@ export const telemetryLimits = {
   stallGapMs: 13_000,
   slowBatchMs: 1_000,
   slowRepeatMs: 600_000,
-  fencedShownMs: 86_400_000, // time for which `instances` and `ledger` list a fenced process
+  fencedShownMs: 86_400_000, // time for which `ps --all` and `ledger` list a fenced process
   silentTargetMs: 3_600_000, // time for which `/sd` lists a process that fell silent
   /** Revisions of a config for which a member keeps totals. */
   revisionSumsMax: 50,

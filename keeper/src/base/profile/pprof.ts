@@ -7,7 +7,7 @@ import { type Frame, isGo } from './ranking.js'
 
 const OPENING_BRACE = 0x7b
 
-/** Parses a process's capture: pprof, or a packed profile from an SDK before 0.8.0. Throws E_INVALID_ARGUMENT. */
+/** Parses a process's capture: pprof, or a packed profile from an SDK before 0.12.0. Throws E_INVALID_ARGUMENT. */
 export function readCaptured({ bytes, pauseMs }: { readonly bytes: Buffer; readonly pauseMs: number }): {
   profile: Profile
   pprof: Buffer
@@ -20,7 +20,7 @@ export function readCaptured({ bytes, pauseMs }: { readonly bytes: Buffer; reado
     }
     const { pauseUnknown: _, ...read } = readPprof(bytes)
     const profile = { ...read, pauseMs: pauseMs > 0 && pauseMs < Infinity ? pauseMs : read.pauseMs }
-    // The file is rewritten in two cases. Node's SDK labels wall time as `cpu`. Before 0.11.0, its heap profile also
+    // The file is rewritten in two cases. Node's SDK labels wall time as `cpu`. Before 0.12.0, its heap profile also
     // lacks the pause, which is how long the capture blocked the process.
     const isRewritten = profile.wall || (profile.heap && profile.pauseMs !== read.pauseMs)
     return { profile, pprof: isRewritten ? pprofOf(profile) : bytes }

@@ -69,7 +69,7 @@ test.each([
   expect(decoded(pprof).stringTable.strings).toContain(type)
 })
 
-test('a file of 0.10.0 is wall time with unknown CPU and pause, and a capture of that SDK keeps its pause', () => {
+test('a file of an older release is wall time with unknown CPU and pause, and a capture of that SDK keeps its pause', () => {
   const bytes = gzipSync(Object.assign(decoded(pprofOf(profileOf({ 'f a.js': 50 }))), { comment: [] }).encode())
   const old = readPprof(bytes)
   expect(old).toMatchObject({ wall: true, pauseUnknown: true })

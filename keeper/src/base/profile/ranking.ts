@@ -169,7 +169,7 @@ function ranked<One extends RankedFunction>(functions: One[], amountOf: (one: On
   )
 }
 
-/** Aligns two profiles so that equal functions have equal keys. Drops columns that an SDK before 0.11.0 omitted. */
+/** Aligns two profiles so that equal functions have equal keys. Drops columns that an SDK before 0.12.0 omitted. */
 export function comparable<One extends Sampled>(before: One, now: One): [before: One, now: One] {
   const lines = new Set([...before.frames, ...now.frames].filter((frame) => !frame[3]).map(keyOf))
   const aligned = (frame: Frame): Frame => {

@@ -19,7 +19,7 @@ export async function listProcesses(context: Context, request: ListRequest): Pro
   return list
 }
 
-/** Builds the process list from separate calls, for a keeper before 0.4.0, which has no `List` call. */
+/** Builds the process list from separate calls, for a keeper before 0.12.0, which has no `List` call. */
 async function fromOlderKeeper(
   context: Context,
   { target, sessionsOnly }: ListRequest,

@@ -194,7 +194,7 @@ async function logs(context: Context, [path]: [string], options: Options & LogOp
     exits: true,
   })
   // An older agent ignores `exits`, and answers with a page of the log.
-  if (!('exits' in answer)) throw new KeeperError('E_UNSUPPORTED', '--exits needs an agent of 0.11.0 or later')
+  if (!('exits' in answer)) throw new KeeperError('E_UNSUPPORTED', '--exits needs an agent of 0.12.0 or later')
   printExitList(context.output, answer.path, answer.exits, linesOf(options.lines))
   return ExitCode.done
 }

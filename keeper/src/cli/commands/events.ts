@@ -86,7 +86,7 @@ async function run(context: Context, _args: [], options: Options): Promise<numbe
       if (serverFilter.process && !batch.byProcess)
         throw new KeeperError(
           'E_UNSUPPORTED',
-          '--target needs a keeper of 0.11.0 or later; --search works with this one',
+          '--target needs a keeper of 0.12.0 or later; --search works with this one',
         )
       const lines = batch.events
         .filter((event) => isBy(event, options.by) && isAboutTarget(event))

@@ -136,7 +136,7 @@ function timeNotes(all: AddedProfile): string[] {
     !isElsewhere && busy < BUSY_LITTLE && 'Mostly idle: the time is not spent in these functions.',
     isWaiting(all) && 'Much of this time is waiting: in a synchronous call, or for a CPU on a busy host.',
     cores === undefined &&
-      'Wall time includes synchronous waits. The CPU figure needs SDK and keepers of 0.11.0 or later.',
+      'Wall time includes synchronous waits. The CPU figure needs SDK and keepers of 0.12.0 or later.',
     all.wall && inlining,
   ].filter((note) => typeof note === 'string')
 }

@@ -19,7 +19,7 @@ const needsNewKeeper =
   (option: string) =>
   (thrown: unknown): never => {
     if (asKeeperError(thrown).code !== 'E_UNSUPPORTED') throw thrown
-    throw new KeeperError('E_UNSUPPORTED', `${option} needs a keeper of 0.11.0 or later`)
+    throw new KeeperError('E_UNSUPPORTED', `${option} needs a keeper of 0.12.0 or later`)
   }
 
 const stackJson = ({ instance, wallMs, kind, blockedMs, threads, omittedThreads, error }: Stack): object => ({

@@ -59,7 +59,7 @@ const meanings = {
   },
   'no-port': { text: 'the keeper that answered does not serve it; start each keeper with --listen-zookeeper' },
   'older-keepers': {
-    text: 'a keeper is older than 0.10.0, so the path is not closed and clients can see half the import',
+    text: 'a keeper is older than 0.12.0, so the path is not closed and clients can see half the import',
   },
   open: {
     text: 'not closed on Keeper, so the snapshot lacks later writes and both sides can give the same lock; to go back, give --close',

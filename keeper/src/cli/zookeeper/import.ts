@@ -44,7 +44,7 @@ interface Setup {
   /** The subtrees that are left out because they have moved. */
   readonly moved: readonly TreeMove__Output[]
   readonly timeoutMs: number
-  /** The keepers' response to `Inspect`. Undefined for keepers before 0.10.0, which cannot close a subtree. */
+  /** The keepers' response to `Inspect`. Undefined for keepers before 0.12.0, which cannot close a subtree. */
   readonly inspected: Inspected | undefined
   /** The record of an earlier import of this root, as it was before this command. */
   readonly before: TreeMove__Output | undefined
@@ -94,7 +94,7 @@ async function setUp(
   })
   const request = { root, sourceSession: String(reader.session) }
   const inspected = await context.client.call('zookeeper', 'Inspect', request).catch((thrown: unknown) => {
-    // Keepers before 0.10.0 lack `Inspect`. The import works without it, except with `--exclude`.
+    // Keepers before 0.12.0 lack `Inspect`. The import works without it, except with `--exclude`.
     if (asKeeperError(thrown).code !== 'E_UNSUPPORTED' || excluded.length > 0) throw thrown
     return undefined
   })
@@ -246,7 +246,7 @@ async function copyClosed(setup: Setup, first: Copy): Promise<Outcome> {
   }
 }
 
-/** Writes the copy while the subtree stays open. Keepers before 0.10.0 cannot close a subtree. */
+/** Writes the copy while the subtree stays open. Keepers before 0.12.0 cannot close a subtree. */
 async function copyWithoutClosing(setup: Setup, first: Copy): Promise<Outcome> {
   const { replace = false, force = false } = setup.options
   const copy = replace ? await readUnused(setup, first) : first

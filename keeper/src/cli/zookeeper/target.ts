@@ -73,7 +73,7 @@ export class Target {
     return this.#context.client.call('zookeeper', 'OpenSubtree', request)
   }
 
-  /** Writes the plan to keepers before 0.10.0, which cannot close a subtree. Returns the tree's zxid. */
+  /** Writes the plan to keepers before 0.12.0, which cannot close a subtree. Returns the tree's zxid. */
   async writeWithoutClosing({ writes }: Plan, zxid: number, replace: boolean): Promise<string> {
     const { root } = this.#subtree
     while (!(await this.#client.call('zookeeper', 'PrepareImport', { root, replace })).ready)

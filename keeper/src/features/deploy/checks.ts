@@ -18,7 +18,7 @@ export type Verdict =
   /** `isCommand` is true if the only fault is a missing command. */
   | { readonly state: 'unable'; readonly why: string; readonly isCommand?: boolean }
 
-export const TOO_OLD = 'its agent or a keeper is older than 0.6.0'
+export const TOO_OLD = 'its agent or a keeper is older than 0.12.0'
 
 function userFault(ability: AbilityRecord, role: string, program: Program): string | undefined {
   // With `bindings`, the agent allows some users only for certain roles. `shareOf` selects those of this role.

@@ -51,7 +51,7 @@ export function maskedReport(
   return own
 }
 
-/** Returns the roles that use a fetched artefact. The report lacks the role if a keeper before 0.7.0 ordered it. */
+/** Returns the roles that use a fetched artefact. The report lacks the role if a keeper before 0.12.0 ordered it. */
 const rolesOf = (store: StoreReader, { artefact }: Fetched): string[] =>
   artefact.role !== undefined
     ? [String(artefact.role)]

@@ -163,7 +163,7 @@ describe('placing', () => {
     deploy('db', { data: true })
     deploy('web', {}, { asksForProcess: () => true })
     expect(places()).toEqual(['h0', '', ''])
-    expect(waitOf('db-0').why).toContain('older than 0.6.0, and knows no deploy.data')
+    expect(waitOf('db-0').why).toContain('older than 0.12.0, and knows no deploy.data')
   })
 })
 

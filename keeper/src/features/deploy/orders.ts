@@ -104,7 +104,7 @@ function secretsFor(store: StoreReader, masks: ProcessSecrets, host: string, pat
 /** Tells an older agent not to start a program with `data`: it would pass on the placeholder `{data}` unfilled. */
 const withoutData = ({ order, ...rest }: Message): Message =>
   order?.program.data && order.want === 'run'
-    ? { order: { ...order, want: 'leave', why: 'its agent is older than 0.6.0, and knows no deploy.data' } }
+    ? { order: { ...order, want: 'leave', why: 'its agent is older than 0.12.0, and knows no deploy.data' } }
     : { ...rest, ...(order && { order }) }
 
 function messagesFor(

@@ -82,9 +82,9 @@ async function atHost(
     const exits = (run?.exits ?? []).map((exit) => ({ ...emptyExit, ...exit, ageMs: exit.ageMs ?? 0, host }))
     return { exits, missing: [`${why}: log lines, stacks, planned stops and older exits are missing`] }
   }
-  if (store.clusterVersion() < stacksSince) return reported('a keeper is older than 0.11.0')
+  if (store.clusterVersion() < stacksSince) return reported('a keeper is older than 0.12.0')
   if (!readRecord(store, namespace, 'ability', host)?.record.features.includes('exits'))
-    return reported(`the agent of ${host} is older than 0.11.0`)
+    return reported(`the agent of ${host} is older than 0.12.0`)
   try {
     const exits = await ask<Plain.KeptExitList>(host, { kind: 'exits', path })
     const masking = maskOf(host, path)

@@ -14,8 +14,8 @@ import type { StacksContext } from './types.js'
 type Found = Partial<Plain.ProcessStack>
 
 const WITHOUT_SDK =
-  'a program without the SDK gives no stack, except a Go program with deploy.pprof or --pprof under an agent or keeper exec of 0.11.0 or later'
-const OLDER_SDK = 'its SDK gives no stacks: they need @keeper/sdk 0.11.0 or later'
+  'a program without the SDK gives no stack, except a Go program with deploy.pprof or --pprof under an agent or keeper exec of 0.12.0 or later'
+const OLDER_SDK = 'its SDK gives no stacks: they need @keeper/sdk 0.12.0 or later'
 
 const isNode = (sdk: string): boolean => sdk.startsWith('@keeper/sdk ')
 const isOlderNode = (sdk: string): boolean => /^@keeper\/sdk 0\.(?:\d|10)\./.test(sdk)
@@ -82,7 +82,7 @@ export class Stacks {
       return { error: `it is suspended, as by SIGSTOP: kill -CONT -${run?.pid} on ${placement?.host} continues it` }
     if (found) return found
     if (mayOffer && member.store.clusterVersion() < stacksSince)
-      return { error: 'it does not answer at this keeper: stacks need 0.11.0 or later at every keeper' }
+      return { error: 'it does not answer at this keeper: stacks need 0.12.0 or later at every keeper' }
     if (!mayOffer && (isProxied ? !live : sdk === '')) return { error: `it has no session: ${WITHOUT_SDK}` }
     const silent = await this.#silentKeeperOf(path)
     if (silent)

@@ -115,7 +115,7 @@ export class Captures {
       return await new Promise<Captured>((resolve, reject) => {
         this.#captures.set(id, { session, rank, parts: [], bytes: 0, resolve, reject })
         const profile = { kind: orderKinds[kind ?? (heap ? 'heap' : 'cpu')], seconds, ...heap }
-        // SDKs before 0.8.0 read this in place of `profile`.
+        // SDKs before 0.12.0 read this in place of `profile`.
         const payload = Buffer.from(JSON.stringify({ seconds, heap }))
         session.stream?.control({ commands: { commands: [{ id, kind: COMMAND, profile, payload, timeoutMs }] } })
       })

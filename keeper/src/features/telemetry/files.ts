@@ -52,7 +52,7 @@ export class TelemetryFiles implements Controller {
       () => true,
       () => false,
     )
-    // Releases before 0.11.0 save only the sums. Record the missing samples as a loss caused by that release.
+    // Releases before 0.12.0 save only the sums. Record the missing samples as a loss caused by that release.
     if (!(await this.#hour.load(this.#hourFile)) && hadSums) this.#hour.lost('release')
   }
 

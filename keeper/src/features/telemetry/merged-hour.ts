@@ -72,7 +72,7 @@ function lastConfigs({ parts, final }: HourSources): LastConfigs {
 /** Returns the periods in which a member lost samples, except those that other samples fully cover. */
 function lossesOf({ parts, members, nowMs }: HourSources): Loss[] {
   const oldestMs = nowMs - limits.seriesMs
-  // A member that answers without `kept` runs a release before 0.11.0, which drops the samples of ended sessions.
+  // A member that answers without `kept` runs a release before 0.12.0, which drops the samples of ended sessions.
   const olderReleaseLosses = members
     .filter((member) => !parts.some(({ kept }) => kept?.member === member))
     .map((member): Loss => ({ member, cause: 'release', fromMs: oldestMs, untilMs: nowMs }))

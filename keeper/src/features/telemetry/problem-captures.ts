@@ -56,7 +56,7 @@ export class ProblemCaptures implements ProblemProfiler {
   refusal(instance: string): string | undefined {
     const { store } = this.#options.member
     // `evidenceSince` is the first cluster version (the feature level of all members) that can store these profiles.
-    if (store.clusterVersion() < evidenceSince) return 'it needs 0.11.0 on every keeper'
+    if (store.clusterVersion() < evidenceSince) return 'it needs 0.12.0 on every keeper'
     if (readRole(store, roleOf(instance)).profileShare === 0) return 'the role file says `profile: off`'
     return switchedOff(store, instance)?.message
   }

@@ -32,7 +32,7 @@ interface ProfileFilter {
   readonly allKinds?: boolean
 }
 
-/** A stored profile with its data in base64. Members before 0.11.0 send no `pprof`. */
+/** A stored profile with its data in base64. Members before 0.12.0 send no `pprof`. */
 type LoadedProfile = KeptProfile & { readonly profile: string; readonly pprof?: string }
 
 /** The `beforeRevision` of a plain listing, as opposed to a search for baselines. */
@@ -81,7 +81,7 @@ export class Profiles {
     // An older SDK or keeper does not know `kind`, and takes a CPU profile.
     const other = {
       instance,
-      error: `it gives no ${kind} profiles: they need the Go SDK, and keepers of 0.8.0 or later`,
+      error: `it gives no ${kind} profiles: they need the Go SDK, and keepers of 0.12.0 or later`,
     }
     return this.#take
       .memberOf(instance, request, seconds * 1_000 + limits.profileGraceMs + limits.peerAskTimeoutMs)

@@ -21,7 +21,7 @@ function entryOf({ name, value, rate, histogram }: MetricReading__Output): [stri
   return [name, { value, rate, buckets }]
 }
 
-/** Parses the metrics of SDKs before 0.8.0, which send JSON. */
+/** Parses the metrics of SDKs before 0.12.0, which send JSON. */
 function entriesOfJson(bytes: Buffer): [string, unknown][] {
   try {
     return bytes.length > 0 && bytes.length <= limits.sampleBytesMax ? Object.entries(JSON.parse(bytes.toString())) : []

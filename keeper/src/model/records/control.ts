@@ -130,7 +130,7 @@ export interface AnswerRecord {
 export interface ServesRecord {
   readonly v: 1
   readonly session: string
-  /** The principals that the process has authenticated as. Absent from keepers before 0.7.0. */
+  /** The principals that the process has authenticated as. Absent from keepers before 0.12.0. */
   readonly principals?: readonly string[]
   readonly strategies: readonly string[]
   readonly events: readonly { readonly kind: string; readonly role?: string }[]

@@ -47,7 +47,7 @@ export interface RunInProgress extends Pick<JobRunRecord, 'firingWallMs' | 'caus
   readonly earlier?: (Attempts & { readonly host: string }) | undefined
 }
 
-/** The `job` of a placement. A leader before 0.6.0 writes only the first two fields. */
+/** The `job` of a placement. A leader before 0.12.0 writes only the first two fields. */
 export interface JobState {
   /** True from a firing to the end of its run. */
   readonly isDue: boolean

@@ -1364,9 +1364,9 @@ type AgentWantedArtefact struct {
 	Sha256 *string                `protobuf:"bytes,2,opt,name=sha256,proto3,oneof" json:"sha256,omitempty"`
 	Login  *string                `protobuf:"bytes,3,opt,name=login,proto3,oneof" json:"login,omitempty"`
 	User   *string                `protobuf:"bytes,4,opt,name=user,proto3,oneof" json:"user,omitempty"`
-	// The program opens the file itself, so it is not unpacked. Keepers up to 0.5.0 do not send it.
+	// The program opens the file itself, so it is not unpacked. Keepers up to 0.2.0 do not send it.
 	StaysFile     *bool   `protobuf:"varint,5,opt,name=stays_file,json=staysFile,proto3,oneof" json:"stays_file,omitempty"`
-	Role          *string `protobuf:"bytes,6,opt,name=role,proto3,oneof" json:"role,omitempty"` // cluster/role; absent from keepers before 0.7.0
+	Role          *string `protobuf:"bytes,6,opt,name=role,proto3,oneof" json:"role,omitempty"` // cluster/role; absent from keepers before 0.12.0
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1657,7 +1657,7 @@ type AgentInventory struct {
 	Paths         []string               `protobuf:"bytes,1,rep,name=paths,proto3" json:"paths,omitempty"`         // all instances that have an order
 	Roles         []string               `protobuf:"bytes,2,rep,name=roles,proto3" json:"roles,omitempty"`         // the roles that the keepers deploy; processes of other roles keep running
 	Fetch         []*AgentWantedArtefact `protobuf:"bytes,3,rep,name=fetch,proto3" json:"fetch,omitempty"`         // artefacts to fetch ahead of their rollouts
-	Trials        *AgentTrialList        `protobuf:"bytes,4,opt,name=trials,proto3,oneof" json:"trials,omitempty"` // absent while any keeper is older than 0.6.0
+	Trials        *AgentTrialList        `protobuf:"bytes,4,opt,name=trials,proto3,oneof" json:"trials,omitempty"` // absent while any keeper is older than 0.12.0
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2762,8 +2762,8 @@ func (x *AgentEndedSession) GetReason() string {
 type AgentFetched struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Artefact      *AgentWantedArtefact   `protobuf:"bytes,1,opt,name=artefact,proto3" json:"artefact,omitempty"`
-	IsForUser     *bool                  `protobuf:"varint,2,opt,name=is_for_user,json=isForUser,proto3,oneof" json:"is_for_user,omitempty"` // the outcome is for `artefact.user` only; up to 0.5.0 it is for all users
-	IsForRole     *bool                  `protobuf:"varint,3,opt,name=is_for_role,json=isForRole,proto3,oneof" json:"is_for_role,omitempty"` // the outcome is for `artefact.role` only; before 0.7.0 it is for all roles
+	IsForUser     *bool                  `protobuf:"varint,2,opt,name=is_for_user,json=isForUser,proto3,oneof" json:"is_for_user,omitempty"` // the outcome is for `artefact.user` only; up to 0.2.0 it is for all users
+	IsForRole     *bool                  `protobuf:"varint,3,opt,name=is_for_role,json=isForRole,proto3,oneof" json:"is_for_role,omitempty"` // the outcome is for `artefact.role` only; before 0.12.0 it is for all roles
 	Error         *string                `protobuf:"bytes,4,opt,name=error,proto3,oneof" json:"error,omitempty"`                             // absent: it was fetched, and its checksum matches
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache

@@ -986,7 +986,7 @@ type Welcome struct {
 	// 2: it accepts `telemetry`.
 	// 4: it answers `command_run` with an empty first part as soon as the command is in the log.
 	// 8: it accepts `Call.request`, `Sample.readings` and pprof, and sets `Command.profile`, the flags of `Status` and
-	// all time limits of `Assignment`. Keepers have bit 8 from version 0.8.0 on.
+	// all time limits of `Assignment`. Keepers have bit 8 from version 0.12.0 on.
 	Serves        uint64 `protobuf:"varint,20,opt,name=serves,proto3" json:"serves,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -3121,7 +3121,7 @@ func (x *CallBatch) GetCalls() []*Call {
 type Call struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	Id    uint64                 `protobuf:"varint,1,opt,name=id,proto3" json:"id,omitempty"`
-	// SDKs and agents before 0.8.0 send `method` and `body` in place of `request`. `method` is a name such as
+	// SDKs and agents before 0.12.0 send `method` and `body` in place of `request`. `method` is a name such as
 	// `lock.acquire`, and `body` is JSON. The results then come in `Result.value`.
 	Method string `protobuf:"bytes,2,opt,name=method,proto3" json:"method,omitempty"`
 	Body   []byte `protobuf:"bytes,3,opt,name=body,proto3" json:"body,omitempty"`

@@ -26,10 +26,10 @@ import (
 
 const (
 	protocol    = 1
-	briefDeltas = 1 | 2   // bits of Hello.features
-	takesQueued = 8       // a bit of Hello.features
-	typedCalls  = 8       // a bit of Welcome.serves
-	typedSince  = "0.8.0" // the first keeper version with typedCalls
+	briefDeltas = 1 | 2    // bits of Hello.features
+	takesQueued = 8        // a bit of Hello.features
+	typedCalls  = 8        // a bit of Welcome.serves
+	typedSince  = "0.12.0" // the first release with typedCalls
 )
 
 // Handler is the rest of the SDK. Its methods must not block.

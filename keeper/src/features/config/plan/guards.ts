@@ -46,7 +46,7 @@ function removals(drafts: readonly Draft[], processes: readonly Labels[]): Guard
 
 const afterRemoval: ReadonlyMap<string, string> = new Map([
   [ACCESS_CONFIG, 'every client may do everything afterwards'],
-  [BRIDGE_CONFIG, 'the bridge deletes all its nodes (a command line before 0.10.0 does not send this file)'],
+  [BRIDGE_CONFIG, 'the bridge deletes all its nodes (a command line before 0.12.0 does not send this file)'],
 ])
 
 /** Returns a guard if a source removes the access file or the ZooKeeper bridge's file, which may be an oversight. */

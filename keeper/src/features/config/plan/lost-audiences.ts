@@ -5,8 +5,8 @@ import type { Diagnostic } from '../compile/types.js'
 import type { PublishView } from '../types.js'
 
 /**
- * Warns of configs whose audience changes although the settings do not. Releases before 0.7.0 compiled an edit with the
- * settings of any source, so a live config may have an audience that its own source does not give it.
+ * Warns of configs whose audience changes although the settings do not. Releases before 0.12.0 compiled an edit with
+ * the settings of any source, so a live config may have an audience that its own source does not give it.
  */
 export function lostAudiences(view: Pick<PublishView, 'config'>, records: readonly ConfigRecord[]): Diagnostic[] {
   if (records.some(({ name }) => plainName(name) === SETTINGS_CONFIG)) return []

@@ -78,7 +78,7 @@ export function moveService(platform: Platform, calls: Calls, port: ZooKeeperOpt
         throw invalid('step, deletes and appends need a run')
       const tree = await newestTree(root)
       const [zxid, nodes] = [numberOf(given.zxid), given.nodes.map((node) => importedOf(node, root, tree))]
-      // `run` is the id of one import. Command lines before 0.10.0 send none.
+      // `run` is the id of one import. Command lines before 0.12.0 send none.
       if (run)
         await transact(platform, { principal, skipsBarrier: true }, (tx) =>
           importStep(tx, { root, run, step, zxid, nodes, deletes }),
@@ -141,7 +141,7 @@ function expectNoMove(store: StoreReader, root: string): void {
   const taken = [...readMoves(store).map((move) => move.root), ...store.tree.bridged()]
   const found = taken.find((path) => isWithin(path, root) || isWithin(root, path))
   if (found === undefined) return
-  throw new KeeperError('E_CONFLICT', `${found} belongs to a move or to the bridge: import with keeper 0.10.0 or later`)
+  throw new KeeperError('E_CONFLICT', `${found} belongs to a move or to the bridge: import with keeper 0.12.0 or later`)
 }
 
 /** Returns up to one batch of the existing subtrees that an import of `root` would replace. */
