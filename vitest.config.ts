@@ -1,5 +1,6 @@
 import { fileURLToPath } from 'node:url'
 import { defineConfig } from 'vitest/config'
+import type { ProjectConfig } from 'vitest/node'
 import { builtFiles, builtModules } from './test/built-modules.js'
 
 const source = (path: string) => fileURLToPath(new URL(path, import.meta.url))
@@ -15,21 +16,28 @@ const long = [
   'examples/go-service/go-service.test.ts',
   'examples/quickstart/quickstart.test.ts',
   'test/cluster/*.test.ts',
-  'keeper/src/session/hub/random-walk.test.ts',
   'examples/monitoring/monitoring.test.ts',
-  'keeper/src/features/config/compile/{source/watcher,config/incremental,config/robust,worker/worker}.test.ts',
+  'keeper/src/features/config/compile/{source/watcher,config/robust,worker/worker}.test.ts',
   'keeper/src/features/{members/members,control/control,control/strategies}.test.ts',
-  'keeper/src/{store/model,storage/reserve,node/membership/membership}.test.ts',
+  'keeper/src/{storage/reserve,node/membership/membership}.test.ts',
   'sdk/src/package.test.ts',
-  'test/sim/*.test.ts',
-  'test/sim/disk/*.test.ts',
   'test/bench/**/*.test.ts',
   'test/types/commands.test.ts',
   'test/types/go.test.ts',
   'test/types/typescript.test.ts',
-  'test/mutants/mutants.test.ts',
   'test/harness/tools.test.ts',
   'test/install/install.test.ts',
+]
+
+/**
+ * Long tests that only compute, in virtual time or without any. A busy machine cannot fail them, so the gate gives them the CPU
+ * that the others leave. They share their modules, so that V8 optimizes the keeper once.
+ */
+const simulated = [
+  'test/sim/{,disk/}*.test.ts',
+  'test/sim/**/*.long.test.ts',
+  'test/mutants/mutants.test.ts',
+  'keeper/src/{session/hub/random-walk,store/model,features/config/compile/config/incremental}.test.ts',
 ]
 
 /**
@@ -56,6 +64,13 @@ const isBuilt = process.argv.includes('--mode=long') || process.argv.includes('-
 /** A long test may need 20 s of CPU for its commands and keepers, and shares two cores with two other files. */
 const hangsAfterMs = isLong || namesFiles ? 120_000 : 30_000
 
+/** A simulation finds its own endless loops, and may wait long for the CPU. */
+const withoutDeadline = { testTimeout: 0, hookTimeout: 0 }
+
+/** The phases run one after the other. */
+const inPhase = (groupOrder: number, test: ProjectConfig) =>
+  ({ extends: true, test: { ...test, sequence: { groupOrder } } }) as const
+
 const sources = [
   { find: '@keeper/proto/wire', replacement: source('./proto/src/wire.ts') },
   { find: '@keeper/proto', replacement: source('./proto/src/index.ts') },
@@ -72,16 +87,17 @@ export default defineConfig({
     ...(isLong
       ? {
           projects: [
+            inPhase(0, { name: 'simulated', include: simulated, maxWorkers: 1, isolate: false, ...withoutDeadline }),
             // Most long tests wait for timeouts, so two files leave the cores idle much of the time.
-            { extends: true, test: { name: 'together', include: long, exclude: alone, maxWorkers: 3 } },
-            { extends: true, test: { name: 'alone', include: alone, maxWorkers: 1, sequence: { groupOrder: 1 } } },
+            inPhase(1, { name: 'together', include: long, exclude: [...simulated, ...alone], maxWorkers: 3 }),
+            inPhase(2, { name: 'alone', include: alone, maxWorkers: 1 }),
           ],
         }
       : { include: ['{proto,keeper,sdk,agent}/src/**/*.test.ts', 'test/**/*.test.ts', 'examples/**/*.test.ts'] }),
     // a file that is named on the command line is run whatever it is
     exclude: [
       '**/node_modules/**',
-      ...(isLong || namesFiles ? [] : [...long, ...alone]),
+      ...(isLong || namesFiles ? [] : [...long, ...simulated, ...alone]),
       ...(process.platform === 'linux' ? [] : linuxOnly),
     ],
     server: { deps: { external: [builtFiles] } },

@@ -1,4 +1,4 @@
-import { mkdirSync } from 'node:fs'
+import { mkdirSync, renameSync } from 'node:fs'
 import { join } from 'node:path'
 import { build } from 'esbuild'
 import { type Mutant, mutatedFiles, root, type WorldName } from './mutant.js'
@@ -11,9 +11,11 @@ export async function bundle(world: WorldName, mutant?: Mutant): Promise<string>
   mkdirSync(folder, { recursive: true })
   const files = mutant ? mutatedFiles(mutant) : new Map<string, string>()
   const outfile = join(folder, `${mutant?.name ?? `unmutated-${world}`}.mjs`)
+  // The tests of the mutants may run the same bundle meanwhile, so it appears by a rename.
+  const draft = `${outfile}.${process.pid}`
   await build({
     entryPoints: [join(root, `test/mutants/worlds/${world}.ts`)],
-    outfile,
+    outfile: draft,
     bundle: true,
     platform: 'node',
     format: 'esm',
@@ -33,5 +35,6 @@ export async function bundle(world: WorldName, mutant?: Mutant): Promise<string>
       },
     ],
   })
+  renameSync(draft, outfile)
   return outfile
 }

@@ -39,7 +39,7 @@ describe('a patch', () => {
 describe('the simulation notices', () => {
   const few = ['ack-before-quorum', 'watch-one-late', 'push-repeats-what-is-held', 'snapshot-loses-leases']
 
-  test.each(few)('%s', { timeout: 240_000 }, async (name) => {
+  test.each(few)('%s', async (name) => {
     const mutant = mutants.find((one) => one.name === name)
     const { failed } = await run(await bundle(worldOf(mutant), mutant), 1, 60)
     expect(mutant?.noticed, failed?.message).toContain(failed?.checker)

@@ -1,5 +1,6 @@
 import { spawn } from 'node:child_process'
 import { createInterface } from 'node:readline'
+import { readCpu } from '../harness/cpu-time.js'
 import type { SeedLine } from './child-line.js'
 
 export interface Outcome {
@@ -10,8 +11,9 @@ export interface Outcome {
   readonly failed?: SeedLine
 }
 
-/** One seed that takes so long goes round without end. */
-const seedMsMax = 300_000
+/** A seed that takes so much CPU goes round without end. Wall time would also count the wait for a busy machine. */
+const seedCpuSecondsMax = 300
+const watchEveryMs = 10_000
 
 /** Runs a bundle over `count` seeds from `from` on, until one fails, in a process of its own that yields to others. */
 export function run(path: string, from: number, count: number): Promise<Outcome> {
@@ -20,21 +22,20 @@ export function run(path: string, from: number, count: number): Promise<Outcome>
   let seeds = 0
   let failed: SeedLine | undefined
   let cpuSeconds = 0
-  const stuck = () => {
+  const watchdog = setInterval(() => {
+    if (child.pid === undefined || readCpu(child.pid).own - cpuSeconds < seedCpuSecondsMax) return
     failed ??= {
       seed: from + seeds,
       ok: false,
       cpuSeconds,
       checker: 'crash',
-      message: `no end within ${seedMsMax / 1_000} s`,
+      message: `no end within ${seedCpuSecondsMax} s of CPU`,
     }
     child.kill('SIGKILL')
-  }
-  let watchdog = setTimeout(stuck, seedMsMax)
+  }, watchEveryMs)
+  child.on('exit', () => clearInterval(watchdog))
   createInterface({ input: child.stdout }).on('line', (text) => {
     const line = JSON.parse(text) as SeedLine
-    clearTimeout(watchdog)
-    watchdog = setTimeout(stuck, seedMsMax)
     seeds++
     cpuSeconds = line.cpuSeconds
     if (!line.ok) failed ??= line
@@ -42,7 +43,7 @@ export function run(path: string, from: number, count: number): Promise<Outcome>
   return new Promise((resolve, reject) => {
     child.on('error', reject)
     child.on('close', (code) => {
-      clearTimeout(watchdog)
+      clearInterval(watchdog)
       if (!failed && (code !== 0 || seeds < count))
         failed = { seed: from + seeds, ok: false, cpuSeconds, checker: 'crash', message: `ended with code ${code}` }
       resolve({ seeds, cpuSeconds, ...(failed && { failed }) })

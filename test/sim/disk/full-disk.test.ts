@@ -65,7 +65,7 @@ test('a disk that is full now and then loses nothing and fails nobody', async ()
     expect(describeWorld(await worldOf(again)), `seed ${seed}`).toBe(describeWorld(workload.acknowledged))
   }
   expect(struck).toBeGreaterThan(300)
-}, 60_000)
+})
 
 test('a crash while the folder is opened again because the disk was full loses nothing', async () => {
   for (let seed = 1; seed <= 60; seed++) {
@@ -81,7 +81,7 @@ test('a crash while the folder is opened again because the disk was full loses n
     const possible = workload.possible().map(describeWorld)
     expect(possible, `seed ${seed}`).toContain(describeWorld(await worldOf(again)))
   }
-}, 60_000)
+})
 
 test('a write waits while there is no space at all, and is done when there is', async () => {
   let freeBytes = 2 ** 40

@@ -11,20 +11,16 @@ const plans = {
   'no spare records': { sweeps: true, actShare: 1, actMs: 50 },
 }
 
-test.each(Object.keys(plans))(
-  'a world with %s keeps every invariant, and settles',
-  { timeout: 60_000 },
-  async (name) => {
-    for (const seed of [1, 2]) {
-      const { failure, tail, counts } = await new FleetWorld({ seed, plan: plans[name] }).run()
-      expect(failure, tail.join('\n')).toBeUndefined()
-      expect(counts.acts).toBeGreaterThan(2)
-      expect(counts.holds).toBeGreaterThan(4)
-    }
-  },
-)
+test.each(Object.keys(plans))('a world with %s keeps every invariant, and settles', async (name) => {
+  for (const seed of [1, 2]) {
+    const { failure, tail, counts } = await new FleetWorld({ seed, plan: plans[name] }).run()
+    expect(failure, tail.join('\n')).toBeUndefined()
+    expect(counts.acts).toBeGreaterThan(2)
+    expect(counts.holds).toBeGreaterThan(4)
+  }
+})
 
-test('a seed gives the same trace each time', { timeout: 60_000 }, async () => {
+test('a seed gives the same trace each time', async () => {
   const digest = async (seed: number) =>
     (await new FleetWorld({ seed, plan: { actShare: 1, restores: true } }).run()).digest
   const [first, other, again] = [await digest(7), await digest(8), await digest(7)]
