@@ -26,6 +26,9 @@ export interface CompileOptions {
 /** Saved compile results, by config name. */
 export type SavedUnits = ReadonlyMap<string, SavedUnit>
 
+/** The compilers of a thread share it, because Ajv needs longer for its first schema than for a small tree. */
+const schemas = new SchemaCompiler()
+
 /**
  * Compiles a tree, which is the files of a config directory. If any config has an error, the output has no configs.
  * It is pure and has no deadline; CompileWorker adds one.
@@ -40,7 +43,6 @@ export const compileTree = (tree: SourceTree, options: CompileOptions = {}): Com
 export class IncrementalCompiler {
   readonly #options: CompileOptions
   readonly #groups = new TreeGroups()
-  readonly #schemas = new SchemaCompiler()
   #settings: ReadSettings | undefined
   /** Config name → its compile state. */
   readonly #units = new Map<string, ConfigUnit>()
@@ -69,7 +71,7 @@ export class IncrementalCompiler {
     const { groups, names, findings } = this.#groups.update(files, context.settings.flatProperties)
     this.#compileAll(groups, context)
     this.#saved = undefined
-    this.#schemas.evictUnused()
+    schemas.evictUnused()
     const results = names.map((name) => this.#units.get(name)?.result as ConfigResult)
     return treeResult(config ? [config, ...results] : results, [
       ...problems,
@@ -108,7 +110,7 @@ export class IncrementalCompiler {
     return {
       bytes: file?.bytes,
       // If the keeper's `env` is invalid, it is left out, so that it causes no follow-up errors in overlays.
-      context: { settings, labels: problems.length > 0 ? others : labels, schemas: this.#schemas, onProgress },
+      context: { settings, labels: problems.length > 0 ? others : labels, schemas, onProgress },
       diagnostics: [...diagnostics, ...problems],
       config: file && settingsConfig(settings, file),
     }
