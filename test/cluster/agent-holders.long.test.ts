@@ -1,14 +1,12 @@
 /** The slot of a program without the SDK, while its agent restarts or stays away. */
 
 import { readFileSync } from 'node:fs'
-import { mkdtemp, rm } from 'node:fs/promises'
-import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { exists } from '../../agent/src/proc.js'
 import { Deployment } from '../harness/deployment.js'
 import { until } from '../harness/keeper-process.js'
-import { buildRelease, isInClone, releases } from '../harness/older-keeper.js'
+import { buildRelease, isInClone, releasesOfRun } from '../harness/older-keeper.js'
 import { writeTree } from '../harness/tree.js'
 
 /** The worker ignores the stop signal, and notes whether an earlier worker still lives. */
@@ -87,17 +85,15 @@ describe.concurrent('a holder without the SDK', { timeout }, () => {
     await until('the end of the first', () => !exists(workers()[0]), 30_000)
   })
 
-  const released = releases.find(({ isConfigOnly }) => !isConfigOnly)
-  test.sequential.runIf(isInClone(released))(
-    'keeps its slot while its agent is upgraded',
-    async ({ onTestFinished }) => {
-      const folder = await mkdtemp(join(tmpdir(), 'keeper-release-'))
-      onTestFinished(() => rm(folder, { recursive: true }))
-      const { program } = await buildRelease(released, folder)
-      const { site, holder, outlivesTtl } = await scene(onTestFinished, {}, program)
-      await site.killAgent(holder.host, 'SIGTERM')
-      await site.startAgent(holder.host)
-      await outlivesTtl()
-    },
-  )
+  for (const release of releasesOfRun.filter(({ isConfigOnly }) => !isConfigOnly))
+    test.sequential.runIf(isInClone(release))(
+      `keeps its slot while its agent is upgraded from ${release.version}`,
+      async ({ onTestFinished }) => {
+        const { program } = await buildRelease(release)
+        const { site, holder, outlivesTtl } = await scene(onTestFinished, {}, program)
+        await site.killAgent(holder.host, 'SIGTERM')
+        await site.startAgent(holder.host)
+        await outlivesTtl()
+      },
+    )
 })

@@ -1,33 +1,56 @@
-/** The released versions of Keeper, built from their commits. */
+/** The released versions of Keeper, each built once from its commit. */
 
 import { execFileSync, spawnSync } from 'node:child_process'
-import { existsSync, mkdirSync, readdirSync, readFileSync, symlinkSync } from 'node:fs'
+import { createHash } from 'node:crypto'
+import { existsSync, readFileSync } from 'node:fs'
+import { mkdir, mkdtemp, readdir, rename, rm, symlink } from 'node:fs/promises'
 import { createRequire } from 'node:module'
 import { join } from 'node:path'
 import type { Keeper } from '@keeper/sdk'
 import { build } from 'esbuild'
 import type { startKeeper } from '../../keeper/src/main.js'
+import { isShortRun } from './system.js'
 
 const root = join(import.meta.dirname, '../..')
+const cache = join(root, 'node_modules/.cache/keeper-releases')
 
 export interface Release {
   readonly version: string
   readonly commit: string
+  /** Its `CLUSTER_VERSION`. Constants such as `problemsSince` tell from it what the release lacks. */
+  readonly clusterVersion: number
   /** The release has only configs, secrets and keys: no control, agents, access or ZooKeeper port. */
   readonly isConfigOnly?: true
+  readonly lacksGoSdk?: true
+  /** Its keepers do not report whether a process is healthy. */
+  readonly lacksHealth?: true
 }
 
-/** The tests in `test/upgrade/` run for each line. */
+/** All releases, the oldest first. Tests build no other commit. */
 export const releases: readonly Release[] = [
-  { version: '0.1.0', commit: 'eb12846', isConfigOnly: true },
-  { version: '0.2.0', commit: '1d7974b' },
-  { version: '0.3.0', commit: '109e0e8' },
+  { version: '0.1.0', commit: 'eb12846', clusterVersion: 4, isConfigOnly: true, lacksGoSdk: true, lacksHealth: true },
+  { version: '0.2.0', commit: '1d7974b', clusterVersion: 5, lacksGoSdk: true, lacksHealth: true },
+  { version: '0.12.0', commit: 'dbe66b79', clusterVersion: 12 },
 ]
 
+export const newestRelease = releases.at(-1) as Release
+
+/** The releases for a test of something that all of them have. A short run takes only the newest. */
+export const releasesOfRun: readonly Release[] = isShortRun ? [newestRelease] : releases
+
+/** The newest release that lacks what came with this cluster version. */
+export function lastReleaseBefore(clusterVersion: number): Release {
+  const found = releases.findLast((release) => release.clusterVersion < clusterVersion)
+  if (!found) throw new Error(`no release is older than cluster version ${clusterVersion}`)
+  return found
+}
+
 export interface BuiltRelease extends Release {
+  /** All test runs share this folder, so no test writes into it. */
   readonly folder: string
   /** Its command `keeper`. */
   readonly program: string
+  /** Loaded at its first use, as is `startKeeper`. */
   readonly sdk: typeof Keeper
   readonly startKeeper: typeof startKeeper
 }
@@ -41,7 +64,7 @@ export const isInClone = ({ commit }: Pick<Release, 'commit'>): boolean =>
 /** The kinds of system records that the source of a release declares. */
 export function recordKindsOf({ commit }: Release): string[] {
   const found = String(git('grep', '-h', '-A200', '^export interface RecordTypes', commit, '--', 'keeper/src'))
-  return found.slice(0, found.indexOf('\n}')).match(/(?<=^ {2})\w+(?=:)/gm) ?? []
+  return found.slice(0, found.indexOf('\n}')).match(/(?<=^ {2}'?)[\w-]+(?='?:)/gm) ?? []
 }
 
 /** Writes the files of a commit into the empty `folder`. */
@@ -49,39 +72,69 @@ export function unpack({ commit }: Pick<Release, 'commit'>, folder: string): voi
   execFileSync('tar', ['-x', '-C', folder], { input: git('archive', commit) })
 }
 
-/** Builds a release in the empty `folder`. It uses the third-party packages that are installed here. */
-export async function compileRelease(release: Pick<Release, 'commit'>, folder: string): Promise<void> {
-  unpack(release, folder)
-  const modules = join(folder, 'node_modules')
-  mkdirSync(join(modules, '@keeper'), { recursive: true })
-  for (const name of readdirSync(join(root, 'node_modules')))
-    if (name !== '@keeper') symlinkSync(join(root, 'node_modules', name), join(modules, name))
-  for (const workspace of ['proto', 'sdk', 'agent', 'keeper']) {
-    const home = join(folder, workspace)
-    if (!existsSync(join(home, 'src'))) continue
-    symlinkSync(home, join(modules, JSON.parse(readFileSync(join(home, 'package.json'), 'utf8')).name))
-    await transpile(home)
-  }
-}
-
-/** Builds a release in the empty `folder`, and loads it. */
-export async function buildRelease(release: Release, folder: string): Promise<BuiltRelease> {
-  await compileRelease(release, folder)
+/** Gives a release from the cache, and builds it if it is missing there. Several processes may call this at once. */
+export async function buildRelease(release: Release): Promise<BuiltRelease> {
+  const folder = join(cache, `${release.commit}-${hashOfInputs()}`)
+  if (!existsSync(folder)) await addToCache(release, folder)
   // Node must load these modules, because vitest would resolve their `@keeper/…` imports to this tree.
   const load = createRequire(join(folder, 'package.json'))
   return {
     ...release,
     folder,
     program: join(folder, 'keeper/bin/keeper.js'),
-    sdk: load('./sdk/dist/index.js').Keeper,
-    startKeeper: load('./keeper/dist/main.js').startKeeper,
+    get sdk() {
+      return load('./sdk/dist/index.js').Keeper
+    },
+    get startKeeper() {
+      return load('./keeper/dist/main.js').startKeeper
+    },
+  }
+}
+
+/** A build depends on the installed packages, and on the steps in this file. */
+function hashOfInputs(): string {
+  const hash = createHash('sha256')
+  for (const file of [join(root, 'package-lock.json'), import.meta.filename]) hash.update(readFileSync(file))
+  return hash.digest('hex').slice(0, 12)
+}
+
+/** The folder appears by one rename, so no process sees half a build. */
+async function addToCache(release: Release, folder: string): Promise<void> {
+  await mkdir(cache, { recursive: true })
+  const draft = await mkdtemp(`${folder}.draft-`)
+  try {
+    await compile(release, draft)
+    await rename(draft, folder)
+  } catch (error) {
+    const wasBuiltMeanwhile = existsSync(folder)
+    if (!wasBuiltMeanwhile) throw error
+  } finally {
+    await rm(draft, { recursive: true, force: true })
+  }
+}
+
+/**
+ * Builds the ES modules of a release, without the console's page and the CommonJS copy of the SDK. Node finds the
+ * third-party packages of this tree, because the cache lies below them.
+ */
+async function compile(release: Release, folder: string): Promise<void> {
+  unpack(release, folder)
+  const modules = join(folder, 'node_modules')
+  await mkdir(join(modules, '@keeper'), { recursive: true })
+  for (const workspace of ['proto', 'sdk', 'agent', 'keeper']) {
+    const home = join(folder, workspace)
+    if (!existsSync(join(home, 'src'))) continue
+    const { name } = JSON.parse(readFileSync(join(home, 'package.json'), 'utf8'))
+    // A relative link survives the rename.
+    await symlink(join('../..', workspace), join(modules, name))
+    await transpile(home)
   }
 }
 
 /** Without a look at the types: they were right when it was committed. */
 async function transpile(folder: string): Promise<void> {
   const source = join(folder, 'src')
-  const files = readdirSync(source, { recursive: true, encoding: 'utf8' })
+  const files = await readdir(source, { recursive: true })
   await build({
     entryPoints: files.filter((file) => /(?<!\.test|\.d)\.ts$/.test(file)).map((file) => join(source, file)),
     outbase: source,

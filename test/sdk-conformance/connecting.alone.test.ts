@@ -1,6 +1,6 @@
 /** Cases that need keepers of a special kind: with TLS and an access file, of old releases, with a clock that jumps. */
 
-import { mkdir, mkdtemp, writeFile } from 'node:fs/promises'
+import { mkdtemp, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, test } from 'vitest'
 import { noCertificates, TestAuthority } from '../harness/certificates.js'
@@ -87,14 +87,12 @@ describe.skipIf(noCertificates())('with TLS and an access file', concurrent, () 
   })
 })
 
-for (const release of [releases[0], releases.at(-1)])
+for (const release of releases)
   describe.runIf(isInClone(release))(`with a keeper of ${release.version}`, concurrent, () => {
     let keeper
     beforeAll(async () => {
-      const home = join(folder(), release.version)
-      await mkdir(home)
-      const { program } = await buildRelease(release, home)
-      keeper = await KeeperProcess.start({ dataDir: join(home, 'data'), program })
+      const { program } = await buildRelease(release)
+      keeper = await KeeperProcess.start({ dataDir: join(folder(), release.version), program })
     })
     afterAll(() => keeper.kill('SIGKILL'))
     const { each } = casesOn(() => keeper.endpoint)
@@ -107,7 +105,7 @@ for (const release of [releases[0], releases.at(-1)])
         return room.callbacks
       }
       const outcome = await lock().catch((error) => error)
-      if (outcome instanceof Error || release.isConfigOnly)
+      if (release.isConfigOnly || (release.lacksGoSdk && outcome instanceof Error))
         expect(outcome).toMatchObject({ code: 'E_UNSUPPORTED', message: expect.stringMatching(/old.*upgrade/is) })
       else expect(outcome).toEqual(['lock'])
     })

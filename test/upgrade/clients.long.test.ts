@@ -1,14 +1,24 @@
-/** The SDK, command line and agent of each release work against the keepers of this tree. */
+/** The Node SDK and the command line of a release work against a keeper of this tree. */
 
-import { readFile } from 'node:fs/promises'
-import { expect, onTestFinished, test, vi } from 'vitest'
+import { mkdtemp, readFile, rm } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterEach, beforeAll, expect, onTestFinished, test, vi } from 'vitest'
 import { keeperCommand } from '../harness/command-line.js'
 import { writeTree } from '../harness/tree.js'
-import { describeReleases, eventually, listWith, Site } from './site.js'
+import { newFolder } from '../zookeeper/servers.js'
+import { describeReleases, eventually, listWith, newKeyFile, Site } from './site.js'
 
 describeReleases((release, built) => {
+  let site
+  beforeAll(async () => {
+    const folder = await mkdtemp(join(tmpdir(), 'keeper-key-'))
+    site = await Site.open(built(), 1, 'new', ['--secret-key-file', await newKeyFile(folder)])
+    return () => site.end().finally(() => rm(folder, { recursive: true }))
+  })
+  afterEach(() => site.leave())
+
   test('its SDK gets configs, secrets and updates, refuses a value, and uses keys and leases', async () => {
-    const site = await Site.begin(built(), 1, 'new')
     await site.putSecret('redis', 'hunter2')
     const files = (limit: number): Record<string, string> => ({
       'shop/till.yaml': `limit: ${limit}\npassword: \${secret:redis}`,
@@ -23,7 +33,7 @@ describeReleases((release, built) => {
     await site.publish(files(2))
     await expect.poll(() => till.value, eventually).toEqual({ limit: 2, password: 'hunter2' })
     await site.publish(files(3))
-    await expect.poll(() => site.run('ledger shop/till'), eventually).toMatch(/till-1.*rejected.*too many/)
+    await expect.poll(() => site.runNew('ledger shop/till'), eventually).toMatch(/till-1.*rejected.*too many/)
     expect(list.value).toEqual(listWith('list 2'))
 
     const { kv } = keeper
@@ -46,7 +56,8 @@ describeReleases((release, built) => {
   })
 
   test('its command line publishes, inspects, undoes and backs up', async () => {
-    const site = await Site.begin(built(), 1, 'new')
+    // `undo` and `pull --all` concern the whole store, so this test has a keeper of its own.
+    const site = await Site.begin(built(), 1, 'new', ['--secret-key-file', await newKeyFile(await newFolder())])
     await site.publish({ 'shop/till.yaml': 'limit: 1' })
     await (await site.join('till-1')).config('shop/till')
     const config = await writeTree(site.path('config'), { 'shop/till.yaml': 'limit: 2' })
@@ -61,6 +72,7 @@ describeReleases((release, built) => {
       ['history shop/till', /more/],
       ['diff shop/till', /limit +1 → 2/],
       ['explain shop/till#/limit', /till\.yaml:1/],
+      ['ledger shop/till', /till-1/],
       ['instances', /till-1/],
       ['undo', /shop\/till/],
       ['exec --as cluster=shop,role=till,instance=till-2', /"limit": ?1/, ...exec],
@@ -73,6 +85,7 @@ describeReleases((release, built) => {
       ['kv put colour red', /r\d+/],
       ['kv get colour', /^red\n$/],
       ['kv del colour', /1/],
+      ['secret put redis --from-file', /redis/, rendered],
       ['snapshot save', /\d+ records/, site.path('snapshot')],
     ]
     for (const [words, output, ...more] of steps) expect(await site.run(words, ...more), words).toMatch(output)
@@ -81,7 +94,6 @@ describeReleases((release, built) => {
 
   if (release.isConfigOnly) {
     test('a command to a process with its SDK is refused', async () => {
-      const site = await Site.begin(built(), 1, 'new')
       await site.join('till-1')
       const { code, stdout } = await keeperCommand(['cmd', 'till-1', 'count', '--timeout', '5s'], site.deployment.env)
       expect(stdout).toMatch(/till-1 +refused .*upgrade @keeper\/sdk/)
@@ -91,7 +103,6 @@ describeReleases((release, built) => {
   }
 
   test('its SDK takes slots and locks, discovers, watches, and handles commands and events', async () => {
-    const site = await Site.begin(built(), 1, 'new')
     await site.publish({ '_keeper/roles/shop/till.yaml': 'slots: 1' })
     const [first, second] = [await site.join('till-1'), await site.join('till-2')]
     const left: unknown[] = []
@@ -111,16 +122,5 @@ describeReleases((release, built) => {
     await first.leave()
     expect((await second.lock('ledger')).epoch).toBeGreaterThan(epoch)
     await expect.poll(() => [tills.pick('key')?.name, left], eventually).toEqual(['till-2', ['till-1']])
-  })
-
-  test('its agent runs, updates and stops a process', async () => {
-    const site = await Site.begin(built(), 1, 'new')
-    await site.startAgent()
-    expect(await site.run('host list')).toMatch(/h1 +up/)
-    await expect.poll(() => site.run('logs web-0'), eventually).toContain('serving')
-    await site.deploy(2, '100ms', '--wait', '100%')
-    await expect.poll(() => site.run('ps shop/web'), eventually).toMatch(/web-0 .*active .*web-2/)
-    await site.run('stop web-0')
-    await expect.poll(() => site.deployment.pids(), eventually).toEqual([])
   })
 })

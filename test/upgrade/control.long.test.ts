@@ -3,15 +3,16 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { Keeper, silentLogger } from '@keeper/sdk'
 import { expect, onTestFinished, test } from 'vitest'
-import { releases } from '../harness/older-keeper.js'
-import { describeReleases, eventually, Site } from './site.js'
+import { holdersSince } from '../../keeper/src/model/epoch.js'
+import { releasesOfRun } from '../harness/older-keeper.js'
+import { describeReleases, eventually, longTtlMs, Site } from './site.js'
 
 const roleFile = '_keeper/roles/shop/till.yaml'
 
 async function joinWithNewSdk(site: Site, instance: string) {
   const { endpoints } = site.deployment.cluster
   const names = { cluster: 'shop', role: 'till', instance }
-  const keeper = await Keeper.join({ ...names, endpoints, stateDir: false, logger: silentLogger })
+  const keeper = await Keeper.join({ ...names, endpoints, stateDir: false, ttlMs: longTtlMs, logger: silentLogger })
   onTestFinished(() => keeper.leave())
   return keeper
 }
@@ -23,24 +24,30 @@ function slotsOf(keeper) {
   return slots
 }
 
+/** Only a stall of this length between two reports of progress fails the slow command. */
+const timeoutMs = 5_000
+const progressMs = 250
+
 /** A command that makes progress for longer than its `timeoutMs`. */
 function sendSlowCommand(keeper) {
+  const steps = (1.2 * timeoutMs) / progressMs
   keeper.onCommand('count', async (_, { progress }) => {
-    for (let step = 1; step <= 15; step++) await sleep(200).then(() => progress(step / 15))
+    for (let step = 1; step <= steps; step++) await sleep(progressMs).then(() => progress(step / steps))
     return 'counted'
   })
-  return keeper.command(keeper.self.name, 'count', {}, { timeoutMs: 2_000 })
+  return keeper.command(keeper.self.name, 'count', {}, { timeoutMs })
 }
 
-const withControl = releases.filter(({ isConfigOnly }) => !isConfigOnly)
+const withControl = releasesOfRun.filter(({ isConfigOnly }) => !isConfigOnly)
 
-describeReleases((_, built) => {
+describeReleases((release, built) => {
   test('its keepers give the new SDK a slot, a lock, a watch and answers', async () => {
     const site = await Site.begin(built(), 1, 'released')
     await site.publish({ [roleFile]: 'slots: 2' })
     const keeper = await joinWithNewSdk(site, 'till-1')
     const slots = slotsOf(keeper)
-    await expect.poll(() => slots, eventually).toMatchObject([{ number: 0, of: 0 }])
+    const of = release.clusterVersion < holdersSince ? 0 : 2
+    await expect.poll(() => slots, eventually).toMatchObject([{ number: 0, of }])
     const lock = await keeper.lock('ledger')
     await lock.release()
     expect((await keeper.lock('ledger')).epoch).toBeGreaterThan(lock.epoch)

@@ -1,22 +1,24 @@
 /** This tree finds in the data folders and snapshots of a release all that the release itself finds there. */
 
 import { cp } from 'node:fs/promises'
-import { join } from 'node:path'
 import { Keeper } from '@keeper/sdk'
 import { expect, test } from 'vitest'
 import { loadSealingKeys } from '../../keeper/src/cli/input/sealing-keys.js'
 import { startKeeper } from '../../keeper/src/main.js'
 import type { RunningKeeper } from '../../keeper/src/types.js'
+import { putAt, valueAt } from '../harness/asking.js'
 import { keeperCommand } from '../harness/command-line.js'
 import { recordKindsOf, releases } from '../harness/older-keeper.js'
+import { isShortRun } from '../harness/system.js'
 import { writeTree } from '../harness/tree.js'
-import { describeReleases, keyFileOf, listWith, outputOf, Site } from './site.js'
-import { keysOf, leaseId, nodesOf, storeConfigsAndKeys, storeControlAndTree } from './stored-data.js'
+import { newFolder } from '../zookeeper/servers.js'
+import { describeReleases, listWith, newKeyFile, outputOf, Site } from './site.js'
+import { keysOf, leaseId, nodesOf, storeEverything } from './stored-data.js'
 
 type Contents = Record<'system' | 'user' | 'nodes', Record<string, unknown>>
 
 /** Opens a data folder with a keeper in this process, so that the test can read its whole store. */
-async function open(site: Site, start: typeof startKeeper, name: string): Promise<Contents> {
+async function open(site: Site, keyFile: string, start: typeof startKeeper, name: string): Promise<Contents> {
   const address = { host: '127.0.0.1', port: 0 }
   const keeper = await start({
     name: 'n1',
@@ -24,7 +26,7 @@ async function open(site: Site, start: typeof startKeeper, name: string): Promis
     listenPeer: address,
     listenClient: address,
     listenHttp: address,
-    sealingKeys: await loadSealingKeys(keyFileOf(site.release), {}),
+    sealingKeys: await loadSealingKeys(keyFile, {}),
     ...(!site.release.isConfigOnly && { zookeeper: { listen: address } }),
   })
   try {
@@ -66,23 +68,23 @@ function keptOf(key, stored) {
   return { ...stored, value, modRevision: expect.any(Number), version: expect.any(Number) }
 }
 
+const signals = isShortRun ? ['SIGKILL'] : ['SIGKILL', 'SIGTERM']
+
 describeReleases((release, built) => {
-  test.each(['SIGKILL', 'SIGTERM'] as const)('a folder opens whose keeper got %s at its start', async (signal) => {
+  test.each(signals)('a folder opens whose keeper got %s at its start', async (signal) => {
     const site = await Site.begin(built(), 1, 'released')
-    const { cluster } = site.deployment
-    await cluster.kill('n1', signal)
-    await cluster.start('n1', { program: undefined })
-    await site.run('kv put colour red')
-    await cluster.kill('n1', 'SIGKILL')
-    await cluster.start('n1', { program: undefined })
-    expect(await site.run('kv get colour')).toBe('red\n')
+    const [endpoint] = site.deployment.cluster.endpoints
+    await site.restartAsNew('n1', signal)
+    await putAt(endpoint, 'colour', 'red')
+    await site.restartAsNew('n1', 'SIGKILL')
+    expect(await valueAt(endpoint, 'colour')).toBe('red')
   })
 
   test('every kind of data is whole after a crash, a clean stop and a restore', async () => {
-    const watched = await writeTree(join(built().folder, 'watched'), { 'watched/app.yaml': 'a: 1' })
-    const site = await Site.begin(built(), 1, 'released', ['--config-dir', watched])
-    await storeConfigsAndKeys(site)
-    if (!release.isConfigOnly) await storeControlAndTree(site)
+    const watched = await writeTree(await newFolder(), { 'watched/app.yaml': 'a: 1' })
+    const keyFile = await newKeyFile(await newFolder(), built().program)
+    const site = await Site.begin(built(), 1, 'released', ['--config-dir', watched, '--secret-key-file', keyFile])
+    await storeEverything(site)
     const { systemRevision } = JSON.parse(await site.run('snapshot save --output json', site.path('snapshot')))
     await site.deployment.cluster.kill('n1', 'SIGKILL')
     await cp(site.path('n1'), site.path('crashed'), { recursive: true })
@@ -95,10 +97,10 @@ describeReleases((release, built) => {
       expect(stored.map(([key]) => key)).toContain('/default/config/shop/till')
       const kept = Object.fromEntries(stored.map(([key, one]) => [key, keptOf(key, one)]))
       const wanted = { system: expect.objectContaining(kept), ...rest }
-      expect(await open(site, startKeeper, name), name).toEqual(wanted)
-      expect(await open(site, startKeeper, name), `${name}, opened again`).toEqual(wanted)
+      expect(await open(site, keyFile, startKeeper, name), name).toEqual(wanted)
+      expect(await open(site, keyFile, startKeeper, name), `${name}, opened again`).toEqual(wanted)
     }
-    const contents = await open(site, built().startKeeper, 'stopped')
+    const contents = await open(site, keyFile, built().startKeeper, 'stopped')
     const kinds = new Set([...Object.keys(contents.system).map(kindOf), ...changing])
     expect(kinds, 'store each kind of record in stored-data.ts').toEqual(
       new Set([...recordKindsOf(release), ...changing]),
@@ -110,6 +112,6 @@ describeReleases((release, built) => {
     const restore = ['restore', site.path('snapshot'), '--data-dir']
     await site.run('snapshot', ...restore, site.path('restored by the release'))
     outputOf(await keeperCommand(['snapshot', ...restore, site.path('restored')]))
-    await expectWhole('restored', await open(site, built().startKeeper, 'restored by the release'))
+    await expectWhole('restored', await open(site, keyFile, built().startKeeper, 'restored by the release'))
   })
 }, releases)

@@ -7,7 +7,8 @@ import { newClient, portOf } from '../zookeeper/servers.js'
 import { eventually, type Site } from './site.js'
 
 export const ttlMs = 10_000
-const renewalMs = 4_000
+/** A holder survives a stall of the rest of its TTL. */
+const renewalMs = 2_000
 
 export class Holders {
   readonly losses: string[] = []

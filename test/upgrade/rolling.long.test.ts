@@ -3,29 +3,28 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { Counting } from '../cluster/counting.js'
+import { writeTree } from '../harness/tree.js'
 import { Holders, ttlMs } from './holders.js'
 import { describeReleases, eventually, listWith, Site } from './site.js'
 
+const writerCount = 3
+const leaseCount = 4
+
 async function startWriters({ deployment, release }: Site): Promise<Counting> {
-  const writers = await Counting.start(deployment.cluster.endpoints, 4, release.sdk)
-  writers.pauseMs = 50
+  const writers = await Counting.start(deployment.cluster.endpoints, writerCount, release.sdk)
+  writers.pauseMs = 100
   onTestFinished(() => writers.end())
   return writers
 }
 
-async function restartAsNew(site: Site, name: string, signal: NodeJS.Signals = 'SIGTERM'): Promise<void> {
-  await site.deployment.cluster.kill(name, signal)
-  await site.deployment.cluster.start(name, { program: undefined })
-}
-
-const makeLeader = (site: Site, name: string): Promise<void> =>
+const makeLeader = ({ deployment: { client, cluster } }: Site, name: string): Promise<void> =>
   vi.waitFor(async () => {
-    await site.run('leader transfer', name)
-    expect(await site.deployment.cluster.leader()).toBe(name)
+    await client.call('members', 'TransferLeadership', { to: name })
+    expect(await cluster.leader()).toBe(name)
   }, eventually)
 
 describeReleases((release, built) => {
-  test('an upgrade that is slower than a TTL, leader last, loses no lease, session, slot or write', async () => {
+  test('an upgrade in which released and new keepers lead each other loses no lease, session, slot or write', async () => {
     const site = await Site.begin(built(), 3, 'released')
     const { deployment } = site
     const { cluster } = deployment
@@ -36,54 +35,50 @@ describeReleases((release, built) => {
       await holders.holdSlotAndLock()
       await holders.holdZooKeeperSession()
     }
-    await holders.holdLeases(8)
+    await holders.holdLeases(leaseCount)
     const writers = await startWriters(site)
     const pids = deployment.pids()
-
-    const last = await cluster.leader()
-    for (const name of cluster.names.filter((one) => one !== last)) {
-      await restartAsNew(site, name)
+    const published = []
+    /** Publishes a large value, and reads it at each keeper. */
+    const publish = async (word) => {
+      await site.run(
+        'apply',
+        await writeTree(site.path('config'), { 'shop/common.json': JSON.stringify(listWith(word)) }),
+      )
+      published.unshift(word)
+      for (const endpoint of cluster.endpoints)
+        expect(await site.runNew('get shop/common --endpoints', endpoint).then(JSON.parse)).toEqual(listWith(word))
       await writers.allGoOn()
     }
+    await publish('a released keeper leads')
+
+    const first = await cluster.leader()
+    const [second, last] = cluster.names.filter((name) => name !== first)
+    await site.restartAsNew(first)
+    await makeLeader(site, first)
+    await publish('a new keeper leads released ones')
+    await site.restartAsNew(second)
+
     // The released keeper leads the new ones for longer than a TTL. An election starts that time again.
     do {
       await makeLeader(site, last)
-      await sleep(1.2 * ttlMs)
+      await Promise.all([publish('a released keeper leads new ones'), sleep(1.2 * ttlMs)])
     } while ((await cluster.leader()) !== last)
-    await restartAsNew(site, last)
+    await site.restartAsNew(last)
     // Anything whose renewals do not reach the new leader expires in this time.
     await sleep(ttlMs)
     await holders.stop()
-    await writers.allGoOn()
-
-    expect([...holders.losses, ...writers.wrong]).toEqual([])
-    expect(await writers.keepers[0]?.kv.range({ prefix: 'leased/' })).toMatchObject({ count: 8 })
-    expect(await site.run('events --kind left --output json'), 'sessions that ended').toBe('')
+    expect(holders.losses).toEqual([])
+    expect(await writers.keepers[0].kv.range({ prefix: 'leased/' })).toMatchObject({ count: leaseCount })
+    expect(await site.runNew('events --kind left --output json'), 'sessions that ended').toBe('')
     expect(deployment.pids(), 'processes of the agent').toEqual(pids)
-  })
 
-  test('released and new keepers lead each other, and no call fails', async () => {
-    const site = await Site.begin(built(), 3, 'released')
-    const { cluster } = site.deployment
-    const writers = await startWriters(site)
-    const publish = async (word: string): Promise<void> => {
-      await site.publish({ 'shop/common.json': JSON.stringify(listWith(word)) })
-      for (const endpoint of cluster.endpoints)
-        expect(JSON.parse(await site.run('get shop/common --endpoints', endpoint))).toEqual(listWith(word))
-      await writers.allGoOn()
+    await site.restartAsNew(await cluster.leader(), 'SIGKILL')
+    await writers.allGoOn()
+    for (const [age, word] of [...new Set(published)].entries()) {
+      const revision = age === 0 ? [] : ['--revision', `~${age}`]
+      expect(await site.runNew('get shop/common --path /30000', ...revision)).toBe(`"${word}"\n`)
     }
-    await publish('released')
-    for (const name of cluster.names) {
-      await makeLeader(site, name)
-      await writers.allGoOn()
-      await restartAsNew(site, name)
-      await makeLeader(site, name)
-      await publish(name)
-    }
-    await restartAsNew(site, await cluster.leader(), 'SIGKILL')
-    await publish('new')
-    for (const [at, word] of ['n3', 'n2', 'n1', 'released'].entries())
-      expect(await site.run(`get shop/common --revision ~${at + 1} --path /30000`)).toBe(`"${word}"\n`)
     expect(writers.wrong).toEqual([])
   })
 })

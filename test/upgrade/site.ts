@@ -1,39 +1,41 @@
 /** What the upgrade tests share: a suite for each release, and keepers with the clients of that release. */
 
-import { mkdtemp, rm } from 'node:fs/promises'
-import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { type JoinOptions, type Keeper, silentLogger } from '@keeper/sdk'
-import { afterAll, beforeAll, describe, expect, onTestFinished } from 'vitest'
+import { beforeAll, describe, expect, onTestFinished } from 'vitest'
 import { type Ended, keeperCommand } from '../harness/command-line.js'
 import { Deployment } from '../harness/deployment.js'
-import { type BuiltRelease, buildRelease, isInClone, type Release, releases } from '../harness/older-keeper.js'
-import { isShortRun } from '../harness/system.js'
+import { type BuiltRelease, buildRelease, isInClone, type Release, releasesOfRun } from '../harness/older-keeper.js'
+import { isLinux } from '../harness/system.js'
 import { writeTree } from '../harness/tree.js'
 import { listenFlags } from '../zookeeper/servers.js'
 
-export const eventually = { timeout: 30_000 }
+export const eventually = { timeout: 30_000, interval: 100 }
 
-/** A short run takes only the newest release, unless a suite names its own. */
-const usual = isShortRun ? releases.slice(-1) : releases
+/** No session or lease with this TTL expires during a test. */
+export const longTtlMs = 300_000
 
-/** Declares the tests of `suite` once for each release. Only tests may call `built`. */
-export function describeReleases(suite: (release: Release, built: () => BuiltRelease) => void, which = usual): void {
+/** Declares the tests of `suite` once for each release. Only tests and hooks may call `built`. */
+export function describeReleases(
+  suite: (release: Release, built: () => BuiltRelease) => void,
+  which: readonly Release[] = releasesOfRun,
+): void {
   for (const release of which)
-    describe.runIf(process.platform === 'linux' && isInClone(release))(release.version, { timeout: 180_000 }, () => {
-      let folder: string
+    describe.runIf(isLinux && isInClone(release))(release.version, { timeout: 180_000 }, () => {
       let built: BuiltRelease
       beforeAll(async () => {
-        folder = await mkdtemp(join(tmpdir(), 'keeper-release-'))
-        built = await buildRelease(release, folder)
-        outputOf(await keeperCommand(['secret', 'keygen', keyFileOf(built)], {}, built.program))
-      }, 60_000)
-      afterAll(() => rm(folder, { recursive: true, force: true }))
+        built = await buildRelease(release)
+      })
       suite(release, () => built)
     })
 }
 
-export const keyFileOf = ({ folder }: BuiltRelease): string => join(folder, 'secret.key')
+/** Writes a key for secrets into `folder`, and gives its path. `program` names the command line of a release. */
+export async function newKeyFile(folder: string, program?: string): Promise<string> {
+  const file = join(folder, 'secret.key')
+  outputOf(await keeperCommand(['secret', 'keygen', file], {}, program))
+  return file
+}
 
 /** The output of a command that must have succeeded. */
 export function outputOf({ code, stdout, stderr }: Ended): string {
@@ -49,7 +51,7 @@ const service = `import { Keeper } from '@keeper/sdk'
 const keeper = await Keeper.join()
 keeper.run({ start: () => console.log('serving') })`
 
-/** Keepers that are used through the command line, SDK and agent of a release. All end with the test. */
+/** Keepers that are used through the command line, SDK and agent of a release. */
 export class Site {
   readonly release: BuiltRelease
   readonly deployment: Deployment
@@ -60,7 +62,8 @@ export class Site {
     this.deployment = deployment
   }
 
-  static async begin(
+  /** Starts keepers that several tests share. The caller ends them. */
+  static async open(
     release: BuiltRelease,
     members: number,
     keepers: 'released' | 'new',
@@ -68,11 +71,16 @@ export class Site {
   ): Promise<Site> {
     const deployment = await Deployment.begin(members, {
       clients: release.folder,
-      extra: ['--secret-key-file', keyFileOf(release), ...(release.isConfigOnly ? [] : listenFlags), ...flags],
+      extra: [...(release.isConfigOnly ? [] : listenFlags), ...flags],
       ...(keepers === 'released' && { keepers: release.program }),
     })
-    const site = new Site(release, deployment)
-    onTestFinished(() => site.leave().finally(() => deployment.end()))
+    return new Site(release, deployment)
+  }
+
+  /** Starts keepers that end with the test. */
+  static async begin(...args: Parameters<typeof Site.open>): Promise<Site> {
+    const site = await Site.open(...args)
+    onTestFinished(() => site.end())
     return site
   }
 
@@ -80,19 +88,24 @@ export class Site {
     return join(this.deployment.folder, name)
   }
 
-  /** Runs a command that must succeed. `words` is split at spaces, `more` is not. */
+  /** Runs a command of the release that must succeed. `words` is split at spaces, `more` is not. */
   async run(words: string, ...more: string[]): Promise<string> {
     return outputOf(await this.deployment.keeper(...words.split(' '), ...more))
   }
 
-  /** Writes files into the config directory and applies it. */
+  /** As `run`, with the command line of this tree, which costs less. It is for steps whose client does not matter. */
+  async runNew(words: string, ...more: string[]): Promise<string> {
+    return outputOf(await keeperCommand([...words.split(' '), ...more], this.deployment.env))
+  }
+
+  /** Writes files into the config directory, and applies it with `runNew`. */
   async publish(files: Readonly<Record<string, string>>, ...flags: string[]): Promise<string> {
-    return this.run('apply', await writeTree(this.path('config'), files), ...flags)
+    return this.runNew('apply', await writeTree(this.path('config'), files), ...flags)
   }
 
   async putSecret(name: string, value: string): Promise<void> {
     await writeTree(this.deployment.folder, { secret: value })
-    await this.run(`secret put ${name} --from-file`, this.path('secret'))
+    await this.runNew(`secret put ${name} --from-file`, this.path('secret'))
   }
 
   /** Joins the cluster `shop`. The role of `till-1` is `till`. */
@@ -103,6 +116,7 @@ export class Site {
       ...names,
       endpoints,
       stateDir: false,
+      ttlMs: longTtlMs,
       logger: silentLogger,
       ...options,
     })
@@ -119,14 +133,24 @@ export class Site {
   }
 
   /** Starts the agent `h1`, and waits until it runs `web-0`. */
-  async startAgent(env: Record<string, string> = {}): Promise<void> {
-    await this.deployment.startAgent('h1', [], env)
+  async startAgent(): Promise<void> {
+    await this.deployment.startAgent('h1', [], { KEEPER_TTL_MS: String(longTtlMs) })
     await this.deploy(1, '100ms')
     await this.deployment.until('shop/web')
+  }
+
+  /** Stops a keeper, and starts that of this tree on its data. */
+  async restartAsNew(name: string, signal: NodeJS.Signals = 'SIGTERM'): Promise<void> {
+    await this.deployment.cluster.kill(name, signal)
+    await this.deployment.cluster.start(name, { program: undefined })
   }
 
   /** Ends all processes of `join`. */
   async leave(): Promise<void> {
     await Promise.all(this.#joined.splice(0).map((keeper) => keeper.leave()))
+  }
+
+  async end(): Promise<void> {
+    await this.leave().finally(() => this.deployment.end())
   }
 }

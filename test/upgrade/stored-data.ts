@@ -1,20 +1,38 @@
 /** Stores every kind of data with a released keeper, and reads all of it from a running keeper. */
 
 import { expect } from 'vitest'
+import { problemsSince } from '../../keeper/src/model/problems/list.js'
 import { everything } from '../../keeper/src/model/read.js'
+import { jobRunsSince } from '../../keeper/src/model/records/jobs.js'
+import { placingSince } from '../../keeper/src/model/records/placing.js'
+import { retiredSince } from '../../keeper/src/model/records/secret.js'
+import { treeEditsSince } from '../../keeper/src/store/commands/cluster-version.js'
 import type { Keyspace } from '../../keeper/src/store/types.js'
 import type { RunningKeeper } from '../../keeper/src/types.js'
+import { keeperCommand } from '../harness/command-line.js'
 import { writeTree } from '../harness/tree.js'
 import { create, createTtl, Flag, get, set } from '../zookeeper/client.js'
 import { newClient } from '../zookeeper/servers.js'
-import { eventually, listWith, type Site } from './site.js'
+import { eventually, listWith, longTtlMs, outputOf, type Site } from './site.js'
 
-/** No session or lease expires during a test. */
-const ttlMs = 300_000
 export const leaseId = 4711n
 
-/** Stores configs with history, a secret, a hold, a parked change set, sessions, keys and a lease. */
-export async function storeConfigsAndKeys(site: Site): Promise<void> {
+/** Stores each kind of record that the release of the site has. */
+export async function storeEverything(site: Site): Promise<void> {
+  const { isConfigOnly, clusterVersion } = site.release
+  await storeConfigsAndKeys(site)
+  if (isConfigOnly) return
+  await storeControl(site)
+  if (clusterVersion >= Math.max(placingSince, jobRunsSince)) await storePlacingAndJobs(site)
+  await storeTree(site)
+  if (clusterVersion >= treeEditsSince) await storeMove(site)
+  await site.runNew('control pause')
+  if (clusterVersion >= problemsSince) await awaitProblem(site, 'paused')
+}
+
+/** Stores configs with history, a secret with a former value, a hold, a parked change set, sessions, keys and a lease. */
+async function storeConfigsAndKeys(site: Site): Promise<void> {
+  if (site.release.clusterVersion >= retiredSince) await site.putSecret('redis', 'former value')
   await site.putSecret('redis', 'hunter2')
   for (const limit of [1, 2])
     await site.publish({
@@ -23,42 +41,81 @@ export async function storeConfigsAndKeys(site: Site): Promise<void> {
       'shop/common.json': JSON.stringify(listWith(`list ${limit}`)),
       'shop/held.toml': `limit = ${limit}`,
     })
-  await site.run('rollback shop/held --to ~1')
+  await site.runNew('rollback shop/held --to ~1')
   await writeTree(site.path('config'), { 'shop/held.toml': 'limit = 1' })
   const other = await writeTree(site.path('other'), { 'other/app.json': '{"a": 1}' })
-  await site.run('apply', other)
-  await site.run('apply --namespace staging', other)
-  const [stays, leaves] = [await site.join('app-1', { cluster: 'other', ttlMs }), await site.join('till-9')]
+  await site.runNew('apply', other)
+  await site.runNew('apply --namespace staging', other)
+  const [stays, leaves] = [await site.join('app-1', { cluster: 'other' }), await site.join('till-9')]
   await stays.config('other/app')
   await leaves.config('shop/till')
   await leaves.leave()
   const emptied = await writeTree(other, { 'other/app.json': '{}' })
-  expect(await site.deployment.keeper('apply', emptied)).toMatchObject({ code: 4 })
+  expect(await keeperCommand(['apply', emptied], site.deployment.env)).toMatchObject({ code: 4 })
 
   const { kv } = stays
   await kv.put('deleted', 'past')
   await kv.delete('deleted')
   await kv.put(Uint8Array.of(0, 255), Buffer.alloc(500_000, 'large'))
   await Promise.all(Array.from({ length: 200 }, (_, at) => kv.put(`many/${at % 100}`, String(at))))
-  await kv.grantLease(ttlMs / 1000, { id: leaseId })
+  await kv.grantLease(longTtlMs / 1000, { id: leaseId })
   await kv.put('leased', 'held', { lease: leaseId })
 }
 
-/** Stores the records of control, agents, rollouts and access, and ZooKeeper nodes of each kind. */
-export async function storeControlAndTree(site: Site): Promise<void> {
+/** Stores the records of control, agents, rollouts and access. */
+async function storeControl(site: Site): Promise<void> {
   await site.publish({ '_keeper/roles/shop/till.yaml': 'slots: 1' })
-  const till = await site.join('till-1', { ttlMs })
+  const till = await site.join('till-1')
   // A handler that never ends leaves its event in the store.
   till.onEvent({ kind: 'instance.active', role: 'shop/web' }, () => new Promise(() => {}))
   till.onCommand('count', () => 7)
   till.run({ needsSlot: true })
   await till.lock('ledger')
-  await site.run('cmd till-1 count')
-  await site.startAgent({ KEEPER_TTL_MS: String(ttlMs) })
+  await site.runNew('cmd till-1 count')
+  await site.startAgent()
   await site.deploy(2, '1h')
-  await expect.poll(() => site.run('ps shop/web'), eventually).toMatch(/active .*web-2/)
-  for (const words of ['stop app-1', 'token create ci', 'profile off', 'control pause']) await site.run(words)
+  await site.deployment.until('shop/web', ({ up, version }) => up && version.includes('web-2'))
+  for (const words of ['stop app-1', 'token create ci', 'profile off']) await site.runNew(words)
+}
 
+/** Stores the pin of a data folder, the run of a job, and a failed preflight, which stays while its instance waits. */
+async function storePlacingAndJobs({ deployment }: Site): Promise<void> {
+  const roles = {
+    db: { deploy: { command: ['sleep', '600'], data: true } },
+    bill: { deploy: { at: '0 0 29 2 *', command: ['true'] } },
+    typo: { deploy: { command: ['no-such-program'] } },
+  }
+  outputOf(await deployment.apply(roles))
+  await deployment.until('shop/db')
+  await deployment.until('shop/typo', ({ reason }) => reason.includes('no-such-program'))
+  await deployment.until('shop/bill', ({ state }) => state === 'scheduled')
+  await deployment.client.call('deploy', 'Restart', { target: 'bill-0' })
+  await expect
+    .poll(() => deployment.client.call('deploy', 'Runs', {}), eventually)
+    .toMatchObject({ runs: [{ result: 'succeeded' }] })
+}
+
+/** Moves a node into the tree with the calls of `keeper import zookeeper --tree`. */
+async function storeMove({ deployment: { client } }: Site): Promise<void> {
+  const move = { root: '/app/moved', run: 'first-run' }
+  const node = {
+    path: move.root,
+    data: Buffer.from('imported'),
+    acl: [{ permissions: 31, scheme: 'world', id: 'anyone' }],
+  }
+  await client.call('zookeeper', 'CloseSubtree', { ...move, purpose: 'move', source: 'zookeeper.example:2181' })
+  await client.call('zookeeper', 'Import', { ...move, step: 1, nodes: [node] })
+  await client.call('zookeeper', 'OpenSubtree', { ...move, nodes: 1 })
+}
+
+/** Waits until the leader has stored a problem of this kind. */
+async function awaitProblem({ deployment }: Site, kind: string): Promise<void> {
+  const list = () => deployment.client.call('problems', 'List', {})
+  await expect.poll(async () => (await list()).problems.map((problem) => problem.kind), eventually).toContain(kind)
+}
+
+/** Stores ZooKeeper nodes of each kind. */
+async function storeTree(site: Site): Promise<void> {
   const client = await newClient(site.deployment.cluster.process('n1'))
   for (const request of [
     create('/app', null),
@@ -67,7 +124,7 @@ export async function storeControlAndTree(site: Site): Promise<void> {
     create('/app/queue-', 'job', Flag.sequential),
     create('/app/live', 'owner', Flag.ephemeral),
     create('/app/box', '', Flag.container),
-    createTtl('/app/ttl', ttlMs),
+    createTtl('/app/ttl', longTtlMs),
     create('/app/private', '', 0, [{ permissions: 31, scheme: 'digest', id: 'user:hash' }]),
   ])
     await client.must(request)

@@ -1,7 +1,11 @@
 import { expect, test } from 'vitest'
 import { keeperCommand } from '../harness/command-line.js'
+import { releases } from '../harness/older-keeper.js'
+import { isShortRun } from '../harness/system.js'
 import { writeTree } from '../harness/tree.js'
 import { describeReleases, Site } from './site.js'
+
+const withoutHealth = releases.filter(({ lacksHealth, isConfigOnly }) => lacksHealth && !(isShortRun && isConfigOnly))
 
 describeReleases((release, built) => {
   test('`--wait` of this command line waits for configs at its keeper, and says that it sees no health', async () => {
@@ -15,4 +19,4 @@ describeReleases((release, built) => {
     expect(await apply()).toMatchObject({ code: 0, stdout: expect.stringContaining('1/1 applied'), stderr })
     expect(await apply()).toMatchObject({ code: 0, stdout: expect.stringContaining('nothing to change'), stderr })
   })
-})
+}, withoutHealth)

@@ -28,8 +28,8 @@ Each of the last three has a fresh cluster. A lost session is one that a keeper 
   --only NAMES      of keeper, etcd, zookeeper, separated by commas; all that are installed by default
   --rounds N        the tables have medians; the order of the subjects reverses with each round (3)
   --tls             TLS on the client ports
-  --sdk NAME        generates Keeper's load: go, node, or a commit for its Node SDK (go if Go is installed, else node)
-  --keeper COMMIT   the keepers of that commit as a further subject, with its own SDK
+  --sdk NAME        generates Keeper's load: go, node, or a release for its Node SDK (go if Go is installed, else node)
+  --keeper VERSION  the keepers of that release as a further subject, with its own SDK
   --processes N     generators (2)
   --retry           a failed join starts again after 1 s, as under a supervisor; it still counts as failed
   --signal NAME     SIGKILL, SIGTERM or SIGSTOP (SIGKILL)
@@ -48,8 +48,8 @@ Examples:
   npm run bench -- crowd --tls --scenes join
   npm run bench -- crowd --only keeper --sessions 3000 --scenes kill-follower,kill-leader,restart
   npm run bench -- crowd --only keeper --sdk node --scenes kill-follower --signal SIGSTOP --publish
-  npm run bench -- crowd --only keeper --sdk 1d7974b --retry --scenes join
-  npm run bench -- crowd --only keeper --keeper 1d7974b --sdk node
+  npm run bench -- crowd --only keeper --sdk 0.2.0 --retry --scenes join
+  npm run bench -- crowd --only keeper --keeper 0.2.0 --sdk node
   npm run bench -- crowd --only keeper --rounds 1 --scenes join --node-flags='--cpu-prof --cpu-prof-dir=profiles'`
 
 const { members: _, ...common } = commonOptions

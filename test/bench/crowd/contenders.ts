@@ -1,10 +1,8 @@
-import { existsSync } from 'node:fs'
-import { mkdir } from 'node:fs/promises'
 import { join } from 'node:path'
 import { KeeperClient } from '../../../keeper/src/cli/client/client.js'
 import { go } from '../../harness/go.js'
 import { until } from '../../harness/keeper-process.js'
-import { compileRelease, isInClone } from '../../harness/older-keeper.js'
+import { type BuiltRelease, buildRelease, isInClone, releases } from '../../harness/older-keeper.js'
 import { type Launch, nodeProgram } from '../load/processes.js'
 import { applyRoom } from '../push/subjects.js'
 import { progress, UsageError } from '../report.js'
@@ -27,9 +25,9 @@ export interface Contender {
 
 export interface Choice {
   readonly only: string | undefined
-  /** `go`, `node` or a commit. */
+  /** `go`, `node` or the version of a release. */
   readonly sdk: string
-  /** A commit whose keepers take part too. */
+  /** The version of a release whose keepers take part too. */
   readonly keeper: string | undefined
   readonly keeperFlags: readonly string[]
   readonly tls: ServerTls | undefined
@@ -44,49 +42,45 @@ const goGenerator = 'internal/bench/crowd'
 /** Builds what the choice needs below `folder`. */
 export async function contenders(choice: Choice, folder: string): Promise<Contender[]> {
   const { only, sdk, keeper, keeperFlags, tls } = choice
-  const isCommit = sdk !== 'go' && sdk !== 'node'
-  if (isCommit && !isInClone({ commit: sdk })) throw new UsageError(`--sdk ${sdk}: expected go, node or a commit`)
-  if (keeper !== undefined && !isInClone({ commit: keeper }))
-    throw new UsageError(`--keeper: this clone has no commit ${keeper}`)
+  const sdkRelease = sdk === 'go' || sdk === 'node' ? undefined : await built('--sdk', sdk)
+  const keeperRelease = keeper === undefined ? undefined : await built('--keeper', keeper)
   const all: Contender[] = []
   for (const [kind, make] of subjects({ only, members, keeperFlags, tls })) {
     const isKeeper = kind === 'keeper'
     const load = isKeeper
-      ? await keeperLoad(isCommit ? await built(sdk, folder) : root, sdk === 'go', folder, isCommit ? sdk : undefined)
+      ? await keeperLoad(sdkRelease, sdk === 'go', folder)
       : { generator: nodeGenerator, client: 'lean Node client', tree: root }
     all.push({ name: kind, isKeeper, make, ...load })
   }
-  if (keeper === undefined) return all
-  const tree = await built(keeper, folder)
-  const program = join(tree, 'keeper/bin/keeper.js')
+  if (keeperRelease === undefined) return all
+  const { program, lacksGoSdk } = keeperRelease
   const make = (data: string) => keeperBlueprint(data, members, keeperFlags, { tls, program })
-  const hasGoGenerator = existsSync(join(tree, 'sdk/go', goGenerator))
-  const load = await keeperLoad(tree, sdk === 'go' && hasGoGenerator, folder, keeper)
+  const load = await keeperLoad(keeperRelease, sdk === 'go' && !lacksGoSdk, folder)
   return [...all, { name: `keeper ${keeper}`, isKeeper: true, make, ...load }]
 }
 
+/** The generator with the SDK of a release, or else with that of this tree. */
 async function keeperLoad(
-  tree: string,
+  release: BuiltRelease | undefined,
   inGo: boolean,
   folder: string,
-  commit?: string,
 ): Promise<Pick<Contender, 'generator' | 'client' | 'tree'>> {
-  const of = commit === undefined ? '' : ` of ${commit}`
+  const tree = release?.folder ?? root
+  const of = release ? ` of ${release.version}` : ''
   if (!inGo) return { generator: nodeGenerator, client: `Node SDK${of}`, tree }
-  const program = join(tree === root ? folder : tree, 'go-generator')
+  const program = join(folder, `go-generator-${release?.version ?? 'new'}`)
   await go(['build', '-o', program, `./${goGenerator}`], join(tree, 'sdk/go'))
   // The generator counts hellos in gRPC's binary log, which reads this variable before `main` runs.
   const env = { GRPC_BINARY_LOG_FILTER: '*{h:0;m:0}' }
   return { generator: { argv: [program], env }, client: `Go SDK${of}`, tree }
 }
 
-async function built(commit: string, folder: string): Promise<string> {
-  const tree = join(folder, `tree-${commit.replace(/\W/g, '-')}`)
-  if (existsSync(tree)) return tree
-  progress(`building ${commit}`)
-  await mkdir(tree)
-  await compileRelease({ commit }, tree)
-  return tree
+async function built(option: string, version: string): Promise<BuiltRelease> {
+  const release = releases.find((one) => one.version === version)
+  if (!release)
+    throw new UsageError(`${option} ${version}: the releases are ${releases.map((one) => one.version).join(', ')}`)
+  if (!isInClone(release)) throw new UsageError(`${option} ${version}: this clone has no commit ${release.commit}`)
+  return buildRelease(release)
 }
 
 /** Writes version `seq` of the config. It tries until a server takes it. */
