@@ -13,12 +13,42 @@ import { isShortRun } from '../harness/system.js'
 import { writeTree } from '../harness/tree.js'
 import { newFolder } from '../zookeeper/servers.js'
 import { describeReleases, listWith, newKeyFile, outputOf, Site } from './site.js'
-import { keysOf, leaseId, nodesOf, storeEverything } from './stored-data.js'
+import { keysOf, leaseId, nodesOf, storeEverything, systemKeysAt } from './stored-data.js'
 
 type Contents = Record<'system' | 'user' | 'nodes', Record<string, unknown>>
 
+/** What a release has stored. */
+interface Stored {
+  readonly site: Site
+  readonly keyFile: string
+  /** The revision of its snapshot. */
+  readonly systemRevision: number
+}
+
+const kindOf = (key: string): string => key.split('/')[2] ?? ''
+
+/** A start changes these: the member's addresses, the short lease of a publisher, and two cursors. */
+const changing = new Set(['member', 'seat', 'timeline', 'handlers'])
+
+/** A leader rewrites these as soon as it misses the agent. So the test reads them at the revision of the snapshot. */
+const followingAgent = new Set(['host', 'trial', 'problem'])
+
+async function systemOf(keeper: RunningKeeper, systemRevision: number): Promise<Contents['system']> {
+  const current = Object.entries(keysOf(keeper, 'system'))
+  const earlier = Object.entries(await systemKeysAt(keeper, systemRevision))
+  return Object.fromEntries([
+    ...current.filter(([key]) => !followingAgent.has(kindOf(key))),
+    ...earlier.filter(([key]) => followingAgent.has(kindOf(key))),
+  ])
+}
+
 /** Opens a data folder with a keeper in this process, so that the test can read its whole store. */
-async function open(site: Site, keyFile: string, start: typeof startKeeper, name: string): Promise<Contents> {
+async function open(
+  { site, keyFile, systemRevision }: Stored,
+  start: typeof startKeeper,
+  name: string,
+  check?: typeof expectToServe,
+): Promise<Contents> {
   const address = { host: '127.0.0.1', port: 0 }
   const keeper = await start({
     name: 'n1',
@@ -31,8 +61,9 @@ async function open(site: Site, keyFile: string, start: typeof startKeeper, name
   })
   try {
     await keeper.ready()
-    const contents = { system: keysOf(keeper, 'system'), user: keysOf(keeper, 'user'), nodes: await nodesOf(keeper) }
-    if (start === startKeeper) await expectToServe(keeper)
+    const user = keysOf(keeper, 'user')
+    const contents = { user, system: await systemOf(keeper, systemRevision), nodes: await nodesOf(keeper) }
+    await check?.(keeper)
     return contents
   } finally {
     await keeper.close()
@@ -55,11 +86,6 @@ async function expectToServe({ addresses }: RunningKeeper): Promise<void> {
     await reader.leave()
   }
 }
-
-const kindOf = (key: string): string => key.split('/')[2] ?? ''
-
-/** A start changes these: the member's addresses, the short lease of a publisher, and two cursors. */
-const changing = new Set(['member', 'seat', 'timeline', 'handlers'])
 
 /** The leader adds a field to each slot of an older release: the number of slots that it was given for. */
 function keptOf(key, stored) {
@@ -86,6 +112,7 @@ describeReleases((release, built) => {
     const site = await Site.begin(built(), 1, 'released', ['--config-dir', watched, '--secret-key-file', keyFile])
     await storeEverything(site)
     const { systemRevision } = JSON.parse(await site.run('snapshot save --output json', site.path('snapshot')))
+    const data = { site, keyFile, systemRevision }
     await site.deployment.cluster.kill('n1', 'SIGKILL')
     await cp(site.path('n1'), site.path('crashed'), { recursive: true })
     await cp(site.path('n1'), site.path('stopped'), { recursive: true })
@@ -97,10 +124,10 @@ describeReleases((release, built) => {
       expect(stored.map(([key]) => key)).toContain('/default/config/shop/till')
       const kept = Object.fromEntries(stored.map(([key, one]) => [key, keptOf(key, one)]))
       const wanted = { system: expect.objectContaining(kept), ...rest }
-      expect(await open(site, keyFile, startKeeper, name), name).toEqual(wanted)
-      expect(await open(site, keyFile, startKeeper, name), `${name}, opened again`).toEqual(wanted)
+      expect(await open(data, startKeeper, name), name).toEqual(wanted)
+      expect(await open(data, startKeeper, name, expectToServe), `${name}, opened again`).toEqual(wanted)
     }
-    const contents = await open(site, keyFile, built().startKeeper, 'stopped')
+    const contents = await open(data, built().startKeeper, 'stopped')
     const kinds = new Set([...Object.keys(contents.system).map(kindOf), ...changing])
     expect(kinds, 'store each kind of record in stored-data.ts').toEqual(
       new Set([...recordKindsOf(release), ...changing]),
@@ -112,6 +139,6 @@ describeReleases((release, built) => {
     const restore = ['restore', site.path('snapshot'), '--data-dir']
     await site.run('snapshot', ...restore, site.path('restored by the release'))
     outputOf(await keeperCommand(['snapshot', ...restore, site.path('restored')]))
-    await expectWhole('restored', await open(site, keyFile, built().startKeeper, 'restored by the release'))
+    await expectWhole('restored', await open(data, built().startKeeper, 'restored by the release'))
   })
 }, releases)

@@ -77,7 +77,7 @@ describeReleases((release, built) => {
     await writers.allGoOn()
     for (const [age, word] of [...new Set(published)].entries()) {
       const revision = age === 0 ? [] : ['--revision', `~${age}`]
-      expect(await site.runNew('get shop/common --path /30000', ...revision)).toBe(`"${word}"\n`)
+      expect(await site.runNew('get shop/common --path /100', ...revision)).toBe(`"${word}"\n`)
     }
     expect(writers.wrong).toEqual([])
   })

@@ -43,9 +43,12 @@ export function outputOf({ code, stdout, stderr }: Ended): string {
   return stdout
 }
 
-/** A list of about 1 MB, which keepers store in pieces. `word` is its item 30,000. */
-export const listWith = (word: string): string[] =>
-  Array.from({ length: 60_000 }, (_, at) => (at === 30_000 ? word : `user-${at}`))
+const users = Array.from({ length: 200 }, (_, row) =>
+  Array.from({ length: 400 }, (_, at) => `user-${row}-${at}`).join(),
+)
+
+/** A list of about 1 MB, which keepers store in pieces. `word` is its item 100. Few long items compile faster. */
+export const listWith = (word: string): string[] => users.with(100, word)
 
 const service = `import { Keeper } from '@keeper/sdk'
 const keeper = await Keeper.join()

@@ -7,7 +7,7 @@ import { jobRunsSince } from '../../keeper/src/model/records/jobs.js'
 import { placingSince } from '../../keeper/src/model/records/placing.js'
 import { retiredSince } from '../../keeper/src/model/records/secret.js'
 import { treeEditsSince } from '../../keeper/src/store/commands/cluster-version.js'
-import type { Keyspace } from '../../keeper/src/store/types.js'
+import type { Keyspace, KeyValue } from '../../keeper/src/store/types.js'
 import type { RunningKeeper } from '../../keeper/src/types.js'
 import { keeperCommand } from '../harness/command-line.js'
 import { writeTree } from '../harness/tree.js'
@@ -78,12 +78,13 @@ async function storeControl(site: Site): Promise<void> {
   for (const words of ['stop app-1', 'token create ci', 'profile off']) await site.runNew(words)
 }
 
-/** Stores the pin of a data folder, the run of a job, and a failed preflight, which stays while its instance waits. */
+/** Stores the pin of a data folder, the run of a job, and a failed preflight, which stays while the agent is there. */
 async function storePlacingAndJobs({ deployment }: Site): Promise<void> {
   const roles = {
     db: { deploy: { command: ['sleep', '600'], data: true } },
     bill: { deploy: { at: '0 0 29 2 *', command: ['true'] } },
-    typo: { deploy: { command: ['no-such-program'] } },
+    // With one host, only a role with data gets a preflight.
+    typo: { deploy: { command: ['no-such-program'], data: true } },
   }
   outputOf(await deployment.apply(roles))
   await deployment.until('shop/db')
@@ -130,10 +131,18 @@ async function storeTree(site: Site): Promise<void> {
     await client.must(request)
 }
 
+const allKeys = { ...everything, key: Uint8Array.of(0), rangeEnd: Uint8Array.of(255) }
+
 /** Each key of a keyspace with its value, revisions and lease. */
-export function keysOf({ member }: RunningKeeper, keyspace: Keyspace): Record<string, object> {
+export const keysOf = ({ member }: RunningKeeper, keyspace: Keyspace): Record<string, object> =>
+  byKey(member.store.range(keyspace, allKeys).kvs)
+
+/** As `keysOf`, for the system keyspace at an earlier revision. */
+export const systemKeysAt = async ({ member }: RunningKeeper, revision: number): Promise<Record<string, object>> =>
+  byKey((await member.store.rangeAt('system', { ...allKeys, revision })).kvs)
+
+function byKey(kvs: readonly KeyValue[]): Record<string, object> {
   const text = (bytes: Uint8Array): string => Buffer.from(bytes).toString('latin1')
-  const { kvs } = member.store.range(keyspace, { ...everything, key: Uint8Array.of(0), rangeEnd: Uint8Array.of(255) })
   return Object.fromEntries(
     kvs.map(({ key, value, createRevision, modRevision, version, lease }) => [
       text(key),
