@@ -50,7 +50,7 @@ export interface BuiltRelease extends Release {
   readonly folder: string
   /** Its command `keeper`. */
   readonly program: string
-  /** Loaded at its first use, as is `startKeeper`. */
+  /** Loaded at its first use, as is `startKeeper`. That fails under tsx, which looks for the CommonJS copy. */
   readonly sdk: typeof Keeper
   readonly startKeeper: typeof startKeeper
 }
