@@ -31,7 +31,7 @@ describeReleases(
 
       expect(await keeperCommand(importing('/', released))).toMatchObject({
         code: 0,
-        stderr: expect.stringContaining('older than 0.10.0'),
+        stderr: expect.stringContaining('older than 0.12.0'),
       })
       await (await newClient(released)).must(set('/b', 'on Keeper'))
       expect((await keeperCommand(importing('/', released))).stderr).toContain('keeper: /b: written on Keeper')

@@ -18,7 +18,7 @@ describeReleases(
       await site.startAgent('h1', [], { KEEPER_TTL_MS: String(longTtlMs) }, built().program)
       outputOf(await site.apply({ db: { deploy: { command, data: true } }, web: { deploy: { command } } }))
       await site.until('shop/web', ({ pid }) => pid > 0)
-      await site.until('shop/db', ({ reason }) => reason.includes('0.6.0'))
+      await site.until('shop/db', ({ reason }) => reason.includes('0.12.0'))
       expect([site.pids('db-0'), existsSync(join(site.folder, 'h1/data'))]).toEqual([[], false])
     })
   },
