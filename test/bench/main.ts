@@ -3,6 +3,7 @@ import { accessBench } from './access.js'
 import { againstBench } from './against.js'
 import { agentBench } from './agent.js'
 import { allBench } from './all/bench.js'
+import { commandsBench } from './commands.js'
 import { compileBench } from './compile.js'
 import { consoleBench } from './console.js'
 import { controlBench } from './control.js'
@@ -32,6 +33,7 @@ const benches: Record<string, (argv: readonly string[]) => Promise<void>> = {
   agent: agentBench,
   polls: pollsBench,
   crowd: crowdBench,
+  commands: commandsBench,
   compile: compileBench,
   console: consoleBench,
   edit: editBench,
@@ -65,6 +67,7 @@ const help = `npm run bench -- NAME [OPTIONS]
   agent      an agent at rest, a process that crashes, and 30 that restart under requests
   polls      thousands of HTTP long polls, answered by one change
   crowd      thousands of sessions join at once and rest, beside ZooKeeper and etcd; their keepers die
+  commands   the time of \`keeper get\` and \`keeper status\`, beside the newest release
   compile    10,000 configs with overlays and references: all of them, and one changed file
   edit       from saving a file to the callback in a process
   console    the first view of the web page with 3,000 processes, and what open pages cost a keeper

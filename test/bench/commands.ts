@@ -1,0 +1,82 @@
+import { join } from 'node:path'
+import { parseArgs } from 'node:util'
+import { keeperProcess } from '../harness/command-line.js'
+import { ownCpuSeconds } from '../harness/cpu-time.js'
+import { KeeperProcess, until, withFolder } from '../harness/keeper-process.js'
+import { buildRelease, newestRelease } from '../harness/older-keeper.js'
+import { writeTree } from '../harness/tree.js'
+import { commonOptions, give, median, positive } from './report.js'
+
+const help = `npm run bench -- commands [--rounds 15] [--output json]
+
+Wall and CPU time of \`keeper get\` and \`keeper status\` as whole processes, in pairs with those of the newest release.
+Both ask one keeper of this tree.`
+
+const commands = ['get push/room', 'status']
+
+interface Times {
+  readonly wallMs: number
+  readonly cpuMs: number
+}
+
+interface Pair {
+  readonly own: Times
+  readonly released: Times
+}
+
+/** Runs a command of `program`, or of this tree. Throws if it fails. */
+async function timed(command: string, endpoint: string, program?: string): Promise<Times> {
+  const beganMs = performance.now()
+  const beganCpuSeconds = ownCpuSeconds()
+  // With this variable Node 20 parses all root certificates at its start, which would hide the command.
+  const env = { KEEPER_ENDPOINTS: endpoint, NODE_EXTRA_CA_CERTS: '' }
+  const { code, stderr } = await keeperProcess(command.split(' '), env, program)
+  if (code !== 0) throw new Error(`keeper ${command} ended with ${code}: ${stderr}`)
+  return { wallMs: performance.now() - beganMs, cpuMs: (ownCpuSeconds() - beganCpuSeconds) * 1_000 }
+}
+
+const summary = (pairs: readonly Pair[], time: keyof Times) => ({
+  own: median(pairs.map(({ own }) => own[time])),
+  released: median(pairs.map(({ released }) => released[time])),
+  ratio: median(pairs.map(({ own, released }) => own[time] / released[time])),
+})
+
+const shown = ({ own, released, ratio }: ReturnType<typeof summary>): string =>
+  `${own.toFixed(0)} ms, ${ratio.toFixed(2)} of ${released.toFixed(0)} ms in ${newestRelease.version}`
+
+/** The bench of the command line's start. */
+export async function commandsBench(argv: readonly string[]): Promise<void> {
+  const options = {
+    rounds: { type: 'string', default: '15' },
+    output: commonOptions.output,
+    help: commonOptions.help,
+  } as const
+  const { values } = parseArgs({ args: [...argv], options })
+  if (values.help) return console.log(help)
+  const rounds = positive('rounds', values.rounds)
+  const { program } = await buildRelease(newestRelease)
+  await withFolder(async (folder) => {
+    const configDir = await writeTree(join(folder, 'config'), { 'push/room.yaml': 'maxConnections: 1000' })
+    const keeper = await KeeperProcess.start({ dataDir: join(folder, 'data'), configDir })
+    const measured = []
+    try {
+      for (const command of commands) {
+        // The first good run also fills the cache of compiled code.
+        await until(`keeper ${command}`, () => timed(command, keeper.endpoint).catch(() => false))
+        const pairs: Pair[] = []
+        while (pairs.length < rounds)
+          pairs.push({
+            own: await timed(command, keeper.endpoint),
+            released: await timed(command, keeper.endpoint, program),
+          })
+        measured.push({ command, wallMs: summary(pairs, 'wallMs'), cpuMs: summary(pairs, 'cpuMs') })
+      }
+    } finally {
+      await keeper.kill('SIGKILL')
+    }
+    const lines = measured.map(
+      ({ command, wallMs, cpuMs }) => `keeper ${command}: wall ${shown(wallMs)} · CPU ${shown(cpuMs)}`,
+    )
+    await give(values, lines.join('\n'), { measured })
+  })
+}
