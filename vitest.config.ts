@@ -104,13 +104,15 @@ export default defineConfig({
     testTimeout: hangsAfterMs,
     hookTimeout: hangsAfterMs,
     maxWorkers: 2,
+    // A larger young generation spares the workers most of their collections.
+    execArgv: ['--min-semi-space-size=64', '--max-semi-space-size=64'],
     // Quick tests share their modules, which halves their time. So they must undo what they stub.
     isolate: isLong || namesFiles,
     // A poll ends as soon as it holds, so its timeout only bounds a failure. It must not take the CPU from what it waits for.
     expect: { poll: { timeout: hangsAfterMs / 2, ...(isLong && { interval: 100 }) } },
     // With this variable each Node parses all root certificates at its start. Only installs need them.
     env: { NODE_EXTRA_CA_CERTS: '', REGISTRY_CA_CERTS: process.env.NODE_EXTRA_CA_CERTS ?? '' },
-    setupFiles: ['./test/cost-of-file.ts'],
+    setupFiles: ['./test/cost-of-file.ts', './test/byte-equality.ts'],
     reporters: ['default', './test/cost-table.ts', './test/closing-line.ts'],
   },
 })

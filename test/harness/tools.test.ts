@@ -21,8 +21,19 @@ test.each([
   'conformance/main.ts',
   'interop/main.ts',
   'sim/porcupine/main.ts',
-])('%s has a --help with examples, and no stack trace for a slip', { timeout: 60_000 }, async (file) => {
-  const [help, slip] = await Promise.all([run(file, '--help'), run(file, '--slip')])
-  expect(help).toMatchObject({ code: 0, stdout: expect.stringMatching(/^npm run .*Examples?:/s), stderr: '' })
-  expect(slip).toMatchObject({ code: 2, stdout: '', stderr: expect.stringMatching(/^.*--slip.*--help\n$/) })
+])('%s has a --help with examples', async (file) => {
+  expect(await run(file, '--help')).toMatchObject({
+    code: 0,
+    stdout: expect.stringMatching(/^npm run .*Examples?:/s),
+    stderr: '',
+  })
+})
+
+// Every tool but the bench reads its options with `toolOptions`, as the second does.
+test.each(['bench/main.ts', 'sim/porcupine/main.ts'])('%s gives no stack trace for a slip', async (file) => {
+  expect(await run(file, '--slip')).toMatchObject({
+    code: 2,
+    stdout: '',
+    stderr: expect.stringMatching(/^.*--slip.*--help\n$/),
+  })
 })

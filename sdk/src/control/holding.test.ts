@@ -28,13 +28,12 @@ async function holder(ttlMs: number, lateMs: number, isUpdated: boolean) {
         seen.set(now, 0)
         if (keeper.attempts.length > 1) await keeper.welcome({ ...times, serves: 1, resumed: true })
       }
-      const beats = keeper.sent('heartbeat')
-      for (const { sequence } of beats.slice(seen.get(now)))
+      for (const { sequence } of now.frames.slice(seen.get(now)).flatMap(({ heartbeat }) => heartbeat ?? []))
         waiting.push({ attempt: now, sequence: Number(sequence), atMs: runtime.monotonicMs() + lateMs })
-      seen.set(now, beats.length)
+      seen.set(now, now.frames.length)
       while (waiting[0] && waiting[0].atMs <= runtime.monotonicMs()) {
         const { attempt, sequence } = waiting.shift() as (typeof waiting)[number]
-        const isFirst = Number(beats[0]?.sequence) === sequence
+        const isFirst = Number(now.frames.find(({ heartbeat }) => heartbeat)?.heartbeat.sequence) === sequence
         if (attempt === now) await keeper.send({ heartbeat: { sequence, confirmed: isFirst ? 0 : sequence - 1 } })
       }
       sinceUpdateMs += STEP_MS

@@ -114,11 +114,11 @@ test('the timeline tells processes that become slow together, and none twice', a
   note('room-3', 900)
   note('room-1', 300)
   const line = ['slow', 'room-1, room-3 of push/room slow: the event loop is up to 900 ms late']
-  await expect.poll(told, { timeout: 5_000 }).toEqual([line])
+  await expect.poll(told).toEqual([line])
   note('room-3', 900)
   note('room-4', 17, 2_000)
   note('room-5', 17, 1_000)
-  await expect.poll(told, { timeout: 5_000 }).toHaveLength(2)
+  await expect.poll(told).toHaveLength(2)
   expect(told()[1]).toEqual(['slow', 'room-4 of push/room slow: the event loop stalls for up to 2000 ms'])
   await stop()
 })

@@ -94,6 +94,8 @@ export class LocalCluster {
       voters: this.founders,
       transport: this.#network.connect(id),
       tickMs: 20,
+      // A busy disk must not start an election.
+      electionTimeoutTicks: 50,
       ...options,
     })
     this.members.set(id, member)
