@@ -2,6 +2,7 @@
 
 import type { Keeper, Life, LifeState, Slot } from '@keeper/sdk'
 import { expect, vi } from 'vitest'
+import { PATIENCE_MS } from '../harness/keeper-process.js'
 import type { Configs, Subject } from './subject.js'
 
 /** One behaviour that both keepers must show. It gets a keeper of its own. */
@@ -11,12 +12,14 @@ export interface Case {
   readonly configs?: Configs
   /** It blocks the event loop, so it must not run beside cases with a short TTL. */
   readonly isHeavy?: boolean
+  /** It waits for a TTL or relies on a short time limit, so against a real keeper it runs alone. */
+  readonly isTimed?: boolean
   run(subject: Subject): Promise<void>
 }
 
 /** Repeats `check` until it passes. */
 export const eventually = <Result>(check: () => Result | Promise<Result>): Promise<Result> =>
-  vi.waitFor(check, { timeout: 15_000, interval: 5 })
+  vi.waitFor(check, { timeout: PATIENCE_MS, interval: 5 })
 
 /** The code with which a call rejects; `ok` if it resolves. */
 export const codeOf = (call: Promise<unknown>): Promise<string> =>

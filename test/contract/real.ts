@@ -8,6 +8,7 @@ import { join } from '../../sdk/src/join.js'
 import { resolveOptions } from '../../sdk/src/options.js'
 import type { ClientStream, StreamEvents, Transport } from '../../sdk/src/transport.js'
 import { keeperCommand } from '../harness/command-line.js'
+import { shortTtlMs } from '../harness/short-timings.js'
 import { eventually } from './contract.js'
 import { type OpenSubject, placeOf } from './subject.js'
 
@@ -22,7 +23,9 @@ export const openReal: OpenSubject = async (configs) => {
     expect(ended, ended.stderr).toMatchObject({ code: 0 })
   }
   return {
-    shortTtlMs: 3_000,
+    get shortTtlMs() {
+      return shortTtlMs()
+    },
     async join(role, instance, options) {
       const given = { ...placeOf(role, instance), endpoints: [server.client], logger: silentLogger, ...options }
       const cable = new Cable()

@@ -4,12 +4,12 @@ import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { beforeAll, type ExpectStatic, type TestContext, test, vi } from 'vitest'
+import { PATIENCE_MS } from '../harness/keeper-process.js'
 import { isPosix } from '../harness/system.js'
-import { patienceMs } from './driver.js'
 import { type BuiltSdk, Scene } from './scene.js'
 import { type Sdk, sdks } from './sdks.js'
 
-export const eventually = { timeout: patienceMs, interval: 50 }
+export const eventually = { timeout: PATIENCE_MS, interval: 50 }
 
 export interface Case {
   readonly scene: Scene
@@ -23,7 +23,7 @@ export interface Case {
 
 type Body = (given: Case) => Promise<void>
 
-// Most cases wait for a TTL or a time limit.
+// Most cases wait for a time limit or an answer.
 vi.setConfig({ maxConcurrency: 8 })
 
 /** Each SDK with the next one. So each plays both parties, always with another SDK. */
@@ -67,10 +67,11 @@ export interface Cases {
   pairs(name: string, body: Body): void
 }
 
-export function casesOn(endpoint: () => string): Cases {
+/** `titleOf` completes the title of a case, or gives nothing for one that this file leaves out. */
+export function casesOn(endpoint: () => string, titleOf = (title: string): string | undefined => title): Cases {
   const declare = (parties: readonly Sdk[], name: string, body: Body): void => {
-    const title = `${parties.map((party) => party.name).join(' and ')}: ${name}`
-    test.concurrent(title, (context) => play(context, [endpoint()], parties, body))
+    const title = titleOf(`${parties.map((party) => party.name).join(' and ')}: ${name}`)
+    if (title) test.concurrent(title, (context) => play(context, [endpoint()], parties, body))
   }
   return {
     each(name, body) {
@@ -82,7 +83,16 @@ export function casesOn(endpoint: () => string): Cases {
   }
 }
 
-/** The keeper of the files in `cases/`. */
-export const shared = { endpoint: '' }
+/** The keeper of the files in `cases/`, the file that is being read, and which of its cases run. */
+export const shared = { endpoint: '', topic: '', isTimed: false }
 
-export const { each, pairs }: Cases = casesOn(() => shared.endpoint)
+const sharedCases = (isTimed: boolean): Cases =>
+  casesOn(
+    () => shared.endpoint,
+    (title) => (isTimed === shared.isTimed ? `${shared.topic} ${title}` : undefined),
+  )
+
+export const { each, pairs }: Cases = sharedCases(false)
+
+/** For cases that wait for a TTL, or must act within a short time limit. They run alone. */
+export const timed: Cases = sharedCases(true)

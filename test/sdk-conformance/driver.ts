@@ -3,7 +3,7 @@
 import { type ChildProcessWithoutNullStreams, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { createInterface } from 'node:readline'
-import { until } from '../harness/keeper-process.js'
+import { PATIENCE_MS, until } from '../harness/keeper-process.js'
 
 type Fields = Readonly<Record<string, unknown>>
 
@@ -18,8 +18,6 @@ export interface Callback extends Line {
   /** Waits for the line that says that the SDK cancelled it. */
   cancelled(): Promise<Line>
 }
-
-export const patienceMs = 30_000
 
 export class Driver {
   readonly name: string
@@ -123,7 +121,7 @@ export class Driver {
       if (!line && this.#isClosed) throw new Error(`${this.name} ended before ${what}`)
       return line
     }
-    return await until(`${what} of ${this.name}`, found, patienceMs)
+    return await until(`${what} of ${this.name}`, found)
   }
 
   #read(text: string): void {
@@ -153,6 +151,6 @@ export async function heldUntil(hold: Callback): Promise<{ at: number; error: un
     )
   }
   const hasFailed = (): unknown => error ?? check(performance.now())
-  await until('a check to fail', hasFailed, 2 * patienceMs, 40)
+  await until('a check to fail', hasFailed, PATIENCE_MS, 40)
   return { at, error }
 }

@@ -4,14 +4,14 @@ import { afterAll, beforeAll, test } from 'vitest'
 import { KeeperCluster } from '../harness/keeper-cluster.js'
 import { until } from '../harness/keeper-process.js'
 import { Links } from '../harness/links.js'
+import { shortElections, shortTtl } from '../harness/short-timings.js'
 import { eventually, folder, pairsOfSdks, play } from './declare.js'
-import { shortTtl } from './scene.js'
 
 const links = new Links()
 let keepers
 
 beforeAll(async () => {
-  keepers = await KeeperCluster.begin(folder(), 3, [], { links })
+  keepers = await KeeperCluster.begin(folder(), 3, shortElections(), { links })
 })
 afterAll(async () => {
   await keepers.end()
@@ -24,7 +24,7 @@ function together(action) {
   let done
   return async () => {
     arrived++
-    await until('the other SDKs', () => arrived === pairsOfSdks.length, 2 * eventually.timeout)
+    await until('the other SDKs', () => arrived === pairsOfSdks.length)
     done ??= action()
     await done
   }
@@ -111,7 +111,7 @@ test('with all keepers down, configs stay and the slot ends', async (context) =>
     const name = scene.name('register')
     await scene.setRole('register', { slots: 1 })
     const revision = await scene.publish({ register: { n: 1 } })
-    const first = await scene.run(sdk, 'register/a', { env: shortTtl })
+    const first = await scene.run(sdk, 'register/a', { env: shortTtl() })
     await first.ask('watch', { name })
     await killAll()
     await first.next('stop')

@@ -9,9 +9,9 @@ import type {
   PublishResult__Output,
 } from '@keeper/proto'
 import { KeeperClient } from '../../keeper/src/cli/client/client.js'
-import { until } from '../harness/keeper-process.js'
+import { PATIENCE_MS, until } from '../harness/keeper-process.js'
 import { Links } from '../harness/links.js'
-import { Driver, patienceMs } from './driver.js'
+import { Driver } from './driver.js'
 
 /** An SDK whose driver is built. */
 export interface BuiltSdk {
@@ -26,10 +26,6 @@ interface RunOptions {
   readonly state?: string
   readonly serves?: readonly string[]
 }
-
-/** For cases that wait for a TTL. A holder must be confirmed within it, also on a busy machine. */
-export const ttlMs = 4_000
-export const shortTtl: Env = { KEEPER_TTL_MS: String(ttlMs) }
 
 /** Drivers that start together would starve the keeper. */
 const startingMax = 2
@@ -51,7 +47,7 @@ export class Scene {
 
   constructor(endpoints: readonly string[], folder: string) {
     this.#endpoints = endpoints
-    this.client = new KeeperClient(endpoints, { deadlineMs: patienceMs })
+    this.client = new KeeperClient(endpoints, { deadlineMs: PATIENCE_MS })
     this.stateDir = join(folder, this.cluster)
   }
 
@@ -68,7 +64,7 @@ export class Scene {
       KEEPER_INSTANCE: instance,
       KEEPER_ENDPOINTS: this.#endpoints.join(),
       KEEPER_TTL_MS: '120000',
-      KEEPER_JOIN_TIMEOUT_MS: String(patienceMs),
+      KEEPER_JOIN_TIMEOUT_MS: String(PATIENCE_MS),
       KEEPER_STATE_DIR: this.stateDir,
     }
     const log = (text: string): number =>
@@ -80,7 +76,7 @@ export class Scene {
 
   /** Starts a driver as `role/instance`, and waits until it has joined. Rejects with the error of joining. */
   async join(sdk: BuiltSdk, path: string, env: Env = {}): Promise<Driver> {
-    await until('room for a driver', () => starting < startingMax && ++starting, 2 * patienceMs)
+    await until('room for a driver', () => starting < startingMax && ++starting)
     return await this.#spawn(sdk, path, env)
       .joined()
       .finally(() => starting--)
@@ -171,7 +167,7 @@ export class Scene {
 
   /** Asks again and again, with a pause that leaves the CPU to the processes. */
   until<T>(what: string, condition: () => Promise<T | undefined | false> | T | undefined | false): Promise<T> {
-    return until(what, condition, patienceMs, 50)
+    return until(what, condition)
   }
 
   async end(): Promise<void> {

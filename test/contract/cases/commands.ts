@@ -160,6 +160,7 @@ export const commandCases: readonly Case[] = [
   },
   {
     name: 'a command without progress for timeoutMs ends as unknown, and its signal aborts',
+    isTimed: true,
     async run(subject) {
       const signals: AbortSignal[] = []
       const end = gate()

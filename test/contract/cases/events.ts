@@ -30,6 +30,7 @@ export const eventCases: readonly Case[] = [
   },
   {
     name: 'a silent process is lost after its TTL, and a replaced one is neither lost nor left',
+    isTimed: true,
     async run({ join, disconnect, shortTtlMs }) {
       const events = await listen(await join('center', 'c'), ['instance.lost', 'instance.left'])
       await join('room', 'replaced', { ttlMs: shortTtlMs })
@@ -120,6 +121,7 @@ export const eventCases: readonly Case[] = [
   },
   {
     name: 'the next process gets the unfinished event of a lost one, whose handler can then send no command',
+    isTimed: true,
     async run({ join, disconnect, reconnect, shortTtlMs }) {
       const first = await join('center', 'a', { ttlMs: shortTtlMs })
       const resumed = gate()

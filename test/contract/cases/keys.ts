@@ -82,6 +82,7 @@ export const keyCases: readonly Case[] = [
   },
   {
     name: 'a lease ends after its TTL with all its keys in one revision, unless it is renewed',
+    isTimed: true,
     async run({ join, shortTtlMs }) {
       const { kv } = await join('job', 'a')
       const kept = await kv.grantLease(shortTtlMs / 1_000)

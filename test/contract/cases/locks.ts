@@ -40,6 +40,7 @@ export const lockCases: readonly Case[] = [
   },
   {
     name: 'a holder that is cut off has lost its lock before another gets it',
+    isTimed: true,
     async run({ join, disconnect, shortTtlMs }) {
       const a = await join('job', 'a', { ttlMs: shortTtlMs })
       const held = await a.lock('compact')
@@ -50,6 +51,7 @@ export const lockCases: readonly Case[] = [
   },
   {
     name: 'the lock of a holder that namesakes replaced waits for the TTL',
+    isTimed: true,
     async run({ join, disconnect, shortTtlMs }) {
       const old = await join('job', 'a', { ttlMs: shortTtlMs })
       const held = await old.lock('compact')

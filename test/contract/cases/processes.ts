@@ -27,6 +27,7 @@ export const processCases: readonly Case[] = [
   },
   {
     name: 'join finds no namespace but the default one',
+    isTimed: true,
     async run({ join }) {
       const joining = join('room', 'room-1', { namespace: 'other', joinTimeoutMs: 1_000 })
       await expect(joining).rejects.toMatchObject({ code: 'E_CONNECTION', cause: { code: 'E_NOT_FOUND' } })
@@ -75,6 +76,7 @@ export const processCases: readonly Case[] = [
   },
   {
     name: 'a config with a malformed name is refused, and a missing one is not found',
+    isTimed: true,
     async run({ join }) {
       const keeper = await join('room', 'room-1')
       const names = ['push//room', 'push/..', `push/${'x'.repeat(129)}`, 'push/room']
@@ -119,6 +121,7 @@ export const processCases: readonly Case[] = [
   },
   {
     name: 'a process without a connection is not picked, is dropped after its TTL, and may return',
+    isTimed: true,
     async run({ join, disconnect, reconnect, shortTtlMs }) {
       for (const name of ['room-1', 'room-2']) await activate(await join('room', name))
       const life = recorded()

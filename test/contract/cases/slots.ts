@@ -84,6 +84,7 @@ export const slotCases: readonly Case[] = [
   {
     name: 'a holder that is cut off stops before a standby starts',
     configs: oneSlot,
+    isTimed: true,
     async run(subject) {
       const { calls, add } = registersOf(subject)
       const [a] = [await add('a', 'active', { ttlMs: subject.shortTtlMs }), await add('b', 'standby')]
@@ -95,6 +96,7 @@ export const slotCases: readonly Case[] = [
   {
     name: 'with whenCutOff: keep, a holder works beside its successor until it hears of it',
     configs: { [ROLE_FILE]: { slots: 1, whenCutOff: 'keep' } },
+    isTimed: true,
     async run(subject) {
       const { calls, add } = registersOf(subject)
       const [a] = [await add('a', 'active', { ttlMs: subject.shortTtlMs }), await add('b', 'standby')]
@@ -107,6 +109,7 @@ export const slotCases: readonly Case[] = [
   {
     name: 'with whenCutOff: keep, a holder that returns after its TTL keeps a slot that no other has had',
     configs: { [ROLE_FILE]: { slots: 1, whenCutOff: 'keep' } },
+    isTimed: true,
     async run(subject) {
       const { calls, add } = registersOf(subject)
       const a = await add('a', 'active', { ttlMs: subject.shortTtlMs })
@@ -121,6 +124,7 @@ export const slotCases: readonly Case[] = [
   {
     name: 'the slot of a holder that a namesake replaced waits for the TTL',
     configs: oneSlot,
+    isTimed: true,
     async run(subject) {
       const { calls, add } = registersOf(subject)
       const old = await add('a', 'active', { ttlMs: subject.shortTtlMs })

@@ -1,4 +1,5 @@
-import { each, eventually, pairs } from '../declare.js'
+import { shortTtl } from '../../harness/short-timings.js'
+import { each, eventually, pairs, timed } from '../declare.js'
 
 const serving = async (scene, sdk, env = {}) =>
   (await scene.run(sdk, 'room/a', { env, serves: ['work'] })).block('command')
@@ -123,7 +124,7 @@ each('a command that no keeper accepts in time fails, and never runs', async ({ 
   expect(room.all('command')).toMatchObject([{ args: 'in time' }])
 })
 
-each('progress is shown, and lets a command outlast its timeout', async ({ scene, sdk, expect }) => {
+timed.each('progress is shown, and lets a command outlast its timeout', async ({ scene, sdk, expect }) => {
   const [center, room] = await Promise.all([scene.join(sdk, 'center/c'), serving(scene, sdk)])
   const sent = center.ask('send', { to: scene.name('room'), name: 'work', command: scene.cluster, timeoutMs: 2_000 })
   const command = await room.next('command')
@@ -139,7 +140,7 @@ each('progress is shown, and lets a command outlast its timeout', async ({ scene
   expect(await sent).toMatchObject([{ state: 'done' }])
 })
 
-each('a late command is cancelled, and the next attempt gets its answer', async ({ scene, sdk, expect }) => {
+timed.each('a late command is cancelled, and the next attempt gets its answer', async ({ scene, sdk, expect }) => {
   const room = await serving(scene, sdk)
   const { id, answer } = scene.command('room', 'work', { timeoutMs: 500 })
   const command = await room.next('command')
@@ -203,27 +204,30 @@ each('a handler runs once when its stream breaks', async ({ scene, sdk, expect }
   expect(center.all('event')).toHaveLength(2)
 })
 
-pairs('a handler whose event went to another process sends no commands', async ({ scene, sdk, other, expect }) => {
-  const which = { kind: 'instance.active', role: scene.name('room') }
-  const older = await scene.handle(sdk, 'center/c1', which, { KEEPER_TTL_MS: '2000' })
-  const room = await scene.run(sdk, 'room/a', { serves: ['work'] })
-  const stale = await older.next('event')
-  const command = (args) => ({ to: which.role, name: 'work', args })
-  expect(await stale.ask('send', command('while it has the event'))).toMatchObject([{ state: 'done' }])
-  older.signal('SIGSTOP')
-  const newer = await scene.handle(other, 'center/c2', which)
-  const fresh = await newer.next('event')
-  expect(fresh.event.id).toBe(stale.event.id)
-  older.signal('SIGCONT')
-  await expect(stale.ask('send', command('stale'))).rejects.toMatchObject({ code: 'E_FENCED' })
-  await fresh.ask('send', command('by the newer one'))
-  await older.ask('send', command('outside the handler'))
-  await stale.end()
-  await stale.ask('send', command('after the handler'))
-  expect(room.all('command').map(({ args }) => args)).toEqual([
-    'while it has the event',
-    'by the newer one',
-    'outside the handler',
-    'after the handler',
-  ])
-})
+timed.pairs(
+  'a handler whose event went to another process sends no commands',
+  async ({ scene, sdk, other, expect }) => {
+    const which = { kind: 'instance.active', role: scene.name('room') }
+    const older = await scene.handle(sdk, 'center/c1', which, shortTtl())
+    const room = await scene.run(sdk, 'room/a', { serves: ['work'] })
+    const stale = await older.next('event')
+    const command = (args) => ({ to: which.role, name: 'work', args })
+    expect(await stale.ask('send', command('while it has the event'))).toMatchObject([{ state: 'done' }])
+    older.signal('SIGSTOP')
+    const newer = await scene.handle(other, 'center/c2', which)
+    const fresh = await newer.next('event')
+    expect(fresh.event.id).toBe(stale.event.id)
+    older.signal('SIGCONT')
+    await expect(stale.ask('send', command('stale'))).rejects.toMatchObject({ code: 'E_FENCED' })
+    await fresh.ask('send', command('by the newer one'))
+    await older.ask('send', command('outside the handler'))
+    await stale.end()
+    await stale.ask('send', command('after the handler'))
+    expect(room.all('command').map(({ args }) => args)).toEqual([
+      'while it has the event',
+      'by the newer one',
+      'outside the handler',
+      'after the handler',
+    ])
+  },
+)

@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto'
 import { readdir, readFile, stat, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { freeAddress } from '../../../keeper/src/transport/testing/free-address.js'
-import { each, eventually } from '../declare.js'
+import { each, eventually, timed } from '../declare.js'
 
 /** Publishes the configs, and starts a process that has applied them. */
 async function watching(scene, sdk, configs, env = {}) {
@@ -120,7 +120,7 @@ each('a removed config keeps its value until it returns', async ({ scene, sdk, e
   await expect.poll(read, eventually).toMatchObject({ value: { n: 2 }, removed: false })
 })
 
-each('a config without a first value fails with the cause', async ({ scene, sdk, expect }) => {
+timed.each('a config without a first value fails with the cause', async ({ scene, sdk, expect }) => {
   await scene.publish({ gate: { n: 1 }, common: { refuse: 'never good' } })
   const room = await scene.join(sdk, 'room/a')
   const watch = (name, timeoutMs) => room.ask('watch', { name: scene.name(name), timeoutMs })

@@ -2,11 +2,11 @@
 
 import { writeFile } from 'node:fs/promises'
 import { go, hasGo } from '../../harness/go.js'
-import { each, eventually, pairs } from '../declare.js'
-import { shortTtl } from '../scene.js'
+import { shortTtl } from '../../harness/short-timings.js'
+import { each, eventually, pairs, timed } from '../declare.js'
 
 each('samples bring usage and metrics', async ({ scene, sdk, expect }) => {
-  const room = await scene.run(sdk, 'room/a', { env: shortTtl })
+  const room = await scene.run(sdk, 'room/a')
   await room.ask('gauge', { name: 'broken' })
   await room.ask('gauge', { name: 'phones', value: 42.5 })
   await room.ask('shares', { load: 0.25, errors: 0.0125 })
@@ -96,8 +96,8 @@ each('a put whose answer is lost happens once', async ({ scene, sdk, expect }) =
   expect(await stored()).toMatchObject({ version: '1', modRevision: String(revision) })
 })
 
-each('a put whose session ended is uncertain, and is not repeated', async ({ scene, sdk, expect }) => {
-  const { link, job, key, put, stored } = await withLostAnswer(scene, sdk, { KEEPER_TTL_MS: '2000' })
+timed.each('a put whose session ended is uncertain, and is not repeated', async ({ scene, sdk, expect }) => {
+  const { link, job, key, put, stored } = await withLostAnswer(scene, sdk, shortTtl())
   link.cut()
   link.reset()
   const read = job.ask('get', { key, timeoutMs: 60_000 })

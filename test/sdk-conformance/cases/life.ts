@@ -1,5 +1,5 @@
-import { each, eventually, pairs } from '../declare.js'
-import { shortTtl, ttlMs } from '../scene.js'
+import { shortTtl, shortTtlMs } from '../../harness/short-timings.js'
+import { each, eventually, pairs, timed } from '../declare.js'
 
 pairs('a process is found after its start, and hidden before its drain', async ({ scene, sdk, other, expect }) => {
   const [room, gate] = await Promise.all([scene.join(sdk, 'room/a'), scene.join(other, 'gate/g')])
@@ -43,7 +43,7 @@ each('a stop at once skips the drain, or cuts it short', async ({ scene, sdk, ex
   expect(room.callbacks).toEqual(['start', 'stop', 'start', 'drain', 'stop'])
 })
 
-each('a start that fails or panics is reported, and repeated later each time', async ({ scene, sdk, expect }) => {
+timed.each('a start that fails or panics is reported, and repeated later each time', async ({ scene, sdk, expect }) => {
   const room = await scene.join(sdk, 'room/a')
   await room.block('start').ask('run')
   let start = await room.next('start')
@@ -76,7 +76,7 @@ each('a start past its time limit is cancelled, and stopped when it ends', async
   await expect.poll(() => room.all('start').length - room.all('stop').length, eventually).toBe(1)
 })
 
-each('progress begins the time limit of a drain anew', async ({ scene, sdk, expect }) => {
+timed.each('progress begins the time limit of a drain anew', async ({ scene, sdk, expect }) => {
   await scene.setRole('room', { drain: '2s' })
   const room = (await scene.run(sdk, 'room/a')).block('drain')
   await scene.setStopped('room/a', true)
@@ -138,8 +138,8 @@ pairs('a newer process of the same name fences the older one for good', async ({
   expect(older.callbacks).toEqual(['start', 'drain', 'stop'])
 })
 
-each('a process that returns after its TTL does not take its name back', async ({ scene, sdk, expect }) => {
-  const older = await scene.run(sdk, 'room/a', { env: { KEEPER_TTL_MS: '2000' } })
+timed.each('a process that returns after its TTL does not take its name back', async ({ scene, sdk, expect }) => {
+  const older = await scene.run(sdk, 'room/a', { env: shortTtl() })
   older.signal('SIGSTOP')
   await expect.poll(() => scene.process('room/a'), eventually).toBeUndefined()
   const newer = await scene.run(sdk, 'room/a')
@@ -148,9 +148,9 @@ each('a process that returns after its TTL does not take its name back', async (
   expect(await scene.process('room/a')).toMatchObject({ pid: newer.pid })
 })
 
-each('a process whose session ended restates everything in a new one', async ({ scene, sdk, expect }) => {
+timed.each('a process whose session ended restates everything in a new one', async ({ scene, sdk, expect }) => {
   await scene.publish({ room: { n: 1 } })
-  const room = await scene.run(sdk, 'room/a', { env: { KEEPER_TTL_MS: '2000' }, serves: ['work'] })
+  const room = await scene.run(sdk, 'room/a', { env: shortTtl(), serves: ['work'] })
   await room.ask('watch', { name: scene.name('room') })
   room.signal('SIGSTOP')
   await expect.poll(() => scene.process('room/a'), eventually).toBeUndefined()
@@ -162,10 +162,10 @@ each('a process whose session ended restates everything in a new one', async ({ 
   expect(room.callbacks).toEqual(['start', 'update', 'command'])
 })
 
-each('callbacks that block stop neither heartbeats nor requests', async ({ scene, sdk, expect }) => {
+timed.each('callbacks that block stop neither heartbeats nor requests', async ({ scene, sdk, expect }) => {
   await scene.setRole('room', { slots: 1 })
   await scene.publish({ room: { n: 1 } })
-  const room = await scene.join(sdk, 'room/a', shortTtl)
+  const room = await scene.join(sdk, 'room/a', shortTtl())
   room.block('start', 'update', 'command', 'lock')
   await room.ask('watch', { name: scene.name('room') })
   await room.ask('serve', { name: 'work' })
@@ -178,7 +178,7 @@ each('callbacks that block stop neither heartbeats nor requests', async ({ scene
   const blockedAt = performance.now()
   await scene.until('more than a TTL', async () => {
     await Promise.all([start.ask('check'), lock.ask('check')])
-    return performance.now() > blockedAt + 1.2 * ttlMs
+    return performance.now() > blockedAt + 1.2 * shortTtlMs()
   })
   expect(await room.ask('get', { key: scene.name('k') })).toBeNull()
   expect(room.all('cancelled')).toEqual([])

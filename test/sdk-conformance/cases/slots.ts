@@ -1,10 +1,10 @@
 import { freeAddress } from '../../../keeper/src/transport/testing/free-address.js'
-import { each, eventually, pairs } from '../declare.js'
+import { shortTtl, shortTtlMs } from '../../harness/short-timings.js'
+import { each, eventually, pairs, timed } from '../declare.js'
 import { heldUntil } from '../driver.js'
-import { shortTtl, ttlMs } from '../scene.js'
 
 /** A role with one slot, its holder behind a link, and a standby. */
-async function holderAndStandby({ scene, sdk, other }, role = {}, env = shortTtl) {
+async function holderAndStandby({ scene, sdk, other }, role = {}, env = {}) {
   await scene.setRole('register', { slots: 1, ...role })
   const link = await scene.link()
   const standby = await scene.join(other, 'register/b')
@@ -19,7 +19,7 @@ const lockLost = { code: 'E_LOCK_LOST' }
 
 pairs('a slot moves when its holder has stopped, and again when the next one leaves', async (given) => {
   const { scene, expect } = given
-  const { holder, standby, start } = await holderAndStandby(given, {}, {})
+  const { holder, standby, start } = await holderAndStandby(given)
   const { epoch } = start.slot
   expect(start.slot).toMatchObject({ number: 0, of: 1 })
   for (const wrong of [epoch - 1, epoch + 1])
@@ -42,18 +42,18 @@ pairs('a slot moves when its holder has stopped, and again when the next one lea
   expect(standby.callbacks).toEqual(['start', 'drain', 'stop'])
 })
 
-pairs('the slot of a killed holder moves after its TTL', async (given) => {
-  const { holder, standby, start } = await holderAndStandby(given)
+timed.pairs('the slot of a killed holder moves after its TTL', async (given) => {
+  const { holder, standby, start } = await holderAndStandby(given, {}, shortTtl())
   const killedAt = performance.now()
   await holder.kill()
   const next = await standby.next('start')
   given.expect(next.slot.epoch).toBeGreaterThan(start.slot.epoch)
-  given.expect(next.at - killedAt).toBeGreaterThan(ttlMs / 2)
+  given.expect(next.at - killedAt).toBeGreaterThan(shortTtlMs() / 2)
 })
 
-pairs('a paused holder fails its first check after the pause', async (given) => {
+timed.pairs('a paused holder fails its first check after the pause', async (given) => {
   const { scene, expect } = given
-  const { holder, standby, start } = await holderAndStandby(given)
+  const { holder, standby, start } = await holderAndStandby(given, {}, shortTtl())
   holder.signal('SIGSTOP')
   const next = await standby.next('start')
   const check = start.ask('check')
@@ -65,9 +65,9 @@ pairs('a paused holder fails its first check after the pause', async (given) => 
   await next.ask('check')
 })
 
-pairs('a holder that is cut off stops before the next one starts', async (given) => {
+timed.pairs('a holder that is cut off stops before the next one starts', async (given) => {
   const { scene, expect } = given
-  const { link, holder, standby, start } = await holderAndStandby(given, { stop: '1s' })
+  const { link, holder, standby, start } = await holderAndStandby(given, { stop: '1s' }, shortTtl())
   const held = heldUntil(start)
   link.cut()
   const [next, stop, { at, error }] = await Promise.all([standby.next('start'), holder.next('stop'), held])
@@ -79,35 +79,31 @@ pairs('a holder that is cut off stops before the next one starts', async (given)
   expect(holder.callbacks).toEqual(['start', 'stop'])
 })
 
-each('a stop of a holder that is cut off is cancelled, long before its time limit', async (given) => {
-  const { link, holder } = await holderAndStandby(given, { stop: '10m' })
+timed.each('a stop of a holder that is cut off is cancelled, long before its time limit', async (given) => {
+  const { link, holder } = await holderAndStandby(given, { stop: '10m' }, shortTtl())
   holder.block('stop')
   link.cut()
   const stop = await holder.next('stop')
   given.expect((await stop.cancelled()).error).toMatchObject(slotLost)
 })
 
-each('a holder keeps its slot and its lock across a lost stream', async (given) => {
+timed.each('a holder keeps its slot and its lock across a lost stream', async (given) => {
   const { scene, expect } = given
-  const { link, holder, standby, start } = await holderAndStandby(given)
+  const { link, holder, standby, start } = await holderAndStandby(given, {}, shortTtl())
   holder.block('lock').ask('lock', { name: scene.name('lock') })
   const lock = await holder.next('lock')
   const resetAt = performance.now()
   link.reset()
   await scene.until('more than a TTL', async () => {
     await Promise.all([start.ask('check'), lock.ask('check')])
-    return performance.now() > resetAt + 1.1 * ttlMs
+    return performance.now() > resetAt + 1.1 * shortTtlMs()
   })
   expect([holder.callbacks, standby.callbacks]).toEqual([['start', 'lock'], []])
 })
 
-each('with whenCutOff: keep, a holder keeps its epoch until another has the slot', async (given) => {
+timed.each('with whenCutOff: keep, a holder keeps its epoch until another has the slot', async (given) => {
   const { scene, expect } = given
-  const { link, holder, standby, start } = await holderAndStandby(
-    given,
-    { whenCutOff: 'keep' },
-    { KEEPER_TTL_MS: '2000' },
-  )
+  const { link, holder, standby, start } = await holderAndStandby(given, { whenCutOff: 'keep' }, shortTtl())
   await scene.setStopped('register/b', true)
   link.cut()
   await expect.poll(() => scene.process('register/a'), eventually).toBeUndefined()
@@ -124,15 +120,15 @@ each('with whenCutOff: keep, a holder keeps its epoch until another has the slot
   await holder.next('stop')
 })
 
-each('a slot stays with a stop that is late', async (given) => {
+timed.each('a slot stays with a stop that is late', async (given) => {
   const { scene, expect } = given
-  const { holder, standby } = await holderAndStandby(given, { stop: '500ms' })
+  const { holder, standby } = await holderAndStandby(given, { stop: '500ms' }, shortTtl())
   holder.block('stop')
   await scene.setStopped('register/a', true, true)
   const stop = await holder.next('stop')
   const late = await stop.cancelled()
   expect(late.error).toMatchObject({ code: 'E_TIMEOUT' })
-  expect((await standby.next('start')).at - late.at, 'for one more TTL').toBeGreaterThan(ttlMs / 2)
+  expect((await standby.next('start')).at - late.at, 'for one more TTL').toBeGreaterThan(shortTtlMs() / 2)
 })
 
 each('a start that fails gives its slot back', async ({ scene, sdk, expect }) => {
@@ -146,9 +142,9 @@ each('a start that fails gives its slot back', async ({ scene, sdk, expect }) =>
   await expect(start.ask('check')).rejects.toMatchObject(slotLost)
 })
 
-each('a fenced holder stops without a drain, before its namesake starts', async ({ scene, sdk, expect }) => {
+timed.each('a fenced holder stops without a drain, before its namesake starts', async ({ scene, sdk, expect }) => {
   await scene.setRole('register', { slots: 1 })
-  const older = await scene.run(sdk, 'register/a', { env: shortTtl })
+  const older = await scene.run(sdk, 'register/a', { env: shortTtl() })
   const held = heldUntil(await older.next('start'))
   const newer = await scene.run(sdk, 'register/a')
   const { at, error } = await held
@@ -159,7 +155,7 @@ each('a fenced holder stops without a drain, before its namesake starts', async 
 
 pairs('another number of slots restarts every holder', async (given) => {
   const { scene, expect } = given
-  const { holder, standby, start } = await holderAndStandby(given, {}, {})
+  const { holder, standby, start } = await holderAndStandby(given)
   await scene.setRole('register', { slots: 2 })
   const starts = await Promise.all([holder.next('start'), standby.next('start')])
   expect(holder.callbacks).toEqual(['start', 'drain', 'stop', 'start'])
@@ -230,9 +226,9 @@ each('a wait for a lock that is cancelled leaves it free', async (given) => {
 })
 
 for (const fault of ['paused', 'cut off'])
-  each(`a holder that is ${fault} loses its lock before the next one has it`, async (given) => {
+  timed.each(`a holder that is ${fault} loses its lock before the next one has it`, async (given) => {
     const { expect } = given
-    const { link, holder, waiter, lock } = await lockAndWaiter(given, shortTtl)
+    const { link, holder, waiter, lock } = await lockAndWaiter(given, shortTtl())
     const held = heldUntil(lock)
     if (fault === 'paused') holder.signal('SIGSTOP')
     else link.cut()
@@ -240,7 +236,7 @@ for (const fault of ['paused', 'cut off'])
     const check = lock.ask('check')
     holder.signal('SIGCONT')
     await expect(check).rejects.toMatchObject(lockLost)
-    expect(next.at - (await held).at, 'it ends at 90 % of the TTL').toBeGreaterThan(0.09 * ttlMs)
+    expect(next.at - (await held).at, 'it ends at 90 % of the TTL').toBeGreaterThan(0.09 * shortTtlMs())
     expect((await lock.cancelled()).error).toMatchObject(lockLost)
     expect(next.epoch).toBeGreaterThan(lock.epoch)
   })

@@ -1,0 +1,3 @@
+import { declareCases } from './one-keeper.js'
+
+await declareCases({ isTimed: false })
