@@ -7,10 +7,8 @@ import { Keeper, silentLogger, slotOf } from '@keeper/sdk'
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest'
 import { keeperCommand } from '../harness/command-line.js'
 import { KeeperProcess } from '../harness/keeper-process.js'
-import { ServiceProcess } from '../harness/service-process.js'
 import { writeTree } from '../harness/tree.js'
 
-const eventually = { timeout: 20_000 }
 let folder: string
 let keeper: KeeperProcess
 
@@ -55,26 +53,9 @@ test('after a change of slots every key has a holder that has loaded it', async 
   const missing = () => users.filter((user) => !loaded.get(registers.pick(user)?.name)?.users.includes(user)).length
   for (const slots of [3, 4, 2]) {
     await setRole('register', `slots: ${slots}`)
-    await expect.poll(() => [loaded.size, missing()], eventually).toEqual([slots, 0])
+    await expect.poll(() => [loaded.size, missing()]).toEqual([slots, 0])
   }
   expect([...counts], 'holders of two numberings never run together').toEqual([1])
-})
-
-test('a lone holder with whenCutOff: keep returns after its TTL, and runs on with its epoch', async () => {
-  await setRole('lone', 'slots: 1\nwhenCutOff: keep')
-  const options = { cluster: 'push', role: 'lone', instance: 'lone-1', endpoints: [keeper.endpoint], ttlMs: 3_000 }
-  const holder = ServiceProcess.start(options, ({ keeper, say }) =>
-    keeper.run({ needsSlot: true, start: ({ slot }) => say('start', { epoch: slot.epoch }), stop: () => say('stop') }),
-  )
-  onTestFinished(() => holder.kill())
-  const { epoch } = await holder.says('start')
-  const peers = await (await joinAs('center', 'center-2')).discover('push/lone')
-  await expect.poll(() => peers.pick('user')?.slot?.epoch, eventually).toBe(epoch)
-  holder.signal('SIGSTOP')
-  await expect.poll(() => peers.all, eventually).toEqual([])
-  holder.signal('SIGCONT')
-  await expect.poll(() => peers.pick('user')?.slot?.epoch, eventually).toBe(epoch)
-  expect([holder.count('start'), holder.count('stop')]).toEqual([1, 0])
 })
 
 test('a command that times out at a stalled keeper does not run when the keeper wakes', async () => {

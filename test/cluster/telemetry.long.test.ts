@@ -14,7 +14,6 @@ import { writeTree } from '../harness/tree.js'
 let folder
 let cluster
 const ends = []
-const timeout = 90_000
 
 const keeper = (...args) => keeperCommand(args, { KEEPER_ENDPOINTS: cluster.endpoints[0] })
 const json = async (...args) => JSON.parse((await keeper(...args, '--output', 'json')).stdout.split('\n')[0])
@@ -23,7 +22,6 @@ const identity = (instance) => ({
   role: 'room',
   instance,
   endpoints: [cluster.endpoints[2]],
-  ttlMs: 15_000,
 })
 
 async function publish(presence) {
@@ -35,7 +33,7 @@ beforeAll(async () => {
   folder = await mkdtemp(join(tmpdir(), 'keeper-telemetry-'))
   cluster = await KeeperCluster.begin(folder, 3)
   await publish(false)
-}, timeout)
+})
 
 afterEach(() => Promise.all(ends.splice(0).map((end) => end())))
 
@@ -67,7 +65,7 @@ function endless(instance, signals) {
   return joinAs(instance, { program: { usage: () => undefined, profile } })
 }
 
-test('profile --before puts the function first that a revision made dear', { timeout }, async () => {
+test('profile --before puts the function first that a revision made dear', async () => {
   await start('dear', async ({ keeper, say }) => {
     const config = await keeper.config('push/room')
     function encodePresence() {
@@ -84,7 +82,7 @@ test('profile --before puts the function first that a revision made dear', { tim
   expect(functions[0].now).toBeGreaterThan(functions[0].before)
 })
 
-test('a heap profile names the function that leaks, and needs --yes for a large heap', { timeout }, async () => {
+test('a heap profile names the function that leaks, and needs --yes for a large heap', async () => {
   await start('leaking', ({ say }) => {
     globalThis.kept = Array.from({ length: 15 }, () => new Array(1e6).fill(1))
     setInterval(function rememberAll() {
@@ -98,7 +96,7 @@ test('a heap profile names the function that leaks, and needs --yes for a large 
   expect(functions[0].name).toBe('rememberAll')
 })
 
-test('profile off ends running captures, and stands in status until profile on', { timeout }, async () => {
+test('profile off ends running captures, and stands in status until profile on', async () => {
   const signals = []
   await Promise.all(['a', 'b'].map((name) => endless(name, signals)))
   const running = ['a', 'b'].map((name) => keeper('profile', name, '--seconds', '60'))
@@ -112,7 +110,7 @@ test('profile off ends running captures, and stands in status until profile on',
   expect((await keeper('status')).stdout).not.toContain('switched off')
 })
 
-test('a process whose name was taken stands in instances and ledger as fenced', { timeout }, async () => {
+test('a process whose name was taken stands in instances and ledger as fenced', async () => {
   const first = await start('twice', async ({ keeper, say }) => {
     await keeper.config('push/room')
     await keeper.ready()
@@ -125,7 +123,7 @@ test('a process whose name was taken stands in instances and ledger as fenced', 
   expect((await keeper('ledger', 'push/room')).stdout).toMatch(/twice .* fenced .*a newer process has its name/)
 })
 
-test('start finds a stopped process that has ended, and refuses one whose role is stopped', { timeout }, async () => {
+test('start finds a stopped process that has ended, and refuses one whose role is stopped', async () => {
   const ended = await joinAs('ended')
   await keeper('stop', 'ended')
   await ended.leave()
@@ -139,7 +137,19 @@ test('start finds a stopped process that has ended, and refuses one whose role i
   expect((await json('status')).stopped.map(({ name }) => name)).toEqual(['push/saver'])
 })
 
-test('a keeper that dies ends its captures, and history says that its part is unknown', { timeout }, async () => {
+test('the load of a process at one follower reaches a watcher at the other follower', async () => {
+  const leader = await cluster.leader()
+  const [one, other] = cluster.names.filter((name) => name !== leader).map((name) => [cluster.process(name).endpoint])
+  const peers = await (await joinAs('gate-1', { role: 'gate', endpoints: one })).discover('push/loaded')
+  const loaded = await joinAs('loaded-1', { role: 'loaded', endpoints: other })
+  // Several changes, because followers have heard of each other shortly after an election.
+  for (const load of [0.25, 0.5, 0.75]) {
+    loaded.load(() => load)
+    await expect.poll(() => peers.all[0]?.load).toBe(load)
+  }
+})
+
+test('a keeper that dies ends its captures, and history says that its part is unknown', async () => {
   const signals = []
   await endless('orphan', signals)
   const running = keeper('profile', 'orphan', '--seconds', '1')
