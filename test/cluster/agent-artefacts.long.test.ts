@@ -29,7 +29,7 @@ const build = `(cd node; npm install --offline --no-audit --no-fund --install-li
 const password = 'correct-horse-battery'
 const sleeps = ['sleep', 600]
 
-describe.runIf(process.getuid?.() === 0)('an agent that is root', { timeout: 120_000 }, () => {
+describe.runIf(process.getuid?.() === 0)('an agent that is root', () => {
   const keys = mkdtempSync(join(tmpdir(), 'keeper-key-'))
   let site: Deployment
   let server: ArtefactServer
@@ -40,7 +40,7 @@ describe.runIf(process.getuid?.() === 0)('an agent that is root', { timeout: 120
   const reasonOf = async (name) => (await site.until(`shop/${name}`, ({ state }) => state === 'failed'))[0].reason
   const logOf = (name) => {
     const file = join(site.folder, `h1/processes/shop,${name},${name}-0/log`)
-    return expect.poll(() => (existsSync(file) ? readFileSync(file, 'utf8') : ''), { timeout: 60_000 })
+    return expect.poll(() => (existsSync(file) ? readFileSync(file, 'utf8') : ''))
   }
 
   beforeAll(async () => {
@@ -75,7 +75,7 @@ describe.runIf(process.getuid?.() === 0)('an agent that is root', { timeout: 120
       later: { ...role({ artefact: { from: 'main.sh' } }), rollout: { watch: '100ms' } },
     })
     expect(applied.code, applied.stdout + applied.stderr).toBe(0)
-  }, 120_000)
+  })
   afterAll(async () => {
     server?.close()
     await site?.end()

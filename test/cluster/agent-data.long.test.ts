@@ -15,11 +15,10 @@ import { freePort } from '../../keeper/src/transport/testing/free-address.js'
 import { Deployment } from '../harness/deployment.js'
 import { writeTree } from '../harness/tree.js'
 
-const timeout = 120_000
 const ends: (() => Promise<unknown>)[] = []
 afterAll(async () => {
   for (const end of ends.reverse()) await end()
-}, timeout)
+})
 
 /** Only root can start programs as another user. */
 const users = userInfo().uid === 0 ? ['nobody', 'daemon'] : [userInfo().username, userInfo().username]
@@ -44,7 +43,7 @@ async function scene(hosts: string[]) {
   return site
 }
 
-describe.concurrent('a role with data', { timeout }, () => {
+describe.concurrent('a role with data', () => {
   test('runs nginx from a config that asks for its folder, name and port', async ({ expect }) => {
     const site = await scene(['h1'])
     await writeFile(join(site.folder, 'secret'), '${ref:process#/instance}')
@@ -76,9 +75,7 @@ describe.concurrent('a role with data', { timeout }, () => {
       word: '${ref:process#/instance} web-0',
     })
     expect([statSync(data).uid, statSync(data).mode & 0o777]).toEqual([await uidOf(users[0]), 0o700])
-    await expect
-      .poll(async () => (await site.keeper('logs', 'plain-0')).stdout, { timeout: 30_000 })
-      .toContain('{data} []')
+    await expect.poll(async () => (await site.keeper('logs', 'plain-0')).stdout).toContain('{data} []')
     expect(readdirSync(join(site.folder, 'h1/data'))).toEqual(['shop,web,web-0'])
 
     const wrong = { conf, facts: { port: '${ref:process#/ports/admin}' } }
@@ -138,6 +135,6 @@ describe.concurrent('a role with data', { timeout }, () => {
     expect(await run('data', 'list')).toMatch(new RegExp(`${other} +in use.*${host} +left`, 's'))
     expect(await run('data', 'remove', 'db-0', '--host', host, '--yes')).toMatch(/^0 /)
     expect([existsSync(folderOn(host)), existsSync(folderOn(other))]).toEqual([false, true])
-    await expect.poll(() => readdirSync(join(site.folder, host, 'data')), { timeout: 30_000 }).toEqual([])
+    await expect.poll(() => readdirSync(join(site.folder, host, 'data'))).toEqual([])
   })
 })

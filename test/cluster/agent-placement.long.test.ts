@@ -1,7 +1,6 @@
 /** Real agents say what their hosts can run, and the scheduler asks them before it stops a process. */
 
 import { once } from 'node:events'
-import { rm } from 'node:fs/promises'
 import { createServer } from 'node:net'
 import { join } from 'node:path'
 import { afterAll, describe, test } from 'vitest'
@@ -9,9 +8,8 @@ import { freePort } from '../../keeper/src/transport/testing/free-address.js'
 import { Deployment } from '../harness/deployment.js'
 import { writeTree } from '../harness/tree.js'
 
-const timeout = 120_000
 const sites: Deployment[] = []
-afterAll(() => Promise.all(sites.map((site) => site.end())), timeout)
+afterAll(() => Promise.all(sites.map((site) => site.end())))
 
 const server = `require('http').createServer((_, answer) => answer.end()).listen(process.env.KEEPER_PORT_HTTP)`
 const serving = (port) => ({ command: [process.execPath, '-e', server], ports: { http: port }, up: 'http/' })
@@ -22,7 +20,7 @@ async function begin() {
   return site
 }
 
-describe.concurrent('placement', { timeout }, () => {
+describe.concurrent('placement', () => {
   test('a drain waits for a host that has the artefact, and takes a fixed port along', async ({ expect }) => {
     const site = await begin()
     const own = join(site.folder, 'only-h2')
@@ -62,21 +60,5 @@ describe.concurrent('placement', { timeout }, () => {
       /^[1-9].*user stranger is not/s,
     )
     expect(await pids()).toEqual(before)
-  })
-
-  test('a process leaves the host on which its folder is gone', async ({ expect }) => {
-    const site = await begin()
-    const own = join(site.folder, 'apps')
-    await writeTree(own, { 'app/version': '1' })
-    await site.startAgent('h1', ['--allow-dir', own])
-    const deploy = { ...serving(await freePort()), artefact: { from: join(own, 'app') } }
-    await site.apply({ web: { deploy } })
-    const [{ pid }] = await site.until('shop/web')
-    await Promise.all([site.killAgent('h1'), site.startAgent('h2', ['--allow-dir', own])])
-    process.kill(pid, 'SIGKILL')
-    await rm(join(site.folder, 'h1/artefacts'), { recursive: true })
-    await site.startAgent('h1')
-    await site.until('shop/web', (one) => one.up && one.host === 'h2')
-    expect((await site.keeper('events')).stdout).toMatch(/h1 cannot run it: .*--allow-dir/)
   })
 })

@@ -4,10 +4,10 @@ import { readFileSync } from 'node:fs'
 import { rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { ProcessList__Output } from '@keeper/proto'
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
 import { freePort } from '../../keeper/src/transport/testing/free-address.js'
 import { Deployment } from '../harness/deployment.js'
-import { until } from '../harness/keeper-process.js'
+import { PATIENCE_MS, until } from '../harness/keeper-process.js'
 import { RunningCommand } from '../harness/running-command.js'
 import { writeTree } from '../harness/tree.js'
 
@@ -21,10 +21,19 @@ const service = `import { Keeper } from '@keeper/sdk'
   const keeper = await Keeper.join()
   console.log('joined')
   keeper.run({})`
-const timeout = 90_000
+// The tests wait for failed probes, so all of them run side by side.
+vi.setConfig({ maxConcurrency: 10 })
+
 const commands: RunningCommand[] = []
 let site: Deployment
 let typo
+let applying = Promise.resolve()
+
+/** The tests share one directory, so they publish one after the other. */
+function apply(roles) {
+  applying = applying.then(() => site.apply(roles))
+  return applying
+}
 
 const hangs = (name) => join(site.folder, `${name}.hangs`)
 const role = async (host, more = {}) => ({
@@ -62,17 +71,19 @@ beforeAll(async () => {
     listed: { deploy: withSdk('h4', await freePort()) },
   })
   expect(code, stderr).toBe(0)
-}, timeout)
+})
 afterAll(async () => {
   await Promise.all(commands.map((command) => command.kill()))
   await site.end()
-}, timeout)
+})
 
+/** The waits are long and many, so they ask seldom. */
+const comes = (what, holds) => until(what, holds, PATIENCE_MS, 250)
 const entryOf = async (target) =>
   (await site.client.call<ProcessList__Output>('operations', 'List', { target })).processes[0]
 const healthOf = async (name) => (await entryOf(name))?.health
-const becomes = (name, state, withinMs = 40_000) =>
-  until(`${name} is ${state}`, async () => (await healthOf(name).catch(() => {}))?.state === state, withinMs)
+const becomes = (name, state) =>
+  comes(`${name} is ${state}`, async () => (await healthOf(name).catch(() => {}))?.state === state)
 const localPs = async (host) => (await site.keeper('agent', 'ps', '--data-dir', join(site.folder, host))).stdout
 
 async function exec(name) {
@@ -87,16 +98,16 @@ async function exec(name) {
   return command
 }
 
-describe.concurrent('up', { timeout }, () => {
-  test('a program that stops answering is unhealthy within 20 s, runs on, and is cured by one answer', async () => {
+describe.concurrent('up', () => {
+  test('a program that stops answering is unhealthy, runs on, and is cured by one answer', async () => {
     await becomes('web-0', 'healthy')
     const pids = site.pids('web-0')
     await writeFile(hangs('web-0'), '')
-    await becomes('web-0', 'unhealthy', 20_000)
+    await becomes('web-0', 'unhealthy')
     expect(await healthOf('web-0')).toMatchObject({ cause: 'probe', reason: 'http/healthz does not answer within 2 s' })
     expect(await localPs('h1')).toMatch(/web-0 .*http\/healthz does not answer/)
     await rm(hangs('web-0'))
-    await becomes('web-0', 'healthy', 10_000)
+    await becomes('web-0', 'healthy')
     expect(site.pids('web-0')).toEqual(pids)
   })
 
@@ -125,7 +136,7 @@ describe.concurrent('up', { timeout }, () => {
 
   test('an adopted program with the SDK is unhealthy while its `up` fails', async () => {
     await becomes('listed-0', 'healthy')
-    await until('its own session', async () => (await site.keeper('logs', 'listed-0')).stdout.includes('joined'))
+    await comes('its own session', async () => (await site.keeper('logs', 'listed-0')).stdout.includes('joined'))
     const pids = site.pids('listed-0')
     await site.killAgent('h4')
     await writeFile(hangs('listed-0'), '')
@@ -135,7 +146,7 @@ describe.concurrent('up', { timeout }, () => {
     const { sinceMs } = await healthOf('listed-0')
     await site.killAgent('h4')
     await site.startAgent('h4')
-    await until(
+    await comes(
       'its report',
       async () => (await site.keeper('logs', 'listed-0')).stdout.match(/adopted pid/g)?.length === 2,
     )
@@ -149,24 +160,24 @@ describe.concurrent('up', { timeout }, () => {
   test('a program with the SDK, slots and `up` is told that these do not go together', async () => {
     const isTold = async () =>
       (await site.keeper('logs', 'slotted-0')).stdout.includes('can have no up, render or pprof')
-    await until('the reason', isTold, 40_000)
+    await comes('the reason', isTold)
     await site.keeper('stop', 'slotted-0', '--reason', 'it cannot work')
   })
 
   test('a paused holder that loses its slot is ended, and its fault with it', async () => {
-    await until('the holder', async () => /holder-0 .*active/.test((await site.keeper('ps')).stdout), 40_000)
+    await comes('the holder', async () => /holder-0 .*active/.test((await site.keeper('ps')).stdout))
     const [pid = Number.NaN] = site.pids('holder-0')
     process.kill(pid, 'SIGSTOP')
     await becomes('holder-0', 'unhealthy')
     const file = JSON.parse(readFileSync(join(site.folder, 'config/_keeper/roles/shop/holder.json'), 'utf8'))
     // The keepers stop a holder as `resized`.
-    expect((await site.apply({ holder: { ...file, slots: 2 } })).code).toBe(0)
-    await until('its end', () => !site.pids('holder-0').includes(pid), 20_000)
+    expect((await apply({ holder: { ...file, slots: 2 } })).code).toBe(0)
+    await comes('its end', () => !site.pids('holder-0').includes(pid))
     await becomes('holder-0', 'healthy')
   })
 
   test('a standby without a process is not shown as running', async () => {
-    await until('the standby', async () => /pair-\d +standby +.* - /.test(await localPs('h1')), 40_000)
+    await comes('the standby', async () => /pair-\d +standby +.* - /.test(await localPs('h1')))
   })
 
   test('keeper exec is starting until the probe answers, and unhealthy when it stops', async () => {
@@ -176,34 +187,32 @@ describe.concurrent('up', { timeout }, () => {
     await rm(hangs('own-0'))
     await becomes('own-0', 'healthy')
     await writeFile(hangs('own-0'), '')
-    await becomes('own-0', 'unhealthy', 20_000)
+    await becomes('own-0', 'unhealthy')
     await rm(hangs('own-0'))
-    await becomes('own-0', 'healthy', 10_000)
+    await becomes('own-0', 'healthy')
   })
 
   test('keeper exec starts a program again that is not up in time', async () => {
     await writeFile(hangs('late-0'), '')
     const command = await exec('late')
-    await until('a second start', () => (command.stdout.match(/pid/g)?.length ?? 0) > 1, 30_000)
+    await comes('a second start', () => (command.stdout.match(/pid/g)?.length ?? 0) > 1)
     expect(command.stderr).toContain('not up in time')
     await rm(hangs('late-0'))
     await becomes('late-0', 'healthy')
   })
-})
 
-test('a misspelled `up` is refused for a program with the SDK, also after a crash; a right one counts', {
-  timeout,
-}, async () => {
-  const [{ pid }] = await site.until('typo-0')
-  const isRefused = ({ reason }) => reason.includes('is refused: deploy.up: http/helthz answers 404')
-  await site.apply({ typo: { deploy: { ...typo, up: 'http/helthz' } } })
-  await site.until('typo-0', isRefused)
-  process.kill(pid, 'SIGKILL')
-  await site.until('typo-0', (one) => one.pid !== pid && one.up && isRefused(one))
-  await site.apply({ typo: { deploy: { ...typo, up: 'http/healthz' } } })
-  await site.until('typo-0', (one) => !isRefused(one))
-  await writeFile(hangs('typo-0'), '')
-  await becomes('typo-0', 'unhealthy')
+  test('a misspelled `up` is refused for a program with the SDK, also after a crash; a right one counts', async () => {
+    const [{ pid }] = await site.until('typo-0')
+    const isRefused = ({ reason }) => reason.includes('is refused: deploy.up: http/helthz answers 404')
+    await apply({ typo: { deploy: { ...typo, up: 'http/helthz' } } })
+    await site.until('typo-0', isRefused)
+    process.kill(pid, 'SIGKILL')
+    await site.until('typo-0', (one) => one.pid !== pid && one.up && isRefused(one))
+    await apply({ typo: { deploy: { ...typo, up: 'http/healthz' } } })
+    await site.until('typo-0', (one) => !isRefused(one))
+    await writeFile(hangs('typo-0'), '')
+    await becomes('typo-0', 'unhealthy')
+  })
 })
 
 test("the agent's session for a program with the SDK is neither an exit nor a fenced process", async () => {

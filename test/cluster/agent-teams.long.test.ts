@@ -12,7 +12,6 @@ import { Deployment } from '../harness/deployment.js'
 import { writeTree } from '../harness/tree.js'
 
 const PASSWORD = 'BILLING-MARKER-PASSWORD'
-const patience = { timeout: 60_000, interval: 200 }
 const tokenOf = (name: string): string => `kpr_${name.padEnd(43, 'x')}`
 const keys = mkdtempSync(join(tmpdir(), 'keeper-key-'))
 let system: Deployment
@@ -57,7 +56,7 @@ beforeAll(async () => {
   await admin.call('secrets', 'Put', { name: 'billing/db', value: Buffer.from(PASSWORD) })
   await apply('admin', access(['push/', 'billing/']))
   await system.startAgent('h-push', [], { KEEPER_TOKEN: tokenOf('h-push') })
-}, 120_000)
+})
 
 afterAll(async () => {
   admin?.close()
@@ -81,7 +80,7 @@ test('a host runs, reads and keeps only what its line and its bindings give to a
   expect(planned.stdout + planned.stderr).toContain('billing/api has no host: the access file lets no host run it')
   await apply('billing', billing)
   const notAdmitted = [{ state: 'unplaced', reason: expect.stringMatching(/^the access file lets no host run it/) }]
-  await expect.poll(() => placed('billing/api'), patience).toMatchObject(notAdmitted)
+  await expect.poll(() => placed('billing/api')).toMatchObject(notAdmitted)
   expect((await as('admin', 'access', 'check', 'token:h-push', 'agent', 'billing/api')).stdout).toMatch(/^no /)
   expect((await as('admin', 'access', 'check', 'token:h-push', 'agent', 'push/room')).stdout).toMatch(
     /^yes · by line 4/,
@@ -92,11 +91,11 @@ test('a host runs, reads and keeps only what its line and its bindings give to a
   await system.startAgent('h-shared', ['--allow-dir', `${own}=billing/`, '--label', labels], {
     KEEPER_TOKEN: tokenOf('h-shared'),
   })
-  await expect.poll(() => placed('billing/api'), patience).toMatchObject([{ host: 'h-shared', state: 'running' }])
+  await expect.poll(() => placed('billing/api')).toMatchObject([{ host: 'h-shared', state: 'running' }])
   expect(readFileSync(`${own}/api.json`, 'utf8')).toContain(PASSWORD)
   expect((await as('billing', 'logs', 'api-0')).stdout).toContain('"redis://:***@db"')
   const folders = ['h-push', 'h-shared'].map((name) => join(system.folder, name))
-  await expect.poll(() => filesWith(PASSWORD, system.folder), patience).toBe(`${own}/api.json\n`)
+  await expect.poll(() => filesWith(PASSWORD, system.folder)).toBe(`${own}/api.json\n`)
   expect(filesWith('billing', folders[0])).toBe('')
   expect(system.said).not.toContain(PASSWORD)
 
@@ -109,9 +108,7 @@ test('a host runs, reads and keeps only what its line and its bindings give to a
   })
   expect(warned).toContain(`push/named has no host: h-shared: ${own} is in an --allow-dir of other roles`)
   const refused = { reason: expect.stringContaining('is in an --allow-dir of other roles') }
-  await expect
-    .poll(() => placed('cluster=push'), patience)
-    .toMatchObject([refused, { ...refused, state: 'unplaced' }, refused])
+  await expect.poll(() => placed('cluster=push')).toMatchObject([refused, { ...refused, state: 'unplaced' }, refused])
 
   const hostsOf = async (who: string) => JSON.stringify((await as(who, 'host', 'list', '--output', 'json')).stdout)
   expect(await hostsOf('billing')).not.toContain('h-push')
@@ -130,9 +127,9 @@ test('a host runs, reads and keeps only what its line and its bindings give to a
   await system.killAgent('h-shared', 'SIGTERM')
   expect(await apply('admin', access(['push/']))).toContain('billing/api stops at once on h-shared')
   await expect
-    .poll(() => placed('billing/api'), patience)
+    .poll(() => placed('billing/api'))
     .toMatchObject([{ host: '', reason: expect.stringContaining('may not run billing/api') }])
   expect(await asProcess()).toContain('E_UNAUTHENTICATED')
   await system.startAgent('h-shared', [], { KEEPER_TOKEN: tokenOf('h-shared') })
-  await expect.poll(() => system.pids('billing,api'), patience).toEqual([])
-}, 300_000)
+  await expect.poll(() => system.pids('billing,api')).toEqual([])
+})

@@ -8,12 +8,13 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { exists, statOf } from '../../agent/src/proc.js'
 import { Deployment } from '../harness/deployment.js'
-import { until } from '../harness/keeper-process.js'
+import { PATIENCE_MS, until } from '../harness/keeper-process.js'
 import { writeTree } from '../harness/tree.js'
 
 const programs = {
-  'srv/server.cjs': `for (const name of ['SIGTERM', 'SIGQUIT'])
-      process.on(name, () => { console.log('got', name); setTimeout(() => { console.log('flushed'); process.exit() }, 2000) })
+  'srv/server.cjs': `const isBusy = () => require('fs').existsSync(process.env.KEEPER_INSTANCE + '.busy')
+    const flush = () => { if (isBusy()) return setTimeout(flush, 100); console.log('flushed'); process.exit() }
+    for (const name of ['SIGTERM', 'SIGQUIT']) process.on(name, () => { console.log('got', name); setTimeout(flush, 2000) })
     setInterval(() => {}, 1e6); console.log('serves')`,
   'srv/service.mjs': `import { Keeper } from '@keeper/sdk'
     const keeper = await Keeper.join()
@@ -42,7 +43,6 @@ while True:
     print('saved', flush=True)`,
   'srv/systemctl': '#!/bin/sh\necho stopping; exit 1',
 }
-const timeout = 90_000
 const isRoot = process.getuid?.() === 0
 const roles = {}
 let site: Deployment
@@ -51,7 +51,7 @@ beforeAll(async () => {
   site = await Deployment.begin(1)
   await writeTree(site.folder, programs)
   await chmod(join(site.folder, 'srv/systemctl'), 0o755)
-}, timeout)
+})
 afterAll(() => site.end())
 
 let applying = Promise.resolve()
@@ -70,21 +70,24 @@ async function run(name, deploy, more = {}, { flags = [], env = {} } = {}) {
     folder,
     log,
     output: () => log().replace(/^\S+ keeper: .*\n/gm, ''),
-    logs: (text, times = 1) => until(`${text} in the log of ${name}`, () => log().split(text).length > times, 60_000),
+    logs: (text, times = 1) => until(`${text} in the log of ${name}`, () => log().split(text).length > times),
     until: async (isWanted) => (await site.until(`shop/${name}`, isWanted))[0],
     local: (...args) => site.keeper('agent', ...args, '--data-dir', join(site.folder, name)),
   }
 }
 const wrapped = ['sh', '-c', 'node server.cjs; echo never']
 
-describe.concurrent('a stop', { timeout }, () => {
+describe.concurrent('a stop', () => {
   test('gives the program behind a wrapper its signal once, and its time, though the agent restarts', async () => {
-    const web = await run('wrapped', { command: wrapped })
+    const busy = join(site.folder, 'srv/wrapped-0.busy')
+    await writeFile(busy, '')
+    const web = await run('wrapped', { command: wrapped }, { stop: '10m' })
     await web.logs('serves')
     const stopped = site.keeper('stop', 'wrapped-0')
     await web.until(({ reason }) => /waits for pid \d+ \(\w+\) to end/.test(reason))
     await site.killAgent('wrapped', 'SIGTERM')
     await site.startAgent('wrapped')
+    await rm(busy)
     expect((await web.until(({ state }) => state === 'stopped')).exits).toEqual([])
     expect(web.output()).toContain('serves\ngot SIGTERM\nflushed\n')
     expect((await stopped).code).toBe(0)
@@ -135,7 +138,7 @@ describe.concurrent('a stop', { timeout }, () => {
   })
 })
 
-describe.concurrent('without its agent', { timeout }, () => {
+describe.concurrent('without its agent', () => {
   test.each([
     ['code', 'exit 137', /^exit code 137 after/],
     ['signal', 'kill -KILL $$', /^killed by SIGKILL after/],
@@ -157,7 +160,7 @@ describe.concurrent('without its agent', { timeout }, () => {
   test('1,000,000 lines are logged each once and in order, through rotations and two kill -9', async () => {
     const one = await run('counts', { command: ['node', 'count.cjs'], logs: { size: '256KiB', keep: 50 } })
     for (const file of ['log.2', 'log.10']) {
-      await until(file, () => existsSync(join(one.folder, file)), 60_000)
+      await until(file, () => existsSync(join(one.folder, file)))
       await site.killAgent('counts')
       await site.startAgent('counts')
     }
@@ -165,7 +168,8 @@ describe.concurrent('without its agent', { timeout }, () => {
     await until(
       'the last line',
       async () => (await one.local('logs', 'counts-0', '-n', '3')).stdout.includes('1000000\n'),
-      60_000,
+      PATIENCE_MS,
+      1_000,
     )
     const files = Array.from({ length: ages() }, (_, age) => join(one.folder, age ? `log.${age}` : 'log')).reverse()
     const all = files
@@ -179,7 +183,7 @@ describe.concurrent('without its agent', { timeout }, () => {
   })
 })
 
-describe.concurrent('a program', { timeout }, () => {
+describe.concurrent('a program', () => {
   test.runIf(isRoot)('of another user keeps its log across > /dev/stderr, a dead relay and a dead parent', async () => {
     const script = 'echo "$0 $1"; n=0; while :; do n=$((n + 1)); echo line $n > /dev/stderr; sleep 0.1; done'
     const command = ['sh', '-c', script, `it's $HOME`, '`id`']
@@ -227,7 +231,7 @@ describe.concurrent('a program', { timeout }, () => {
       await one.until(({ reason }) => reason.includes('the disk of its agent is full'))
       const rounds = () => readFileSync(join(site.folder, 'srv/full.rounds')).length
       const before = rounds()
-      await until('further output', () => rounds() > before + 30, 30_000)
+      await until('further output', () => rounds() > before + 30)
       await writeFile(join(site.folder, 'srv/full.go'), '')
       expect((await one.until(({ exits }) => exits.length > 0)).exits[0].reason).toContain('exit code 7')
       await rm(join(one.folder, 'log'))
@@ -237,7 +241,7 @@ describe.concurrent('a program', { timeout }, () => {
   )
 })
 
-test('a process with a secret restarts while all keepers are down', { timeout }, async ({ onTestFinished }) => {
+test('a process with a secret restarts while all keepers are down', async ({ onTestFinished }) => {
   const key = join(site.folder, 'key')
   await writeFile(key, Buffer.alloc(32, 7).toString('base64'), { mode: 0o600 })
   const lone = await Deployment.begin(1, { extra: ['--secret-key-file', key] })
@@ -256,6 +260,6 @@ test('a process with a secret restarts while all keepers are down', { timeout },
   process.kill(pid, 'SIGKILL')
   const log = () => readFileSync(join(folder, 'log'), 'utf8')
   // The agent overwrites the secret itself in the log.
-  await until('the second start', () => log().split('password HUNTER2').length > 2, 30_000)
+  await until('the second start', () => log().split('password HUNTER2').length > 2)
   expect(readFileSync(join(folder, kept()), 'utf8')).not.toContain('hunter2')
 })

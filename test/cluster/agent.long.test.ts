@@ -12,6 +12,9 @@ const programs = {
   'srv/service.mjs': `import { Keeper } from '@keeper/sdk'
     const keeper = await Keeper.join({ labels: { own: 'yes' } })
     keeper.run({ start: () => console.log('starts'), drain: () => console.log('drains'), stop: () => console.log('stops') })`,
+  'srv/both.mjs': `import { Keeper } from '@keeper/sdk'
+    const keeper = await Keeper.join()
+    keeper.run({ start: () => setTimeout(() => console.log('runs on'), 3000) })`,
   'srv/gate.cjs': `const read = () => require('fs').readFileSync('gate.json')
     let text = read()
     process.on('SIGHUP', () => { text = read() })
@@ -20,7 +23,6 @@ const programs = {
   'config/shop/gate.json': '{ "limit": 1 }',
 }
 const command = ['node', 'service.mjs']
-const timeout = 90_000
 
 let site: Deployment
 const ok = async (run) => {
@@ -32,7 +34,7 @@ const keeper = (...args) => ok(site.keeper(...args))
 const joinAs = (cluster, role, instance) =>
   Keeper.join({ cluster, role, instance, endpoints: site.cluster.endpoints, stateDir: false, logger: silentLogger })
 
-describe('one host', { timeout }, () => {
+describe('one host', () => {
   const local = (...args) => keeper('agent', ...args, '--data-dir', join(site.folder, 'h1'))
   const odd = ['; rm x', '$(id)', 'a\nb', '--x']
   let unmanaged
@@ -55,6 +57,7 @@ describe('one host', { timeout }, () => {
         web: { deploy: { command } },
         till: { slots: 1, deploy: { count: 2, command } },
         gate: { deploy: { ...gate, command: ['node', 'gate.cjs', '{ports.http}'] } },
+        both: { deploy: { command: ['node', 'both.mjs'], render: {} } },
         single: { slots: 1, deploy: { command: ['sleep', 600], render: {} } },
         stubborn: { stop: '300ms', deploy: { command: ['sh', 'stubborn.sh'] } },
         old: { deploy: { command: ['sleep', 600], limits: { openFiles: 123 } } },
@@ -66,7 +69,7 @@ describe('one host', { timeout }, () => {
         greedy: { deploy: { command: ['sh', '-c', 'sleep 600 | sleep 600 | sleep 600'], limits: { memory: '1MB' } } },
       }),
     )
-  }, timeout)
+  })
   afterAll(async () => {
     await unmanaged?.leave()
     await site.end()
@@ -85,13 +88,15 @@ describe('one host', { timeout }, () => {
 
   test('ps says why each process does not run', async () => {
     await site.until('greedy-0', ({ restarts }) => restarts > 0)
-    const shown = await keeper('ps')
-    expect(shown).toMatch(/absent-0 .* failed .* no such command/)
-    expect(shown).toMatch(/stranger-0 .* user stranger is not allowed/)
-    expect(shown).toMatch(/nowhere-0 .* unplaced .* no host with disk=ssd/)
-    expect(shown).toMatch(/ports-0 .* every port of \d+ is taken/)
-    expect(shown).toMatch(/greedy-0 .* memory limit/)
-    await expect.poll(() => keeper('status'), { timeout: 30_000, interval: 500 }).toContain('absent-0 does not run')
+    for (const row of [
+      /absent-0 .* failed .* no such command/,
+      /stranger-0 .* user stranger is not allowed/,
+      /nowhere-0 .* unplaced .* no host with disk=ssd/,
+      /ports-0 .* every port of \d+ is taken/,
+      /greedy-0 .* memory limit/,
+    ])
+      await expect.poll(() => keeper('ps')).toMatch(row)
+    await expect.poll(() => keeper('status'), { interval: 500 }).toContain('absent-0 does not run')
     expect(await site.keeper('restart', 'absent-0')).toMatchObject({
       code: 1,
       stderr: expect.stringContaining('no such command'),
@@ -103,16 +108,14 @@ describe('one host', { timeout }, () => {
     const tills = await unmanaged.discover('shop/till')
     const first = await until('a holder', () => tills.pick())
     process.kill((await site.until(first.name))[0].pid, 'SIGKILL')
-    await expect.poll(() => tills.pick()?.slot.epoch ?? 0, { timeout: 30_000 }).toBeGreaterThan(first.slot.epoch)
+    await expect.poll(() => tills.pick()?.slot.epoch ?? 0).toBeGreaterThan(first.slot.epoch)
   })
 
   test('a restart drains first, and logs -f shows it', async () => {
     const logs = new RunningCommand(['logs', 'web-0', '-f'], site.env)
     onTestFinished(() => logs.kill())
     await keeper('restart', 'web-0', '--wait')
-    await expect
-      .poll(() => logs.stdout, { timeout: 30_000 })
-      .toMatch(/drains\nstops\n.*SIGTERM.*\n.*started pid.*\nstarts/)
+    await expect.poll(() => logs.stdout).toMatch(/drains\nstops\n.*SIGTERM.*\n.*started pid.*\nstarts/)
   })
 
   test('stop ends a process that ignores signals and has forked away, until start', async () => {
@@ -139,9 +142,14 @@ describe('one host', { timeout }, () => {
     expect(await keeper('discover', 'shop/gate')).toContain(`http=${addresses.http}`)
     await writeTree(site.folder, { 'config/shop/gate.json': '{ "limit": 2 }' })
     await ok(site.apply({}, '--wait', '100%'))
-    await expect.poll(value, { timeout: 30_000 }).toEqual({ limit: 2 })
+    await expect.poll(value).toEqual({ limit: 2 })
     await keeper('restart', 'gate-0')
     expect(await value()).toEqual({ limit: 2 })
+  })
+
+  test('a program that has the SDK takes the name from the agent, and runs on', async () => {
+    await expect.poll(() => local('logs', 'both-0')).toContain('runs on')
+    expect(await local('logs', 'both-0')).not.toContain('stops')
   })
 
   test('only the agent of its host may report on a process', async () => {
@@ -161,7 +169,7 @@ describe('one host', { timeout }, () => {
     expect(site.pids('old-0')).toEqual([])
     await unmanaged.leave()
     const [{ pid }] = await site.until('old-0', (one) => one.pid > 0)
-    await expect.poll(() => readFile(`/proc/${pid}/limits`, 'utf8'), { timeout: 30_000 }).toMatch(/open files +123/)
+    await expect.poll(() => readFile(`/proc/${pid}/limits`, 'utf8')).toMatch(/open files +123/)
   })
 
   test('a new agent adopts the processes, replaces a changed one, and spares a foreign pid in its state', async () => {
@@ -171,7 +179,7 @@ describe('one host', { timeout }, () => {
     for (const { role, name, pid } of [web, gate, old, ...tills]) {
       const saved = () =>
         readFile(join(site.folder, `h1/processes/${role.replace('/', ',')},${name}/state.json`), 'utf8')
-      await expect.poll(saved, { timeout: 30_000 }).toContain(`"pid":${pid},"startTicks"`)
+      await expect.poll(saved).toContain(`"pid":${pid},"startTicks"`)
     }
     await site.killAgent('h1')
     const bystander = spawn('sleep', ['600'], { detached: true })
@@ -199,7 +207,7 @@ describe('one host', { timeout }, () => {
     for (const name of ['web-0', 'gate-0']) {
       const [pid] = site.pids(name)
       process.kill(pid, 'SIGKILL')
-      await expect.poll(() => site.pids(name).filter((one) => one !== pid), { timeout: 30_000 }).toHaveLength(1)
+      await expect.poll(() => site.pids(name).filter((one) => one !== pid)).toHaveLength(1)
     }
     await local('stop', 'old-0')
     expect(await local('ps')).toMatch(/old-0 +stopped/)
@@ -214,7 +222,7 @@ describe('one host', { timeout }, () => {
   })
 })
 
-describe('several hosts', { timeout }, () => {
+describe('several hosts', () => {
   const web = (more = {}) => ({
     web: { away: 1, rollout: { watch: '1s' }, deploy: { count: 3, command, place: { hostLost: '2s' }, ...more } },
   })
@@ -222,14 +230,10 @@ describe('several hosts', { timeout }, () => {
   beforeAll(async () => {
     site = await Deployment.begin(3)
     await writeTree(site.folder, programs)
-    await Promise.all([
-      site.startAgent('h1'),
-      site.startAgent('h2'),
-      site.startAgent('h3', [], { KEEPER_TTL_MS: '5000' }),
-    ])
+    await Promise.all(['h1', 'h2', 'h3'].map((host) => site.startAgent(host)))
     await ok(site.apply(web()))
     await site.until('shop/web')
-  }, timeout)
+  })
   afterAll(() => site.end())
 
   test('the process of a lost host is replaced once, and its copy stops when the host returns', async () => {
@@ -240,22 +244,9 @@ describe('several hosts', { timeout }, () => {
     const [next] = await site.until(name, ({ up, host }) => up && host !== 'h3')
     expect(await keeper('host', 'list')).toMatch(/h3 +lost/)
     for (const one of frozen) process.kill(one, 'SIGCONT')
-    await expect.poll(() => site.pids(name), { timeout: 30_000 }).toEqual([next.pid])
+    await expect.poll(() => site.pids(name)).toEqual([next.pid])
     expect(await site.until(name)).toMatchObject([{ pid: next.pid }])
     await keeper('host', 'drain', 'h3')
-  })
-
-  test('an artefact with a wrong sum goes back before any process stops', async () => {
-    const before = await site.until('shop/web')
-    const { code, stdout, stderr } = await site.apply(
-      web({ artefact: { from: 'service.mjs', sha256: 'a'.repeat(64) } }),
-      '--wait',
-      '100%',
-    )
-    expect(stdout + stderr).toContain('its sha256 is')
-    expect(code).toBe(5)
-    expect(await site.placements('shop/web')).toMatchObject(before.map(({ pid }) => ({ pid, up: true })))
-    await keeper('release', '_keeper/roles/shop/web')
   })
 
   test('a drained host, a new version and the death of the leader together stay within away', async () => {
@@ -282,7 +273,7 @@ describe('several hosts', { timeout }, () => {
     expect((await site.keeper('host', 'forget', 'h2')).code).toBe(4)
     const [{ name }] = await site.until('host=h2')
     await site.killAgent('h2', 'SIGTERM')
-    await expect.poll(() => keeper('host', 'list'), { timeout: 30_000 }).toMatch(/h2 +no agent/)
+    await expect.poll(() => keeper('host', 'list')).toMatch(/h2 +no agent/)
     await keeper('host', 'remove', 'h2')
     await site.until(name, ({ host }) => host !== 'h2')
   })

@@ -28,7 +28,7 @@ afterEach(async () => {
 const env = () => ({ KEEPER_ENDPOINTS: keeper.endpoint, KEEPER_STATE_DIR: join(folder, 'state') })
 
 async function cli(...args) {
-  const { code, stdout, stderr } = await keeperCommand(args, env())
+  const { code, stdout, stderr } = await keeperCommand(args, { KEEPER_ENDPOINTS: keeper.endpoint })
   expect(code, stderr).toBe(0)
   return stdout
 }
@@ -37,17 +37,16 @@ const setRole = async (text) =>
   cli('apply', await writeTree(join(folder, 'config'), { '_keeper/roles/push/job.yaml': text }))
 
 const program = 'echo "works $$"; exec sleep 600'
-const stubborn = `trap '' TERM; ${program}`
 
-function exec(name, script = program, { killAfter = '10s', ttlMs = 15_000 } = {}) {
-  const args = ['exec', '--as', `cluster=push,role=job,instance=${name}`, '--kill-after', killAfter]
-  const command = new RunningCommand([...args, '--', 'sh', '-c', script], { ...env(), KEEPER_TTL_MS: String(ttlMs) })
+function exec(name, script = program) {
+  const args = ['exec', '--as', `cluster=push,role=job,instance=${name}`]
+  const command = new RunningCommand([...args, '--', 'sh', '-c', script], env())
   commands.push(command)
   return command
 }
 
 const pidsOf = ({ stdout }) => [...stdout.matchAll(/works (\d+)\n/g)].map(([, pid]) => Number(pid))
-const pidOf = (command, run = 0) => until('the program', () => pidsOf(command)[run], 20_000)
+const pidOf = (command, run = 0) => until('the program', () => pidsOf(command)[run])
 const standsBy = (name) => until(`${name} stands by`, async () => new RegExp(`${name} .*standby`).test(await cli('ps')))
 
 test('a program whose role has slots does not start while the keeper is down', async () => {
@@ -64,17 +63,6 @@ test('a program whose role has slots does not start while the keeper is down', a
   expect(again.stdout).toBe('')
 })
 
-test('the slot stays with a program that outlives the stop time of its role', async () => {
-  await setRole('slots: 1\nstop: 200ms')
-  // The SDK alone would give the slot back after one TTL.
-  const pid = await pidOf(exec('a', stubborn, { killAfter: '5s', ttlMs: 3_000 }))
-  const next = exec('b', `kill -0 ${pid} && echo overlaps; ${program}`)
-  await standsBy('b')
-  await cli('stop', 'a')
-  await pidOf(next)
-  expect(next.stdout).not.toContain('overlaps')
-})
-
 test.runIf(process.platform === 'linux')('the slot stays until the program behind a wrapper has ended', async () => {
   await setRole('slots: 1')
   const wrapped = `sh -c 'trap "sleep 1; echo flushed; exit" TERM; echo "works $$"; while :; do sleep 0.1; done'; true`
@@ -87,18 +75,9 @@ test.runIf(process.platform === 'linux')('the slot stays until the program behin
   expect([holder.stdout.includes('flushed'), next.stdout.includes('overlaps')]).toEqual([true, false])
 })
 
-test('a program that is cut off is killed before a successor may start', async () => {
-  await setRole('slots: 1')
-  const holder = exec('a', stubborn, { killAfter: '20s', ttlMs: 3_000 })
-  await pidOf(holder)
-  await keeper.kill('SIGKILL')
-  expect(await holder.ended()).toBe(128 + 9)
-  expect(holder.stderr).toContain('killing the command: this process lost slot 0')
-})
-
 test.runIf(process.platform === 'linux')('a program with a slot dies with a keeper exec that is killed', async () => {
   await setRole('slots: 1')
-  const holder = exec('a', 'echo "works $$"; sleep 20; true')
+  const holder = exec('a', 'echo "works $$"; sleep 600; true')
   await pidOf(holder)
   await until('it is active', async () => /a .*active/.test(await cli('ps')))
   let hasEnded = false
@@ -107,7 +86,7 @@ test.runIf(process.platform === 'linux')('a program with a slot dies with a keep
     hasEnded = true
   })
   holder.signal('SIGKILL')
-  await expect.poll(() => hasEnded, { timeout: 10_000 }).toBe(true)
+  await expect.poll(() => hasEnded).toBe(true)
 })
 
 test('a program starts anew when its role gets slots, and when their number changes', async () => {

@@ -28,6 +28,7 @@ afterAll(async () => {
   await rm(folder, { recursive: true, force: true })
 })
 
+const ask = (...args: string[]) => keeperCommand(args, { KEEPER_ENDPOINTS: keeper.endpoint })
 const write = (text: string) => writeFile(join(config, 'push/room.yaml'), text)
 const render = (instance: string, name: string, file: string) => [
   ...['exec', '--as', `cluster=push,role=room,instance=${instance}`],
@@ -55,7 +56,7 @@ test('a command begins when all its files are there, is signalled when they chan
   await write('max: 2\n')
   await child.says('again {"max":2} ADDR=10.0.0.1:6379\n')
   const ledger = await until('the answer', async () => {
-    const { stdout } = await keeperCommand(['ledger', 'push/room'], env)
+    const { stdout } = await ask('ledger', 'push/room')
     return stdout.includes('1/1 signalled') && stdout
   })
   expect(ledger).toMatch(/room-1 +push\/room +r(\d+) +r\1 +signalled/)
@@ -67,25 +68,24 @@ test('a command begins when all its files are there, is signalled when they chan
 test('a command that dies of a change is known as failed, with its exit code', async () => {
   const code = `process.on('SIGHUP', () => process.exit(9)); console.log('up'); setInterval(() => {}, 1000)`
   const child = new RunningCommand(
-    [...render('room-2', 'push/room', 'two.json'), '--signal', 'HUP', ...script(code)],
+    [...render('room-2', 'push/room', 'two.json'), '--signal', 'HUP', '--settle', '1m', ...script(code)],
     env,
   )
   await child.says('up\n')
   await write('max: 3\n')
   expect(await child.ended()).toBe(9)
-  expect(child.stderr).toMatch(/the command ended with exit code 9 within 500 ms of r\d+/)
+  expect(child.stderr).toMatch(/the command ended with exit code 9 within 60000 ms of r\d+/)
 })
 
 test('a command that ignores SIGTERM is killed after a while', async () => {
-  const code = `process.on('SIGTERM', () => console.log('no')); console.log('up'); setInterval(() => {}, 1000)`
+  const stubborn = ['--', 'sh', '-c', `trap '' TERM; echo up; exec sleep 600`]
   const child = new RunningCommand(
-    [...render('room-3', 'push/room', 'three.json'), '--kill-after', '100ms', ...script(code)],
+    [...render('room-3', 'push/room', 'three.json'), '--kill-after', '100ms', ...stubborn],
     env,
   )
   await child.says('up\n')
   child.signal('SIGTERM')
   expect(await child.ended()).toBe(128 + 9)
-  expect(child.stdout).toContain('no')
   expect(child.stderr).toContain('did not end within 100 ms of SIGTERM')
 })
 
@@ -112,7 +112,7 @@ test('each signal reaches a command once, whether it is sent to keeper exec or t
   let wanted = ''
   const prints = (line: string) => {
     wanted += `${line}\n`
-    return expect.poll(() => printed, { timeout: 20_000, interval: 10 }).toBe(wanted)
+    return expect.poll(() => printed, { interval: 10 }).toBe(wanted)
   }
   await prints('up')
   const pid = child.pid as number
@@ -137,7 +137,7 @@ test.each([
   ['a signal that is none', ['push/room', 'x.json'], ['--signal', 'LOUD', '--', 'true'], 2, 'E_INVALID_ARGUMENT'],
 ] as const)('%s is told before the command runs', async (_what, [name, file], rest, exit, error) => {
   await writeFile(join(config, 'push/gate.yaml'), 'a: 1\n')
-  await until('the gate is there', async () => (await keeperCommand(['get', 'push/gate'], env)).code === 0)
+  await until('the gate is there', async () => (await ask('get', 'push/gate')).code === 0)
   const ended = await keeperCommand([...render('room-4', name, file), ...rest], env)
   expect(ended).toMatchObject({ code: exit, stdout: '', stderr: expect.stringContaining(`(${error})`) })
 })

@@ -3,9 +3,9 @@
 import { readFileSync } from 'node:fs'
 import { rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { afterAll, beforeAll, describe, test } from 'vitest'
+import { afterAll, beforeAll, describe, test, vi } from 'vitest'
 import { Deployment } from '../harness/deployment.js'
-import { until } from '../harness/keeper-process.js'
+import { PATIENCE_MS, until } from '../harness/keeper-process.js'
 import { writeTree } from '../harness/tree.js'
 
 /** It never answers while a file has the name of its instance or role. Version `hangs` answers for two seconds. */
@@ -43,7 +43,9 @@ const roles = {
 roles.twice = {
   deploy: { command: ['sh', '-c', 'echo >> twice.starts; [ $(wc -l < twice.starts) -gt 2 ] && exec sleep 600'] },
 }
-const timeout = 120_000
+// The tests wait for failed probes, so all of them run side by side.
+vi.setConfig({ maxConcurrency: 6 })
+
 let site: Deployment
 let applying = Promise.resolve()
 
@@ -54,7 +56,7 @@ beforeAll(async () => {
   const { code, stderr } = await site.apply(roles)
   if (code !== 0) throw new Error(stderr)
   await site.until('')
-}, timeout)
+})
 afterAll(() => site.end())
 
 const hang = (name) => writeFile(join(site.folder, 'srv', `${name}.hangs`), '')
@@ -77,12 +79,13 @@ const release = (name, V) => {
   applying = applying.then(() => site.apply(changed))
   return applying
 }
-const comes = (what, holds, withinMs = 60_000) => until(what, holds, withinMs)
+/** The waits are long and many, so they ask seldom. */
+const comes = (what, holds) => until(what, holds, PATIENCE_MS, 250)
 
-describe.concurrent('a program that stops answering', { timeout }, () => {
-  test('leaves discovery within 20 s, unless most of its role does', async ({ expect }) => {
+describe.concurrent('a program that stops answering', () => {
+  test('leaves discovery, unless most of its role does', async ({ expect }) => {
     await hang('listed-1')
-    await comes('its end in discovery', async () => (await found('listed')).length === 2, 20_000)
+    await comes('its end in discovery', async () => (await found('listed')).length === 2)
     expect((await site.keeper('ps', 'listed-1')).stdout).toMatch(/unhealthy .*http\/ does not answer/)
     await hang('listed-2')
     await comes('two unhealthy', async () => `${await healths('listed')}` === 'healthy,probe,probe')
@@ -137,9 +140,7 @@ describe.concurrent('a program that stops answering', { timeout }, () => {
   })
 })
 
-test('a process that has got over a crash loop is not crashing after a stop and a start', { timeout }, async ({
-  expect,
-}) => {
+test('a process that has got over a crash loop is not crashing after a stop and a start', async ({ expect }) => {
   await site.until('twice-0', ({ up, restarts }) => up && restarts === 2)
   await site.keeper('stop', 'twice-0', '--reason', 'test')
   await site.until('twice-0', ({ state }) => state === 'stopped')

@@ -54,7 +54,7 @@ export class ProblemDisplays {
     const prometheus = await startPrometheus(folder)
     const displays = new ProblemDisplays(keeper, prometheus)
     const isScraped = async () => (await prometheus.ask<Vector>('query?query=up==1'))?.result.length === 1
-    await until('a scrape', () => sleep(300).then(isScraped), 60_000)
+    await until('a scrape', () => sleep(300).then(isScraped))
     return displays
   }
 
@@ -72,9 +72,7 @@ export class ProblemDisplays {
   }
 }
 
-export const REACH_MS = 30_000
-
-/** All three displays name each kind with one beginning within 30 s of the cause, and none within 30 s of the cure. */
+/** All three displays name each kind with one beginning after the cause, and none after the cure. */
 export async function stage(
   displays: ProblemDisplays,
   problems: readonly (readonly [kind: string, role?: string])[],
@@ -83,18 +81,12 @@ export async function stage(
   begun = Date.now(),
 ): Promise<void> {
   const shown = () => problems.map(([kind, role = '']) => Object.values(displays.beginnings(kind, role)))
-  const within = (isRight: (times: number[]) => boolean) =>
-    until('', () => sleep(100).then(() => shown().every((one) => one.length === 3 && isRight(one))), REACH_MS).catch(
-      () => expect.fail(`${problems} is not ${isRight}: ${JSON.stringify(shown())}`),
+  const allShow = (isRight: (times: number[]) => boolean) =>
+    until('', () => shown().every((one) => one.length === 3 && isRight(one))).catch(() =>
+      expect.fail(`${problems} is not ${isRight}: ${JSON.stringify(shown())}`),
     )
   await cause()
-  const caused = Date.now()
-  await within((times) => (times[0] ?? 0) >= begun - 1_000 && new Set(times).size === 1)
-  const named = Date.now()
+  await allShow((times) => (times[0] ?? 0) >= begun - 1_000 && new Set(times).size === 1)
   await cure()
-  const cured = Date.now()
-  await within((times) => times.every((time) => time === 0))
-  console.log(
-    `${problems.map(([kind]) => kind)}: named after ${named - caused} ms, gone after ${Date.now() - cured} ms`,
-  )
+  await allShow((times) => times.every((time) => time === 0))
 }

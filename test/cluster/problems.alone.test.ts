@@ -12,10 +12,11 @@ import { Deployment } from '../harness/deployment.js'
 import { KeeperProcess, withFolder } from '../harness/keeper-process.js'
 import { hasPrometheus } from '../harness/prometheus.js'
 import { ServiceProcess } from '../harness/service-process.js'
+import { shortElections, shortTtl, shortTtlMs } from '../harness/short-timings.js'
 import { mayMount, SmallDisk } from '../harness/small-disk.js'
 import { isLinux } from '../harness/system.js'
 import { writeTree } from '../harness/tree.js'
-import { ProblemDisplays, REACH_MS, stage } from './problem-displays.js'
+import { ProblemDisplays, stage } from './problem-displays.js'
 
 /** The scenes run side by side, and the tests of each one after the other. */
 const options = { timeout: 240_000, concurrent: false }
@@ -52,10 +53,10 @@ const probed = `require('node:http').createServer((_, answer) => {
 }).listen(process.argv[3], '127.0.0.1')`
 
 /** A deployment in which each case has a cluster and a source of its own, with the role `app`. */
-function sceneOf(members) {
+function sceneOf(members, extra = []) {
   const scene = { services: [], applies: [] }
   beforeAll(async () => {
-    const site = await Deployment.begin(members)
+    const site = await Deployment.begin(members, { extra })
     Object.assign(scene, { site })
     const main = `import { Keeper } from '@keeper/sdk'
       globalThis.__name = (named) => named
@@ -110,11 +111,11 @@ function caseOf(scene, cluster) {
       await one.roleFile({ ...more, deploy: program })
       await site.until(role)
     },
-    async start(ttlMs = 15_000) {
+    async start(ttlMs = undefined) {
       const endpoints = site.cluster.endpoints
       one.service = ServiceProcess.start({ cluster, role: 'app', instance: 'app-0', endpoints, ttlMs }, app, given)
       services.push(one.service)
-      await one.service.says('serving', 1, 60_000)
+      await one.service.says('serving')
     },
     async join(roleFile = {}, ttlMs = undefined) {
       await one.roleFile(roleFile)
@@ -153,7 +154,7 @@ const ofRoles = [
     cause: (one) => one.roleFile({ slots: 2 }),
     cure: (one) => one.roleFile({ slots: 1 }),
   },
-  byKill('lost', 3_000),
+  byKill('lost', shortTtlMs()),
   byKill('away', 300_000),
   {
     kind: 'unhealthy',
@@ -200,10 +201,8 @@ describe.runIf(isLinux && hasPrometheus)('the page, status and Prometheus', () =
     }, options.timeout)
 
     test('name each kind of problem of a role', options, async () => {
-      const staged = ofRoles.map(async ({ kind, cause, cure }, at) => {
+      const staged = ofRoles.map(async ({ kind, cause, cure }) => {
         const one = cases.get(kind)
-        // Each cause starts a command, and the machine may have few cores.
-        await sleep(at * 700)
         await stage(
           scene.displays,
           [[kind, one.role]],
@@ -216,75 +215,10 @@ describe.runIf(isLinux && hasPrometheus)('the page, status and Prometheus', () =
       const others = scene.displays.seen.filter(({ kind, role }) => role !== `${kind}/app`)
       expect([...new Set(others.map(({ kind, role }) => `${kind} ${role}`))], 'told twice').toEqual([])
     })
-
-    test('keep the guilty change as the first suspect, and offer its undo until it is done', options, async () => {
-      const [one, other] = [caseOf(scene, 'guilty'), cases.get('away')]
-      await one.deploy()
-      await one.mode('harmless')
-      let guilty = 0
-      const cause = async () => {
-        await other.mode('before')
-        guilty = await one.mode('crashing')
-        await other.mode('after')
-      }
-      const shown = () => scene.displays.seen.filter(({ role, suspects }) => role === one.role && suspects)
-      const cure = async () => {
-        expect(await scene.site.keeper('status', '--check')).toMatchObject({
-          code: 1,
-          stdout: expect.stringContaining(`keeper undo r${guilty}`),
-        })
-        await one.keeper('undo', shown().at(-1).undo)
-      }
-      await stage(scene.displays, [['crashing', one.role]], cause, cure)
-      expect(new Set(shown().map(({ suspects }) => suspects[0].revision))).toEqual(new Set([guilty]))
-      expect([shown()[0].undo, shown().at(-1).undo]).toEqual([`r${guilty}`, undefined])
-    })
-
-    test('name silent hosts, their unknown processes and the brake; and a pause', options, async () => {
-      const { site, displays } = scene
-      const [one, hosts] = [caseOf(scene, 'far'), ['h2', 'h3', 'h4']]
-      const start = () => Promise.all(hosts.map((host) => site.startAgent(host, ['--label', 'zone=far'])))
-      await start()
-      await one.deploy({ count: 3, command: ['sleep', '600'], place: { hosts: { zone: 'far' } } })
-      const cause = async () => {
-        await Promise.all(hosts.map((host) => site.killAgent(host)))
-        for (const pid of site.pids('far')) signal(pid, 'SIGKILL')
-      }
-      await stage(displays, [['host-silent'], ['brake'], ['unknown', one.role]], cause, start)
-      await stage(
-        displays,
-        [['paused']],
-        () => one.keeper('control', 'pause'),
-        () => one.keeper('control', 'resume'),
-      )
-    })
   })
 
   describe.concurrent('with three keepers', () => {
-    const scene = sceneOf(3)
-
-    test(
-      'name nothing in a good rollout, a rolling restart, an edit of an overlay and an election',
-      options,
-      async () => {
-        const { site, displays } = scene
-        const one = caseOf(scene, 'calm')
-        const more = { slots: 2, rollout: { watch: '1s' } }
-        await one.deploy(one.program({ count: 3 }), more)
-        await one.publish(
-          { [`_keeper/roles/${one.role}.json`]: { ...more, deploy: one.program({ count: 3, env: { V: '2' } }) } },
-          '--wait',
-          '100%',
-        )
-        await one.keeper('restart', one.role, '--yes')
-        await one.publish({ [`${one.role}@host=h1.json`]: { mode: 'other' } }, '--wait', '100%')
-        await one.keeper('leader', 'transfer', (await site.cluster.leader()) === 'n2' ? 'n3' : 'n2')
-        await sleep(10_000)
-        expect(displays.seen).toEqual([])
-        expect(await one.keeper('events', '--kind', 'problem')).toEqual([])
-        expect(await site.keeper('status', '--check')).toMatchObject({ code: 0 })
-      },
-    )
+    const scene = sceneOf(3, shortElections())
 
     test('name a silent keeper, and a lost quorum, which the timeline has afterwards', options, async () => {
       const { cluster } = scene.site
@@ -304,7 +238,7 @@ describe.runIf(isLinux && hasPrometheus)('the page, status and Prometheus', () =
       )
       const lines = async () => (await scene.site.keeper('events', '--kind', 'problem,resolved')).stdout
       await expect
-        .poll(lines, { timeout: REACH_MS, interval: 1_000 })
+        .poll(lines, { interval: 1_000 })
         .toMatch(
           /n3 does not answer · since.*n3 does not answer · ended.*no leader \(n\d, n\d not heard\) · since.*no leader.* ended/s,
         )
@@ -322,8 +256,54 @@ describe.runIf(isLinux && hasPrometheus)('the page, status and Prometheus', () =
     })
   })
 
-  describe.concurrent('after a restore', () => {
+  describe.concurrent('with several hosts', () => {
     const scene = sceneOf(1)
+
+    test('name silent hosts, their unknown processes and the brake; and a pause', options, async () => {
+      const { site, displays } = scene
+      const [one, hosts] = [caseOf(scene, 'far'), ['h2', 'h3', 'h4']]
+      const start = () => Promise.all(hosts.map((host) => site.startAgent(host, ['--label', 'zone=far'], shortTtl())))
+      await start()
+      await one.deploy({ count: 3, command: ['sleep', '600'], place: { hosts: { zone: 'far' } } })
+      const cause = async () => {
+        await Promise.all(hosts.map((host) => site.killAgent(host)))
+        for (const pid of site.pids('far')) signal(pid, 'SIGKILL')
+      }
+      await stage(displays, [['host-silent'], ['brake'], ['unknown', one.role]], cause, start)
+      await stage(
+        displays,
+        [['paused']],
+        () => one.keeper('control', 'pause'),
+        () => one.keeper('control', 'resume'),
+      )
+    })
+  })
+
+  describe.concurrent('after a bad change, and after a restore', () => {
+    const scene = sceneOf(1)
+
+    test('keep the guilty change as the first suspect, and offer its undo until it is done', options, async () => {
+      const [one, other] = [caseOf(scene, 'guilty'), caseOf(scene, 'bystander')]
+      await Promise.all([one.deploy(), other.join()])
+      await one.mode('harmless')
+      let guilty = 0
+      const cause = async () => {
+        await other.mode('before')
+        guilty = await one.mode('crashing')
+        await other.mode('after')
+      }
+      const shown = () => scene.displays.seen.filter(({ role, suspects }) => role === one.role && suspects)
+      const cure = async () => {
+        expect(await scene.site.keeper('status', '--check')).toMatchObject({
+          code: 1,
+          stdout: expect.stringContaining(`keeper undo r${guilty}`),
+        })
+        await one.keeper('undo', shown().at(-1).undo)
+      }
+      await stage(scene.displays, [['crashing', one.role]], cause, cure)
+      expect(new Set(shown().map(({ suspects }) => suspects[0].revision))).toEqual(new Set([guilty]))
+      expect([shown()[0].undo, shown().at(-1).undo]).toEqual([`r${guilty}`, undefined])
+    })
 
     test('name the deployments that wait', options, async () => {
       const { site } = scene

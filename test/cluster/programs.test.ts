@@ -5,27 +5,35 @@ import { promisify } from 'node:util'
 import { expect, test } from 'vitest'
 import { freeAddress } from '../../keeper/src/transport/testing/free-address.js'
 import { keeperCommand } from '../harness/command-line.js'
-import { KeeperProcess, until, withFolder } from '../harness/keeper-process.js'
+import { KeeperProcess, PATIENCE_MS, until, withFolder } from '../harness/keeper-process.js'
 import { RunningCommand } from '../harness/running-command.js'
 
 const source = join(import.meta.dirname, 'go-program/main.go')
 
-test('a Go program is measured and profiled, and the timeline tells how it ended', { timeout: 120_000 }, async () => {
+test('a Go program is measured and profiled, and the timeline tells how it ended', async () => {
   await withFolder(async (folder) => {
     const gate = join(folder, 'gate')
     await promisify(execFile)('go', ['build', '-o', gate, source], { cwd: folder })
     const keeper = await KeeperProcess.start({ dataDir: join(folder, 'data') })
-    const env = { KEEPER_ENDPOINTS: keeper.endpoint, KEEPER_STATE_DIR: join(folder, 'state') }
+    const env = { KEEPER_ENDPOINTS: keeper.endpoint }
     const address = await freeAddress()
     const stop = join(folder, 'stop')
     const as = ['--as', 'cluster=push,role=gate,instance=gate-1']
-    const program = new RunningCommand(['exec', ...as, '--pprof', `http://${address}`, '--', gate, address, stop], env)
-    await program.says('serving\n')
-    const used = await until('a sample', async () => {
-      const { stdout } = await keeperCommand(['ps', 'push/gate', '--output', 'json'], env)
-      const one = JSON.parse(stdout || '{}')
-      return one.rssBytes > 0 && one
+    const program = new RunningCommand(['exec', ...as, '--pprof', `http://${address}`, '--', gate, address, stop], {
+      ...env,
+      KEEPER_STATE_DIR: join(folder, 'state'),
     })
+    await program.says('serving\n')
+    const used = await until(
+      'a sample',
+      async () => {
+        const { stdout } = await keeperCommand(['ps', 'push/gate', '--output', 'json'], env)
+        const one = JSON.parse(stdout || '{}')
+        return one.rssBytes > 0 && one
+      },
+      PATIENCE_MS,
+      500,
+    )
     // The wrapper, a Node process, has several times as much.
     expect(used.rssBytes).toBeLessThan(40e6)
     expect(used.cpu).toBeGreaterThan(0)

@@ -22,22 +22,18 @@ const write = (name: string, n: number, roleFile?: string) => writeTree(join(fol
 beforeAll(async () => {
   folder = await mkdtemp(join(tmpdir(), 'keeper-rollout-'))
   cluster = await KeeperCluster.begin(folder, 1, ['--config-dir', await write('watched', 1)])
-}, 60_000)
+})
 
 afterAll(async () => {
   await cluster?.end()
   await rm(folder, { recursive: true, force: true })
 })
 
-const env = () => ({
-  KEEPER_ENDPOINTS: cluster.endpoints.join(','),
-  KEEPER_STATE_DIR: join(folder, 'state'),
-})
-const soon = <T>(read: () => T) => expect.poll(read, { timeout: 30_000 })
+const env = () => ({ KEEPER_ENDPOINTS: cluster.endpoints.join(',') })
 
 /** The exit code, then all output. */
 async function keeper(...args: string[]) {
-  const { code, stdout, stderr } = await keeperCommand(args, { ...env(), VISUAL: 'sed -i s/2/7/' })
+  const { code, stdout, stderr } = await keeperCommand(args, env())
   return `${code} ${stdout}${stderr}`
 }
 
@@ -55,7 +51,7 @@ const who = (name: string) => ({ cluster: name, role: 'room', endpoints: cluster
 
 /** A room that refuses 13. */
 async function room(name: string, at: number) {
-  const joined = await Keeper.join({ ...who(name), instance: `${name}-${at}`, ttlMs: 30_000 })
+  const joined = await Keeper.join({ ...who(name), instance: `${name}-${at}` })
   onTestFinished(() => joined.leave())
   const config = await joined.config<{ n: number }>(`${name}/room`, {
     validate: ({ n }) => {
@@ -69,15 +65,16 @@ test('a watched directory goes by steps, its next change waits, and `edit` is re
   const rooms = [await room('watched', 0), await room('watched', 1)]
   const values = () => rooms.map(({ n }) => n()).join('')
   await write('watched', 2)
-  await soon(values).toBe('21')
-  expect(await keeper('edit', 'watched/room', '--reason', 'now')).toMatch(/^[1-9].*keeper undo r\d+/s)
+  await expect.poll(values).toBe('21')
+  const edited = await keeperCommand(['edit', 'watched/room', '--reason', 'now'], { ...env(), VISUAL: 'sed -i s/2/7/' })
+  expect(`${edited.code} ${edited.stdout}${edited.stderr}`).toMatch(/^[1-9].*keeper undo r\d+/s)
   await write('watched', 13)
-  await soon(() => keeper('rollout')).toContain('waits behind it')
+  await expect.poll(() => keeper('rollout')).toContain('waits behind it')
   await keeper('approve', /r\d+/.exec(await keeper('rollout'))?.[0] ?? '')
-  await soon(() => keeper('rollout', '--all')).toMatch(/went back.*unlucky/)
+  await expect.poll(() => keeper('rollout', '--all')).toMatch(/went back.*unlucky/)
   expect(values()).toBe('22')
-  await soon(() => keeper('status')).toMatch(/held/)
-}, 120_000)
+  await expect.poll(() => keeper('status')).toMatch(/held/)
+})
 
 test('`keeper exec` gets its file in its turn, and a command that dies of it takes it back', async () => {
   await apply('exec', files('exec', 1))
@@ -87,13 +84,13 @@ test('`keeper exec` gets its file in its turn, and a command that dies of it tak
     const command = ['sh', '-c', 'until grep -q 13 "$0"; do sleep 0.1; done; exit 1', fileOf(at)]
     const running = followCommand(
       ['exec', '--as', as, '--render', `exec/room=${fileOf(at)}`, '--settle', '3s', '--', ...command],
-      env(),
+      { ...env(), KEEPER_STATE_DIR: join(folder, 'state') },
     )
     // The first one has exited by then.
     onTestFinished(async () => void (at === 0 ? running.end() : await running.end()))
   }
   const values = () => Promise.all([0, 1].map(async (at) => JSON.parse(await readFile(fileOf(at), 'utf8')).n))
-  await soon(values).toEqual([1, 1])
+  await expect.poll(values).toEqual([1, 1])
   const applied = await keeper(
     'apply',
     await write('exec', 13),
@@ -106,7 +103,7 @@ test('`keeper exec` gets its file in its turn, and a command that dies of it tak
   )
   expect(applied).toMatch(/^5 .*went back.*exec-0 failed/s)
   expect((await values())[1]).toBe(1)
-}, 120_000)
+})
 
 test('the standby is first, and wait_share waits for the holder of the slot', async () => {
   const roleFile = 'slots: 1\nrollout: { watch: 300ms }'
@@ -118,14 +115,14 @@ test('the standby is first, and wait_share waits for the holder of the slot', as
   const [{ result }] = await apply('slot', files('slot', 2, roleFile), { waitShare: 1 })
   expect(result.rollouts[0].steps).toEqual([{ instances: ['slot-1'] }, { instances: ['slot-0'] }])
   expect([holder.n(), standby.n()]).toEqual([2, 2])
-}, 120_000)
+})
 
 test('processes that wait for the first publish of their role get it at once', async () => {
-  const early = await Keeper.join({ ...who('early'), instance: 'early-0', ttlMs: 30_000 })
+  const early = await Keeper.join({ ...who('early'), instance: 'early-0' })
   onTestFinished(() => early.leave())
   const [{ result }] = await apply('early', files('early', 1))
   expect(result).toMatchObject({ changed: true, rollouts: [] })
-}, 120_000)
+})
 
 test('no wait succeeds for a program that no process runs', async () => {
   const roleFile = (program: string, watch: string) =>
@@ -135,28 +132,24 @@ test('no wait succeeds for a program that no process runs', async () => {
   expect(await keeper('apply', dir, '--source', 'idle', '--wait', '100%')).toMatch(/^5 .*room-0 .*no host takes it/s)
   const waited = apply('idle', files('idle', 1, roleFile('v3', '1h')), { waitShare: 1, waitTimeoutMs: 1_000 })
   await expect(waited).rejects.toThrow('still being deployed')
-}, 120_000)
+})
 
-test.each(['resume', 'lift-brakes'])(
-  '`keeper control %s` lifts the brake of a role without agents',
-  async (name) => {
-    const roleFile = 'rollout: { watch: 1h }'
-    await apply(name, files(name, 1, roleFile))
-    const program = `import { Keeper } from '@keeper/sdk'
-    for (const at of [2, 3, 4]) await Keeper.join({ ...${JSON.stringify(who(name))}, instance: '${name}-' + at, ttlMs: 30000 })
+test.each(['resume', 'lift-brakes'])('`keeper control %s` lifts the brake of a role without agents', async (name) => {
+  const roleFile = 'rollout: { watch: 1h }'
+  await apply(name, files(name, 1, roleFile))
+  const program = `import { Keeper } from '@keeper/sdk'
+    for (const at of [2, 3, 4]) await Keeper.join({ ...${JSON.stringify(who(name))}, instance: '${name}-' + at, ttlMs: 300000 })
     console.log('joined')
     process.stdin.resume()`
-    const others = spawn(process.execPath, ['--input-type=module', '-e', program], { cwd: import.meta.dirname })
-    onTestFinished(() => void others.kill('SIGKILL'))
-    await new Promise((resolve) => others.stdout.once('data', resolve))
-    const first = await room(name, 0)
-    others.kill('SIGKILL')
-    await new Promise((resolve) => others.once('close', resolve))
-    await apply(name, files(name, 2, roleFile))
-    await soon(() => keeper('rollout', `${name}/room`)).toMatch(/brake: 3 of 4 processes are silent/)
-    expect(await keeper('control', name)).toMatch(/^0 /)
-    await soon(first.n).toBe(2)
-    await soon(() => keeper('rollout', `${name}/room`)).not.toContain('brake:')
-  },
-  120_000,
-)
+  const others = spawn(process.execPath, ['--input-type=module', '-e', program], { cwd: import.meta.dirname })
+  onTestFinished(() => void others.kill('SIGKILL'))
+  await new Promise((resolve) => others.stdout.once('data', resolve))
+  const first = await room(name, 0)
+  others.kill('SIGKILL')
+  await new Promise((resolve) => others.once('close', resolve))
+  await apply(name, files(name, 2, roleFile))
+  await expect.poll(() => keeper('rollout', `${name}/room`)).toMatch(/brake: 3 of 4 processes are silent/)
+  expect(await keeper('control', name)).toMatch(/^0 /)
+  await expect.poll(first.n).toBe(2)
+  await expect.poll(() => keeper('rollout', `${name}/room`)).not.toContain('brake:')
+})

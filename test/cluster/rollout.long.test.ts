@@ -15,7 +15,7 @@ beforeAll(async () => {
   folder = await mkdtemp(join(tmpdir(), 'keeper-rollout-'))
   await keeperCommand(['secret', 'keygen', join(folder, 'key')])
   cluster = await KeeperCluster.begin(folder, 3, ['--secret-key-file', join(folder, 'key')])
-}, 60_000)
+})
 
 afterAll(async () => {
   await Promise.all(joined.map((one) => one.leave()))
@@ -27,8 +27,6 @@ async function keeper(...args: string[]) {
   const { code, stdout, stderr } = await keeperCommand(args, { KEEPER_ENDPOINTS: cluster.endpoints.join(',') })
   return { code, stdout, text: stdout + stderr }
 }
-
-const soon = <T>(read: () => T) => expect.poll(read, { timeout: 30_000 })
 
 /** A role NAME/room with a config of the same name. Its rooms refuse a value that names them. */
 async function role(name: string, count: number, rollout: string, more = '') {
@@ -48,7 +46,6 @@ async function role(name: string, count: number, rollout: string, more = '') {
         labels,
         endpoints,
         stateDir: false,
-        ttlMs: 30_000,
       })
       joined.push(room)
       const config = await room.config<{ n: number; refusedBy?: string; password?: string }>(`${name}/room`, {
@@ -73,12 +70,12 @@ test('a config that a room refuses goes back and is held; the corrected one goes
   const bad = await keeper('apply', dir, '--reason', 'room 1.8.2', '--wait', '100%', '--max-affected', '10%')
   expect(bad.text).toContain('on its way: push-0, then 2, 3 and 4 more')
   expect(bad).toMatchObject({ code: 5, text: expect.stringMatching(/went back.*push-2 refused push\/room.*not here/) })
-  await soon(() => rooms.map(({ seen }) => seen.join('')).join(' ')).toMatch(/^121 1(21)?( 1){8}$/)
+  await expect.poll(() => rooms.map(({ seen }) => seen.join('')).join(' ')).toMatch(/^121 1(21)?( 1){8}$/)
   expect(await keeper('apply', dir)).toMatchObject({ code: 4, text: expect.stringContaining('E_HELD') })
   const good = await keeper('apply', await write('n: 3'), '--release', 'push/room', '--wait', '100%')
   expect(good).toMatchObject({ code: 0, text: expect.stringContaining('10/10 applied') })
   expect((await keeper('rollout', '--all')).text).toMatch(/done.*\n.*went back/)
-}, 90_000)
+})
 
 test('get, explain, the ledger and HTTP say what each process is meant to have', async () => {
   const { write, values } = await role('shop', 2, '{ watch: 1h }')
@@ -98,10 +95,10 @@ test('get, explain, the ledger and HTTP say what each process is meant to have',
   const poll = fetch(`${url}&after=${old}&wait=30s`).then((answer) => answer.json())
   expect(await keeper('approve', revision)).toMatchObject({ code: 0 })
   expect(await poll).toEqual({ n: 2 })
-  await soon(values).toBe('32')
+  await expect.poll(values).toBe('32')
   expect(await keeper('undo', 'shop/room')).toMatchObject({ code: 0 })
-  await soon(values).toBe('22')
-}, 90_000)
+  await expect.poll(values).toBe('22')
+})
 
 test('a secret that changes during a rollout keeps no process from the change, and --wait ends', async () => {
   const put = async (text: string) =>
@@ -110,17 +107,17 @@ test('a secret that changes during a rollout keeps no process from the change, a
   const { write, rooms, values } = await role('bank', 2, '{ watch: 1h }', 'password: ${secret:bank/db}')
   const revision = /^r\d+/.exec((await keeper('apply', await write('n: 2'))).stdout)?.[0] ?? ''
   await put('second')
-  await soon(() => rooms[1]?.config.value).toEqual({ n: 1, password: 'second' })
+  await expect.poll(() => rooms[1]?.config.value).toEqual({ n: 1, password: 'second' })
   expect(await keeper('approve', revision, '--wait', '100%')).toMatchObject({ code: 0 })
   expect(values()).toBe('22')
-}, 90_000)
+})
 
 test('keeper.errors takes a change back, and --wait hears of it though the leader died', async () => {
   const { write, rooms, values } = await role('chat', 4, '{ watch: 1h }')
   const waited = keeper('apply', await write('n: 2'), '--wait', '100%')
-  await soon(values).toBe('2111')
+  await expect.poll(values).toBe('2111')
   await cluster.kill(await cluster.leader(), 'SIGKILL')
   for (const { room, config } of rooms) room.errors(() => (config.value.n === 2 ? 0.1 : 0.002))
   expect(await waited).toMatchObject({ code: 5, text: expect.stringContaining('10 % with the change, 0.2 % without') })
-  await soon(values).toBe('1111')
-}, 90_000)
+  await expect.poll(values).toBe('1111')
+})

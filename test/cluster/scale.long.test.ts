@@ -5,9 +5,7 @@ import { writeTree } from '../harness/tree.js'
 const NAME = '_keeper/roles/shop/web'
 const web = (version, count) => `# the shop\ndeploy:\n  count: ${count} # enough\n  command: [sleep, ${version}]\n`
 
-test('`keeper scale` edits the count during a rollout, and the undo of the rollout keeps it', {
-  timeout: 120_000,
-}, async () => {
+test('`keeper scale` edits the count during a rollout, and the undo of the rollout keeps it', async () => {
   const site = await Deployment.begin(1)
   onTestFinished(() => site.end())
   const apply = async (text, ...flags) =>

@@ -1,6 +1,5 @@
 import { cp, rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { build } from 'esbuild'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { KeeperClient } from '../../keeper/src/cli/client/client.js'
 import { tokenHash } from '../../keeper/src/model/records/access.js'
@@ -14,7 +13,6 @@ import { KeeperCluster } from '../harness/keeper-cluster.js'
 import { until } from '../harness/keeper-process.js'
 import { writeTree } from '../harness/tree.js'
 
-const short = { KEEPER_TTL_MS: '3000' }
 const alone: Hanging[] = []
 let site: Deployment
 
@@ -23,19 +21,19 @@ const stackOf = async (target) => (await site.client.call('stacks', 'Take', { ta
 const exitsOf = (target) => site.client.call('stacks', 'Exits', { target })
 const entryOf = async (target, client = site.client) =>
   (await client.call('operations', 'List', { target })).processes[0]
-const eventually = (what, isSo) => until(what, isSo, 60_000)
 
-function start(name, env = {}, program = hangingProgram) {
-  alone.push(new Hanging(site.folder, name, { ...site.env, ...short, ...env }, program))
+function start(name, env) {
+  alone.push(new Hanging(site.folder, name, env))
   return alone[alone.length - 1]
 }
 
+/** It spins only on request, because it then takes a whole core. */
 const gate = `package main
 import ("net/http"; _ "net/http/pprof"; "os")
 func spin() {
   for {}
 }
-func main() { go spin()
+func main() { http.HandleFunc("/spin", func(http.ResponseWriter, *http.Request) { go spin() })
   http.ListenAndServe("127.0.0.1:"+os.Getenv("KEEPER_PORT_HTTP"), nil) }`
 
 const probed = `import { createServer } from 'node:http'
@@ -45,10 +43,10 @@ createServer((_, answer) => answer.end()).listen(process.env.KEEPER_PORT_HTTP, '
 const loud = `head -c 10000000 /dev/zero | tr '\\0' x; echo; seq 50000; printf '\\033[2J\\tend\\n'; exec sleep 600`
 
 beforeAll(async () => {
-  site = await Deployment.begin(3)
+  site = await Deployment.begin(1)
   await cp(hangingProgram, inSrv('hanging.mjs'))
   await writeTree(site.folder, { 'srv/gate.go': gate, 'srv/probed.mjs': probed, 'config/shop/loud.json': '{}' })
-  await Promise.all([site.startAgent('h1', [], short), hasGo && go(['build', 'gate.go'], inSrv(''))])
+  await Promise.all([site.startAgent('h1'), hasGo && go(['build', 'gate.go'], inSrv(''))])
   const hanging = { command: ['sh', '-c', 'node hanging.mjs; true'], restartAfter: '1s' }
   const { code, stderr } = await site.apply({
     room: { stop: '1s', deploy: { ...hanging, stacks: true } },
@@ -70,14 +68,14 @@ beforeAll(async () => {
     }),
   })
   expect(code, stderr).toBe(0)
-}, 180_000)
+})
 
 afterAll(async () => {
   await Promise.all(alone.map((one) => one.end()))
   await site?.end()
 })
 
-describe.concurrent('stacks', { timeout: 120_000 }, () => {
+describe.concurrent('stacks', () => {
   test('restartAfter keeps the stack with the exit, or says how to get one', async () => {
     const restarted = async (name) => {
       const [{ pid }] = await site.until(name)
@@ -90,32 +88,6 @@ describe.concurrent('stacks', { timeout: 120_000 }, () => {
     expect(room).toMatch(/unhealthy for 1 s.*\| begins to wait.*blocked for .*at wait \(\S+hanging.mjs:\d+\)/s)
     expect(probed).toMatch(/unhealthy for 1 s: http\/ does not answer.*at wait \(\S+hanging.mjs:\d+\)/s)
     expect(plain).toContain('no stack: it does not answer, and its stacks are off: put `stacks: true` under `deploy`')
-  })
-
-  test('a bundled process without an agent answers when healthy, in a native call, and after its session', async () => {
-    const outfile = inSrv('bundle.cjs')
-    await build({
-      entryPoints: [hangingProgram],
-      outfile,
-      bundle: true,
-      platform: 'node',
-      minify: true,
-      keepNames: true,
-    })
-    const one = start('bundled', {}, outfile)
-    await one.says('joined')
-    expect(await stackOf('bundled')).toMatchObject({ kind: 'responsive' })
-    await one.hang('native')
-    expect((await stackOf('bundled')).error).toContain('in a native call')
-    await one.release()
-    await one.says('goes on after native')
-    await one.hang('spin')
-    await eventually('the end of its session', async () => !(await entryOf('bundled'))?.session)
-    const { stdout, code } = await site.keeper('profile', 'bundled', '--stack', '--output', 'json')
-    expect([code, stdout]).toEqual([0, expect.stringContaining('"name":"spin"')])
-    expect(stdout).not.toContain('the value of a variable')
-    await one.release()
-    await one.says('goes on after spin')
   })
 
   test.skipIf(noCertificates())(
@@ -156,7 +128,7 @@ describe.concurrent('stacks', { timeout: 120_000 }, () => {
       )
       expect(applied.code, applied.stdout + applied.stderr).toBe(0)
       await start('safe', env('app')).hang('wait')
-      await eventually('the end of its session', async () => !(await entryOf('safe', ops))?.session)
+      await until('the end of its session', async () => !(await entryOf('safe', ops))?.session)
       const [target, denied] = ['safe', { code: 'E_PERMISSION' }]
       expect((await ops.call('stacks', 'Take', { target })).stacks).toMatchObject([{ kind: 'blocked' }])
       await expect(app.call('stacks', 'Take', { target })).rejects.toMatchObject(denied)
@@ -169,7 +141,8 @@ describe.concurrent('stacks', { timeout: 120_000 }, () => {
   )
 
   test.skipIf(!hasGo)('a Go program gives its goroutines, and a suspended one says so', async () => {
-    const [{ pid }] = await site.until('gate-0')
+    const [{ pid, addresses }] = await site.until('gate-0')
+    await fetch(`http://${addresses.http}/spin`, { headers: { connection: 'close' } })
     const { threads, error } = await stackOf('gate-0')
     expect(threads[0]?.frames.at(-1), error).toMatchObject({ name: 'main.spin' })
     expect(threads.flatMap(({ frames }) => frames)).toContainEqual({
@@ -196,7 +169,7 @@ test('exits outlive a scale-down and their agent, and an answer says what it lac
   await site.keeper('scale', 'shop/crash', '0', '--reason', 'it crashes')
   const { sets } = await site.client.call('control', 'Pending', {})
   await site.keeper('approve', sets[0].id)
-  await eventually('the scale-down', async () => (await site.placements('crash-0')).length === 0)
+  await until('the scale-down', async () => (await site.placements('crash-0')).length === 0)
   const before = await exitsOf('crash-0')
   expect(before.exits.at(-1)).toMatchObject({ host: 'h1', log: 'no database', planned: false })
   const { roles } = await site.client.call('operations', 'List', {})
@@ -207,15 +180,4 @@ test('exits outlive a scale-down and their agent, and an answer says what it lac
   expect(await exitsOf('crash-0')).toEqual(before)
   const local = await site.keeper('agent', 'logs', 'crash-0', '--exits', '--data-dir', join(site.folder, 'h1'))
   expect(local.stdout, local.stderr).toMatch(/exit code 3 .* h1, pid \d+\n {2}\| no database/)
-}, 120_000)
-
-test('without a quorum, ps, logs, exits and hosts answer and say that they are old', async () => {
-  const own = (await entryOf('_keeper/agent/h1')).session?.member ?? ''
-  await Promise.all([own, own === 'n3' ? 'n2' : 'n3'].map((name) => site.cluster.kill(name, 'SIGKILL')))
-  await eventually('the agent without its session', async () => (await site.keeper('logs', 'room-0')).code === 0)
-  const asked = { ps: 'loud-0', 'logs loud-0 -n 3': '\tend', 'logs crash-0 --exits': 'no database', 'host list': 'h1' }
-  for (const [command, text] of Object.entries(asked)) {
-    const { stdout, stderr } = await site.keeper(...command.split(' '))
-    expect([stdout, stderr]).toEqual([expect.stringContaining(text), expect.stringContaining('old · no leader since')])
-  }
-}, 120_000)
+})

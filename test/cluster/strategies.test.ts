@@ -2,21 +2,20 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { Keeper } from '@keeper/sdk'
-import { afterAll, beforeAll, expect, test, vi } from 'vitest'
+import { afterAll, beforeAll, expect, test } from 'vitest'
 import { followCommand, keeperCommand } from '../harness/command-line.js'
+import { until } from '../harness/keeper-process.js'
 
 /** The users' module beside a real `keeper serve`, and the commands for it. */
 
 const folder = mkdtempSync(join(tmpdir(), 'keeper-strategies-'))
 const file = join(folder, 'strategies.mjs')
-// A keeper may take long to start where many tests run.
-const eventually = { timeout: 60_000, interval: 200 }
 const module = (body: string) => `export default (keeper) => {\n${body}\n}\n`
 const joined: Keeper[] = []
 let serve: ReturnType<typeof followCommand>
 let address = ''
 
-const run = (...args: string[]) => keeperCommand(['--endpoints', address, ...args], { KEEPER_AUTHOR: 'ops' })
+const run = (...args: string[]) => keeperCommand(['--endpoints', address, ...args])
 
 async function joinAs(instance: string, labels = {}) {
   const room = { cluster: 'push', role: 'room', instance, labels, endpoints: [address], stateDir: false } as const
@@ -30,9 +29,9 @@ beforeAll(async () => {
   writeFileSync(file, module('  keeper.strategy("by-carrier", = 3)'))
   const listen = ['client', 'peer', 'http'].flatMap((what) => [`--listen-${what}`, '127.0.0.1:0'])
   serve = followCommand(['serve', '--data-dir', join(folder, 'data'), '--run', file, ...listen])
-  await vi.waitFor(() => expect(serve.lines.join('\n')).toMatch(/ready/), eventually)
+  await until('the keeper', () => serve.lines.some((line) => line.includes('ready')))
   address = /127\.0\.0\.1:\d+/.exec(serve.lines.join('\n'))?.[0] ?? ''
-}, 90_000)
+})
 
 afterAll(async () => {
   await Promise.all(joined.map((keeper) => keeper.leave()))
@@ -40,10 +39,8 @@ afterAll(async () => {
   rmSync(folder, { recursive: true, force: true })
 })
 
-test('a module with an error is told of with its place, and serves once it is corrected', {
-  timeout: 60_000,
-}, async () => {
-  await expect.poll(() => serve.errors(), eventually).toMatch(/strategies\.mjs:2\n[\s\S]*SyntaxError/)
+test('a module with an error is told of with its place, and serves once it is corrected', async () => {
+  await expect.poll(() => serve.errors()).toMatch(/strategies\.mjs:2\n[\s\S]*SyntaxError/)
   writeFileSync(
     file,
     module(`  keeper.strategy('by-carrier', (rooms, { key }) => rooms.filter(({ labels }) => labels.carrier === key))
@@ -52,17 +49,18 @@ test('a module with an error is told of with its place, and serves once it is co
   await joinAs('room-1', { carrier: 'unicom' })
   await joinAs('room-2', { carrier: 'telecom' })
   const discover = () => run('discover', 'push/room', '--strategy', 'by-carrier', '--key', 'unicom', '--output', 'json')
-  await expect.poll(async () => (await discover()).stdout, eventually).toMatch(/^{"instance":"room-1".*}\n$/)
+  await expect.poll(async () => (await discover()).stdout).toMatch(/^{"instance":"room-1".*}\n$/)
 })
 
-test('`status` names a handler that fails, and that control is paused', { timeout: 120_000 }, async () => {
+test('`status` names a handler that fails, and that control is paused', async () => {
   const room = await joinAs('room-3')
   await room.leave()
   const status = async () => (await run('status')).stdout
   await expect
-    .poll(status, eventually)
+    .poll(status, { interval: 500 })
     .toMatch(/handler: .* _keeper\/strategies .*\n {2}instance\.left room-3 failed .*cannot do it/)
-  expect((await run('control', 'pause', '--reason', 'network works')).code).toBe(0)
+  const pause = ['--endpoints', address, 'control', 'pause', '--reason', 'network works']
+  expect((await keeperCommand(pause, { KEEPER_AUTHOR: 'ops' })).code).toBe(0)
   expect(await status()).toMatch(/^control +paused .* by ops: network works +keeper control resume/m)
   expect((await run('control', 'resume')).code).toBe(0)
   expect(await status()).not.toMatch(/control +paused/)

@@ -15,7 +15,6 @@ const programs = {
     check(config.value)
     config.onUpdate(() => void setTimeout(() => check(config.value), 300))`,
 }
-const timeout = 120_000
 const all = ['--wait', '100%']
 
 let site: Deployment
@@ -24,7 +23,7 @@ beforeAll(async () => {
   site = await Deployment.begin(3)
   await writeTree(site.folder, programs)
   await Promise.all(['bj', 'sh', 'far'].map((zone) => site.startAgent(zone, ['--label', `zone=${zone}`])))
-}, timeout)
+})
 afterAll(() => site.end())
 
 /** Publishes the files of one cluster name: `web` is a role file, `common` the shared config. */
@@ -57,7 +56,7 @@ const healthOf = async (target) =>
     .filter(Boolean)
     .map((line) => JSON.parse(line).health)
 
-describe.concurrent('--wait', { timeout }, () => {
+describe.concurrent('--wait', () => {
   test('fails for a first deployment that cannot start, again without a change, and passes with the cure', async () => {
     const first = shop('first')
     const broken = { common: {}, web: first.service(1, { command: ['./missing'] }), good: first.service(1) }
@@ -77,10 +76,10 @@ describe.concurrent('--wait', { timeout }, () => {
       ended(0, /2\/2 applied/),
     )
     expect(await shared.apply({ common: { fatal: true } }, ...all)).toEqual(ended(5, /web-\d .*unhealthy: .*code 3/))
-    await expect.poll(() => healthOf('shared/web'), { timeout }).toEqual(['unhealthy', 'unhealthy'])
+    await expect.poll(() => healthOf('shared/web'), { interval: 500 }).toEqual(['unhealthy', 'unhealthy'])
     expect(await shared.run('ps', 'shared/web')).toEqual(ended(0, /HEALTH[\s\S]*web-0 .*unhealthy.*code 3(?!.*code 3)/))
     const ledger = async () => (await shared.run('ledger', 'shared/common')).text
-    await expect.poll(ledger, { timeout }).toMatch(/not counted: web-\d.* is unhealthy/)
+    await expect.poll(ledger).toMatch(/not counted: web-\d.* is unhealthy/)
     expect(await shared.run('undo', 'shared/common', ...all)).toEqual(ended(0, /2\/2 applied/))
     expect(await healthOf('shared/web')).toEqual(['healthy', 'healthy'])
   })
@@ -100,7 +99,7 @@ describe.concurrent('--wait', { timeout }, () => {
   })
 })
 
-describe('--wait, when machines die', { timeout }, () => {
+describe('--wait, when machines die', () => {
   test('goes on at another keeper, skips an unknown process, and fails for an unknown role', async () => {
     const far = shop('far')
     const sleeper = (count, place) => ({ deploy: { count, command: ['sleep', 600], place } })
@@ -110,7 +109,7 @@ describe('--wait, when machines die', { timeout }, () => {
     await site.cluster.kill(site.cluster.names[0], 'SIGKILL')
     expect(await waiting).toEqual(ended(0, /4\/4 applied\nnot checked: 4 processes/))
     await site.killAgent('far')
-    await expect.poll(() => healthOf('far/alone'), { timeout }).toEqual(['unknown'])
+    await expect.poll(() => healthOf('far/alone'), { interval: 500 }).toEqual(['unknown'])
     const changed = (role) => ({ [role]: { ...roles[role], stop: '9s' } })
     expect(await far.apply(changed('spread'), ...all)).toEqual(ended(0, /spread-\d .*skipped, unknown: .*far/))
     expect(await far.apply(changed('alone'), ...all)).toEqual(ended(6, /no process of far\/alone is known/))

@@ -35,12 +35,10 @@ const sdkApp = `import { Keeper } from '@keeper/sdk'
   console.log('program', process.argv[2], 'has', (await keeper.config('shop/app')).value.text)
   keeper.run()`
 
-const timeout = 120_000
-const patienceMs = 60_000
 const ends: (() => Promise<unknown>)[] = []
 afterAll(async () => {
   for (const end of ends.reverse()) await end()
-}, timeout)
+})
 
 /** A keeper and an agent for one role `shop/app`. */
 async function scene(expect, agentOptions: string[] = []) {
@@ -73,12 +71,12 @@ async function scene(expect, agentOptions: string[] = []) {
       (one) => one.text(),
       () => '',
     )
-  const eventually = (read) => expect.poll(read, { timeout: patienceMs, interval: 1_000 })
+  const eventually = (read) => expect.poll(read, { interval: 250 })
   const base = { command: ['node', 'app.cjs'], ports: { http: port }, up: 'http/', render: { 'shop/app': 'app.json' } }
   const crash = async () => {
     const { pid } = state().report
     process.kill(pid, 'SIGKILL')
-    await until('the next process', () => ![0, pid].includes(state().report.pid), patienceMs)
+    await until('the next process', () => ![0, pid].includes(state().report.pid))
   }
   const change = (config, role?) => publish(config, role, '--wait', '100%', '--timeout', '60s')
   return { site, port, srv, publish, change, ledger, state, log, answer, eventually, base, crash }
@@ -91,7 +89,7 @@ const nginxConf = (folder, port, text, directive = 'return') => ({
 })
 const nginx = ['/usr/sbin/nginx', '-e', 'stderr']
 
-describe.concurrent('a rendered config', { timeout }, () => {
+describe.concurrent('a rendered config', () => {
   test('that nginx cannot read is rejected, and the last good one survives a crash', async ({ expect }) => {
     const { srv, port, base, change, answer, eventually, crash, ledger } = await scene(expect)
     const conf = (text, directive?) => nginxConf(srv(''), port, text, directive)
@@ -266,9 +264,9 @@ describe.concurrent('a rendered config', { timeout }, () => {
     const { site, srv, base, publish, state, eventually, answer } = await scene(expect)
     await writeTree(srv(''), { slow: '', 'app.json': '{"text":"own"}' })
     await publish({}, { start: '8s', deploy: { ...base, render: undefined } })
-    const { wallMs } = await until('its start', () => site.pids('app-0').length > 0 && state().started, patienceMs)
+    const { wallMs } = await until('its start', () => site.pids('app-0').length > 0 && state().started)
     await site.cluster.kill('n1', 'SIGKILL')
-    await until('the end of its start time', () => Date.now() - wallMs > 10_000, patienceMs)
+    await until('the end of its start time', () => Date.now() - wallMs > 10_000)
     await rm(srv('slow'))
     await eventually(answer).toBe('own')
     expect(state().report.restarts).toBe(0)
