@@ -31,12 +31,12 @@ test.skipIf(!hasGo)(
     // It uses Go's shared build cache, because an empty one makes a busy machine miss the test's timeout.
     await go(['build', '-o', binary, '.'], import.meta.dirname)
     keeper = await KeeperProcess.start({ dataDir: join(folder, 'data'), configDir: config })
-    const env = { KEEPER_ENDPOINTS: keeper.endpoint, KEEPER_STATE_DIR: join(folder, 'state') }
+    const env = { KEEPER_ENDPOINTS: keeper.endpoint }
     const rendered = join(folder, 'gate.json')
     const who = ['--as', 'cluster=push,role=gate,instance=gate-1']
     gate = new RunningCommand(
       ['exec', ...who, '--render', `push/gate=${rendered}`, '--signal', 'HUP', '--', binary, rendered],
-      env,
+      { ...env, KEEPER_STATE_DIR: join(folder, 'state') },
     )
     await gate.says('serving 1000 connections, idle 30s: hello\n')
 

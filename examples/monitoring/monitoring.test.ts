@@ -7,11 +7,14 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { promisify } from 'node:util'
 import { Keeper } from '@keeper/sdk'
 import { collectDefaultMetrics, Registry } from 'prom-client'
-import { describe, expect, test } from 'vitest'
+import { describe, expect, test, vi } from 'vitest'
 import { freeAddress } from '../../keeper/src/transport/testing/free-address.js'
 import { Deployment } from '../../test/harness/deployment.js'
 import { hasPrometheus, startPrometheus } from '../../test/harness/prometheus.js'
 import { writeTree } from '../../test/harness/tree.js'
+
+// The tests wait for scrapes and samples, so all of them run side by side.
+vi.setConfig({ maxConcurrency: 6 })
 
 const home = import.meta.dirname
 const promtool = (...args) => promisify(execFile)('promtool', args, { cwd: home })
@@ -86,7 +89,7 @@ test.skipIf(!hasPrometheus)('promtool takes the configuration and the rules', as
 })
 
 describe.skipIf(!hasPrometheus || process.platform !== 'linux').concurrent('Prometheus', { timeout: 150_000 }, () => {
-  const soon = { timeout: 40_000, interval: 500 }
+  const soon = { interval: 500 }
 
   test('finds processes and keepers, and answers each panel', async ({ expect, onTestFinished }) => {
     const { site, ends, https, join: joinAs, prometheus } = await begin(1, onTestFinished)
@@ -174,7 +177,7 @@ describe.skipIf(!hasPrometheus || process.platform !== 'linux').concurrent('Prom
     await writeTree(site.folder, { 'srv/room.mjs': program })
     await site.startAgent('h1')
     await site.apply({ room: { deploy: { command: ['node', 'room.mjs'] } } })
-    await expect.poll(alerts, { ...soon, timeout: 60_000 }).toEqual([expect.stringMatching(/slow in shop\/room/)])
+    await expect.poll(alerts, soon).toEqual([expect.stringMatching(/slow in shop\/room/)])
     const { stdout } = await site.keeper('ps', '--sort', 'stall')
     expect(stdout).toMatch(/LAG +STALL +errors .*\n.* healthy .*slow: its event loop stalled for \d{4} ms/)
     for (const end = performance.now() + 25_000; performance.now() < end; await sleep(1_000)) {

@@ -14,7 +14,7 @@ import { afterEach, beforeEach, expect, test } from 'vitest'
 import { parseAllDocuments } from 'yaml'
 import { freePorts } from '../../keeper/src/transport/testing/free-address.js'
 import { blocksFor } from '../../test/docs/tested-blocks.js'
-import { until } from '../../test/harness/keeper-process.js'
+import { PATIENCE_MS, until } from '../../test/harness/keeper-process.js'
 import { writeTree } from '../../test/harness/tree.js'
 
 const root = join(import.meta.dirname, '../..')
@@ -32,6 +32,10 @@ const scripts = [...read('Dockerfile').matchAll(/^COPY examples\/production\/(\S
 const hosts = [1, 2, 3]
 
 const agents = [4, 5]
+/** Each probe starts a shell and a program. */
+const PROBE_PAUSE_MS = 250
+/** As in the harness, a busy machine does not miss this election timeout. */
+const KEEPER_OPTIONS = '--log-level error --election-timeout 3s'
 /** The page's ports are fixed, so each run has loopback addresses of its own. */
 const network = `127.${randomInt(1, 255)}.${randomInt(1, 255)}.`
 
@@ -110,15 +114,16 @@ const succeeds = (host: number, script: string) =>
         () => true,
         () => false,
       ),
-    60_000,
+    PATIENCE_MS,
+    PROBE_PAUSE_MS,
   )
 const curl = (host: number, path: string) =>
   `curl -sf --noproxy '*' --cacert /etc/keeper/clients-ca.pem https://10.0.0.${host}:7480${path}`
 
 function start(host: number, script: string) {
-  const quiet = hosts.includes(host) ? `${script} --log-level error` : script
+  const line = hosts.includes(host) ? `${script} ${KEEPER_OPTIONS}` : script
   const stdio: StdioOptions = ['ignore', 'ignore', 'inherit']
-  keepers.set(host, spawn('sh', ['-ec', `PATH=${on(host, '/usr/local/bin')}:$PATH\n${quiet}`], { cwd: folder, stdio }))
+  keepers.set(host, spawn('sh', ['-ec', `PATH=${on(host, '/usr/local/bin')}:$PATH\n${line}`], { cwd: folder, stdio }))
 }
 
 async function kill(...some: number[]) {

@@ -4,6 +4,7 @@ import { existsSync, readFileSync, readlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
+import { keeperCommand } from '../../test/harness/command-line.js'
 import { hasGo } from '../../test/harness/go.js'
 import { logIn } from './src/demo/phone.js'
 import { dial } from './src/shared/channel.js'
@@ -41,8 +42,11 @@ describe.skipIf(spawnSync('redis-server', ['--version']).error || !hasGo)('the p
   }
 
   const shown = (pattern) => pattern.exec(screen)[1]
-  const keeper = (...args) => node(bin, '--endpoints', shown(/KEEPER_ENDPOINTS=(\S+)/), ...args)
-  const soon = (read) => expect.poll(read, { timeout: 30_000 })
+  const keeper = async (...args) => {
+    const ended = await keeperCommand(args, { KEEPER_ENDPOINTS: shown(/KEEPER_ENDPOINTS=(\S+)/) })
+    expect(ended.code, ended.stdout + ended.stderr).toBe(0)
+    return ended
+  }
   const get = async (service, path) =>
     (await fetch(shown(new RegExp(`^${service} +(http://[^/]+)`, 'm')) + path)).json()
   const unicast = async (query, body = 'hello') =>
@@ -123,18 +127,18 @@ describe.skipIf(spawnSync('redis-server', ['--version']).error || !hasGo)('the p
   test('a message for an offline user outlives a killed Redis, and stays until it is acknowledged', async () => {
     expect(await unicast('user=late&id=m1', '你好\n')).toBe(200)
     process.kill(JSON.parse((await keeper('ps', 'redis-0', '--output', 'json')).stdout).pid, 'SIGKILL')
-    await soon(() => get('center', '/status?user=late')).toEqual({ room: null, unread: 1 })
+    await expect.poll(() => get('center', '/status?user=late')).toEqual({ room: null, unread: 1 })
     const { line, frames } = await phone('late')
-    await soon(() => frames).toContainEqual({ type: 'unicast', message: { id: 'm1', text: '你好\n' } })
+    await expect.poll(() => frames).toContainEqual({ type: 'unicast', message: { id: 'm1', text: '你好\n' } })
     line.send({ type: 'ack', id: 'm1' })
-    await soon(() => get('center', '/status?user=late')).toEqual({ room: expect.any(String), unread: 0 })
+    await expect.poll(() => get('center', '/status?user=late')).toEqual({ room: expect.any(String), unread: 0 })
   })
 
   test('a second login ends the first, and a command kicks the second', async () => {
     const [first, second] = [await phone('twice'), await phone('twice', 'south')]
-    await soon(() => first.frames).toContainEqual({ type: 'bye', reason: 'replaced' })
+    await expect.poll(() => first.frames).toContainEqual({ type: 'bye', reason: 'replaced' })
     await keeper('cmd', 'coordinator-0', 'kick', '{"user": "twice"}')
-    await soon(() => second.frames).toContainEqual({ type: 'bye', reason: 'kicked' })
+    await expect.poll(() => second.frames).toContainEqual({ type: 'bye', reason: 'kicked' })
   })
 
   test('wrong requests and frames are refused, and the room serves on', async () => {
@@ -143,10 +147,10 @@ describe.skipIf(spawnSync('redis-server', ['--version']).error || !hasGo)('the p
     for (const text of ['null\n', '{\n', '{"type":"ping"}\n', 'x'.repeat(2 ** 21)]) {
       const socket = dial(`127.0.0.1:${line.socket.remotePort}`).on('error', () => {})
       socket.resume().write(text)
-      await soon(() => socket.closed).toBe(true)
+      await expect.poll(() => socket.closed).toBe(true)
     }
     line.send({ type: 'ping' })
-    await soon(() => frames).toContainEqual({ type: 'pong' })
+    await expect.poll(() => frames).toContainEqual({ type: 'pong' })
   })
 
   test('a phone that never acknowledges is cut off, and its messages are kept', async () => {
@@ -160,7 +164,7 @@ describe.skipIf(spawnSync('redis-server', ['--version']).error || !hasGo)('the p
     ])
       expect(await unicast(`user=deaf&id=${id}`)).toBe(status)
     const { frames } = await phone('deaf')
-    await soon(() => frames).toContainEqual({ type: 'bye', reason: 'never acknowledges' })
+    await expect.poll(() => frames).toContainEqual({ type: 'bye', reason: 'never acknowledges' })
     expect(await get('center', '/status?user=deaf')).toMatchObject({ unread: 1 })
   })
 
@@ -174,7 +178,7 @@ describe.skipIf(spawnSync('redis-server', ['--version']).error || !hasGo)('the p
     expect(pids.filter(runs)).toHaveLength(17)
     child.kill('SIGINT')
     expect(await closed).toEqual([0, null])
-    await soon(() => pids.filter(runs)).toEqual([])
+    await expect.poll(() => pids.filter(runs)).toEqual([])
     expect(existsSync(shown(/start in (.*)/))).toBe(false)
   })
 })

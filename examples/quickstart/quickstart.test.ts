@@ -7,6 +7,7 @@ import { pathToFileURL } from 'node:url'
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import { freePort } from '../../keeper/src/transport/testing/free-address.js'
 import { keeperCommand } from '../../test/harness/command-line.js'
+import { until } from '../../test/harness/keeper-process.js'
 
 const home = import.meta.dirname
 const { scripts } = JSON.parse(await readFile(join(home, '../../package.json'), 'utf8'))
@@ -21,7 +22,6 @@ class Run {
   /** Resolves when it and all its processes have ended, because they share its output. */
   readonly closed: Promise<unknown>
   #text = ''
-  #listeners: (() => void)[] = []
 
   constructor(env: Record<string, string> = {}) {
     this.child = spawn(process.execPath, [main], {
@@ -41,7 +41,6 @@ class Run {
     for (const stream of [this.child.stdout, this.child.stderr]) {
       stream?.on('data', (chunk) => {
         this.#text += String(chunk)
-        for (const listener of this.#listeners) listener()
       })
     }
     runs.push(this)
@@ -53,16 +52,8 @@ class Run {
 
   /** The first match of `pattern` in what is printed from now or earlier. */
   async says(pattern: RegExp): Promise<RegExpMatchArray> {
-    return await new Promise((resolve, reject) => {
-      const look = () => {
-        const match = this.#text.match(pattern)
-        if (!match) return
-        clearTimeout(timer)
-        resolve(match)
-      }
-      const timer = setTimeout(() => reject(new Error(`never said ${pattern}; said:\n${this.#text}`)), 20_000)
-      this.#listeners.push(look)
-      look()
+    return await until(String(pattern), () => this.#text.match(pattern) ?? false).catch((cause: unknown) => {
+      throw new Error(`never said ${pattern}; said:\n${this.#text}`, { cause })
     })
   }
 
@@ -153,7 +144,7 @@ test('a signal during the start leaves no process behind', async () => {
   const rooms = await Promise.all([run.says(/room-1 has pid (\d+)\n/), run.says(/room-2 has pid (\d+)\n/)])
   const ended = run.end('SIGTERM')
   const ledger = () => keeperCommand(['ledger', 'push/room'], { KEEPER_ENDPOINTS: `127.0.0.1:${port}` })
-  await expect.poll(async () => (await ledger()).stdout, { timeout: 20_000 }).toMatch(/2\/2/)
+  await expect.poll(async () => (await ledger()).stdout).toMatch(/2\/2/)
   for (const [, pid] of rooms) process.kill(Number(pid), 'SIGUSR2')
   await ended
   expect(run.child.exitCode).toBe(0)

@@ -17,7 +17,7 @@ const accessFile = `
 `
 
 // The tests tell one story, in order.
-describe.skipIf(!chromiumPath)('the console where access is set up', { timeout: 90_000 }, () => {
+describe.skipIf(!chromiumPath)('the console where access is set up', () => {
   let agent, folder, browser, keeper, tab, page
   const tokens = {}
   const environment = () => ({ KEEPER_ENDPOINTS: keeper.endpoint, KEEPER_TOKEN: tokens.admin ?? '' })
@@ -58,7 +58,7 @@ describe.skipIf(!chromiumPath)('the console where access is set up', { timeout: 
     await apply({ 'push/room.yaml': 'port: 2\n' })
     tab = await visit(browser, keeper.ready.http)
     page = tab.page
-  }, 120_000)
+  })
   afterEach(() => expect(tab.faults).toEqual([]))
   afterAll(async () => {
     await browser?.close()
@@ -130,12 +130,12 @@ describe.skipIf(!chromiumPath)('the console where access is set up', { timeout: 
       '_keeper/roles/push/saver.yaml': 'deploy: { command: [sh, -c, exit 3] }\n',
     })
     const starts = () => agent.lines.filter((line) => line.includes('gate-0: started')).length
-    await until('the first start', () => starts() === 1, 60_000)
+    await until('the first start', () => starts() === 1)
     await tab.go('')
     await tab.shows(/saver-0 keeps exiting.*keeper logs push.saver.saver-0/, 'article')
     await tab.go('process/gate-0')
     await press('Restart', 'it leaks')
-    await until('the second start', () => starts() === 2, 60_000)
+    await until('the second start', () => starts() === 2)
     await press('Drain and stop', 'it still leaks')
     await press('Drain host h1', 'bad memory')
     await tab.go('')

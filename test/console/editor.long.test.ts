@@ -130,7 +130,7 @@ describe.skipIf(!chromiumPath || process.platform !== 'linux')('edits and logs i
     await oncall.shows('It writes faster than the page shows')
     const later = Date.now() + 2_000
     const newest = async () => Number((await oncall.page.textContent('[role=log]')).match(/\d{13}/g)?.at(-1))
-    await expect.poll(newest, { timeout: 20_000 }).toBeGreaterThan(later)
+    await expect.poll(newest).toBeGreaterThan(later)
     expect(await oncall.page.locator('[role=log] > div').count()).toBeLessThanOrEqual(501)
     await shop.command('stop', 'shop/talker', '--yes')
   })

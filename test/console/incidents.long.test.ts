@@ -84,7 +84,7 @@ describe.skipIf(!chromiumPath || process.platform !== 'linux')('five incidents i
       await page.keyboard.press('Enter')
     }
     await tab.shows(/order-0 of shop.order exited \d+ times since/, 'tr:has(.k.wrong)')
-    await expect.poll(() => page.textContent('.log'), { timeout: 10_000 }).not.toContain('mail-0')
+    await expect.poll(() => page.textContent('.log')).not.toContain('mail-0')
     expect(await page.locator('.log tr', { hasText: /exited|ended on/ }).count()).toBe(1)
     await tab.fitsPhone('timeline')
     await tab.go('timeline?to=1h')

@@ -10,7 +10,7 @@ import { roomConfig, Scene, services } from './scene.js'
 const markup = '<img src=x onerror=alert(1)>'
 
 // The tests tell one story, in order.
-describe.skipIf(!chromiumPath)('the console of three keepers', { timeout: 90_000 }, () => {
+describe.skipIf(!chromiumPath)('the console of three keepers', () => {
   let folder, browser, scene, far, tab, page, revision, profilePath
   const get = async (route) => (await fetch(`http://${scene.http}/v1/console/${route}`)).json()
 
@@ -30,7 +30,7 @@ describe.skipIf(!chromiumPath)('the console of three keepers', { timeout: 90_000
       timezoneId: 'Asia/Shanghai',
     })
     page = tab.page
-  }, 120_000)
+  })
   afterEach(() => expect(tab.faults).toEqual([]))
   afterAll(async () => {
     await browser?.close()
@@ -51,9 +51,7 @@ describe.skipIf(!chromiumPath)('the console of three keepers', { timeout: 90_000
     await tab.shows('/maxConnections 100000 → 250000', 'article')
     await tab.shows(`keeper undo ${revision}`)
     await page.keyboard.press('c')
-    await expect
-      .poll(() => page.evaluate('navigator.clipboard.readText()'), { timeout: 20_000 })
-      .toMatch(/^keeper undo r\d+ --reason '.+'$/)
+    await expect.poll(() => page.evaluate('navigator.clipboard.readText()')).toMatch(/^keeper undo r\d+ --reason '.+'$/)
     await page.locator('article', { hasText: 'processes refuse' }).getByRole('link', { name: 'room-2' }).click()
     await tab.shows('room-2', 'h1')
     await tab.shows(/2 of 15 processes refuse.*not enough memory/, 'article')

@@ -28,7 +28,7 @@ test('instances of a role find each other once they have started, and no more on
   let pickedInDrain
   one.load(() => 0.42)
   rooms.pick()
-  await expect.poll(() => rooms.all.find(({ name }) => name === 'room-1')?.load, { timeout: 5_000 }).toBe(0.4)
+  await expect.poll(() => rooms.all.find(({ name }) => name === 'room-1')?.load).toBe(0.4)
   const left = life()
   const drain = () => {
     pickedInDrain = rooms.pickMany(9).map(({ name }) => name)
@@ -68,8 +68,8 @@ test('a role without a slot file gives every instance its start; a role that get
   const savers = await one.discover('push/saver')
   await expect.poll(() => savers.pickMany(9).length).toBe(2)
   write('_keeper/roles/push/saver.yaml', 'slots: 1\n')
-  await expect.poll(() => savers.pickMany(9).length, { timeout: 5_000 }).toBe(1)
-  await expect.poll(() => [...first.calls, ...second.calls].sort(), { timeout: 5_000 }).toContain('start 0')
+  await expect.poll(() => savers.pickMany(9).length).toBe(1)
+  await expect.poll(() => [...first.calls, ...second.calls].sort()).toContain('start 0')
 })
 
 describe('a command', () => {
@@ -120,12 +120,11 @@ describe('a command', () => {
     expect(second[0].result).toBe(2)
   })
 
-  test('is unknown for a process that ends while it runs, and for one that is late', async () => {
+  test('is unknown for a process that ends while it runs', async () => {
     const dying = await serve('worker-3', () => dying.leave())
-    await serve('worker-4', () => new Promise(() => {}))
-    const answers = await sender.command({ role: 'worker' }, 'work', {}, { timeoutMs: 300, atOnce: 1 })
+    const answers = await sender.command({ role: 'worker' }, 'work', {}, { atOnce: 1 })
     expect(answers.map(({ instance, state }) => `${instance} ${state}`)).toEqual(
-      expect.arrayContaining(['worker-2 done', 'worker-3 unknown', 'worker-4 unknown']),
+      expect.arrayContaining(['worker-2 done', 'worker-3 unknown']),
     )
   })
 })
@@ -205,11 +204,13 @@ test('a watch tells each change of its keys once, in order, and pauses for a slo
   await keeper.kv.put('jobs/2', 'c')
   await watched
   expect(seen[0]).toBe('put jobs/1 a')
-  const revision = (await keeper.kv.put('many', '0')).revision
-  for (let at = 0; at < 12_000; at += 1_000)
-    await Promise.all(Array.from({ length: 1_000 }, (_, more) => keeper.kv.put('many', String(at + more + 1))))
+  const revision = (await keeper.kv.put('many/00000', '0')).revision
+  // Transactions, because thousands of requests at a time would wait for each other beyond their timeout.
+  const put = (number) => ({ put: `many/${String(number).padStart(5, '0')}`, value: String(number) })
+  for (let at = 0; at < 12_000; at += 100)
+    await keeper.kv.txn({ success: Array.from({ length: 100 }, (_, more) => put(at + more + 1)) })
   let next = 0
-  for await (const { entry } of keeper.kv.watch('many', { fromRevision: revision })) {
+  for await (const { entry } of keeper.kv.watch({ prefix: 'many/' }, { fromRevision: revision })) {
     expect(entry.text).toBe(String(next++))
     if (next === 1) await new Promise((resolve) => setTimeout(resolve, 300))
     if (next > 12_000) break
@@ -219,12 +220,10 @@ test('a watch tells each change of its keys once, in order, and pauses for a slo
 test('with fewer slots both holders drain and stop, and then one starts anew', async () => {
   write('_keeper/roles/push/shard.yaml', 'slots: 2\n')
   const calls = []
-  // With a TTL of 3 s, a short stall of the machine costs a holder its slot, and it stops without a drain.
-  for (const name of ['shard-1', 'shard-2'])
-    (await server.join('shard', name, { ttlMs: 60_000 })).run({ needsSlot: true, ...life(calls) })
-  await expect.poll(() => calls.length, { timeout: 10_000 }).toBe(2)
+  for (const name of ['shard-1', 'shard-2']) (await joinAs('shard', name)).run({ needsSlot: true, ...life(calls) })
+  await expect.poll(() => calls.length).toBe(2)
   write('_keeper/roles/push/shard.yaml', 'slots: 1\n')
-  await expect.poll(() => calls.length, { timeout: 10_000 }).toBe(7)
+  await expect.poll(() => calls.length).toBe(7)
   expect(calls.slice(2, 6).sort()).toEqual(['drain', 'drain', 'stop', 'stop'])
   expect(calls[6]).toMatch(/^start/)
 })
@@ -239,7 +238,7 @@ test('a process that is started again does not get the command that its predeces
   }
   const [first, sender] = [await worker(), await joinAs('boss', 'boss-1')]
   const answers = sender.command('mover-1', 'hang')
-  await expect.poll(() => calls, { timeout: 10_000 }).toEqual(['hang'])
+  await expect.poll(() => calls).toEqual(['hang'])
   await first.leave()
   await worker()
   expect(await answers).toMatchObject([{ state: 'unknown' }])

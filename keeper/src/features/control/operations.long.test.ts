@@ -5,7 +5,6 @@ import { SpaceQuota } from '../../node/member/space-quota.js'
 import { startTestServer } from './testing/test-server.js'
 
 let server
-const soon = { timeout: 10_000 }
 const keeper = (...args) => keeperCommand(['--endpoints', server.client, ...args])
 const done = async (...args) => {
   const { code, stdout, stderr } = await keeper(...args)
@@ -21,7 +20,7 @@ afterAll(() => server?.close())
 
 test('failover, discovery, locks, commands, stop, release, revoke and pause work while the store is full', async () => {
   server.write('push/room.yaml', 'max: 2\n')
-  await expect.poll(() => keeper('get', 'push/room').then(({ stdout }) => stdout), soon).toContain('2')
+  await expect.poll(() => keeper('get', 'push/room').then(({ stdout }) => stdout)).toContain('2')
   await done('rollback', 'push/room', '--to', '~1', '--reason', 'test')
   await done('token', 'create', 'ci')
   const started = []
@@ -32,7 +31,7 @@ test('failover, discovery, locks, commands, stop, release, revoke and pause work
     return one
   }
   const holder = await join('register', 'holder')
-  await expect.poll(() => started, soon).toEqual(['holder'])
+  await expect.poll(() => started).toEqual(['holder'])
   const lock = await holder.lock('job')
   // A low disk and the quota both refuse here.
   vi.spyOn(SpaceQuota.prototype, 'refusal').mockReturnValue(new KeeperError('E_NO_SPACE', 'full'))
@@ -43,7 +42,7 @@ test('failover, discovery, locks, commands, stop, release, revoke and pause work
   expect((await standby.lock('job')).epoch).toBeGreaterThan(lock.epoch)
   await holder.leave()
   const registers = await standby.discover('push/register')
-  await expect.poll(() => registers.pick('user')?.name, soon).toBe('standby')
+  await expect.poll(() => registers.pick('user')?.name).toBe('standby')
   expect(await standby.command({ role: 'push/register' }, 'ping')).toMatchObject([{ result: 'standby' }])
   await done('stop', 'standby')
   await done('start', 'standby')
@@ -71,11 +70,9 @@ test('ps and instances list the same process, and instances adds its fenced pred
   await server.join('gate', 'gate-1')
   const second = await server.join('gate', 'gate-1', { labels: { copy: 'second' } })
   second.run({ needsSlot: true })
+  await expect.poll(() => rows('instances', '--role', 'push/gate')).toMatchObject([{ fenced: false }, { fenced: true }])
   await expect
-    .poll(() => rows('instances', '--role', 'push/gate'), soon)
-    .toMatchObject([{ fenced: false }, { fenced: true }])
-  await expect
-    .poll(() => rows('ps', 'push/gate'), soon)
+    .poll(() => rows('ps', 'push/gate'))
     .toMatchObject([{ labels: { copy: 'second' }, reason: expect.stringContaining('it needs a slot') }])
   expect(await done('ps', '--namespace', 'staging')).toContain('no processes')
 })
@@ -94,16 +91,16 @@ test('a new number of slots waits while control is paused, for holders and for c
   const shards = await client.discover('push/shard')
   const keys = Array.from({ length: 50 }, (_, at) => `user-${at}`)
   const holdersOfKeys = () => [...new Set(keys.map((key) => held.get(shards.pick(key)?.name)))].sort()
-  await expect.poll(holdersOfKeys, soon).toEqual(['0 of 3', '1 of 3', '2 of 3'])
+  await expect.poll(holdersOfKeys).toEqual(['0 of 3', '1 of 3', '2 of 3'])
   await done('control', 'pause', '--reason', 'test')
   const before = server.record('config', file).changeSet
   server.write(`${file}.yaml`, 'slots: 2\n')
-  await expect.poll(() => server.record('config', file).changeSet, soon).not.toBe(before)
+  await expect.poll(() => server.record('config', file).changeSet).not.toBe(before)
   // The answers come behind all that the change sent to these processes.
   await client.command('push/shard', 'none')
   expect(holdersOfKeys()).toEqual(['0 of 3', '1 of 3', '2 of 3'])
   await done('control', 'resume')
-  await expect.poll(holdersOfKeys, soon).toEqual(['0 of 2', '1 of 2'])
+  await expect.poll(holdersOfKeys).toEqual(['0 of 2', '1 of 2'])
   expect((await keeper('undo', file, '--dry-run')).stderr).toContain('the slots of push/shard change from 2 to 3')
   const planned = await keeper('plan', server.directoryWith(`${file}.yaml`, 'slots: 1\n'), '--takeover')
   expect(planned.stdout).toContain('changes for 2 processes')
@@ -119,7 +116,7 @@ test('`plan` counts the processes that a slot count restarts, and `apply --wait`
   const slowly = () => new Promise((resolve) => setTimeout(resolve, 300))
   let fault
   for (const name of ['a', 'b', 'c'])
-    (await server.join('bank/saver', name, { ttlMs: 60_000 })).run({
+    (await server.join('bank/saver', name)).run({
       async start({ slot }) {
         await slowly()
         if (fault) throw fault
@@ -129,7 +126,7 @@ test('`plan` counts the processes that a slot count restarts, and `apply --wait`
       stop: () => void active.delete(name),
     })
   const running = () => [...active.values()].sort()
-  await expect.poll(running, soon).toEqual(['no slot', 'no slot', 'no slot'])
+  await expect.poll(running).toEqual(['no slot', 'no slot', 'no slot'])
 
   expect((await keeper('plan', ...slots('slots: 1\n'))).stdout).toContain('new for 3 processes')
   expect(await done('apply', ...slots('slots: 1\n'), '--wait')).not.toContain('skipped')
@@ -148,6 +145,6 @@ test('a released lock leaves the store, and its next epoch is greater', async ()
   const app = await server.join('app', 'app-1')
   const first = await app.lock('once')
   await first.release()
-  await expect.poll(() => server.record('lock', 'once'), soon).toBeUndefined()
+  await expect.poll(() => server.record('lock', 'once')).toBeUndefined()
   expect((await app.lock('once')).epoch).toBeGreaterThan(first.epoch)
 })

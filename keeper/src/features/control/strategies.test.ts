@@ -1,10 +1,10 @@
-import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
+import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { until } from '../../../../test/harness/keeper-process.js'
 import { startTestServer } from './testing/test-server.js'
 
 /** Strategies and handlers as users write them, over a real keeper. */
 
 let server
-const eventually = { timeout: 15_000 }
 beforeAll(async () => {
   server = await startTestServer()
   for (const [name, carrier] of [
@@ -15,7 +15,7 @@ beforeAll(async () => {
     const room = await server.join('room', name, { labels: { carrier } })
     room.run()
   }
-  await vi.waitFor(async () => expect((await ask('push/room')).body).toHaveLength(3), eventually)
+  await until('three rooms', async () => (await ask('push/room')).body.length === 3)
 })
 afterAll(() => server?.close())
 
@@ -34,7 +34,7 @@ describe('a named strategy', () => {
       throw new Error('no luck')
     })
     keeper.strategy('large', (rooms) => new Array(1_000_000).fill(rooms[0]))
-    await vi.waitFor(async () => expect((await ask('push/room?strategy=by-carrier')).status).toBe(200), eventually)
+    await until('the strategy', async () => (await ask('push/room?strategy=by-carrier')).status === 200)
   })
 
   test('chooses for HTTP and for other processes', async () => {
@@ -62,8 +62,7 @@ describe('a named strategy', () => {
 })
 
 /** A role gets only the events that follow the registration of its first handler. */
-const registered = (role: string): Promise<void> =>
-  expect.poll(() => server.record('handling', role), eventually).toBeDefined()
+const registered = (role: string): Promise<void> => expect.poll(() => server.record('handling', role)).toBeDefined()
 
 describe('a handler', () => {
   test('gets an event once, is called again after it threw, and the next process finishes what one began', async () => {
@@ -88,10 +87,10 @@ describe('a handler', () => {
     await serve('w-2', ({ id }) => ids.push(id))
     await registered('push/watchers')
     for (const name of ['guest-1', 'guest-2']) await (await server.join('guest', name)).leave()
-    await expect.poll(() => seen, eventually).toHaveLength(3)
+    await expect.poll(() => seen).toHaveLength(3)
     expect([...seen].sort()).toEqual(['w-1 guest-1', 'w-1 guest-1', 'w-1 guest-2'])
     await first.leave()
-    await expect.poll(() => seen.at(-1), eventually).toBe('w-2 guest-2')
+    await expect.poll(() => seen.at(-1)).toBe('w-2 guest-2')
     expect(ids).toEqual([stuck.event.id])
   })
 
@@ -108,12 +107,12 @@ describe('a handler', () => {
     })
     await registered('push/storm')
     await again()
-    await expect.poll(() => seen.length, { timeout: 40_000 }).toBe(10)
+    await expect.poll(() => seen.length).toBe(10)
     await again()
     // A later event of another instance overtakes the one that waits.
     await (await server.join('echo', 'echo-2')).leave()
-    await expect.poll(() => seen.slice(10), eventually).toEqual(['echo-2'])
-  }, 60_000)
+    await expect.poll(() => seen.slice(10)).toEqual(['echo-2'])
+  })
 
   test('of an unknown kind, a wrong schedule or time zone is refused at the call', async () => {
     const keeper = await server.join('watchers', 'w-3')

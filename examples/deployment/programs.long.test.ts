@@ -16,8 +16,6 @@ import { Tree } from '../../agent/src/tree.js'
 import { Deployment } from '../../test/harness/deployment.js'
 import { writeTree } from '../../test/harness/tree.js'
 
-const timeout = 180_000
-const patience = { timeout: 60_000, interval: 250 }
 const MiB = 2 ** 20
 const hosts = ['h1', 'h2']
 /** Only root can start programs as another user. */
@@ -117,7 +115,7 @@ beforeAll(async () => {
     ...hosts.map((host) => site.startAgent(host)),
     storePassword('put'),
   ])
-}, timeout)
+})
 
 afterAll(async () => {
   for (const host of hosts) {
@@ -128,9 +126,9 @@ afterAll(async () => {
   await site.end()
   await rm(keys, { recursive: true })
   expect(allPids()).toEqual([])
-}, timeout)
+})
 
-test('nginx, Redis, npm start, Java and a venv answer as a user without rights', { timeout }, async () => {
+test('nginx, Redis, npm start, Java and a venv answer as a user without rights', async () => {
   await Promise.all([
     keeper('check', join(import.meta.dirname, 'config')),
     keeper('apply', join(site.folder, 'config')),
@@ -141,10 +139,10 @@ test('nginx, Redis, npm start, Java and a venv answer as a user without rights',
   expect([...owners]).toEqual([Number(await run('id', ['-u', user]))])
 })
 
-describe.concurrent('side by side', { timeout }, () => {
+describe.concurrent('side by side', () => {
   test('the job runs, and has a record and a log', async ({ expect }) => {
     await keeper('restart', 'shop/report')
-    await expect.poll(() => keeper('runs', 'shop/report'), patience).toContain('succeeded')
+    await expect.poll(() => keeper('runs', 'shop/report')).toContain('succeeded')
     expect(await keeper('logs', 'report-0')).toContain('sold out: cup')
   })
 
@@ -161,17 +159,17 @@ describe.concurrent('side by side', { timeout }, () => {
     // The save lasts 3 s, so that the agent measures the fork. No save at the stop may hide a failed one.
     expect(await redis('config', 'set', 'rdb-key-save-delay', '1000', 'save', '')).toBe('OK')
     expect(await redis('bgsave')).toBe('Background saving started')
-    await expect.poll(() => redis('info', 'persistence'), patience).toContain('rdb_changes_since_last_save:0')
+    await expect.poll(() => redis('info', 'persistence')).toContain('rdb_changes_since_last_save:0')
     expect(await servers('shop/cache')).toMatchObject([{ pid: before.pid, restarts: 0 }])
     await keeper('restart', 'shop/cache')
     await servers('shop/cache', ({ pid }) => pid !== before.pid)
-    await expect.poll(() => redis('eval', digest, '0'), patience).toBe(sum)
+    await expect.poll(() => redis('eval', digest, '0')).toBe(sum)
 
     expect(await redis('set', 'unsaved', 'kept')).toBe('OK')
     const former = password
     password = 'second-password'
     await storePassword('rotate')
-    await expect.poll(() => redis('get', 'unsaved'), patience).toBe('kept')
+    await expect.poll(() => redis('get', 'unsaved')).toBe('kept')
     expect(await redis('eval', digest, '0')).toBe(sum)
     expect(await redis('auth', former)).toContain('WRONGPASS')
   })
@@ -187,7 +185,7 @@ describe.concurrent('side by side', { timeout }, () => {
   })
 })
 
-test('nginx refuses a broken config, and serves the old one', { timeout }, async () => {
+test('nginx refuses a broken config, and serves the old one', async () => {
   const before = pidsOf(await servers())
   await edit('shop/edge.yaml', 'root public;', 'rot public;')
   const { code, stdout, stderr } = await site.keeper('apply', join(site.folder, 'config'), '--wait', '100%')
@@ -196,19 +194,19 @@ test('nginx refuses a broken config, and serves the old one', { timeout }, async
   expect(pidsOf(await servers())).toEqual(before)
 })
 
-test('a slow download from nginx arrives whole across keeper restart', { timeout }, async () => {
+test('a slow download from nginx arrives whole across keeper restart', async () => {
   const [edge] = await servers('edge-0')
   const [response] = await once(get(urlOf(edge, 'large.bin'), { agent: false }), 'response')
   const restart = keeper('restart', 'edge-0')
   // Nothing is read before nginx has its signal, and the file is larger than the buffers of the sockets.
-  await expect.poll(() => fetch(urlOf(edge)).then(Boolean, () => false), patience).toBe(false)
+  await expect.poll(() => fetch(urlOf(edge)).then(Boolean, () => false)).toBe(false)
   expect(await keeper('ps', 'edge-0')).toContain('stopping')
   expect(sumOf(Buffer.concat(await response.toArray()))).toBe(sumOf(download))
   await restart
   await servers('edge-0', ({ pid }) => pid !== edge.pid)
 })
 
-test('a restart of the agents changes no pid and sends no signal', { timeout }, async () => {
+test('a restart of the agents changes no pid and sends no signal', async () => {
   const before = await servers()
   const signals = () =>
     hosts.map((host) => run('sh', ['-c', `cat ${host}/processes/*/log | grep -E 'SIG[A-Z]+' || true`]))
@@ -216,13 +214,13 @@ test('a restart of the agents changes no pid and sends no signal', { timeout }, 
   await Promise.all([site.killAgent('h1', 'SIGTERM'), site.killAgent('h2', 'SIGKILL')])
   await expect(fetch(urlOf(before.find(({ name }) => name === 'edge-0')))).resolves.toMatchObject({ status: 200 })
   await Promise.all(hosts.map((host) => site.startAgent(host)))
-  await expect.poll(() => keeper('ledger', 'shop/edge'), patience).toMatch(/(?:applied.*){2}/s)
+  await expect.poll(() => keeper('ledger', 'shop/edge')).toMatch(/(?:applied.*){2}/s)
   await expectAnswers('1.1.0')
   expect(pidsOf(await servers())).toEqual(pidsOf(before))
   expect([allPids(), await Promise.all(signals())]).toEqual([pids, lines])
 })
 
-test('a drain moves all but Redis, and says that its data holds it', { timeout }, async () => {
+test('a drain moves all but Redis, and says that its data holds it', async () => {
   const [cache] = await servers('shop/cache')
   const { code, stdout, stderr } = await site.keeper('host', 'drain', cache.host)
   expect(code).not.toBe(0)
@@ -235,8 +233,8 @@ test('a drain moves all but Redis, and says that its data holds it', { timeout }
   expect(await redis('dbsize')).toBe('3301')
 })
 
-test('keeper ps names a missing interpreter', { timeout }, async () => {
+test('keeper ps names a missing interpreter', async () => {
   await writeTree(site.folder, { 'srv/old.py': '#!/usr/bin/python1.5\n' })
   await site.apply({ old: { deploy: { command: ['./old.py'], artefact: { from: 'old.py' } } } })
-  await expect.poll(() => keeper('ps', 'shop/old'), patience).toMatch(/interpreter.*\/usr\/bin\/python1\.5/)
+  await expect.poll(() => keeper('ps', 'shop/old')).toMatch(/interpreter.*\/usr\/bin\/python1\.5/)
 })
