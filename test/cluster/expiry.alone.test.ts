@@ -54,7 +54,7 @@ describe.concurrent('keeper exec', () => {
   })
 })
 
-describe.concurrent.runIf(process.platform === 'linux')('an agent', () => {
+describe.runIf(process.platform === 'linux').concurrent('an agent', () => {
   test('kills a holder that is cut off before a successor may start', async (context) => {
     const single = { slots: 1, stop: '10m', deploy: { command: ['sh', '-c', stubborn], render: {} } }
     const { site, output } = await begin(context, { single })
