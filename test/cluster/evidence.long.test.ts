@@ -1,6 +1,6 @@
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { asking } from '../harness/asking.js'
+import { asking, statusAt } from '../harness/asking.js'
 import { keeperCommand } from '../harness/command-line.js'
 import { Deployment } from '../harness/deployment.js'
 import { until } from '../harness/keeper-process.js'
@@ -134,6 +134,10 @@ describe.runIf(isLinux)('evidence', { timeout }, () => {
     const [{ points }, [{ id }]] = [await series('errors'), await kept('shop/errors')]
     await site.cluster.kill('n3', 'SIGKILL')
     site.cluster.process('n2').signal('SIGSTOP')
+    await soon(
+      'n1 without a leader',
+      async () => (await statusAt(site.cluster.endpoints[0]).catch(() => {}))?.leader === '',
+    )
     const [history, sets, stack, taken, ...answers] = await Promise.all([
       keeper('history', 'shop/errors'),
       keeper('history', '--changesets'),
