@@ -150,7 +150,8 @@ const ofRoles = [
   },
   {
     kind: 'slot-vacant',
-    prepare: (one) => one.join({ slots: 1 }),
+    // A slot that waits for the start of its process would be a problem before the cause.
+    prepare: (one) => one.join().then(() => one.roleFile({ slots: 1 })),
     cause: (one) => one.roleFile({ slots: 2 }),
     cure: (one) => one.roleFile({ slots: 1 }),
   },
