@@ -77,7 +77,15 @@ async function begin(members, onTestFinished) {
     prometheus: (rewrite?) => scrape(ends, folder, https, rewrite),
     async join(instance, more = {}) {
       const { endpoints } = cluster
-      const keeper = await Keeper.join({ cluster: 'shop', role: 'room', instance, endpoints, stateDir: false, ...more })
+      const keeper = await Keeper.join({
+        cluster: 'shop',
+        role: 'room',
+        instance,
+        endpoints,
+        stateDir: false,
+        profiling: false,
+        ...more,
+      })
       ends.push(() => keeper.leave())
       return keeper
     },

@@ -32,7 +32,15 @@ const ok = async (run) => {
 }
 const keeper = (...args) => ok(site.keeper(...args))
 const joinAs = (cluster, role, instance) =>
-  Keeper.join({ cluster, role, instance, endpoints: site.cluster.endpoints, stateDir: false, logger: silentLogger })
+  Keeper.join({
+    cluster,
+    role,
+    instance,
+    endpoints: site.cluster.endpoints,
+    stateDir: false,
+    profiling: false,
+    logger: silentLogger,
+  })
 
 describe('one host', () => {
   const local = (...args) => keeper('agent', ...args, '--data-dir', join(site.folder, 'h1'))

@@ -29,7 +29,13 @@ async function setRole(role, text) {
 }
 
 async function joinAs(role, instance, options = {}) {
-  const given = { endpoints: [keeper.endpoint], stateDir: false, logger: silentLogger, ...options } as const
+  const given = {
+    endpoints: [keeper.endpoint],
+    stateDir: false,
+    profiling: false,
+    logger: silentLogger,
+    ...options,
+  } as const
   const joined = await Keeper.join({ cluster: 'push', role, instance, ...given })
   onTestFinished(() => joined.leave())
   return joined

@@ -47,7 +47,13 @@ function apply(source: string, tree: Record<string, string>, header = {}) {
   return call.toArray().finally(() => client.close())
 }
 
-const who = (name: string) => ({ cluster: name, role: 'room', endpoints: cluster.endpoints, stateDir: false as const })
+const who = (name: string) => ({
+  cluster: name,
+  role: 'room',
+  endpoints: cluster.endpoints,
+  stateDir: false as const,
+  profiling: false,
+})
 
 /** A room that refuses 13. */
 async function room(name: string, at: number) {

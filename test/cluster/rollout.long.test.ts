@@ -46,6 +46,7 @@ async function role(name: string, count: number, rollout: string, more = '') {
         labels,
         endpoints,
         stateDir: false,
+        profiling: false,
       })
       joined.push(room)
       const config = await room.config<{ n: number; refusedBy?: string; password?: string }>(`${name}/room`, {

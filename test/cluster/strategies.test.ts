@@ -18,7 +18,15 @@ let address = ''
 const run = (...args: string[]) => keeperCommand(['--endpoints', address, ...args])
 
 async function joinAs(instance: string, labels = {}) {
-  const room = { cluster: 'push', role: 'room', instance, labels, endpoints: [address], stateDir: false } as const
+  const room = {
+    cluster: 'push',
+    role: 'room',
+    instance,
+    labels,
+    endpoints: [address],
+    stateDir: false,
+    profiling: false,
+  } as const
   const keeper = await Keeper.join(room)
   joined.push(keeper)
   keeper.run()

@@ -50,7 +50,13 @@ async function start(instance, body) {
 }
 
 async function joinAs(instance, options = {}) {
-  const joined = await Keeper.join({ ...identity(instance), stateDir: false, logger: silentLogger, ...options })
+  const joined = await Keeper.join({
+    ...identity(instance),
+    stateDir: false,
+    profiling: false,
+    logger: silentLogger,
+    ...options,
+  })
   ends.push(() => joined.leave())
   return joined
 }
@@ -62,7 +68,7 @@ function endless(instance, signals) {
       signals.push(signal)
       signal.addEventListener('abort', () => reject(signal.reason))
     })
-  return joinAs(instance, { program: { usage: () => undefined, profile } })
+  return joinAs(instance, { profiling: true, program: { usage: () => undefined, profile } })
 }
 
 test('profile --before puts the function first that a revision made dear', async () => {

@@ -27,7 +27,13 @@ export const openReal: OpenSubject = async (configs) => {
       return shortTtlMs()
     },
     async join(role, instance, options) {
-      const given = { ...placeOf(role, instance), endpoints: [server.client], logger: silentLogger, ...options }
+      const given = {
+        ...placeOf(role, instance),
+        endpoints: [server.client],
+        logger: silentLogger,
+        profiling: false,
+        ...options,
+      }
       const cable = new Cable()
       const parts = await join(resolveOptions(given, {}), { runtime, transport: cable, store: noStore })
       // The compiler reads `@keeper/sdk` from its build, and takes these classes for others.

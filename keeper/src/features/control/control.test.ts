@@ -205,7 +205,7 @@ test('a watch tells each change of its keys once, in order, and pauses for a slo
   await watched
   expect(seen[0]).toBe('put jobs/1 a')
   const revision = (await keeper.kv.put('many/00000', '0')).revision
-  // Transactions, because thousands of requests at a time would wait for each other beyond their timeout.
+  // More changes than a watch buffers, in few requests.
   const put = (number) => ({ put: `many/${String(number).padStart(5, '0')}`, value: String(number) })
   for (let at = 0; at < 12_000; at += 100)
     await keeper.kv.txn({ success: Array.from({ length: 100 }, (_, more) => put(at + more + 1)) })

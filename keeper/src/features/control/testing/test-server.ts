@@ -55,7 +55,8 @@ export async function startTestServer(files: Readonly<Record<string, string>> = 
     async join(name, instance, options = {}) {
       const [cluster, role] = name.includes('/') ? name.split('/') : ['push', name]
       const endpoints = [server.addresses.client]
-      const given = { cluster, role, instance, endpoints, stateDir: false, ...options }
+      // A keeper takes a first profile of each role. Its start would block this process, with the keeper, for seconds.
+      const given = { cluster, role, instance, endpoints, stateDir: false, profiling: false, ...options }
       const keeper = await Keeper.join(given as object)
       joined.push(keeper)
       return keeper
