@@ -32,7 +32,7 @@ export const pairsOfSdks: readonly (readonly Sdk[])[] = sdks.map((_, at) => [...
 const built = new Map<Sdk, BuiltSdk>()
 
 /** The first build of a driver compiles its dependencies. */
-const buildMs = 600_000
+export const buildMs = 600_000
 
 let root = ''
 
