@@ -138,10 +138,9 @@ describe.runIf(isLinux)('evidence', { timeout }, () => {
       'n1 without a leader',
       async () => (await statusAt(site.cluster.endpoints[0]).catch(() => {}))?.leader === '',
     )
-    const [history, sets, stack, taken, ...answers] = await Promise.all([
+    const [history, sets, taken, ...answers] = await Promise.all([
       keeper('history', 'shop/errors'),
       keeper('history', '--changesets'),
-      keeper('profile', 'errors-0', '--stack'),
       call('telemetry', 'KeptProfile', { id }).catch(({ message }) => message),
       series('errors'),
       call('telemetry', 'KeptProfiles', {}),
@@ -149,7 +148,6 @@ describe.runIf(isLinux)('evidence', { timeout }, () => {
     ]).finally(() => site.cluster.process('n2').signal('SIGCONT'))
     for (const { unreachableMembers } of answers) expect(unreachableMembers.toSorted()).toEqual(['n2', 'n3'])
     expect(taken).toMatch(/n\d, n\d did not answer/)
-    expect(stack.stderr).toContain('its keeper n3 does not answer')
     for (const one of [history, sets])
       expect(one).toMatchObject({ code: 0, stderr: expect.stringContaining('old · no leader since') })
     await site.cluster.start('n3')

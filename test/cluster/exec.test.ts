@@ -68,13 +68,13 @@ test('a command begins when all its files are there, is signalled when they chan
 test('a command that dies of a change is known as failed, with its exit code', async () => {
   const code = `process.on('SIGHUP', () => process.exit(9)); console.log('up'); setInterval(() => {}, 1000)`
   const child = new RunningCommand(
-    [...render('room-2', 'push/room', 'two.json'), '--signal', 'HUP', '--settle', '1m', ...script(code)],
+    [...render('room-2', 'push/room', 'two.json'), '--signal', 'HUP', '--settle', '3s', ...script(code)],
     env,
   )
   await child.says('up\n')
   await write('max: 3\n')
   expect(await child.ended()).toBe(9)
-  expect(child.stderr).toMatch(/the command ended with exit code 9 within 60000 ms of r\d+/)
+  expect(child.stderr).toMatch(/the command ended with exit code 9 within 3000 ms of r\d+/)
 })
 
 test('a command that ignores SIGTERM is killed after a while', async () => {

@@ -2,12 +2,16 @@
 
 import { join } from 'node:path'
 import { build } from 'esbuild'
-import { describe, test } from 'vitest'
+import { describe, test, vi } from 'vitest'
+import { keeperCommand } from '../harness/command-line.js'
 import { Deployment } from '../harness/deployment.js'
 import { Hanging, hangingProgram } from '../harness/hanging.js'
-import { until } from '../harness/keeper-process.js'
+import { PATIENCE_MS, until } from '../harness/keeper-process.js'
 import { RunningCommand } from '../harness/running-command.js'
+import { ServiceProcess } from '../harness/service-process.js'
 import { shortElections, shortTtl, shortTtlMs } from '../harness/short-timings.js'
+
+vi.setConfig({ maxConcurrency: 6 })
 
 const program = 'echo "works $$"; exec sleep 600'
 const stubborn = `trap '' TERM; ${program}`
@@ -106,4 +110,20 @@ test.concurrent('a bundled process gives its stack when healthy, in a native cal
   expect(stdout).not.toContain('the value of a variable')
   await one.release()
   await one.says('goes on after spin')
+})
+
+test.concurrent('without a quorum, the request for a stack names the silent keeper of the process', async (context) => {
+  const { cluster } = (await begin(context, undefined, 3)).site
+  const [first, , last] = cluster.endpoints
+  const options = { cluster: 'shop', role: 'web', instance: 'web-0', endpoints: [last], joinTimeoutMs: PATIENCE_MS }
+  const service = ServiceProcess.start(options, () => {})
+  context.onTestFinished(() => service.kill())
+  const keeper = (...args) => keeperCommand(args, { KEEPER_ENDPOINTS: first })
+  await service.says('joined')
+  await context.expect.poll(async () => (await keeper('ps')).stdout).toContain('web-0')
+  // The process must not move to another keeper.
+  service.signal('SIGSTOP')
+  await cluster.kill('n3', 'SIGKILL')
+  cluster.process('n2').signal('SIGSTOP')
+  context.expect((await keeper('profile', 'web-0', '--stack')).stderr).toContain('its keeper n3 does not answer')
 })
