@@ -138,9 +138,7 @@ describe.runIf(isLinux)('evidence', { timeout }, () => {
       'n1 without a leader',
       async () => (await statusAt(site.cluster.endpoints[0]).catch(() => {}))?.leader === '',
     )
-    const [history, sets, taken, ...answers] = await Promise.all([
-      keeper('history', 'shop/errors'),
-      keeper('history', '--changesets'),
+    const [taken, ...answers] = await Promise.all([
       call('telemetry', 'KeptProfile', { id }).catch(({ message }) => message),
       series('errors'),
       call('telemetry', 'KeptProfiles', {}),
@@ -148,8 +146,6 @@ describe.runIf(isLinux)('evidence', { timeout }, () => {
     ]).finally(() => site.cluster.process('n2').signal('SIGCONT'))
     for (const { unreachableMembers } of answers) expect(unreachableMembers.toSorted()).toEqual(['n2', 'n3'])
     expect(taken).toMatch(/n\d, n\d did not answer/)
-    for (const one of [history, sets])
-      expect(one).toMatchObject({ code: 0, stderr: expect.stringContaining('old · no leader since') })
     await site.cluster.start('n3')
     await soon('all keepers', async () => (await series('errors')).unreachableMembers.length === 0)
     const back = await series('errors')

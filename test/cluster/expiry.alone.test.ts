@@ -112,8 +112,8 @@ test.concurrent('a bundled process gives its stack when healthy, in a native cal
   await one.says('goes on after spin')
 })
 
-test.concurrent('without a quorum, the request for a stack names the silent keeper of the process', async (context) => {
-  const { cluster } = (await begin(context, undefined, 3)).site
+test.concurrent('without a quorum, a stack names the silent keeper, and history says that it is old', async (context) => {
+  const { cluster } = (await begin(context, { web: { stop: '1s' } }, 3)).site
   const [first, , last] = cluster.endpoints
   const options = { cluster: 'shop', role: 'web', instance: 'web-0', endpoints: [last], joinTimeoutMs: PATIENCE_MS }
   const service = ServiceProcess.start(options, () => {})
@@ -125,5 +125,12 @@ test.concurrent('without a quorum, the request for a stack names the silent keep
   service.signal('SIGSTOP')
   await cluster.kill('n3', 'SIGKILL')
   cluster.process('n2').signal('SIGSTOP')
-  context.expect((await keeper('profile', 'web-0', '--stack')).stderr).toContain('its keeper n3 does not answer')
+  const [stack, ...histories] = await Promise.all([
+    keeper('profile', 'web-0', '--stack'),
+    keeper('history', '_keeper/roles/shop/web'),
+    keeper('history', '--changesets'),
+  ])
+  context.expect(stack.stderr).toContain('its keeper n3 does not answer')
+  for (const { code, stderr } of histories)
+    context.expect([code, stderr]).toEqual([0, context.expect.stringContaining('old · no leader since')])
 })
