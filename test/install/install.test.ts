@@ -9,17 +9,21 @@ import { promisify } from 'node:util'
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
 import { version } from '../../sdk/src/version.js'
 import { isShortRun } from '../harness/system.js'
-import { cloneOfThisTree, installMs, quickly, trust } from './packages.js'
+import { cloneOfThisTree, commitAll, installMs, quickly, trust } from './packages.js'
 
 let folder: string
 let clone: string
 /** The environment of a user's terminal: without the variables of `npm test`, and with the caches of this test. */
 const env = Object.fromEntries(Object.entries(process.env).filter(([name]) => !/^(npm_|CI$|NODE_PATH$)/.test(name)))
 
-async function run(cwd: string, ...[command, ...args]: string[]): Promise<string> {
-  const ran = promisify(execFile)(command, args, { cwd, env })
+async function runWith(more: NodeJS.ProcessEnv, cwd: string, [command, ...args]: string[]): Promise<string> {
+  const ran = promisify(execFile)(command, args, { cwd, env: { ...env, ...more } })
   return (await ran.catch((error) => Promise.reject(new Error(error.message + error.stdout)))).stdout
 }
+
+const run = (cwd: string, ...argv: string[]) => runWith({}, cwd, argv)
+/** Runs a program that asks the registry. */
+const runOnline = (cwd: string, ...argv: string[]) => runWith(trust, cwd, argv)
 
 /** The package managers and compilers, as seen from a project. */
 const tool = (path: string): string[] => [process.execPath, `../tools/node_modules/${path}`]
@@ -37,7 +41,7 @@ beforeAll(async () => {
   folder = await mkdtemp(join(tmpdir(), 'keeper-install-'))
   clone = await cloneOfThisTree(folder)
   const registry = (await promisify(execFile)('npm', ['config', 'get', 'registry'])).stdout.trim()
-  Object.assign(env, trust, {
+  Object.assign(env, {
     npm_config_registry: registry,
     npm_config_update_notifier: 'false',
     TMPDIR: folder,
@@ -48,17 +52,16 @@ beforeAll(async () => {
     YARN_ENABLE_TELEMETRY: 'false',
   })
   await writeFile(join(folder, '.yarnrc'), `registry "${registry}"\ndisable-self-update-check true\n`)
-  await run(clone, 'npm', 'ci', '--ignore-scripts', ...quickly)
   await run(clone, 'npm', 'run', 'package')
   const compilers = [5, 7].map((major) => `typescript${major}@npm:typescript@${major}`)
-  const tools = ['pnpm@10', 'yarn@1', '@yarnpkg/cli-dist@4', '@types/node@20', ...compilers]
-  await run(await emptyProject('tools'), 'npm', 'install', '--no-bin-links', ...tools, ...quickly)
+  const tools = [...(isShortRun ? [] : ['pnpm@10']), 'yarn@1', '@yarnpkg/cli-dist@4', '@types/node@20', ...compilers]
+  await runOnline(await emptyProject('tools'), 'npm', 'install', '--no-bin-links', ...tools, ...quickly)
 }, installMs)
 afterAll(() => rm(folder, { recursive: true, force: true }), installMs)
 
 interface Way {
   readonly name: string
-  install(): string[]
+  install(): string[] | Promise<string[]>
   /** Runs the project's programs, where it has no node_modules. */
   readonly runner?: string[]
   /** The ways of Keeper 0.2.0 give all four packages. */
@@ -72,7 +75,10 @@ const npmInstall = ['npm', 'install', '--ignore-scripts', ...quickly]
 const ways: Way[] = [
   {
     name: 'npm from a git URL',
-    install: () => ['npm', 'install', `git+${pathToFileURL(clone)}`, ...quickly],
+    async install() {
+      await commitAll(clone)
+      return ['npm', 'install', `git+${pathToFileURL(clone)}`, ...quickly]
+    },
     isReleased: true,
     isSlow: true,
   },
@@ -130,7 +136,15 @@ function start(cwd: string, [command, ...args]: string[], more: NodeJS.ProcessEn
 }
 
 async function typeErrors(project: string, tsc: string[], options: object): Promise<string> {
-  const compilerOptions = { target: 'es2022', strict: true, skipLibCheck: true, noEmit: true, types: [], ...options }
+  const compilerOptions = {
+    target: 'es2022',
+    lib: ['es2022'],
+    strict: true,
+    skipLibCheck: true,
+    noEmit: true,
+    types: [],
+    ...options,
+  }
   const files = ['typed.ts', 'typed.mts']
   for (const file of files) await writeFile(join(project, file), typed)
   await writeFile(join(project, 'tsconfig.json'), JSON.stringify({ compilerOptions, files }))
@@ -144,7 +158,7 @@ describe.each(ways)('installed by $name', ({ name, install, runner, isReleased }
 
   beforeAll(async () => {
     project = await emptyProject(name)
-    await run(project, ...install())
+    await runOnline(project, ...(await install()))
   }, installMs)
 
   test('an edit of a YAML file reaches the callback in an ES module and in CommonJS', async () => {
@@ -230,10 +244,10 @@ test(
   async () => {
     const page = await readFile(join(clone, 'docs/start/install.md'), 'utf8')
     const project = await emptyProject('resolutions', JSON.parse(/```json\n([^`]+)/.exec(page)?.[1] ?? ''))
-    await run(project, ...yarn1, 'add', '--ignore-scripts', keeperFile, sdkFile)
+    await runOnline(project, ...yarn1, 'add', '--ignore-scripts', keeperFile, sdkFile)
     await rm(join(project, 'node_modules'), { recursive: true })
     await rm(join(folder, 'cache/yarn/v6/.tmp'), { recursive: true })
-    await run(project, ...yarn1, 'install', '--ignore-scripts', '--frozen-lockfile')
+    await runOnline(project, ...yarn1, 'install', '--ignore-scripts', '--frozen-lockfile')
     expect(await run(project, 'node_modules/.bin/keeper', '--version')).toBe(`${version}\n`)
   },
   installMs,

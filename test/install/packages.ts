@@ -1,6 +1,6 @@
 import { execFile } from 'node:child_process'
-import { cp, mkdir } from 'node:fs/promises'
-import { dirname, join, resolve } from 'node:path'
+import { cpSync, existsSync, readdirSync } from 'node:fs'
+import { join, resolve } from 'node:path'
 import { promisify } from 'node:util'
 
 const run = promisify(execFile)
@@ -14,21 +14,31 @@ export const trust = { NODE_EXTRA_CA_CERTS: process.env.REGISTRY_CA_CERTS ?? '' 
 /** Five minutes: an install may have to download every package. */
 export const installMs = 300_000
 
-/** A repository of the files as they are here, committed or not. */
+/** The folders that `npm ci` fills. */
+const moduleFolders = ['node_modules', 'scripts/sdk-package/node_modules']
+
+/** A copy of the files as they are here, committed or not, with the installed packages and without a build. */
 export async function cloneOfThisTree(folder: string): Promise<string> {
   const to = join(folder, 'clone')
   const list = await run('git', ['ls-files', '-z', '--cached', '--others', '--exclude-standard'], { cwd: root })
-  for (const file of list.stdout.split('\0').filter(Boolean)) {
-    await mkdir(dirname(join(to, file)), { recursive: true })
-    await cp(join(root, file), join(to, file)).catch((error) => {
-      // deleted here, and not committed
-      if (error.code !== 'ENOENT') throw error
-    })
-  }
+  const files = list.stdout.split('\0').filter((file) => file !== '' && existsSync(join(root, file)))
+  // Other tests write caches into the hidden folders.
+  const modules = moduleFolders.flatMap((parent) =>
+    readdirSync(join(root, parent))
+      .filter((name) => !name.startsWith('.'))
+      .map((name) => join(parent, name)),
+  )
+  // The links to the workspaces are relative, so they lead into the copy.
+  for (const path of [...files, ...modules])
+    cpSync(join(root, path), join(to, path), { recursive: true, verbatimSymlinks: true })
+  return to
+}
+
+/** Makes a repository of a folder. */
+export async function commitAll(cwd: string): Promise<void> {
   const git = (...args: string[]) =>
-    run('git', ['-c', 'user.name=test', '-c', 'user.email=test@test', ...args], { cwd: to })
+    run('git', ['-c', 'user.name=test', '-c', 'user.email=test@test', ...args], { cwd })
   await git('init', '--quiet')
   await git('add', '--all')
   await git('commit', '--quiet', '--message', 'All of it')
-  return to
 }
