@@ -1,5 +1,6 @@
 /** Every method of the gRPC port against every kind of object of another team. The requests are made from the protocol. */
 
+import { isDeepStrictEqual } from 'node:util'
 import { definition, services } from '@keeper/proto'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import type { ServiceName } from '../../keeper/src/cli/client/client.js'
@@ -130,6 +131,12 @@ function requestOf(type: string, name: string, variant: (typeof variants)[number
   )
 }
 
+/** The variants that differ: a request without a switch has only one. */
+function requestsOf(type: string, name: string): object[] {
+  const all = variants.map((variant) => requestOf(type, name, variant))
+  return all.filter((request, at) => all.findIndex((other) => isDeepStrictEqual(other, request)) === at)
+}
+
 const methods = Object.entries(services).flatMap(([service, all]) =>
   Object.entries(all).map(([method, codec]) => {
     const described = (definition[codec.path.split('/')[1]] as never)?.[method] as {
@@ -155,15 +162,20 @@ describe.each(Object.keys(objects))('another team’s %s', (kind) => {
   test.each(['push', 'nosy'])('is neither changed nor shown by any request of %s', async (token) => {
     const before = theirs()
     const shown: string[] = []
+    const { store } = teams.keeper.member
+    let comparedAt = store.appliedIndex
     for (const name of objects[kind] ?? [])
       for (const method of simple)
-        for (const variant of variants) {
-          const outcome = await outcomeOf(ask(token, method, requestOf(method.type, name, variant)))
+        for (const request of requestsOf(method.type, name)) {
+          const outcome = await outcomeOf(ask(token, method, request))
           expect(outcome, method.path).not.toContain('E_INTERNAL')
           // Its own refusals quote what it has asked for.
           const rest = outcome.replaceAll(name || '\0', '').replace(/lacks the permission[^"]*/g, '')
           if (token === 'push' ? /hidden|classified/.test(rest) : /classified-\d/.test(rest))
             shown.push(`${method.path} ${name}: ${outcome.slice(0, 600)}`)
+          // Only an entry of the log changes the store.
+          if (store.appliedIndex === comparedAt) continue
+          comparedAt = store.appliedIndex
           expect(theirs(), `${method.path} ${name}`).toEqual(before)
         }
     expect(shown).toEqual([])

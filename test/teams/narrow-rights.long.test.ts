@@ -163,7 +163,7 @@ test('a part of a line without effect is a warning, and a problem for the admini
   expect(diagnostics).toMatchObject([{ severity: 'warning', rule: 'access/no-effect' }])
   const problems = async (token: string) => (await teams.call(token, 'problems', 'List')).problems
   const reason = expect.stringContaining('line 6 of the list: `as` does not limit `all`')
-  await expect.poll(() => problems('admin'), { timeout: 30_000 }).toMatchObject([{ kind: 'warning', reason }])
+  await expect.poll(() => problems('admin')).toMatchObject([{ kind: 'warning', reason }])
   expect(JSON.stringify([await problems('push'), await teams.events('push')])).not.toContain('access')
 })
 
@@ -207,7 +207,7 @@ test('one team cannot use up the console or the applies of the others', async ()
   }
   for (let n = 0; n < limits.consoleRequestsMax; n++) keepPolling().catch(() => {})
   const status = async (token: string) => (await teams.http(token, '/v1/console/summary')).status
-  await expect.poll(() => status('push'), { timeout: 30_000 }).toBe(429)
+  await expect.poll(() => status('push')).toBe(429)
   expect(await status('admin')).toBe(200)
   polls.abort()
 })

@@ -58,10 +58,10 @@ async function lockedDown(): Promise<Deployment> {
 /** Gives all that the commands have printed. */
 async function dayOf(site: Deployment, team: string): Promise<string> {
   const folder = join(site.folder, `desk-${team}`)
-  const env = { ...site.env, KEEPER_TOKEN: team, VISUAL: 'sed -i "s/size:.*/size: 3/"' }
+  const env = { ...site.env, KEEPER_TOKEN: team }
   let said = ''
-  async function keeper(words: string, code = 0): Promise<string> {
-    const { stdout, stderr, ...ended } = await keeperCommand(words.split(' '), env)
+  async function keeper(words: string, code = 0, more: Record<string, string> = {}): Promise<string> {
+    const { stdout, stderr, ...ended } = await keeperCommand(words.split(' '), { ...env, ...more })
     said += stdout + stderr
     expect(ended.code, `${team}: keeper ${words}\n${stdout}${stderr}`).toBe(code)
     return stdout + stderr
@@ -89,7 +89,7 @@ async function dayOf(site: Deployment, team: string): Promise<string> {
   expect(await keeper('ps')).toMatch(new RegExp(`api-0 .*${team}-host`))
   await apply(role(2))
   expect(await keeper('cmd api-0 ping', 5)).toContain(`cannot reach redis://:***@${team}.redis`)
-  await keeper(`edit ${team}/api --reason more --wait 100%`)
+  await keeper(`edit ${team}/api --reason more --wait 100%`, 0, { VISUAL: 'sed -i "s/size:.*/size: 3/"' })
   expect(await keeper('undo --reason less')).toContain(`${team}/api`)
   await keeper(`release ${team}/api`)
   expect(await apply(api(100), 5)).toContain('too large for redis://:***@')
@@ -121,4 +121,4 @@ test('two teams work a day without the administrator, and their passwords stay w
     expect(having.map((path) => relative(site.folder, path))).toEqual([`desk-${team}/password`])
     expect(push + billing + site.said + site.cluster.process('n1').errorOutput).not.toContain(markerOf(team))
   }
-}, 300_000)
+})
