@@ -18,8 +18,7 @@ const path = '/services/room'
 const addresses = [1, 2, 3, 4, 5, 6].map((port) => `127.0.0.1:${port}`)
 
 test.runIf(spawnSync(python, ['-c', 'import kazoo']).status === 0)(
-  'six processes move one by one, and old and new callers find all that are up within a second',
-  { timeout: 90_000 },
+  'six processes move one by one, and old and new callers find all that are up',
   async () => {
     const folder = await newFolder()
     const cluster = await KeeperCluster.begin(folder, 3, listenFlags)
@@ -63,10 +62,9 @@ test.runIf(spawnSync(python, ['-c', 'import kazoo']).status === 0)(
             .sort(),
         ),
     )
-    const bothFind = (up: string[], timeout = 1_000) =>
-      expect.poll(() => [seen.old.at(-1), seen.new.at(-1)], { timeout, interval: 10 }).toEqual([up, up])
+    const bothFind = (up: string[]) => expect.poll(() => [seen.old.at(-1), seen.new.at(-1)]).toEqual([up, up])
     const olds = addresses.map((address) => ({ address, child: kazoo(address) }))
-    await bothFind(addresses, 20_000)
+    await bothFind(addresses)
 
     for (const [at, { address, child }] of olds.entries()) {
       const before = { old: seen.old.length, new: seen.new.length }

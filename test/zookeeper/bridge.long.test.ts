@@ -15,9 +15,8 @@ import { KeeperProcess } from '../harness/keeper-process.js'
 import { hasPrometheus, startPrometheus } from '../harness/prometheus.js'
 import { writeTree } from '../harness/tree.js'
 import { create, Flag, get, multi, remove, set, type ZkClient } from './client.js'
-import { listenFlags, newClient, newKeeper, portOf } from './servers.js'
+import { briefJvmFlags, listenFlags, newClient, newKeeper, portOf } from './servers.js'
 
-const timeout = 60_000
 const folder = mkdtempSync(join(tmpdir(), 'keeper-bridge-'))
 let server: KeeperProcess
 let zk: ZkClient
@@ -46,7 +45,6 @@ const apply = async (source: string, files: Record<string, string>, code = 0, ..
   run(code, 'apply', await writeTree(join(folder, source), files), '--source', source, ...args)
 const fileOf = (...lines: string[]) => ({ '_keeper/zookeeper.yaml': lines.map((line) => `- { ${line} }\n`).join('') })
 const bridge = (...lines: string[]) => apply('bridge', fileOf(...lines))
-const soon = <Value>(look: () => Value) => expect.poll(look, { timeout: 20_000 })
 const textAt = (path: string) => zk.ask(get(path)).then(({ code, body }) => code || body.text())
 
 async function running(path: string, tcp?: string, drain = async () => {}) {
@@ -58,7 +56,7 @@ async function running(path: string, tcp?: string, drain = async () => {}) {
   return keeper
 }
 
-test('a node has its config in the format of its line, for the readers of its parent', { timeout }, async () => {
+test('a node has its config in the format of its line, for the readers of its parent', async () => {
   await apply('a', { 'a/room.yaml': 'db: { host: one }', 'a/room@zone=bj.yaml': 'db: { host: bj }' })
   await zk.must(create('/private'))
   const said = await bridge(
@@ -69,24 +67,24 @@ test('a node has its config in the format of its line, for the readers of its pa
   )
   expect(said).toContain('/a/json gets a/room without its overlays')
   const texts = () => Promise.all(['/a/json', '/a/bj', '/a/own', '/private/a/host'].map(textAt))
-  await soon(texts).toEqual(['{"db":{"host":"one"}}', 'db.host=bj\n', Code.noAuth, 'one'])
+  await expect.poll(texts).toEqual(['{"db":{"host":"one"}}', 'db.host=bj\n', Code.noAuth, 'one'])
   expect(await zk.codes(set('/a/json', ''), remove('/a/json'))).toEqual([Code.noAuth, Code.noAuth])
   const acl = [{ scheme: 'ip', id: '192.0.2.1', permissions: Permission.all }]
   await zk.must([Op.setAcl, (to) => to.text('/private').acl(acl).int(-1)])
-  await soon(() => textAt('/private/a/host')).toBe(Code.noAuth)
+  await expect.poll(() => textAt('/private/a/host')).toBe(Code.noAuth)
 })
 
-test('a node gets the value of a rollout that is done, and never that of a canary', { timeout }, async () => {
+test('a node gets the value of a rollout that is done, and never that of a canary', async () => {
   await apply('b', { 'b/room.yaml': 'n: 1', '_keeper/roles/b/room.yaml': 'rollout: { steps: [1], watch: 1h }' })
   await bridge('config: b/room, to: /b/config, format: json', 'from: /b/all, role: b/room, format: address')
-  await soon(() => textAt('/b/config')).toBe('{"n":1}')
+  await expect.poll(() => textAt('/b/config')).toBe('{"n":1}')
   await zk.codes(create('/b/all'), create('/b/all/old:1', '', Flag.ephemeral), get('/b/config', true))
   const rooms = await Promise.all(
     [1, 2].map(async (n) => (await running(`b/room/r${n}`)).config<{ n: number }>('b/room')),
   )
   const canary = async (n: number, ...args: string[]) => {
     const said = await apply('b', { 'b/room.yaml': `n: ${n}` }, 0, '--output', 'json', ...args)
-    await soon(() => rooms.map(({ value }) => value.n).sort()).toEqual([1, n])
+    await expect.poll(() => rooms.map(({ value }) => value.n).sort()).toEqual([1, n])
     return `r${/"revision":"?(\d+)/.exec(said)?.[1]}`
   }
   await run(0, 'undo', await canary(2), '--reason', 'bad')
@@ -96,9 +94,7 @@ test('a node gets the value of a rollout that is done, and never that of a canar
   expect([await textAt('/b/config'), zk.events]).toEqual(['{"n":3}', ['3 /b/config']])
 })
 
-test('each fault is reported and stops nothing else, and a removed line spares foreign nodes', {
-  timeout,
-}, async () => {
+test('each fault is reported and stops nothing else, and a removed line spares foreign nodes', async () => {
   await apply('c', { 'c/large.yaml': 'a: small', 'c/db.yaml': 'a: open', 'c/fine.yaml': 'a: 1' })
   await zk.codes(create('/c'), create('/c/taken', 'mine'), create('/c/all'), create('/c/all/notes'))
   await zk.codes(create('/c/all/bad', '{', Flag.ephemeral), create('/c/all/good', 'old:1', Flag.ephemeral))
@@ -122,7 +118,7 @@ test('each fault is reported and stops nothing else, and a removed line spares f
       (words) => !stdout.replace(/\s+/g, ' ').includes(words),
     )
   }
-  await soon(status).toEqual([])
+  await expect.poll(status).toEqual([])
   expect(await Promise.all(['/c/large', '/c/db', '/c/taken'].map(textAt))).toEqual(['a: small\n', 'a: open\n', 'mine'])
   expect(await zk.names('/c/all')).toEqual(['bad', 'good', 'new:1', 'notes'])
   const rooms = await caller.discover('c/room')
@@ -131,46 +127,44 @@ test('each fault is reported and stops nothing else, and a removed line spares f
   expect(await run(0, 'discover', 'c/room')).toContain('tcp=old:1')
   expect(await caller.command('c/room', 'any', {})).toMatchObject([{ instance: 'r1' }])
   await zk.must(remove('/c/taken'))
-  await soon(() => textAt('/c/taken')).toBe('{"a":1}')
+  await expect.poll(() => textAt('/c/taken')).toBe('{"a":1}')
 
   expect(await bridge('config: c/fine, to: /c/taken, format: json')).toContain('deletes what it wrote below /c/all')
-  await soon(() => zk.names('/c')).toEqual(['all', 'taken'])
+  await expect.poll(() => zk.names('/c')).toEqual(['all', 'taken'])
   expect([await zk.names('/c/all'), rooms.all.length]).toEqual([['bad', 'good', 'notes'], 1])
 })
 
-test('a standby has no child, and a holder loses its child before it drains', { timeout }, async () => {
+test('a standby has no child, and a holder loses its child before it drains', async () => {
   const files = { '_keeper/roles/d/room.yaml': 'slots: 1', ...fileOf('role: d/room, to: /d, format: address') }
   await apply('bridge', files)
   let atDrain: unknown
   const holder = await running('d/room/r1', 'h:1', async () => {
     atDrain = await zk.names('/d')
   })
-  await soon(() => zk.names('/d')).toEqual(['h:1'])
+  await expect.poll(() => zk.names('/d')).toEqual(['h:1'])
   await running('d/room/r2', 'h:2')
   await holder.leave()
   expect(atDrain).toEqual([])
-  await soon(() => zk.names('/d')).toEqual(['h:2'])
+  await expect.poll(() => zk.names('/d')).toEqual(['h:2'])
 })
 
-test('a long poll and the SDK follow 3,000 children', { timeout }, async () => {
+test('a long poll and the SDK follow 3,000 children', async () => {
   await bridge('from: /e, role: e/room, format: address')
   const rooms = await (await running('e/gate/g1')).discover('e/room')
   const url = `http://${(server.ready as { http?: string }).http}/v1/discover/e/room?count=1`
   const headers = { 'if-none-match': (await fetch(url)).headers.get('etag') ?? '' }
   const poll = fetch(`${url}&wait=30s`, { headers })
-  await soon(() => fetch(url, { headers }).then(({ status }) => status)).toBe(304)
+  await expect.poll(() => fetch(url, { headers }).then(({ status }) => status)).toBe(304)
   await zk.must(
     multi(create('/e'), ...Array.from({ length: 3_000 }, (_, n) => create(`/e/h${n}:1`, '', Flag.ephemeral))),
   )
   expect(await (await poll).json()).toMatchObject([{ name: 'zk-h0:1', labels: { via: 'zookeeper' } }])
-  await soon(() => rooms.all.length).toBe(3_000)
+  await expect.poll(() => rooms.all.length).toBe(3_000)
   await zk.must([Op.closeSession])
-  await soon(() => rooms.all.length).toBe(0)
+  await expect.poll(() => rooms.all.length).toBe(0)
 })
 
-test('an import keeps the nodes of the bridge, and they take the readers of an imported parent', {
-  timeout,
-}, async () => {
+test('an import keeps the nodes of the bridge, and they take the readers of an imported parent', async () => {
   const source = await newKeeper(join(folder, 'source'))
   const acl = [{ scheme: 'ip', id: '127.0.0.1', permissions: Permission.all }]
   await (await newClient(source)).codes(create('/m', '', 0, acl), create('/m/config', 'old'), create('/m/other'))
@@ -179,7 +173,7 @@ test('an import keeps the nodes of the bridge, and they take the readers of an i
   await run(0, 'import', 'zookeeper', `${portOf(source)}/m`, '--tree', '--replace')
   expect([await zk.names('/m'), await textAt('/m/config')]).toEqual([['config', 'other'], '{"a":1}'])
   const readers = async () => (await zk.must([Op.getAcl, (to) => to.text('/m/config')])).acl()
-  await soon(readers).toEqual([{ ...acl[0], permissions: Permission.read }])
+  await expect.poll(readers).toEqual([{ ...acl[0], permissions: Permission.read }])
 })
 
 const jars = [
@@ -187,29 +181,31 @@ const jars = [
   ...['slf4j-api', 'jackson-core', 'jackson-databind', 'jackson-annotations'],
 ].map((name) => `/usr/share/java/${name}.jar`)
 
-test.runIf(jars.every(existsSync) && hasPrometheus)('Curator and Prometheus find a process', { timeout }, async () => {
+test.runIf(jars.every(existsSync) && hasPrometheus)('Curator and Prometheus find a process', async () => {
   const gate = await running('f/gate/g1', server.endpoint)
   await bridge(
     'role: f/gate, to: /services/gate, format: curator, payload: { "@class": java.util.HashMap, zone: bj }',
     'from: /services/gate, role: f/gate, format: curator',
     'role: f/gate, to: /sets/gate, format: serverset',
   )
-  await soon(() => zk.names('/sets/gate')).toEqual(['member_0000000000'])
+  await expect.poll(() => zk.names('/sets/gate')).toEqual(['member_0000000000'])
   const job = { job_name: 'gate', serverset_sd_configs: [{ servers: [portOf(server)], paths: ['/sets/gate'] }] }
   const settings = { 'prometheus.yml': JSON.stringify({ scrape_configs: [job] }) }
   const prometheus = await startPrometheus(await writeTree(join(folder, 'prometheus'), settings))
   onTestFinished(() => prometheus.end())
   const program = join(import.meta.dirname, 'clients/CuratorDiscovery.java')
-  const java = spawn('java', ['-cp', jars.join(':'), program, portOf(server)])
+  const java = spawn('java', [...briefJvmFlags, '-cp', jars.join(':'), program, portOf(server)])
   onTestFinished(() => void java.kill('SIGKILL'))
   expect(await once(createInterface(java.stdout), 'line')).toEqual([`gate http://${server.endpoint} {zone=bj}`])
   expect((await gate.discover('f/gate')).all.map(({ name }) => name)).toEqual(['g1', 'zk-127.0.0.1:2'])
-  await soon(() => prometheus.ask('targets')).toMatchObject({
-    activeTargets: [{ labels: { instance: server.endpoint } }],
-  })
+  await expect
+    .poll(() => prometheus.ask('targets'))
+    .toMatchObject({
+      activeTargets: [{ labels: { instance: server.endpoint } }],
+    })
 })
 
-test('only an administrator changes the file, and its removal waits for approval', { timeout }, async () => {
+test('only an administrator changes the file, and its removal waits for approval', async () => {
   const lines = fileOf('config: a/room, to: /g, format: json')
   await apply('bridge', lines)
   expect(await apply('bridge', lines, 2, '--namespace', 'other')).toContain('only in the namespace default')

@@ -6,7 +6,7 @@ import { promisify } from 'node:util'
 import { expect, test } from 'vitest'
 import { blocksFor } from '../docs/tested-blocks.js'
 import { create } from './client.js'
-import { newClient, newFolder, newKeeper, portOf } from './servers.js'
+import { briefJvmFlags, newClient, newFolder, newKeeper, portOf } from './servers.js'
 
 const zkCli = '/usr/share/zookeeper/bin/zkCli.sh'
 
@@ -21,6 +21,11 @@ test.runIf(existsSync(zkCli))('zkCli reads a node, started as the manual says', 
   await (await newClient(address)).must(create('/greeting', 'hello'))
 
   const args = connect.replace('127.0.0.1:2181', address).split(' ').slice(1)
-  const { stdout } = await promisify(execFile)(zkCli, [...args, 'get', '/greeting'], { cwd: folder, timeout: 80_000 })
+  const env = { ...process.env, CLIENT_JVMFLAGS: briefJvmFlags.join(' ') }
+  const { stdout } = await promisify(execFile)(zkCli, [...args, 'get', '/greeting'], {
+    cwd: folder,
+    env,
+    timeout: 80_000,
+  })
   expect(stdout.split('\n')).toContain('hello')
 })

@@ -47,4 +47,4 @@ test('a read of a closed subtree ends its connection, and a closed tree serves o
   for (const resume of [staying, {}]) await expect(ZkClient.connect(port, resume)).rejects.toThrow('connection lost')
   await leaving.must([Op.closeSession])
   expect(member.store.tree.session(leaving.session)).toBeUndefined()
-}, 60_000)
+})

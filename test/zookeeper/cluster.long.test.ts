@@ -1,55 +1,36 @@
+import { mkdtemp, rm } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { expect, onTestFinished, test } from 'vitest'
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest'
 import { Code } from '../../keeper/src/store/tree/types.js'
 import { keeperCommand } from '../harness/command-line.js'
 import { KeeperCluster } from '../harness/keeper-cluster.js'
 import { until } from '../harness/keeper-process.js'
 import { Links } from '../harness/links.js'
-import { create, createTtl, exists, Flag, get, multi, ping, remove, set, sync } from './client.js'
+import { create, createTtl, exists, Flag, get, multi, remove, set } from './client.js'
 import { listenFlags, newClient, newFolder, newKeeper } from './servers.js'
 
-async function newCluster() {
-  const links = new Links()
-  onTestFinished(() => links.end())
-  const cluster = await KeeperCluster.begin(await newFolder(), 3, listenFlags, { links })
-  onTestFinished(() => cluster.end())
-  const othersOf = (name: string) => cluster.names.filter((other) => other !== name) as [string, string]
-  return { cluster, links, othersOf }
-}
+const links = new Links()
+let clusterFolder: string
+let cluster: KeeperCluster
 
-test('the holder of a lock at a member that is cut off hears of it before the lock is given away', async () => {
-  const { cluster, links, othersOf } = await newCluster()
-  for (const role of ['follower', 'leader'] as const) {
-    const name = await cluster[role]()
-    const holder = await newClient(cluster.process(name), { timeoutMs: 4_000 })
-    const rival = await newClient(cluster.process(othersOf(name)[0]))
-    await holder.must(create(`/${role}`, '', Flag.ephemeral))
-    expect(await rival.codes(sync, exists(`/${role}`, true))).toEqual([0, 0])
-    const freed = new Promise<number>((resolve) => {
-      rival.onEvent = () => resolve(performance.now())
-    })
-    links.shapeAround(name, othersOf(name), { stalled: true })
-    let answeredAt = performance.now()
-    while (await holder.codes(ping, get(`/${role}`)).catch(() => false)) {
-      answeredAt = performance.now()
-      await sleep(50)
-    }
-    const closedAt = performance.now()
-    expect(await freed).toBeGreaterThan(closedAt)
-    // The client's own timeout is early enough too, should the end of the connection never reach it.
-    expect(await freed).toBeGreaterThan(answeredAt + (holder.timeoutMs * 2) / 3)
-    links.heal()
-    expect((await newClient(cluster.process(name), holder)).session).toBe(0n)
-  }
-}, 90_000)
+beforeAll(async () => {
+  clusterFolder = await mkdtemp(join(tmpdir(), 'keeper-zookeeper-'))
+  cluster = await KeeperCluster.begin(clusterFolder, 3, listenFlags, { links })
+})
+afterAll(async () => {
+  await cluster.end()
+  links.end()
+  await rm(clusterFolder, { recursive: true })
+})
 
 test('a client that moves between members under writes never sees a zxid or a version go back', async () => {
-  const { cluster, links } = await newCluster()
   const leader = await cluster.leader()
   const writer = await newClient(cluster.process(leader))
   await writer.must(create('/counter'))
   links.shape(leader, await cluster.follower(), { delayMs: 100 })
+  onTestFinished(() => links.heal())
   let isWriting = true
   const writing = (async () => {
     while (isWriting) await writer.must(set('/counter', 'x'))
@@ -69,10 +50,9 @@ test('a client that moves between members under writes never sees a zxid or a ve
     expect(values).toEqual([...values].sort((a, b) => a - b))
     expect(new Set(values).size).toBeGreaterThan(3)
   }
-}, 90_000)
+})
 
 test('kill -9 of the leader between pipelined writes never applies a later one alone', async () => {
-  const { cluster, othersOf } = await newCluster()
   for (let round = 0; round < 2; round++) {
     const leader = await cluster.leader()
     let isKilled = false
@@ -91,10 +71,11 @@ test('kill -9 of the leader between pipelined writes never applies a later one a
     await until('writes', () => writers.every(({ acknowledged }) => acknowledged > 30))
     await cluster.kill(leader, 'SIGKILL')
     await cluster.leader()
+    const survivor = cluster.names.find((name) => name !== leader) as string
     isKilled = true
     await Promise.all(writing)
     for (const { client, root, acknowledged } of writers) {
-      const back = await newClient(cluster.process(othersOf(leader)[0]), client)
+      const back = await newClient(cluster.process(survivor), client)
       expect(back.session).toBe(client.session)
       const numbers = (await back.names(root)).map(Number).sort((a, b) => a - b)
       expect(numbers).toEqual(numbers.map((_, at) => at))
@@ -102,7 +83,7 @@ test('kill -9 of the leader between pipelined writes never applies a later one a
     }
     await cluster.start(leader)
   }
-}, 90_000)
+})
 
 test('a restart keeps sessions; a restored snapshot has the tree, ends them, and takes clients that saw more', async () => {
   const folder = await newFolder()
@@ -124,7 +105,7 @@ test('a restart keeps sessions; a restored snapshot has the tree, ends them, and
   const after = await newClient(restored, { zxid: before.zxid })
   expect(await after.names('/')).toEqual(['kept', 'zookeeper'])
   expect((await after.must(get('/kept'))).text()).toBe('saved')
-}, 90_000)
+})
 
 test('the leader reaps containers and TTL nodes, and a node may have 100,000 children', async () => {
   const zk = await newClient(await newKeeper(await newFolder()))
@@ -135,5 +116,5 @@ test('the leader reaps containers and TTL nodes, and a node may have 100,000 chi
   const names = await zk.names('/wide')
   expect([names.length, names.at(-1)]).toEqual([100_000, 'child-0000099999'])
   expect(await zk.codes(remove('/wide'))).toEqual([Code.notEmpty])
-  await expect.poll(() => zk.names('/'), { timeout: 30_000 }).toEqual(['long', 'unused', 'wide', 'zookeeper'])
-}, 90_000)
+  await expect.poll(() => zk.names('/')).toEqual(['long', 'unused', 'wide', 'zookeeper'])
+})

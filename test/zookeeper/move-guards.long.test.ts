@@ -59,9 +59,7 @@ test('a source with a live session or a writer does not move, and the path stays
   expect(await during(copy('/busy', '--replace'), old, set('/busy/count', 'x'))).toMatchObject(
     refused(4, 'changed during the move: /busy/count'),
   )
-  await expect
-    .poll(async () => (await run('status')).stdout, { timeout: 15_000 })
-    .toMatch(/\/busy has not finished.*\/busy --tree --abort/s)
+  await expect.poll(async () => (await run('status')).stdout).toMatch(/\/busy has not finished.*\/busy --tree --abort/s)
   expect((await copy('/busy', '--abort')).code).toBe(0)
   expect(await (await newClient(keeper)).codes(create('/busy'))).toEqual([0])
 })

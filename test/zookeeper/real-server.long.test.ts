@@ -7,23 +7,25 @@ import { type JuteReader, Op } from '../../keeper/src/features/zookeeper/wire.js
 import { openAcl } from '../../keeper/src/store/tree/acl.js'
 import { Code } from '../../keeper/src/store/tree/types.js'
 import { Cluster } from '../bench/subjects/cluster.js'
-import { zooKeeperBlueprint, zooKeeperVersion } from '../bench/subjects/zookeeper.js'
+import { zooKeeperVersion } from '../bench/subjects/zookeeper.js'
 import { keeperCommand } from '../harness/command-line.js'
 import {
   auth,
+  childNames,
   children,
   create,
   exists,
   Flag,
   get,
   multi,
+  multiRead,
   numbered,
   type Request,
   remove,
   set,
   ZkClient,
 } from './client.js'
-import { newClient, newFolder, newKeeper, portOf } from './servers.js'
+import { briefZooKeeper, newClient, newFolder, newKeeper, portOf } from './servers.js'
 
 const mine = [{ scheme: 'auth', id: '', permissions: 31 }]
 
@@ -91,15 +93,42 @@ function shown(type: number, body: JuteReader): unknown {
   return results
 }
 
+/** Every field but times and zxids. */
+function resultsOf(body: JuteReader): unknown[] {
+  const results: unknown[] = []
+  while (body.remaining > 0) {
+    const [type, isDone, code] = [body.int(), body.boolean(), body.int()]
+    results.push(type, isDone, code)
+    if (type === Op.getData)
+      results.push(body.buffer(), { ...body.stat(), czxid: 0, mzxid: 0, pzxid: 0, ctime: 0, mtime: 0 })
+    else if (type === Op.getChildren) results.push(body.list(() => body.text()))
+    else if (!isDone) results.push(body.int())
+  }
+  return results
+}
+
+async function multiReadsOf(zk: ZkClient): Promise<unknown[]> {
+  const hidden = [{ scheme: 'digest', id: 'a:b', permissions: 31 }]
+  await zk.codes(create('/a', 'text'), create('/a/é', null), create('/hidden', '', 0, hidden))
+  const paths = ['/a', '/missing', '/a/é', '/hidden', '/a/', 'a', '/a\0']
+  const reads = paths.flatMap((path) => [get(path, true), childNames(path, true)])
+  const answers = []
+  for (const parts of [reads, [], [exists('/a')], [children('/a')], [get('/a'), remove('/a')], [remove('/a')]]) {
+    const { code, body } = await zk.ask(multiRead(...parts))
+    answers.push(code || resultsOf(body))
+  }
+  return [answers, await zk.codes(set('/a', ''), remove('/a/é'), create('/missing')), zk.events]
+}
+
 describe.skipIf(!zooKeeperVersion())('beside a real ZooKeeper (skipped where there is none)', () => {
   let folder: string
   let real: Cluster
   let source: string
   beforeAll(async () => {
     folder = await mkdtemp(join(tmpdir(), 'keeper-zookeeper-'))
-    real = await Cluster.start(await zooKeeperBlueprint(folder, 1))
+    real = await Cluster.start(await briefZooKeeper(folder, 1))
     source = real.blueprint.endpoints[0] as string
-  }, 70_000)
+  })
   afterAll(async () => {
     await real?.stop()
     await rm(folder, { recursive: true })
@@ -137,7 +166,7 @@ describe.skipIf(!zooKeeperVersion())('beside a real ZooKeeper (skipped where the
     expect((await run('', '--auth', 'u:p', '--force')).code).toBe(0)
     const later = await newClient(keeper)
     for (const path of ['/', '/dc', '/dc/app/q']) expect(await later.names(path)).toEqual(await old.names(path))
-  }, 90_000)
+  })
 
   test('random requests get the same answers and events, in the same order', async () => {
     const keeper = await newKeeper(await newFolder())
@@ -154,5 +183,10 @@ describe.skipIf(!zooKeeperVersion())('beside a real ZooKeeper (skipped where the
         expect(ours, `seed ${seed}, request ${at} of type ${request[0]}`).toEqual(theirs)
       }
     }
-  }, 90_000)
+  })
+
+  test('multiRead gives the same results, errors and events', async () => {
+    const ours = await multiReadsOf(await newClient(await newKeeper(await newFolder())))
+    expect(ours).toEqual(await multiReadsOf(await newClient(source)))
+  })
 })

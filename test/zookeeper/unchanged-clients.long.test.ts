@@ -7,18 +7,18 @@ import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
-import { afterAll, beforeAll, expect, test, vi } from 'vitest'
+import { afterAll, beforeAll, expect, test } from 'vitest'
 import { limits } from '../../keeper/src/base/limits.js'
 import { Code } from '../../keeper/src/store/tree/types.js'
 import { keeperCommand } from '../harness/command-line.js'
 import { KeeperCluster } from '../harness/keeper-cluster.js'
 import { until } from '../harness/keeper-process.js'
 import { askWord, auth, create, exists, Flag, get, multiRead, ping, set, sync } from './client.js'
-import { listenFlags, newClient, portOf } from './servers.js'
-
-vi.setConfig({ testTimeout: 90_000, hookTimeout: 90_000 })
+import { briefJvmFlags, listenFlags, newClient, portOf } from './servers.js'
 
 const { noAuth, noNode } = Code
+/** A busy machine does not miss it, and it ends well before the 40 s of the other sessions. */
+const expiringSessionMs = 10_000
 const hash = createHash('sha1').update('app:secret').digest('base64')
 const line = (who: string, ...paths: string[]) => ({
   who,
@@ -123,7 +123,11 @@ const jar = '/usr/share/java/zookeeper.jar'
 const python = '/usr/bin/python3'
 
 test.runIf(existsSync(jar))('Java’s client logs in with SASL, and gets AuthFailed for a wrong password', async () => {
-  expect((await printed('java', '-cp', `${jar}:/usr/share/java/slf4j-api.jar`, 'SaslLogin.java')).split('\n')).toEqual([
+  expect(
+    (await printed('java', ...briefJvmFlags, '-cp', `${jar}:/usr/share/java/slf4j-api.jar`, 'SaslLogin.java')).split(
+      '\n',
+    ),
+  ).toEqual([
     ...['kafka SaslAuthenticated', "'sasl,'kafka", 'one'],
     ...['solr SaslAuthenticated', String(noAuth)],
     ...['root SaslAuthenticated', 'one'],
@@ -143,17 +147,14 @@ test('a holder that loses its right is told "expired" before its lock is free, a
   await other.codes(otherLogin, create('/solr/lock', '', Flag.ephemeral))
   const admin = await newClient(at('n3'))
   await admin.must(auth('keeper', token))
-  const brief = await newClient(at('n1'), { timeoutMs: 4_000 })
+  const brief = await newClient(at('n1'), { timeoutMs: expiringSessionMs })
   expect(await brief.codes(login, create('/app/brief', '', Flag.ephemeral))).toEqual([0, 0])
   const isCut = (zk: typeof holder) =>
-    until(
-      'the end',
-      () =>
-        zk.ask(ping).then(
-          () => undefined,
-          () => true,
-        ),
-      60_000,
+    until('the end', () =>
+      zk.ask(ping).then(
+        () => undefined,
+        () => true,
+      ),
     )
   await Promise.all([access('apply', lines.slice(1)), isCut(holder), isCut(brief)])
   other = await newClient(at('n2'), other)
@@ -163,7 +164,7 @@ test('a holder that loses its right is told "expired" before its lock is free, a
   await isCut(holder)
   for (const name of ['n1', 'n2']) expect((await newClient(at(name), holder)).session).toBe(0n)
   expect(await admin.codes(sync, exists('/app/lock'))).toEqual([0, 0])
-  await expect.poll(() => admin.codes(exists('/app/brief')), { timeout: 20_000 }).toEqual([noNode])
+  await expect.poll(() => admin.codes(exists('/app/brief'))).toEqual([noNode])
   expect(await other.codes(get('/solr/lock'))).toEqual([0])
 })
 
@@ -172,10 +173,10 @@ test('mntr and plan tell of a member that is down, and it gets the largest reque
   const followers = async () => /zk_followers\t(\d)\nzk_synced_followers\t(\d)/.exec((await figures()).join())?.slice(1)
   const follower = async () =>
     cluster.nameAt(cluster.running[(await figures()).findIndex((one) => one.includes('\tfollower'))] ?? '')
-  await expect.poll(followers, { timeout: 10_000 }).toEqual(['2', '2'])
+  await expect.poll(followers).toEqual(['2', '2'])
   const down = await follower()
   await cluster.kill(down, 'SIGKILL')
-  await expect.poll(followers, { timeout: 10_000 }).toEqual(['1', '1'])
+  await expect.poll(followers).toEqual(['1', '1'])
   const zk = await newClient(at(await follower()))
   expect(await access('plan', lines)).toContain(`${down} did not answer`)
   const data = randomBytes(limits.zkRequestBytesMax - 20 - '/public'.length)

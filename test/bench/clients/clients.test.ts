@@ -1,8 +1,9 @@
 import { describe, expect, test } from 'vitest'
+import { briefZooKeeper } from '../../zookeeper/servers.js'
 import { Cluster } from '../subjects/cluster.js'
 import { etcdBlueprint, etcdVersion } from '../subjects/etcd.js'
 import { withScratch } from '../subjects/scratch.js'
-import { zooKeeperBlueprint, zooKeeperVersion } from '../subjects/zookeeper.js'
+import { zooKeeperVersion } from '../subjects/zookeeper.js'
 import type { BenchClient } from './client.js'
 import { HeaderWriter } from './header-writer.js'
 import { HpackDecoder } from './http2/hpack.js'
@@ -25,7 +26,7 @@ async function speaks(client: BenchClient): Promise<void> {
 describe.skipIf(zooKeeperVersion() === undefined)('beside ZooKeeper', () => {
   test('pipelined requests find their answers; what the server refuses rejects with its code', () =>
     withScratch(async (folder) => {
-      const cluster = await Cluster.start(await zooKeeperBlueprint(folder, 1))
+      const cluster = await Cluster.start(await briefZooKeeper(folder, 1))
       try {
         const { endpoints } = cluster.blueprint
         const client = await openClient('zookeeper', endpoints, 'test')

@@ -11,13 +11,14 @@ import { parseHostPort } from '../../keeper/src/base/address.js'
 import { Op } from '../../keeper/src/features/zookeeper/wire.js'
 import { Code } from '../../keeper/src/store/tree/types.js'
 import { Cluster } from '../bench/subjects/cluster.js'
-import { zooKeeperBlueprint, zooKeeperVersion } from '../bench/subjects/zookeeper.js'
+import { zooKeeperVersion } from '../bench/subjects/zookeeper.js'
 import { blocksFor } from '../docs/tested-blocks.js'
 import { keeperCommand } from '../harness/command-line.js'
 import { KeeperCluster } from '../harness/keeper-cluster.js'
 import { until } from '../harness/keeper-process.js'
+import { shortElections } from '../harness/short-timings.js'
 import { auth, create, createTtl, exists, Flag, get, remove, set, sync } from './client.js'
-import { listenFlags, newClient, newFolder, portOf } from './servers.js'
+import { briefZooKeeper, listenFlags, newClient, newFolder, portOf } from './servers.js'
 
 /** A load balancer. A switch leaves the open connections silent, as a firewall does. */
 async function newBalancer(first) {
@@ -56,7 +57,6 @@ function startBilling(address) {
         ['locked', 'wrote slow', 'wrote quick'].every((start) =>
           lines.slice(since).some((line) => line.startsWith(start)),
         ) || undefined,
-      30_000,
     )
   return { lines, works }
 }
@@ -68,19 +68,14 @@ async function described(zk, path) {
 
 test.runIf(zooKeeperVersion())(
   'a move and the way back give no lock twice, lose no write and lower no counter',
-  { timeout: 180_000 },
   async () => {
     const [rehearsal, move, back, install] = blocksFor('docs/moving-in/move.md', import.meta.filename)
     const folder = await newFolder()
-    const blueprint = await zooKeeperBlueprint(folder, 2)
+    const blueprint = await briefZooKeeper(folder, 2, '-Dznode.container.checkIntervalMs=200')
     for (const id of [1, 2]) appendFileSync(join(folder, `zookeeper-${id}.cfg`), 'extendedTypesEnabled=true\n')
-    const reaping = {
-      ...blueprint,
-      launch: (at) => ({ argv: blueprint.launch(at).argv.toSpliced(1, 0, '-Dznode.container.checkIntervalMs=200') }),
-    }
-    let ensemble = await Cluster.start(reaping)
+    let ensemble = await Cluster.start(blueprint)
     onTestFinished(() => ensemble.stop())
-    const keepers = await KeeperCluster.begin(await newFolder(), 3, listenFlags)
+    const keepers = await KeeperCluster.begin(await newFolder(), 3, [...listenFlags, ...shortElections()])
     onTestFinished(() => keepers.end())
     const run = async (line) => {
       const words = line
@@ -111,14 +106,11 @@ test.runIf(zooKeeperVersion())(
     const [leader, follower] = [await keepers.leader(), keepers.process(await keepers.follower())]
     const probe = await newClient(follower)
     const moving = run(move)
-    await until(
-      'the closed path',
-      () =>
-        probe.ask(exists('/billing')).then(
-          () => undefined,
-          () => true,
-        ),
-      30_000,
+    await until('the closed path', () =>
+      probe.ask(exists('/billing')).then(
+        () => undefined,
+        () => true,
+      ),
     )
     balancer.switchTo(portOf(follower))
     await keepers.kill(leader, 'SIGKILL')
@@ -142,7 +134,7 @@ test.runIf(zooKeeperVersion())(
     const returnedAt = lines.length
     for (const id of [1, 2])
       execFileSync('sh', ['-ec', install.replaceAll('/var/lib/zookeeper', `zookeeper-${id}`)], { cwd: folder })
-    ensemble = await Cluster.start(reaping)
+    ensemble = await Cluster.start(blueprint)
     balancer.switchTo(blueprint.endpoints[0])
     await works(returnedAt)
 
@@ -151,7 +143,7 @@ test.runIf(zooKeeperVersion())(
     expect(await theirs.codes(sync, get('/billing/key'), login)).toEqual([0, Code.noAuth, 0])
     expect(await Promise.all(paths.map((path) => described(theirs, path)))).toEqual(before)
     await theirs.codes(remove('/box/x'), remove('/ttl/x'))
-    await expect.poll(() => theirs.names('/'), { timeout: 10_000 }).toEqual(['billing', 'zookeeper'])
+    await expect.poll(() => theirs.names('/')).toEqual(['billing', 'zookeeper'])
 
     const numbersOf = (start) => seen.filter((line) => line.startsWith(start)).map((line) => line.slice(-10))
     // A client whose session expired while it waited releases the lock at once, so the last line may be an unlock.
