@@ -67,10 +67,11 @@ describe.skipIf(!existsSync(`${folder}/dist/cjs/index.cjs`))('the built package,
     const source = `
       import { Keeper } from '@keeper/sdk'
       const who = { cluster: 'push', role: 'room', instance: 'r', endpoints: ['127.0.0.1:1'], stateDir: false }
-      const began = performance.now()
-      process.on('exit', () => console.log(performance.now() - began))
-      await Keeper.join({ ...who, signal: AbortSignal.timeout(50) }).catch(() => {})`
-    expect(await outputOf('module', source)).toBeLessThan(2_000)
+      // A timer of the join that stayed would hold the process for an hour.
+      const options = { ...who, joinTimeoutMs: 3_600_000, signal: AbortSignal.timeout(50) }
+      const error = await Keeper.join(options).catch((error) => error)
+      console.log(JSON.stringify(error.name))`
+    expect(await outputOf('module', source)).toBe('TimeoutError')
   })
 
   test('lets a test end that failed before it closed its keeper', async () => {

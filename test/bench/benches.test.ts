@@ -39,7 +39,7 @@ test('a load counts what a keeper really holds, and a keeper’s CPU and memory 
       const before = await cluster.cpuSeconds()
       await crew.run('put', 2)
       await crew.mark()
-      await expect.poll(async () => (await crew.report()).done, { timeout: 10_000 }).toBeGreaterThan(200)
+      await expect.poll(async () => (await crew.report()).done).toBeGreaterThan(200)
       await crew.rest()
       const { done, failed, latencies } = await crew.report()
       expect(failed).toBe(0)

@@ -4,7 +4,7 @@ import { get } from 'node:https'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { type JoinOptions, Keeper } from '@keeper/sdk'
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
 import { silentLogger } from '../../keeper/src/base/logger.js'
 import { KeeperClient } from '../../keeper/src/cli/client/client.js'
 import { tokenHash } from '../../keeper/src/model/records/access.js'
@@ -23,8 +23,10 @@ const accessFile = `
 - { who: 'cert:room*.push', may: [join], as: push/room }
 `
 const denied = { code: 'E_PERMISSION' }
+/** A watch must open before its token ends, also on a busy machine. */
+const endingTokenTtlMs = 15_000
 
-describe.skipIf(noCertificates())('a cluster with an access file', { timeout: 60_000 }, () => {
+describe.skipIf(noCertificates())('a cluster with an access file', () => {
   let folder: string
   let authority: TestAuthority
   let keeper: KeeperProcess
@@ -42,7 +44,6 @@ describe.skipIf(noCertificates())('a cluster with an access file', { timeout: 60
       KEEPER_ENDPOINTS: keeper.ready.client,
       KEEPER_CACERT: authority.ca,
       KEEPER_TOKEN: token,
-      KEEPER_AUTHOR: 'li',
     })
   async function done(token: string, ...args: string[]) {
     const { code, stdout, stderr } = await cli(token, ...args)
@@ -90,6 +91,7 @@ describe.skipIf(noCertificates())('a cluster with an access file', { timeout: 60
     })
 
   beforeAll(async () => {
+    vi.stubEnv('KEEPER_AUTHOR', 'li')
     folder = mkdtempSync(join(tmpdir(), 'keeper-access-'))
     authority = new TestAuthority(folder, 'ca')
     write({
@@ -111,11 +113,11 @@ describe.skipIf(noCertificates())('a cluster with an access file', { timeout: 60
     await (await joined('hidden/api/hidden-1', { token: 'admin' })).config('hidden/api')
     await as('admin').call('operations', 'SetStopped', { target: 'hidden/api', stopped: true })
     await done('admin', 'kv', 'put', 'hidden/key', 'x')
-  }, 120_000)
+  })
 
   afterAll(async () => {
     await Promise.allSettled(cleanups.map((one) => one()))
-    await keeper?.kill()
+    await keeper?.kill('SIGKILL')
     rmSync(folder, { recursive: true, force: true })
   })
 
@@ -226,7 +228,7 @@ describe.skipIf(noCertificates())('a cluster with an access file', { timeout: 60
       const poll = http(token, `/v1/configs/push/room?after=${revision}&wait=50s`)
       return { ends: Promise.all([values.next().catch(({ code }) => code), poll]) }
     }
-    await create('oncall-short', 4_000)
+    await create('oncall-short', endingTokenTtlMs)
     const short = await watching('oncall-short')
     const revoked = await watching((await done('admin', 'token', 'create', 'oncall-gone')).trim())
     await done('admin', 'token', 'revoke', 'oncall-gone')
@@ -249,7 +251,7 @@ describe.skipIf(noCertificates())('a cluster with an access file', { timeout: 60
     await done('admin', ...applying('access', { '_keeper/access.yaml': accessFile.replace(/.*push\/job.*/, '') }))
     expect(await connected()).toEqual(['room-1'])
     await done('admin', 'undo', '_keeper/access', '--reason', 'jobs are needed')
-    await until('job-1 to come back', async () => (await connected()).includes('job-1'), 40_000)
+    await until('job-1 to come back', async () => (await connected()).includes('job-1'))
     await done('admin', 'release', '_keeper/access')
   })
 

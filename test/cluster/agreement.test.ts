@@ -1,14 +1,11 @@
 import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterEach, beforeEach, expect, test, vi } from 'vitest'
+import { afterEach, beforeEach, expect, test } from 'vitest'
 import { keeperCommand } from '../harness/command-line.js'
 import { KeeperCluster } from '../harness/keeper-cluster.js'
 import { until } from '../harness/keeper-process.js'
 import { writeTree } from '../harness/tree.js'
-
-// Keepers and commands, one after the other: on a busy machine each takes its time.
-vi.setConfig({ testTimeout: 90_000, hookTimeout: 60_000 })
 
 let folder: string
 let cluster: KeeperCluster

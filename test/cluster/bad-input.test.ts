@@ -14,7 +14,7 @@ let cluster: KeeperCluster
 beforeAll(async () => {
   folder = await mkdtemp(join(tmpdir(), 'keeper-bad-input-'))
   cluster = await KeeperCluster.begin(folder)
-}, 30_000)
+})
 afterAll(async () => {
   await cluster.end()
   await rm(folder, { recursive: true })

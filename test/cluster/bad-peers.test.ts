@@ -33,7 +33,7 @@ beforeAll(async () => {
   cluster = await KeeperCluster.begin(folder)
   const [one, three] = await Promise.all(['n1', 'n3'].map(sideOf))
   ;[first, third] = [one as Side, three as Side]
-}, 30_000)
+})
 afterAll(async () => {
   RawClient.endAll()
   await cluster.end()

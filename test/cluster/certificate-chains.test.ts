@@ -10,7 +10,7 @@ import { KeeperClient } from '../../keeper/src/cli/client/client.js'
 import { TestAuthority } from '../harness/certificates.js'
 import { keeperCommand } from '../harness/command-line.js'
 import { ZkClient } from '../zookeeper/client.js'
-import { newClient, newFolder, newKeeper, portOf } from '../zookeeper/servers.js'
+import { closedByServer, newClient, newFolder, newKeeper, portOf } from '../zookeeper/servers.js'
 
 const text = (file: string): string => readFileSync(file, 'utf8')
 
@@ -62,7 +62,7 @@ test('an issuing CA is the CA file, a server name finds the keeper, and a revoke
   const others = Array.from({ length: 5_000 }, (_, at) => String(100_000 + at))
   const real = new X509Certificate(text(team.ca))
   writeFileSync(crl, issuing.revocationList([...others, real.serialNumber]))
-  await expect.poll(() => zookeeper.socket.destroyed, { timeout: 10_000 }).toBe(true)
+  await closedByServer(zookeeper)
   await expect(ZkClient.connect(portOf(keeper), { tls: showing(text(room.cert)) })).rejects.toThrow('connection lost')
   expect(await ask(resuming)).toBe(401)
 
@@ -73,4 +73,4 @@ test('an issuing CA is the CA file, a server name finds the keeper, and a revoke
   ended.write('01', notAfter + 2)
   ended.fill(7, ended.indexOf(real.serialNumber, 0, 'hex') + 1, ended.indexOf(real.serialNumber, 0, 'hex') + 3)
   expect(await ask(new Agent(showing(leaf + new X509Certificate(ended).toString() + text(team.ca))))).toBe(401)
-}, 60_000)
+})

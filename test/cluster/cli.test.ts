@@ -2,7 +2,7 @@ import { readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { createProgram } from '../../keeper/src/cli/program.js'
-import { followCommand, keeperCommand } from '../harness/command-line.js'
+import { followCommand, keeperCommand, keeperProcess } from '../harness/command-line.js'
 import { Counter } from '../harness/counter.js'
 import { until } from '../harness/keeper-process.js'
 
@@ -17,6 +17,8 @@ beforeAll(async () => {
 afterAll(() => counter.close())
 
 const run = (...args: string[]) => counter.run(...args)
+/** The main path and each exit code go through a real process. */
+const spawned = (...args: string[]) => keeperProcess(args, env)
 const directory = (name: string, files: Record<string, string>) => counter.directory(name, files)
 const join_ = (role: string, instance: string, cluster: string) => counter.join({ role, instance, cluster })
 
@@ -24,31 +26,33 @@ const integer = JSON.stringify({ type: 'object', properties: { max: { type: 'int
 
 test('apply publishes a directory, waits for its processes, and everything about it can be asked', async () => {
   const dir = await directory('one', { 'one/room.yaml': 'max: 1\n', 'one/room@zone=bj.yaml': 'max: 7\n' })
-  const first = await run('apply', dir, '--reason', 'first')
+  const first = await spawned('apply', dir, '--reason', 'first')
   expect(first).toMatchObject({ code: 0, stdout: expect.stringMatching(/^r\d+ one\/room {2}added {2}0 processes\n$/) })
   const process1 = await join_('room', 'room-1', 'one')
   const room = await process1.config('one/room')
   await writeFile(join(dir, 'one/room.yaml'), 'max: 2\n')
-  expect((await run('apply', dir, '--dry-run')).stdout).toBe('would change one/room  /max 1 → 2  1 process\n')
-  expect((await run('get', 'one/room')).stdout).toBe('{"max":1}\n')
-  const second = await run('apply', dir, '--wait', '100%', '--reason', 'second')
+  expect((await spawned('apply', dir, '--dry-run')).stdout).toBe('would change one/room  /max 1 → 2  1 process\n')
+  expect((await spawned('get', 'one/room')).stdout).toBe('{"max":1}\n')
+  const second = await spawned('apply', dir, '--wait', '100%', '--reason', 'second')
   expect(second).toMatchObject({
     code: 0,
     stdout: expect.stringMatching(/one\/room {2}\/max 1 → 2 {2}1 process\n1\/1 applied\n$/),
   })
   expect(room.value).toEqual({ max: 2 })
 
-  expect((await run('apply', dir)).stdout).toBe('nothing to change\n')
-  expect((await run('get', 'one/room')).stdout).toBe('{"max":2}\n')
-  expect((await run('get', 'one/room', '--as', 'room-1', '--path', '/max')).stdout).toBe('2\n')
-  expect((await run('get', 'one/room', '--as', 'cluster=one,role=room,zone=bj')).stdout).toBe('{"max":7}\n')
-  expect((await run('get', 'one/room', '--revision', '~1')).stdout).toBe('{"max":1}\n')
-  expect((await run('history', 'one/room')).stdout).toMatch(
+  expect((await spawned('apply', dir)).stdout).toBe('nothing to change\n')
+  expect((await spawned('get', 'one/room')).stdout).toBe('{"max":2}\n')
+  expect((await spawned('get', 'one/room', '--as', 'room-1', '--path', '/max')).stdout).toBe('2\n')
+  expect((await spawned('get', 'one/room', '--as', 'cluster=one,role=room,zone=bj')).stdout).toBe('{"max":7}\n')
+  expect((await spawned('get', 'one/room', '--revision', '~1')).stdout).toBe('{"max":1}\n')
+  expect((await spawned('history', 'one/room')).stdout).toMatch(
     /REVISION.*\nr\d+ .* apply .* second\nr\d+ .* apply .* first\n/,
   )
-  expect((await run('ledger', 'one/room')).stdout).toMatch(/room-1 +one\/room +r(\d+) +r\1 +applied .*\n1\/1 applied/)
-  expect((await run('instances', '--cluster', 'one')).stdout).toMatch(/room-1 +one +room +connected +1\/1/)
-  const status = await run('status')
+  expect((await spawned('ledger', 'one/room')).stdout).toMatch(
+    /room-1 +one\/room +r(\d+) +r\1 +applied .*\n1\/1 applied/,
+  )
+  expect((await spawned('instances', '--cluster', 'one')).stdout).toMatch(/room-1 +one +room +connected +1\/1/)
+  const status = await spawned('status')
   expect(status.stdout).toMatch(/keeper n1 .* leader of term \d+ · clean/)
   expect(status.stdout).toMatch(/one\/room +r\d+ +live +1\/1 +cluster=one,role=room/)
 })
@@ -61,7 +65,7 @@ test('rollback brings an earlier value back and holds the name until it is relea
   const back = await run('rollback', 'two/room', '--to', '~1', '--reason', 'too many')
   expect(back).toMatchObject({ code: 0, stdout: expect.stringContaining('two/room  /max 2 → 1') })
   await writeFile(join(dir, 'two/room.yaml'), 'max: 3\n')
-  expect(await run('apply', dir)).toMatchObject({
+  expect(await spawned('apply', dir)).toMatchObject({
     code: 4,
     stderr: expect.stringMatching(/E_HELD.*\n.*keeper release/),
   })
@@ -85,7 +89,7 @@ test('files with mistakes are refused with every place, by check and by apply, a
   await writeFile(join(dir, 'three/a.yaml'), 'max: lots\n')
   await writeFile(join(dir, 'three/b.json'), '{"x": 1,}')
   for (const command of ['check', 'apply']) {
-    const refused = await run(command, dir)
+    const refused = await spawned(command, dir)
     expect(refused.code).toBe(3)
     expect(refused.stderr).toContain(`${dir}/three/a.yaml:1:6 /max: expected integer, got "lots"`)
     expect(refused.stderr).toContain(`${dir}/three/b.json:1:9`)
@@ -103,7 +107,7 @@ test('apply --wait says who refused and ends with 5, and with 6 when somebody do
     },
   })
   await writeFile(join(dir, 'four/room.yaml'), 'max: 2\n')
-  const rejected = await run('apply', dir, '--wait', '100%')
+  const rejected = await spawned('apply', dir, '--wait', '100%')
   expect(rejected).toMatchObject({
     code: 5,
     stderr: expect.stringMatching(/room-4 {2}four\/room {2}rejected: .*too many for me/),
@@ -116,7 +120,7 @@ test('apply --wait says who refused and ends with 5, and with 6 when somebody do
 
   const slow = await join_('room', 'room-5', 'four')
   const config = await slow.config('four/room')
-  let goOn = () => {}
+  let goOn: (() => void) | undefined
   config.onUpdate(
     () =>
       new Promise<void>((resolve) => {
@@ -125,11 +129,12 @@ test('apply --wait says who refused and ends with 5, and with 6 when somebody do
   )
   await stubborn.leave()
   await writeFile(join(dir, 'four/room.yaml'), 'max: 3\n')
-  expect(await run('apply', dir, '--wait', '100%', '--timeout', '300ms')).toMatchObject({
+  expect(await spawned('apply', dir, '--wait', '100%', '--timeout', '300ms')).toMatchObject({
     code: 6,
     stderr: expect.stringContaining('room-5'),
   })
-  goOn()
+  const release = await until('the callback', () => goOn)
+  release()
   expect(await run('apply', dir, '--wait', '100%')).toMatchObject({ code: 0, stdout: 'nothing to change\n' })
 })
 
@@ -177,7 +182,7 @@ test('types writes a module that --check finds current, and stale after a change
 })
 
 test('what cannot be done is said with a code, a remedy and an exit code', async () => {
-  expect(await run('frobnicate')).toMatchObject({ code: 2 })
+  expect(await spawned('frobnicate')).toMatchObject({ code: 2 })
   expect(await run('apply')).toMatchObject({ code: 2 })
   expect(await run('get', 'no/such')).toMatchObject({ code: 1, stderr: expect.stringContaining('E_NOT_FOUND') })
   expect(await run('get', 'one/room', '--as', 'a=b,c')).toMatchObject({ code: 2 })
@@ -202,7 +207,7 @@ test('what cannot be done is said with a code, a remedy and an exit code', async
     code: expect.not.stringMatching('0'),
     stderr: expect.stringContaining('nowhere'),
   })
-  const nobody = await keeperCommand(['status', '--endpoints', '127.0.0.1:1'])
+  const nobody = await keeperProcess(['status', '--endpoints', '127.0.0.1:1'])
   expect(nobody).toMatchObject({ code: 1, stderr: expect.stringContaining('E_CONNECTION') })
   expect(await keeperCommand(['status', '--endpoints', 'not an endpoint'])).toMatchObject({ code: 2 })
   const exposed = await keeperCommand(['serve', '--data-dir', join(folder, 'exposed'), '--listen-client', '0.0.0.0:0'])

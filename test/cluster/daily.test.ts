@@ -1,6 +1,6 @@
 import { chmod, mkdir, readdir, readFile, rm, symlink, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { afterAll, beforeAll, expect, test } from 'vitest'
+import { afterAll, beforeAll, expect, test, vi } from 'vitest'
 import { followCommand, keeperCommand } from '../harness/command-line.js'
 import { Counter } from '../harness/counter.js'
 import { until } from '../harness/keeper-process.js'
@@ -13,8 +13,11 @@ let folder: string
 let env: Record<string, string>
 
 beforeAll(async () => {
-  counter = await Counter.open((own) => ({ KEEPER_AUTHOR: 'ann', TMPDIR: own }))
+  counter = await Counter.open()
   ;({ folder, env } = counter)
+  // The command line runs in this process only if it gets no variables but those of the connection.
+  vi.stubEnv('KEEPER_AUTHOR', 'ann')
+  vi.stubEnv('TMPDIR', folder)
 })
 afterAll(() => counter.close())
 
@@ -90,11 +93,12 @@ test('a process whose callback blocks is not said to run the old revision', asyn
   })
   config.onUpdate(() => blocked)
   await writeFile(join(dir, 'b/room.yaml'), 'max: 2\n')
-  expect((await run('apply', dir, '--wait', '100%', '--timeout', '3s')).stderr).toMatch(
+  await run('apply', dir)
+  await expect
+    .poll(async () => (await run('ledger', 'b/room')).stdout)
+    .toMatch(/not yet \(received\).*RUNS is the last revision that it reported/s)
+  expect((await run('apply', dir, '--wait', '100%', '--timeout', '300ms')).stderr).toMatch(
     /room-1 {2}b\/room {2}not yet: it has received a value, and has not confirmed it · last reported r\d+/,
-  )
-  expect((await run('ledger', 'b/room')).stdout).toMatch(
-    /not yet \(received\).*RUNS is the last revision that it reported/s,
   )
   unblock()
 })
@@ -113,6 +117,7 @@ test('apply --wait shows its way on a terminal, and says who is missing and why'
   const some = await run('apply', dir, '--wait', '2', '--selector', 'zone=bj')
   expect(some).toMatchObject({ code: 0, stdout: expect.stringContaining('2/2 applied\n') })
   await writeFile(join(dir, 'w/room.yaml'), 'max: 1\n')
+  await run('apply', dir, '--wait', '100%')
   const late = await run('apply', dir, '--wait', '4', '--timeout', '300ms')
   const back = await run('rollback', 'w/room', '--to', '~1', '--wait', '2', '--selector', 'zone=bj', '--reason', 'slow')
   expect(back).toMatchObject({ code: 0, stdout: expect.stringContaining('2/2 applied\n') })

@@ -90,7 +90,7 @@ describe.skipIf(!mayMount)('a full disk (needs root, for a small file system)', 
     await watch.end()
     await restart('SIGKILL')
     expect(await missing(client, acknowledged)).toEqual([])
-  }, 90_000)
+  })
 
   test('filled by its own writes, and stopped and started while it is: nothing is lost', async () => {
     const value = 'x'.repeat(100_000)
@@ -111,7 +111,7 @@ describe.skipIf(!mayMount)('a full disk (needs root, for a small file system)', 
     await until('space', async () => (await put('k/again', value)) === '')
     await restart('SIGKILL')
     expect(await missing(client, acknowledged)).toEqual([])
-  }, 90_000)
+  })
 
   test('filled by somebody else, and killed while it is: it starts with all that was acknowledged', async () => {
     // no compression makes the tables smaller that opening has to make of this
@@ -127,5 +127,5 @@ describe.skipIf(!mayMount)('a full disk (needs root, for a small file system)', 
     await until('the refusal again', async () => (await put('k/more')) === 'E_NO_SPACE')
     await disk.free()
     await until('space', async () => (await put('k/again')) === '')
-  }, 90_000)
+  })
 })

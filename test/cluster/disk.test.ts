@@ -45,7 +45,7 @@ async function struckAt(): Promise<number> {
 
 /** Writes one after the other until one is refused; gives what was acknowledged and when the last one was, in seconds. */
 async function writeUntilRefused(keeper: KeeperProcess) {
-  const client = new KeeperClient([keeper.endpoint], { deadlineMs: 10_000 })
+  const client = new KeeperClient([keeper.endpoint])
   const acknowledged = new Map<string, Written>()
   let last = 0
   const noting = new Proxy(acknowledged, {
@@ -65,27 +65,23 @@ const faults = [
   ['a write of the marks', 'pwrite64:error=EIO:when=12+', false],
 ] as const
 describe.skipIf(why)(`a disk that fails (${why ?? 'by strace'})`, () => {
-  test.each(faults)(
-    '%s: nothing is acknowledged after it, and all that was is there',
-    async (_what, fault, ofLog) => {
-      const paths = ofLog ? segments() : [join(dataDir, 'marks')]
-      // the files must be known before they are watched
-      await (await KeeperProcess.start({ dataDir })).kill('SIGTERM')
-      const keeper = await KeeperProcess.start({ dataDir, wrap: injecting(fault, paths) })
-      const { acknowledged, last } = await writeUntilRefused(keeper)
-      expect(await keeper.ended()).toBe(1)
-      expect(keeper.errorOutput).toContain('E_DISK')
-      expect(keeper.errorOutput).toMatch(/Input\/output error|EIO/)
-      expect(acknowledged.size).toBeGreaterThan(3)
-      expect(last).toBeLessThan(await struckAt())
-      const again = await KeeperProcess.start({ dataDir })
-      const client = new KeeperClient([again.endpoint])
-      expect(await missing(client, acknowledged)).toEqual([])
-      client.close()
-      expect(await again.kill('SIGTERM')).toBe(0)
-    },
-    60_000,
-  )
+  test.each(faults)('%s: nothing is acknowledged after it, and all that was is there', async (_what, fault, ofLog) => {
+    const paths = ofLog ? segments() : [join(dataDir, 'marks')]
+    // the files must be known before they are watched
+    await (await KeeperProcess.start({ dataDir })).kill('SIGTERM')
+    const keeper = await KeeperProcess.start({ dataDir, wrap: injecting(fault, paths) })
+    const { acknowledged, last } = await writeUntilRefused(keeper)
+    expect(await keeper.ended()).toBe(1)
+    expect(keeper.errorOutput).toContain('E_DISK')
+    expect(keeper.errorOutput).toMatch(/Input\/output error|EIO/)
+    expect(acknowledged.size).toBeGreaterThan(3)
+    expect(last).toBeLessThan(await struckAt())
+    const again = await KeeperProcess.start({ dataDir })
+    const client = new KeeperClient([again.endpoint])
+    expect(await missing(client, acknowledged)).toEqual([])
+    client.close()
+    expect(await again.kill('SIGTERM')).toBe(0)
+  })
 
   test('at the first start: a typed error, and the next start completes the folder', async () => {
     const args = ['serve', '--data-dir', dataDir, '--listen-client', '127.0.0.1:0', '--listen-peer', '127.0.0.1:0']
@@ -94,7 +90,7 @@ describe.skipIf(why)(`a disk that fails (${why ?? 'by strace'})`, () => {
     const ended = spawnSync(command, [...rest, process.execPath, bin, ...args, '--listen-http', '127.0.0.1:0'])
     expect([ended.status, String(ended.stderr)]).toEqual([1, expect.stringContaining('E_DISK')])
     expect(await (await KeeperProcess.start({ dataDir })).kill('SIGTERM')).toBe(0)
-  }, 30_000)
+  })
 
   test('a write for which there is no space once: nobody notices, and all is there', async () => {
     await (await KeeperProcess.start({ dataDir })).kill('SIGTERM')
@@ -118,7 +114,7 @@ describe.skipIf(why)(`a disk that fails (${why ?? 'by strace'})`, () => {
     expect(await missing(reader, acknowledged)).toEqual([])
     for (const one of [client, reader]) one.close()
     await again.kill('SIGTERM')
-  }, 60_000)
+  })
 })
 
 /** A folder of one voter, made once: a flush in a table, and entries after it that a kill left in the log alone. */
@@ -143,7 +139,7 @@ beforeAll(async () => {
     if (signal === 'SIGKILL') await writeMore(keeper)
     await keeper.kill(signal)
   }
-}, 60_000)
+})
 afterAll(() => rm(model, { recursive: true, force: true }))
 
 async function writeMore(keeper: KeeperProcess): Promise<void> {
@@ -203,19 +199,15 @@ async function putOldLogBack(): Promise<void> {
 }
 
 describe('a damaged folder of one voter', () => {
-  test.each(damages)(
-    'with %s is refused loudly, each time, and said what to do about',
-    async (_what, damage, code) => {
-      await cp(join(model, 'data'), dataDir, { recursive: true })
-      await damage()
-      const args = ['--listen-client', '127.0.0.1:0', '--listen-peer', '127.0.0.1:0', '--listen-http', '127.0.0.1:0']
-      for (let time = 0; time < 2; time++) {
-        const ended = await keeperCommand(['serve', '--data-dir', dataDir, ...args])
-        expect(ended.code).toBe(1)
-        expect(ended.stderr).toMatch(code)
-        expect(ended.stderr).toMatch(/restore|put back|recover/i)
-      }
-    },
-    60_000,
-  )
+  test.each(damages)('with %s is refused loudly, each time, and said what to do about', async (_what, damage, code) => {
+    await cp(join(model, 'data'), dataDir, { recursive: true })
+    await damage()
+    const args = ['--listen-client', '127.0.0.1:0', '--listen-peer', '127.0.0.1:0', '--listen-http', '127.0.0.1:0']
+    for (let time = 0; time < 2; time++) {
+      const ended = await keeperCommand(['serve', '--data-dir', dataDir, ...args])
+      expect(ended.code).toBe(1)
+      expect(ended.stderr).toMatch(code)
+      expect(ended.stderr).toMatch(/restore|put back|recover/i)
+    }
+  })
 })

@@ -25,19 +25,19 @@ beforeAll(async () => {
     keepers.push(keeper)
     await keeper.config('push/room')
   }
-}, 60_000)
+})
 
 afterAll(async () => {
   await Promise.all(keepers.map((keeper) => keeper.leave()))
   await cluster.end()
   await rm(folder, { recursive: true, force: true })
-}, 60_000)
+})
 
 /** Publishes by way of the first keeper and waits for all processes; gives the command's exit code. */
 async function publish(value: number): Promise<number | null> {
   await writeFile(join(folder, 'config/push/room.json'), JSON.stringify({ value }))
   const args = ['apply', join(folder, 'config'), '--endpoints', cluster.endpoints[0] ?? '']
-  return (await keeperCommand([...args, '--wait', '100%', '--timeout', '10s', '--reason', 'test'])).code
+  return (await keeperCommand([...args, '--wait', '100%', '--reason', 'test'])).code
 }
 
 async function rows(): Promise<{ instance: string; state: string; current: boolean; member: string }[]> {
@@ -71,4 +71,4 @@ test('a process that knew one keeper goes to the others when that one dies, and 
   })
   expect(await publish(3)).toBe(0)
   expect((await rows()).map(({ current, member }) => [current, member === 'n3'])).toEqual(Array(3).fill([true, false]))
-}, 30_000)
+})

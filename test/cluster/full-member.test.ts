@@ -21,7 +21,7 @@ beforeAll(async () => {
   folder = await mkdtemp(join(tmpdir(), 'keeper-full-member-'))
   for (const name of small) disks.set(name, await SmallDisk.mount(join(folder, name), 96))
   cluster = await KeeperCluster.begin(folder)
-}, 60_000)
+})
 afterAll(async () => {
   if (!mayMount) return
   await cluster.end()
@@ -57,11 +57,11 @@ describe.skipIf(!mayMount)('three keepers, two of them on small disks (needs roo
     await until('n3 to lead', async () => (await cluster.leader()) === 'n3')
     await fill('n3')
     await until('the alarm', async () => (await alarmsOf('n3')).includes('disk-low'))
-    await until('another to lead', async () => (await cluster.leader()) !== 'n3', 20_000)
+    await until('another to lead', async () => (await cluster.leader()) !== 'n3')
     for (const name of cluster.names)
       await until(`a write through ${name}`, async () => (await put(name, `one/${name}`)) === '')
     for (const key of acknowledged) expect(await found('n3', key)).toBe(key)
-  }, 60_000)
+  })
 
   test('two full disks refuse what grows, and nothing else, until there is space', async () => {
     await fill('n2')
@@ -71,16 +71,16 @@ describe.skipIf(!mayMount)('three keepers, two of them on small disks (needs roo
     await remove('n1', 'one/n2')
     expect(await found('n2', 'one/n2')).toBeUndefined()
     await free('n2')
-    await until('space', async () => (await put('n2', 'two/again')) === '', 20_000)
+    await until('space', async () => (await put('n2', 'two/again')) === '')
     await free('n3')
     await until('no alarm', async () => (await alarmsOf('n3')).length === 0)
     for (const name of cluster.names)
       await until(`a write through ${name}`, async () => (await put(name, `after/${name}`)) === '')
-  }, 60_000)
+  })
 
   test('and comes back after a kill with all that was acknowledged', async () => {
     await cluster.kill('n3', 'SIGKILL')
     await cluster.start('n3')
     for (const key of acknowledged.filter((one) => one !== 'one/n2')) expect(await found('n3', key)).toBe(key)
-  }, 60_000)
+  })
 })

@@ -8,9 +8,10 @@ import { freeAddress } from '../../keeper/src/transport/testing/free-address.js'
 import { ZooKeeperClient } from '../bench/clients/zookeeper.js'
 import type { Blueprint } from '../bench/subjects/cluster.js'
 import { etcdBlueprint, etcdVersion } from '../bench/subjects/etcd.js'
-import { zooKeeperBlueprint, zooKeeperVersion } from '../bench/subjects/zookeeper.js'
+import { zooKeeperVersion } from '../bench/subjects/zookeeper.js'
 import { keeperCommand } from '../harness/command-line.js'
 import { until } from '../harness/keeper-process.js'
+import { briefZooKeeper } from '../zookeeper/servers.js'
 
 let folder: string
 const running: ChildProcess[] = []
@@ -33,7 +34,7 @@ async function start(blueprint: Blueprint): Promise<string> {
   const child = spawn(command, args, { stdio: ['ignore', 'ignore', 'inherit'], cwd: folder })
   running.push(child)
   const end = () => child.exitCode ?? child.signalCode ?? undefined
-  await until(blueprint.title, () => end() ?? blueprint.probe(0).catch(() => undefined), 25_000)
+  await until(blueprint.title, () => end() ?? blueprint.probe(0).catch(() => undefined))
   expect(end(), `the end of ${blueprint.title}`).toBeUndefined()
   return blueprint.endpoints[0] as string
 }
@@ -53,7 +54,7 @@ describe.skipIf(!zooKeeperVersion())('a real ZooKeeper (skipped where there is n
   let endpoint: string
 
   beforeAll(async () => {
-    endpoint = await start(await zooKeeperBlueprint(folder, 1))
+    endpoint = await start(await briefZooKeeper(folder, 1))
     const client = new ZooKeeperClient([endpoint])
     await client.opened()
     const nodes: Record<string, string | Buffer> = {
@@ -73,7 +74,7 @@ describe.skipIf(!zooKeeperVersion())('a real ZooKeeper (skipped where there is n
       Array.from({ length: 500 }, (_, at) => client.create(`/push/register/list-${at}`, Buffer.from('x'))),
     )
     client.close()
-  }, 40_000)
+  })
 
   test('becomes a directory that compiles, with what cannot be a config listed', async () => {
     const { code, stdout, stderr, files } = await imported('zk', 'zookeeper', `${endpoint}/push`)
@@ -125,7 +126,7 @@ describe.skipIf(!etcdVersion())('a real etcd (skipped where there is none)', () 
     for (let at = 0; at < 20; at++) await put(`/push/flags/f${at}`, String(at))
     await post('lease/grant', { TTL: 600, ID: 7 })
     await put('/push/live', '{}', 7)
-  }, 40_000)
+  })
 
   test('becomes a directory that compiles, page by page', async () => {
     const { code, stdout, files } = await imported('etcd', 'etcd', `http://${endpoint}/push`)

@@ -1,6 +1,6 @@
 import { seededRandom } from '../../keeper/src/base/testing/seeded-random.js'
 import { KeeperClient } from '../../keeper/src/cli/client/client.js'
-import { KeeperProcess } from '../harness/keeper-process.js'
+import { KeeperProcess, PATIENCE_MS, until } from '../harness/keeper-process.js'
 
 export interface KillLoopReport {
   readonly kills: number
@@ -32,7 +32,7 @@ export async function killLoop(options: {
   let uncertain = 0
   for (let round = 0; round <= options.kills; round++) {
     const keeper = await KeeperProcess.start({ dataDir: options.dataDir })
-    const client = new KeeperClient([keeper.endpoint], { deadlineMs: 5_000 })
+    const client = new KeeperClient([keeper.endpoint])
     lost.push(...(await missing(client, acknowledged)))
     options.onRound?.(round, acknowledged.size)
     if (lost.length > 0 || round === options.kills) {
@@ -46,7 +46,7 @@ export async function killLoop(options: {
     )
     const before = acknowledged.size
     const target = before + 1 + random.below(400)
-    await waitFor(() => acknowledged.size >= target)
+    await until('writes', () => acknowledged.size >= target, PATIENCE_MS, 2)
     await new Promise((resolve) => setTimeout(resolve, random.below(30)))
     await keeper.kill('SIGKILL')
     stop.abort()
@@ -100,12 +100,4 @@ export async function missing(client: KeeperClient, acknowledged: ReadonlyMap<st
       lost.push(`${key}: acknowledged at r${revision}, found ${there ? `r${there.revision}` : 'nothing'}`)
   }
   return lost
-}
-
-async function waitFor(condition: () => boolean): Promise<void> {
-  const deadline = performance.now() + 20_000
-  while (!condition()) {
-    if (performance.now() > deadline) throw new Error('the load makes no progress')
-    await new Promise((resolve) => setTimeout(resolve, 2))
-  }
 }

@@ -5,7 +5,7 @@ import { Keeper, silentLogger } from '@keeper/sdk'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { KeeperClient } from '../../keeper/src/cli/client/client.js'
 import { keeperCommand } from '../harness/command-line.js'
-import { KeeperProcess } from '../harness/keeper-process.js'
+import { KeeperProcess, PATIENCE_MS } from '../harness/keeper-process.js'
 
 let folder: string
 let server: KeeperProcess
@@ -23,6 +23,8 @@ beforeAll(async () => {
     endpoints: [server.endpoint],
     stateDir: false,
     logger: silentLogger,
+    // The SDK leaves a keeper that is silent for a share of the TTL.
+    ttlMs: PATIENCE_MS,
   })
   keeper.onConnection(({ state }) => {
     if (state === 'away') lost++
@@ -108,11 +110,11 @@ test('a watch is told once of each key of a large delete, beside writes, a compa
       if (told.length === keys.length) return
     }
   })()
-  const client = new KeeperClient([server.endpoint])
+  const client = new KeeperClient([server.endpoint], { deadlineMs: PATIENCE_MS })
   const env = { KEEPER_ENDPOINTS: server.endpoint }
   const [{ deleted, revision: last }, , , saved] = await Promise.all([
-    keeper.kv.delete({ prefix: 'gone/' }, { timeoutMs: 60_000 }),
-    times(200, (index) => keeper.kv.put(`beside/${index}`, 'x')),
+    keeper.kv.delete({ prefix: 'gone/' }, { timeoutMs: PATIENCE_MS }),
+    times(200, (index) => keeper.kv.put(`beside/${index}`, 'x', { timeoutMs: PATIENCE_MS })),
     client.call('kv', 'Compact', { revision }),
     keeperCommand(['snapshot', 'save', join(folder, 'during.snapshot')], env),
     watching,
@@ -135,8 +137,8 @@ test('a delete of 100,000 keys gives their previous values, reaches an open watc
   const watch = kv.watch({ prefix: 'all/' }, { fromRevision: before })
   await watch.next()
   const [gone, later] = await Promise.all([
-    kv.delete({ prefix: 'all/' }, { previous: true }),
-    kv.put('all/later', 'stays'),
+    kv.delete({ prefix: 'all/' }, { previous: true, timeoutMs: PATIENCE_MS }),
+    kv.put('all/later', 'stays', { timeoutMs: PATIENCE_MS }),
   ])
   expect([gone.revision, gone.previous.length, later.revision]).toEqual([before + 1, keys.length, before + 2])
   const deleted = []

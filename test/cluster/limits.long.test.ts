@@ -41,7 +41,7 @@ test.each<[keyof typeof limits, (size: number) => Record<string, string>, string
     (size) => ({ 'push/a.json': '{}', 'push/a.overlays.json': overlays(size - 1) }),
     'split the',
   ],
-])('%s (%#) compiles, and one more is refused', { timeout: 120_000 }, (name, files, message) => {
+])('%s (%#) compiles, and one more is refused', (name, files, message) => {
   expect(diagnosticsOf(files(limits[name]))).toEqual([])
   expect(diagnosticsOf(files(limits[name] + 1))).toEqual([expect.stringContaining(message)])
 })
@@ -76,7 +76,7 @@ test('the command line goes past an HTTP proxy', async () => {
   expect(await keeperCommand(['kv', 'put', 'k', 'v'], env)).toMatchObject({ code: 0 })
 })
 
-test('of too many watches on one connection, those above the limit are refused', { timeout: 120_000 }, async () => {
+test('of too many watches on one connection, those above the limit are refused', async () => {
   const client = new grpc.Client(keeper.endpoint, grpc.credentials.createInsecure(), { 'grpc.enable_http_proxy': 0 })
   onTestFinished(() => client.close())
   const { path, requestSerialize, responseDeserialize } = services.kv.Watch as grpc.MethodDefinition<object, object>

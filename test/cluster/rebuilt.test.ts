@@ -2,7 +2,7 @@ import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { MembersResponse__Output } from '@keeper/proto'
-import { afterEach, beforeEach, expect, test, vi } from 'vitest'
+import { afterAll, afterEach, beforeAll, expect, onTestFinished, test } from 'vitest'
 import type { KeeperClient } from '../../keeper/src/cli/client/client.js'
 import { recoverQuorum, restoreSnapshot } from '../../keeper/src/main.js'
 import { freeAddress } from '../../keeper/src/transport/testing/free-address.js'
@@ -16,12 +16,12 @@ import { KeeperProcess } from '../harness/keeper-process.js'
 let folder: string
 let cluster: KeeperCluster
 const others: KeeperProcess[] = []
-beforeEach(async () => {
+beforeAll(async () => {
   folder = await mkdtemp(join(tmpdir(), 'keeper-rebuilt-'))
   cluster = await KeeperCluster.begin(folder)
 })
-afterEach(async () => {
-  await Promise.all(others.splice(0).map((process) => process.kill('SIGKILL')))
+afterEach(() => Promise.all(others.splice(0).map((process) => process.kill('SIGKILL'))))
+afterAll(async () => {
   await cluster.end()
   await rm(folder, { recursive: true })
 })
@@ -37,8 +37,12 @@ const rolesAt = async ({ endpoint }: KeeperProcess) => {
   return (await asking(endpoint, list)).members.map(({ role }) => role)
 }
 
+/** The timeout of `cluster`. A keeper gets it from the harness only if its options name its peers. */
+const elections = ['--election-timeout', '3s']
+
 async function start(name: string, dataDir: string, listenPeer: string, ...more: string[]): Promise<KeeperProcess> {
-  const process = await KeeperProcess.start({ dataDir: at(dataDir), listenPeer, extra: ['--name', name, ...more] })
+  const extra = ['--name', name, ...elections, ...more]
+  const process = await KeeperProcess.start({ dataDir: at(dataDir), listenPeer, extra })
   others.push(process)
   return process
 }
@@ -46,7 +50,6 @@ async function start(name: string, dataDir: string, listenPeer: string, ...more:
 test('a snapshot restored to three folders is one cluster of the next epoch, which goes on and comes back', async () => {
   await putAt(cluster.endpoints[0] as string, 'a', '1')
   await run(cluster.endpoints, 'snapshot', 'save', at('file'))
-  await cluster.end()
   const founders = await Promise.all(['n1', 'n2', 'n3'].map(async (name) => ({ name, peer: await freeAddress() })))
   for (const { name } of founders)
     await restoreSnapshot({ file: at('file'), dataDir: at(`new-${name}`), name, founders })
@@ -59,7 +62,7 @@ test('a snapshot restored to three folders is one cluster of the next epoch, whi
   expect(Number(said[0]?.storeEpoch)).toBe(2)
   await Promise.all(fresh.map((keeper) => keeper.kill('SIGKILL')))
   for (const { endpoint } of await startAll()) expect(await valueAt(endpoint, 'b2')).toBe('2')
-}, 60_000)
+})
 
 test('one of three survives: it goes on alone, takes new members in, and the old ones are of another cluster', async () => {
   await putAt(cluster.endpoints[0] as string, 'a', '1')
@@ -75,11 +78,9 @@ test('one of three survives: it goes on alone, takes new members in, and the old
     const listens = await freeAddress()
     await run([alone.endpoint], 'member', 'add', `${name}=${listens}`)
     await start(name, `again-${name}`, listens, '--join', peer)
-    await vi.waitFor(
-      async () =>
-        expect((await rolesAt(alone)).filter((role) => role !== 'learner').length).toBe(name === 'n1' ? 2 : 3),
-      { timeout: 20_000, interval: 200 },
-    )
+    await expect
+      .poll(async () => (await rolesAt(alone)).filter((role) => role !== 'learner').length)
+      .toBe(name === 'n1' ? 2 : 3)
   }
   await putAt(alone.endpoint, 'b', '2')
   await alone.kill('SIGKILL')
@@ -88,21 +89,20 @@ test('one of three survives: it goes on alone, takes new members in, and the old
   const old = ['serve', '--name', 'n1', '--data-dir', at('mixed'), '--initial-cluster']
   const mixed = await keeperCommand([...old, `n1=${cluster.peerOf('n1')},n2=${others[1]?.ready.peer}`, ...listens])
   expect([mixed.code, mixed.stderr]).toEqual([1, expect.stringMatching(/E_MEMBER_|E_CLUSTER_/)])
-}, 90_000)
+})
 
 test('a joining member that is killed before it has flushed anything comes back by itself, although it knew the founders only', async () => {
-  const [by] = cluster.names.map((name) => cluster.peerOf(name))
+  const founders = await KeeperCluster.begin(at('founders'))
+  onTestFinished(() => founders.end())
+  const by = founders.peerOf('n1')
   const [peer, peer5] = [await freeAddress(), await freeAddress()]
-  await run(cluster.endpoints, 'member', 'add', `n4=${peer}`)
-  const fourth = await start('n4', 'n4', peer, '--join', by as string)
+  await run(founders.endpoints, 'member', 'add', `n4=${peer}`)
+  const fourth = await start('n4', 'n4', peer, '--join', by)
   await fourth.kill('SIGKILL')
   // the others change meanwhile
-  await run(cluster.endpoints, 'member', 'add', `n5=${peer5}`)
-  await start('n5', 'n5', peer5, '--join', by as string)
+  await run(founders.endpoints, 'member', 'add', `n5=${peer5}`)
+  await start('n5', 'n5', peer5, '--join', by)
   const again = await start('n4', 'n4', peer)
-  await vi.waitFor(async () => expect((await rolesAt(again)).filter((role) => role === 'follower').length).toBe(4), {
-    timeout: 20_000,
-    interval: 200,
-  })
+  await expect.poll(async () => (await rolesAt(again)).filter((role) => role === 'follower').length).toBe(4)
   await putAt(again.endpoint, 'k', 'v')
-}, 60_000)
+})

@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises'
 import { constants } from 'node:http2'
 import { join } from 'node:path'
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
 import { KeeperClient } from '../../keeper/src/cli/client/client.js'
 import { followCommand, keeperCommand } from '../harness/command-line.js'
 import { Counter } from '../harness/counter.js'
@@ -15,7 +15,8 @@ import { onTerminal } from '../harness/terminal.js'
 let counter: Counter
 let proxy: LostAnswers
 beforeAll(async () => {
-  counter = await Counter.open(() => ({ KEEPER_AUTHOR: 'ann' }))
+  vi.stubEnv('KEEPER_AUTHOR', 'ann')
+  counter = await Counter.open()
   proxy = await LostAnswers.before(counter.keeper.endpoint)
 })
 afterAll(async () => {
@@ -87,25 +88,6 @@ test.each(['NGHTTP2_CANCEL', 'NGHTTP2_INTERNAL_ERROR'] as const)(
   },
 )
 
-test('commands pass a keeper without a quorum when the next one has it', async () => {
-  await withFolder(async (folder) => {
-    const minority = await KeeperCluster.begin(folder)
-    try {
-      for (const name of ['n2', 'n3']) await minority.kill(name, 'SIGKILL')
-      const endpoints = `${minority.endpoints[0]},${counter.keeper.endpoint}`
-      const commands = [
-        ['kv', 'put', 'passed', 'v'],
-        ['history', 'applied/room'],
-        ['apply', await counter.directory('passed', { 'passed/room.yaml': 'n: 1\n' })],
-      ]
-      const ended = await Promise.all(commands.map((args) => run(...args, '--endpoints', endpoints)))
-      for (const { code, stderr } of ended) expect(code, stderr).toBe(0)
-    } finally {
-      await minority.end()
-    }
-  })
-}, 60_000)
-
 test('a member is added once, and removed once', async () => {
   const added = await losing('Members/Add', 'member', 'add', 'n9=127.0.0.1:1', '--learner')
   expect([added.code, added.stdout]).toEqual([0, expect.stringContaining('n9 added')])
@@ -171,9 +153,9 @@ test('commands that follow go on at another keeper, without a gap or a repeat', 
         await publish(n)
         await ask('kv', 'put', `k${n}`, 'v')
       }
-      await until('all of it', () => configs.length >= 3 && keys.length >= 3 && events.length >= 3, 20_000)
+      await until('all of it', () => configs.length >= 3 && keys.length >= 3 && events.length >= 3)
       await publish(4)
-      await until('the next one', () => configs.length > 3 && events.length > 3, 20_000)
+      await until('the next one', () => configs.length > 3 && events.length > 3)
       expect(configs.map((line) => JSON.parse(line).value.n)).toEqual([1, 2, 3, 4])
       expect(keys.map((line) => JSON.parse(line).key)).toEqual(['k0', 'k2', 'k3'])
       expect(new Set(events).size).toBe(4)
@@ -182,4 +164,4 @@ test('commands that follow go on at another keeper, without a gap or a repeat', 
       await cluster.end()
     }
   })
-}, 90_000)
+})

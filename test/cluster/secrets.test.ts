@@ -2,7 +2,7 @@ import { chmod, mkdir, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { Keeper, type Logger, silentLogger } from '@keeper/sdk'
-import { afterAll, beforeAll, expect, test, vi } from 'vitest'
+import { afterAll, beforeAll, expect, test } from 'vitest'
 import { type Ended, keeperCommand } from '../harness/command-line.js'
 import { KeeperProcess, until } from '../harness/keeper-process.js'
 
@@ -21,9 +21,6 @@ const forms = [first, second].flatMap((secret) => [
       .slice(4, -4),
   ),
 ])
-
-// Many commands, one after the other: on a busy machine each takes its time.
-vi.setConfig({ testTimeout: 90_000 })
 
 let folder: string
 let work: string

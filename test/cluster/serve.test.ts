@@ -35,7 +35,7 @@ test('the first of three keepers says for whom it waits, and answers monitoring 
     ...['serve', '--data-dir', join(folder, 'data'), '--initial-cluster', cluster],
     ...['--listen-peer', `127.0.0.1:${peers[0]}`, ...ports],
   ])
-  await expect.poll(errors, { timeout: 15_000 }).toContain('"waiting for n2, n3"')
+  await expect.poll(errors).toContain('"waiting for n2, n3"')
   const ask = async (path: string) => {
     const answer = await fetch(`http://127.0.0.1:${http}${path}`)
     return [answer.status, await answer.text()]
@@ -45,7 +45,7 @@ test('the first of three keepers says for whom it waits, and answers monitoring 
   expect(await ask('/v1/configs/push/room')).toEqual([503, 'waiting for n2, n3\n'])
   child.kill('SIGTERM')
   await closed
-}, 30_000)
+})
 
 test('a SIGTERM while the keeper starts ends it as soon as it stands', async () => {
   const options = join(folder, 'options.yaml')
@@ -57,7 +57,7 @@ test('a SIGTERM while the keeper starts ends it as soon as it stands', async () 
   await pipe.writeFile('logLevel: warn\n')
   await pipe.close()
   expect(await closed).toEqual([0, null])
-}, 20_000)
+})
 
 test('a keeper that npx started ends with the shell around it', async () => {
   const args = ['serve', '--data-dir', join(folder, 'data'), '--listen-peer', '127.0.0.1:0', ...anyPorts]
@@ -67,7 +67,7 @@ test('a keeper that npx started ends with the shell around it', async () => {
   await once(shell.stdout, 'data')
   shell.kill('SIGTERM')
   await ended
-}, 20_000)
+})
 
 /** A program with a keeper in it that closes while it writes without a pause. */
 const closesWhileWriting = `
@@ -104,7 +104,7 @@ test('a keeper serves on when nobody reads its output any more', async () => {
   while ((await status()).code !== 0) expect(child.exitCode).toBeNull()
   child.kill('SIGTERM')
   expect(await closed).toEqual([0, null])
-}, 20_000)
+})
 
 test('a command whose output nobody reads ends without a word', async () => {
   const { child, closed, errors } = keeper(['--help'])

@@ -20,13 +20,13 @@ beforeEach(async () => {
   keeper = await KeeperProcess.start({ dataDir: join(folder, 'data') })
   link = slowLink(keeper.endpoint, 128 * 1024)
   await once(link.listen(0, '127.0.0.1'), 'listening')
-}, 60_000)
+})
 afterEach(async () => {
   for (const socket of sockets) socket.destroy()
   link.close()
   await keeper.kill('SIGKILL')
   await rm(folder, { recursive: true, force: true })
-}, 60_000)
+})
 
 /** Passes on what comes from `endpoint` at this pace, and what goes there at once. */
 function slowLink(endpoint: string, bytesPerSecond: number): Server {
@@ -63,4 +63,4 @@ test('an idle process whose link takes seconds for a large value stays with its 
   await publish(text('b', 600_000))
   expect([await came, lost]).toEqual([600_000, []])
   await process.leave()
-}, 60_000)
+})

@@ -2,7 +2,7 @@ import { copyFile, mkdir, mkdtemp, readFile, rm, truncate, writeFile } from 'nod
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { Keeper, silentLogger } from '@keeper/sdk'
-import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
+import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import { recoverQuorum, restoreSnapshot } from '../../keeper/src/main.js'
 import { keeperCommand } from '../harness/command-line.js'
 import { KeeperProcess } from '../harness/keeper-process.js'
@@ -89,10 +89,10 @@ describe('a snapshot', () => {
       await json('snapshot', 'restore', file, '--data-dir', at('new'))
       await keeper?.kill('SIGKILL')
       keeper = await KeeperProcess.start({ dataDir: at('new'), listenClient, extra })
-      await vi.waitFor(() => expect(room.value.max).toBe(1), { timeout: 20_000 })
+      await expect.poll(() => room.value.max).toBe(1)
       expect(room.status.revision).toBeLessThan(newest)
       await publish(7)
-      await vi.waitFor(() => expect(room.value.max).toBe(7), { timeout: 20_000 })
+      await expect.poll(() => room.value.max).toBe(7)
     } finally {
       await joined.leave()
     }

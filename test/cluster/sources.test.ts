@@ -16,12 +16,12 @@ beforeAll(async () => {
   folder = await mkdtemp(join(tmpdir(), 'keeper-sources-'))
   for (const name of ['n1', 'n2', 'n3']) await edit(name, 1)
   cluster = await KeeperCluster.begin(folder, 3, ['--source', 'team'], { configDirOf })
-}, 60_000)
+})
 
 afterAll(async () => {
   await cluster.end()
   await rm(folder, { recursive: true, force: true })
-}, 60_000)
+})
 
 async function edit(name: string, max: number): Promise<void> {
   await mkdir(join(configDirOf(name), 'push'), { recursive: true })
@@ -89,4 +89,4 @@ test('one publishes and the others say why not; when it dies, one with an up to 
   expect(kinds.filter((kind) => kind === 'published')).toHaveLength(3)
   expect(kinds.filter((kind) => kind === 'source').length).toBeGreaterThan(1)
   expect(await events.end()).toBe(0)
-}, 90_000)
+})

@@ -1,13 +1,14 @@
 /** Each spelling of the command line, and each released spelling that is now a hidden alias. */
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { afterAll, beforeAll, expect, test } from 'vitest'
+import { afterAll, beforeAll, expect, test, vi } from 'vitest'
 import { Counter } from '../harness/counter.js'
 
 let counter: Counter
 
 beforeAll(async () => {
-  counter = await Counter.open(() => ({ KEEPER_AUTHOR: 'ops' }))
+  vi.stubEnv('KEEPER_AUTHOR', 'ops')
+  counter = await Counter.open()
 })
 afterAll(() => counter.close())
 
@@ -92,7 +93,7 @@ test('cmd --no-wait returns while the command runs', async () => {
       }),
   )
   room.run({ start: () => {} })
-  await expect.poll(() => keeper('cmd', 'list'), { timeout: 20_000 }).toContain('slow')
+  await expect.poll(() => keeper('cmd', 'list')).toContain('slow')
   expect(await keeper('cmd', 'cmd-1', 'slow', '--no-wait')).toMatch(/^0 \w+ started · 1 process/)
   await expect.poll(() => finish).toBeDefined()
   finish?.()
@@ -102,7 +103,7 @@ test('events takes an instance or labels as --target, and --process', async () =
   await twoRooms('events')
   for (const zone of ['bj', 'sh'])
     await counter.join({ cluster: 'events', role: zone, instance: `${zone}-9`, labels: { zone } })
-  await expect.poll(() => keeper('events'), { timeout: 20_000 }).toMatch(/bj-9.*sh-9/s)
+  await expect.poll(() => keeper('events')).toMatch(/bj-9.*sh-9/s)
   for (const args of [
     ['--target', 'bj-9'],
     ['--process', 'bj-9'],
@@ -116,12 +117,11 @@ test('events takes an instance or labels as --target, and --process', async () =
 
 test('ps shows what instances shows: current configs, labels and fenced processes', async () => {
   await twoRooms('ps')
-  const patience = { timeout: 20_000 }
-  await expect.poll(() => json('ps', 'ps-bj'), patience).toMatchObject([{ configs: 1, configsCurrent: 1 }])
+  await expect.poll(() => json('ps', 'ps-bj')).toMatchObject([{ configs: 1, configsCurrent: 1 }])
   expect(await keeper('ps', 'cluster=ps', '--wide')).toMatch(/CURRENT.*LABELS.*ps-bj .* 1\/1 .*zone=bj/s)
   expect(await keeper('instances', '--cluster', 'ps')).toMatch(/ps-bj +ps +room +connected +1\/1/)
   await counter.join({ cluster: 'ps', instance: 'ps-bj' })
-  await expect.poll(() => keeper('ps', 'ps-bj', '--all'), patience).toContain('fenced')
+  await expect.poll(() => keeper('ps', 'ps-bj', '--all')).toContain('fenced')
   expect(await json('ps', 'ps-bj')).toHaveLength(1)
 })
 
@@ -131,10 +131,10 @@ test('rollout promote skips the remaining steps, by role or revision', async () 
   const values = () => configs.map(({ value }) => value.n).sort()
   for (const n of [2, 3]) {
     const revision = /r\d+/.exec(await keeper('apply', await write('steps', n, role)))?.[0] ?? ''
-    await expect.poll(values, { timeout: 20_000 }).toEqual([n - 1, n])
+    await expect.poll(values).toEqual([n - 1, n])
     expect(await keeper('rollout', 'promote', n === 2 ? 'steps/room' : revision)).toContain(`0 promoted: ${revision} `)
-    await expect.poll(values, { timeout: 20_000 }).toEqual([n, n])
-    if (n === 2) await expect.poll(() => keeper('rollout'), { timeout: 30_000 }).toContain('no rollout')
+    await expect.poll(values).toEqual([n, n])
+    if (n === 2) await expect.poll(() => keeper('rollout')).toContain('no rollout')
   }
   expect(await keeper('rollout', 'promote', 'other/room')).toMatch(/^1 .*no rollout of other\/room/)
 })

@@ -32,7 +32,7 @@ beforeAll(async () => {
   cluster = await KeeperCluster.begin(folder, 3, serverFlags(authority, 'keeper'), {
     tls: { ca: authority.ca, cert, key },
   })
-}, 60_000)
+})
 afterAll(async () => {
   if (missing) return
   await cluster.end()
@@ -74,9 +74,11 @@ describe.skipIf(missing)(`keepers with TLS${missing ? ` (${missing})` : ''}`, ()
     const who = { cluster: 'push', role: 'room', instance: 'room-8', logger: silentLogger, stateDir: false } as const
     const join = (tls?: { ca: string }) =>
       Keeper.join({ ...who, endpoints: cluster.endpoints, joinTimeoutMs: 1_500, ...(tls && { tls }) })
+    // On a busy machine a join may give up before its first handshake ends.
+    const refusal = (tls?: { ca: string }) => expect.poll(() => join(tls).catch((error) => error))
     await Promise.all([
-      expect(join()).rejects.toMatchObject({ code: 'E_TLS', message: expect.stringContaining('speaks TLS') }),
-      expect(join({ ca: strangers.ca })).rejects.toMatchObject({ code: 'E_TLS' }),
+      refusal().toMatchObject({ code: 'E_TLS', message: expect.stringContaining('speaks TLS') }),
+      refusal({ ca: strangers.ca }).toMatchObject({ code: 'E_TLS' }),
       expect(join({ ca: 'nowhere' })).rejects.toMatchObject({ code: 'E_INVALID_ARGUMENT' }),
     ])
   })

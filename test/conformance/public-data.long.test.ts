@@ -6,7 +6,7 @@ import { goModuleFolder, hasGoTools } from '../harness/go.js'
 import { knownHistories } from '../sim/porcupine/known.js'
 import { runDirectory } from './run.js'
 
-describe.runIf(hasGoTools)('public test data', { timeout: 120_000 }, () => {
+describe.runIf(hasGoTools)('public test data', () => {
   test('the Raft core agrees with all transcripts and tables of etcd', async () => {
     const verdicts = runDirectory(await goModuleFolder('go.etcd.io/raft/v3')).filter(({ isOther }) => !isOther)
     expect(verdicts).toHaveLength(41)

@@ -101,18 +101,14 @@ describe.each(pages)('%s', (page) => {
   if (steps.length === 0) return
   const needsGo = steps.some((step) => step.kind === 'file' && step.path.endsWith('.go'))
   const needsNginx = steps.some((step) => step.kind === 'file' && step.text.includes(nginx))
-  test.skipIf((needsGo && !hasGo) || (needsNginx && !existsSync(nginx)))(
-    'does what it says',
-    { timeout: 120_000 },
-    async () => {
-      const follower = await Follower.begin()
-      try {
-        for (const step of steps) await follower.follow(step)
-      } finally {
-        await follower.close()
-      }
-    },
-  )
+  test.skipIf((needsGo && !hasGo) || (needsNginx && !existsSync(nginx)))('does what it says', async () => {
+    const follower = await Follower.begin()
+    try {
+      for (const step of steps) await follower.follow(step)
+    } finally {
+      await follower.close()
+    }
+  })
 })
 
 test('a block is untested if its test has a subcommand or an option only in a comment', () => {

@@ -3,8 +3,9 @@ import { once } from 'node:events'
 import { chmod, mkdir, mkdtemp, readFile, rm, symlink, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
+import { setTimeout as sleep } from 'node:timers/promises'
 import { freePort } from '../../keeper/src/transport/testing/free-address.js'
-import { until } from '../harness/keeper-process.js'
+import { PATIENCE_MS, until } from '../harness/keeper-process.js'
 import type { Step } from './blocks.js'
 import { contains, matches } from './compare.js'
 
@@ -12,9 +13,7 @@ const root = join(import.meta.dirname, '../..')
 
 /** Commands that only read: their answer may need a moment to become what the page shows. */
 const readOnly = /^keeper (?:ledger|status|instances|history|secret list|member list)\b[^|;&\n]*$/
-const readMsMax = 5_000
-/** A command that runs longer hangs. */
-const commandMsMax = 30_000
+const readPauseMs = 200
 /** A shell may leave Ctrl-C to its child. */
 const endMsMax = 10_000
 
@@ -80,7 +79,8 @@ export class Follower {
       try {
         return await this.#runOnce(step)
       } catch (error) {
-        if (!readOnly.test(step.command) || performance.now() - since > readMsMax) throw error
+        if (!readOnly.test(step.command) || performance.now() - since > PATIENCE_MS) throw error
+        await sleep(readPauseMs)
       }
     }
   }
@@ -88,7 +88,7 @@ export class Follower {
   async #runOnce({ line, command, output, exit }: Extract<Step, { kind: 'run' }>): Promise<void> {
     const terminal = await this.#start(command)
     for (const [, name = '', word = ''] of command.matchAll(/^export (\w+)=([\w./-]+)$/gm)) this.#exported[name] = word
-    const late = setTimeout(() => kill(terminal.child, 'SIGKILL'), commandMsMax)
+    const late = setTimeout(() => kill(terminal.child, 'SIGKILL'), PATIENCE_MS)
     await once(terminal.child, 'close')
     clearTimeout(late)
     const printed = this.#asOnPage(terminal.printed)
@@ -113,7 +113,7 @@ export class Follower {
     const terminal = this.#terminals.get(name)
     if (!terminal) throw new Error(`line ${line}: nothing runs in terminal ${name}`)
     const isThere = () => contains(output, this.#asOnPage(terminal.printed.slice(terminal.seen)))
-    await until(`line ${line}`, isThere, 15_000).catch(() => {
+    await until(`line ${line}`, isThere).catch(() => {
       const printed = this.#asOnPage(terminal.printed)
       throw new Error(`line ${line}: in terminal ${name}\n--- printed ---\n${printed}--- the page shows ---\n${output}`)
     })
@@ -162,7 +162,7 @@ export class Follower {
     }
   }
 
-  /** Replaces the ports of the page, and the default ports of a keeper, by free ones. */
+  /** Replaces the ports of the page, and the default ports of a keeper, by free ones. Slows elections down. */
   async #asHere(command: string): Promise<string> {
     const defaults = { client: 7400, peer: 7401, http: 7480 }
     let text = command
@@ -173,6 +173,8 @@ export class Follower {
         `keeper serve ${missing.map(([what, port]) => `--listen-${what} 127.0.0.1:${port}`).join(' ')}`,
       )
     }
+    // A busy machine misses the shipped timeout.
+    if (/--initial-cluster|--join/.test(text)) text = text.replace('keeper serve', 'keeper serve --election-timeout 3s')
     for (const [, port = ''] of text.matchAll(/\b127\.0\.0\.1:(74\d\d)\b/g))
       if (!this.#ports.has(port)) this.#ports.set(port, String(await freePort()))
     return text.replace(/\b127\.0\.0\.1:(74\d\d)\b/g, (all, port) => `127.0.0.1:${this.#ports.get(port) ?? all}`)

@@ -26,20 +26,17 @@ test.each([
   }),
 )
 
-test.runIf(process.platform === 'linux')(
-  'a benchmark records profiles, and lists their functions',
-  { timeout: 120_000 },
-  () =>
-    withFolder(async (folder) => {
-      const [record = '', list = ''] = blocksFor('test/README.md', import.meta.filename)
-        .join('\n')
-        .split('\n')
-      // `npm run bench` would build again while other tests run.
-      const bench = (command: string): Promise<string> => {
-        const words = command.replace('npm run bench -- ', '').replace('/tmp/profiles', folder).split(' ')
-        return node(root, '--import', 'tsx', 'test/bench/main.ts', ...words)
-      }
-      await bench(`${record} --warmup 1 --seconds 1 --processes 1 --loops 2 --keys 1 --members 1`)
-      expect(await bench(list)).toMatch(/cpuprofile: [\d.]+ s busy.*\nSELF +ms +FUNCTION\n[\d.]+ %/)
-    }),
+test.runIf(process.platform === 'linux')('a benchmark records profiles, and lists their functions', () =>
+  withFolder(async (folder) => {
+    const [record = '', list = ''] = blocksFor('test/README.md', import.meta.filename)
+      .join('\n')
+      .split('\n')
+    // `npm run bench` would build again while other tests run.
+    const bench = (command: string): Promise<string> => {
+      const words = command.replace('npm run bench -- ', '').replace('/tmp/profiles', folder).split(' ')
+      return node(root, '--import', 'tsx', 'test/bench/main.ts', ...words)
+    }
+    await bench(`${record} --warmup 1 --seconds 1 --processes 1 --loops 2 --keys 1 --members 1`)
+    expect(await bench(list)).toMatch(/cpuprofile: [\d.]+ s busy.*\nSELF +ms +FUNCTION\n[\d.]+ %/)
+  }),
 )

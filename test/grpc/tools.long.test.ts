@@ -21,7 +21,7 @@ const grpcurl = async (...args: string[]): Promise<string> => (await start('grpc
 
 /** A keeper is ready before it has published its directory. */
 const published = (...target: string[]): Promise<void> =>
-  expect.poll(() => grpcurl(...target, 'keeper.v1.Configs/List'), { timeout: 30_000 }).toContain('push/gate')
+  expect.poll(() => grpcurl(...target, 'keeper.v1.Configs/List')).toContain('push/gate')
 
 /** One call of each service but `Sessions`, and a part of its answer. */
 const calls: readonly [method: string, request: object, answer: string][] = [
@@ -71,7 +71,7 @@ async function serve(folder: string, ...flags: string[]): Promise<string> {
   return (await newKeeper(join(folder, 'data'), '--config-dir', config, ...flags)).endpoint
 }
 
-describe.runIf(hasGoTools && !spawnSync('protoc', ['--version']).error)('gRPC tools', { timeout: 120_000 }, () => {
+describe.runIf(hasGoTools && !spawnSync('protoc', ['--version']).error)('gRPC tools', () => {
   beforeAll(async () => {
     for (const tool of ['grpcurl', 'protoc-gen-go', 'protoc-gen-go-grpc'])
       env.PATH = dirname(await goTool(tool)) + delimiter + env.PATH

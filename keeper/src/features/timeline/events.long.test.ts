@@ -3,7 +3,6 @@ import { followCommand, keeperCommand } from '../../../../test/harness/command-l
 import { startTestServer } from '../control/testing/test-server.js'
 
 let server
-const soon = { timeout: 10_000 }
 const keeper = (...args) => keeperCommand(['--endpoints', server.client, ...args])
 const events = async (...args) => (await keeper('events', ...args)).stdout
 
@@ -15,7 +14,7 @@ afterAll(() => server?.close())
 async function publish(name, max) {
   const before = server.record('config', name).changeSet
   server.write(`${name}.yaml`, `max: ${max}\n`)
-  await expect.poll(() => server.record('config', name).changeSet, soon).not.toBe(before)
+  await expect.poll(() => server.record('config', name).changeSet).not.toBe(before)
 }
 
 async function crash(code) {
@@ -33,7 +32,7 @@ test('a crash loop is one line, and the filters find an ended process with its c
   await crash(2)
   await crash(3)
   await expect
-    .poll(() => events('--last', '1', '--kind', 'left'), soon)
+    .poll(() => events('--last', '1', '--kind', 'left'))
     .toMatch(/exited 3 times since .* last: exit code 3\n$/)
   for (const name of ['room-1', 'push/room', 'push/room/room-1']) {
     const text = await events('--process', name, '--since', since)
@@ -58,13 +57,13 @@ test('a crash loop is one line, and the filters find an ended process with its c
     server.client,
   ])
   onTestFinished(async () => void (await follower.end()))
-  await expect.poll(() => follower.lines, soon).toHaveLength(1)
+  await expect.poll(() => follower.lines).toHaveLength(1)
   await crash(4)
   await crash(5)
-  await expect.poll(events, soon).toContain('exited 5 times')
+  await expect.poll(events).toContain('exited 5 times')
   await publish('push/room', 3)
-  await expect.poll(() => follower.lines.join('\n'), soon).toMatch(/^.*3 times.*\n.*5 times.*\n.*published.*$/)
-}, 60_000)
+  await expect.poll(() => follower.lines.join('\n')).toMatch(/^.*3 times.*\n.*5 times.*\n.*published.*$/)
+})
 
 test('a refusal makes no false row in apply --wait, and a raw value stays exact', async () => {
   const evil = 'no\x1b[0m\u202e\nroom-9  applied'
@@ -76,4 +75,4 @@ test('a refusal makes no false row in apply --wait, and a raw value stays exact'
   const folder = server.directoryWith('push/room.json', JSON.stringify({ text: evil }))
   expect((await keeper('apply', folder, '--takeover', '--wait', '100%')).stderr).toContain('no�[0m� room-9  applied')
   expect((await keeper('get', 'push/room', '--path', '/text', '--raw')).stdout).toBe(`${evil}\n`)
-}, 60_000)
+})

@@ -5,6 +5,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { KeeperCluster } from '../harness/keeper-cluster.js'
 import { until } from '../harness/keeper-process.js'
 import { Links } from '../harness/links.js'
+import { shortElections } from '../harness/short-timings.js'
 import { faults } from './faults.js'
 import { MixedLoad } from './load.js'
 
@@ -16,15 +17,15 @@ describe('three keepers whose words to each other are late, lost, stalled and cu
 
   beforeAll(async () => {
     folder = await mkdtemp(join(tmpdir(), 'keeper-links-'))
-    cluster = await KeeperCluster.begin(folder, 3, [], { links })
+    cluster = await KeeperCluster.begin(folder, 3, shortElections(), { links })
     load = await MixedLoad.start(cluster.endpoints, 4, 1)
-  }, 30_000)
+  })
 
   afterAll(async () => {
     await cluster.end()
     links.end()
     await rm(folder, { recursive: true })
-  }, 30_000)
+  })
 
   for (const fault of faults.filter(({ needs, long }) => needs === 'links' && !long))
     test(`${fault.name}: it goes on`, async () => {

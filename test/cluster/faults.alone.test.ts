@@ -5,10 +5,11 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { KeeperCluster } from '../harness/keeper-cluster.js'
 import { until } from '../harness/keeper-process.js'
 import { Namespaces, noNamespaces } from '../harness/namespaces.js'
+import { shortElections } from '../harness/short-timings.js'
 import { type Fault, faults, jumpingClock, noStrace } from './faults.js'
 import { MixedLoad } from './load.js'
 
-const missing = { hosts: noNamespaces(), strace: noStrace(), links: 'see links.test.ts' }
+const missing = { hosts: noNamespaces(), strace: noStrace(), links: 'see links.alone.test.ts' }
 const why = ({ needs }: Fault) => needs && missing[needs]
 
 describe('three keepers under a load that reads, writes, swaps and holds leases', () => {
@@ -21,15 +22,15 @@ describe('three keepers under a load that reads, writes, swaps and holds leases'
     folder = await mkdtemp(join(tmpdir(), 'keeper-faults-'))
     hosts = missing.hosts === undefined ? new Namespaces(3) : undefined
     const nodeFlags = ['--require', jumpingClock]
-    cluster = await KeeperCluster.begin(folder, 3, [], hosts ? { hosts, nodeFlags } : { nodeFlags })
+    cluster = await KeeperCluster.begin(folder, 3, shortElections(), hosts ? { hosts, nodeFlags } : { nodeFlags })
     load = await MixedLoad.start(cluster.endpoints, 4, 1)
-  }, 30_000)
+  })
 
   afterAll(async () => {
     await cluster.end()
     hosts?.end()
     await rm(folder, { recursive: true })
-  }, 30_000)
+  })
 
   for (const fault of faults.filter(({ long, needs }) => !long && needs !== 'links'))
     test.skipIf(why(fault))(`${fault.name}: it goes on${why(fault) ? ` (${why(fault)})` : ''}`, async () => {
