@@ -117,8 +117,8 @@ test('apply --wait shows its way on a terminal, and says who is missing and why'
   const some = await run('apply', dir, '--wait', '2', '--selector', 'zone=bj')
   expect(some).toMatchObject({ code: 0, stdout: expect.stringContaining('2/2 applied\n') })
   await writeFile(join(dir, 'w/room.yaml'), 'max: 1\n')
-  await run('apply', dir, '--wait', '100%')
-  const late = await run('apply', dir, '--wait', '4', '--timeout', '300ms')
+  // The three must apply it before the wait for a fourth ends.
+  const late = await run('apply', dir, '--wait', '4', '--timeout', '10s')
   const back = await run('rollback', 'w/room', '--to', '~1', '--wait', '2', '--selector', 'zone=bj', '--reason', 'slow')
   expect(back).toMatchObject({ code: 0, stdout: expect.stringContaining('2/2 applied\n') })
   expect(late).toMatchObject({ code: 6, stdout: expect.stringContaining('3/3 applied') })

@@ -69,11 +69,11 @@ test('commands pass a keeper without a quorum when the next one has it', async (
   for (const name of ['n2', 'n3']) await cluster.kill(name, 'SIGKILL')
   const next = await Counter.open()
   onTestFinished(() => next.close())
-  await next.run('apply', await next.directory('applied', { 'applied/room.yaml': 'n: 1\n' }))
+  await next.run('kv', 'put', 'kept', 'v')
   const endpoints = `${cluster.process('n1').endpoint},${next.keeper.endpoint}`
   const commands = [
     ['kv', 'put', 'passed', 'v'],
-    ['history', 'applied/room'],
+    ['kv', 'get', 'kept'],
     ['apply', await next.directory('passed', { 'passed/room.yaml': 'n: 1\n' })],
   ]
   const ended = await Promise.all(commands.map((args) => next.run(...args, '--endpoints', endpoints)))
