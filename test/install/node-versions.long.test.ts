@@ -8,6 +8,7 @@ import { promisify } from 'node:util'
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
 import { installMs, quickly, trust } from './packages.js'
 
+const run = promisify(execFile)
 const versions = [20, 22, 24]
 const pairs = versions.flatMap((first) => versions.map((second) => [first, second] as const))
 const module = JSON.stringify(new URL('../../sdk/dist/edge/host-lock.js', import.meta.url))
@@ -21,10 +22,12 @@ describe.runIf(process.platform === 'linux')('the lock of an instance name, a po
 
   beforeAll(async () => {
     folder = await mkdtemp(join(tmpdir(), 'keeper-nodes-'))
-    const nodes = versions.map((version) => `node${version}@npm:node-linux-${process.arch}@${version}`)
-    await promisify(execFile)('npm', ['install', '--prefix', folder, '--no-bin-links', ...nodes, ...quickly], {
-      env: { ...process.env, ...trust },
-    })
+    const options = { cwd: folder, env: { ...process.env, ...trust } }
+    const nodes = versions.map((version) => `node-linux-${process.arch}@${version}`)
+    const files = (await run('npm', ['pack', '--silent', ...nodes, ...quickly], options)).stdout.trim().split('\n')
+    // An install would also write thousands of headers.
+    for (const [at, file] of files.entries())
+      await run('tar', ['-xzf', file, `--transform=s,.*,node${versions[at]},`, '--wildcards', '*/bin/node'], options)
   }, installMs)
   afterAll(() => rm(folder, { recursive: true, force: true }))
 
@@ -33,7 +36,7 @@ describe.runIf(process.platform === 'linux')('the lock of an instance name, a po
     const head = `const name = '${randomUUID()}', tell = (got) => console.log(String(got)); process.stdin.resume();`
     const got: boolean[] = []
     for (const [version, code] of programs) {
-      const child = spawn(join(folder, `node_modules/node${version}/bin/node`), ['-e', head + code])
+      const child = spawn(join(folder, `node${version}`), ['-e', head + code])
       onTestFinished(() => void child.kill())
       got.push(JSON.parse(String(await once(child.stdout, 'data'))))
     }
