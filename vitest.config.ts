@@ -14,7 +14,6 @@ const long = [
   'test/docs/docs.test.ts',
   'examples/ci/ci.test.ts',
   'examples/go-service/go-service.test.ts',
-  'examples/quickstart/quickstart.test.ts',
   'test/cluster/*.test.ts',
   'examples/monitoring/monitoring.test.ts',
   'keeper/src/features/config/compile/{source/watcher,config/robust,worker/worker}.test.ts',
@@ -67,6 +66,9 @@ const hangsAfterMs = isLong || namesFiles ? 120_000 : 30_000
 /** A simulation finds its own endless loops, and may wait long for the CPU. */
 const withoutDeadline = { testTimeout: 0, hookTimeout: 0 }
 
+/** It is added to the set-up files of all tests. */
+const real = { setupFiles: ['./test/no-own-profiles.ts'] }
+
 /** The phases run one after the other. */
 const inPhase = (groupOrder: number, test: ProjectConfig) =>
   ({ extends: true, test: { ...test, sequence: { groupOrder } } }) as const
@@ -89,8 +91,8 @@ export default defineConfig({
           projects: [
             inPhase(0, { name: 'simulated', include: simulated, maxWorkers: 1, isolate: false, ...withoutDeadline }),
             // Most long tests wait for timeouts, so two files leave the cores idle much of the time.
-            inPhase(1, { name: 'together', include: long, exclude: [...simulated, ...alone], maxWorkers: 3 }),
-            inPhase(2, { name: 'alone', include: alone, maxWorkers: 1 }),
+            inPhase(1, { name: 'together', include: long, exclude: [...simulated, ...alone], maxWorkers: 3, ...real }),
+            inPhase(2, { name: 'alone', include: alone, maxWorkers: 1, ...real }),
           ],
         }
       : { include: ['{proto,keeper,sdk,agent}/src/**/*.test.ts', 'test/**/*.test.ts', 'examples/**/*.test.ts'] }),
@@ -104,8 +106,8 @@ export default defineConfig({
     testTimeout: hangsAfterMs,
     hookTimeout: hangsAfterMs,
     maxWorkers: 2,
-    // A larger young generation spares the workers most of their collections.
-    execArgv: ['--min-semi-space-size=64', '--max-semi-space-size=64'],
+    // A larger young generation spares the two workers of the quick tests most of their collections.
+    ...(!isLong && { execArgv: ['--min-semi-space-size=64', '--max-semi-space-size=64'] }),
     // Quick tests share their modules, which halves their time. So they must undo what they stub.
     isolate: isLong || namesFiles,
     // A poll ends as soon as it holds, so its timeout only bounds a failure. It must not take the CPU from what it waits for.

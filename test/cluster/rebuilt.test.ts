@@ -9,7 +9,7 @@ import { freeAddress } from '../../keeper/src/transport/testing/free-address.js'
 import { asking, putAt, statusAt, valueAt } from '../harness/asking.js'
 import { keeperCommand } from '../harness/command-line.js'
 import { KeeperCluster } from '../harness/keeper-cluster.js'
-import { KeeperProcess } from '../harness/keeper-process.js'
+import { KeeperProcess, longElections } from '../harness/keeper-process.js'
 
 /** Clusters out of what is left of others: several members' snapshots, survivors and joining members. */
 
@@ -38,7 +38,7 @@ const rolesAt = async ({ endpoint }: KeeperProcess) => {
 }
 
 /** The timeout of `cluster`. A keeper gets it from the harness only if its options name its peers. */
-const elections = ['--election-timeout', '3s']
+const elections = longElections
 
 async function start(name: string, dataDir: string, listenPeer: string, ...more: string[]): Promise<KeeperProcess> {
   const extra = ['--name', name, ...elections, ...more]

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { freePort } from '../../keeper/src/transport/testing/free-address.js'
-import { PATIENCE_MS, until } from '../harness/keeper-process.js'
+import { longElections, PATIENCE_MS, until } from '../harness/keeper-process.js'
 import type { Step } from './blocks.js'
 import { contains, matches } from './compare.js'
 
@@ -174,7 +174,8 @@ export class Follower {
       )
     }
     // A busy machine misses the shipped timeout.
-    if (/--initial-cluster|--join/.test(text)) text = text.replace('keeper serve', 'keeper serve --election-timeout 3s')
+    if (/--initial-cluster|--join/.test(text))
+      text = text.replace('keeper serve', `keeper serve ${longElections.join(' ')}`)
     for (const [, port = ''] of text.matchAll(/\b127\.0\.0\.1:(74\d\d)\b/g))
       if (!this.#ports.has(port)) this.#ports.set(port, String(await freePort()))
     return text.replace(/\b127\.0\.0\.1:(74\d\d)\b/g, (all, port) => `127.0.0.1:${this.#ports.get(port) ?? all}`)

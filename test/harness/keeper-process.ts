@@ -107,14 +107,17 @@ export class KeeperProcess {
   }
 }
 
+/** Options of `keeper serve`: an election timeout that a busy machine does not miss. */
+export const longElections: readonly string[] = ['--election-timeout', '3s']
+
 /**
- * Under vitest, a keeper with peers gets an election timeout that a busy machine does not miss. A later option overrides
- * it: see `short-timings.ts`. Benchmarks and tools run keepers as they are shipped.
+ * Under vitest, a keeper with peers gets `longElections`. A later option overrides it: see `short-timings.ts`.
+ * Benchmarks and tools run keepers as they are shipped.
  */
-function generousElections(extra: readonly string[]): string[] {
+function generousElections(extra: readonly string[]): readonly string[] {
   const founders = extra.includes('--initial-cluster') ? extra[extra.indexOf('--initial-cluster') + 1] : undefined
   const hasPeers = extra.includes('--join') || founders?.includes(',')
-  return hasPeers && process.env.VITEST ? ['--election-timeout', '3s'] : []
+  return hasPeers && process.env.VITEST ? longElections : []
 }
 
 async function readyLine(child: ChildProcess, errors: readonly string[]): Promise<ReadyLine> {
