@@ -35,7 +35,9 @@ describe.concurrent('placement', () => {
     await site.killAgent('h1')
     await site.startAgent('h1', ['--allow-dir', own])
     await site.until('shop/web', (one) => one.up && one.host === 'h1')
-    expect((await site.keeper('events')).stdout).toContain('web-0 of shop/web moves from h2 to h1')
+    await expect
+      .poll(async () => (await site.keeper('events')).stdout)
+      .toContain('web-0 of shop/web moves from h2 to h1')
   })
 
   test('a rollout to a taken port or a refused user goes back, and stops no process', async ({

@@ -28,6 +28,7 @@ export class Counting {
         instance: `room-${at}`,
         endpoints,
         stateDir: false,
+        profiling: false,
         logger: silentLogger,
       })
     return new Counting(await Promise.all(Array.from({ length: processes }, join)))

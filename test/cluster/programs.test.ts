@@ -44,8 +44,8 @@ test('a Go program is measured and profiled, and the timeline tells how it ended
     expect(JSON.parse(heap.stdout).functions[0].name).toBe('main.remember')
     await writeFile(stop, '')
     expect(await program.ended()).toBe(3)
-    const events = await keeperCommand(['events', '--last', '1', '--kind', 'left'], env)
-    expect(events.stdout).toMatch(/gate-1 of push\/gate left · exit code 3 after [\d.]+ s, with \d+ MB at most/)
+    const events = async () => (await keeperCommand(['events', '--last', '1', '--kind', 'left'], env)).stdout
+    await expect.poll(events).toMatch(/gate-1 of push\/gate left · exit code 3 after [\d.]+ s, with \d+ MB at most/)
     await keeper.kill('SIGTERM')
   })
 })

@@ -99,8 +99,8 @@ test('a process is stopped once, and started once', async () => {
   await counter.join({ cluster: 'push', instance: 'room-1' })
   expect((await losing('Operations/SetStopped', 'stop', 'room-1')).stdout).toContain('room-1 is stopped')
   expect((await losing('Operations/SetStopped', 'start', 'room-1')).stdout).toContain('room-1 may run')
-  const { stdout } = await run('events', '--last', 'all', '--kind', 'stopped,started', '--output', 'json')
-  expect(stdout.trim().split('\n')).toHaveLength(2)
+  const events = () => run('events', '--last', 'all', '--kind', 'stopped,started', '--output', 'json')
+  await expect.poll(async () => (await events()).stdout.trim().split('\n')).toHaveLength(2)
 })
 
 test('a second undo says what it would take back, and asks at a terminal', async () => {

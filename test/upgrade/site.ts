@@ -120,6 +120,8 @@ export class Site {
       endpoints,
       stateDir: false,
       ttlMs: longTtlMs,
+      // See test/no-own-profiles.ts.
+      profiling: false,
       logger: silentLogger,
       ...options,
     })

@@ -99,9 +99,9 @@ test('writes on Keeper are replaced only with force, and a service that has move
   )
   expect([await zk.names('/dc'), (await zk.must(get('/dc/a/n'))).text()]).toEqual([['a', 'b'], 'live'])
   await expect(call('PrepareImport', { root: '/dc/b', replace: true })).rejects.toMatchObject({ code: 'E_CONFLICT' })
-  expect((await run('events', '--kind', 'zookeeper')).stdout).toMatch(
-    /\/dc\/a has moved .* forced over 2 .*\/dc has moved .* without \/dc\/a/s,
-  )
+  await expect
+    .poll(async () => (await run('events', '--kind', 'zookeeper')).stdout)
+    .toMatch(/\/dc\/a has moved .* forced over 2 .*\/dc has moved .* without \/dc\/a/s)
 })
 
 test('half an import is neither served nor exported, and a second run completes it and fences the first', async () => {

@@ -3,6 +3,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { Counting } from '../cluster/counting.js'
+import { shortElections } from '../harness/short-timings.js'
 import { writeTree } from '../harness/tree.js'
 import { Holders, ttlMs } from './holders.js'
 import { describeReleases, eventually, listWith, Site } from './site.js'
@@ -25,7 +26,7 @@ const makeLeader = ({ deployment: { client, cluster } }: Site, name: string): Pr
 
 describeReleases((release, built) => {
   test('an upgrade in which released and new keepers lead each other loses no lease, session, slot or write', async () => {
-    const site = await Site.begin(built(), 3, 'released')
+    const site = await Site.begin(built(), 3, 'released', shortElections())
     const { deployment } = site
     const { cluster } = deployment
     const holders = new Holders(site)
