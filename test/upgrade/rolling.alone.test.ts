@@ -3,6 +3,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { Counting } from '../cluster/counting.js'
+import { until } from '../harness/keeper-process.js'
 import { shortElections } from '../harness/short-timings.js'
 import { writeTree } from '../harness/tree.js'
 import { Holders, ttlMs } from './holders.js'
@@ -24,6 +25,11 @@ const makeLeader = ({ deployment: { client, cluster } }: Site, name: string): Pr
     expect(await cluster.leader()).toBe(name)
   }, eventually)
 
+async function hasRollout({ deployment }: Site): Promise<boolean> {
+  const { rollouts } = await deployment.client.call('rollouts', 'List', {})
+  return rollouts.some(({ state }) => state === 'running')
+}
+
 describeReleases((release, built) => {
   test('an upgrade in which released and new keepers lead each other loses no lease, session, slot or write', async () => {
     const site = await Site.begin(built(), 3, 'released', shortElections())
@@ -42,6 +48,8 @@ describeReleases((release, built) => {
     const published = []
     /** Publishes a large value, and reads it at each keeper. */
     const publish = async (word) => {
+      // The value goes to the agent's process by a rollout, and would be parked behind the one before.
+      await until('the end of all rollouts', async () => release.isConfigOnly || !(await hasRollout(site)))
       await site.run(
         'apply',
         await writeTree(site.path('config'), { 'shop/common.json': JSON.stringify(listWith(word)) }),

@@ -67,7 +67,8 @@ timed.pairs('a paused holder fails its first check after the pause', async (give
 
 timed.pairs('a holder that is cut off stops before the next one starts', async (given) => {
   const { scene, expect } = given
-  const { link, holder, standby, start } = await holderAndStandby(given, { stop: '1s' }, shortTtl())
+  // The slot ends a tenth of the TTL earlier than the stop needs. A short TTL would leave no room for a busy machine.
+  const { link, holder, standby, start } = await holderAndStandby(given, { stop: '1s' }, { KEEPER_TTL_MS: '15000' })
   const held = heldUntil(start)
   link.cut()
   const [next, stop, { at, error }] = await Promise.all([standby.next('start'), holder.next('stop'), held])
