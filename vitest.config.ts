@@ -30,7 +30,7 @@ const long = [
 
 /**
  * Long tests that only compute, in virtual time or without any. A busy machine cannot fail them, so the gate gives them the CPU
- * that the others leave. They share their modules, so that V8 optimizes the keeper once.
+ * that the others leave. They do not share their modules, because a scenario can depend on the files before it.
  */
 const simulated = [
   'test/sim/{,disk/}*.test.ts',
@@ -89,7 +89,7 @@ export default defineConfig({
     ...(isLong
       ? {
           projects: [
-            inPhase(0, { name: 'simulated', include: simulated, maxWorkers: 1, isolate: false, ...withoutDeadline }),
+            inPhase(0, { name: 'simulated', include: simulated, maxWorkers: 1, ...withoutDeadline }),
             // Most long tests wait for timeouts, so two files leave the cores idle much of the time.
             inPhase(1, { name: 'together', include: long, exclude: [...simulated, ...alone], maxWorkers: 3, ...real }),
             inPhase(2, { name: 'alone', include: alone, maxWorkers: 1, ...real }),
