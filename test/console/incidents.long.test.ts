@@ -22,9 +22,11 @@ describe.skipIf(!chromiumPath || process.platform !== 'linux')('five incidents i
     return article
   }
 
-  async function undo(role) {
+  /** `offer` is a text that the dialog must show before it is sent. */
+  async function undo(role, offer = 'Reason') {
     await page.getByRole('button', { name: `Undo ${revisions[role]}…` }).click()
     await page.getByLabel('Reason').fill('it hurts')
+    await tab.shows(offer, 'dialog')
     await page.click('dialog [type=submit]')
     await tab.shows('Accepted as r', 'dialog')
   }
@@ -61,7 +63,8 @@ describe.skipIf(!chromiumPath || process.platform !== 'linux')('five incidents i
     await tab.shows(/Blocked for.*splitBatches.*shop.mjs:\d+/, '.stack')
     await tab.fitsPhone('loop')
     expect(await page.locator('.chart b', { hasText: /(^|\s)0\sms/ }).count()).toBe(0)
-    await undo('mail')
+    // The dialog offers the restart once the keeper has said that this user may order it.
+    await undo('mail', 'Then restart mail-0')
     await tab.shows('1 of 1 processes has it', 'dialog')
     await tab.fitsPhone('restarted')
   })
