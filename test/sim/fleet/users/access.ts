@@ -83,11 +83,13 @@ export class Access implements Users {
         if (has(key, '/placement/push/room/') && kv.value.length > 0)
           hostsOfRooms.add(decodeRecord('placement', kv.value).host)
         if (has(kv.value, SECRET)) fleet.fail('secrets', `${key} has the secret in plain text`)
-        // The event of a refusal quotes the name.
+        // The event of a refusal quotes the name. It may also hold the refusal of a revoked token.
         if (
           has(key, '/event/') &&
           kv.value.length > 0 &&
-          decodeRecord('event', kv.value).entries.every(({ code }) => code === 'E_PERMISSION')
+          decodeRecord('event', kv.value).entries.every(
+            ({ code }) => code === 'E_PERMISSION' || code === 'E_UNAUTHENTICATED',
+          )
         )
           continue
         if (has(key, FORBIDDEN) || has(kv.value, FORBIDDEN)) fleet.fail('access', `a guest has written ${key}`)
