@@ -88,6 +88,6 @@ describe('an installed command', () => {
     expect(first).toHaveLength(1)
     // Code that V8 refuses would be written anew.
     expect(cacheAfterRun()).toEqual(first)
-    expect(cacheAfterRun('--max-semi-space-size=4').filter((file) => file !== first[0])).toHaveLength(1)
+    expect(cacheAfterRun('--no-turbo-inlining').filter((file) => file !== first[0])).toHaveLength(1)
   })
 })
