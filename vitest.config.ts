@@ -2,6 +2,7 @@ import { fileURLToPath } from 'node:url'
 import { defineConfig } from 'vitest/config'
 import type { ProjectConfig } from 'vitest/node'
 import { builtFiles, builtModules } from './test/built-modules.js'
+import { thriftyFlags } from './test/harness/node-flags.js'
 
 const source = (path: string) => fileURLToPath(new URL(path, import.meta.url))
 
@@ -60,7 +61,7 @@ const namesFiles = process.argv.slice(2).some((word) => !/^(-|run$|\d+$)/.test(w
 /** `npm test` and `npm run test:long` have just built the tree. Any other run takes the sources, as they are saved. */
 const isBuilt = process.argv.includes('--mode=long') || process.argv.includes('--mode=quick')
 
-/** A long test may need 20 s of CPU for its commands and keepers, and shares two cores with two other files. */
+/** A long test may need 20 s of CPU for its commands and keepers, and shares two cores with three other files. */
 const hangsAfterMs = isLong || namesFiles ? 120_000 : 30_000
 
 /** A simulation finds its own endless loops, and may wait long for the CPU. */
@@ -90,8 +91,8 @@ export default defineConfig({
       ? {
           projects: [
             inPhase(0, { name: 'simulated', include: simulated, maxWorkers: 1, ...withoutDeadline }),
-            // Most long tests wait for timeouts, so two files leave the cores idle much of the time.
-            inPhase(1, { name: 'together', include: long, exclude: [...simulated, ...alone], maxWorkers: 3, ...real }),
+            // Most long tests wait for timeouts, so fewer files leave the cores idle.
+            inPhase(1, { name: 'together', include: long, exclude: [...simulated, ...alone], maxWorkers: 4, ...real }),
             inPhase(2, { name: 'alone', include: alone, maxWorkers: 1, ...real }),
           ],
         }
@@ -106,8 +107,7 @@ export default defineConfig({
     testTimeout: hangsAfterMs,
     hookTimeout: hangsAfterMs,
     maxWorkers: 2,
-    // A larger young generation spares the two workers of the quick tests most of their collections.
-    ...(!isLong && { execArgv: ['--min-semi-space-size=64', '--max-semi-space-size=64'] }),
+    execArgv: [...thriftyFlags],
     // Quick tests share their modules, which halves their time. So they must undo what they stub.
     isolate: isLong || namesFiles,
     // A poll ends as soon as it holds, so its timeout only bounds a failure. It must not take the CPU from what it waits for.

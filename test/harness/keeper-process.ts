@@ -6,6 +6,7 @@ import { join } from 'node:path'
 import { createInterface } from 'node:readline'
 import { asShipped } from './as-shipped.js'
 import { readCpu } from './cpu-time.js'
+import { flagsUnderTest } from './node-flags.js'
 
 export interface ReadyLine {
   readonly client: string
@@ -37,8 +38,9 @@ export class KeeperProcess {
     /** Another keeper than that of this tree. */
     program?: string | undefined
   }): Promise<KeeperProcess> {
-    const shipped = asShipped(options.nodeFlags)
-    const other = options.program && [process.execPath, ...(options.nodeFlags ?? []), options.program]
+    const nodeFlags = [...flagsUnderTest, ...(options.nodeFlags ?? [])]
+    const shipped = asShipped(nodeFlags)
+    const other = options.program && [process.execPath, ...nodeFlags, options.program]
     const argv = [
       ...(options.wrap ?? []),
       ...(other || shipped.argv),

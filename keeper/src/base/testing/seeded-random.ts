@@ -27,6 +27,6 @@ export function seededRandom(seed: number): Random {
   return {
     unit: () => next() / 2 ** 32,
     below: (below) => Math.floor((next() / 2 ** 32) * below),
-    bytes: (count) => Uint8Array.from({ length: count }, () => next() & 0xff),
+    bytes: (count) => new Uint8Array(count).map(() => next() & 0xff),
   }
 }

@@ -1,0 +1,13 @@
+/** `tsx test/sim/run-bundled.ts PROGRAM [OPTIONS]` runs a simulation as one bundle. */
+
+import { spawnSync } from 'node:child_process'
+import { basename, dirname } from 'node:path'
+import { thriftyFlags } from '../harness/node-flags.js'
+import { bundleProgram } from './bundle.js'
+
+const [entry = '', ...options] = process.argv.slice(2)
+const path = await bundleProgram(basename(dirname(entry)), entry, { sourcemap: 'inline' })
+const { status } = spawnSync(process.execPath, [...thriftyFlags, '--enable-source-maps', path, ...options], {
+  stdio: 'inherit',
+})
+process.exitCode = status ?? 1
