@@ -165,17 +165,21 @@ export const PATIENCE_MS = 60_000
 /** A condition that calls a keeper takes the CPU from what it waits for. Only benchmarks need the exact time. */
 const PAUSE_MS = process.env.VITEST ? 50 : 5
 
+/** What `a && b`, `a || b` or a search gives when it has found nothing. An exit code of 0 is something. */
+type Nothing = undefined | null | false | ''
+const isSomething = <T>(value: T | Nothing): value is T => Boolean(value) || value === 0
+
 /** Waits until `condition` gives something; fails with `what` after `timeoutMs`. */
 export async function until<T>(
   what: string,
-  condition: () => Promise<T | undefined | false> | T | undefined | false,
+  condition: () => Promise<T | Nothing> | T | Nothing,
   timeoutMs = PATIENCE_MS,
   pauseMs = PAUSE_MS,
 ): Promise<T> {
   const deadline = performance.now() + timeoutMs
   for (;;) {
     const value = await condition()
-    if (value !== undefined && value !== false) return value
+    if (isSomething(value)) return value
     if (performance.now() > deadline) throw new Error(`timed out waiting for ${what}`)
     await new Promise((resolve) => setTimeout(resolve, pauseMs))
   }
