@@ -61,7 +61,7 @@ const namesFiles = process.argv.slice(2).some((word) => !/^(-|run$|\d+$)/.test(w
 /** `npm test` and `npm run test:long` have just built the tree. Any other run takes the sources, as they are saved. */
 const isBuilt = process.argv.includes('--mode=long') || process.argv.includes('--mode=quick')
 
-/** A long test may need 20 s of CPU for its commands and keepers, and shares two cores with three other files. */
+/** A long test may need 20 s of CPU for its commands and keepers, and shares two cores with two other files. */
 const hangsAfterMs = isLong || namesFiles ? 120_000 : 30_000
 
 /** A simulation finds its own endless loops, and may wait long for the CPU. */
@@ -91,8 +91,8 @@ export default defineConfig({
       ? {
           projects: [
             inPhase(0, { name: 'simulated', include: simulated, maxWorkers: 1, ...withoutDeadline }),
-            // Most long tests wait for timeouts, so fewer files leave the cores idle.
-            inPhase(1, { name: 'together', include: long, exclude: [...simulated, ...alone], maxWorkers: 4, ...real }),
+            // Most long tests wait for timeouts, so two files leave the cores idle much of the time.
+            inPhase(1, { name: 'together', include: long, exclude: [...simulated, ...alone], maxWorkers: 3, ...real }),
             inPhase(2, { name: 'alone', include: alone, maxWorkers: 1, ...real }),
           ],
         }
@@ -115,6 +115,6 @@ export default defineConfig({
     // With this variable each Node parses all root certificates at its start. Only installs need them.
     env: { NODE_EXTRA_CA_CERTS: '', REGISTRY_CA_CERTS: process.env.NODE_EXTRA_CA_CERTS ?? '' },
     setupFiles: ['./test/cost-of-file.ts', './test/byte-equality.ts'],
-    reporters: ['default', './test/cost-table.ts', './test/closing-line.ts'],
+    reporters: ['default', './test/early-failures.ts', './test/cost-table.ts', './test/closing-line.ts'],
   },
 })
