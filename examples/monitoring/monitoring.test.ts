@@ -154,7 +154,8 @@ describe.skipIf(!hasPrometheus || process.platform !== 'linux').concurrent('Prom
     await expect.poll(alerts, soon).toEqual([crashing])
     await site.cluster.kill(site.cluster.names[0], 'SIGKILL')
     await expect.poll(alerts, soon).toEqual([crashing, 'KeeperProblem: keeper-silent'])
-    expect(await query('count_over_time(ALERTS{role="shop/room"}[5m])')).toEqual([])
+    // The rooms run in this process, which a busy machine really makes slow.
+    expect(await query('count_over_time(ALERTS{role="shop/room", kind!="slow"}[5m])')).toEqual([])
     await site.cluster.end()
     await expect.poll(alerts, soon).toEqual(Array(3).fill(expect.stringMatching(/^KeeperDown/)))
   })

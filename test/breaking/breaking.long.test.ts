@@ -3,7 +3,7 @@
 import { spawnSync } from 'node:child_process'
 import { cpSync, readFileSync, renameSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { expect, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import { hasGoTools } from '../harness/go.js'
 import { withFolder } from '../harness/keeper-process.js'
 import { buildRelease, isInClone, newestRelease } from '../harness/older-keeper.js'
@@ -77,20 +77,30 @@ function check(tree) {
   return { status, output: stdout + stderr }
 }
 
-test.runIf(hasGoTools && isInClone(newestRelease))('the check passes additions, and names each break', () =>
+/** Runs `body` on a copy of the newest release that has the additions, and one module in another file. */
+const withAdditions = (body) =>
   withFolder(async (tree) => {
     const { folder } = await buildRelease(newestRelease)
     for (const path of copied) cpSync(join(folder, path), join(tree, path), { recursive: true })
     edit(tree, additions)
     renameSync(join(tree, 'sdk/src/errors.ts'), join(tree, 'sdk/src/moved.ts'))
     writeFileSync(join(tree, 'sdk/src/errors.ts'), "export * from './moved.js'\n")
-    const passed = check(tree)
-    expect(passed.status, passed.output).toBe(0)
+    body(tree)
+  })
 
-    edit(tree, breaks)
-    const failed = check(tree)
-    for (const [, , , line] of breaks) expect.soft(failed.output).toContain(line)
-    expect(failed.output).not.toMatch(/added|hidden/i)
-    expect(failed.status).toBe(1)
-  }),
-)
+describe.runIf(hasGoTools && isInClone(newestRelease))('the check', () => {
+  test('passes additions', () =>
+    withAdditions((tree) => {
+      const { status, output } = check(tree)
+      expect(status, output).toBe(0)
+    }))
+
+  test('names each break, and no addition', () =>
+    withAdditions((tree) => {
+      edit(tree, breaks)
+      const { status, output } = check(tree)
+      for (const [, , , line] of breaks) expect.soft(output).toContain(line)
+      expect(output).not.toMatch(/added|hidden/i)
+      expect(status).toBe(1)
+    }))
+})

@@ -43,7 +43,7 @@ export class Deployment {
     this.#user = user
     this.folder = folder
     this.cluster = cluster
-    this.client = new KeeperClient(cluster.endpoints)
+    this.client = new KeeperClient(cluster.endpoints, { deadlineMs: PATIENCE_MS })
   }
 
   static async begin(members: number, options: DeploymentOptions = {}): Promise<Deployment> {

@@ -52,7 +52,9 @@ beforeAll(async () => {
     YARN_ENABLE_TELEMETRY: 'false',
   })
   await writeFile(join(folder, '.yarnrc'), `registry "${registry}"\ndisable-self-update-check true\n`)
-  await run(clone, 'npm', 'run', 'package')
+}, installMs)
+beforeAll(() => run(clone, 'npm', 'run', 'package'), installMs)
+beforeAll(async () => {
   const compilers = [5, 7].map((major) => `typescript${major}@npm:typescript@${major}`)
   const tools = [...(isShortRun ? [] : ['pnpm@10']), 'yarn@1', '@yarnpkg/cli-dist@4', '@types/node@20', ...compilers]
   await runOnline(await emptyProject('tools'), 'npm', 'install', '--no-bin-links', ...tools, ...quickly)

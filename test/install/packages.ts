@@ -1,5 +1,6 @@
 import { execFile } from 'node:child_process'
-import { cpSync, existsSync, readdirSync } from 'node:fs'
+import { existsSync, readdirSync } from 'node:fs'
+import { mkdir } from 'node:fs/promises'
 import { join, resolve } from 'node:path'
 import { promisify } from 'node:util'
 
@@ -28,9 +29,9 @@ export async function cloneOfThisTree(folder: string): Promise<string> {
       .filter((name) => !name.startsWith('.'))
       .map((name) => join(parent, name)),
   )
+  await mkdir(to)
   // The links to the workspaces are relative, so they lead into the copy.
-  for (const path of [...files, ...modules])
-    cpSync(join(root, path), join(to, path), { recursive: true, verbatimSymlinks: true })
+  await run('cp', ['--archive', '--parents', '--target-directory', to, ...files, ...modules], { cwd: root })
   return to
 }
 
