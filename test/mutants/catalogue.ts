@@ -26,7 +26,7 @@ export const mutants: readonly Mutant[] = [
   ...leases,
   ...disk,
   ...[...control, ...deploy, ...rollout, ...problems, ...access, ...sdk, ...agent, ...zookeeper].map(
-    (mutant): Mutant => ({ ...mutant, world: 'fleet' }),
+    (mutant): Mutant => ({ world: 'fleet', ...mutant }),
   ),
   ...crowd.map((mutant): Mutant => ({ ...mutant, world: 'crowd' })),
 ]

@@ -15,7 +15,8 @@ Known bugs, planted one at a time in the real source: the simulation must find e
 meant for, and the same seeds must pass without any. Exit 1 otherwise. Sources must not be edited while it runs.
 
   --only NAME    this one; may be given several times
-  --world NAME   only those of one world: consensus (npm run sim), fleet (npm run sim:fleet) or crowd (npm run sim:crowd)
+  --world NAME   only those of one world: consensus (npm run sim), fleet (npm run sim:fleet), crowd (npm run sim:crowd),
+                 or sweeps: the fleet, whose store must return to its size
   --seeds N      to look for each (1000; with --quick 10)
   --from S       the first seed (1)
   --quick        only those that some ten seeds find

@@ -12,8 +12,8 @@ export interface Patch {
   readonly replace: string
 }
 
-/** The worlds of `npm run sim`, `npm run sim:fleet` and `npm run sim:crowd`. */
-export const worlds = ['consensus', 'fleet', 'crowd'] as const
+/** The worlds of `npm run sim`, `npm run sim:fleet` and `npm run sim:crowd`. `sweeps` is the second, with one plan. */
+export const worlds = ['consensus', 'fleet', 'crowd', 'sweeps'] as const
 export type WorldName = (typeof worlds)[number]
 
 /** A bug that somebody might well write, ready to be planted in the real source. */
@@ -26,7 +26,7 @@ export interface Mutant {
   readonly noticed: readonly string[]
   /** Default: `consensus`. */
   readonly world?: WorldName
-  /** The search begins after so many seeds, because their worlds cannot show the bug. */
+  /** The search begins after so many seeds, because their worlds cannot show the bug to those checkers. */
   readonly skippedSeeds?: number
   /** Found within the first few seeds: part of the short form. */
   readonly quick?: true

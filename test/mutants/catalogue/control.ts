@@ -73,5 +73,6 @@ export const control: readonly Mutant[] = [
       },
     ],
     noticed: ['steady size'],
+    world: 'sweeps',
   },
 ]

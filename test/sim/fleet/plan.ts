@@ -35,6 +35,9 @@ export interface FleetPlan {
 /** Damaged disks and jumping clocks are left to the world of `npm run sim`. */
 const kinds: readonly FaultKind[] = [...faultKinds.network, 'kill', 'power failure', 'stop', 'clock drift', 'slow disk']
 
+/** Every act, often, and then the check of the store's size. Few seeds choose both. */
+export const sweepingPlan: Partial<FleetPlan> = { sweeps: true, actShare: 1, actMs: 50 }
+
 export function fleetPlanOf(seed: number): FleetPlan {
   const random = seededRandom(seed ^ 0x5eed_f1_01)
   const harmShare = pick(random, [0, 0.2, 0.5])

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { sweepingPlan } from './plan.js'
 import { FleetWorld } from './world.js'
 
 const plans = {
@@ -8,7 +9,7 @@ const plans = {
   'a new program after the harm': { lastRelease: 'good program' },
   'a bad program, and restartAfter': { lastRelease: 'bad program', restartAfter: '2s' },
   'a fault that lasts': { ails: true },
-  'no spare records': { sweeps: true, actShare: 1, actMs: 50 },
+  'no spare records': sweepingPlan,
 }
 
 test.each(Object.keys(plans))('a world with %s keeps every invariant, and settles', async (name) => {
