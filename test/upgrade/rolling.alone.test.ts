@@ -46,15 +46,18 @@ describeReleases((release, built) => {
     const writers = await startWriters(site)
     const pids = deployment.pids()
     const published = []
+    const endOfRollouts = () =>
+      until('the end of all rollouts', async () => release.isConfigOnly || !(await hasRollout(site)))
     /** Publishes a large value, and reads it at each keeper. */
     const publish = async (word) => {
       // The value goes to the agent's process by a rollout, and would be parked behind the one before.
-      await until('the end of all rollouts', async () => release.isConfigOnly || !(await hasRollout(site)))
+      await endOfRollouts()
       await site.run(
         'apply',
         await writeTree(site.path('config'), { 'shop/common.json': JSON.stringify(listWith(word)) }),
       )
       published.unshift(word)
+      await endOfRollouts()
       for (const endpoint of cluster.endpoints)
         expect(await site.runNew('get shop/common --endpoints', endpoint).then(JSON.parse)).toEqual(listWith(word))
       await writers.allGoOn()
