@@ -1,4 +1,4 @@
-import { afterEach, beforeEach, describe, expect, test } from 'vitest'
+import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import type { RawBatchOperation, RawDisk } from '../../../keeper/src/storage/types.js'
 
 const bytes = (text: string) => new TextEncoder().encode(text)
@@ -195,9 +195,11 @@ export function rawDiskConformance(name: string, makeFolder: () => Promise<Folde
     test('keeps a reserve as large as what opening may need, where there is room for it', async () => {
       await (await disk.state()).batch([put('a', 'x'.repeat(10_000))], sync)
       expect(await disk.reserve({ next: 3_000_000, leave: 0 })).toBe(true)
-      const { freeBytes } = await disk.space()
+      // Other programs free space on a real disk at any time.
+      const space = await disk.space()
+      vi.spyOn(disk, 'space').mockResolvedValue(space)
       expect(await disk.reserve({ next: 3_000_000, leave: 2 ** 60 })).toBe(true)
-      expect(await disk.reserve({ next: 9_000_000, leave: freeBytes })).toBe(false)
+      expect(await disk.reserve({ next: 9_000_000, leave: space.freeBytes })).toBe(false)
       await reopen()
       expect(text(await (await disk.state()).get(bytes('a')))).toBe('x'.repeat(10_000))
     })
