@@ -1,7 +1,7 @@
 /** V8's flags that save the tests CPU time. None of them changes what a program computes. */
 
 /** It spares a program that allocates all the time most of its collections. */
-const largeYoungGeneration = ['--min-semi-space-size=64', '--max-semi-space-size=64']
+export const largeYoungGeneration: readonly string[] = ['--min-semi-space-size=64', '--max-semi-space-size=64']
 
 /**
  * The optimizing compiler takes only very hot functions. A process that ends after some seconds never earns back the
@@ -9,7 +9,7 @@ const largeYoungGeneration = ['--min-semi-space-size=64', '--max-semi-space-size
  */
 const lateOptimizer = process.version.startsWith('v20.') ? ['--interrupt-budget=1000000'] : []
 
-/** For the workers of vitest, and for simulations. */
+/** For the workers of long tests, and for simulations. */
 export const thriftyFlags: readonly string[] = [...largeYoungGeneration, ...lateOptimizer]
 
 /** For a keeper or an agent. Under vitest it keeps its shipped heap; benchmarks and tools run it without any of these. */
