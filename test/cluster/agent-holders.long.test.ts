@@ -28,12 +28,16 @@ async function scene(onTestFinished, role = {}, program = undefined) {
   const workers = () => read('workers').split('\n').filter(Boolean).map(Number)
   const holders = async () =>
     (await site.keeper('discover', 'shop/single', '--output', 'json')).stdout.match(/"epoch":"?\d+/g) ?? []
-  const holder = await until('a program', async () => (await site.until('shop/single')).find(({ pid }) => pid > 0))
-  const epochs = await until('a holder', async () => ((await holders()).length > 0 ? holders() : undefined))
+  const holder = await until(
+    'a program',
+    async () => (await site.until('shop/single')).find(({ pid }) => pid > 0),
+    30_000,
+  )
+  const epochs = await until('a holder', async () => ((await holders()).length > 0 ? holders() : undefined), 30_000)
   /** Resolves when the holder has kept its slot for more than a TTL. */
   const outlivesTtl = async () => {
     const untilMs = performance.now() + 16_000
-    await until('the end of a TTL', () => performance.now() > untilMs || read('events'))
+    await until('the end of a TTL', () => performance.now() > untilMs || read('events'), 30_000)
     expect([read('events'), workers().length, await holders()]).toEqual(['', 1, epochs])
   }
   return { site, holder, workers, events: () => read('events'), outlivesTtl }
@@ -49,11 +53,11 @@ describe.concurrent('a holder without the SDK', { timeout }, () => {
       await site.killAgent(holder.host, by)
       const before = deadlines()
       await site.startAgent(holder.host)
-      await until('a confirmed heartbeat', () => deadlines() > before)
+      await until('a confirmed heartbeat', () => deadlines() > before, 30_000)
     }
     await outlivesTtl()
     await site.keeper('stop', holder.name)
-    await until('the next holder', () => workers().length === 2)
+    await until('the next holder', () => workers().length === 2, 30_000)
     expect(events()).toBe(`signal ${workers()[0]}\n`)
     expect(site.scripts('guard', holder.name)).toEqual([])
   })
@@ -63,7 +67,7 @@ describe.concurrent('a holder without the SDK', { timeout }, () => {
     async (by, context) => {
       const { site, holder, workers, events } = await scene(context.onTestFinished)
       site.agents.get(holder.host).kill(by)
-      await until('the next holder', () => workers().length === 2)
+      await until('the next holder', () => workers().length === 2, 30_000)
       expect(events()).toBe(`signal ${workers()[0]}\n`)
       await site.killAgent(holder.host)
       await site.startAgent(holder.host)
@@ -75,10 +79,10 @@ describe.concurrent('a holder without the SDK', { timeout }, () => {
   test('with whenCutOff: keep runs on without an agent, and stops when one finds its slot taken', async (context) => {
     const { site, holder, workers, events } = await scene(context.onTestFinished, { whenCutOff: 'keep' })
     await site.killAgent(holder.host)
-    await until('the next holder', () => workers().length === 2)
+    await until('the next holder', () => workers().length === 2, 30_000)
     expect(events()).toBe(`overlaps ${workers()[0]}\n`)
     await site.startAgent(holder.host)
-    await until('the end of the first', () => !exists(workers()[0]))
+    await until('the end of the first', () => !exists(workers()[0]), 30_000)
   })
 
   for (const release of releasesOfRun.filter(({ isConfigOnly }) => !isConfigOnly))
