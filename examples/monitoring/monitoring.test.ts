@@ -11,6 +11,7 @@ import { describe, expect, test, vi } from 'vitest'
 import { freeAddress } from '../../keeper/src/transport/testing/free-address.js'
 import { Deployment } from '../../test/harness/deployment.js'
 import { hasPrometheus, startPrometheus } from '../../test/harness/prometheus.js'
+import { ServiceProcess } from '../../test/harness/service-process.js'
 import { writeTree } from '../../test/harness/tree.js'
 
 // The tests wait for scrapes and samples, so all of them run side by side.
@@ -137,13 +138,22 @@ describe.skipIf(!hasPrometheus || process.platform !== 'linux').concurrent('Prom
   })
 
   test('alerts once for a fault, and not for an overlay of one zone', async ({ expect, onTestFinished }) => {
-    const { site, join: joinAs, prometheus } = await begin(3, onTestFinished)
+    const { site, ends, prometheus } = await begin(3, onTestFinished)
     const { query, alerts } = await prometheus()
     const overlay = (limit) => writeTree(site.folder, { 'config/shop/room@zone=bj.yaml': `limit: ${limit}` })
     await writeTree(site.folder, { 'config/shop/room.yaml': 'limit: 1' })
     await overlay(2)
     await site.apply({})
-    for (const zone of ['bj', 'sh']) await (await joinAs(`room-${zone}`, { labels: { zone } })).config('shop/room')
+    // The rooms have their own processes, because the other tests stall this one, and that is a problem of its sessions.
+    for (const zone of ['bj', 'sh']) {
+      const identity = { cluster: 'shop', role: 'room', instance: `room-${zone}`, labels: { zone } }
+      const room = ServiceProcess.start(
+        { ...identity, endpoints: site.cluster.endpoints, stateDir: false, profiling: false },
+        ({ keeper, say }) => keeper.config('shop/room').then(() => say('configured')),
+      )
+      ends.push(() => room.kill())
+      await room.says('configured')
+    }
     await overlay(3)
     await site.apply({}, '--wait', '100%')
     await expect.poll(() => query('count by (revision) (keeper_config_processes)'), soon).toHaveLength(2)
@@ -154,8 +164,7 @@ describe.skipIf(!hasPrometheus || process.platform !== 'linux').concurrent('Prom
     await expect.poll(alerts, soon).toEqual([crashing])
     await site.cluster.kill(site.cluster.names[0], 'SIGKILL')
     await expect.poll(alerts, soon).toEqual([crashing, 'KeeperProblem: keeper-silent'])
-    // The rooms run in this process, which a busy machine really makes slow.
-    expect(await query('count_over_time(ALERTS{role="shop/room", kind!="slow"}[5m])')).toEqual([])
+    expect(await query('count_over_time(ALERTS{role="shop/room"}[5m])')).toEqual([])
     await site.cluster.end()
     await expect.poll(alerts, soon).toEqual(Array(3).fill(expect.stringMatching(/^KeeperDown/)))
   })
