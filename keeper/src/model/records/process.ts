@@ -1,5 +1,8 @@
 /** Records of processes: their identities, their sessions, and their final states. */
 
+/** The cluster version from which all keepers keep typed causes, serve process rows, and know `expect`. */
+export const statusSince = 13
+
 /** `/<ns>/session/<id>`, bound to the lease of the same id. */
 export interface SessionRecord {
   readonly v: 1

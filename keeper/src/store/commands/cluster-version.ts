@@ -7,7 +7,7 @@ import { KeeperError } from '../../base/errors.js'
 import type { CommandBody } from '../types.js'
 
 /** The newest cluster version that this program understands. */
-export const CLUSTER_VERSION = 12
+export const CLUSTER_VERSION = 13
 
 /**
  * From this version on the state is smaller. The dedup table stores the results of consecutive single puts in one
