@@ -34,7 +34,8 @@ func (k *Client) ReportLoad(read func() float64) { k.telemetry.follow(0, "load",
 func (k *Client) ReportErrors(read func() float64) { k.telemetry.follow(1, "errors", read) }
 
 // Gauge adds a metric to the samples, which go to the keepers every 10 s. A process has up to 16 metrics.
-// A reader that panics, takes more than 1 s or gives no finite number is left out of that sample. The error is also logged.
+// A reader that panics or takes more than 1 s is left out of that sample, and the error is logged. NaN and infinities
+// reach the keepers as they are.
 func (k *Client) Gauge(name string, read func() float64) (remove func(), err error) {
 	return k.registered(k.telemetry.add(name, func() *pb.MetricReading { return gauge(read()) }))
 }
@@ -66,10 +67,13 @@ type Bucket struct {
 }
 
 // Histogram is [Client.Gauge] for up to 256 cumulative buckets. The keepers show the p99 of what each sample adds.
+//
+// Include the bucket +Inf, because only that bucket counts the observations above the other bounds. Prometheus's client
+// leaves it out of its buckets: add it with the histogram's sample count.
 func (k *Client) Histogram(name string, read func() []Bucket) (remove func(), err error) {
 	var before []Bucket
 	return k.registered(k.telemetry.add(name, func() *pb.MetricReading {
-		buckets := slices.Clone(read())
+		buckets := slices.DeleteFunc(slices.Clone(read()), func(b Bucket) bool { return math.IsNaN(b.UpperBound) })
 		if len(buckets) == 0 || len(buckets) > limits.Buckets {
 			return nil
 		}
@@ -113,10 +117,15 @@ func growth(before, total float64) float64 {
 func isFinite(value float64) bool { return !math.IsNaN(value) && !math.IsInf(value, 0) }
 
 func gauge(value float64) *pb.MetricReading {
-	if !isFinite(value) {
+	return &pb.MetricReading{Kind: &pb.MetricReading_Value{Value: value}}
+}
+
+// shareOf clamps a load or an error rate. NaN means that there is no value.
+func shareOf(value float64) *pb.MetricReading {
+	if math.IsNaN(value) {
 		return nil
 	}
-	return &pb.MetricReading{Kind: &pb.MetricReading_Value{Value: value}}
+	return gauge(min(max(value, 0), 1))
 }
 
 type telemetry struct {
@@ -188,7 +197,7 @@ func (t *telemetry) follow(at int, name string, read func() float64) {
 	defer t.mu.Unlock()
 	t.shares[at] = nil
 	if read != nil {
-		t.shares[at] = &metric{name: name, read: func() *pb.MetricReading { return gauge(min(max(read(), 0), 1)) }}
+		t.shares[at] = &metric{name: name, read: func() *pb.MetricReading { return shareOf(read()) }}
 	}
 	t.changed.Fire()
 	if !t.following {

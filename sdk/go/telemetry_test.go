@@ -1,6 +1,7 @@
 package keeper
 
 import (
+	"log/slog"
 	"math"
 	"testing"
 )
@@ -26,5 +27,32 @@ func TestCountersAndHistogramsReportTheirGrowth(t *testing.T) {
 		if len(got) != 3 || [2]float64{got[0].Count, got[1].Count} != step.want || !math.IsInf(got[2].UpperBound, +1) {
 			t.Errorf("%v: %v", step.buckets, got)
 		}
+	}
+}
+
+func TestAHistogramCountsLargeObservationsAndIgnoresABoundOfNaN(t *testing.T) {
+	k, all := new(Client), uint64(1)
+	_, _ = k.Histogram("ms", func() []Bucket { return []Bucket{{10, 1}, {math.NaN(), 9}, {math.Inf(+1), all}} })
+	read := k.telemetry.metrics[0].read
+	read()
+	all = 4
+	if got := read().GetHistogram().GetBuckets(); len(got) != 2 || got[0].Count != 0 || got[1].Count != 3 {
+		t.Error(got)
+	}
+}
+
+func TestASampleKeepsNaNAndLeavesOutReadersThatFail(t *testing.T) {
+	t.Parallel()
+	k := &Client{ctx: t.Context(), log: slog.New(slog.DiscardHandler)}
+	k.telemetry.k = k
+	_, _ = k.Gauge("panics", func() float64 { panic("no") })
+	_, _ = k.Gauge("hangs", func() float64 { <-t.Context().Done(); return 0 })
+	_, _ = k.Gauge("nan", math.NaN)
+	_, _ = k.Gauge("infinite", func() float64 { return math.Inf(+1) })
+	if got := k.telemetry.readAll(); len(got) != 2 || !math.IsNaN(got[0].GetValue()) || !math.IsInf(got[1].GetValue(), +1) {
+		t.Error(got)
+	}
+	if shareOf(math.NaN()) != nil {
+		t.Error("a share of NaN has no value")
 	}
 }

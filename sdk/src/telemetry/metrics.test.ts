@@ -1,3 +1,4 @@
+import { Histogram } from 'prom-client'
 import { expect, test } from 'vitest'
 import { VirtualRuntime } from '../testing/virtual-runtime.js'
 import { Metrics } from './metrics.js'
@@ -44,18 +45,56 @@ test('a histogram is told by how many fell into each bucket since the last sampl
   })
 })
 
-test('what fails, hangs or is no number is left out', async () => {
+test('metrics that fail, hang or give no number are left out within one timeout', async () => {
   const { runtime, all } = metrics()
   all.add('throws', () => {
     throw new Error('no')
   })
-  all.add('nan', () => Number.NaN)
+  all.add('text', () => 'many')
   all.add('hangs', () => new Promise(() => {}))
+  all.add('hangs_too', () => new Promise(() => {}))
   all.add('sound', () => 1)
   const reading = all.read()
   await runtime.advance(1_000)
   expect(await reading).toEqual({ sound: { value: 1 } })
   expect(() => all.add('bad name', () => 1)).toThrow(expect.objectContaining({ code: 'E_INVALID_ARGUMENT' }))
+})
+
+test('a gauge that is not finite keeps its value', async () => {
+  const { all } = metrics()
+  all.add('nan', () => Number.NaN)
+  all.add('infinite', () => ({ type: 'gauge', values: [{ value: 1 }, { value: Infinity }] }))
+  expect(await all.read()).toEqual({ nan: { value: Number.NaN }, infinite: { value: Infinity } })
+})
+
+test('a counter that was NaN once has the right rate afterwards', async () => {
+  const { runtime, all } = metrics()
+  const sums = [10, Number.NaN, 50]
+  all.add(
+    'requests',
+    counter(() => [sums.shift()]),
+  )
+  const readings = []
+  while (sums.length > 0) {
+    readings.push(await all.read())
+    await runtime.advance(10_000)
+  }
+  expect(readings).toEqual([{}, {}, { requests: { rate: 2 } }])
+})
+
+test('a histogram of prom-client counts a large observation under infinity, and survives NaN', async () => {
+  const { all } = metrics()
+  const histogram = new Histogram({ name: 'ms', help: 'ms', buckets: [10], registers: [] })
+  all.add('ms', () => histogram.get())
+  await all.read()
+  histogram.observe(7_000)
+  expect(() => histogram.observe(Number.NaN)).toThrow(TypeError)
+  expect((await all.read()).ms).toEqual({
+    buckets: [
+      [10, 0],
+      [null, 1],
+    ],
+  })
 })
 
 test('an async metric of a million series is left out and rests', async () => {

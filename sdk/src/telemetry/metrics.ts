@@ -10,6 +10,7 @@ export interface PromMetric {
 
 /** A metric since the last sample: a gauge's value, a counter's rate per second, or a histogram's bucket counts. */
 export type Reading =
+  /** It may be NaN or infinite, so that the keepers can name such a gauge. */
   | { readonly value: number }
   | { readonly rate: number }
   /** Each bucket's upper bound and count. The last bound may be null, which means infinity. */
@@ -20,7 +21,7 @@ interface Registered {
   readonly read: () => unknown
   /** The totals at the last reading. Counters only grow, so the difference is reported. */
   before: Map<string, number> | undefined
-  /** When it gave its last reading. */
+  /** When `before` was read. */
   readAtMs: number
   /** Consecutive slow readings. A single one may be caused by a busy host. */
   slowReadings: number
@@ -60,15 +61,14 @@ export class Metrics {
     }
   }
 
-  /** Reads all metrics that are not suspended. It never rejects: a metric that fails is left out. */
+  /**
+   * Reads all metrics that are not suspended, concurrently, so that those that hang share one timeout. It never rejects:
+   * a metric that fails is left out.
+   */
   async read(): Promise<Record<string, Reading>> {
-    const readings: Record<string, Reading> = {}
-    for (const metric of this.#all.values()) {
-      if (this.#runtime.monotonicMs() < metric.suspendedUntilMs) continue
-      const reading = await this.#readOne(metric).catch(() => undefined)
-      if (reading) readings[metric.name] = reading
-    }
-    return readings
+    const due = [...this.#all.values()].filter((metric) => this.#runtime.monotonicMs() >= metric.suspendedUntilMs)
+    const readings = await Promise.all(due.map((metric) => this.#readOne(metric).catch(() => undefined)))
+    return Object.fromEntries(due.flatMap(({ name }, at) => (readings[at] ? [[name, readings[at]]] : [])))
   }
 
   async #readOne(metric: Registered): Promise<Reading | undefined> {
@@ -81,8 +81,10 @@ export class Metrics {
       return undefined
     }
     const seconds = Math.max(0.001, (began - metric.readAtMs) / 1_000)
-    metric.readAtMs = began
-    return readingOf(metric, value, seconds)
+    const { before } = metric
+    const reading = readingOf(metric, value, seconds)
+    if (metric.before !== before) metric.readAtMs = began
+    return reading
   }
 
   #timed(metric: Registered, began: number): unknown {
@@ -115,12 +117,12 @@ const withDeadline = (runtime: Runtime, value: unknown): Promise<unknown> =>
   })
 
 function readingOf(metric: Registered, read: unknown, seconds: number): Reading | undefined {
-  if (typeof read === 'number') return Number.isFinite(read) ? { value: read } : undefined
+  if (typeof read === 'number') return { value: read }
   if (typeof read !== 'object' || read === null || !('values' in read) || !Array.isArray(read.values)) return undefined
   const type = 'type' in read ? read.type : ''
   const values = read.values as readonly PromValue[]
+  const sum = values.reduce((total, { value }) => total + value, 0)
   if (type === 'counter') {
-    const sum = values.reduce((total, { value }) => total + value, 0)
     // A counter has one total over all its series, stored under the key ''.
     const grown = grownBy(metric, new Map([['', sum]])).get('')
     return grown === undefined ? undefined : { rate: grown / seconds }
@@ -129,8 +131,7 @@ function readingOf(metric: Registered, read: unknown, seconds: number): Reading 
     const grown = grownBy(metric, bucketsOf(values))
     return grown.size === 0 ? undefined : { buckets: [...grown].map(([le, count]) => [boundOf(le), count] as const) }
   }
-  const sum = values.reduce((total, { value }) => total + value, 0)
-  return Number.isFinite(sum) ? { value: sum } : undefined
+  return typeof sum === 'number' ? { value: sum } : undefined
 }
 
 interface PromValue {
@@ -150,8 +151,12 @@ function bucketsOf(values: readonly PromValue[]): Map<string, number> {
 
 const boundOf = (le: string): number | null => (Number.isFinite(Number(le)) ? Number(le) : null)
 
-/** The increase since the last reading; empty at the first one. A counter that decreased was reset. */
+/**
+ * The increase since the last reading. It is empty at the first one, and for totals that are not finite, which would
+ * spoil the next reading too. A counter that decreased was reset.
+ */
 function grownBy(metric: Registered, sums: Map<string, number>): Map<string, number> {
+  if (![...sums.values()].every(Number.isFinite)) return new Map()
   const { before } = metric
   metric.before = sums
   if (!before) return new Map()

@@ -1,3 +1,4 @@
+import { clientFrame } from '@keeper/proto/wire'
 import { expect, test } from 'vitest'
 import { Sampler } from './sampler.js'
 
@@ -23,4 +24,20 @@ test('a stall before a new connection is sent, and one before the first is not',
   sample(4)
   sample(1e9)
   await expect.poll(() => sent).toEqual([2_000, 5_000_000, 4_000, 2 ** 32 - 1])
+})
+
+test('a gauge of NaN is NaN in a typed sample, and is left out of JSON', async () => {
+  const sampleOf = (isTyped) =>
+    new Promise((resolve) => {
+      const sampler = new Sampler({
+        runtime: { monotonicMs: () => 0, unit: () => 0 },
+        metrics: { read: async () => ({ nan: { value: Number.NaN }, open: { value: 7 } }) },
+        takeUsage: () => ({ cores: 0, rssBytes: 0, lagMs: 1 }),
+        send: (frame) => resolve(clientFrame.decode(clientFrame.encode(frame)).telemetry.list[0]),
+      })
+      sampler.start(isTyped)
+      sampler.beat()
+    })
+  expect((await sampleOf(true)).readings.map(({ value }) => value)).toEqual([Number.NaN, 7])
+  expect(JSON.parse((await sampleOf(false)).metrics)).toEqual({ open: { value: 7 } })
 })

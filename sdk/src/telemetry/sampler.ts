@@ -100,8 +100,9 @@ function readingOf([name, reading]: [string, Reading]): MetricReading {
   return { name, histogram: { buckets } }
 }
 
-/** Encodes the readings as JSON, for keepers before 0.12.0. */
+/** Encodes the readings as JSON, for keepers before 0.12.0. JSON has no NaN or infinity, so such a gauge is left out. */
 function asJson(readings: Record<string, Reading>): Sample {
-  const text = JSON.stringify(readings)
+  const finite = Object.entries(readings).filter(([, one]) => !('value' in one) || Number.isFinite(one.value))
+  const text = JSON.stringify(Object.fromEntries(finite))
   return text !== '{}' && text.length <= limits.sampleBytesMax ? { metrics: Buffer.from(text) } : {}
 }
