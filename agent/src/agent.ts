@@ -1,6 +1,7 @@
 import { join } from 'node:path'
 import type { AllowList } from './allow-list.js'
 import { Answers } from './answers.js'
+import { orderWithCause, stateWithCauses } from './causes.js'
 import type { Host } from './host.js'
 import { checkDisk, cleanUp } from './housekeeping.js'
 import { limits } from './limits.js'
@@ -70,7 +71,7 @@ export class Agent {
   /** Adopts the saved instances, and follows the keepers' orders for ever. Rejects as `Link.follow` does. */
   run(): Promise<never> {
     const { dataDir, tell, connection, machine } = this.#host
-    for (const saved of machine.readStates(dataDir, tell)) this.#supervisors.add(saved)
+    for (const saved of machine.readStates(dataDir, tell)) this.#supervisors.add(stateWithCauses(this.#host, saved))
     this.#startPeriodicWork()
     machine.setTimer(limits.firstOrdersMs, () => {
       if (!this.#inventory) tell(`no orders from ${connection.endpoints.join(', ')} yet: following the saved ones`)
@@ -133,7 +134,7 @@ export class Agent {
       this.#host.secrets.add(secrets.path, secrets.values)
       this.#host.exits.scrub(secrets.path, this.#host.secrets.maskOf(secrets.path))
     }
-    if (order) this.#supervisors.follow(order)
+    if (order) this.#supervisors.follow(orderWithCause(this.#host, order))
     if (inventory) this.#takeInventory(inventory)
     if (ask)
       this.#answers

@@ -25,11 +25,12 @@ function newFolder() {
 }
 
 test.each([
-  ['one reason', (pid) => (pid > 30 ? 'killed by SIGABRT' : 'exit code 1')],
-  ['changing reasons', (pid) => `exit code ${pid % 2}`],
-])('a crash loop with %s keeps its first exit and its last, and counts the rest', (_what, reasonOf) => {
+  ['one cause', (pid) => (pid > 30 ? { kind: 'signalled', signal: 'SIGABRT' } : { kind: 'exited', exitCode: 1 })],
+  ['changing causes', (pid) => ({ kind: 'exited', exitCode: pid % 2 })],
+])('a crash loop with %s keeps its first exit and its last, and counts the rest', (_what, causeOf) => {
   let exits = bounded([])
-  for (let pid = 1; pid <= 300; pid++) exits = bounded([...exits, exitOf(pid, { reason: reasonOf(pid) })])
+  for (let pid = 1; pid <= 300; pid++)
+    exits = bounded([...exits, exitOf(pid, { cause: { ...causeOf(pid), ageMs: pid } })])
   expect(exits).toHaveLength(limits.storedExitsMax)
   expect(exits.map(({ pid }) => pid)).toEqual(expect.arrayContaining([1, 30, 31, 299, 300]))
   expect(exits.reduce((sum, { omittedBefore }) => sum + 1 + omittedBefore, 0)).toBe(300)

@@ -20,7 +20,7 @@ export function keepExit(
   { exits, secrets, name }: { readonly exits: Pick<Exits, 'add'>; readonly secrets: Secrets; readonly name: string },
   { id: { pid }, launch, stack }: Started,
   log: ProgramLog,
-  end: Pick<KeptExit, 'wallMs' | 'reason' | 'ageMs' | 'planned'>,
+  end: Pick<KeptExit, 'wallMs' | 'reason' | 'cause' | 'ageMs' | 'planned'>,
 ): void {
   const { path, program } = launch.order
   exits.add(path, {
@@ -37,8 +37,8 @@ export function keepExit(
 
 /** Whether two exits belong to one series: they are close in time, and differ only in their times and sizes. */
 function isSameSeries(before: KeptExit, exit: KeptExit): boolean {
-  const kindOf = ({ planned, version, reason }: KeptExit): string =>
-    planned ? '' : `${version} ${reason.replace(/ after [\d.]+ s.*/s, '')}`
+  const kindOf = ({ planned, version, cause }: KeptExit): string =>
+    planned ? '' : [version, cause?.kind, cause?.exitCode, cause?.signal].join(' ')
   // A gap in time ends a series, unless the exit was planned or the exits in the gap were dropped.
   const isClose = exit.planned || exit.omittedBefore > 0 || exit.wallMs - before.wallMs <= limits.exitSeriesMs
   return isClose && kindOf(before) === kindOf(exit)

@@ -1,12 +1,13 @@
 import { createHash } from 'node:crypto'
 import { isDeepStrictEqual } from 'node:util'
+import { OTHER } from './causes.js'
 import type { Host } from './host.js'
 import { claimSharedFolders } from './last-good.js'
 import { limits } from './limits.js'
 import type { ProgramLog } from './log.js'
 import type { SavedFile } from './machine.js'
 import { workingOrder } from './new-keys.js'
-import type { Order, Report, RunState } from './protocol.js'
+import type { Explained, Order, Report, RunState } from './protocol.js'
 import type { Running } from './running.js'
 import type { Saved } from './saved-state.js'
 import { folderOf } from './state-file.js'
@@ -46,17 +47,23 @@ export class Instance {
     return !isDeepStrictEqual(program, workingOrder(this.saved).program)
   }
 
-  /** Updates the report, saves it and sends it. Without `more`, it does so only if something has changed. */
-  setState(state: RunState, why = '', more?: Partial<Report>): void {
+  /**
+   * Updates the report, saves it and sends it. Without `more`, it does so only if something has changed. A bare
+   * sentence has the cause `other`.
+   */
+  setState(state: RunState, why: Explained | string = '', more?: Partial<Report>): void {
+    const { reason: sentence, cause = OTHER }: Explained = typeof why === 'string' ? { reason: why } : why
     const { report, token, session } = this.saved
     const credential = token && createHash('sha256').update(token).digest('hex')
-    const reason = this.host.secrets.hide(report.path, why).slice(0, limits.reasonChars)
-    if (!more && state === report.state && reason === report.reason && credential === report.credential) return
+    const reason = this.host.secrets.hide(report.path, sentence).slice(0, limits.reasonChars)
+    const isSame = state === report.state && reason === report.reason && credential === report.credential
+    if (!more && isSame && isDeepStrictEqual(cause, report.cause)) return
     this.saved.report = {
       ...report,
       ...more,
       state,
       reason,
+      cause,
       credential,
       hasJoined: session !== undefined,
       sinceWallMs: state === report.state ? report.sinceWallMs : this.host.machine.wallMs(),
@@ -67,7 +74,7 @@ export class Instance {
 
   /** Saves and sends the report with these fields, in its present state. */
   amendReport(more: Partial<Report>): void {
-    this.setState(this.saved.report.state, this.saved.report.reason, more)
+    this.setState(this.saved.report.state, this.saved.report, more)
   }
 
   /** Writes a line, with secrets masked, to the instance's log and to the agent's output. */

@@ -1,22 +1,19 @@
 /** Tracks one run of a scheduled job. The agent counts the attempts and ends the run, even without a keeper. */
 
+import { OTHER } from './causes.js'
 import { limits } from './limits.js'
 import type { Machine } from './machine.js'
-import type { JobReport, JobResult, JobRules } from './protocol.js'
-import type { Saved } from './saved-state.js'
-import { SHUTDOWN } from './stops.js'
+import type { JobReport, JobResult, JobRules, ProcessCause } from './protocol.js'
+import type { Saved, Stop } from './saved-state.js'
 
 /** How the process of an attempt ended. */
 export interface AttemptEnd {
   readonly reason: string
+  readonly cause: ProcessCause
   readonly code?: number | undefined
   /** When it ended, which may have been while no agent ran. */
   readonly wallMs?: number
-  /** True if the exit code was lost, so that the job may have succeeded. */
-  readonly isUnknown?: boolean | undefined
 }
-
-const TIMED_OUT = 'it ran longer than its timeout of '
 
 /** Updates `saved.report.job` and `saved.done`; the caller saves and reports them. It does nothing for a non-job. */
 export class Job {
@@ -39,7 +36,7 @@ export class Job {
     // An attempt that is still open was left by an earlier agent. It may have run, so it is not repeated.
     if (isAttemptOpen) this.#end('unknown', 'its agent ended while it started the process')
     else if (job.failures > retries || (job.failures > 0 && this.#machine.wallMs() >= job.startedWallMs + retryForMs))
-      this.#end(job.hasTimedOut ? 'timed-out' : 'failed', job.reason)
+      this.#end(job.hasTimedOut ? 'timed-out' : 'failed', job.reason, job.cause)
   }
 
   /** Counts an attempt, and saves that before its process starts. Otherwise the next agent could repeat a done job. */
@@ -54,26 +51,26 @@ export class Job {
   couldNotStart(reason: string): void {
     if (!this.#saved.order.isJob) return
     if (!this.#saved.isAttemptOpen) this.#count()
-    this.ended({ reason })
+    this.ended({ reason, cause: OTHER })
   }
 
   /** Records the end of an attempt. `stop` says why the agent stopped it. A requested stop uses up no retry. */
-  ended(
-    { reason, code, isUnknown, wallMs = this.#machine.wallMs() }: AttemptEnd,
-    stop?: { readonly why: string; readonly isFault?: boolean },
-  ): void {
+  ended(end: AttemptEnd, stop?: Stop): void {
     this.#saved.isAttemptOpen = undefined
     // An older agent that started the process did not count its attempt.
     if (!this.#saved.report.job && this.#rules) this.#count(this.#saved.started?.wallMs)
     const { job } = this.#saved.report
     if (!job) return
-    const why = stop?.why ?? reason
-    const hasTimedOut = why.startsWith(TIMED_OUT)
-    this.#update({ endedWallMs: wallMs, reason: why, hasTimedOut })
-    if (!stop && code === 0) this.#end('succeeded', '')
-    else if (!stop && isUnknown && this.#rules) this.#end('unknown', reason)
+    const reason = stop?.why ?? end.reason
+    const { cause } = stop ?? end
+    const hasTimedOut = cause.kind === 'job-timeout'
+    this.#update({ endedWallMs: end.wallMs ?? this.#machine.wallMs(), reason, cause, hasTimedOut })
+    if (!stop && end.code === 0) this.#end('succeeded', '', cause)
+    // Without its exit code, the job may have succeeded.
+    else if (cause.kind === 'exit-lost' && this.#rules) this.#end('unknown', reason, cause)
     // A crash, a fault, a timeout and a host shutdown each use up a retry.
-    else if (!stop || stop.isFault || hasTimedOut || why === SHUTDOWN) this.#update({ failures: job.failures + 1 })
+    else if (!stop || stop.isFault || hasTimedOut || cause.kind === 'host-shutdown')
+      this.#update({ failures: job.failures + 1 })
     this.review()
   }
 
@@ -84,9 +81,11 @@ export class Job {
   }
 
   /** Why a process of this age must stop. */
-  reasonToStop(ageMs: number): { readonly why: string; readonly isFault: true } | undefined {
+  reasonToStop(ageMs: number): Stop | undefined {
     const timeoutMs = this.#rules?.timeoutMs ?? Number.POSITIVE_INFINITY
-    return ageMs < timeoutMs ? undefined : { why: `${TIMED_OUT}${timeoutMs / 1_000} s`, isFault: true }
+    if (ageMs < timeoutMs) return undefined
+    const why = `it ran longer than its timeout of ${timeoutMs / 1_000} s`
+    return { why, cause: { kind: 'job-timeout', limitMs: timeoutMs }, isFault: true }
   }
 
   /** The timeout and retry limits. Older keepers send none, and then only exit code 0 ends a run. */
@@ -97,13 +96,13 @@ export class Job {
 
   #count(startedWallMs = this.#machine.wallMs()): void {
     const { report } = this.#saved
-    const job = report.job ?? { attempts: 0, failures: 0, startedWallMs, reason: '' }
+    const job = report.job ?? { attempts: 0, failures: 0, startedWallMs, reason: '', cause: OTHER }
     this.#saved.report = { ...report, job: { ...job, attempts: job.attempts + 1 } }
   }
 
-  #end(result: JobResult, reason: string): void {
+  #end(result: JobResult, reason: string, cause = OTHER): void {
     this.#saved.done = this.#saved.report.generation
-    this.#update({ result, reason })
+    this.#update({ result, reason, cause })
   }
 
   #update(more: Partial<JobReport>): void {

@@ -14,6 +14,11 @@ export const limits = {
   pollsPerFullCheck: 20,
   usageMs: 5_000,
   memoryMs: 1_000,
+  /** Memory is reported as high from this share of `limits.memory` on, and until it falls below the second share. */
+  highMemoryShare: 0.85,
+  highMemoryEndShare: 0.75,
+  /** High memory is reported again after it has changed by this share of the limit. */
+  highMemoryStepShare: 0.05,
   /** How long a listing of the host's processes is reused for measurements. */
   processListMs: 200,
   /** How often the shared memory pages of a process tree are counted, unless it changes or nears its limit. */

@@ -1,5 +1,5 @@
 import type { FedConfigs, JoinOptions, Profile } from '@keeper/sdk'
-import type { Answering, ProcessValues } from './protocol.js'
+import type { Answering, Explained, ProcessCause, ProcessValues } from './protocol.js'
 
 /** The options of `runAgent`. */
 export interface AgentOptions {
@@ -30,6 +30,8 @@ export interface AgentOptions {
    * such as for logs, to `answer` over a connection without a session, until `signal` aborts.
    */
   whileAway?(answer: Answering, signal: AbortSignal): Promise<void>
+  /** Finds the cause in a sentence of an older keeper or state file. Without it, such a cause is `other`. */
+  causeOf?(explained: Explained): ProcessCause
   /** Creates a random token, which a process uses as its credential. */
   newToken(): string
   /** Prints one line of the agent's log. */

@@ -8,7 +8,7 @@ import { limits } from './limits.js'
 import { sleep } from './machine.js'
 import { makeWorkFolder } from './own-files.js'
 import { isFree, type PortNumbers, type Ports } from './ports.js'
-import type { Order, RunState } from './protocol.js'
+import type { Explained, Order, RunState } from './protocol.js'
 import type { Launch, Saved } from './saved-state.js'
 import { folderNameOf } from './state-file.js'
 import { wantedBy } from './wanted.js'
@@ -21,7 +21,7 @@ export interface Preparation {
   /** `prepare` stores the chosen ports and the credential here. */
   readonly saved: Saved
   readonly ports: Ports
-  setState(state: RunState, reason?: string): void
+  setState(state: RunState, why?: Explained | string): void
   /** Waits for `work`, but rejects as soon as the order changes. */
   whileWanted<Result>(work: Promise<Result>): Promise<Result>
 }
@@ -104,7 +104,10 @@ async function freePorts({ host, order, saved, ports, setState, whileWanted }: P
     while (!(await isFree(port))) {
       // Without former ports, `choose` takes only free ones.
       if (host.machine.monotonicMs() > deadline) return ports.choose(order.program.ports, {})
-      setState('launching', `waits for port ${port}, which is still taken`)
+      setState('launching', {
+        reason: `waits for port ${port}, which is still taken`,
+        cause: { kind: 'port-taken', port },
+      })
       await whileWanted(sleep(host.machine, limits.pollMs))
     }
   return chosen

@@ -1,12 +1,13 @@
 import type { Backoff } from './backoff.js'
 import { keepExit } from './exits.js'
+import { highMemoryOf } from './high-memory.js'
 import type { Instance } from './instance.js'
 import type { InstanceProxy } from './instance-proxy.js'
 import type { Job } from './job.js'
 import { noteJoined } from './last-good.js'
 import { limits } from './limits.js'
 import type { Child } from './parent.js'
-import { Running } from './running.js'
+import { type ProcessExit, Running } from './running.js'
 import type { Started } from './saved-state.js'
 import { stopProcess } from './stop-process.js'
 import { reasonToStop } from './stops.js'
@@ -30,7 +31,7 @@ export class ProcessWatch {
     this.#upWatch = new UpWatch({
       host: instance.host,
       saved: instance.saved,
-      setState: (state, reason, more) => instance.setState(state, reason, more),
+      setState: (state, why, more) => instance.setState(state, why, more),
       changed: () => instance.wakeups.wake(),
     })
   }
@@ -60,8 +61,8 @@ export class ProcessWatch {
     this.#upWatch.stop()
     await running.gone
     await this.#recogniseSession(running)
-    const exit = running.exit ?? { reason: '' }
-    if ((exit.ageMs ?? 0) >= limits.steadyMs && !started.stop?.isFault) this.#backoff.reset()
+    const exit = await running.ended
+    if (exit.ageMs >= limits.steadyMs && !started.stop?.isFault) this.#backoff.reset()
     this.#instance.running = undefined
     this.forced = running.forced
     await Promise.all([log.end(started), proxy.close(exit.reason)])
@@ -79,13 +80,21 @@ export class ProcessWatch {
       stopMs: () => instance.saved.order.stopMs,
       changed: () => {
         const why = started.stop?.why ?? running.exit?.reason
-        if (running.delay) instance.setState('stopping', `${why} · ${running.delay}`)
+        const cause = (started.stop ?? running.exit)?.cause
+        if (running.delay) instance.setState('stopping', { reason: `${why} · ${running.delay}`, cause })
         void instance.file.save()
       },
+      measured: () => this.#reportMemory(running),
     })
     instance.running = running
     void running.ended.then(() => instance.wakeups.wake())
     return running
+  }
+
+  #reportMemory({ started, usage, exit }: Running): void {
+    const reported = this.#instance.saved.report.highMemory
+    const highMemory = highMemoryOf(reported, usage.rssBytes, started.launch.order.program.limits?.memory)
+    if (!exit && highMemory !== reported) this.#instance.amendReport({ highMemory })
   }
 
   /** Records the instance's current session, if it belongs to this process or to its proxy session. */
@@ -102,7 +111,7 @@ export class ProcessWatch {
   }
 
   /** Keeps the exit, and reports it as a requested stop, a finished job or a crash. */
-  #recordEnd(started: Started, exit: NonNullable<Running['exit']>): void {
+  #recordEnd(started: Started, exit: ProcessExit): void {
     const instance = this.#instance
     const { host, saved, log } = instance
     const { stop } = started
@@ -113,7 +122,10 @@ export class ProcessWatch {
     const isDone = isJob && !stop && exit.code === 0
     const wasAsked = stop !== undefined && !stop.isFault
     const reason = [stop?.why ?? exit.reason, this.forced].filter(Boolean).join(' · ').slice(0, limits.reasonChars)
-    const last = { wallMs: exit.wallMs ?? host.machine.wallMs(), reason, ageMs: exit.ageMs ?? 0 }
+    const { wallMs, ageMs } = exit
+    const { peakBytes } = exit.cause
+    const cause = stop ? { ...stop.cause, ageMs, ...(peakBytes && { peakBytes }) } : exit.cause
+    const last = { wallMs, ageMs, reason, cause }
     keepExit(host, started, log, { ...last, planned: isDone || (wasAsked && !stop.wantsStack) })
 
     saved.session = undefined
@@ -121,7 +133,7 @@ export class ProcessWatch {
     if (wasAsked) this.#backoff.reset()
     else this.#backoff.countFailure()
     instance.tell(exit.reason)
-    if (this.forced && !exit.reason.startsWith('killed for')) instance.tell(this.forced)
+    if (this.forced && !exit.wasKilled) instance.tell(this.forced)
     if (isDone) saved.done = generation
 
     const exits = [...report.exits, last].slice(-limits.reportedExitsMax)
@@ -129,17 +141,18 @@ export class ProcessWatch {
       pid: 0,
       restartFor: undefined,
       probeFault: undefined,
-      ...(session && { ended: { session, wasAsked: wasAsked || isDone, reason } }),
+      highMemory: undefined,
+      ...(session && { ended: { session, wasAsked: wasAsked || isDone, reason, cause } }),
     }
     if (wasAsked) {
       // A stop after a steady run resets `restarts`. Otherwise the keepers would link the next start to the last crash.
       const wasStable = !isJob && last.ageMs >= limits.steadyMs
-      instance.setState('stopping', reason, {
+      instance.setState('stopping', last, {
         ...gone,
         ...(stop.wantsStack && { exits }),
         ...(wasStable && { restarts: 0 }),
       })
     } else if (isDone) instance.setState('done', '', { ...gone, exits })
-    else instance.setState('backoff', reason, { ...gone, exits, restarts: report.restarts + 1 })
+    else instance.setState('backoff', last, { ...gone, exits, restarts: report.restarts + 1 })
   }
 }

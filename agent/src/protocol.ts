@@ -18,6 +18,8 @@ export type Ability = Plain.AgentAbility
 export type Preflight = Plain.AgentTrial
 export type PreflightResult = Plain.AgentTrialResult
 export type RunState = Plain.AgentRunState
+export type ProcessCause = Plain.ProcessCause
+export type HighMemory = Plain.AgentHighMemory
 export type Exit = Plain.AgentExit
 export type KeptExit = Plain.KeptExit
 export type Stack = Plain.ProcessStack
@@ -27,6 +29,12 @@ export type Used = Plain.AgentUsage
 export type Question = Plain.AgentQuestion
 export type Inventory = Plain.AgentInventory
 export type Message = Plain.AgentMessage
+
+/** A sentence for people, and its cause for programs. Releases up to 0.12.0 send and store no cause. */
+export interface Explained {
+  readonly reason: string
+  readonly cause?: ProcessCause | undefined
+}
 
 /** The values of `Following.features`. */
 export type Feature = 'trials' | 'data' | 'process-values' | 'secrets' | 'exits'

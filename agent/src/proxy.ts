@@ -270,7 +270,8 @@ export class ProxySession {
   /** Keeps the slot until the supervisor closes this session. Kills the program before a successor may start. */
   async #awaitEnd(overdue: AbortSignal): Promise<void> {
     const kill = (): void => {
-      if (codeOf(overdue.reason) === 'E_SLOT_LOST') this.#options.running()?.kill('the loss of its slot')
+      if (codeOf(overdue.reason) === 'E_SLOT_LOST')
+        this.#options.running()?.kill('the loss of its slot', { kind: 'slot-lost' })
     }
     kill()
     overdue.addEventListener('abort', kill)

@@ -1,6 +1,7 @@
 import { limits } from './limits.js'
 import type { Machine, ProcessTree } from './machine.js'
 import type { Child, Ending } from './parent.js'
+import type { ProcessCause } from './protocol.js'
 import type { Started } from './saved-state.js'
 
 export interface RunningOptions {
@@ -11,6 +12,19 @@ export interface RunningOptions {
   stopMs(): number
   /** Called when `started` or `delay` has changed. */
   changed(): void
+  /** Called when `usage` is new. */
+  measured(): void
+}
+
+/** How the main process ended. */
+export interface ProcessExit {
+  readonly reason: string
+  readonly cause: ProcessCause
+  readonly code: number | undefined
+  readonly ageMs: number
+  readonly wallMs: number
+  /** True if the agent killed it. */
+  readonly wasKilled: boolean
 }
 
 const megabytes = (bytes: number): string => `${Math.ceil(bytes / 1e6)} MB`
@@ -20,20 +34,12 @@ export class Running {
   readonly started: Started
   readonly tree: ProcessTree
   /** Resolves when the main process has ended. */
-  readonly ended: Promise<void>
+  readonly ended: Promise<ProcessExit>
   /** Resolves when all its descendants are gone too. */
   readonly gone: Promise<void>
   usage = { cores: 0, rssBytes: 0 }
   /** Set once the main process has ended. */
-  exit:
-    | {
-        readonly code?: number
-        readonly reason: string
-        readonly ageMs?: number
-        readonly wallMs?: number
-        readonly isUnknown?: true
-      }
-    | undefined
+  exit: ProcessExit | undefined
   /** Which descendants the agent still waits for, as text for people. */
   delay = ''
   /** What had to be killed after the `stop` time, for people. */
@@ -56,11 +62,11 @@ export class Running {
   /** The age at which the process was first found dead. */
   #missedAtMs: number | undefined
   #peakBytes = 0
-  #killedFor: string | undefined
+  #killedFor: { readonly what: string; readonly cause: ProcessCause } | undefined
   /** Set when the stop timeout has expired, to a text such as `ignoring SIGTERM for 10 s`. */
   #ignored: string | undefined
   #cancelDeadline: (() => void) | undefined
-  #resolveEnded: () => void = () => {}
+  #resolveEnded: (exit: ProcessExit) => void = () => {}
 
   constructor(options: RunningOptions) {
     const { machine, started, child } = options
@@ -71,7 +77,7 @@ export class Running {
     this.#hasLiveParent = child !== undefined || (started.parent !== undefined && machine.proc.isAlive(started.parent))
     this.#beganMs = machine.monotonicMs() - Math.max(0, machine.wallMs() - started.wallMs)
     this.#measured = { ...(child && { cpuSeconds: 0 }), atMs: machine.monotonicMs() }
-    this.ended = new Promise<void>((resolve) => {
+    this.ended = new Promise<ProcessExit>((resolve) => {
       this.#resolveEnded = resolve
     })
     this.gone = this.ended.then(() => this.#endDescendants())
@@ -132,9 +138,9 @@ export class Running {
     if (isAlive(this.started.id)) signal(this.pid, name)
   }
 
-  /** Kills the whole tree. */
-  kill(reason: string): void {
-    this.#killedFor ??= reason
+  /** Kills the whole tree. `what` completes the sentence "killed for …". */
+  kill(what: string, cause: ProcessCause): void {
+    this.#killedFor ??= { what, cause }
     this.signal('SIGKILL')
     void this.tree.signal('SIGKILL')
   }
@@ -164,7 +170,9 @@ export class Running {
     this.usage = { cores: (seconds * 1_000) / Math.max(1, atMs - before.atMs), rssBytes }
     this.#measured = { cpuSeconds, atMs }
     this.#peakBytes = peakBytes
-    if (memory !== undefined && rssBytes > memory) this.kill(`its memory limit of ${megabytes(memory)}`)
+    if (memory !== undefined && rssBytes > memory)
+      this.kill(`its memory limit of ${megabytes(memory)}`, { kind: 'memory-limit', limitBytes: memory })
+    this.#options.measured()
   }
 
   /** Whether the program and its parent shell, which writes the exit code, have ended. The shell has a timeout. */
@@ -188,7 +196,7 @@ export class Running {
       if (!this.exit && this.#hasEnded()) return this.#end()
       const ignoring = `ignoring ${this.stopSignal} for ${stopMs / 1_000} s`
       this.#ignored = ignoring
-      this.kill(ignoring)
+      this.kill(ignoring, { kind: 'stop-timeout', signal: this.stopSignal, limitMs: stopMs })
     })
     this.#options.changed()
   }
@@ -235,21 +243,26 @@ export class Running {
     const { code, signal, wallMs } = this.#machine.readEnding(this.started) ?? ofParent ?? {}
     const agoMs = wallMs === undefined ? 0 : Math.max(0, this.#machine.wallMs() - wallMs)
     const ageMs = Math.max(0, Math.round(this.ageMs - agoMs))
-    const isUnknown = code === undefined && !signal && this.#killedFor === undefined
-    const how = signal
-      ? `killed by ${signal}`
-      : code === undefined
-        ? 'ended with an unknown exit code'
-        : `exit code ${code}`
-    const cause = this.#killedFor === undefined ? how : `killed for ${this.#killedFor},`
-    const memory = this.#peakBytes > 0 ? `, with ${megabytes(this.#peakBytes)} at most` : ''
+    const killed = this.#killedFor
+    const { how, cause } = killed ? { how: `killed for ${killed.what},`, cause: killed.cause } : ownEndOf(code, signal)
+    const peakBytes = Math.round(this.#peakBytes)
+    const memory = peakBytes > 0 ? `, with ${megabytes(peakBytes)} at most` : ''
     this.exit = {
-      reason: `${cause} after ${(ageMs / 1_000).toFixed(1)} s${memory}`,
+      // Keepers up to 0.12.0 parse this sentence, so its form must stay.
+      reason: `${how} after ${(ageMs / 1_000).toFixed(1)} s${memory}`,
+      cause: { ...cause, ageMs, ...(peakBytes > 0 && { peakBytes }) },
+      code,
       ageMs,
       wallMs: this.#machine.wallMs() - Math.round(agoMs),
-      ...(code !== undefined && { code }),
-      ...(isUnknown && { isUnknown }),
+      wasKilled: killed !== undefined,
     }
-    this.#resolveEnded()
+    this.#resolveEnded(this.exit)
   }
+}
+
+/** Describes the end of a process that the agent did not kill. */
+function ownEndOf(exitCode: number | undefined, signal: string | undefined): { how: string; cause: ProcessCause } {
+  if (signal) return { how: `killed by ${signal}`, cause: { kind: 'signalled', signal } }
+  if (exitCode === undefined) return { how: 'ended with an unknown exit code', cause: { kind: 'exit-lost' } }
+  return { how: `exit code ${exitCode}`, cause: { kind: 'exited', exitCode } }
 }

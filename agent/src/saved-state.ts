@@ -4,7 +4,7 @@ import type { User } from './allow-list.js'
 import type { Hashes, ProgramFiles } from './config-files.js'
 import type { PortNumbers } from './ports.js'
 import type { ProcessId } from './proc.js'
-import type { Order, Program, Report, Stack } from './protocol.js'
+import type { Order, ProcessCause, Program, Report, Stack } from './protocol.js'
 
 /** All that was chosen for one start of a process. */
 export interface Launch {
@@ -30,6 +30,7 @@ export interface Launch {
 /** Why a process is being stopped. With `isFault` the stop counts as a crash, and a backoff follows. */
 export interface Stop {
   readonly why: string
+  readonly cause: ProcessCause
   readonly isFault?: boolean
   /** True if the process is restarted because it is unhealthy. Its stack is then captured first. */
   readonly wantsStack?: boolean | undefined

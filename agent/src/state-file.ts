@@ -2,6 +2,7 @@ import { randomBytes } from 'node:crypto'
 import { mkdirSync, readdirSync, readFileSync, renameSync, rmSync } from 'node:fs'
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
+import { OTHER } from './causes.js'
 import { codeOf, reasonOf } from './errors.js'
 import { limits } from './limits.js'
 import type { Order, Report } from './protocol.js'
@@ -16,6 +17,7 @@ export function newState(order: Order, sinceWallMs: number): Saved {
   const { path, generation } = order
   const nothing = {
     reason: '',
+    cause: OTHER,
     pid: 0,
     version: '',
     addresses: {},

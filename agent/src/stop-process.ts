@@ -16,7 +16,7 @@ export async function stopProcess(
   const { host, saved, wakeups } = instance
   const { session, order, report } = saved
   const { started } = running
-  const { why, isFault } = stop
+  const { why, cause, isFault } = stop
   started.stop = stop
   // No drain after a fault or a stop signal, or if the session's process is gone, or if a proxied program is not up.
   const mayDrain =
@@ -25,7 +25,7 @@ export async function stopProcess(
     started.signalledWallMs === undefined &&
     host.machine.proc.exists(order.holder?.pid ?? 0) &&
     (!proxy || report.state === 'running')
-  instance.setState('stopping', why)
+  instance.setState('stopping', { reason: why, cause })
   instance.tell(`stops: ${why}`)
   if (stop.wantsStack && !started.stack) {
     started.stack = await host.stack(order.path)

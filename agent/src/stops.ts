@@ -1,25 +1,37 @@
 /** Decides whether an instance may start a process, and whether its running process must stop. */
 
+import { OTHER } from './causes.js'
 import type { Host } from './host.js'
 import { needsProxy } from './launch.js'
 import type { Machine } from './machine.js'
-import type { Holder, RunState } from './protocol.js'
+import type { Explained, Holder, RunState } from './protocol.js'
 import type { ProxySession } from './proxy.js'
 import type { Running } from './running.js'
 import type { Saved, Stop } from './saved-state.js'
 
-/** The keepers match this text: a job that was stopped for it runs again when its host is back. */
-export const SHUTDOWN = 'its host shuts down'
+// Keepers up to 0.12.0 match the beginnings of these sentences, so they must stay.
+const shutdown = { why: 'its host shuts down', cause: { kind: 'host-shutdown' } } as const
+const stoppedHere = { why: 'stopped on its host', cause: { kind: 'stopped-on-host' } } as const
 
-/** The state and reason to report if no process should be started; undefined if one should. */
-export function reasonNotToStart(saved: Saved, host: Host): [RunState, string] | undefined {
+/** What to report while no process should be started. */
+interface Idle extends Explained {
+  readonly state: RunState
+}
+
+/** Returns why no process should be started; undefined if one should. */
+export function reasonNotToStart(saved: Saved, host: Host): Idle | undefined {
   const { order, isStoppedHere, done } = saved
-  if (done === order.generation) return ['done', '']
-  if (isStoppedHere) return ['stopped', `stopped on its host: keeper agent start ${order.path.split('/')[2]}`]
-  if (order.want !== 'run') return ['stopped', order.why]
-  if (host.isShuttingDown) return ['stopped', SHUTDOWN]
+  if (done === order.generation) return { state: 'done', reason: '' }
+  if (isStoppedHere) {
+    const reason = `${stoppedHere.why}: keeper agent start ${order.path.split('/')[2]}`
+    return { state: 'stopped', reason, cause: stoppedHere.cause }
+  }
+  if (order.want !== 'run') return { state: 'stopped', reason: order.why, cause: order.cause }
+  if (host.isShuttingDown) return { state: 'stopped', reason: shutdown.why, cause: shutdown.cause }
   const other = otherHolder(saved, host.machine)
-  return other && ['placed', `pid ${other.pid} on ${other.machine} has the name: the agent takes over when it is gone`]
+  if (!other) return undefined
+  const reason = `pid ${other.pid} on ${other.machine} has the name: the agent takes over when it is gone`
+  return { state: 'placed', reason, cause: { kind: 'name-taken', pid: other.pid } }
 }
 
 /** Returns a live process that has joined as this instance, but that the agent did not start. */
@@ -45,20 +57,30 @@ export function reasonToStop(
   const { generation, program, startMs } = started.launch.order
   // An earlier agent has begun to stop it.
   if (started.stop) return started.stop
-  if (isStoppedHere) return { why: 'stopped on its host' }
-  if (order.want === 'stop' || order.want === 'kill') return { why: order.why }
-  if (order.generation !== generation) return { why: order.why, wantsStack: order.wantsStack }
+  if (isStoppedHere) return stoppedHere
+  const ordered = { why: order.why, cause: order.cause ?? OTHER }
+  if (order.want === 'stop' || order.want === 'kill') return ordered
+  if (order.generation !== generation) return { ...ordered, wantsStack: order.wantsStack }
   // A stop that was already reported goes on, even if its cause has passed.
-  if (report.state === 'stopping') return { why: report.reason }
-  if (host.isShuttingDown) return { why: SHUTDOWN }
+  if (report.state === 'stopping') return { why: report.reason, cause: report.cause ?? OTHER }
+  if (host.isShuttingDown) return shutdown
   // A replaced process is fenced permanently, so only a new one can join as this instance again. The other process
   // may be dead already, because a keeper can commit a hello long after it was sent.
-  if (session && order.holder && order.holder.session !== session) return { why: 'another process took its name' }
+  if (session && order.holder && order.holder.session !== session)
+    return { why: 'another process took its name', cause: { kind: 'name-taken', pid: order.holder.pid } }
   if (program.up && report.state === 'launching' && ageMs - startTimeoutPausedMs > startMs)
-    return { why: `not up within ${startMs / 1_000} s: ${report.reason}`, isFault: true }
+    return {
+      why: `not up within ${startMs / 1_000} s: ${report.reason}`,
+      cause: { kind: 'late', limitMs: startMs },
+      isFault: true,
+    }
   if (order.hasSlots && proxy?.state === 'over' && proxy.isFenced)
-    return { why: 'another session took its name: with slots, a program with the SDK can have no up, render or pprof' }
+    return {
+      why: 'another session took its name: with slots, a program with the SDK can have no up, render or pprof',
+      cause: { kind: 'name-taken' },
+    }
   // A program without the SDK has a slot only through the session of its agent.
   const lacksSlot = order.hasSlots && needsProxy(program) && (!proxy || proxy.state === 'failed')
-  return proxy?.state === 'over' || lacksSlot ? { why: 'it is no longer active' } : undefined
+  if (proxy?.state !== 'over' && !lacksSlot) return undefined
+  return { why: 'it is no longer active', cause: order.hasSlots ? { kind: 'slot-lost' } : OTHER }
 }

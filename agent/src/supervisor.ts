@@ -1,4 +1,5 @@
 import { Backoff } from './backoff.js'
+import { OTHER } from './causes.js'
 import { reasonOf } from './errors.js'
 import type { Host } from './host.js'
 import { Instance } from './instance.js'
@@ -80,7 +81,7 @@ export class Supervisor {
   /** Ends the loop once the process is gone. `stop` stops the process, and `leave` lets it run until it exits. */
   dismiss(want: 'stop' | 'leave'): void {
     const { holder: _, ...order } = this.saved.order
-    this.follow({ ...order, want, why: 'it is no longer placed on this host' })
+    this.follow({ ...order, want, why: 'it is no longer placed on this host', cause: OTHER })
     this.isDismissed = true
   }
 
@@ -101,9 +102,9 @@ export class Supervisor {
       this.#job.review()
       const idle = reasonNotToStart(this.saved, this.#host)
       if (idle) {
-        const [state, reason] = idle
+        const { state, reason, cause } = idle
         this.#forgetAttempts()
-        this.#instance.setState(state, [reason, this.#watch.forced].filter(Boolean).join(' · '))
+        this.#instance.setState(state, { reason: [reason, this.#watch.forced].filter(Boolean).join(' · '), cause })
         await this.#instance.wakeups.next()
       } else await this.#attempt(workingOrder(this.saved))
     }
@@ -123,7 +124,8 @@ export class Supervisor {
     if (started) {
       this.log.begin()
       if (machine.proc.isAlive(started.id)) this.#instance.tell(`adopted pid ${started.id.pid}`)
-      if (wasCutOff(started)) started.stop ??= { why: 'its agent was away beyond the TTL of its slot' }
+      if (wasCutOff(started))
+        started.stop ??= { why: 'its agent was away beyond the TTL of its slot', cause: { kind: 'slot-lost' } }
       await this.#watch.untilGone(started)
     }
     // An earlier agent may have died between starting a process and saving its pid.
@@ -159,7 +161,7 @@ export class Supervisor {
         folder: instance.folder,
         saved: this.saved,
         ports: this.#ports,
-        setState: (state, reason) => instance.setState(state, reason),
+        setState: (state, why) => instance.setState(state, why),
         whileWanted: (work) => instance.wakeups.while(() => instance.isCurrent(order), work),
       })
       const launch = await this.#proxy.awaitMayStart(prepared, this.#backoff.hasFailed)

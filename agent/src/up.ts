@@ -6,7 +6,7 @@ import { needsProxy, upTargetOf } from './launch.js'
 import { limits } from './limits.js'
 import { withNewKeys } from './new-keys.js'
 import { Prober, type ProbeTarget, probe } from './probe.js'
-import type { Report, RunState } from './protocol.js'
+import type { Explained, Report, RunState } from './protocol.js'
 import type { ProxySession } from './proxy.js'
 import type { Running } from './running.js'
 import type { Saved, Started } from './saved-state.js'
@@ -14,7 +14,7 @@ import type { Saved, Started } from './saved-state.js'
 export interface UpWatchOptions {
   readonly host: Host
   readonly saved: Saved
-  setState(state: RunState, reason: string, more?: Partial<Report>): void
+  setState(state: RunState, why: Explained | string, more?: Partial<Report>): void
   /** A probe has given a result. */
   changed(): void
 }
@@ -94,7 +94,7 @@ export class UpWatch {
     const revision = fault ? order.revision : undefined
     const isTaken = isNew && !fault
     if (isTaken || keysFault !== saved.report.keysFault || revision !== saved.report.revision)
-      setState(saved.report.state, saved.report.reason, { keysFault, revision })
+      setState(saved.report.state, saved.report, { keysFault, revision })
   }
 
   #probe(target: ProbeTarget | undefined): void {

@@ -18,11 +18,15 @@ const maxValues: Readonly<Record<string, number>> = { uint32: 2 ** 32 - 1, uint6
 const typeError = (path: string, expected: string): TypeError => new TypeError(`${path}: expected ${expected}`)
 const isWrapper = (fields: readonly Field[]): boolean => fields[0]?.[0] === 'items' && fields.length === 1
 
-/** Converts a decoded message to a plain value. Throws for an unknown enum value or an integer past 2^53 − 1. */
+/**
+ * Converts a decoded message to a plain value. An unknown enum value becomes `other` if the enum has that value. Throws
+ * for any other unknown enum value, and for an integer past 2^53 − 1.
+ */
 export function toPlain(type: string, value: unknown, path: string = type): unknown {
   const [fields, enumValues] = [messages[type], enums[type]]
   if (enumValues) {
     if (Object.hasOwn(enumValues, String(value))) return enumValues[String(value)]
+    if (Object.values(enumValues).includes('other')) return 'other'
     throw typeError(path, Object.keys(enumValues).join(', '))
   }
   if (!fields) return type === 'uint64' ? toSafe(value as string) : (value ?? zeros[type])

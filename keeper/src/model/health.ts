@@ -1,5 +1,6 @@
 /** Computes the health of a process from the store. Every view and controller uses this one definition. */
 
+import type { Explained, ProcessCause } from '@keeper/agent'
 import { limits } from '../base/limits.js'
 import type { StoreReader } from '../store/types.js'
 import type { Process } from './process.js'
@@ -11,6 +12,7 @@ import type { Cause, FinalStateRecord, InstanceRecord } from './records/process.
 import { DEFAULT_NAMESPACE, decodeRecord, recordPath, recordRange } from './records.js'
 import type { RoleSpec } from './role.js'
 import { isProxied, programOf, readRole } from './role.js'
+import { causeOf, causeOfPlacement } from './sentences.js'
 
 export const healthStates = ['healthy', 'starting', 'unhealthy', 'unknown', 'stopped'] as const
 export type HealthState = (typeof healthStates)[number]
@@ -22,6 +24,8 @@ export interface Health {
   /** Unix time; 0 where no record has it. */
   readonly sinceMs: number
   readonly cause?: Cause
+  /** `reason` as data, if the process is stopped, unplaced, late, crashing or cannot start. */
+  readonly origin?: ProcessCause
 }
 
 /** The reason for a program that has neither the SDK nor a health check (`up` in the role file). */
@@ -51,11 +55,19 @@ const unhealthy = (cause: Cause, reason: string, sinceMs: number): Health => ({
   cause,
 })
 
+/** An unhealthy state for the reason that an agent has reported. */
+const reported = (cause: Cause, why: Explained, sinceMs: number): Health => ({
+  ...unhealthy(cause, why.reason, sinceMs),
+  origin: causeOf(why),
+})
+
 /** Computes a process's health. A healthy process stays healthy until a record changes; `HealthCounts` needs that. */
 export function healthOf(process: Process, context: HealthContext): Health {
   const { stopped, placement, live } = process
-  if (stopped && !stopped.byAgent)
-    return health('stopped', `stopped by ${stopped.author}${stopped.reason && `: ${stopped.reason}`}`, stopped.wallMs)
+  if (stopped && !stopped.byAgent) {
+    const reason = `stopped by ${stopped.author}${stopped.reason && `: ${stopped.reason}`}`
+    return { ...health('stopped', reason, stopped.wallMs), origin: { kind: 'stopped-by-operator' } }
+  }
   // `ledSinceMs` is infinite while the keepers have no leader.
   if (context.ledSinceMs > context.nowMs) return health('unknown', 'the keepers have no quorum', 0)
   // A process with the `deployed` label was started by an agent on the instance's earlier host, and will be stopped.
@@ -89,9 +101,10 @@ function placedHealth(process: Process, placement: PlacementRecord, context: Hea
   const { live } = process
   if (placement.job?.isDue === false) return health('stopped', 'it waits for its time', placement.job.afterWallMs)
   if (!host) {
-    const why = placement.why === NOT_ADMITTED ? NOT_ADMITTED : undefined
+    const origin = causeOfPlacement(placement)
+    const why = origin.kind === 'not-admitted' ? NOT_ADMITTED : undefined
     return nowMs - placement.wallMs > role.startMs
-      ? unhealthy('unplaced', why ?? 'no host takes it', placement.wallMs)
+      ? { ...unhealthy('unplaced', why ?? 'no host takes it', placement.wallMs), ...(why && { origin }) }
       : health('starting', why ?? 'it waits for a host', placement.wallMs)
   }
   // After a restore, a placement is unclaimed until the host's agent reports what really runs.
@@ -104,16 +117,14 @@ function placedHealth(process: Process, placement: PlacementRecord, context: Hea
   }
   const run = currentRun(process)
   if (!run || placement.leaving) return health('starting', placement.why, placement.wallMs)
-  if (run.state === 'stopped' || run.state === 'done') return health('stopped', run.reason, run.sinceWallMs)
-  if (run.state === 'failed') return unhealthy('cannot-start', run.reason, run.sinceWallMs)
+  if (run.state === 'stopped' || run.state === 'done')
+    return { ...health('stopped', run.reason, run.sinceWallMs), origin: causeOf(run) }
+  if (run.state === 'failed') return reported('cannot-start', run, run.sinceWallMs)
   return (
     crashHealth(placement, run, context) ??
     (run.state === 'running' ? runningHealth(process, placement, run, context) : launchingHealth(process, run, context))
   )
 }
-
-/** Matches the reason that an agent gives when it kills a program whose health check did not pass in time. */
-const wasLate = (reason: string | undefined): reason is string => reason?.startsWith('not up within ') === true
 
 /** Detects crash loops and late starts. Such a process is unhealthy between its exits, too. */
 function crashHealth(
@@ -121,23 +132,23 @@ function crashHealth(
   run: RunRecord,
   { nowMs, role }: HealthContext,
 ): Health | undefined {
-  const { state, restarts, reason, sinceWallMs, failingSinceWallMs = sinceWallMs } = run
-  if (state === 'stopping' && wasLate(reason)) return unhealthy('late', reason, failingSinceWallMs)
+  const { state, restarts, sinceWallMs, failingSinceWallMs = sinceWallMs } = run
+  if (state === 'stopping' && causeOf(run).kind === 'late') return reported('late', run, failingSinceWallMs)
   const last = restarts > 0 ? run.exits.at(-1) : undefined
   if (!last) {
     // The previous generation ended in a crash loop, so this one must first stay up for `crashLoopRecoveredMs`.
     const isUnproven = wasCrashing && state === 'running' && nowMs - sinceWallMs <= limits.crashLoopRecoveredMs
     return isUnproven ? health('starting', 'it has crashed before, and has not stayed up yet', sinceWallMs) : undefined
   }
-  if (wasLate(last.reason))
+  if (causeOf(last).kind === 'late')
     // A late program was killed `startMs` after its start, so the fault dates from that start.
-    return state === 'running' ? undefined : unhealthy('late', last.reason, failingSinceWallMs - role.startMs)
+    return state === 'running' ? undefined : reported('late', last, failingSinceWallMs - role.startMs)
   // A crash loop: the process has exited repeatedly or crashed before, and its last two exits were close together.
   const isLoop = (restarts > 1 || wasCrashing) && last.wallMs - (run.exits.at(-2)?.wallMs ?? 0) <= limits.crashLoopMs
   // It has recovered once it has clearly outlived its previous run.
   const hasRecovered =
     state === 'running' && nowMs - sinceWallMs > Math.max(limits.crashLoopRecoveredMs, 1.5 * (last.ageMs ?? 0))
-  return isLoop && !hasRecovered ? unhealthy('crashing', last.reason, failingSinceWallMs) : undefined
+  return isLoop && !hasRecovered ? reported('crashing', last, failingSinceWallMs) : undefined
 }
 
 function launchingHealth(process: Process, run: RunRecord, context: HealthContext): Health {
@@ -148,11 +159,12 @@ function launchingHealth(process: Process, run: RunRecord, context: HealthContex
   if (own?.cause || (own && life?.reason !== undefined)) return own
   const starting = health('starting', run.reason || 'it is starting', run.sinceWallMs)
   // Two cases have their own timeout. The SDK times `start`, extended by progress. The agent times the wait for a port.
-  const hasOwnLimit = (live && run.pid > 0) || run.reason.startsWith('waits for port ')
+  const hasOwnLimit = (live && run.pid > 0) || causeOf(run).kind === 'port-taken'
   const limitMs = Math.max(role.startMs, limits.launchMsMin)
   if (run.state !== 'launching' || hasOwnLimit || nowMs - run.sinceWallMs <= limitMs) return starting
   if (mayBeReturning(context)) return health('unknown', 'it has not joined since an outage', run.sinceWallMs)
-  return unhealthy('late', `not up within ${role.startMs / 1_000} s: ${starting.reason}`, run.sinceWallMs)
+  const reason = `not up within ${role.startMs / 1_000} s: ${starting.reason}`
+  return { ...unhealthy('late', reason, run.sinceWallMs), origin: { kind: 'late', limitMs: role.startMs } }
 }
 
 function runningHealth(

@@ -1,9 +1,11 @@
 /** Reads the state of a job's current run, for the scheduler, `keeper runs` and the list of problems. */
 
+import type { Explained } from '@keeper/agent'
 import { limits } from '../base/limits.js'
 import { currentRun, type Process } from './process.js'
 import type { PlacementRecord } from './records/deploy.js'
 import type { Attempts, JobFault, JobRunRecord, RunInProgress } from './records/jobs.js'
+import { causeOf } from './sentences.js'
 
 type Job = Pick<Process, 'path' | 'run'> & { readonly placement: PlacementRecord }
 
@@ -45,7 +47,7 @@ export function attemptsHere(instance: Job): Attempts {
 }
 
 /** Builds the final record for the run in progress, as if it ended at `nowMs`. */
-export function endOf(instance: Job, result: JobRunRecord['result'], reason: string, nowMs: number): JobRunRecord {
+export function endOf(instance: Job, result: JobRunRecord['result'], why: Explained, nowMs: number): JobRunRecord {
   const { firingWallMs, cause, earlier } = runOf(instance.placement)
   const { attempts, startedWallMs, endedWallMs } = attemptsOf(instance)
   const isStillRunning = (currentRun(instance)?.pid ?? 0) > 0
@@ -58,7 +60,8 @@ export function endOf(instance: Job, result: JobRunRecord['result'], reason: str
     startedWallMs,
     endedWallMs: (!isStillRunning && endedWallMs) || nowMs,
     result,
-    reason: reason.slice(0, limits.jobReasonChars),
+    reason: why.reason.slice(0, limits.jobReasonChars),
+    endCause: causeOf(why),
   }
 }
 

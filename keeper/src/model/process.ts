@@ -11,6 +11,7 @@ import type { FinalStateRecord, InstanceRecord, ProcessIdentity, SessionRecord }
 import { labelsOf } from './records/process.js'
 import type { RecordKind, RecordTypes } from './records.js'
 import { DEFAULT_NAMESPACE } from './records.js'
+import { causeOf } from './sentences.js'
 
 /** Returns the role at the start of a path: `push/room/room-7` gives `push/room`. */
 export function roleOf(path: string): string {
@@ -100,8 +101,7 @@ export function keysCheckOf(
 /** True if a process that no agent started has joined as this deployed instance. */
 export function isUnmanaged(process: Process): boolean {
   const run = currentRun(process)
-  // The agent leaves the instance in the state `placed`, and gives a reason for not starting it.
-  return process.live !== undefined && run?.state === 'placed' && run.reason !== ''
+  return process.live !== undefined && run?.state === 'placed' && causeOf(run).kind === 'name-taken'
 }
 
 export const lifeStateOf = ({ life }: Process): LifeStateName => life?.state ?? 'joined'

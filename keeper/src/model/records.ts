@@ -4,6 +4,7 @@
  * Keys begin with `/<namespace>/`; values are JSON with a format version `v`.
  */
 
+import type { ProcessCause } from '@keeper/agent'
 import { decodeText, encodeText } from '../base/codec.js'
 import { KeeperError } from '../base/errors.js'
 import type { StoreReader } from '../store/types.js'
@@ -35,7 +36,7 @@ import type { FetchedRecord, HostRecord, PlacementRecord, RunRecord } from './re
 import type { JobRunRecord } from './records/jobs.js'
 import type { AbilityRecord, PinRecord, PreflightRecord } from './records/placing.js'
 import type { ProblemRecord } from './records/problem.js'
-import type { FinalStateRecord, InstanceRecord, SessionRecord } from './records/process.js'
+import type { Ending, FinalStateRecord, InstanceRecord, SessionRecord } from './records/process.js'
 import type { RequestRecord } from './records/request.js'
 import type { RolloutRecord } from './records/rollout.js'
 import type { RetiredRecord, SecretRecord } from './records/secret.js'
@@ -68,6 +69,10 @@ export interface TimelineEntry {
   readonly about?: string
   readonly changeSet?: string
   readonly code?: string
+  /** For the kind `left`. Read it with `endingOf`. */
+  readonly ending?: Ending
+  /** `reason` as data, if a process ended or is restarted. Read it with `causeOf`. */
+  readonly cause?: ProcessCause
 }
 
 /** `/<ns>/event/<revision>`: what happened, in the order of the log; kept by number and age. */

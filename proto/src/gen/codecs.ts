@@ -1,5 +1,5 @@
 // Generated from the .proto files by `npm run generate`.
-import type { Ack, Ack__Output, AckBatch, AckBatch__Output, AgentAbility, AgentAbility__Output, AgentAnswer, AgentAnswer__Output, AgentArtefact, AgentArtefact__Output, AgentAsk, AgentAsk__Output, AgentBinding, AgentBinding__Output, AgentBindingList, AgentBindingList__Output, AgentDrain, AgentDrain__Output, AgentEndedSession, AgentEndedSession__Output, AgentExit, AgentExit__Output, AgentFetched, AgentFetched__Output, AgentFollow, AgentFollow__Output, AgentHolder, AgentHolder__Output, AgentHolderSlot, AgentHolderSlot__Output, AgentInventory, AgentInventory__Output, AgentJobReport, AgentJobReport__Output, AgentJobRules, AgentJobRules__Output, AgentLogin, AgentLogin__Output, AgentLoginAnswer, AgentLoginAnswer__Output, AgentLogLimits, AgentLogLimits__Output, AgentLogPage, AgentLogPage__Output, AgentMessage, AgentMessage__Output, AgentOrder, AgentOrder__Output, AgentPathList, AgentPathList__Output, AgentProgram, AgentProgram__Output, AgentProgramLimits, AgentProgramLimits__Output, AgentQuestion, AgentQuestion__Output, AgentReport, AgentReport__Output, AgentRun, AgentRun__Output, AgentSecrets, AgentSecrets__Output, AgentStack, AgentStack__Output, AgentTrial, AgentTrial__Output, AgentTrialList, AgentTrialList__Output, AgentTrialResult, AgentTrialResult__Output, AgentUsage, AgentUsage__Output, AgentUsageMap, AgentUsageMap__Output, AgentWantedArtefact, AgentWantedArtefact__Output, Assignment, Assignment__Output, Call, Call__Output, CallBatch, CallBatch__Output, ChosenInstance, ChosenInstance__Output, ClientFrame, ClientFrame__Output, Command, Command__Output, CommandAck, CommandAck__Output, CommandAckBatch, CommandAckBatch__Output, CommandAnswers, CommandAnswers__Output, CommandBatch, CommandBatch__Output, CommandInfo, CommandInfo__Output, CommandRun, CommandRun__Output, Compare, Compare__Output, ConfigChange, ConfigChange__Output, DeleteRequest, DeleteRequest__Output, DeleteResult, DeleteResult__Output, Discover, Discover__Output, EventFilter, EventFilter__Output, EventProblem, EventProblem__Output, Goodbye, Goodbye__Output, HandlerEvent, HandlerEvent__Output, HandlerFence, HandlerFence__Output, HandlersDone, HandlersDone__Output, HandlersServe, HandlersServe__Output, HandlersWork, HandlersWork__Output, HandlerTask, HandlerTask__Output, Heartbeat, Heartbeat__Output, HeartbeatReply, HeartbeatReply__Output, HeldConfig, HeldConfig__Output, HeldSlot, HeldSlot__Output, Hello, Hello__Output, Histogram, Histogram__Output, HistogramBucket, HistogramBucket__Output, InstanceAnswer, InstanceAnswer__Output, KeptExit, KeptExit__Output, KeptExitList, KeptExitList__Output, KeyValue, KeyValue__Output, KvEvent, KvEvent__Output, KvWatchRequest, KvWatchRequest__Output, KvWatchResponse, KvWatchResponse__Output, LeaseGrantRequest, LeaseGrantRequest__Output, LeaseGrantResponse, LeaseGrantResponse__Output, LeaseKeepAliveRequest, LeaseKeepAliveRequest__Output, LeaseKeepAliveResponse, LeaseKeepAliveResponse__Output, LeaseRevokeRequest, LeaseRevokeRequest__Output, LeaseRevokeResponse, LeaseRevokeResponse__Output, Leave, Leave__Output, Life, Life__Output, LifeHidden, LifeHidden__Output, LockAcquire, LockAcquire__Output, LockGrant, LockGrant__Output, LockRelease, LockRelease__Output, MetricReading, MetricReading__Output, Operation, Operation__Output, OperationResult, OperationResult__Output, Peer, Peer__Output, Presence, Presence__Output, ProcessIdentity, ProcessIdentity__Output, ProcessStack, ProcessStack__Output, ProfileOrder, ProfileOrder__Output, ProfilePart, ProfilePart__Output, Push, Push__Output, PushChunk, PushChunk__Output, PutRequest, PutRequest__Output, PutResult, PutResult__Output, Queued, Queued__Output, RangeRequest, RangeRequest__Output, RangeResponse, RangeResponse__Output, Reply, Reply__Output, ReplyBatch, ReplyBatch__Output, Request, Request__Output, RequestBatch, RequestBatch__Output, Result, Result__Output, ResultBatch, ResultBatch__Output, Sample, Sample__Output, Scalar, Scalar__Output, ScalarList, ScalarList__Output, ScalarMap, ScalarMap__Output, Schedule, Schedule__Output, ServerFrame, ServerFrame__Output, StackFrame, StackFrame__Output, StackThread, StackThread__Output, Status, Status__Output, StrategyAnswer, StrategyAnswer__Output, StrategyAsk, StrategyAsk__Output, StrategyChoice, StrategyChoice__Output, StrategyQuestion, StrategyQuestion__Output, Subscribe, Subscribe__Output, SubscribeFailure, SubscribeFailure__Output, SubscribeResult, SubscribeResult__Output, TelemetryBatch, TelemetryBatch__Output, TextMap, TextMap__Output, TxnRequest, TxnRequest__Output, TxnResponse, TxnResponse__Output, Welcome, Welcome__Output } from './messages.js'
+import type { Ack, Ack__Output, AckBatch, AckBatch__Output, AgentAbility, AgentAbility__Output, AgentAnswer, AgentAnswer__Output, AgentArtefact, AgentArtefact__Output, AgentAsk, AgentAsk__Output, AgentBinding, AgentBinding__Output, AgentBindingList, AgentBindingList__Output, AgentDrain, AgentDrain__Output, AgentEndedSession, AgentEndedSession__Output, AgentExit, AgentExit__Output, AgentFetched, AgentFetched__Output, AgentFollow, AgentFollow__Output, AgentHighMemory, AgentHighMemory__Output, AgentHolder, AgentHolder__Output, AgentHolderSlot, AgentHolderSlot__Output, AgentInventory, AgentInventory__Output, AgentJobReport, AgentJobReport__Output, AgentJobRules, AgentJobRules__Output, AgentLogin, AgentLogin__Output, AgentLoginAnswer, AgentLoginAnswer__Output, AgentLogLimits, AgentLogLimits__Output, AgentLogPage, AgentLogPage__Output, AgentMessage, AgentMessage__Output, AgentOrder, AgentOrder__Output, AgentPathList, AgentPathList__Output, AgentProgram, AgentProgram__Output, AgentProgramLimits, AgentProgramLimits__Output, AgentQuestion, AgentQuestion__Output, AgentReport, AgentReport__Output, AgentRun, AgentRun__Output, AgentSecrets, AgentSecrets__Output, AgentStack, AgentStack__Output, AgentTrial, AgentTrial__Output, AgentTrialList, AgentTrialList__Output, AgentTrialResult, AgentTrialResult__Output, AgentUsage, AgentUsage__Output, AgentUsageMap, AgentUsageMap__Output, AgentWantedArtefact, AgentWantedArtefact__Output, Assignment, Assignment__Output, Call, Call__Output, CallBatch, CallBatch__Output, ChosenInstance, ChosenInstance__Output, ClientFrame, ClientFrame__Output, Command, Command__Output, CommandAck, CommandAck__Output, CommandAckBatch, CommandAckBatch__Output, CommandAnswers, CommandAnswers__Output, CommandBatch, CommandBatch__Output, CommandInfo, CommandInfo__Output, CommandRun, CommandRun__Output, Compare, Compare__Output, ConfigChange, ConfigChange__Output, DeleteRequest, DeleteRequest__Output, DeleteResult, DeleteResult__Output, Discover, Discover__Output, EventFilter, EventFilter__Output, EventProblem, EventProblem__Output, Goodbye, Goodbye__Output, HandlerEvent, HandlerEvent__Output, HandlerFence, HandlerFence__Output, HandlersDone, HandlersDone__Output, HandlersServe, HandlersServe__Output, HandlersWork, HandlersWork__Output, HandlerTask, HandlerTask__Output, Heartbeat, Heartbeat__Output, HeartbeatReply, HeartbeatReply__Output, HeldConfig, HeldConfig__Output, HeldSlot, HeldSlot__Output, Hello, Hello__Output, Histogram, Histogram__Output, HistogramBucket, HistogramBucket__Output, InstanceAnswer, InstanceAnswer__Output, KeptExit, KeptExit__Output, KeptExitList, KeptExitList__Output, KeyValue, KeyValue__Output, KvEvent, KvEvent__Output, KvWatchRequest, KvWatchRequest__Output, KvWatchResponse, KvWatchResponse__Output, LeaseGrantRequest, LeaseGrantRequest__Output, LeaseGrantResponse, LeaseGrantResponse__Output, LeaseKeepAliveRequest, LeaseKeepAliveRequest__Output, LeaseKeepAliveResponse, LeaseKeepAliveResponse__Output, LeaseRevokeRequest, LeaseRevokeRequest__Output, LeaseRevokeResponse, LeaseRevokeResponse__Output, Leave, Leave__Output, Life, Life__Output, LifeHidden, LifeHidden__Output, LockAcquire, LockAcquire__Output, LockGrant, LockGrant__Output, LockRelease, LockRelease__Output, MetricReading, MetricReading__Output, Operation, Operation__Output, OperationResult, OperationResult__Output, Peer, Peer__Output, Presence, Presence__Output, ProcessCause, ProcessCause__Output, ProcessIdentity, ProcessIdentity__Output, ProcessStack, ProcessStack__Output, ProfileOrder, ProfileOrder__Output, ProfilePart, ProfilePart__Output, Push, Push__Output, PushChunk, PushChunk__Output, PutRequest, PutRequest__Output, PutResult, PutResult__Output, Queued, Queued__Output, RangeRequest, RangeRequest__Output, RangeResponse, RangeResponse__Output, Reply, Reply__Output, ReplyBatch, ReplyBatch__Output, Request, Request__Output, RequestBatch, RequestBatch__Output, Result, Result__Output, ResultBatch, ResultBatch__Output, Sample, Sample__Output, Scalar, Scalar__Output, ScalarList, ScalarList__Output, ScalarMap, ScalarMap__Output, Schedule, Schedule__Output, ServerFrame, ServerFrame__Output, StackFrame, StackFrame__Output, StackThread, StackThread__Output, Status, Status__Output, StrategyAnswer, StrategyAnswer__Output, StrategyAsk, StrategyAsk__Output, StrategyChoice, StrategyChoice__Output, StrategyQuestion, StrategyQuestion__Output, Subscribe, Subscribe__Output, SubscribeFailure, SubscribeFailure__Output, SubscribeResult, SubscribeResult__Output, TelemetryBatch, TelemetryBatch__Output, TextMap, TextMap__Output, TxnRequest, TxnRequest__Output, TxnResponse, TxnResponse__Output, Welcome, Welcome__Output } from './messages.js'
 import { decode, encode, type Mutable, noBytes, readEntry, readMessageEntry, readPacked } from '../wire-codec.js'
 import type { WireReader } from '../wire-reader.js'
 import type { WireWriter } from '../wire-writer.js'
@@ -55,6 +55,10 @@ const Compare_ComparisonOf = (number: number): string | number => Compare_Compar
 const AnswerStateNumbers: Record<string, number> = { ANSWER_STATE_UNSPECIFIED: 0, ANSWER_STATE_DONE: 1, ANSWER_STATE_FAILED: 2, ANSWER_STATE_REFUSED: 3, ANSWER_STATE_UNKNOWN: 4 }
 const AnswerStateNames: Record<number, string> = { 0: 'ANSWER_STATE_UNSPECIFIED', 1: 'ANSWER_STATE_DONE', 2: 'ANSWER_STATE_FAILED', 3: 'ANSWER_STATE_REFUSED', 4: 'ANSWER_STATE_UNKNOWN' }
 const AnswerStateOf = (number: number): string | number => AnswerStateNames[number] ?? number
+
+const ProcessCause_KindNumbers: Record<string, number> = { KIND_UNSPECIFIED: 0, KIND_OTHER: 1, KIND_EXITED: 2, KIND_SIGNALLED: 3, KIND_EXIT_LOST: 4, KIND_MEMORY_LIMIT: 5, KIND_STOP_TIMEOUT: 6, KIND_SLOT_LOST: 7, KIND_LATE: 8, KIND_JOB_TIMEOUT: 9, KIND_PORT_TAKEN: 10, KIND_NAME_TAKEN: 11, KIND_STOPPED_ON_HOST: 12, KIND_STOPPED_BY_OPERATOR: 13, KIND_HOST_SHUTDOWN: 14, KIND_UNHEALTHY: 15, KIND_NOT_ADMITTED: 16 }
+const ProcessCause_KindNames: Record<number, string> = { 0: 'KIND_UNSPECIFIED', 1: 'KIND_OTHER', 2: 'KIND_EXITED', 3: 'KIND_SIGNALLED', 4: 'KIND_EXIT_LOST', 5: 'KIND_MEMORY_LIMIT', 6: 'KIND_STOP_TIMEOUT', 7: 'KIND_SLOT_LOST', 8: 'KIND_LATE', 9: 'KIND_JOB_TIMEOUT', 10: 'KIND_PORT_TAKEN', 11: 'KIND_NAME_TAKEN', 12: 'KIND_STOPPED_ON_HOST', 13: 'KIND_STOPPED_BY_OPERATOR', 14: 'KIND_HOST_SHUTDOWN', 15: 'KIND_UNHEALTHY', 16: 'KIND_NOT_ADMITTED' }
+const ProcessCause_KindOf = (number: number): string | number => ProcessCause_KindNames[number] ?? number
 
 const ProfileKindNumbers: Record<string, number> = { PROFILE_KIND_UNSPECIFIED: 0, PROFILE_KIND_CPU: 1, PROFILE_KIND_HEAP: 2, PROFILE_KIND_GOROUTINE: 3, PROFILE_KIND_MUTEX: 4 }
 const ProfileKindNames: Record<number, string> = { 0: 'PROFILE_KIND_UNSPECIFIED', 1: 'PROFILE_KIND_CPU', 2: 'PROFILE_KIND_HEAP', 3: 'PROFILE_KIND_GOROUTINE', 4: 'PROFILE_KIND_MUTEX' }
@@ -405,6 +409,12 @@ function readAgentDrain(reader: WireReader, end: number): AgentDrain__Output {
 }
 
 function writeAgentEndedSession(writer: WireWriter, message: AgentEndedSession): void {
+  if (message.cause != null) {
+    const before = writer.size
+    writeProcessCause(writer, message.cause)
+    writer.varint(writer.size - before)
+    writer.byte(34)
+  }
   if (message.reason?.length) {
     writer.string(message.reason)
     writer.byte(26)
@@ -423,20 +433,29 @@ function readAgentEndedSession(reader: WireReader, end: number): AgentEndedSessi
   let session = ''
   let wasAsked = false
   let reason = ''
+  let cause: AgentEndedSession__Output['cause'] | undefined = undefined
+  let _cause: AgentEndedSession__Output['_cause'] | undefined
   while (reader.at < end) {
     const tag = reader.varint()
     switch (tag) {
       case 10: session = reader.string(); break
       case 16: wasAsked = reader.boolean(); break
       case 26: reason = reader.string(); break
+      case 34: cause = readProcessCause(reader, reader.inner(end)) as AgentEndedSession__Output['cause']; _cause = 'cause'; break
       default: reader.skip(tag)
     }
   }
   reader.close(end)
-  return { session, wasAsked, reason } as AgentEndedSession__Output
+  return { session, wasAsked, reason, cause, _cause } as AgentEndedSession__Output
 }
 
 function writeAgentExit(writer: WireWriter, message: AgentExit): void {
+  if (message.cause != null) {
+    const before = writer.size
+    writeProcessCause(writer, message.cause)
+    writer.varint(writer.size - before)
+    writer.byte(34)
+  }
   if (message.ageMs != null) {
     if (!writer.uint64(message.ageMs)) writer.byte(0)
     writer.byte(24)
@@ -452,18 +471,21 @@ function readAgentExit(reader: WireReader, end: number): AgentExit__Output {
   let wallMs = '0'
   let reason = ''
   let ageMs: AgentExit__Output['ageMs'] | undefined = undefined
+  let cause: AgentExit__Output['cause'] | undefined = undefined
   let _ageMs: AgentExit__Output['_ageMs'] | undefined
+  let _cause: AgentExit__Output['_cause'] | undefined
   while (reader.at < end) {
     const tag = reader.varint()
     switch (tag) {
       case 8: wallMs = reader.uint64(); break
       case 18: reason = reader.string(); break
       case 24: ageMs = reader.uint64(); _ageMs = 'ageMs'; break
+      case 34: cause = readProcessCause(reader, reader.inner(end)) as AgentExit__Output['cause']; _cause = 'cause'; break
       default: reader.skip(tag)
     }
   }
   reader.close(end)
-  return { wallMs, reason, ageMs, _ageMs } as AgentExit__Output
+  return { wallMs, reason, ageMs, cause, _ageMs, _cause } as AgentExit__Output
 }
 
 function writeAgentFetched(writer: WireWriter, message: AgentFetched): void {
@@ -537,6 +559,26 @@ function readAgentFollow(reader: WireReader, end: number): AgentFollow__Output {
   }
   reader.close(end)
   return { follows, features } as AgentFollow__Output
+}
+
+function writeAgentHighMemory(writer: WireWriter, message: AgentHighMemory): void {
+  if (message.limitBytes != null && writer.uint64(message.limitBytes)) writer.byte(16)
+  if (message.usedBytes != null && writer.uint64(message.usedBytes)) writer.byte(8)
+}
+
+function readAgentHighMemory(reader: WireReader, end: number): AgentHighMemory__Output {
+  let usedBytes = '0'
+  let limitBytes = '0'
+  while (reader.at < end) {
+    const tag = reader.varint()
+    switch (tag) {
+      case 8: usedBytes = reader.uint64(); break
+      case 16: limitBytes = reader.uint64(); break
+      default: reader.skip(tag)
+    }
+  }
+  reader.close(end)
+  return { usedBytes, limitBytes } as AgentHighMemory__Output
 }
 
 function writeAgentHolder(writer: WireWriter, message: AgentHolder): void {
@@ -671,6 +713,12 @@ function readAgentInventory(reader: WireReader, end: number): AgentInventory__Ou
 }
 
 function writeAgentJobReport(writer: WireWriter, message: AgentJobReport): void {
+  if (message.cause != null) {
+    const before = writer.size
+    writeProcessCause(writer, message.cause)
+    writer.varint(writer.size - before)
+    writer.byte(66)
+  }
   if (message.result != null) {
     const number = typeof message.result === 'number' ? message.result : (AgentJobReport_ResultNumbers[message.result] ?? 0)
     {
@@ -703,9 +751,11 @@ function readAgentJobReport(reader: WireReader, end: number): AgentJobReport__Ou
   let reason = ''
   let hasTimedOut: AgentJobReport__Output['hasTimedOut'] | undefined = undefined
   let result: AgentJobReport__Output['result'] | undefined = undefined
+  let cause: AgentJobReport__Output['cause'] | undefined = undefined
   let _endedWallMs: AgentJobReport__Output['_endedWallMs'] | undefined
   let _hasTimedOut: AgentJobReport__Output['_hasTimedOut'] | undefined
   let _result: AgentJobReport__Output['_result'] | undefined
+  let _cause: AgentJobReport__Output['_cause'] | undefined
   while (reader.at < end) {
     const tag = reader.varint()
     switch (tag) {
@@ -716,11 +766,12 @@ function readAgentJobReport(reader: WireReader, end: number): AgentJobReport__Ou
       case 42: reason = reader.string(); break
       case 48: hasTimedOut = reader.boolean(); _hasTimedOut = 'hasTimedOut'; break
       case 56: result = AgentJobReport_ResultOf(reader.varint()) as AgentJobReport__Output['result']; _result = 'result'; break
+      case 66: cause = readProcessCause(reader, reader.inner(end)) as AgentJobReport__Output['cause']; _cause = 'cause'; break
       default: reader.skip(tag)
     }
   }
   reader.close(end)
-  return { attempts, failures, startedWallMs, endedWallMs, reason, hasTimedOut, result, _endedWallMs, _hasTimedOut, _result } as AgentJobReport__Output
+  return { attempts, failures, startedWallMs, endedWallMs, reason, hasTimedOut, result, cause, _endedWallMs, _hasTimedOut, _result, _cause } as AgentJobReport__Output
 }
 
 function writeAgentJobRules(writer: WireWriter, message: AgentJobRules): void {
@@ -920,6 +971,12 @@ function readAgentMessage(reader: WireReader, end: number): AgentMessage__Output
 }
 
 function writeAgentOrder(writer: WireWriter, message: AgentOrder): void {
+  if (message.cause != null) {
+    const before = writer.size
+    writeProcessCause(writer, message.cause)
+    writer.varint(writer.size - before)
+    writer.varint(130)
+  }
   if (message.wantsStack != null) {
     writer.byte(message.wantsStack ? 1 : 0)
     writer.byte(120)
@@ -998,11 +1055,13 @@ function readAgentOrder(reader: WireReader, end: number): AgentOrder__Output {
   let pin: AgentOrder__Output['pin'] | undefined = undefined
   let storeEpoch: AgentOrder__Output['storeEpoch'] | undefined = undefined
   let wantsStack: AgentOrder__Output['wantsStack'] | undefined = undefined
+  let cause: AgentOrder__Output['cause'] | undefined = undefined
   let _job: AgentOrder__Output['_job'] | undefined
   let _holder: AgentOrder__Output['_holder'] | undefined
   let _pin: AgentOrder__Output['_pin'] | undefined
   let _storeEpoch: AgentOrder__Output['_storeEpoch'] | undefined
   let _wantsStack: AgentOrder__Output['_wantsStack'] | undefined
+  let _cause: AgentOrder__Output['_cause'] | undefined
   while (reader.at < end) {
     const tag = reader.varint()
     switch (tag) {
@@ -1021,11 +1080,12 @@ function readAgentOrder(reader: WireReader, end: number): AgentOrder__Output {
       case 104: pin = AgentOrder_PinOf(reader.varint()) as AgentOrder__Output['pin']; _pin = 'pin'; break
       case 112: storeEpoch = reader.uint64(); _storeEpoch = 'storeEpoch'; break
       case 120: wantsStack = reader.boolean(); _wantsStack = 'wantsStack'; break
+      case 130: cause = readProcessCause(reader, reader.inner(end)) as AgentOrder__Output['cause']; _cause = 'cause'; break
       default: reader.skip(tag)
     }
   }
   reader.close(end)
-  return { path, want, generation, program, revision, isJob, job, hasSlots, startMs, stopMs, why, holder, pin, storeEpoch, wantsStack, _job, _holder, _pin, _storeEpoch, _wantsStack } as AgentOrder__Output
+  return { path, want, generation, program, revision, isJob, job, hasSlots, startMs, stopMs, why, holder, pin, storeEpoch, wantsStack, cause, _job, _holder, _pin, _storeEpoch, _wantsStack, _cause } as AgentOrder__Output
 }
 
 function writeAgentPathList(writer: WireWriter, message: AgentPathList): void {
@@ -1315,6 +1375,18 @@ function readAgentReport(reader: WireReader, end: number): AgentReport__Output {
 }
 
 function writeAgentRun(writer: WireWriter, message: AgentRun): void {
+  if (message.highMemory != null) {
+    const before = writer.size
+    writeAgentHighMemory(writer, message.highMemory)
+    writer.varint(writer.size - before)
+    writer.varint(162)
+  }
+  if (message.cause != null) {
+    const before = writer.size
+    writeProcessCause(writer, message.cause)
+    writer.varint(writer.size - before)
+    writer.varint(154)
+  }
   if (message.probeFault != null) {
     writer.string(message.probeFault)
     writer.varint(146)
@@ -1414,12 +1486,16 @@ function readAgentRun(reader: WireReader, end: number): AgentRun__Output {
   let keysFault: AgentRun__Output['keysFault'] | undefined = undefined
   let ended: AgentRun__Output['ended'] | undefined = undefined
   let probeFault: AgentRun__Output['probeFault'] | undefined = undefined
+  let cause: AgentRun__Output['cause'] | undefined = undefined
+  let highMemory: AgentRun__Output['highMemory'] | undefined = undefined
   let _job: AgentRun__Output['_job'] | undefined
   let _restartFor: AgentRun__Output['_restartFor'] | undefined
   let _revision: AgentRun__Output['_revision'] | undefined
   let _keysFault: AgentRun__Output['_keysFault'] | undefined
   let _ended: AgentRun__Output['_ended'] | undefined
   let _probeFault: AgentRun__Output['_probeFault'] | undefined
+  let _cause: AgentRun__Output['_cause'] | undefined
+  let _highMemory: AgentRun__Output['_highMemory'] | undefined
   while (reader.at < end) {
     const tag = reader.varint()
     switch (tag) {
@@ -1441,11 +1517,13 @@ function readAgentRun(reader: WireReader, end: number): AgentRun__Output {
       case 130: keysFault = reader.string(); _keysFault = 'keysFault'; break
       case 138: ended = readAgentEndedSession(reader, reader.inner(end)) as AgentRun__Output['ended']; _ended = 'ended'; break
       case 146: probeFault = reader.string(); _probeFault = 'probeFault'; break
+      case 154: cause = readProcessCause(reader, reader.inner(end)) as AgentRun__Output['cause']; _cause = 'cause'; break
+      case 162: highMemory = readAgentHighMemory(reader, reader.inner(end)) as AgentRun__Output['highMemory']; _highMemory = 'highMemory'; break
       default: reader.skip(tag)
     }
   }
   reader.close(end)
-  return { path, generation, state, sinceWallMs, reason, pid, version, addresses, hasJoined, credential, restarts, exits, job, restartFor, revision, keysFault, ended, probeFault, _job, _restartFor, _revision, _keysFault, _ended, _probeFault } as AgentRun__Output
+  return { path, generation, state, sinceWallMs, reason, pid, version, addresses, hasJoined, credential, restarts, exits, job, restartFor, revision, keysFault, ended, probeFault, cause, highMemory, _job, _restartFor, _revision, _keysFault, _ended, _probeFault, _cause, _highMemory } as AgentRun__Output
 }
 
 function writeAgentSecrets(writer: WireWriter, message: AgentSecrets): void {
@@ -3368,6 +3446,12 @@ function readInstanceAnswer(reader: WireReader, end: number): InstanceAnswer__Ou
 }
 
 function writeKeptExit(writer: WireWriter, message: KeptExit): void {
+  if (message.cause != null) {
+    const before = writer.size
+    writeProcessCause(writer, message.cause)
+    writer.varint(writer.size - before)
+    writer.byte(90)
+  }
   if (message.omittedBefore) {
     writer.varint(message.omittedBefore >>> 0)
     writer.byte(80)
@@ -3417,7 +3501,9 @@ function readKeptExit(reader: WireReader, end: number): KeptExit__Output {
   let log = ''
   let stack: KeptExit__Output['stack'] | undefined = undefined
   let omittedBefore = 0
+  let cause: KeptExit__Output['cause'] | undefined = undefined
   let _stack: KeptExit__Output['_stack'] | undefined
+  let _cause: KeptExit__Output['_cause'] | undefined
   while (reader.at < end) {
     const tag = reader.varint()
     switch (tag) {
@@ -3431,11 +3517,12 @@ function readKeptExit(reader: WireReader, end: number): KeptExit__Output {
       case 66: log = reader.string(); break
       case 74: stack = readProcessStack(reader, reader.inner(end)) as KeptExit__Output['stack']; _stack = 'stack'; break
       case 80: omittedBefore = reader.varint(); break
+      case 90: cause = readProcessCause(reader, reader.inner(end)) as KeptExit__Output['cause']; _cause = 'cause'; break
       default: reader.skip(tag)
     }
   }
   reader.close(end)
-  return { wallMs, reason, ageMs, host, pid, version, planned, log, stack, omittedBefore, _stack } as KeptExit__Output
+  return { wallMs, reason, ageMs, host, pid, version, planned, log, stack, omittedBefore, cause, _stack, _cause } as KeptExit__Output
 }
 
 function writeKeptExitList(writer: WireWriter, message: KeptExitList): void {
@@ -4162,6 +4249,85 @@ function readPresence(reader: WireReader, end: number): Presence__Output {
   }
   reader.close(end)
   return { role, delta, whole, peers, slots, more } as Presence__Output
+}
+
+function writeProcessCause(writer: WireWriter, message: ProcessCause): void {
+  if (message.pid != null) {
+    writer.varint(message.pid >>> 0)
+    writer.byte(72)
+  }
+  if (message.port != null) {
+    writer.varint(message.port >>> 0)
+    writer.byte(64)
+  }
+  if (message.peakBytes != null) {
+    if (!writer.uint64(message.peakBytes)) writer.byte(0)
+    writer.byte(56)
+  }
+  if (message.ageMs != null) {
+    if (!writer.uint64(message.ageMs)) writer.byte(0)
+    writer.byte(48)
+  }
+  if (message.limitBytes != null) {
+    if (!writer.uint64(message.limitBytes)) writer.byte(0)
+    writer.byte(40)
+  }
+  if (message.limitMs != null) {
+    if (!writer.uint64(message.limitMs)) writer.byte(0)
+    writer.byte(32)
+  }
+  if (message.signal != null) {
+    writer.string(message.signal)
+    writer.byte(26)
+  }
+  if (message.exitCode != null) {
+    writer.varint(message.exitCode >>> 0)
+    writer.byte(16)
+  }
+  if (message.kind != null) {
+    const number = typeof message.kind === 'number' ? message.kind : (ProcessCause_KindNumbers[message.kind] ?? 0)
+    if (number !== 0) {
+      writer.varint(number)
+      writer.byte(8)
+    }
+  }
+}
+
+function readProcessCause(reader: WireReader, end: number): ProcessCause__Output {
+  let kind: ProcessCause__Output['kind'] | undefined = 'KIND_UNSPECIFIED'
+  let exitCode: ProcessCause__Output['exitCode'] | undefined = undefined
+  let signal: ProcessCause__Output['signal'] | undefined = undefined
+  let limitMs: ProcessCause__Output['limitMs'] | undefined = undefined
+  let limitBytes: ProcessCause__Output['limitBytes'] | undefined = undefined
+  let ageMs: ProcessCause__Output['ageMs'] | undefined = undefined
+  let peakBytes: ProcessCause__Output['peakBytes'] | undefined = undefined
+  let port: ProcessCause__Output['port'] | undefined = undefined
+  let pid: ProcessCause__Output['pid'] | undefined = undefined
+  let _exitCode: ProcessCause__Output['_exitCode'] | undefined
+  let _signal: ProcessCause__Output['_signal'] | undefined
+  let _limitMs: ProcessCause__Output['_limitMs'] | undefined
+  let _limitBytes: ProcessCause__Output['_limitBytes'] | undefined
+  let _ageMs: ProcessCause__Output['_ageMs'] | undefined
+  let _peakBytes: ProcessCause__Output['_peakBytes'] | undefined
+  let _port: ProcessCause__Output['_port'] | undefined
+  let _pid: ProcessCause__Output['_pid'] | undefined
+  while (reader.at < end) {
+    const tag = reader.varint()
+    switch (tag) {
+      case 8: kind = ProcessCause_KindOf(reader.varint()) as ProcessCause__Output['kind']; break
+      case 16: exitCode = reader.varint(); _exitCode = 'exitCode'; break
+      case 26: signal = reader.string(); _signal = 'signal'; break
+      case 32: limitMs = reader.uint64(); _limitMs = 'limitMs'; break
+      case 40: limitBytes = reader.uint64(); _limitBytes = 'limitBytes'; break
+      case 48: ageMs = reader.uint64(); _ageMs = 'ageMs'; break
+      case 56: peakBytes = reader.uint64(); _peakBytes = 'peakBytes'; break
+      case 64: port = reader.varint(); _port = 'port'; break
+      case 72: pid = reader.varint(); _pid = 'pid'; break
+      default: reader.skip(tag)
+    }
+  }
+  reader.close(end)
+  return { kind, exitCode, signal, limitMs, limitBytes, ageMs, peakBytes, port, pid, _exitCode, _signal, _limitMs, _limitBytes, _ageMs, _peakBytes, _port, _pid } as ProcessCause__Output
 }
 
 function writeProcessIdentity(writer: WireWriter, message: ProcessIdentity): void {

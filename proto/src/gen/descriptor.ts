@@ -1343,6 +1343,11 @@ export const descriptor: object = {
          "oneof": [
           "wantsStack"
          ]
+        },
+        "_cause": {
+         "oneof": [
+          "cause"
+         ]
         }
        },
        "fields": {
@@ -1420,6 +1425,13 @@ export const descriptor: object = {
          "options": {
           "proto3_optional": true
          }
+        },
+        "cause": {
+         "type": "ProcessCause",
+         "id": 16,
+         "options": {
+          "proto3_optional": true
+         }
         }
        },
        "nested": {
@@ -1437,6 +1449,135 @@ export const descriptor: object = {
           "PIN_UNSPECIFIED": 0,
           "PIN_NEW": 1,
           "PIN_MADE": 2
+         }
+        }
+       }
+      },
+      "ProcessCause": {
+       "oneofs": {
+        "_exitCode": {
+         "oneof": [
+          "exitCode"
+         ]
+        },
+        "_signal": {
+         "oneof": [
+          "signal"
+         ]
+        },
+        "_limitMs": {
+         "oneof": [
+          "limitMs"
+         ]
+        },
+        "_limitBytes": {
+         "oneof": [
+          "limitBytes"
+         ]
+        },
+        "_ageMs": {
+         "oneof": [
+          "ageMs"
+         ]
+        },
+        "_peakBytes": {
+         "oneof": [
+          "peakBytes"
+         ]
+        },
+        "_port": {
+         "oneof": [
+          "port"
+         ]
+        },
+        "_pid": {
+         "oneof": [
+          "pid"
+         ]
+        }
+       },
+       "fields": {
+        "kind": {
+         "type": "Kind",
+         "id": 1
+        },
+        "exitCode": {
+         "type": "uint32",
+         "id": 2,
+         "options": {
+          "proto3_optional": true
+         }
+        },
+        "signal": {
+         "type": "string",
+         "id": 3,
+         "options": {
+          "proto3_optional": true
+         }
+        },
+        "limitMs": {
+         "type": "uint64",
+         "id": 4,
+         "options": {
+          "proto3_optional": true
+         }
+        },
+        "limitBytes": {
+         "type": "uint64",
+         "id": 5,
+         "options": {
+          "proto3_optional": true
+         }
+        },
+        "ageMs": {
+         "type": "uint64",
+         "id": 6,
+         "options": {
+          "proto3_optional": true
+         }
+        },
+        "peakBytes": {
+         "type": "uint64",
+         "id": 7,
+         "options": {
+          "proto3_optional": true
+         }
+        },
+        "port": {
+         "type": "uint32",
+         "id": 8,
+         "options": {
+          "proto3_optional": true
+         }
+        },
+        "pid": {
+         "type": "uint32",
+         "id": 9,
+         "options": {
+          "proto3_optional": true
+         }
+        }
+       },
+       "nested": {
+        "Kind": {
+         "values": {
+          "KIND_UNSPECIFIED": 0,
+          "KIND_OTHER": 1,
+          "KIND_EXITED": 2,
+          "KIND_SIGNALLED": 3,
+          "KIND_EXIT_LOST": 4,
+          "KIND_MEMORY_LIMIT": 5,
+          "KIND_STOP_TIMEOUT": 6,
+          "KIND_SLOT_LOST": 7,
+          "KIND_LATE": 8,
+          "KIND_JOB_TIMEOUT": 9,
+          "KIND_PORT_TAKEN": 10,
+          "KIND_NAME_TAKEN": 11,
+          "KIND_STOPPED_ON_HOST": 12,
+          "KIND_STOPPED_BY_OPERATOR": 13,
+          "KIND_HOST_SHUTDOWN": 14,
+          "KIND_UNHEALTHY": 15,
+          "KIND_NOT_ADMITTED": 16
          }
         }
        }
@@ -2254,6 +2395,16 @@ export const descriptor: object = {
          "oneof": [
           "probeFault"
          ]
+        },
+        "_cause": {
+         "oneof": [
+          "cause"
+         ]
+        },
+        "_highMemory": {
+         "oneof": [
+          "highMemory"
+         ]
         }
        },
        "fields": {
@@ -2348,6 +2499,20 @@ export const descriptor: object = {
          "options": {
           "proto3_optional": true
          }
+        },
+        "cause": {
+         "type": "ProcessCause",
+         "id": 19,
+         "options": {
+          "proto3_optional": true
+         }
+        },
+        "highMemory": {
+         "type": "AgentHighMemory",
+         "id": 20,
+         "options": {
+          "proto3_optional": true
+         }
         }
        },
        "nested": {
@@ -2367,11 +2532,28 @@ export const descriptor: object = {
         }
        }
       },
+      "AgentHighMemory": {
+       "fields": {
+        "usedBytes": {
+         "type": "uint64",
+         "id": 1
+        },
+        "limitBytes": {
+         "type": "uint64",
+         "id": 2
+        }
+       }
+      },
       "AgentExit": {
        "oneofs": {
         "_ageMs": {
          "oneof": [
           "ageMs"
+         ]
+        },
+        "_cause": {
+         "oneof": [
+          "cause"
          ]
         }
        },
@@ -2387,6 +2569,13 @@ export const descriptor: object = {
         "ageMs": {
          "type": "uint64",
          "id": 3,
+         "options": {
+          "proto3_optional": true
+         }
+        },
+        "cause": {
+         "type": "ProcessCause",
+         "id": 4,
          "options": {
           "proto3_optional": true
          }
@@ -2408,6 +2597,11 @@ export const descriptor: object = {
         "_result": {
          "oneof": [
           "result"
+         ]
+        },
+        "_cause": {
+         "oneof": [
+          "cause"
          ]
         }
        },
@@ -2448,6 +2642,13 @@ export const descriptor: object = {
          "options": {
           "proto3_optional": true
          }
+        },
+        "cause": {
+         "type": "ProcessCause",
+         "id": 8,
+         "options": {
+          "proto3_optional": true
+         }
         }
        },
        "nested": {
@@ -2463,6 +2664,13 @@ export const descriptor: object = {
        }
       },
       "AgentEndedSession": {
+       "oneofs": {
+        "_cause": {
+         "oneof": [
+          "cause"
+         ]
+        }
+       },
        "fields": {
         "session": {
          "type": "string",
@@ -2475,6 +2683,13 @@ export const descriptor: object = {
         "reason": {
          "type": "string",
          "id": 3
+        },
+        "cause": {
+         "type": "ProcessCause",
+         "id": 4,
+         "options": {
+          "proto3_optional": true
+         }
         }
        }
       },
@@ -2811,6 +3026,11 @@ export const descriptor: object = {
          "oneof": [
           "stack"
          ]
+        },
+        "_cause": {
+         "oneof": [
+          "cause"
+         ]
         }
        },
        "fields": {
@@ -2856,6 +3076,13 @@ export const descriptor: object = {
         "omittedBefore": {
          "type": "uint32",
          "id": 10
+        },
+        "cause": {
+         "type": "ProcessCause",
+         "id": 11,
+         "options": {
+          "proto3_optional": true
+         }
         }
        }
       },
@@ -6813,6 +7040,18 @@ export const descriptor: object = {
         "code": {
          "type": "string",
          "id": 10
+        },
+        "about": {
+         "type": "string",
+         "id": 11
+        },
+        "ending": {
+         "type": "string",
+         "id": 12
+        },
+        "cause": {
+         "type": "ProcessCause",
+         "id": 13
         }
        }
       },
@@ -7538,6 +7777,10 @@ export const descriptor: object = {
         "skipped": {
          "type": "uint32",
          "id": 11
+        },
+        "endCause": {
+         "type": "ProcessCause",
+         "id": 12
         }
        }
       },

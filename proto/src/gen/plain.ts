@@ -107,6 +107,7 @@ export interface AgentEndedSession {
   /** the exit was planned: a requested stop, or a job that is done */
   readonly wasAsked: boolean
   readonly reason: string
+  readonly cause?: ProcessCause | undefined
 }
 
 /** An unplanned exit of a process, or a restart by `restartAfter`. */
@@ -115,6 +116,7 @@ export interface AgentExit {
   readonly reason: string
   /** how long the process had run */
   readonly ageMs?: number | undefined
+  readonly cause?: ProcessCause | undefined
 }
 
 /** An artefact that was fetched ahead of its rollout. */
@@ -134,6 +136,12 @@ export interface AgentFollow {
   readonly follows: readonly AgentOrder[]
   /** What the agent supports. `trials`: it answers trials. `data`: it knows `deploy.data`. `process-values`: it fills in `${ref:process#/…}`. `secrets`: it masks secrets in its files. `exits`: it stores exits. */
   readonly features: readonly string[]
+}
+
+/** The memory of a process and its descendants. The agent reports it from 85 % of the limit on, in steps of 5 % of the limit, until it falls below 75 %. */
+export interface AgentHighMemory {
+  readonly usedBytes: number
+  readonly limitBytes: number
 }
 
 /** The live session of an instance. */
@@ -185,6 +193,8 @@ export interface AgentJobReport {
   readonly hasTimedOut?: boolean | undefined
   /** set with the state DONE */
   readonly result?: AgentJobReportResult | undefined
+  /** `reason` as data */
+  readonly cause?: ProcessCause | undefined
 }
 
 export type AgentJobReportResult = 'succeeded' | 'failed' | 'timed-out' | 'unknown'
@@ -264,6 +274,8 @@ export interface AgentOrder {
   readonly storeEpoch?: number | undefined
   /** the old process is unhealthy: call `AgentStack` before stopping it */
   readonly wantsStack?: boolean | undefined
+  /** `why` as data */
+  readonly cause?: ProcessCause | undefined
 }
 
 /** Whether the data folder exists yet, for an instance that is pinned to this host by that folder. */
@@ -368,6 +380,10 @@ export interface AgentRun {
   readonly ended?: AgentEndedSession | undefined
   /** why the `up` probe fails, for a program that has its own session */
   readonly probeFault?: string | undefined
+  /** `reason` as data */
+  readonly cause?: ProcessCause | undefined
+  /** set while the process is close to its `limits.memory` */
+  readonly highMemory?: AgentHighMemory | undefined
 }
 
 export type AgentRunState = 'placed' | 'fetching' | 'failed' | 'launching' | 'running' | 'backoff' | 'stopping' | 'stopped' | 'done'
@@ -585,6 +601,7 @@ export interface KeptExit {
   readonly stack?: ProcessStack | undefined
   /** how many exits before this one were dropped to save space */
   readonly omittedBefore: number
+  readonly cause?: ProcessCause | undefined
 }
 
 /** The stored exits of one instance. */
@@ -613,6 +630,25 @@ export interface LockRelease {
   /** 0: withdraws a `LockAcquire` whose outcome is unknown */
   readonly epoch: number
 }
+
+/** Why a process ended, stops or does not start. Programs decide by the cause; the sentence beside it is for people. Releases up to 0.12.0 send no cause. */
+export interface ProcessCause {
+  readonly kind: ProcessCauseKind
+  readonly exitCode?: number | undefined
+  /** such as SIGTERM */
+  readonly signal?: string | undefined
+  readonly limitMs?: number | undefined
+  readonly limitBytes?: number | undefined
+  /** of a process that has ended: how long it ran */
+  readonly ageMs?: number | undefined
+  /** of a process that has ended: the most memory that it was seen to use */
+  readonly peakBytes?: number | undefined
+  readonly port?: number | undefined
+  readonly pid?: number | undefined
+}
+
+/** A reader takes a kind that it does not know for OTHER. */
+export type ProcessCauseKind = 'other' | 'exited' | 'signalled' | 'exit-lost' | 'memory-limit' | 'stop-timeout' | 'slot-lost' | 'late' | 'job-timeout' | 'port-taken' | 'name-taken' | 'stopped-on-host' | 'stopped-by-operator' | 'host-shutdown' | 'unhealthy' | 'not-admitted'
 
 /** A stack trace of a process. It contains no values of variables. */
 export interface ProcessStack {
@@ -749,6 +785,7 @@ export const enums: Readonly<Record<string, Readonly<Record<string, string>>>> =
   AgentRunState: {"STATE_PLACED":"placed","STATE_FETCHING":"fetching","STATE_FAILED":"failed","STATE_LAUNCHING":"launching","STATE_RUNNING":"running","STATE_BACKOFF":"backoff","STATE_STOPPING":"stopping","STATE_STOPPED":"stopped","STATE_DONE":"done"},
   AnswerState: {"ANSWER_STATE_DONE":"done","ANSWER_STATE_FAILED":"failed","ANSWER_STATE_REFUSED":"refused","ANSWER_STATE_UNKNOWN":"unknown"},
   LifeState: {"LIFE_STATE_JOINED":"joined","LIFE_STATE_STANDBY":"standby","LIFE_STATE_STARTING":"starting","LIFE_STATE_ACTIVE":"active","LIFE_STATE_DRAINING":"draining","LIFE_STATE_STOPPING":"stopping"},
+  ProcessCauseKind: {"KIND_OTHER":"other","KIND_EXITED":"exited","KIND_SIGNALLED":"signalled","KIND_EXIT_LOST":"exit-lost","KIND_MEMORY_LIMIT":"memory-limit","KIND_STOP_TIMEOUT":"stop-timeout","KIND_SLOT_LOST":"slot-lost","KIND_LATE":"late","KIND_JOB_TIMEOUT":"job-timeout","KIND_PORT_TAKEN":"port-taken","KIND_NAME_TAKEN":"name-taken","KIND_STOPPED_ON_HOST":"stopped-on-host","KIND_STOPPED_BY_OPERATOR":"stopped-by-operator","KIND_HOST_SHUTDOWN":"host-shutdown","KIND_UNHEALTHY":"unhealthy","KIND_NOT_ADMITTED":"not-admitted"},
 }
 
 export type Field = readonly [name: string, type: string, rule: 'one' | 'optional' | 'list' | 'map']
@@ -761,27 +798,28 @@ export const messages: Readonly<Record<string, readonly Field[]>> = {
   AgentBinding: [["kind","AgentBindingKind","one"],["name","string","one"],["roles","string","list"]],
   AgentBindingList: [["items","AgentBinding","list"]],
   AgentDrain: [["path","string","one"],["session","string","one"],["why","string","one"]],
-  AgentEndedSession: [["reason","string","one"],["session","string","one"],["wasAsked","bool","one"]],
-  AgentExit: [["ageMs","uint64","optional"],["reason","string","one"],["wallMs","uint64","one"]],
+  AgentEndedSession: [["cause","ProcessCause","optional"],["reason","string","one"],["session","string","one"],["wasAsked","bool","one"]],
+  AgentExit: [["ageMs","uint64","optional"],["cause","ProcessCause","optional"],["reason","string","one"],["wallMs","uint64","one"]],
   AgentFetched: [["artefact","AgentWantedArtefact","one"],["error","string","optional"],["isForRole","bool","optional"],["isForUser","bool","optional"]],
   AgentFollow: [["features","string","list"],["follows","AgentOrder","list"]],
+  AgentHighMemory: [["limitBytes","uint64","one"],["usedBytes","uint64","one"]],
   AgentHolder: [["machine","string","one"],["pid","uint32","one"],["session","string","one"],["slot","AgentHolderSlot","optional"],["state","AgentHolderState","one"]],
   AgentHolderSlot: [["epoch","uint64","one"],["incarnation","string","one"],["number","uint32","one"],["of","uint32","one"]],
   AgentInventory: [["fetch","AgentWantedArtefact","list"],["paths","string","list"],["roles","string","list"],["trials","AgentTrialList","optional"]],
-  AgentJobReport: [["attempts","uint64","one"],["endedWallMs","uint64","optional"],["failures","uint64","one"],["hasTimedOut","bool","optional"],["reason","string","one"],["result","AgentJobReportResult","optional"],["startedWallMs","uint64","one"]],
+  AgentJobReport: [["attempts","uint64","one"],["cause","ProcessCause","optional"],["endedWallMs","uint64","optional"],["failures","uint64","one"],["hasTimedOut","bool","optional"],["reason","string","one"],["result","AgentJobReportResult","optional"],["startedWallMs","uint64","one"]],
   AgentJobRules: [["retries","uint64","optional"],["retryForMs","double","optional"],["timeoutMs","uint64","optional"]],
   AgentLogin: [["from","string","one"],["login","string","optional"]],
   AgentLoginAnswer: [["error","string","optional"],["login","string","optional"]],
   AgentLogLimits: [["keep","uint64","optional"],["size","uint64","optional"]],
   AgentLogPage: [["cursor","string","one"],["more","bool","one"],["text","bytes","one"]],
   AgentMessage: [["ask","AgentAsk","optional"],["inventory","AgentInventory","optional"],["order","AgentOrder","optional"],["secrets","AgentSecrets","optional"]],
-  AgentOrder: [["generation","uint64","one"],["hasSlots","bool","one"],["holder","AgentHolder","optional"],["isJob","bool","one"],["job","AgentJobRules","optional"],["path","string","one"],["pin","AgentOrderPin","optional"],["program","AgentProgram","one"],["revision","uint64","one"],["startMs","uint64","one"],["stopMs","uint64","one"],["storeEpoch","uint64","optional"],["want","AgentOrderWant","one"],["wantsStack","bool","optional"],["why","string","one"]],
+  AgentOrder: [["cause","ProcessCause","optional"],["generation","uint64","one"],["hasSlots","bool","one"],["holder","AgentHolder","optional"],["isJob","bool","one"],["job","AgentJobRules","optional"],["path","string","one"],["pin","AgentOrderPin","optional"],["program","AgentProgram","one"],["revision","uint64","one"],["startMs","uint64","one"],["stopMs","uint64","one"],["storeEpoch","uint64","optional"],["want","AgentOrderWant","one"],["wantsStack","bool","optional"],["why","string","one"]],
   AgentPathList: [["items","string","list"]],
   AgentProgram: [["artefact","AgentArtefact","optional"],["check","ScalarList","optional"],["command","string","list"],["data","bool","optional"],["env","ScalarMap","optional"],["limits","AgentProgramLimits","optional"],["logs","AgentLogLimits","optional"],["onChange","AgentProgramOnChange","optional"],["ports","ScalarMap","optional"],["pprof","string","optional"],["render","TextMap","optional"],["signal","string","optional"],["stopSignal","string","optional"],["up","string","optional"],["user","string","optional"],["version","string","optional"]],
   AgentProgramLimits: [["memory","uint64","optional"],["openFiles","uint64","optional"]],
   AgentQuestion: [["cursor","string","optional"],["kind","AgentQuestionKind","one"],["lines","uint64","optional"],["path","string","optional"]],
   AgentReport: [["ability","AgentAbility","optional"],["fetched","AgentFetched","list"],["runs","AgentRun","list"],["trials","AgentTrialResult","list"]],
-  AgentRun: [["addresses","string","map"],["credential","string","one"],["ended","AgentEndedSession","optional"],["exits","AgentExit","list"],["generation","uint64","one"],["hasJoined","bool","one"],["job","AgentJobReport","optional"],["keysFault","string","optional"],["path","string","one"],["pid","uint32","one"],["probeFault","string","optional"],["reason","string","one"],["restartFor","string","optional"],["restarts","uint64","one"],["revision","uint64","optional"],["sinceWallMs","uint64","one"],["state","AgentRunState","one"],["version","string","one"]],
+  AgentRun: [["addresses","string","map"],["cause","ProcessCause","optional"],["credential","string","one"],["ended","AgentEndedSession","optional"],["exits","AgentExit","list"],["generation","uint64","one"],["hasJoined","bool","one"],["highMemory","AgentHighMemory","optional"],["job","AgentJobReport","optional"],["keysFault","string","optional"],["path","string","one"],["pid","uint32","one"],["probeFault","string","optional"],["reason","string","one"],["restartFor","string","optional"],["restarts","uint64","one"],["revision","uint64","optional"],["sinceWallMs","uint64","one"],["state","AgentRunState","one"],["version","string","one"]],
   AgentSecrets: [["path","string","one"],["values","string","list"]],
   AgentStack: [["path","string","one"]],
   AgentTrial: [["id","string","one"],["program","AgentProgram","one"]],
@@ -803,12 +841,13 @@ export const messages: Readonly<Record<string, readonly Field[]>> = {
   HandlerTask: [["attempt","uint64","one"],["event","HandlerEvent","one"],["task","string","one"]],
   HeldSlot: [["epoch","uint64","one"],["number","uint32","one"]],
   InstanceAnswer: [["instance","string","one"],["reason","string","optional"],["resultJson","string","one"],["state","AnswerState","one"]],
-  KeptExit: [["ageMs","uint64","one"],["host","string","one"],["log","string","one"],["omittedBefore","uint32","one"],["pid","uint32","one"],["planned","bool","one"],["reason","string","one"],["stack","ProcessStack","optional"],["version","string","one"],["wallMs","uint64","one"]],
+  KeptExit: [["ageMs","uint64","one"],["cause","ProcessCause","optional"],["host","string","one"],["log","string","one"],["omittedBefore","uint32","one"],["pid","uint32","one"],["planned","bool","one"],["reason","string","one"],["stack","ProcessStack","optional"],["version","string","one"],["wallMs","uint64","one"]],
   KeptExitList: [["items","KeptExit","list"]],
   LifeHidden: [],
   LockAcquire: [["name","string","one"]],
   LockGrant: [["epoch","uint64","one"]],
   LockRelease: [["epoch","uint64","one"],["name","string","one"]],
+  ProcessCause: [["ageMs","uint64","optional"],["exitCode","uint32","optional"],["kind","ProcessCauseKind","one"],["limitBytes","uint64","optional"],["limitMs","uint64","optional"],["peakBytes","uint64","optional"],["pid","uint32","optional"],["port","uint32","optional"],["signal","string","optional"]],
   ProcessStack: [["blockedMs","uint64","one"],["error","string","one"],["instance","string","one"],["kind","string","one"],["omittedThreads","uint32","one"],["threads","StackThread","list"],["wallMs","uint64","one"]],
   ProfilePart: [["data","bytes","one"],["error","string","optional"],["id","string","one"],["last","bool","one"],["longPause","bool","one"],["pauseMs","double","one"]],
   Scalar: [["flag","bool","optional"],["number","double","optional"],["text","string","optional"]],

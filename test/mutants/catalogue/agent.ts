@@ -19,8 +19,8 @@ export const agent: readonly Mutant[] = [
     patches: [
       {
         file: 'agent/src/stops.ts',
-        find: '(order.generation !== generation) return { why',
-        replace: '(false) return { why',
+        find: '(order.generation !== generation) return { ...ordered',
+        replace: '(false) return { ...ordered',
       },
     ],
     noticed: ['liveness'],

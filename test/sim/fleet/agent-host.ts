@@ -6,6 +6,7 @@ import type { AgentOptions } from '../../../agent/src/options.js'
 import type { Child, Ending } from '../../../agent/src/parent.js'
 import type { Artefact } from '../../../agent/src/protocol.js'
 import type { Launch } from '../../../agent/src/saved-state.js'
+import { causeOf } from '../../../keeper/src/model/sentences.js'
 import { Computer } from './computer.js'
 import type { Fleet } from './fleet.js'
 import { Service } from './service.js'
@@ -66,6 +67,7 @@ export class AgentHost {
       connection: { endpoints: fleet.endpoints },
       render: notSimulated,
       profile: notSimulated,
+      causeOf,
       newToken: () => Buffer.from(fleet.keepers.random.bytes(16)).toString('hex'),
       tell: (line) => service.note(line),
     }

@@ -7,6 +7,7 @@ import { TOKEN_PREFIX } from '@keeper/proto/wire'
 import { Command } from 'commander'
 import { ExitCode, KeeperError } from '../../base/errors.js'
 import { oneLine } from '../../base/one-line.js'
+import { causeOf } from '../../model/sentences.js'
 import { type Context, type GlobalOptions, tlsFiles, withContext } from '../client/context.js'
 import { agentName, withNameAdvice } from '../input/agent-name.js'
 import { parseEndpoints, parseLabelOption } from '../input/arguments.js'
@@ -113,6 +114,7 @@ function agentOptions({ output, namespace }: Context, options: Options): AgentOp
     connection,
     whileAway: async (...given) =>
       (await import('../client/answer-keepers.js')).answerKeepers(name, connection, ...given),
+    causeOf,
     newToken: () => `${TOKEN_PREFIX}${randomBytes(32).toString('base64url')}`,
     // Only programs without the SDK need these modules.
     render: async (...asked) => (await import('../exec/targets.js')).rendered(...asked),

@@ -1,6 +1,6 @@
 /** A plan, and the draft through which the rules for one role write into it. */
 
-import type { Program } from '@keeper/agent'
+import type { ProcessCause, Program } from '@keeper/agent'
 import type { Health } from '../../model/health.js'
 import type { PlacementRecord } from '../../model/records/deploy.js'
 import { type Disruption, spendBudget, type Wait } from './budget.js'
@@ -80,7 +80,7 @@ export class Draft {
   }
 
   /** Returns the instance's placement in a new generation, which makes its agent replace the process. */
-  nextGeneration(instance: Placed, why: string): PlacementRecord {
+  nextGeneration(instance: Placed, why: string, cause: ProcessCause = { kind: 'other' }): PlacementRecord {
     const { placement } = instance
     const { nowMs } = this.fleet
     return {
@@ -88,6 +88,7 @@ export class Draft {
       generation: generationAfter(placement, nowMs),
       wallMs: nowMs,
       why,
+      cause,
       restart: undefined,
       claimedWallMs: undefined,
       isRestartHeld: undefined,

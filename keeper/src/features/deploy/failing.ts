@@ -3,6 +3,7 @@
 import { limits } from '../../base/limits.js'
 import type { Health } from '../../model/health.js'
 import { currentRun } from '../../model/process.js'
+import { causeOf } from '../../model/sentences.js'
 import { type DeployedInstance, isUp, type Placed } from './fleet.js'
 
 export interface Failure {
@@ -22,7 +23,7 @@ export function failureOf(
 ): Failure | undefined {
   const run = currentRun(instance)
   if (!run) return undefined
-  if (run.state === 'launching' && run.reason.startsWith('waits for port '))
+  if (run.state === 'launching' && causeOf(run).kind === 'port-taken')
     return { reason: run.reason, sinceMs: run.sinceWallMs, isAtStart: true, isPersistent: false }
   // By cause: the number of restarts after which the failure may count as lasting.
   const exits = { 'cannot-start': 0, late: 2, crashing: limits.exitsBeforeMove }

@@ -12,6 +12,7 @@ import { DEFAULT_NAMESPACE as namespace, recordKey } from '../../model/records.j
 import { readRole } from '../../model/role.js'
 import { selectPlaced } from '../../model/selector.js'
 import type { Tx } from '../../runtime/transact.js'
+import { causeOnWire } from '../../session/grpc/cause-on-wire.js'
 import type { Rights } from '../../session/rights.js'
 import { versionTooLow } from '../../store/commands/cluster-version.js'
 import type { StoreReader } from '../../store/types.js'
@@ -30,10 +31,10 @@ export function writeJobRuns(tx: Tx, path: string, before: PlacementRecord, next
     const instance = { path, placement: before, run: readRecord(tx.store, namespace, 'run', path)?.record }
     records.push(
       isRestore
-        ? endOf(instance, 'unknown', 'the restored snapshot does not have its end', tx.wallMs)
+        ? endOf(instance, 'unknown', { reason: 'the restored snapshot does not have its end' }, tx.wallMs)
         : currentRun(instance)?.state === 'done'
-          ? endOf(instance, instance.run?.job?.result ?? 'succeeded', instance.run?.job?.reason ?? '', tx.wallMs)
-          : endOf(instance, 'stopped', 'its role file no longer has this job', tx.wallMs),
+          ? endOf(instance, instance.run?.job?.result ?? 'succeeded', instance.run?.job ?? { reason: '' }, tx.wallMs)
+          : endOf(instance, 'stopped', { reason: 'its role file no longer has this job' }, tx.wallMs),
     )
   }
   if (records.length === 0) return
@@ -73,11 +74,17 @@ export function listRuns(store: StoreReader, { target, limit }: RunsRequest__Out
 function inProgress({ path, placement, run }: Process): JobRun[] {
   if (!placement?.job?.isDue) return []
   const instance = { path, placement, run }
-  const { attempts, failures, reason } = attemptsOf(instance)
+  const { attempts, failures, reason, cause } = attemptsOf(instance)
   const report = currentRun(instance)
   const result = report?.pid ? 'running' : failures > 0 ? 'retrying' : attempts > 0 ? 'running' : 'pending'
   const why = reason || (placement.host === '' ? 'no host takes it' : (report?.reason ?? ''))
-  return [{ ...wireRun(path, endOf(instance, 'unknown', why, 0)), result, endedMs: 0 }]
+  return [
+    {
+      ...wireRun(path, endOf(instance, 'unknown', { reason: why, cause: reason ? cause : report?.cause }, 0)),
+      result,
+      endedMs: 0,
+    },
+  ]
 }
 
 const wireRun = (path: string, record: JobRunRecord): JobRun => ({
@@ -91,5 +98,6 @@ const wireRun = (path: string, record: JobRunRecord): JobRun => ({
   endedMs: record.endedWallMs ?? 0,
   result: record.result,
   reason: record.reason,
+  endCause: causeOnWire({ reason: record.reason, cause: record.endCause }),
   skipped: record.skipped ?? 0,
 })

@@ -1,6 +1,6 @@
 /** Schedules jobs: when a run begins, moves and ends, and which cron firings are skipped. Pure. */
 
-import type { JobRules } from '@keeper/agent'
+import type { JobRules, ProcessCause } from '@keeper/agent'
 import { Cron } from 'croner'
 import { limits } from '../../base/limits.js'
 import { attemptsHere, attemptsOf, endOf, runOf } from '../../model/job.js'
@@ -8,6 +8,7 @@ import { currentRun, instanceOf } from '../../model/process.js'
 import { isFromBeforeRestore, isKept, type PlacementRecord } from '../../model/records/deploy.js'
 import type { JobFault, JobRunRecord, JobState } from '../../model/records/jobs.js'
 import type { Schedule } from '../../model/role.js'
+import { causeOf } from '../../model/sentences.js'
 import { type Fleet, hasEnded, type Placed } from './fleet.js'
 import type { Role } from './roles.js'
 
@@ -134,8 +135,8 @@ class JobPlanner {
     // After an outage of the keepers the run may be over, with its report still in flight.
     const isReportOld = !hasEnded(instance) && nowMs - ledSinceMs < limits.jobGraceMs
     if (passed.length > 0 && !isReportOld) return this.#skipOverdue(passed)
-    // The prefix matches the reason that the agent reports. The host's next agent resumes the run.
-    const isInterrupted = currentRun(instance)?.reason.startsWith('its host shuts down') === true
+    // After a shutdown, the host's next agent resumes the run.
+    const isInterrupted = causeOf(currentRun(instance)).kind === 'host-shutdown'
     if (hasEnded(instance) && !isInterrupted) return this.#ended()
     if (!hosts.has(placement.host) || this.#context.isLost())
       return isInterrupted && hasEnded(instance)
@@ -168,9 +169,10 @@ class JobPlanner {
 
   #withoutHost(): PlacementRecord | undefined {
     const { placement, stopped } = this.#instance
-    if (stopped) return this.#end('stopped', `stopped by ${stopped.author}`)
+    if (stopped) return this.#end('stopped', `stopped by ${stopped.author}`, { kind: 'stopped-by-operator' })
     if (this.#firings(this.#fleet.nowMs).passed.length === 0 && placement.restart === undefined) return undefined
-    return this.#end('failed', attemptsOf(this.#instance).reason || `it could not start: ${this.#context.whyNoHost()}`)
+    const { reason, cause } = attemptsOf(this.#instance)
+    return this.#end('failed', reason || `it could not start: ${this.#context.whyNoHost()}`, cause)
   }
 
   /** Returns the next placement after the agent has reported that it starts no further attempt. */
@@ -178,13 +180,15 @@ class JobPlanner {
     const instance = this.#instance
     const { placement } = instance
     const { state, reason = '', job: counted } = currentRun(instance) ?? {}
-    if (state === 'done') return this.#end(counted?.result ?? 'succeeded', counted?.reason ?? '')
-    // This matches the reasons that `keeper stop` and `keeper agent stop` produce.
-    if (instance.stopped || reason.startsWith('stopped ')) return this.#end('stopped', reason)
+    const cause = causeOf(currentRun(instance))
+    if (state === 'done') return this.#end(counted?.result ?? 'succeeded', counted?.reason ?? '', counted?.cause)
+    if (instance.stopped || cause.kind === 'stopped-by-operator' || cause.kind === 'stopped-on-host')
+      return this.#end('stopped', reason, cause)
     const run = runOf(placement)
     const attempts = attemptsOf(instance)
     if (run.closing === 'move') return this.#moved()
-    return this.#end(attempts.hasTimedOut ? 'timed-out' : 'failed', (run.closing && attempts.reason) || reason)
+    const why = run.closing && attempts.reason ? attempts : { reason, cause }
+    return this.#end(attempts.hasTimedOut ? 'timed-out' : 'failed', why.reason, why.cause)
   }
 
   /** Returns a placement without a host, so that the run continues elsewhere with its remaining retries. */
@@ -194,8 +198,8 @@ class JobPlanner {
     return { ...this.#with({ run: { ...runOf(placement), closing: undefined, earlier } }), host: '' }
   }
 
-  #end(result: JobRunRecord['result'], reason: string): PlacementRecord {
-    const last = endOf(this.#instance, result, reason, this.#fleet.nowMs)
+  #end(result: JobRunRecord['result'], reason: string, cause?: ProcessCause): PlacementRecord {
+    const last = endOf(this.#instance, result, { reason, cause }, this.#fleet.nowMs)
     const { restart } = this.#instance.placement
     return {
       ...this.#with({ isDue: false, run: undefined, last, skipped: undefined, fault: this.#faultAfter(last) }),

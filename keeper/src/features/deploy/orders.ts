@@ -5,10 +5,11 @@ import { limits } from '../../base/limits.js'
 import { roleOf } from '../../model/process.js'
 import { hasRecord, readRecord, readRecords } from '../../model/read.js'
 import { ACCESS_CONFIG } from '../../model/records/access.js'
-import { type PlacementRecord, UNHEALTHY_FOR } from '../../model/records/deploy.js'
+import type { PlacementRecord } from '../../model/records/deploy.js'
 import { hostOfPreflight, placingSince } from '../../model/records/placing.js'
 import { decodeRecord, DEFAULT_NAMESPACE as namespace } from '../../model/records.js'
 import { roleDefaults, roleOfFile } from '../../model/role.js'
+import { causeOfPlacement } from '../../model/sentences.js'
 import type { RecordChange } from '../../runtime/record-watch.js'
 import { onEachChange } from '../../runtime/record-watch.js'
 import { type Actor, bySystem, transact } from '../../runtime/transact.js'
@@ -104,7 +105,14 @@ function secretsFor(store: StoreReader, masks: ProcessSecrets, host: string, pat
 /** Tells an older agent not to start a program with `data`: it would pass on the placeholder `{data}` unfilled. */
 const withoutData = ({ order, ...rest }: Message): Message =>
   order?.program.data && order.want === 'run'
-    ? { order: { ...order, want: 'leave', why: 'its agent is older than 0.12.0, and knows no deploy.data' } }
+    ? {
+        order: {
+          ...order,
+          want: 'leave',
+          why: 'its agent is older than 0.12.0, and knows no deploy.data',
+          cause: { kind: 'other' },
+        },
+      }
     : { ...rest, ...(order && { order }) }
 
 function messagesFor(
@@ -151,7 +159,7 @@ function orderOf(
     ...(storeEpoch && { storeEpoch }),
     ...desiredStateOf(placement, stopped, role),
     ...(holder && { holder }),
-    ...(placement.why.startsWith(UNHEALTHY_FOR) && { wantsStack: true }),
+    ...(causeOfPlacement(placement).kind === 'unhealthy' && { wantsStack: true }),
     ...(program.data && pin?.host === placement.host && { pin: pin.isMade ? 'made' : 'new' }),
   }
 }
@@ -164,17 +172,21 @@ function withLogsOf({ program: { logs } }: Role, program: Program): Program {
 
 /** `want: 'leave'` tells the agent to leave the process alone: it neither stops the process nor starts a new one. */
 function desiredStateOf(
-  { leaving, job, why }: PlacementRecord,
+  placement: PlacementRecord,
   stopped: DeployedInstance['stopped'],
   role: Role | undefined,
-): Pick<Order, 'want' | 'why'> {
+): Pick<Order, 'want' | 'why' | 'cause'> {
+  const { leaving, job, why } = placement
+  const cause = causeOfPlacement(placement)
+  const other = { kind: 'other' } as const
   if (stopped)
     return {
       want: stopped.atOnce ? 'kill' : 'stop',
       why: `stopped by ${stopped.author}${stopped.reason && `: ${stopped.reason}`}`,
+      cause: { kind: 'stopped-by-operator' },
     }
-  if (leaving) return { want: 'stop', why }
-  if (job && !job.isDue) return { want: 'stop', why: 'it waits for its time' }
-  if (job?.run?.closing) return { want: 'leave', why: 'its run gets no further attempt on this host' }
-  return role ? { want: 'run', why } : { want: 'leave', why: 'its role has no deploy' }
+  if (leaving) return { want: 'stop', why, cause }
+  if (job && !job.isDue) return { want: 'stop', why: 'it waits for its time', cause: other }
+  if (job?.run?.closing) return { want: 'leave', why: 'its run gets no further attempt on this host', cause: other }
+  return role ? { want: 'run', why, cause } : { want: 'leave', why: 'its role has no deploy', cause: other }
 }

@@ -46,9 +46,18 @@ function evicted(instance: Placed, nowMs: number): PlacementRecord {
   const { placement } = instance
   const why = `the access file keeps its role off ${placement.host}`
   const job = placement.job?.isDue
-    ? { ...placement.job, isDue: false, run: undefined, last: endOf(instance, 'stopped', why, nowMs) }
+    ? { ...placement.job, isDue: false, run: undefined, last: endOf(instance, 'stopped', { reason: why }, nowMs) }
     : placement.job
-  return { ...placement, host: '', wallMs: nowMs, why, job, leaving: undefined, movesTo: undefined }
+  return {
+    ...placement,
+    host: '',
+    wallMs: nowMs,
+    why,
+    cause: { kind: 'other' },
+    job,
+    leaving: undefined,
+    movesTo: undefined,
+  }
 }
 
 /** A process whose role has lost `deploy` keeps running. Its placement is removed when it has exited. */

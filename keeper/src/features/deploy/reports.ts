@@ -7,10 +7,11 @@ import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { instanceOf, roleOf } from '../../model/process.js'
 import { readRecord, readRecords } from '../../model/read.js'
-import { type PlacementRecord, type RunRecord, UNHEALTHY_FOR } from '../../model/records/deploy.js'
+import type { PlacementRecord, RunRecord } from '../../model/records/deploy.js'
 import { placingSince } from '../../model/records/placing.js'
-import { unknownConfigs } from '../../model/records/process.js'
+import { statusSince, unknownConfigs } from '../../model/records/process.js'
 import { DEFAULT_NAMESPACE as namespace } from '../../model/records.js'
+import { causeOf, causeOfPlacement } from '../../model/sentences.js'
 import type { RecordChange } from '../../runtime/record-watch.js'
 import { onEachChange } from '../../runtime/record-watch.js'
 import type { Actor, Tx } from '../../runtime/transact.js'
@@ -66,11 +67,21 @@ export async function takeReports(
 export function writePlacement(tx: Tx, path: string, next: PlacementRecord | undefined): void {
   const before = tx.get('placement', path)
   const credential = readRecord(tx.store, namespace, 'run', path)?.record.credential
-  tx.set('placement', path, next)
+  // An older leader would keep the cause when it changes `why`.
+  const keepsCause = tx.store.clusterVersion() >= statusSince
+  tx.set('placement', path, next && !keepsCause ? { ...next, cause: undefined } : next)
+  const cause = next && causeOfPlacement(next)
   // Log the restart here, because a hung process has no session whose end would log it.
-  if (next?.why.startsWith(UNHEALTHY_FOR) && next.generation !== before?.generation) {
+  if (next && cause?.kind === 'unhealthy' && next.generation !== before?.generation) {
     const [name, role] = [instanceOf(path), roleOf(path)]
-    tx.note({ kind: 'draining', text: `${name} of ${role} is restarted`, reason: next.why, names: [name], about: role })
+    tx.note({
+      kind: 'draining',
+      text: `${name} of ${role} is restarted`,
+      reason: next.why,
+      cause,
+      names: [name],
+      about: role,
+    })
   }
   if (before?.job) writeJobRuns(tx, path, before, next)
   if (next?.host && next.program.data && !tx.get('pin', path)) {
@@ -108,7 +119,7 @@ function writeReport(tx: Tx, host: string, { path, ended, ...report }: Report): 
   // The `lastword` record says how the instance's last session ended.
   const last = readRecord(store, namespace, 'lastword', path)?.record
   const isExitRecorded =
-    exit?.reason.startsWith(UNHEALTHY_FOR) ||
+    causeOf(exit).kind === 'unhealthy' ||
     (last && last.reason === exit?.reason && last.endedWallMs >= (before?.sinceWallMs ?? 0))
   if (ended && ended.session !== instance?.session) endSlotOf(tx, path, ended.session)
   if (instance && instance.session === ended?.session) {
@@ -117,14 +128,24 @@ function writeReport(tx: Tx, host: string, { path, ended, ...report }: Report): 
     const why = ended.wasAsked ? 'left' : 'expired'
     tx.dependOn('instance', path)
     const configs = unknownConfigs(readRecord(store, namespace, 'lastword', path)?.record)
-    tx.set('lastword', path, { v: 1, identity, endedWallMs: wallMs, why, reason: ended.reason, ...configs })
+    tx.set('lastword', path, {
+      v: 1,
+      identity,
+      endedWallMs: wallMs,
+      why,
+      reason: ended.reason,
+      cause: causeOf(ended),
+      ...configs,
+    })
     tx.revokes.push({ kind: 'leaseRevoke', id: BigInt(instance.session) })
   } else if (exit && exit.wallMs !== before?.exits.at(-1)?.wallMs && !isExitRecorded) {
     const text = `${instanceOf(path)} of ${roleOf(path)} ended on ${host}`
     tx.note({
       kind: 'left',
       text,
+      ending: 'reported',
       reason: exit.reason,
+      cause: causeOf(exit),
       names: [instanceOf(path)],
       about: roleOf(path),
     })

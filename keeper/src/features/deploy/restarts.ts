@@ -1,9 +1,10 @@
 /** Judges the health of a role's processes for the scheduler, and decides when an unhealthy one restarts. Pure. */
 
+import type { Explained } from '@keeper/agent'
 import { limits } from '../../base/limits.js'
 import { type Health, NOT_CHECKED } from '../../model/health.js'
 import { currentRun, instanceOf } from '../../model/process.js'
-import { isFromBeforeRestore, UNHEALTHY_FOR } from '../../model/records/deploy.js'
+import { isFromBeforeRestore } from '../../model/records/deploy.js'
 import type { Draft } from './draft.js'
 import { type DeployedInstance, type Fleet, healthIn, type Placed } from './fleet.js'
 import type { Role } from './roles.js'
@@ -45,7 +46,7 @@ export class Restarts {
    * Why an unhealthy process should restart: a config change may fix it, or `restartAfter` has passed. If that restart
    * is not due yet, records the wait.
    */
-  reasonFor(instance: Placed): string | undefined {
+  reasonFor(instance: Placed): Explained | undefined {
     const draft = this.#draft
     const { fleet, role } = draft
     const { restartAfterMs } = role
@@ -57,7 +58,7 @@ export class Restarts {
       draft.watch()
       const triedMs = run.state === 'failed' ? 0 : run.sinceWallMs - (run.exits.at(-1)?.ageMs ?? 0)
       const isChanged = role.isChangedSince(instanceOf(instance.path), Math.max(triedMs, instance.placement.wallMs))
-      return isChanged ? 'its configs have changed' : undefined
+      return isChanged ? { reason: 'its configs have changed' } : undefined
     }
 
     if (restartAfterMs === undefined) return undefined
@@ -69,7 +70,10 @@ export class Restarts {
     if (this.#areMostUnhealthy)
       draft.wait(instance, 'most of the role is unhealthy or unknown, so restartAfter restarts none')
     else if (leftMs > 0) draft.wait(instance, `restarts in ${Math.ceil(leftMs / 1_000)} s`)
-    else return `${UNHEALTHY_FOR} ${restartAfterMs / 1_000} s: ${health.reason}`
+    else {
+      const reason = `unhealthy for ${restartAfterMs / 1_000} s: ${health.reason}`
+      return { reason, cause: { kind: 'unhealthy', limitMs: restartAfterMs } }
+    }
     return undefined
   }
 

@@ -63,7 +63,15 @@ export async function adopt(actor: Actor, claimant: Agent, follows: readonly Ord
 function placementOf(tx: Tx, { host, labels }: Agent, order: Order, role: Role | undefined): PlacementRecord {
   const { path, generation, program, revision, isJob, want } = order
   const job = isJob ? { isDue: want === 'run', afterWallMs: tx.wallMs } : undefined
-  const found = { v: 1, host, generation, wallMs: tx.wallMs, why: 'it ran before the restore', job } as const
+  const found = {
+    v: 1,
+    host,
+    generation,
+    wallMs: tx.wallMs,
+    why: 'it ran before the restore',
+    cause: { kind: 'other' },
+    job,
+  } as const
   // A `stray` placement has no deployed role in the snapshot, or is on a host that does not fit its role.
   if (!role || !fits(role, host, { labels }))
     return { ...found, program, revision, keptRevision: revision, stray: true }

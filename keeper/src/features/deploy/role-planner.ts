@@ -1,7 +1,9 @@
+import type { ProcessCause } from '@keeper/agent'
 import { limits } from '../../base/limits.js'
 import { instanceOf } from '../../model/process.js'
 import { isFromBeforeRestore, isKept, isSilent, NOT_ADMITTED } from '../../model/records/deploy.js'
 import { programOf } from '../../model/role.js'
+import { causeOfPlacement } from '../../model/sentences.js'
 import type { HostChecks } from './checks.js'
 import { Draft, generationAfter, type Plan } from './draft.js'
 import { type DeployedInstance, type Fleet, hasEnded, isPlaced, type Placed } from './fleet.js'
@@ -85,9 +87,12 @@ export class RolePlanner {
     const { host } = choice
     if ('why' in choice) draft.wait(instance, choice.why)
     // `keeper status` reads the reason from the placement.
-    const why = 'why' in choice && choice.why === NOT_ADMITTED ? NOT_ADMITTED : 'it was placed anew'
+    const cause: ProcessCause = ('why' in choice && choice.cause) || { kind: 'other' }
+    const isBarred = cause.kind === 'not-admitted'
+    const why = isBarred ? NOT_ADMITTED : 'it was placed anew'
     if (host === placement?.host) {
-      if ((why === NOT_ADMITTED) !== (placement.why === NOT_ADMITTED)) draft.step(instance, { ...placement, why })
+      if (isBarred !== (causeOfPlacement(placement).kind === 'not-admitted'))
+        draft.step(instance, { ...placement, why, cause })
       return
     }
     const job = jobFor(this.#fleet, this.#role, placement)
@@ -98,6 +103,7 @@ export class RolePlanner {
       generation: generationAfter(placement, nowMs),
       wallMs: nowMs,
       why,
+      cause,
       ...release,
       // A crash loop has not ended before the process has stayed up on its next host.
       wasCrashing: placement?.movesTo === undefined ? undefined : placement.wasCrashing,

@@ -1,3 +1,4 @@
+import type { ProcessCause } from '@keeper/agent'
 import { briefList } from '../../base/brief-list.js'
 import { limits } from '../../base/limits.js'
 import { groupBy } from '../../base/lists.js'
@@ -40,7 +41,9 @@ export interface Search {
 }
 
 /** A host, or why there is none. `isPending` is true if a later round may find one, such as after a preflight. */
-export type Choice = { readonly host: string } | { readonly host: ''; readonly why: string; readonly isPending?: true }
+export type Choice =
+  | { readonly host: string }
+  | { readonly host: ''; readonly why: string; readonly cause?: ProcessCause; readonly isPending?: true }
 
 /** Chooses hosts for one role. It spreads by the labels of `place.apart`, then prefers the emptiest host. */
 export class Spread {
@@ -86,11 +89,9 @@ export class Spread {
   choose(search: Search): Choice {
     const { instance, among = () => true } = search
     const hosts = this.candidates.filter(([host]) => among(host))
-    if (hosts.length === 0)
-      return {
-        host: '',
-        why: this.candidates.length === 0 ? this.whyNoCandidates : 'no other host takes it: keeper host list',
-      }
+    if (this.candidates.length === 0)
+      return { host: '', why: this.whyNoCandidates, ...(this.#isAnyBarred && { cause: { kind: 'not-admitted' } }) }
+    if (hosts.length === 0) return { host: '', why: 'no other host takes it: keeper host list' }
     // Each search scans every host. Bound the work of one round, so that it does not block the leader.
     if (hosts.length > 1 && this.#searches++ >= limits.placementsPerTxn)
       return { host: '', why: this.#lastWhy || 'waits for the names before it', isPending: true }

@@ -56,9 +56,9 @@ export class Updates {
       const why = `${restartFor}: it keeps the files that the restore found: keeper control lift-brakes`
       draft.wait(instance, why, { isBlocked: true })
     } else {
-      const why =
-        placement.restart ?? (role.isRolloutPaused ? undefined : restartFor) ?? this.#restarts.reasonFor(instance)
-      if (why !== undefined) this.#replace(instance, draft.nextGeneration(instance, why))
+      const asked = placement.restart ?? (role.isRolloutPaused ? undefined : restartFor)
+      const why = asked === undefined ? this.#restarts.reasonFor(instance) : { reason: asked }
+      if (why) this.#replace(instance, draft.nextGeneration(instance, why.reason, why.cause))
       else if (needsNewProgram) draft.wait(instance, 'the rollout of its new program is paused')
       else if (restartFor) draft.wait(instance, `${restartFor}: the rollout is paused`)
       else this.#relocate(instance)

@@ -8,6 +8,7 @@ import { isKept, isSilent } from '../../model/records/deploy.js'
 import type { AbilityRecord } from '../../model/records/placing.js'
 import { DEFAULT_NAMESPACE as namespace } from '../../model/records.js'
 import { deployedPaths } from '../../model/role.js'
+import { causeOnWire } from '../../session/grpc/cause-on-wire.js'
 import { ALL_NAMES, type Rights } from '../../session/rights.js'
 import type { Platform } from '../feature.js'
 import type { DeployedProcess, Deployments } from '../rollout/types.js'
@@ -88,7 +89,7 @@ export function placementView(instance: DeployedInstance, fleet: Fleet, wait: st
       pid: run.pid,
       version: run.version,
       restarts: run.restarts,
-      exits: [...run.exits],
+      exits: run.exits.map((exit) => ({ ...exit, cause: causeOnWire(exit) })),
       addresses: run.addresses,
     }),
   }

@@ -24,16 +24,17 @@ export function hostWarnings(store: StoreReader, rule: HostRule, { namespace, re
     const role = roleOfFile(file.name) ?? ''
     const { deploy } = decodeRole(file, blob)
     if (!deploy?.count) return []
-    // One entry for each host that fits the role: why it cannot run the role, or undefined if it can.
-    const faults = [...hosts].flatMap(([name, host]) => {
-      if (!fits(deploy, name, host)) return []
+    const fitting = [...hosts].filter(([name, host]) => fits(deploy, name, host))
+    // One entry for each admitted host: why it cannot run the role, or undefined if it can.
+    const faults = fitting.flatMap(([name]) => {
+      if (!rights.get(name)?.mayRun(role)) return []
       const ability = abilities.get(name)
       const fault = ability && bindingFault(ability, role, deploy.program)
-      return [rights.get(name)?.mayRun(role) ? fault && `${name}: ${fault}` : NOT_ADMITTED]
+      return [fault && `${name}: ${fault}`]
     })
     // Warn only if some hosts fit the role, and none of them can run it.
-    if (faults.length === 0 || faults.includes(undefined)) return []
-    return [`${role} has no host: ${faults.find((one) => one !== NOT_ADMITTED) ?? NOT_ADMITTED}`]
+    if (fitting.length === 0 || faults.includes(undefined)) return []
+    return [`${role} has no host: ${faults[0] ?? NOT_ADMITTED}`]
   })
   return [...withoutHost, ...(access ? evictions(store, rights) : [])]
 }

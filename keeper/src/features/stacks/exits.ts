@@ -110,7 +110,18 @@ function lastEnd(store: StoreReader, path: string): ExitList {
     last.reason ||
     { left: 'it left', expired: 'its session expired', replaced: 'another process took its name' }[last.why]
   return {
-    exits: [{ ...emptyExit, wallMs: last.endedWallMs, reason, host, pid, version, planned: last.why === 'left' }],
+    exits: [
+      {
+        ...emptyExit,
+        wallMs: last.endedWallMs,
+        reason,
+        cause: last.cause,
+        host,
+        pid,
+        version,
+        planned: last.why === 'left',
+      },
+    ],
     missing,
   }
 }

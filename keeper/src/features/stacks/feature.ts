@@ -5,6 +5,7 @@ import { readHealth } from '../../model/health.js'
 import { readProcess, roleOf } from '../../model/process.js'
 import { selectPaths } from '../../model/selector.js'
 import type { Calls } from '../../session/grpc/calls.js'
+import { causeOnWire } from '../../session/grpc/cause-on-wire.js'
 import type { Rights } from '../../session/rights.js'
 import type { Feature, Platform } from '../feature.js'
 import { readExits, selectEnded } from './exits.js'
@@ -29,7 +30,9 @@ export function stacksFeature(platform: Platform, options: StacksOptions): Featu
     }),
     Exits: calls.unary(async ({ target, orOld }, { rights, signal }) => {
       const oldSinceMs = await platform.quorum.read({ orOld, signal })
-      return { ...(await readExits(context, target, rights)), oldSinceMs } as ExitsResponse
+      const list = await readExits(context, target, rights)
+      const exits = list.exits.map((exit) => ({ ...exit, cause: causeOnWire(exit) }))
+      return { ...list, exits, oldSinceMs } as ExitsResponse
     }),
     Offer: calls.unary((request, { signal }) => offers.hold(request, signal)),
   })

@@ -15,6 +15,8 @@ import {
   type TimelineEntry,
   type TimelineKind,
 } from '../../model/records.js'
+import { causeOf } from '../../model/sentences.js'
+import { endingTexts } from '../../model/timeline/folding.js'
 import type { Event } from '../../store/types.js'
 
 /** An entry. Entries of one batch with the same `group.key` are merged. */
@@ -68,15 +70,17 @@ function joined({ kv, prevKv }: Event): Omit<NewEntry, 'namespace'> | undefined 
   return ofProcess('joined', 'joined', pathOf(record.identity))
 }
 
-const leftBy = { left: 'left', expired: 'fell silent', replaced: 'gave way to a newer process' } as const
+const endingBy = { left: 'left', expired: 'silent', replaced: 'replaced' } as const
 
 function left({ kv, prevKv }: Event): Omit<NewEntry, 'namespace'> | undefined {
-  const { identity, why, reason, endedWallMs } = decodeRecord('lastword', kv.value)
+  const final = decodeRecord('lastword', kv.value)
+  const { identity, why, reason, endedWallMs } = final
   // An agent reports an exit with its reason. A keeper later adds the configs to the record, which is not a new exit.
   if (reason && prevKv && decodeRecord('lastword', prevKv.value).endedWallMs === endedWallMs) return undefined
   if (why === 'replaced' && isAgentsSession(identity)) return undefined
-  if (reason && why === 'expired') return ofProcess('left', 'exited', pathOf(identity), reason)
-  return ofProcess('left', leftBy[why] ?? 'left', pathOf(identity), reason)
+  const ending = reason && why === 'expired' ? 'exited' : (endingBy[why] ?? 'left')
+  const made = ofProcess('left', endingTexts[ending], pathOf(identity), reason)
+  return { ...made, entry: { ...made.entry, ending, ...(reason && { cause: causeOf(final) }) } }
 }
 
 const verbs = { active: 'became active', draining: 'drains' } as const
@@ -168,11 +172,5 @@ export function mergeEntries(all: readonly NewEntry[]): Map<string, TimelineEntr
 
 function grouped({ entry, group }: NewEntry, names: readonly string[]): TimelineEntry {
   const shown = briefList(names, SHOWN)
-  return {
-    kind: entry.kind,
-    text: `${names.length} of ${group?.of} ${group?.verb}: ${shown}`,
-    names,
-    ...(group && { about: group.of }),
-    ...(entry.reason !== undefined && { reason: entry.reason }),
-  }
+  return { ...entry, text: `${names.length} of ${group?.of} ${group?.verb}: ${shown}`, names }
 }

@@ -5,8 +5,10 @@ import { briefList } from '../../base/brief-list.js'
 import { Changes } from '../../base/change-flag.js'
 import { principalOf } from '../../model/records/access.js'
 import { DEFAULT_NAMESPACE, recordPath, type TimelineEntry } from '../../model/records.js'
+import { endingOf } from '../../model/sentences.js'
 import type { Member } from '../../node/types.js'
 import { type Caller, type Calls, type Sink, uint } from '../../session/grpc/calls.js'
+import { causeOnWire } from '../../session/grpc/cause-on-wire.js'
 import { ALL_NAMES, type Rights } from '../../session/rights.js'
 import type { Platform } from '../feature.js'
 import { type EntryFilter, processFilter } from './process-filter.js'
@@ -123,15 +125,26 @@ const viewsOf = ({ revision, record }: TimelineRecord, rights: Rights, passes: E
   record.entries
     .flatMap((entry) => shownTo(rights, entry))
     .filter((entry) => passes(entry, revision))
-    .map(({ kind, text, author = '', reason = '', source = '', names = [], changeSet = '', code = '' }) => ({
-      revision,
-      wallMs: record.wallMs,
-      kind,
-      text,
-      author,
-      reason,
-      source,
-      names: [...names],
-      changeSet,
-      code,
-    }))
+    .map((entry) => viewOf(entry, revision, record.wallMs))
+
+function viewOf(entry: TimelineEntry, revision: number, wallMs: number): EventView {
+  const { kind, text, author = '', reason = '', source = '', names = [], changeSet = '', code = '', about = '' } = entry
+  const ending = endingOf(entry) ?? ''
+  const hasCause = entry.cause !== undefined || (ending !== '' && reason !== '')
+  const cause = hasCause ? causeOnWire(entry) : null
+  return {
+    revision,
+    wallMs,
+    kind,
+    text,
+    author,
+    reason,
+    source,
+    names: [...names],
+    changeSet,
+    code,
+    about,
+    ending,
+    cause,
+  }
+}

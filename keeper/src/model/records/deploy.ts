@@ -1,6 +1,6 @@
 /** Records of deployments: hosts, placements of instances, and agents' reports. All are in the default namespace. */
 
-import type { Fetched, Program, Report } from '@keeper/agent'
+import type { Fetched, ProcessCause, Program, Report } from '@keeper/agent'
 import type { Verdict } from './config.js'
 import type { JobState } from './jobs.js'
 
@@ -56,6 +56,8 @@ export interface PlacementRecord {
   /** When the generation began, and why. */
   readonly wallMs: number
   readonly why: string
+  /** `why` as data, from cluster version `statusSince` on. Read it with `causeOfPlacement`. */
+  readonly cause?: ProcessCause | undefined
   readonly program: Program
   /** The revision of the role file that has this program. */
   readonly revision: number
@@ -106,6 +108,3 @@ export interface FetchedRecord {
 
 /** The cluster version from which keepers know `deploy.stacks`, and ask agents for exits. */
 export const stacksSince = 12
-
-/** The prefix of the cause of a restart by `deploy.restartAfter`. */
-export const UNHEALTHY_FOR = 'unhealthy for'

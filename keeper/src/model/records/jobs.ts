@@ -3,7 +3,7 @@
  * at which a run is due. Times are Unix milliseconds.
  */
 
-import type { JobResult } from '@keeper/agent'
+import type { JobResult, ProcessCause } from '@keeper/agent'
 
 /** The cluster version for run records. An older leader would never delete them, nor describe their problems. */
 export const jobRunsSince = 9
@@ -23,6 +23,8 @@ export interface JobRunRecord {
   readonly endedWallMs?: number | undefined
   readonly result: JobResult | 'stopped' | 'skipped'
   readonly reason: string
+  /** `reason` as data. */
+  readonly endCause?: ProcessCause | undefined
   /** How many firings were skipped. */
   readonly skipped?: number
 }
@@ -35,6 +37,7 @@ export interface Attempts {
   readonly endedWallMs?: number | undefined
   /** The reason for the end of the last finished attempt. */
   readonly reason: string
+  readonly cause?: ProcessCause | undefined
   readonly hasTimedOut?: boolean | undefined
 }
 

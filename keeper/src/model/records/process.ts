@@ -1,5 +1,7 @@
 /** Records of processes: their identities, their sessions, and their final states. */
 
+import type { ProcessCause } from '@keeper/agent'
+
 /** The cluster version from which all keepers keep typed causes, serve process rows, and know `expect`. */
 export const statusSince = 13
 
@@ -39,12 +41,21 @@ export interface FinalStateRecord {
   readonly wasConnected?: true
   /** The reason that the process gave when it left. */
   readonly reason?: string
+  /** `reason` as data, if an agent reported the exit. Read it with `causeOf`. */
+  readonly cause?: ProcessCause | undefined
   readonly applied: Readonly<
     Record<string, { readonly revision: number; readonly hash: string; readonly state: string }>
   >
   /** The configs of the previous process. Set when the writer does not know which configs this one had. */
   readonly configsBefore?: readonly string[]
 }
+
+/**
+ * How a process ended, in the timeline. `left`: it closed its session. `silent`: its session expired. `exited`: its
+ * agent ended its session. `replaced`: a newer process took its name. `reported`: its agent reported an exit.
+ */
+export const endings = ['left', 'silent', 'exited', 'replaced', 'reported'] as const
+export type Ending = (typeof endings)[number]
 
 /** The names of the configs that an instance reads, by its final state. */
 export function configsRead(final: FinalStateRecord | undefined): readonly string[] {

@@ -1,15 +1,19 @@
-/**
- * Folds each crash loop of the timeline into one line. It parses the lines' texts, because stored lines have no field
- * that says how a process ended. Every end has the kind `left` and the text "INSTANCE of ROLE VERB", with these verbs:
- * - "left": the process closed its session.
- * - "fell silent": its session expired.
- * - "exited": its session ended, and an agent reported why.
- * - "gave way": a newer process of the same instance replaced it.
- * - "ended on HOST": the agent of that host reported the exit.
- */
+/** Folds each crash loop of the timeline into one line. */
 
+import type { ProcessCause } from '@keeper/agent'
 import { limits } from '../../base/limits.js'
 import { instanceOf, roleOf } from '../process.js'
+import type { Ending } from '../records/process.js'
+import { causeOf, endingOf, roleOfLine } from '../sentences.js'
+
+/** What a line says of a process, for each ending. */
+export const endingTexts: Readonly<Record<Ending, string>> = {
+  left: 'left',
+  silent: 'fell silent',
+  exited: 'exited',
+  replaced: 'gave way to a newer process',
+  reported: 'ended',
+}
 
 /** A line of the timeline. */
 export interface Line {
@@ -21,6 +25,9 @@ export interface Line {
   readonly reason?: string
   /** What the line is about. In a line about processes, these are the instance names. */
   readonly names?: readonly string[]
+  readonly about?: string
+  readonly ending?: string
+  readonly cause?: Pick<ProcessCause, 'exitCode'> | null
 }
 
 export interface CrashLoop {
@@ -45,27 +52,29 @@ const lifeKinds = ['joined', 'active', 'draining', 'slot', 'lost', 'left']
  */
 const badKinds = ['problem', 'refused', 'process-rejected', 'process-failed', 'gap', 'lost', 'slow']
 
-const verbOf = ({ kind, text }: Line): string | undefined =>
-  kind === 'left' ? /^\S+ of \S+ (exited|ended on|fell silent|gave way|left)/.exec(text)?.[1] : undefined
+/** The exit codes of a requested stop under `keeper exec`: success, SIGINT and SIGTERM. */
+const stopCodes = [0, 130, 143]
 
 /** True if the line reports a fault, such as an exit that nobody requested. */
 export function isBad(line: Line): boolean {
-  const [verb, reason = ''] = [verbOf(line), line.reason]
-  if (verb === 'ended on') return !/^exit code 0\b/.test(reason)
-  // `keeper exec` wraps a program and reports its exit code. 130 and 143 (SIGINT, SIGTERM) are requested stops.
-  if (verb === 'left') return /^exit code (?!(?:0|130|143)\b)/.test(reason)
-  return verb === 'exited' || verb === 'fell silent' || badKinds.includes(line.kind)
+  const ending = endingOf(line)
+  if (!ending) return badKinds.includes(line.kind)
+  const { exitCode } = line.cause ?? causeOf({ reason: line.reason ?? '' })
+  if (ending === 'reported') return exitCode !== 0
+  if (ending === 'left') return exitCode !== undefined && !stopCodes.includes(exitCode)
+  return ending !== 'replaced'
 }
 
 /**
- * True if the line reports a crash. A process that "gave way" to a newer one counts too, because a crashed process may
+ * True if the line reports a crash. A process that a newer one replaced counts too, because a crashed process may
  * be restarted before its session expires.
  */
-const isExit = (line: Line): boolean => line.kind === 'left' && (isBad(line) || verbOf(line) === 'gave way')
+const isExit = (line: Line): boolean => line.kind === 'left' && (isBad(line) || endingOf(line) === 'replaced')
 
 /** The paths of the processes whose start, work or end a line reports. */
-export function processesOf({ kind, text, names = [] }: Line): string[] {
-  const role = lifeKinds.includes(kind) && / of ([^\s,]+)/.exec(text)?.[1]
+export function processesOf(line: Line): string[] {
+  const { kind, names = [] } = line
+  const role = lifeKinds.includes(kind) && roleOfLine(line)
   return role ? names.map((name) => `${role}/${name}`) : []
 }
 
@@ -82,21 +91,20 @@ interface ExitStreak {
   unpaired?: Line | undefined
 }
 
-/** "ended on HOST" comes from the report of an agent. The other verbs come from the end of a session. */
-const isByAgent = (line: Line): boolean => verbOf(line) === 'ended on'
+/** All other endings come from the end of a session. */
+const isByAgent = (line: Line): boolean => endingOf(line) === 'reported'
 
-/** Whether two lines report one exit. Their reasons must match, unless the first is "fell silent", which has none. */
+/** Whether two lines report one exit. Their reasons must match, unless the first is `silent`, which has none. */
 const isSameExit = (first: Line, second: Line): boolean =>
-  isByAgent(first) !== isByAgent(second) && (first.reason === second.reason || verbOf(first) === 'fell silent')
+  isByAgent(first) !== isByAgent(second) && (first.reason === second.reason || endingOf(first) === 'silent')
 
 /** Adds the exit in `line`, at index `at`, to the streak `before`. After too long a gap it begins a new streak. */
 function withExit(before: ExitStreak | undefined, process: string, line: Line, at: number): ExitStreak {
   const continues = before && line.wallMs - before.last.wallMs <= limits.crashLoopMs
   const streak = continues ? before : { process, first: line, last: line, lastAt: at, exits: 0, reason: '' }
-  const verb = verbOf(line)
   const isRepeated = streak.unpaired !== undefined && isSameExit(streak.unpaired, line)
   if (!isRepeated) streak.exits++
-  const reason = line.reason || (verb === 'gave way' ? 'gave way to a newer process' : verb)
+  const reason = line.reason || endingTexts[endingOf(line) ?? 'exited']
   return Object.assign(streak, { last: line, lastAt: at, reason, unpaired: isRepeated ? undefined : line })
 }
 
@@ -140,7 +148,7 @@ export const unfolded = <One extends Line>(line: One): Folded<One> => ({ ...line
 /** Builds the summary line of a crash loop from the line of its last exit. */
 function loopLine<One extends Line>(last: One, { process, exits, first, reason }: ExitStreak): Folded<One> {
   const loop = { process, exits, firstWallMs: first.wallMs, firstRevision: first.revision }
-  const verb = verbOf(last) === 'fell silent' ? 'hung or exited' : 'exited'
+  const verb = endingOf(last) === 'silent' ? 'hung or exited' : 'exited'
   const text = `${instanceOf(process)} of ${roleOf(process)} ${verb} ${exits} times`
   return { ...last, text, reason, names: [instanceOf(process)], bad: true, loop }
 }

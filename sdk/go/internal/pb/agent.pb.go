@@ -125,6 +125,98 @@ func (AgentOrder_Pin) EnumDescriptor() ([]byte, []int) {
 	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{2, 1}
 }
 
+// A reader takes a kind that it does not know for OTHER.
+type ProcessCause_Kind int32
+
+const (
+	ProcessCause_KIND_UNSPECIFIED         ProcessCause_Kind = 0
+	ProcessCause_KIND_OTHER               ProcessCause_Kind = 1  // only the sentence says more
+	ProcessCause_KIND_EXITED              ProcessCause_Kind = 2  // with `exit_code`
+	ProcessCause_KIND_SIGNALLED           ProcessCause_Kind = 3  // `signal` ended it
+	ProcessCause_KIND_EXIT_LOST           ProcessCause_Kind = 4  // it ended, and its exit code is lost
+	ProcessCause_KIND_MEMORY_LIMIT        ProcessCause_Kind = 5  // killed, because it used more than `limit_bytes`
+	ProcessCause_KIND_STOP_TIMEOUT        ProcessCause_Kind = 6  // killed, because it ignored `signal` for `limit_ms`
+	ProcessCause_KIND_SLOT_LOST           ProcessCause_Kind = 7  // stopped or killed, because it no longer has its slot
+	ProcessCause_KIND_LATE                ProcessCause_Kind = 8  // not up within `limit_ms`
+	ProcessCause_KIND_JOB_TIMEOUT         ProcessCause_Kind = 9  // an attempt of a job ran longer than `limit_ms`
+	ProcessCause_KIND_PORT_TAKEN          ProcessCause_Kind = 10 // its start waits for `port`
+	ProcessCause_KIND_NAME_TAKEN          ProcessCause_Kind = 11 // another process, `pid` if known, has joined as this instance
+	ProcessCause_KIND_STOPPED_ON_HOST     ProcessCause_Kind = 12 // by `keeper agent stop`
+	ProcessCause_KIND_STOPPED_BY_OPERATOR ProcessCause_Kind = 13 // by `keeper stop`
+	ProcessCause_KIND_HOST_SHUTDOWN       ProcessCause_Kind = 14
+	ProcessCause_KIND_UNHEALTHY           ProcessCause_Kind = 15 // restarted, because it was unhealthy for `limit_ms`
+	ProcessCause_KIND_NOT_ADMITTED        ProcessCause_Kind = 16 // the access file lets no host run it
+)
+
+// Enum value maps for ProcessCause_Kind.
+var (
+	ProcessCause_Kind_name = map[int32]string{
+		0:  "KIND_UNSPECIFIED",
+		1:  "KIND_OTHER",
+		2:  "KIND_EXITED",
+		3:  "KIND_SIGNALLED",
+		4:  "KIND_EXIT_LOST",
+		5:  "KIND_MEMORY_LIMIT",
+		6:  "KIND_STOP_TIMEOUT",
+		7:  "KIND_SLOT_LOST",
+		8:  "KIND_LATE",
+		9:  "KIND_JOB_TIMEOUT",
+		10: "KIND_PORT_TAKEN",
+		11: "KIND_NAME_TAKEN",
+		12: "KIND_STOPPED_ON_HOST",
+		13: "KIND_STOPPED_BY_OPERATOR",
+		14: "KIND_HOST_SHUTDOWN",
+		15: "KIND_UNHEALTHY",
+		16: "KIND_NOT_ADMITTED",
+	}
+	ProcessCause_Kind_value = map[string]int32{
+		"KIND_UNSPECIFIED":         0,
+		"KIND_OTHER":               1,
+		"KIND_EXITED":              2,
+		"KIND_SIGNALLED":           3,
+		"KIND_EXIT_LOST":           4,
+		"KIND_MEMORY_LIMIT":        5,
+		"KIND_STOP_TIMEOUT":        6,
+		"KIND_SLOT_LOST":           7,
+		"KIND_LATE":                8,
+		"KIND_JOB_TIMEOUT":         9,
+		"KIND_PORT_TAKEN":          10,
+		"KIND_NAME_TAKEN":          11,
+		"KIND_STOPPED_ON_HOST":     12,
+		"KIND_STOPPED_BY_OPERATOR": 13,
+		"KIND_HOST_SHUTDOWN":       14,
+		"KIND_UNHEALTHY":           15,
+		"KIND_NOT_ADMITTED":        16,
+	}
+)
+
+func (x ProcessCause_Kind) Enum() *ProcessCause_Kind {
+	p := new(ProcessCause_Kind)
+	*p = x
+	return p
+}
+
+func (x ProcessCause_Kind) String() string {
+	return protoimpl.X.EnumStringOf(x.Descriptor(), protoreflect.EnumNumber(x))
+}
+
+func (ProcessCause_Kind) Descriptor() protoreflect.EnumDescriptor {
+	return file_keeper_v1_agent_proto_enumTypes[2].Descriptor()
+}
+
+func (ProcessCause_Kind) Type() protoreflect.EnumType {
+	return &file_keeper_v1_agent_proto_enumTypes[2]
+}
+
+func (x ProcessCause_Kind) Number() protoreflect.EnumNumber {
+	return protoreflect.EnumNumber(x)
+}
+
+// Deprecated: Use ProcessCause_Kind.Descriptor instead.
+func (ProcessCause_Kind) EnumDescriptor() ([]byte, []int) {
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{3, 0}
+}
+
 // How a program without the SDK picks up a changed file.
 type AgentProgram_OnChange int32
 
@@ -162,11 +254,11 @@ func (x AgentProgram_OnChange) String() string {
 }
 
 func (AgentProgram_OnChange) Descriptor() protoreflect.EnumDescriptor {
-	return file_keeper_v1_agent_proto_enumTypes[2].Descriptor()
+	return file_keeper_v1_agent_proto_enumTypes[3].Descriptor()
 }
 
 func (AgentProgram_OnChange) Type() protoreflect.EnumType {
-	return &file_keeper_v1_agent_proto_enumTypes[2]
+	return &file_keeper_v1_agent_proto_enumTypes[3]
 }
 
 func (x AgentProgram_OnChange) Number() protoreflect.EnumNumber {
@@ -175,7 +267,7 @@ func (x AgentProgram_OnChange) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use AgentProgram_OnChange.Descriptor instead.
 func (AgentProgram_OnChange) EnumDescriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{3, 0}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{4, 0}
 }
 
 type AgentHolder_State int32
@@ -214,11 +306,11 @@ func (x AgentHolder_State) String() string {
 }
 
 func (AgentHolder_State) Descriptor() protoreflect.EnumDescriptor {
-	return file_keeper_v1_agent_proto_enumTypes[3].Descriptor()
+	return file_keeper_v1_agent_proto_enumTypes[4].Descriptor()
 }
 
 func (AgentHolder_State) Type() protoreflect.EnumType {
-	return &file_keeper_v1_agent_proto_enumTypes[3]
+	return &file_keeper_v1_agent_proto_enumTypes[4]
 }
 
 func (x AgentHolder_State) Number() protoreflect.EnumNumber {
@@ -227,7 +319,7 @@ func (x AgentHolder_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use AgentHolder_State.Descriptor instead.
 func (AgentHolder_State) EnumDescriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{13, 0}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{14, 0}
 }
 
 type AgentQuestion_Kind int32
@@ -272,11 +364,11 @@ func (x AgentQuestion_Kind) String() string {
 }
 
 func (AgentQuestion_Kind) Descriptor() protoreflect.EnumDescriptor {
-	return file_keeper_v1_agent_proto_enumTypes[4].Descriptor()
+	return file_keeper_v1_agent_proto_enumTypes[5].Descriptor()
 }
 
 func (AgentQuestion_Kind) Type() protoreflect.EnumType {
-	return &file_keeper_v1_agent_proto_enumTypes[4]
+	return &file_keeper_v1_agent_proto_enumTypes[5]
 }
 
 func (x AgentQuestion_Kind) Number() protoreflect.EnumNumber {
@@ -285,7 +377,7 @@ func (x AgentQuestion_Kind) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use AgentQuestion_Kind.Descriptor instead.
 func (AgentQuestion_Kind) EnumDescriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{20, 0}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{21, 0}
 }
 
 type AgentRun_State int32
@@ -342,11 +434,11 @@ func (x AgentRun_State) String() string {
 }
 
 func (AgentRun_State) Descriptor() protoreflect.EnumDescriptor {
-	return file_keeper_v1_agent_proto_enumTypes[5].Descriptor()
+	return file_keeper_v1_agent_proto_enumTypes[6].Descriptor()
 }
 
 func (AgentRun_State) Type() protoreflect.EnumType {
-	return &file_keeper_v1_agent_proto_enumTypes[5]
+	return &file_keeper_v1_agent_proto_enumTypes[6]
 }
 
 func (x AgentRun_State) Number() protoreflect.EnumNumber {
@@ -355,7 +447,7 @@ func (x AgentRun_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use AgentRun_State.Descriptor instead.
 func (AgentRun_State) EnumDescriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{26, 0}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{27, 0}
 }
 
 type AgentJobReport_Result int32
@@ -397,11 +489,11 @@ func (x AgentJobReport_Result) String() string {
 }
 
 func (AgentJobReport_Result) Descriptor() protoreflect.EnumDescriptor {
-	return file_keeper_v1_agent_proto_enumTypes[6].Descriptor()
+	return file_keeper_v1_agent_proto_enumTypes[7].Descriptor()
 }
 
 func (AgentJobReport_Result) Type() protoreflect.EnumType {
-	return &file_keeper_v1_agent_proto_enumTypes[6]
+	return &file_keeper_v1_agent_proto_enumTypes[7]
 }
 
 func (x AgentJobReport_Result) Number() protoreflect.EnumNumber {
@@ -410,7 +502,7 @@ func (x AgentJobReport_Result) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use AgentJobReport_Result.Descriptor instead.
 func (AgentJobReport_Result) EnumDescriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{28, 0}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{30, 0}
 }
 
 type AgentBinding_Kind int32
@@ -446,11 +538,11 @@ func (x AgentBinding_Kind) String() string {
 }
 
 func (AgentBinding_Kind) Descriptor() protoreflect.EnumDescriptor {
-	return file_keeper_v1_agent_proto_enumTypes[7].Descriptor()
+	return file_keeper_v1_agent_proto_enumTypes[8].Descriptor()
 }
 
 func (AgentBinding_Kind) Type() protoreflect.EnumType {
-	return &file_keeper_v1_agent_proto_enumTypes[7]
+	return &file_keeper_v1_agent_proto_enumTypes[8]
 }
 
 func (x AgentBinding_Kind) Number() protoreflect.EnumNumber {
@@ -459,7 +551,7 @@ func (x AgentBinding_Kind) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use AgentBinding_Kind.Descriptor instead.
 func (AgentBinding_Kind) EnumDescriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{34, 0}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{36, 0}
 }
 
 // Subscribes to the desired state of the host. The call stays open: the keeper sends the whole state, then each change.
@@ -652,6 +744,7 @@ type AgentOrder struct {
 	Pin           *AgentOrder_Pin `protobuf:"varint,13,opt,name=pin,proto3,enum=keeper.v1.AgentOrder_Pin,oneof" json:"pin,omitempty"`   // set if the instance is pinned to this host
 	StoreEpoch    *uint64         `protobuf:"varint,14,opt,name=store_epoch,json=storeEpoch,proto3,oneof" json:"store_epoch,omitempty"` // set if the keepers were restored from a snapshot
 	WantsStack    *bool           `protobuf:"varint,15,opt,name=wants_stack,json=wantsStack,proto3,oneof" json:"wants_stack,omitempty"` // the old process is unhealthy: call `AgentStack` before stopping it
+	Cause         *ProcessCause   `protobuf:"bytes,16,opt,name=cause,proto3,oneof" json:"cause,omitempty"`                              // `why` as data
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -791,6 +884,123 @@ func (x *AgentOrder) GetWantsStack() bool {
 	return false
 }
 
+func (x *AgentOrder) GetCause() *ProcessCause {
+	if x != nil {
+		return x.Cause
+	}
+	return nil
+}
+
+// Why a process ended, stops or does not start. Programs decide by the cause; the sentence beside it is for people.
+// Releases up to 0.12.0 send no cause.
+type ProcessCause struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Kind          ProcessCause_Kind      `protobuf:"varint,1,opt,name=kind,proto3,enum=keeper.v1.ProcessCause_Kind" json:"kind,omitempty"`
+	ExitCode      *uint32                `protobuf:"varint,2,opt,name=exit_code,json=exitCode,proto3,oneof" json:"exit_code,omitempty"`
+	Signal        *string                `protobuf:"bytes,3,opt,name=signal,proto3,oneof" json:"signal,omitempty"` // such as SIGTERM
+	LimitMs       *uint64                `protobuf:"varint,4,opt,name=limit_ms,json=limitMs,proto3,oneof" json:"limit_ms,omitempty"`
+	LimitBytes    *uint64                `protobuf:"varint,5,opt,name=limit_bytes,json=limitBytes,proto3,oneof" json:"limit_bytes,omitempty"`
+	AgeMs         *uint64                `protobuf:"varint,6,opt,name=age_ms,json=ageMs,proto3,oneof" json:"age_ms,omitempty"`             // of a process that has ended: how long it ran
+	PeakBytes     *uint64                `protobuf:"varint,7,opt,name=peak_bytes,json=peakBytes,proto3,oneof" json:"peak_bytes,omitempty"` // of a process that has ended: the most memory that it was seen to use
+	Port          *uint32                `protobuf:"varint,8,opt,name=port,proto3,oneof" json:"port,omitempty"`
+	Pid           *uint32                `protobuf:"varint,9,opt,name=pid,proto3,oneof" json:"pid,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ProcessCause) Reset() {
+	*x = ProcessCause{}
+	mi := &file_keeper_v1_agent_proto_msgTypes[3]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ProcessCause) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ProcessCause) ProtoMessage() {}
+
+func (x *ProcessCause) ProtoReflect() protoreflect.Message {
+	mi := &file_keeper_v1_agent_proto_msgTypes[3]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ProcessCause.ProtoReflect.Descriptor instead.
+func (*ProcessCause) Descriptor() ([]byte, []int) {
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{3}
+}
+
+func (x *ProcessCause) GetKind() ProcessCause_Kind {
+	if x != nil {
+		return x.Kind
+	}
+	return ProcessCause_KIND_UNSPECIFIED
+}
+
+func (x *ProcessCause) GetExitCode() uint32 {
+	if x != nil && x.ExitCode != nil {
+		return *x.ExitCode
+	}
+	return 0
+}
+
+func (x *ProcessCause) GetSignal() string {
+	if x != nil && x.Signal != nil {
+		return *x.Signal
+	}
+	return ""
+}
+
+func (x *ProcessCause) GetLimitMs() uint64 {
+	if x != nil && x.LimitMs != nil {
+		return *x.LimitMs
+	}
+	return 0
+}
+
+func (x *ProcessCause) GetLimitBytes() uint64 {
+	if x != nil && x.LimitBytes != nil {
+		return *x.LimitBytes
+	}
+	return 0
+}
+
+func (x *ProcessCause) GetAgeMs() uint64 {
+	if x != nil && x.AgeMs != nil {
+		return *x.AgeMs
+	}
+	return 0
+}
+
+func (x *ProcessCause) GetPeakBytes() uint64 {
+	if x != nil && x.PeakBytes != nil {
+		return *x.PeakBytes
+	}
+	return 0
+}
+
+func (x *ProcessCause) GetPort() uint32 {
+	if x != nil && x.Port != nil {
+		return *x.Port
+	}
+	return 0
+}
+
+func (x *ProcessCause) GetPid() uint32 {
+	if x != nil && x.Pid != nil {
+		return *x.Pid
+	}
+	return 0
+}
+
 // How a process runs: the part of a role's `deploy` that an agent needs.
 type AgentProgram struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -816,7 +1026,7 @@ type AgentProgram struct {
 
 func (x *AgentProgram) Reset() {
 	*x = AgentProgram{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[3]
+	mi := &file_keeper_v1_agent_proto_msgTypes[4]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -828,7 +1038,7 @@ func (x *AgentProgram) String() string {
 func (*AgentProgram) ProtoMessage() {}
 
 func (x *AgentProgram) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[3]
+	mi := &file_keeper_v1_agent_proto_msgTypes[4]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -841,7 +1051,7 @@ func (x *AgentProgram) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentProgram.ProtoReflect.Descriptor instead.
 func (*AgentProgram) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{3}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{4}
 }
 
 func (x *AgentProgram) GetCommand() []string {
@@ -967,7 +1177,7 @@ type AgentProgramLimits struct {
 
 func (x *AgentProgramLimits) Reset() {
 	*x = AgentProgramLimits{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[4]
+	mi := &file_keeper_v1_agent_proto_msgTypes[5]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -979,7 +1189,7 @@ func (x *AgentProgramLimits) String() string {
 func (*AgentProgramLimits) ProtoMessage() {}
 
 func (x *AgentProgramLimits) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[4]
+	mi := &file_keeper_v1_agent_proto_msgTypes[5]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -992,7 +1202,7 @@ func (x *AgentProgramLimits) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentProgramLimits.ProtoReflect.Descriptor instead.
 func (*AgentProgramLimits) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{4}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{5}
 }
 
 func (x *AgentProgramLimits) GetMemory() uint64 {
@@ -1020,7 +1230,7 @@ type AgentLogLimits struct {
 
 func (x *AgentLogLimits) Reset() {
 	*x = AgentLogLimits{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[5]
+	mi := &file_keeper_v1_agent_proto_msgTypes[6]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1032,7 +1242,7 @@ func (x *AgentLogLimits) String() string {
 func (*AgentLogLimits) ProtoMessage() {}
 
 func (x *AgentLogLimits) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[5]
+	mi := &file_keeper_v1_agent_proto_msgTypes[6]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1045,7 +1255,7 @@ func (x *AgentLogLimits) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentLogLimits.ProtoReflect.Descriptor instead.
 func (*AgentLogLimits) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{5}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{6}
 }
 
 func (x *AgentLogLimits) GetSize() uint64 {
@@ -1077,7 +1287,7 @@ type Scalar struct {
 
 func (x *Scalar) Reset() {
 	*x = Scalar{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[6]
+	mi := &file_keeper_v1_agent_proto_msgTypes[7]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1089,7 +1299,7 @@ func (x *Scalar) String() string {
 func (*Scalar) ProtoMessage() {}
 
 func (x *Scalar) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[6]
+	mi := &file_keeper_v1_agent_proto_msgTypes[7]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1102,7 +1312,7 @@ func (x *Scalar) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Scalar.ProtoReflect.Descriptor instead.
 func (*Scalar) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{6}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{7}
 }
 
 func (x *Scalar) GetValue() isScalar_Value {
@@ -1171,7 +1381,7 @@ type ScalarMap struct {
 
 func (x *ScalarMap) Reset() {
 	*x = ScalarMap{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[7]
+	mi := &file_keeper_v1_agent_proto_msgTypes[8]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1183,7 +1393,7 @@ func (x *ScalarMap) String() string {
 func (*ScalarMap) ProtoMessage() {}
 
 func (x *ScalarMap) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[7]
+	mi := &file_keeper_v1_agent_proto_msgTypes[8]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1196,7 +1406,7 @@ func (x *ScalarMap) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ScalarMap.ProtoReflect.Descriptor instead.
 func (*ScalarMap) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{7}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{8}
 }
 
 func (x *ScalarMap) GetItems() map[string]*Scalar {
@@ -1216,7 +1426,7 @@ type ScalarList struct {
 
 func (x *ScalarList) Reset() {
 	*x = ScalarList{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[8]
+	mi := &file_keeper_v1_agent_proto_msgTypes[9]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1228,7 +1438,7 @@ func (x *ScalarList) String() string {
 func (*ScalarList) ProtoMessage() {}
 
 func (x *ScalarList) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[8]
+	mi := &file_keeper_v1_agent_proto_msgTypes[9]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1241,7 +1451,7 @@ func (x *ScalarList) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ScalarList.ProtoReflect.Descriptor instead.
 func (*ScalarList) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{8}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{9}
 }
 
 func (x *ScalarList) GetItems() []*Scalar {
@@ -1261,7 +1471,7 @@ type TextMap struct {
 
 func (x *TextMap) Reset() {
 	*x = TextMap{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[9]
+	mi := &file_keeper_v1_agent_proto_msgTypes[10]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1273,7 +1483,7 @@ func (x *TextMap) String() string {
 func (*TextMap) ProtoMessage() {}
 
 func (x *TextMap) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[9]
+	mi := &file_keeper_v1_agent_proto_msgTypes[10]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1286,7 +1496,7 @@ func (x *TextMap) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TextMap.ProtoReflect.Descriptor instead.
 func (*TextMap) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{9}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{10}
 }
 
 func (x *TextMap) GetItems() map[string]string {
@@ -1308,7 +1518,7 @@ type AgentArtefact struct {
 
 func (x *AgentArtefact) Reset() {
 	*x = AgentArtefact{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[10]
+	mi := &file_keeper_v1_agent_proto_msgTypes[11]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1320,7 +1530,7 @@ func (x *AgentArtefact) String() string {
 func (*AgentArtefact) ProtoMessage() {}
 
 func (x *AgentArtefact) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[10]
+	mi := &file_keeper_v1_agent_proto_msgTypes[11]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1333,7 +1543,7 @@ func (x *AgentArtefact) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentArtefact.ProtoReflect.Descriptor instead.
 func (*AgentArtefact) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{10}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{11}
 }
 
 func (x *AgentArtefact) GetFrom() string {
@@ -1373,7 +1583,7 @@ type AgentWantedArtefact struct {
 
 func (x *AgentWantedArtefact) Reset() {
 	*x = AgentWantedArtefact{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[11]
+	mi := &file_keeper_v1_agent_proto_msgTypes[12]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1385,7 +1595,7 @@ func (x *AgentWantedArtefact) String() string {
 func (*AgentWantedArtefact) ProtoMessage() {}
 
 func (x *AgentWantedArtefact) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[11]
+	mi := &file_keeper_v1_agent_proto_msgTypes[12]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1398,7 +1608,7 @@ func (x *AgentWantedArtefact) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentWantedArtefact.ProtoReflect.Descriptor instead.
 func (*AgentWantedArtefact) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{11}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{12}
 }
 
 func (x *AgentWantedArtefact) GetFrom() string {
@@ -1456,7 +1666,7 @@ type AgentJobRules struct {
 
 func (x *AgentJobRules) Reset() {
 	*x = AgentJobRules{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[12]
+	mi := &file_keeper_v1_agent_proto_msgTypes[13]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1468,7 +1678,7 @@ func (x *AgentJobRules) String() string {
 func (*AgentJobRules) ProtoMessage() {}
 
 func (x *AgentJobRules) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[12]
+	mi := &file_keeper_v1_agent_proto_msgTypes[13]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1481,7 +1691,7 @@ func (x *AgentJobRules) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentJobRules.ProtoReflect.Descriptor instead.
 func (*AgentJobRules) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{12}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{13}
 }
 
 func (x *AgentJobRules) GetTimeoutMs() uint64 {
@@ -1519,7 +1729,7 @@ type AgentHolder struct {
 
 func (x *AgentHolder) Reset() {
 	*x = AgentHolder{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[13]
+	mi := &file_keeper_v1_agent_proto_msgTypes[14]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1531,7 +1741,7 @@ func (x *AgentHolder) String() string {
 func (*AgentHolder) ProtoMessage() {}
 
 func (x *AgentHolder) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[13]
+	mi := &file_keeper_v1_agent_proto_msgTypes[14]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1544,7 +1754,7 @@ func (x *AgentHolder) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentHolder.ProtoReflect.Descriptor instead.
 func (*AgentHolder) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{13}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{14}
 }
 
 func (x *AgentHolder) GetSession() string {
@@ -1595,7 +1805,7 @@ type AgentHolderSlot struct {
 
 func (x *AgentHolderSlot) Reset() {
 	*x = AgentHolderSlot{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[14]
+	mi := &file_keeper_v1_agent_proto_msgTypes[15]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1607,7 +1817,7 @@ func (x *AgentHolderSlot) String() string {
 func (*AgentHolderSlot) ProtoMessage() {}
 
 func (x *AgentHolderSlot) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[14]
+	mi := &file_keeper_v1_agent_proto_msgTypes[15]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1620,7 +1830,7 @@ func (x *AgentHolderSlot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentHolderSlot.ProtoReflect.Descriptor instead.
 func (*AgentHolderSlot) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{14}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{15}
 }
 
 func (x *AgentHolderSlot) GetNumber() uint32 {
@@ -1664,7 +1874,7 @@ type AgentInventory struct {
 
 func (x *AgentInventory) Reset() {
 	*x = AgentInventory{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[15]
+	mi := &file_keeper_v1_agent_proto_msgTypes[16]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1676,7 +1886,7 @@ func (x *AgentInventory) String() string {
 func (*AgentInventory) ProtoMessage() {}
 
 func (x *AgentInventory) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[15]
+	mi := &file_keeper_v1_agent_proto_msgTypes[16]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1689,7 +1899,7 @@ func (x *AgentInventory) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentInventory.ProtoReflect.Descriptor instead.
 func (*AgentInventory) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{15}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{16}
 }
 
 func (x *AgentInventory) GetPaths() []string {
@@ -1730,7 +1940,7 @@ type AgentTrialList struct {
 
 func (x *AgentTrialList) Reset() {
 	*x = AgentTrialList{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[16]
+	mi := &file_keeper_v1_agent_proto_msgTypes[17]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1742,7 +1952,7 @@ func (x *AgentTrialList) String() string {
 func (*AgentTrialList) ProtoMessage() {}
 
 func (x *AgentTrialList) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[16]
+	mi := &file_keeper_v1_agent_proto_msgTypes[17]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1755,7 +1965,7 @@ func (x *AgentTrialList) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentTrialList.ProtoReflect.Descriptor instead.
 func (*AgentTrialList) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{16}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{17}
 }
 
 func (x *AgentTrialList) GetItems() []*AgentTrial {
@@ -1776,7 +1986,7 @@ type AgentTrial struct {
 
 func (x *AgentTrial) Reset() {
 	*x = AgentTrial{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[17]
+	mi := &file_keeper_v1_agent_proto_msgTypes[18]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1788,7 +1998,7 @@ func (x *AgentTrial) String() string {
 func (*AgentTrial) ProtoMessage() {}
 
 func (x *AgentTrial) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[17]
+	mi := &file_keeper_v1_agent_proto_msgTypes[18]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1801,7 +2011,7 @@ func (x *AgentTrial) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentTrial.ProtoReflect.Descriptor instead.
 func (*AgentTrial) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{17}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{18}
 }
 
 func (x *AgentTrial) GetId() string {
@@ -1829,7 +2039,7 @@ type AgentSecrets struct {
 
 func (x *AgentSecrets) Reset() {
 	*x = AgentSecrets{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[18]
+	mi := &file_keeper_v1_agent_proto_msgTypes[19]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1841,7 +2051,7 @@ func (x *AgentSecrets) String() string {
 func (*AgentSecrets) ProtoMessage() {}
 
 func (x *AgentSecrets) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[18]
+	mi := &file_keeper_v1_agent_proto_msgTypes[19]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1854,7 +2064,7 @@ func (x *AgentSecrets) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentSecrets.ProtoReflect.Descriptor instead.
 func (*AgentSecrets) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{18}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{19}
 }
 
 func (x *AgentSecrets) GetPath() string {
@@ -1882,7 +2092,7 @@ type AgentAsk struct {
 
 func (x *AgentAsk) Reset() {
 	*x = AgentAsk{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[19]
+	mi := &file_keeper_v1_agent_proto_msgTypes[20]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1894,7 +2104,7 @@ func (x *AgentAsk) String() string {
 func (*AgentAsk) ProtoMessage() {}
 
 func (x *AgentAsk) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[19]
+	mi := &file_keeper_v1_agent_proto_msgTypes[20]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1907,7 +2117,7 @@ func (x *AgentAsk) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentAsk.ProtoReflect.Descriptor instead.
 func (*AgentAsk) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{19}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{20}
 }
 
 func (x *AgentAsk) GetId() string {
@@ -1937,7 +2147,7 @@ type AgentQuestion struct {
 
 func (x *AgentQuestion) Reset() {
 	*x = AgentQuestion{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[20]
+	mi := &file_keeper_v1_agent_proto_msgTypes[21]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1949,7 +2159,7 @@ func (x *AgentQuestion) String() string {
 func (*AgentQuestion) ProtoMessage() {}
 
 func (x *AgentQuestion) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[20]
+	mi := &file_keeper_v1_agent_proto_msgTypes[21]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1962,7 +2172,7 @@ func (x *AgentQuestion) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentQuestion.ProtoReflect.Descriptor instead.
 func (*AgentQuestion) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{20}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{21}
 }
 
 func (x *AgentQuestion) GetKind() AgentQuestion_Kind {
@@ -2010,7 +2220,7 @@ type AgentAnswer struct {
 
 func (x *AgentAnswer) Reset() {
 	*x = AgentAnswer{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[21]
+	mi := &file_keeper_v1_agent_proto_msgTypes[22]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2022,7 +2232,7 @@ func (x *AgentAnswer) String() string {
 func (*AgentAnswer) ProtoMessage() {}
 
 func (x *AgentAnswer) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[21]
+	mi := &file_keeper_v1_agent_proto_msgTypes[22]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2035,7 +2245,7 @@ func (x *AgentAnswer) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentAnswer.ProtoReflect.Descriptor instead.
 func (*AgentAnswer) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{21}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{22}
 }
 
 func (x *AgentAnswer) GetId() string {
@@ -2128,7 +2338,7 @@ type AgentLogPage struct {
 
 func (x *AgentLogPage) Reset() {
 	*x = AgentLogPage{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[22]
+	mi := &file_keeper_v1_agent_proto_msgTypes[23]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2140,7 +2350,7 @@ func (x *AgentLogPage) String() string {
 func (*AgentLogPage) ProtoMessage() {}
 
 func (x *AgentLogPage) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[22]
+	mi := &file_keeper_v1_agent_proto_msgTypes[23]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2153,7 +2363,7 @@ func (x *AgentLogPage) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentLogPage.ProtoReflect.Descriptor instead.
 func (*AgentLogPage) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{22}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{23}
 }
 
 func (x *AgentLogPage) GetText() []byte {
@@ -2187,7 +2397,7 @@ type AgentUsageMap struct {
 
 func (x *AgentUsageMap) Reset() {
 	*x = AgentUsageMap{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[23]
+	mi := &file_keeper_v1_agent_proto_msgTypes[24]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2199,7 +2409,7 @@ func (x *AgentUsageMap) String() string {
 func (*AgentUsageMap) ProtoMessage() {}
 
 func (x *AgentUsageMap) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[23]
+	mi := &file_keeper_v1_agent_proto_msgTypes[24]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2212,7 +2422,7 @@ func (x *AgentUsageMap) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentUsageMap.ProtoReflect.Descriptor instead.
 func (*AgentUsageMap) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{23}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{24}
 }
 
 func (x *AgentUsageMap) GetItems() map[string]*AgentUsage {
@@ -2235,7 +2445,7 @@ type AgentUsage struct {
 
 func (x *AgentUsage) Reset() {
 	*x = AgentUsage{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[24]
+	mi := &file_keeper_v1_agent_proto_msgTypes[25]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2247,7 +2457,7 @@ func (x *AgentUsage) String() string {
 func (*AgentUsage) ProtoMessage() {}
 
 func (x *AgentUsage) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[24]
+	mi := &file_keeper_v1_agent_proto_msgTypes[25]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2260,7 +2470,7 @@ func (x *AgentUsage) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentUsage.ProtoReflect.Descriptor instead.
 func (*AgentUsage) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{24}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{25}
 }
 
 func (x *AgentUsage) GetCores() float64 {
@@ -2304,7 +2514,7 @@ type AgentReport struct {
 
 func (x *AgentReport) Reset() {
 	*x = AgentReport{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[25]
+	mi := &file_keeper_v1_agent_proto_msgTypes[26]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2316,7 +2526,7 @@ func (x *AgentReport) String() string {
 func (*AgentReport) ProtoMessage() {}
 
 func (x *AgentReport) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[25]
+	mi := &file_keeper_v1_agent_proto_msgTypes[26]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2329,7 +2539,7 @@ func (x *AgentReport) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentReport.ProtoReflect.Descriptor instead.
 func (*AgentReport) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{25}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{26}
 }
 
 func (x *AgentReport) GetRuns() []*AgentRun {
@@ -2383,13 +2593,15 @@ type AgentRun struct {
 	KeysFault     *string            `protobuf:"bytes,16,opt,name=keys_fault,json=keysFault,proto3,oneof" json:"keys_fault,omitempty"` // why those settings do not work; the process keeps its previous settings
 	Ended         *AgentEndedSession `protobuf:"bytes,17,opt,name=ended,proto3,oneof" json:"ended,omitempty"`
 	ProbeFault    *string            `protobuf:"bytes,18,opt,name=probe_fault,json=probeFault,proto3,oneof" json:"probe_fault,omitempty"` // why the `up` probe fails, for a program that has its own session
+	Cause         *ProcessCause      `protobuf:"bytes,19,opt,name=cause,proto3,oneof" json:"cause,omitempty"`                             // `reason` as data
+	HighMemory    *AgentHighMemory   `protobuf:"bytes,20,opt,name=high_memory,json=highMemory,proto3,oneof" json:"high_memory,omitempty"` // set while the process is close to its `limits.memory`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *AgentRun) Reset() {
 	*x = AgentRun{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[26]
+	mi := &file_keeper_v1_agent_proto_msgTypes[27]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2401,7 +2613,7 @@ func (x *AgentRun) String() string {
 func (*AgentRun) ProtoMessage() {}
 
 func (x *AgentRun) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[26]
+	mi := &file_keeper_v1_agent_proto_msgTypes[27]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2414,7 +2626,7 @@ func (x *AgentRun) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentRun.ProtoReflect.Descriptor instead.
 func (*AgentRun) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{26}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{27}
 }
 
 func (x *AgentRun) GetPath() string {
@@ -2543,19 +2755,88 @@ func (x *AgentRun) GetProbeFault() string {
 	return ""
 }
 
+func (x *AgentRun) GetCause() *ProcessCause {
+	if x != nil {
+		return x.Cause
+	}
+	return nil
+}
+
+func (x *AgentRun) GetHighMemory() *AgentHighMemory {
+	if x != nil {
+		return x.HighMemory
+	}
+	return nil
+}
+
+// The memory of a process and its descendants. The agent reports it from 85 % of the limit on, in steps of 5 % of the
+// limit, until it falls below 75 %.
+type AgentHighMemory struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	UsedBytes     uint64                 `protobuf:"varint,1,opt,name=used_bytes,json=usedBytes,proto3" json:"used_bytes,omitempty"`
+	LimitBytes    uint64                 `protobuf:"varint,2,opt,name=limit_bytes,json=limitBytes,proto3" json:"limit_bytes,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *AgentHighMemory) Reset() {
+	*x = AgentHighMemory{}
+	mi := &file_keeper_v1_agent_proto_msgTypes[28]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *AgentHighMemory) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*AgentHighMemory) ProtoMessage() {}
+
+func (x *AgentHighMemory) ProtoReflect() protoreflect.Message {
+	mi := &file_keeper_v1_agent_proto_msgTypes[28]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use AgentHighMemory.ProtoReflect.Descriptor instead.
+func (*AgentHighMemory) Descriptor() ([]byte, []int) {
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{28}
+}
+
+func (x *AgentHighMemory) GetUsedBytes() uint64 {
+	if x != nil {
+		return x.UsedBytes
+	}
+	return 0
+}
+
+func (x *AgentHighMemory) GetLimitBytes() uint64 {
+	if x != nil {
+		return x.LimitBytes
+	}
+	return 0
+}
+
 // An unplanned exit of a process, or a restart by `restartAfter`.
 type AgentExit struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	WallMs        uint64                 `protobuf:"varint,1,opt,name=wall_ms,json=wallMs,proto3" json:"wall_ms,omitempty"`
 	Reason        string                 `protobuf:"bytes,2,opt,name=reason,proto3" json:"reason,omitempty"`
 	AgeMs         *uint64                `protobuf:"varint,3,opt,name=age_ms,json=ageMs,proto3,oneof" json:"age_ms,omitempty"` // how long the process had run
+	Cause         *ProcessCause          `protobuf:"bytes,4,opt,name=cause,proto3,oneof" json:"cause,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *AgentExit) Reset() {
 	*x = AgentExit{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[27]
+	mi := &file_keeper_v1_agent_proto_msgTypes[29]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2567,7 +2848,7 @@ func (x *AgentExit) String() string {
 func (*AgentExit) ProtoMessage() {}
 
 func (x *AgentExit) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[27]
+	mi := &file_keeper_v1_agent_proto_msgTypes[29]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2580,7 +2861,7 @@ func (x *AgentExit) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentExit.ProtoReflect.Descriptor instead.
 func (*AgentExit) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{27}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{29}
 }
 
 func (x *AgentExit) GetWallMs() uint64 {
@@ -2604,6 +2885,13 @@ func (x *AgentExit) GetAgeMs() uint64 {
 	return 0
 }
 
+func (x *AgentExit) GetCause() *ProcessCause {
+	if x != nil {
+		return x.Cause
+	}
+	return nil
+}
+
 // The run of a job, from its first attempt on this host. Times are those of the host.
 type AgentJobReport struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -2614,13 +2902,14 @@ type AgentJobReport struct {
 	Reason        string                 `protobuf:"bytes,5,opt,name=reason,proto3" json:"reason,omitempty"`                                       // why that attempt ended
 	HasTimedOut   *bool                  `protobuf:"varint,6,opt,name=has_timed_out,json=hasTimedOut,proto3,oneof" json:"has_timed_out,omitempty"`
 	Result        *AgentJobReport_Result `protobuf:"varint,7,opt,name=result,proto3,enum=keeper.v1.AgentJobReport_Result,oneof" json:"result,omitempty"` // set with the state DONE
+	Cause         *ProcessCause          `protobuf:"bytes,8,opt,name=cause,proto3,oneof" json:"cause,omitempty"`                                         // `reason` as data
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *AgentJobReport) Reset() {
 	*x = AgentJobReport{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[28]
+	mi := &file_keeper_v1_agent_proto_msgTypes[30]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2632,7 +2921,7 @@ func (x *AgentJobReport) String() string {
 func (*AgentJobReport) ProtoMessage() {}
 
 func (x *AgentJobReport) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[28]
+	mi := &file_keeper_v1_agent_proto_msgTypes[30]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2645,7 +2934,7 @@ func (x *AgentJobReport) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentJobReport.ProtoReflect.Descriptor instead.
 func (*AgentJobReport) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{28}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{30}
 }
 
 func (x *AgentJobReport) GetAttempts() uint64 {
@@ -2697,19 +2986,27 @@ func (x *AgentJobReport) GetResult() AgentJobReport_Result {
 	return AgentJobReport_RESULT_UNSPECIFIED
 }
 
+func (x *AgentJobReport) GetCause() *ProcessCause {
+	if x != nil {
+		return x.Cause
+	}
+	return nil
+}
+
 // The session of a process that has exited. The keepers end it, which frees its slot and locks.
 type AgentEndedSession struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Session       string                 `protobuf:"bytes,1,opt,name=session,proto3" json:"session,omitempty"`
 	WasAsked      bool                   `protobuf:"varint,2,opt,name=was_asked,json=wasAsked,proto3" json:"was_asked,omitempty"` // the exit was planned: a requested stop, or a job that is done
 	Reason        string                 `protobuf:"bytes,3,opt,name=reason,proto3" json:"reason,omitempty"`
+	Cause         *ProcessCause          `protobuf:"bytes,4,opt,name=cause,proto3,oneof" json:"cause,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *AgentEndedSession) Reset() {
 	*x = AgentEndedSession{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[29]
+	mi := &file_keeper_v1_agent_proto_msgTypes[31]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2721,7 +3018,7 @@ func (x *AgentEndedSession) String() string {
 func (*AgentEndedSession) ProtoMessage() {}
 
 func (x *AgentEndedSession) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[29]
+	mi := &file_keeper_v1_agent_proto_msgTypes[31]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2734,7 +3031,7 @@ func (x *AgentEndedSession) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentEndedSession.ProtoReflect.Descriptor instead.
 func (*AgentEndedSession) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{29}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{31}
 }
 
 func (x *AgentEndedSession) GetSession() string {
@@ -2758,6 +3055,13 @@ func (x *AgentEndedSession) GetReason() string {
 	return ""
 }
 
+func (x *AgentEndedSession) GetCause() *ProcessCause {
+	if x != nil {
+		return x.Cause
+	}
+	return nil
+}
+
 // An artefact that was fetched ahead of its rollout.
 type AgentFetched struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -2771,7 +3075,7 @@ type AgentFetched struct {
 
 func (x *AgentFetched) Reset() {
 	*x = AgentFetched{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[30]
+	mi := &file_keeper_v1_agent_proto_msgTypes[32]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2783,7 +3087,7 @@ func (x *AgentFetched) String() string {
 func (*AgentFetched) ProtoMessage() {}
 
 func (x *AgentFetched) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[30]
+	mi := &file_keeper_v1_agent_proto_msgTypes[32]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2796,7 +3100,7 @@ func (x *AgentFetched) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentFetched.ProtoReflect.Descriptor instead.
 func (*AgentFetched) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{30}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{32}
 }
 
 func (x *AgentFetched) GetArtefact() *AgentWantedArtefact {
@@ -2844,7 +3148,7 @@ type AgentAbility struct {
 
 func (x *AgentAbility) Reset() {
 	*x = AgentAbility{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[31]
+	mi := &file_keeper_v1_agent_proto_msgTypes[33]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2856,7 +3160,7 @@ func (x *AgentAbility) String() string {
 func (*AgentAbility) ProtoMessage() {}
 
 func (x *AgentAbility) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[31]
+	mi := &file_keeper_v1_agent_proto_msgTypes[33]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2869,7 +3173,7 @@ func (x *AgentAbility) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentAbility.ProtoReflect.Descriptor instead.
 func (*AgentAbility) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{31}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{33}
 }
 
 func (x *AgentAbility) GetFeatures() []string {
@@ -2938,7 +3242,7 @@ type AgentPathList struct {
 
 func (x *AgentPathList) Reset() {
 	*x = AgentPathList{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[32]
+	mi := &file_keeper_v1_agent_proto_msgTypes[34]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2950,7 +3254,7 @@ func (x *AgentPathList) String() string {
 func (*AgentPathList) ProtoMessage() {}
 
 func (x *AgentPathList) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[32]
+	mi := &file_keeper_v1_agent_proto_msgTypes[34]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2963,7 +3267,7 @@ func (x *AgentPathList) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentPathList.ProtoReflect.Descriptor instead.
 func (*AgentPathList) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{32}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{34}
 }
 
 func (x *AgentPathList) GetItems() []string {
@@ -2983,7 +3287,7 @@ type AgentBindingList struct {
 
 func (x *AgentBindingList) Reset() {
 	*x = AgentBindingList{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[33]
+	mi := &file_keeper_v1_agent_proto_msgTypes[35]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2995,7 +3299,7 @@ func (x *AgentBindingList) String() string {
 func (*AgentBindingList) ProtoMessage() {}
 
 func (x *AgentBindingList) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[33]
+	mi := &file_keeper_v1_agent_proto_msgTypes[35]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3008,7 +3312,7 @@ func (x *AgentBindingList) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentBindingList.ProtoReflect.Descriptor instead.
 func (*AgentBindingList) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{33}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{35}
 }
 
 func (x *AgentBindingList) GetItems() []*AgentBinding {
@@ -3030,7 +3334,7 @@ type AgentBinding struct {
 
 func (x *AgentBinding) Reset() {
 	*x = AgentBinding{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[34]
+	mi := &file_keeper_v1_agent_proto_msgTypes[36]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3042,7 +3346,7 @@ func (x *AgentBinding) String() string {
 func (*AgentBinding) ProtoMessage() {}
 
 func (x *AgentBinding) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[34]
+	mi := &file_keeper_v1_agent_proto_msgTypes[36]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3055,7 +3359,7 @@ func (x *AgentBinding) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentBinding.ProtoReflect.Descriptor instead.
 func (*AgentBinding) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{34}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{36}
 }
 
 func (x *AgentBinding) GetKind() AgentBinding_Kind {
@@ -3092,7 +3396,7 @@ type AgentTrialResult struct {
 
 func (x *AgentTrialResult) Reset() {
 	*x = AgentTrialResult{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[35]
+	mi := &file_keeper_v1_agent_proto_msgTypes[37]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3104,7 +3408,7 @@ func (x *AgentTrialResult) String() string {
 func (*AgentTrialResult) ProtoMessage() {}
 
 func (x *AgentTrialResult) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[35]
+	mi := &file_keeper_v1_agent_proto_msgTypes[37]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3117,7 +3421,7 @@ func (x *AgentTrialResult) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentTrialResult.ProtoReflect.Descriptor instead.
 func (*AgentTrialResult) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{35}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{37}
 }
 
 func (x *AgentTrialResult) GetId() string {
@@ -3160,7 +3464,7 @@ type AgentDrain struct {
 
 func (x *AgentDrain) Reset() {
 	*x = AgentDrain{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[36]
+	mi := &file_keeper_v1_agent_proto_msgTypes[38]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3172,7 +3476,7 @@ func (x *AgentDrain) String() string {
 func (*AgentDrain) ProtoMessage() {}
 
 func (x *AgentDrain) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[36]
+	mi := &file_keeper_v1_agent_proto_msgTypes[38]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3185,7 +3489,7 @@ func (x *AgentDrain) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentDrain.ProtoReflect.Descriptor instead.
 func (*AgentDrain) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{36}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{38}
 }
 
 func (x *AgentDrain) GetPath() string {
@@ -3220,7 +3524,7 @@ type AgentLogin struct {
 
 func (x *AgentLogin) Reset() {
 	*x = AgentLogin{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[37]
+	mi := &file_keeper_v1_agent_proto_msgTypes[39]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3232,7 +3536,7 @@ func (x *AgentLogin) String() string {
 func (*AgentLogin) ProtoMessage() {}
 
 func (x *AgentLogin) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[37]
+	mi := &file_keeper_v1_agent_proto_msgTypes[39]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3245,7 +3549,7 @@ func (x *AgentLogin) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentLogin.ProtoReflect.Descriptor instead.
 func (*AgentLogin) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{37}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{39}
 }
 
 func (x *AgentLogin) GetFrom() string {
@@ -3276,7 +3580,7 @@ type AgentLoginAnswer struct {
 
 func (x *AgentLoginAnswer) Reset() {
 	*x = AgentLoginAnswer{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[38]
+	mi := &file_keeper_v1_agent_proto_msgTypes[40]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3288,7 +3592,7 @@ func (x *AgentLoginAnswer) String() string {
 func (*AgentLoginAnswer) ProtoMessage() {}
 
 func (x *AgentLoginAnswer) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[38]
+	mi := &file_keeper_v1_agent_proto_msgTypes[40]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3301,7 +3605,7 @@ func (x *AgentLoginAnswer) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentLoginAnswer.ProtoReflect.Descriptor instead.
 func (*AgentLoginAnswer) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{38}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{40}
 }
 
 func (x *AgentLoginAnswer) GetKind() isAgentLoginAnswer_Kind {
@@ -3355,7 +3659,7 @@ type AgentStack struct {
 
 func (x *AgentStack) Reset() {
 	*x = AgentStack{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[39]
+	mi := &file_keeper_v1_agent_proto_msgTypes[41]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3367,7 +3671,7 @@ func (x *AgentStack) String() string {
 func (*AgentStack) ProtoMessage() {}
 
 func (x *AgentStack) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[39]
+	mi := &file_keeper_v1_agent_proto_msgTypes[41]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3380,7 +3684,7 @@ func (x *AgentStack) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentStack.ProtoReflect.Descriptor instead.
 func (*AgentStack) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{39}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{41}
 }
 
 func (x *AgentStack) GetPath() string {
@@ -3407,7 +3711,7 @@ type ProcessStack struct {
 
 func (x *ProcessStack) Reset() {
 	*x = ProcessStack{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[40]
+	mi := &file_keeper_v1_agent_proto_msgTypes[42]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3419,7 +3723,7 @@ func (x *ProcessStack) String() string {
 func (*ProcessStack) ProtoMessage() {}
 
 func (x *ProcessStack) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[40]
+	mi := &file_keeper_v1_agent_proto_msgTypes[42]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3432,7 +3736,7 @@ func (x *ProcessStack) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ProcessStack.ProtoReflect.Descriptor instead.
 func (*ProcessStack) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{40}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{42}
 }
 
 func (x *ProcessStack) GetInstance() string {
@@ -3496,7 +3800,7 @@ type StackThread struct {
 
 func (x *StackThread) Reset() {
 	*x = StackThread{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[41]
+	mi := &file_keeper_v1_agent_proto_msgTypes[43]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3508,7 +3812,7 @@ func (x *StackThread) String() string {
 func (*StackThread) ProtoMessage() {}
 
 func (x *StackThread) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[41]
+	mi := &file_keeper_v1_agent_proto_msgTypes[43]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3521,7 +3825,7 @@ func (x *StackThread) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StackThread.ProtoReflect.Descriptor instead.
 func (*StackThread) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{41}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{43}
 }
 
 func (x *StackThread) GetCount() uint32 {
@@ -3557,7 +3861,7 @@ type StackFrame struct {
 
 func (x *StackFrame) Reset() {
 	*x = StackFrame{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[42]
+	mi := &file_keeper_v1_agent_proto_msgTypes[44]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3569,7 +3873,7 @@ func (x *StackFrame) String() string {
 func (*StackFrame) ProtoMessage() {}
 
 func (x *StackFrame) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[42]
+	mi := &file_keeper_v1_agent_proto_msgTypes[44]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3582,7 +3886,7 @@ func (x *StackFrame) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StackFrame.ProtoReflect.Descriptor instead.
 func (*StackFrame) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{42}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{44}
 }
 
 func (x *StackFrame) GetName() string {
@@ -3619,13 +3923,14 @@ type KeptExit struct {
 	Log           string                 `protobuf:"bytes,8,opt,name=log,proto3" json:"log,omitempty"`                                            // its last lines, with secrets masked; long lines are truncated
 	Stack         *ProcessStack          `protobuf:"bytes,9,opt,name=stack,proto3,oneof" json:"stack,omitempty"`                                  // set if the process was restarted because it was unhealthy
 	OmittedBefore uint32                 `protobuf:"varint,10,opt,name=omitted_before,json=omittedBefore,proto3" json:"omitted_before,omitempty"` // how many exits before this one were dropped to save space
+	Cause         *ProcessCause          `protobuf:"bytes,11,opt,name=cause,proto3,oneof" json:"cause,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *KeptExit) Reset() {
 	*x = KeptExit{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[43]
+	mi := &file_keeper_v1_agent_proto_msgTypes[45]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3637,7 +3942,7 @@ func (x *KeptExit) String() string {
 func (*KeptExit) ProtoMessage() {}
 
 func (x *KeptExit) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[43]
+	mi := &file_keeper_v1_agent_proto_msgTypes[45]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3650,7 +3955,7 @@ func (x *KeptExit) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KeptExit.ProtoReflect.Descriptor instead.
 func (*KeptExit) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{43}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{45}
 }
 
 func (x *KeptExit) GetWallMs() uint64 {
@@ -3723,6 +4028,13 @@ func (x *KeptExit) GetOmittedBefore() uint32 {
 	return 0
 }
 
+func (x *KeptExit) GetCause() *ProcessCause {
+	if x != nil {
+		return x.Cause
+	}
+	return nil
+}
+
 // The stored exits of one instance.
 type KeptExitList struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -3733,7 +4045,7 @@ type KeptExitList struct {
 
 func (x *KeptExitList) Reset() {
 	*x = KeptExitList{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[44]
+	mi := &file_keeper_v1_agent_proto_msgTypes[46]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3745,7 +4057,7 @@ func (x *KeptExitList) String() string {
 func (*KeptExitList) ProtoMessage() {}
 
 func (x *KeptExitList) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[44]
+	mi := &file_keeper_v1_agent_proto_msgTypes[46]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3758,7 +4070,7 @@ func (x *KeptExitList) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KeptExitList.ProtoReflect.Descriptor instead.
 func (*KeptExitList) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{44}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{46}
 }
 
 func (x *KeptExitList) GetItems() []*KeptExit {
@@ -3781,7 +4093,7 @@ const file_keeper_v1_agent_proto_rawDesc = "" +
 	"\tinventory\x18\x02 \x01(\v2\x19.keeper.v1.AgentInventoryH\x00R\tinventory\x123\n" +
 	"\asecrets\x18\x03 \x01(\v2\x17.keeper.v1.AgentSecretsH\x00R\asecrets\x12'\n" +
 	"\x03ask\x18\x04 \x01(\v2\x13.keeper.v1.AgentAskH\x00R\x03askB\x06\n" +
-	"\x04kind\"\xe9\x05\n" +
+	"\x04kind\"\xa7\x06\n" +
 	"\n" +
 	"AgentOrder\x12\x12\n" +
 	"\x04path\x18\x01 \x01(\tR\x04path\x12.\n" +
@@ -3803,7 +4115,8 @@ const file_keeper_v1_agent_proto_rawDesc = "" +
 	"\vstore_epoch\x18\x0e \x01(\x04H\x03R\n" +
 	"storeEpoch\x88\x01\x01\x12$\n" +
 	"\vwants_stack\x18\x0f \x01(\bH\x04R\n" +
-	"wantsStack\x88\x01\x01\"X\n" +
+	"wantsStack\x88\x01\x01\x122\n" +
+	"\x05cause\x18\x10 \x01(\v2\x17.keeper.v1.ProcessCauseH\x05R\x05cause\x88\x01\x01\"X\n" +
 	"\x04Want\x12\x14\n" +
 	"\x10WANT_UNSPECIFIED\x10\x00\x12\f\n" +
 	"\bWANT_RUN\x10\x01\x12\x0e\n" +
@@ -3819,7 +4132,49 @@ const file_keeper_v1_agent_proto_rawDesc = "" +
 	"\a_holderB\x06\n" +
 	"\x04_pinB\x0e\n" +
 	"\f_store_epochB\x0e\n" +
-	"\f_wants_stack\"\xa6\a\n" +
+	"\f_wants_stackB\b\n" +
+	"\x06_cause\"\x8a\x06\n" +
+	"\fProcessCause\x120\n" +
+	"\x04kind\x18\x01 \x01(\x0e2\x1c.keeper.v1.ProcessCause.KindR\x04kind\x12 \n" +
+	"\texit_code\x18\x02 \x01(\rH\x00R\bexitCode\x88\x01\x01\x12\x1b\n" +
+	"\x06signal\x18\x03 \x01(\tH\x01R\x06signal\x88\x01\x01\x12\x1e\n" +
+	"\blimit_ms\x18\x04 \x01(\x04H\x02R\alimitMs\x88\x01\x01\x12$\n" +
+	"\vlimit_bytes\x18\x05 \x01(\x04H\x03R\n" +
+	"limitBytes\x88\x01\x01\x12\x1a\n" +
+	"\x06age_ms\x18\x06 \x01(\x04H\x04R\x05ageMs\x88\x01\x01\x12\"\n" +
+	"\n" +
+	"peak_bytes\x18\a \x01(\x04H\x05R\tpeakBytes\x88\x01\x01\x12\x17\n" +
+	"\x04port\x18\b \x01(\rH\x06R\x04port\x88\x01\x01\x12\x15\n" +
+	"\x03pid\x18\t \x01(\rH\aR\x03pid\x88\x01\x01\"\xf1\x02\n" +
+	"\x04Kind\x12\x14\n" +
+	"\x10KIND_UNSPECIFIED\x10\x00\x12\x0e\n" +
+	"\n" +
+	"KIND_OTHER\x10\x01\x12\x0f\n" +
+	"\vKIND_EXITED\x10\x02\x12\x12\n" +
+	"\x0eKIND_SIGNALLED\x10\x03\x12\x12\n" +
+	"\x0eKIND_EXIT_LOST\x10\x04\x12\x15\n" +
+	"\x11KIND_MEMORY_LIMIT\x10\x05\x12\x15\n" +
+	"\x11KIND_STOP_TIMEOUT\x10\x06\x12\x12\n" +
+	"\x0eKIND_SLOT_LOST\x10\a\x12\r\n" +
+	"\tKIND_LATE\x10\b\x12\x14\n" +
+	"\x10KIND_JOB_TIMEOUT\x10\t\x12\x13\n" +
+	"\x0fKIND_PORT_TAKEN\x10\n" +
+	"\x12\x13\n" +
+	"\x0fKIND_NAME_TAKEN\x10\v\x12\x18\n" +
+	"\x14KIND_STOPPED_ON_HOST\x10\f\x12\x1c\n" +
+	"\x18KIND_STOPPED_BY_OPERATOR\x10\r\x12\x16\n" +
+	"\x12KIND_HOST_SHUTDOWN\x10\x0e\x12\x12\n" +
+	"\x0eKIND_UNHEALTHY\x10\x0f\x12\x15\n" +
+	"\x11KIND_NOT_ADMITTED\x10\x10B\f\n" +
+	"\n" +
+	"_exit_codeB\t\n" +
+	"\a_signalB\v\n" +
+	"\t_limit_msB\x0e\n" +
+	"\f_limit_bytesB\t\n" +
+	"\a_age_msB\r\n" +
+	"\v_peak_bytesB\a\n" +
+	"\x05_portB\x06\n" +
+	"\x04_pid\"\xa6\a\n" +
 	"\fAgentProgram\x12\x18\n" +
 	"\acommand\x18\x01 \x03(\tR\acommand\x129\n" +
 	"\bartefact\x18\x02 \x01(\v2\x18.keeper.v1.AgentArtefactH\x00R\bartefact\x88\x01\x01\x12\x17\n" +
@@ -4005,7 +4360,7 @@ const file_keeper_v1_agent_proto_rawDesc = "" +
 	"\aability\x18\x03 \x01(\v2\x17.keeper.v1.AgentAbilityH\x00R\aability\x88\x01\x01\x123\n" +
 	"\x06trials\x18\x04 \x03(\v2\x1b.keeper.v1.AgentTrialResultR\x06trialsB\n" +
 	"\n" +
-	"\b_ability\"\xf3\a\n" +
+	"\b_ability\"\x83\t\n" +
 	"\bAgentRun\x12\x12\n" +
 	"\x04path\x18\x01 \x01(\tR\x04path\x12\x1e\n" +
 	"\n" +
@@ -4033,7 +4388,10 @@ const file_keeper_v1_agent_proto_rawDesc = "" +
 	"keys_fault\x18\x10 \x01(\tH\x03R\tkeysFault\x88\x01\x01\x127\n" +
 	"\x05ended\x18\x11 \x01(\v2\x1c.keeper.v1.AgentEndedSessionH\x04R\x05ended\x88\x01\x01\x12$\n" +
 	"\vprobe_fault\x18\x12 \x01(\tH\x05R\n" +
-	"probeFault\x88\x01\x01\x1a<\n" +
+	"probeFault\x88\x01\x01\x122\n" +
+	"\x05cause\x18\x13 \x01(\v2\x17.keeper.v1.ProcessCauseH\x06R\x05cause\x88\x01\x01\x12@\n" +
+	"\vhigh_memory\x18\x14 \x01(\v2\x1a.keeper.v1.AgentHighMemoryH\aR\n" +
+	"highMemory\x88\x01\x01\x1a<\n" +
 	"\x0eAddressesEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"\xc8\x01\n" +
@@ -4054,12 +4412,21 @@ const file_keeper_v1_agent_proto_rawDesc = "" +
 	"\t_revisionB\r\n" +
 	"\v_keys_faultB\b\n" +
 	"\x06_endedB\x0e\n" +
-	"\f_probe_fault\"c\n" +
+	"\f_probe_faultB\b\n" +
+	"\x06_causeB\x0e\n" +
+	"\f_high_memory\"Q\n" +
+	"\x0fAgentHighMemory\x12\x1d\n" +
+	"\n" +
+	"used_bytes\x18\x01 \x01(\x04R\tusedBytes\x12\x1f\n" +
+	"\vlimit_bytes\x18\x02 \x01(\x04R\n" +
+	"limitBytes\"\xa1\x01\n" +
 	"\tAgentExit\x12\x17\n" +
 	"\awall_ms\x18\x01 \x01(\x04R\x06wallMs\x12\x16\n" +
 	"\x06reason\x18\x02 \x01(\tR\x06reason\x12\x1a\n" +
-	"\x06age_ms\x18\x03 \x01(\x04H\x00R\x05ageMs\x88\x01\x01B\t\n" +
-	"\a_age_ms\"\xbd\x03\n" +
+	"\x06age_ms\x18\x03 \x01(\x04H\x00R\x05ageMs\x88\x01\x01\x122\n" +
+	"\x05cause\x18\x04 \x01(\v2\x17.keeper.v1.ProcessCauseH\x01R\x05cause\x88\x01\x01B\t\n" +
+	"\a_age_msB\b\n" +
+	"\x06_cause\"\xfb\x03\n" +
 	"\x0eAgentJobReport\x12\x1a\n" +
 	"\battempts\x18\x01 \x01(\x04R\battempts\x12\x1a\n" +
 	"\bfailures\x18\x02 \x01(\x04R\bfailures\x12&\n" +
@@ -4067,7 +4434,8 @@ const file_keeper_v1_agent_proto_rawDesc = "" +
 	"\rended_wall_ms\x18\x04 \x01(\x04H\x00R\vendedWallMs\x88\x01\x01\x12\x16\n" +
 	"\x06reason\x18\x05 \x01(\tR\x06reason\x12'\n" +
 	"\rhas_timed_out\x18\x06 \x01(\bH\x01R\vhasTimedOut\x88\x01\x01\x12=\n" +
-	"\x06result\x18\a \x01(\x0e2 .keeper.v1.AgentJobReport.ResultH\x02R\x06result\x88\x01\x01\"s\n" +
+	"\x06result\x18\a \x01(\x0e2 .keeper.v1.AgentJobReport.ResultH\x02R\x06result\x88\x01\x01\x122\n" +
+	"\x05cause\x18\b \x01(\v2\x17.keeper.v1.ProcessCauseH\x03R\x05cause\x88\x01\x01\"s\n" +
 	"\x06Result\x12\x16\n" +
 	"\x12RESULT_UNSPECIFIED\x10\x00\x12\x14\n" +
 	"\x10RESULT_SUCCEEDED\x10\x01\x12\x11\n" +
@@ -4076,11 +4444,14 @@ const file_keeper_v1_agent_proto_rawDesc = "" +
 	"\x0eRESULT_UNKNOWN\x10\x04B\x10\n" +
 	"\x0e_ended_wall_msB\x10\n" +
 	"\x0e_has_timed_outB\t\n" +
-	"\a_result\"b\n" +
+	"\a_resultB\b\n" +
+	"\x06_cause\"\xa0\x01\n" +
 	"\x11AgentEndedSession\x12\x18\n" +
 	"\asession\x18\x01 \x01(\tR\asession\x12\x1b\n" +
 	"\twas_asked\x18\x02 \x01(\bR\bwasAsked\x12\x16\n" +
-	"\x06reason\x18\x03 \x01(\tR\x06reason\"\xd9\x01\n" +
+	"\x06reason\x18\x03 \x01(\tR\x06reason\x122\n" +
+	"\x05cause\x18\x04 \x01(\v2\x17.keeper.v1.ProcessCauseH\x00R\x05cause\x88\x01\x01B\b\n" +
+	"\x06_cause\"\xd9\x01\n" +
 	"\fAgentFetched\x12:\n" +
 	"\bartefact\x18\x01 \x01(\v2\x1e.keeper.v1.AgentWantedArtefactR\bartefact\x12#\n" +
 	"\vis_for_user\x18\x02 \x01(\bH\x00R\tisForUser\x88\x01\x01\x12#\n" +
@@ -4154,7 +4525,7 @@ const file_keeper_v1_agent_proto_rawDesc = "" +
 	"StackFrame\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x12\n" +
 	"\x04file\x18\x02 \x01(\tR\x04file\x12\x12\n" +
-	"\x04line\x18\x03 \x01(\rR\x04line\"\xa3\x02\n" +
+	"\x04line\x18\x03 \x01(\rR\x04line\"\xe1\x02\n" +
 	"\bKeptExit\x12\x17\n" +
 	"\awall_ms\x18\x01 \x01(\x04R\x06wallMs\x12\x16\n" +
 	"\x06reason\x18\x02 \x01(\tR\x06reason\x12\x15\n" +
@@ -4166,8 +4537,10 @@ const file_keeper_v1_agent_proto_rawDesc = "" +
 	"\x03log\x18\b \x01(\tR\x03log\x122\n" +
 	"\x05stack\x18\t \x01(\v2\x17.keeper.v1.ProcessStackH\x00R\x05stack\x88\x01\x01\x12%\n" +
 	"\x0eomitted_before\x18\n" +
-	" \x01(\rR\romittedBeforeB\b\n" +
-	"\x06_stack\"9\n" +
+	" \x01(\rR\romittedBefore\x122\n" +
+	"\x05cause\x18\v \x01(\v2\x17.keeper.v1.ProcessCauseH\x01R\x05cause\x88\x01\x01B\b\n" +
+	"\x06_stackB\b\n" +
+	"\x06_cause\"9\n" +
 	"\fKeptExitList\x12)\n" +
 	"\x05items\x18\x01 \x03(\v2\x13.keeper.v1.KeptExitR\x05itemsB\x14Z\x12keeper/v1;keeperv1b\x06proto3"
 
@@ -4183,127 +4556,138 @@ func file_keeper_v1_agent_proto_rawDescGZIP() []byte {
 	return file_keeper_v1_agent_proto_rawDescData
 }
 
-var file_keeper_v1_agent_proto_enumTypes = make([]protoimpl.EnumInfo, 8)
-var file_keeper_v1_agent_proto_msgTypes = make([]protoimpl.MessageInfo, 49)
+var file_keeper_v1_agent_proto_enumTypes = make([]protoimpl.EnumInfo, 9)
+var file_keeper_v1_agent_proto_msgTypes = make([]protoimpl.MessageInfo, 51)
 var file_keeper_v1_agent_proto_goTypes = []any{
 	(AgentOrder_Want)(0),        // 0: keeper.v1.AgentOrder.Want
 	(AgentOrder_Pin)(0),         // 1: keeper.v1.AgentOrder.Pin
-	(AgentProgram_OnChange)(0),  // 2: keeper.v1.AgentProgram.OnChange
-	(AgentHolder_State)(0),      // 3: keeper.v1.AgentHolder.State
-	(AgentQuestion_Kind)(0),     // 4: keeper.v1.AgentQuestion.Kind
-	(AgentRun_State)(0),         // 5: keeper.v1.AgentRun.State
-	(AgentJobReport_Result)(0),  // 6: keeper.v1.AgentJobReport.Result
-	(AgentBinding_Kind)(0),      // 7: keeper.v1.AgentBinding.Kind
-	(*AgentFollow)(nil),         // 8: keeper.v1.AgentFollow
-	(*AgentMessage)(nil),        // 9: keeper.v1.AgentMessage
-	(*AgentOrder)(nil),          // 10: keeper.v1.AgentOrder
-	(*AgentProgram)(nil),        // 11: keeper.v1.AgentProgram
-	(*AgentProgramLimits)(nil),  // 12: keeper.v1.AgentProgramLimits
-	(*AgentLogLimits)(nil),      // 13: keeper.v1.AgentLogLimits
-	(*Scalar)(nil),              // 14: keeper.v1.Scalar
-	(*ScalarMap)(nil),           // 15: keeper.v1.ScalarMap
-	(*ScalarList)(nil),          // 16: keeper.v1.ScalarList
-	(*TextMap)(nil),             // 17: keeper.v1.TextMap
-	(*AgentArtefact)(nil),       // 18: keeper.v1.AgentArtefact
-	(*AgentWantedArtefact)(nil), // 19: keeper.v1.AgentWantedArtefact
-	(*AgentJobRules)(nil),       // 20: keeper.v1.AgentJobRules
-	(*AgentHolder)(nil),         // 21: keeper.v1.AgentHolder
-	(*AgentHolderSlot)(nil),     // 22: keeper.v1.AgentHolderSlot
-	(*AgentInventory)(nil),      // 23: keeper.v1.AgentInventory
-	(*AgentTrialList)(nil),      // 24: keeper.v1.AgentTrialList
-	(*AgentTrial)(nil),          // 25: keeper.v1.AgentTrial
-	(*AgentSecrets)(nil),        // 26: keeper.v1.AgentSecrets
-	(*AgentAsk)(nil),            // 27: keeper.v1.AgentAsk
-	(*AgentQuestion)(nil),       // 28: keeper.v1.AgentQuestion
-	(*AgentAnswer)(nil),         // 29: keeper.v1.AgentAnswer
-	(*AgentLogPage)(nil),        // 30: keeper.v1.AgentLogPage
-	(*AgentUsageMap)(nil),       // 31: keeper.v1.AgentUsageMap
-	(*AgentUsage)(nil),          // 32: keeper.v1.AgentUsage
-	(*AgentReport)(nil),         // 33: keeper.v1.AgentReport
-	(*AgentRun)(nil),            // 34: keeper.v1.AgentRun
-	(*AgentExit)(nil),           // 35: keeper.v1.AgentExit
-	(*AgentJobReport)(nil),      // 36: keeper.v1.AgentJobReport
-	(*AgentEndedSession)(nil),   // 37: keeper.v1.AgentEndedSession
-	(*AgentFetched)(nil),        // 38: keeper.v1.AgentFetched
-	(*AgentAbility)(nil),        // 39: keeper.v1.AgentAbility
-	(*AgentPathList)(nil),       // 40: keeper.v1.AgentPathList
-	(*AgentBindingList)(nil),    // 41: keeper.v1.AgentBindingList
-	(*AgentBinding)(nil),        // 42: keeper.v1.AgentBinding
-	(*AgentTrialResult)(nil),    // 43: keeper.v1.AgentTrialResult
-	(*AgentDrain)(nil),          // 44: keeper.v1.AgentDrain
-	(*AgentLogin)(nil),          // 45: keeper.v1.AgentLogin
-	(*AgentLoginAnswer)(nil),    // 46: keeper.v1.AgentLoginAnswer
-	(*AgentStack)(nil),          // 47: keeper.v1.AgentStack
-	(*ProcessStack)(nil),        // 48: keeper.v1.ProcessStack
-	(*StackThread)(nil),         // 49: keeper.v1.StackThread
-	(*StackFrame)(nil),          // 50: keeper.v1.StackFrame
-	(*KeptExit)(nil),            // 51: keeper.v1.KeptExit
-	(*KeptExitList)(nil),        // 52: keeper.v1.KeptExitList
-	nil,                         // 53: keeper.v1.ScalarMap.ItemsEntry
-	nil,                         // 54: keeper.v1.TextMap.ItemsEntry
-	nil,                         // 55: keeper.v1.AgentUsageMap.ItemsEntry
-	nil,                         // 56: keeper.v1.AgentRun.AddressesEntry
+	(ProcessCause_Kind)(0),      // 2: keeper.v1.ProcessCause.Kind
+	(AgentProgram_OnChange)(0),  // 3: keeper.v1.AgentProgram.OnChange
+	(AgentHolder_State)(0),      // 4: keeper.v1.AgentHolder.State
+	(AgentQuestion_Kind)(0),     // 5: keeper.v1.AgentQuestion.Kind
+	(AgentRun_State)(0),         // 6: keeper.v1.AgentRun.State
+	(AgentJobReport_Result)(0),  // 7: keeper.v1.AgentJobReport.Result
+	(AgentBinding_Kind)(0),      // 8: keeper.v1.AgentBinding.Kind
+	(*AgentFollow)(nil),         // 9: keeper.v1.AgentFollow
+	(*AgentMessage)(nil),        // 10: keeper.v1.AgentMessage
+	(*AgentOrder)(nil),          // 11: keeper.v1.AgentOrder
+	(*ProcessCause)(nil),        // 12: keeper.v1.ProcessCause
+	(*AgentProgram)(nil),        // 13: keeper.v1.AgentProgram
+	(*AgentProgramLimits)(nil),  // 14: keeper.v1.AgentProgramLimits
+	(*AgentLogLimits)(nil),      // 15: keeper.v1.AgentLogLimits
+	(*Scalar)(nil),              // 16: keeper.v1.Scalar
+	(*ScalarMap)(nil),           // 17: keeper.v1.ScalarMap
+	(*ScalarList)(nil),          // 18: keeper.v1.ScalarList
+	(*TextMap)(nil),             // 19: keeper.v1.TextMap
+	(*AgentArtefact)(nil),       // 20: keeper.v1.AgentArtefact
+	(*AgentWantedArtefact)(nil), // 21: keeper.v1.AgentWantedArtefact
+	(*AgentJobRules)(nil),       // 22: keeper.v1.AgentJobRules
+	(*AgentHolder)(nil),         // 23: keeper.v1.AgentHolder
+	(*AgentHolderSlot)(nil),     // 24: keeper.v1.AgentHolderSlot
+	(*AgentInventory)(nil),      // 25: keeper.v1.AgentInventory
+	(*AgentTrialList)(nil),      // 26: keeper.v1.AgentTrialList
+	(*AgentTrial)(nil),          // 27: keeper.v1.AgentTrial
+	(*AgentSecrets)(nil),        // 28: keeper.v1.AgentSecrets
+	(*AgentAsk)(nil),            // 29: keeper.v1.AgentAsk
+	(*AgentQuestion)(nil),       // 30: keeper.v1.AgentQuestion
+	(*AgentAnswer)(nil),         // 31: keeper.v1.AgentAnswer
+	(*AgentLogPage)(nil),        // 32: keeper.v1.AgentLogPage
+	(*AgentUsageMap)(nil),       // 33: keeper.v1.AgentUsageMap
+	(*AgentUsage)(nil),          // 34: keeper.v1.AgentUsage
+	(*AgentReport)(nil),         // 35: keeper.v1.AgentReport
+	(*AgentRun)(nil),            // 36: keeper.v1.AgentRun
+	(*AgentHighMemory)(nil),     // 37: keeper.v1.AgentHighMemory
+	(*AgentExit)(nil),           // 38: keeper.v1.AgentExit
+	(*AgentJobReport)(nil),      // 39: keeper.v1.AgentJobReport
+	(*AgentEndedSession)(nil),   // 40: keeper.v1.AgentEndedSession
+	(*AgentFetched)(nil),        // 41: keeper.v1.AgentFetched
+	(*AgentAbility)(nil),        // 42: keeper.v1.AgentAbility
+	(*AgentPathList)(nil),       // 43: keeper.v1.AgentPathList
+	(*AgentBindingList)(nil),    // 44: keeper.v1.AgentBindingList
+	(*AgentBinding)(nil),        // 45: keeper.v1.AgentBinding
+	(*AgentTrialResult)(nil),    // 46: keeper.v1.AgentTrialResult
+	(*AgentDrain)(nil),          // 47: keeper.v1.AgentDrain
+	(*AgentLogin)(nil),          // 48: keeper.v1.AgentLogin
+	(*AgentLoginAnswer)(nil),    // 49: keeper.v1.AgentLoginAnswer
+	(*AgentStack)(nil),          // 50: keeper.v1.AgentStack
+	(*ProcessStack)(nil),        // 51: keeper.v1.ProcessStack
+	(*StackThread)(nil),         // 52: keeper.v1.StackThread
+	(*StackFrame)(nil),          // 53: keeper.v1.StackFrame
+	(*KeptExit)(nil),            // 54: keeper.v1.KeptExit
+	(*KeptExitList)(nil),        // 55: keeper.v1.KeptExitList
+	nil,                         // 56: keeper.v1.ScalarMap.ItemsEntry
+	nil,                         // 57: keeper.v1.TextMap.ItemsEntry
+	nil,                         // 58: keeper.v1.AgentUsageMap.ItemsEntry
+	nil,                         // 59: keeper.v1.AgentRun.AddressesEntry
 }
 var file_keeper_v1_agent_proto_depIdxs = []int32{
-	10, // 0: keeper.v1.AgentFollow.follows:type_name -> keeper.v1.AgentOrder
-	10, // 1: keeper.v1.AgentMessage.order:type_name -> keeper.v1.AgentOrder
-	23, // 2: keeper.v1.AgentMessage.inventory:type_name -> keeper.v1.AgentInventory
-	26, // 3: keeper.v1.AgentMessage.secrets:type_name -> keeper.v1.AgentSecrets
-	27, // 4: keeper.v1.AgentMessage.ask:type_name -> keeper.v1.AgentAsk
+	11, // 0: keeper.v1.AgentFollow.follows:type_name -> keeper.v1.AgentOrder
+	11, // 1: keeper.v1.AgentMessage.order:type_name -> keeper.v1.AgentOrder
+	25, // 2: keeper.v1.AgentMessage.inventory:type_name -> keeper.v1.AgentInventory
+	28, // 3: keeper.v1.AgentMessage.secrets:type_name -> keeper.v1.AgentSecrets
+	29, // 4: keeper.v1.AgentMessage.ask:type_name -> keeper.v1.AgentAsk
 	0,  // 5: keeper.v1.AgentOrder.want:type_name -> keeper.v1.AgentOrder.Want
-	11, // 6: keeper.v1.AgentOrder.program:type_name -> keeper.v1.AgentProgram
-	20, // 7: keeper.v1.AgentOrder.job:type_name -> keeper.v1.AgentJobRules
-	21, // 8: keeper.v1.AgentOrder.holder:type_name -> keeper.v1.AgentHolder
+	13, // 6: keeper.v1.AgentOrder.program:type_name -> keeper.v1.AgentProgram
+	22, // 7: keeper.v1.AgentOrder.job:type_name -> keeper.v1.AgentJobRules
+	23, // 8: keeper.v1.AgentOrder.holder:type_name -> keeper.v1.AgentHolder
 	1,  // 9: keeper.v1.AgentOrder.pin:type_name -> keeper.v1.AgentOrder.Pin
-	18, // 10: keeper.v1.AgentProgram.artefact:type_name -> keeper.v1.AgentArtefact
-	15, // 11: keeper.v1.AgentProgram.env:type_name -> keeper.v1.ScalarMap
-	15, // 12: keeper.v1.AgentProgram.ports:type_name -> keeper.v1.ScalarMap
-	17, // 13: keeper.v1.AgentProgram.render:type_name -> keeper.v1.TextMap
-	2,  // 14: keeper.v1.AgentProgram.on_change:type_name -> keeper.v1.AgentProgram.OnChange
-	16, // 15: keeper.v1.AgentProgram.check:type_name -> keeper.v1.ScalarList
-	12, // 16: keeper.v1.AgentProgram.limits:type_name -> keeper.v1.AgentProgramLimits
-	13, // 17: keeper.v1.AgentProgram.logs:type_name -> keeper.v1.AgentLogLimits
-	53, // 18: keeper.v1.ScalarMap.items:type_name -> keeper.v1.ScalarMap.ItemsEntry
-	14, // 19: keeper.v1.ScalarList.items:type_name -> keeper.v1.Scalar
-	54, // 20: keeper.v1.TextMap.items:type_name -> keeper.v1.TextMap.ItemsEntry
-	3,  // 21: keeper.v1.AgentHolder.state:type_name -> keeper.v1.AgentHolder.State
-	22, // 22: keeper.v1.AgentHolder.slot:type_name -> keeper.v1.AgentHolderSlot
-	19, // 23: keeper.v1.AgentInventory.fetch:type_name -> keeper.v1.AgentWantedArtefact
-	24, // 24: keeper.v1.AgentInventory.trials:type_name -> keeper.v1.AgentTrialList
-	25, // 25: keeper.v1.AgentTrialList.items:type_name -> keeper.v1.AgentTrial
-	11, // 26: keeper.v1.AgentTrial.program:type_name -> keeper.v1.AgentProgram
-	28, // 27: keeper.v1.AgentAsk.question:type_name -> keeper.v1.AgentQuestion
-	4,  // 28: keeper.v1.AgentQuestion.kind:type_name -> keeper.v1.AgentQuestion.Kind
-	30, // 29: keeper.v1.AgentAnswer.logs:type_name -> keeper.v1.AgentLogPage
-	31, // 30: keeper.v1.AgentAnswer.usage:type_name -> keeper.v1.AgentUsageMap
-	52, // 31: keeper.v1.AgentAnswer.exits:type_name -> keeper.v1.KeptExitList
-	55, // 32: keeper.v1.AgentUsageMap.items:type_name -> keeper.v1.AgentUsageMap.ItemsEntry
-	34, // 33: keeper.v1.AgentReport.runs:type_name -> keeper.v1.AgentRun
-	38, // 34: keeper.v1.AgentReport.fetched:type_name -> keeper.v1.AgentFetched
-	39, // 35: keeper.v1.AgentReport.ability:type_name -> keeper.v1.AgentAbility
-	43, // 36: keeper.v1.AgentReport.trials:type_name -> keeper.v1.AgentTrialResult
-	5,  // 37: keeper.v1.AgentRun.state:type_name -> keeper.v1.AgentRun.State
-	56, // 38: keeper.v1.AgentRun.addresses:type_name -> keeper.v1.AgentRun.AddressesEntry
-	35, // 39: keeper.v1.AgentRun.exits:type_name -> keeper.v1.AgentExit
-	36, // 40: keeper.v1.AgentRun.job:type_name -> keeper.v1.AgentJobReport
-	37, // 41: keeper.v1.AgentRun.ended:type_name -> keeper.v1.AgentEndedSession
-	6,  // 42: keeper.v1.AgentJobReport.result:type_name -> keeper.v1.AgentJobReport.Result
-	19, // 43: keeper.v1.AgentFetched.artefact:type_name -> keeper.v1.AgentWantedArtefact
-	41, // 44: keeper.v1.AgentAbility.bindings:type_name -> keeper.v1.AgentBindingList
-	40, // 45: keeper.v1.AgentAbility.exits:type_name -> keeper.v1.AgentPathList
-	42, // 46: keeper.v1.AgentBindingList.items:type_name -> keeper.v1.AgentBinding
-	7,  // 47: keeper.v1.AgentBinding.kind:type_name -> keeper.v1.AgentBinding.Kind
-	49, // 48: keeper.v1.ProcessStack.threads:type_name -> keeper.v1.StackThread
-	50, // 49: keeper.v1.StackThread.frames:type_name -> keeper.v1.StackFrame
-	48, // 50: keeper.v1.KeptExit.stack:type_name -> keeper.v1.ProcessStack
-	51, // 51: keeper.v1.KeptExitList.items:type_name -> keeper.v1.KeptExit
-	14, // 52: keeper.v1.ScalarMap.ItemsEntry.value:type_name -> keeper.v1.Scalar
-	32, // 53: keeper.v1.AgentUsageMap.ItemsEntry.value:type_name -> keeper.v1.AgentUsage
-	54, // [54:54] is the sub-list for method output_type
-	54, // [54:54] is the sub-list for method input_type
-	54, // [54:54] is the sub-list for extension type_name
-	54, // [54:54] is the sub-list for extension extendee
-	0,  // [0:54] is the sub-list for field type_name
+	12, // 10: keeper.v1.AgentOrder.cause:type_name -> keeper.v1.ProcessCause
+	2,  // 11: keeper.v1.ProcessCause.kind:type_name -> keeper.v1.ProcessCause.Kind
+	20, // 12: keeper.v1.AgentProgram.artefact:type_name -> keeper.v1.AgentArtefact
+	17, // 13: keeper.v1.AgentProgram.env:type_name -> keeper.v1.ScalarMap
+	17, // 14: keeper.v1.AgentProgram.ports:type_name -> keeper.v1.ScalarMap
+	19, // 15: keeper.v1.AgentProgram.render:type_name -> keeper.v1.TextMap
+	3,  // 16: keeper.v1.AgentProgram.on_change:type_name -> keeper.v1.AgentProgram.OnChange
+	18, // 17: keeper.v1.AgentProgram.check:type_name -> keeper.v1.ScalarList
+	14, // 18: keeper.v1.AgentProgram.limits:type_name -> keeper.v1.AgentProgramLimits
+	15, // 19: keeper.v1.AgentProgram.logs:type_name -> keeper.v1.AgentLogLimits
+	56, // 20: keeper.v1.ScalarMap.items:type_name -> keeper.v1.ScalarMap.ItemsEntry
+	16, // 21: keeper.v1.ScalarList.items:type_name -> keeper.v1.Scalar
+	57, // 22: keeper.v1.TextMap.items:type_name -> keeper.v1.TextMap.ItemsEntry
+	4,  // 23: keeper.v1.AgentHolder.state:type_name -> keeper.v1.AgentHolder.State
+	24, // 24: keeper.v1.AgentHolder.slot:type_name -> keeper.v1.AgentHolderSlot
+	21, // 25: keeper.v1.AgentInventory.fetch:type_name -> keeper.v1.AgentWantedArtefact
+	26, // 26: keeper.v1.AgentInventory.trials:type_name -> keeper.v1.AgentTrialList
+	27, // 27: keeper.v1.AgentTrialList.items:type_name -> keeper.v1.AgentTrial
+	13, // 28: keeper.v1.AgentTrial.program:type_name -> keeper.v1.AgentProgram
+	30, // 29: keeper.v1.AgentAsk.question:type_name -> keeper.v1.AgentQuestion
+	5,  // 30: keeper.v1.AgentQuestion.kind:type_name -> keeper.v1.AgentQuestion.Kind
+	32, // 31: keeper.v1.AgentAnswer.logs:type_name -> keeper.v1.AgentLogPage
+	33, // 32: keeper.v1.AgentAnswer.usage:type_name -> keeper.v1.AgentUsageMap
+	55, // 33: keeper.v1.AgentAnswer.exits:type_name -> keeper.v1.KeptExitList
+	58, // 34: keeper.v1.AgentUsageMap.items:type_name -> keeper.v1.AgentUsageMap.ItemsEntry
+	36, // 35: keeper.v1.AgentReport.runs:type_name -> keeper.v1.AgentRun
+	41, // 36: keeper.v1.AgentReport.fetched:type_name -> keeper.v1.AgentFetched
+	42, // 37: keeper.v1.AgentReport.ability:type_name -> keeper.v1.AgentAbility
+	46, // 38: keeper.v1.AgentReport.trials:type_name -> keeper.v1.AgentTrialResult
+	6,  // 39: keeper.v1.AgentRun.state:type_name -> keeper.v1.AgentRun.State
+	59, // 40: keeper.v1.AgentRun.addresses:type_name -> keeper.v1.AgentRun.AddressesEntry
+	38, // 41: keeper.v1.AgentRun.exits:type_name -> keeper.v1.AgentExit
+	39, // 42: keeper.v1.AgentRun.job:type_name -> keeper.v1.AgentJobReport
+	40, // 43: keeper.v1.AgentRun.ended:type_name -> keeper.v1.AgentEndedSession
+	12, // 44: keeper.v1.AgentRun.cause:type_name -> keeper.v1.ProcessCause
+	37, // 45: keeper.v1.AgentRun.high_memory:type_name -> keeper.v1.AgentHighMemory
+	12, // 46: keeper.v1.AgentExit.cause:type_name -> keeper.v1.ProcessCause
+	7,  // 47: keeper.v1.AgentJobReport.result:type_name -> keeper.v1.AgentJobReport.Result
+	12, // 48: keeper.v1.AgentJobReport.cause:type_name -> keeper.v1.ProcessCause
+	12, // 49: keeper.v1.AgentEndedSession.cause:type_name -> keeper.v1.ProcessCause
+	21, // 50: keeper.v1.AgentFetched.artefact:type_name -> keeper.v1.AgentWantedArtefact
+	44, // 51: keeper.v1.AgentAbility.bindings:type_name -> keeper.v1.AgentBindingList
+	43, // 52: keeper.v1.AgentAbility.exits:type_name -> keeper.v1.AgentPathList
+	45, // 53: keeper.v1.AgentBindingList.items:type_name -> keeper.v1.AgentBinding
+	8,  // 54: keeper.v1.AgentBinding.kind:type_name -> keeper.v1.AgentBinding.Kind
+	52, // 55: keeper.v1.ProcessStack.threads:type_name -> keeper.v1.StackThread
+	53, // 56: keeper.v1.StackThread.frames:type_name -> keeper.v1.StackFrame
+	51, // 57: keeper.v1.KeptExit.stack:type_name -> keeper.v1.ProcessStack
+	12, // 58: keeper.v1.KeptExit.cause:type_name -> keeper.v1.ProcessCause
+	54, // 59: keeper.v1.KeptExitList.items:type_name -> keeper.v1.KeptExit
+	16, // 60: keeper.v1.ScalarMap.ItemsEntry.value:type_name -> keeper.v1.Scalar
+	34, // 61: keeper.v1.AgentUsageMap.ItemsEntry.value:type_name -> keeper.v1.AgentUsage
+	62, // [62:62] is the sub-list for method output_type
+	62, // [62:62] is the sub-list for method input_type
+	62, // [62:62] is the sub-list for extension type_name
+	62, // [62:62] is the sub-list for extension extendee
+	0,  // [0:62] is the sub-list for field type_name
 }
 
 func init() { file_keeper_v1_agent_proto_init() }
@@ -4321,44 +4705,46 @@ func file_keeper_v1_agent_proto_init() {
 	file_keeper_v1_agent_proto_msgTypes[3].OneofWrappers = []any{}
 	file_keeper_v1_agent_proto_msgTypes[4].OneofWrappers = []any{}
 	file_keeper_v1_agent_proto_msgTypes[5].OneofWrappers = []any{}
-	file_keeper_v1_agent_proto_msgTypes[6].OneofWrappers = []any{
+	file_keeper_v1_agent_proto_msgTypes[6].OneofWrappers = []any{}
+	file_keeper_v1_agent_proto_msgTypes[7].OneofWrappers = []any{
 		(*Scalar_Text)(nil),
 		(*Scalar_Number)(nil),
 		(*Scalar_Flag)(nil),
 	}
-	file_keeper_v1_agent_proto_msgTypes[10].OneofWrappers = []any{}
 	file_keeper_v1_agent_proto_msgTypes[11].OneofWrappers = []any{}
 	file_keeper_v1_agent_proto_msgTypes[12].OneofWrappers = []any{}
 	file_keeper_v1_agent_proto_msgTypes[13].OneofWrappers = []any{}
-	file_keeper_v1_agent_proto_msgTypes[15].OneofWrappers = []any{}
-	file_keeper_v1_agent_proto_msgTypes[20].OneofWrappers = []any{}
-	file_keeper_v1_agent_proto_msgTypes[21].OneofWrappers = []any{
+	file_keeper_v1_agent_proto_msgTypes[14].OneofWrappers = []any{}
+	file_keeper_v1_agent_proto_msgTypes[16].OneofWrappers = []any{}
+	file_keeper_v1_agent_proto_msgTypes[21].OneofWrappers = []any{}
+	file_keeper_v1_agent_proto_msgTypes[22].OneofWrappers = []any{
 		(*AgentAnswer_Error)(nil),
 		(*AgentAnswer_Logs)(nil),
 		(*AgentAnswer_Usage)(nil),
 		(*AgentAnswer_Exits)(nil),
 	}
-	file_keeper_v1_agent_proto_msgTypes[24].OneofWrappers = []any{}
 	file_keeper_v1_agent_proto_msgTypes[25].OneofWrappers = []any{}
 	file_keeper_v1_agent_proto_msgTypes[26].OneofWrappers = []any{}
 	file_keeper_v1_agent_proto_msgTypes[27].OneofWrappers = []any{}
-	file_keeper_v1_agent_proto_msgTypes[28].OneofWrappers = []any{}
+	file_keeper_v1_agent_proto_msgTypes[29].OneofWrappers = []any{}
 	file_keeper_v1_agent_proto_msgTypes[30].OneofWrappers = []any{}
 	file_keeper_v1_agent_proto_msgTypes[31].OneofWrappers = []any{}
-	file_keeper_v1_agent_proto_msgTypes[35].OneofWrappers = []any{}
+	file_keeper_v1_agent_proto_msgTypes[32].OneofWrappers = []any{}
+	file_keeper_v1_agent_proto_msgTypes[33].OneofWrappers = []any{}
 	file_keeper_v1_agent_proto_msgTypes[37].OneofWrappers = []any{}
-	file_keeper_v1_agent_proto_msgTypes[38].OneofWrappers = []any{
+	file_keeper_v1_agent_proto_msgTypes[39].OneofWrappers = []any{}
+	file_keeper_v1_agent_proto_msgTypes[40].OneofWrappers = []any{
 		(*AgentLoginAnswer_Login)(nil),
 		(*AgentLoginAnswer_Error)(nil),
 	}
-	file_keeper_v1_agent_proto_msgTypes[43].OneofWrappers = []any{}
+	file_keeper_v1_agent_proto_msgTypes[45].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{TypeRegistry: types,
 		File: protoimpl.DescBuilder{FileRegistry: files,
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_keeper_v1_agent_proto_rawDesc), len(file_keeper_v1_agent_proto_rawDesc)),
-			NumEnums:      8,
-			NumMessages:   49,
+			NumEnums:      9,
+			NumMessages:   51,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

@@ -1,5 +1,6 @@
 // Original file: proto/keeper/v1/agent.proto
 
+import type { ProcessCause as _keeper_v1_ProcessCause, ProcessCause__Output as _keeper_v1_ProcessCause__Output } from '../../keeper/v1/ProcessCause.js';
 import type { Long } from '@grpc/proto-loader';
 
 // Original file: proto/keeper/v1/agent.proto
@@ -34,9 +35,11 @@ export interface AgentJobReport {
   'reason'?: (string);
   'hasTimedOut'?: (boolean);
   'result'?: (_keeper_v1_AgentJobReport_Result);
+  'cause'?: (_keeper_v1_ProcessCause | null);
   '_endedWallMs'?: "endedWallMs";
   '_hasTimedOut'?: "hasTimedOut";
   '_result'?: "result";
+  '_cause'?: "cause";
 }
 
 export interface AgentJobReport__Output {
@@ -47,7 +50,9 @@ export interface AgentJobReport__Output {
   'reason': (string);
   'hasTimedOut'?: (boolean);
   'result'?: (_keeper_v1_AgentJobReport_Result__Output);
+  'cause'?: (_keeper_v1_ProcessCause__Output | null);
   '_endedWallMs'?: "endedWallMs";
   '_hasTimedOut'?: "hasTimedOut";
   '_result'?: "result";
+  '_cause'?: "cause";
 }

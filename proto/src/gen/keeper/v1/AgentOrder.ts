@@ -3,6 +3,7 @@
 import type { AgentProgram as _keeper_v1_AgentProgram, AgentProgram__Output as _keeper_v1_AgentProgram__Output } from '../../keeper/v1/AgentProgram.js';
 import type { AgentJobRules as _keeper_v1_AgentJobRules, AgentJobRules__Output as _keeper_v1_AgentJobRules__Output } from '../../keeper/v1/AgentJobRules.js';
 import type { AgentHolder as _keeper_v1_AgentHolder, AgentHolder__Output as _keeper_v1_AgentHolder__Output } from '../../keeper/v1/AgentHolder.js';
+import type { ProcessCause as _keeper_v1_ProcessCause, ProcessCause__Output as _keeper_v1_ProcessCause__Output } from '../../keeper/v1/ProcessCause.js';
 import type { Long } from '@grpc/proto-loader';
 
 // Original file: proto/keeper/v1/agent.proto
@@ -63,11 +64,13 @@ export interface AgentOrder {
   'pin'?: (_keeper_v1_AgentOrder_Pin);
   'storeEpoch'?: (number | string | Long);
   'wantsStack'?: (boolean);
+  'cause'?: (_keeper_v1_ProcessCause | null);
   '_job'?: "job";
   '_holder'?: "holder";
   '_pin'?: "pin";
   '_storeEpoch'?: "storeEpoch";
   '_wantsStack'?: "wantsStack";
+  '_cause'?: "cause";
 }
 
 export interface AgentOrder__Output {
@@ -86,9 +89,11 @@ export interface AgentOrder__Output {
   'pin'?: (_keeper_v1_AgentOrder_Pin__Output);
   'storeEpoch'?: (string);
   'wantsStack'?: (boolean);
+  'cause'?: (_keeper_v1_ProcessCause__Output | null);
   '_job'?: "job";
   '_holder'?: "holder";
   '_pin'?: "pin";
   '_storeEpoch'?: "storeEpoch";
   '_wantsStack'?: "wantsStack";
+  '_cause'?: "cause";
 }

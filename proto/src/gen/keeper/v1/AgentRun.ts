@@ -3,6 +3,8 @@
 import type { AgentExit as _keeper_v1_AgentExit, AgentExit__Output as _keeper_v1_AgentExit__Output } from '../../keeper/v1/AgentExit.js';
 import type { AgentJobReport as _keeper_v1_AgentJobReport, AgentJobReport__Output as _keeper_v1_AgentJobReport__Output } from '../../keeper/v1/AgentJobReport.js';
 import type { AgentEndedSession as _keeper_v1_AgentEndedSession, AgentEndedSession__Output as _keeper_v1_AgentEndedSession__Output } from '../../keeper/v1/AgentEndedSession.js';
+import type { ProcessCause as _keeper_v1_ProcessCause, ProcessCause__Output as _keeper_v1_ProcessCause__Output } from '../../keeper/v1/ProcessCause.js';
+import type { AgentHighMemory as _keeper_v1_AgentHighMemory, AgentHighMemory__Output as _keeper_v1_AgentHighMemory__Output } from '../../keeper/v1/AgentHighMemory.js';
 import type { Long } from '@grpc/proto-loader';
 
 // Original file: proto/keeper/v1/agent.proto
@@ -63,12 +65,16 @@ export interface AgentRun {
   'keysFault'?: (string);
   'ended'?: (_keeper_v1_AgentEndedSession | null);
   'probeFault'?: (string);
+  'cause'?: (_keeper_v1_ProcessCause | null);
+  'highMemory'?: (_keeper_v1_AgentHighMemory | null);
   '_job'?: "job";
   '_restartFor'?: "restartFor";
   '_revision'?: "revision";
   '_keysFault'?: "keysFault";
   '_ended'?: "ended";
   '_probeFault'?: "probeFault";
+  '_cause'?: "cause";
+  '_highMemory'?: "highMemory";
 }
 
 export interface AgentRun__Output {
@@ -90,10 +96,14 @@ export interface AgentRun__Output {
   'keysFault'?: (string);
   'ended'?: (_keeper_v1_AgentEndedSession__Output | null);
   'probeFault'?: (string);
+  'cause'?: (_keeper_v1_ProcessCause__Output | null);
+  'highMemory'?: (_keeper_v1_AgentHighMemory__Output | null);
   '_job'?: "job";
   '_restartFor'?: "restartFor";
   '_revision'?: "revision";
   '_keysFault'?: "keysFault";
   '_ended'?: "ended";
   '_probeFault'?: "probeFault";
+  '_cause'?: "cause";
+  '_highMemory'?: "highMemory";
 }

@@ -1,5 +1,6 @@
 // Original file: proto/keeper/v1/control.proto
 
+import type { ProcessCause as _keeper_v1_ProcessCause, ProcessCause__Output as _keeper_v1_ProcessCause__Output } from '../../keeper/v1/ProcessCause.js';
 import type { Long } from '@grpc/proto-loader';
 
 export interface EventView {
@@ -13,6 +14,9 @@ export interface EventView {
   'names'?: (string)[];
   'changeSet'?: (string);
   'code'?: (string);
+  'about'?: (string);
+  'ending'?: (string);
+  'cause'?: (_keeper_v1_ProcessCause | null);
 }
 
 export interface EventView__Output {
@@ -26,4 +30,7 @@ export interface EventView__Output {
   'names': (string)[];
   'changeSet': (string);
   'code': (string);
+  'about': (string);
+  'ending': (string);
+  'cause': (_keeper_v1_ProcessCause__Output | null);
 }

@@ -1,5 +1,6 @@
 // Original file: proto/keeper/v1/deploy.proto
 
+import type { ProcessCause as _keeper_v1_ProcessCause, ProcessCause__Output as _keeper_v1_ProcessCause__Output } from '../../keeper/v1/ProcessCause.js';
 import type { Long } from '@grpc/proto-loader';
 
 export interface JobRun {
@@ -14,6 +15,7 @@ export interface JobRun {
   'result'?: (string);
   'reason'?: (string);
   'skipped'?: (number);
+  'endCause'?: (_keeper_v1_ProcessCause | null);
 }
 
 export interface JobRun__Output {
@@ -28,4 +30,5 @@ export interface JobRun__Output {
   'result': (string);
   'reason': (string);
   'skipped': (number);
+  'endCause': (_keeper_v1_ProcessCause__Output | null);
 }

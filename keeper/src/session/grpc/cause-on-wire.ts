@@ -1,0 +1,7 @@
+import type { Explained } from '@keeper/agent'
+import { fromPlain, type ProcessCause } from '@keeper/proto'
+import { causeOf } from '../../model/sentences.js'
+
+/** The cause of a report, exit or record, as a gRPC response has it. */
+export const causeOnWire = (explained: Partial<Explained>): ProcessCause =>
+  fromPlain('ProcessCause', causeOf(explained)) as ProcessCause
