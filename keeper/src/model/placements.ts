@@ -13,6 +13,11 @@ export interface Placed {
   readonly instance: string
   /** The labels of its host, and `host`, `cluster`, `role` and `instance`. */
   readonly labels: Labels
+  /** The labels that `place.hosts` is compared with: those of its host, and `host`. */
+  readonly hostLabels: Labels
+  /** The program that its agent was told to run. */
+  readonly program: PlacementRecord['program']
+  readonly isJob: boolean
   /** Set while the instance still runs the program that it was running when the keepers were restored. */
   readonly kept?: Pick<PlacementRecord, 'program' | 'revision'>
 }
@@ -27,6 +32,9 @@ export const readPlaced = (store: StoreReader, ...role: [string] | []): Placed[]
       path,
       instance,
       labels: { ...ofHost, host, cluster, role, instance },
+      hostLabels: { ...ofHost, host },
+      program: record.program,
+      isJob: record.job !== undefined,
       ...(isKept(record) && { kept: record }),
     }
   })

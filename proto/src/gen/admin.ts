@@ -139,6 +139,7 @@ import type { Presence as _keeper_v1_Presence, Presence__Output as _keeper_v1_Pr
 import type { ProcessCause as _keeper_v1_ProcessCause, ProcessCause__Output as _keeper_v1_ProcessCause__Output } from './keeper/v1/ProcessCause.js';
 import type { ProcessIdentity as _keeper_v1_ProcessIdentity, ProcessIdentity__Output as _keeper_v1_ProcessIdentity__Output } from './keeper/v1/ProcessIdentity.js';
 import type { ProcessStack as _keeper_v1_ProcessStack, ProcessStack__Output as _keeper_v1_ProcessStack__Output } from './keeper/v1/ProcessStack.js';
+import type { ProcessTouches as _keeper_v1_ProcessTouches, ProcessTouches__Output as _keeper_v1_ProcessTouches__Output } from './keeper/v1/ProcessTouches.js';
 import type { ProfileOrder as _keeper_v1_ProfileOrder, ProfileOrder__Output as _keeper_v1_ProfileOrder__Output } from './keeper/v1/ProfileOrder.js';
 import type { ProfilePart as _keeper_v1_ProfilePart, ProfilePart__Output as _keeper_v1_ProfilePart__Output } from './keeper/v1/ProfilePart.js';
 import type { PromoteMemberRequest as _keeper_v1_PromoteMemberRequest, PromoteMemberRequest__Output as _keeper_v1_PromoteMemberRequest__Output } from './keeper/v1/PromoteMemberRequest.js';
@@ -190,6 +191,7 @@ import type { SubscribeFailure as _keeper_v1_SubscribeFailure, SubscribeFailure_
 import type { SubscribeResult as _keeper_v1_SubscribeResult, SubscribeResult__Output as _keeper_v1_SubscribeResult__Output } from './keeper/v1/SubscribeResult.js';
 import type { TelemetryBatch as _keeper_v1_TelemetryBatch, TelemetryBatch__Output as _keeper_v1_TelemetryBatch__Output } from './keeper/v1/TelemetryBatch.js';
 import type { TextMap as _keeper_v1_TextMap, TextMap__Output as _keeper_v1_TextMap__Output } from './keeper/v1/TextMap.js';
+import type { TouchGroup as _keeper_v1_TouchGroup, TouchGroup__Output as _keeper_v1_TouchGroup__Output } from './keeper/v1/TouchGroup.js';
 import type { TransferLeadershipRequest as _keeper_v1_TransferLeadershipRequest, TransferLeadershipRequest__Output as _keeper_v1_TransferLeadershipRequest__Output } from './keeper/v1/TransferLeadershipRequest.js';
 import type { TxnRequest as _keeper_v1_TxnRequest, TxnRequest__Output as _keeper_v1_TxnRequest__Output } from './keeper/v1/TxnRequest.js';
 import type { TxnResponse as _keeper_v1_TxnResponse, TxnResponse__Output as _keeper_v1_TxnResponse__Output } from './keeper/v1/TxnResponse.js';
@@ -345,6 +347,7 @@ export interface ProtoGrpcType {
       ProcessCause: MessageTypeDefinition<_keeper_v1_ProcessCause, _keeper_v1_ProcessCause__Output>
       ProcessIdentity: MessageTypeDefinition<_keeper_v1_ProcessIdentity, _keeper_v1_ProcessIdentity__Output>
       ProcessStack: MessageTypeDefinition<_keeper_v1_ProcessStack, _keeper_v1_ProcessStack__Output>
+      ProcessTouches: MessageTypeDefinition<_keeper_v1_ProcessTouches, _keeper_v1_ProcessTouches__Output>
       ProfileKind: EnumTypeDefinition
       ProfileOrder: MessageTypeDefinition<_keeper_v1_ProfileOrder, _keeper_v1_ProfileOrder__Output>
       ProfilePart: MessageTypeDefinition<_keeper_v1_ProfilePart, _keeper_v1_ProfilePart__Output>
@@ -397,6 +400,7 @@ export interface ProtoGrpcType {
       SubscribeResult: MessageTypeDefinition<_keeper_v1_SubscribeResult, _keeper_v1_SubscribeResult__Output>
       TelemetryBatch: MessageTypeDefinition<_keeper_v1_TelemetryBatch, _keeper_v1_TelemetryBatch__Output>
       TextMap: MessageTypeDefinition<_keeper_v1_TextMap, _keeper_v1_TextMap__Output>
+      TouchGroup: MessageTypeDefinition<_keeper_v1_TouchGroup, _keeper_v1_TouchGroup__Output>
       TransferLeadershipRequest: MessageTypeDefinition<_keeper_v1_TransferLeadershipRequest, _keeper_v1_TransferLeadershipRequest__Output>
       TxnRequest: MessageTypeDefinition<_keeper_v1_TxnRequest, _keeper_v1_TxnRequest__Output>
       TxnResponse: MessageTypeDefinition<_keeper_v1_TxnResponse, _keeper_v1_TxnResponse__Output>

@@ -4561,6 +4561,36 @@ export const descriptor: object = {
          "rule": "repeated",
          "type": "PlannedRollout",
          "id": 45
+        },
+        "touches": {
+         "type": "ProcessTouches",
+         "id": 50
+        }
+       }
+      },
+      "ProcessTouches": {
+       "fields": {
+        "groups": {
+         "rule": "repeated",
+         "type": "TouchGroup",
+         "id": 1
+        }
+       }
+      },
+      "TouchGroup": {
+       "fields": {
+        "how": {
+         "type": "string",
+         "id": 1
+        },
+        "count": {
+         "type": "uint32",
+         "id": 2
+        },
+        "processes": {
+         "rule": "repeated",
+         "type": "string",
+         "id": 3
         }
        }
       },
@@ -6126,6 +6156,10 @@ export const descriptor: object = {
          "rule": "repeated",
          "type": "PlannedRollout",
          "id": 45
+        },
+        "touches": {
+         "type": "ProcessTouches",
+         "id": 50
         }
        }
       },
@@ -6813,6 +6847,10 @@ export const descriptor: object = {
          "rule": "repeated",
          "type": "string",
          "id": 16
+        },
+        "touches": {
+         "type": "ProcessTouches",
+         "id": 17
         }
        }
       },

@@ -182,6 +182,7 @@ import type { ProcessIdentity as _keeper_v1_ProcessIdentity, ProcessIdentity__Ou
 import type { ProcessList as _keeper_v1_ProcessList, ProcessList__Output as _keeper_v1_ProcessList__Output } from './keeper/v1/ProcessList.js';
 import type { ProcessProfile as _keeper_v1_ProcessProfile, ProcessProfile__Output as _keeper_v1_ProcessProfile__Output } from './keeper/v1/ProcessProfile.js';
 import type { ProcessStack as _keeper_v1_ProcessStack, ProcessStack__Output as _keeper_v1_ProcessStack__Output } from './keeper/v1/ProcessStack.js';
+import type { ProcessTouches as _keeper_v1_ProcessTouches, ProcessTouches__Output as _keeper_v1_ProcessTouches__Output } from './keeper/v1/ProcessTouches.js';
 import type { ProcessUsage as _keeper_v1_ProcessUsage, ProcessUsage__Output as _keeper_v1_ProcessUsage__Output } from './keeper/v1/ProcessUsage.js';
 import type { ProcessView as _keeper_v1_ProcessView, ProcessView__Output as _keeper_v1_ProcessView__Output } from './keeper/v1/ProcessView.js';
 import type { ProcessesRequest as _keeper_v1_ProcessesRequest, ProcessesRequest__Output as _keeper_v1_ProcessesRequest__Output } from './keeper/v1/ProcessesRequest.js';
@@ -261,6 +262,7 @@ import type { SubscribeResult as _keeper_v1_SubscribeResult, SubscribeResult__Ou
 import type { TelemetryClient as _keeper_v1_TelemetryClient, TelemetryDefinition as _keeper_v1_TelemetryDefinition } from './keeper/v1/Telemetry.js';
 import type { TelemetryBatch as _keeper_v1_TelemetryBatch, TelemetryBatch__Output as _keeper_v1_TelemetryBatch__Output } from './keeper/v1/TelemetryBatch.js';
 import type { TextMap as _keeper_v1_TextMap, TextMap__Output as _keeper_v1_TextMap__Output } from './keeper/v1/TextMap.js';
+import type { TouchGroup as _keeper_v1_TouchGroup, TouchGroup__Output as _keeper_v1_TouchGroup__Output } from './keeper/v1/TouchGroup.js';
 import type { TransferLeadershipRequest as _keeper_v1_TransferLeadershipRequest, TransferLeadershipRequest__Output as _keeper_v1_TransferLeadershipRequest__Output } from './keeper/v1/TransferLeadershipRequest.js';
 import type { TxnRequest as _keeper_v1_TxnRequest, TxnRequest__Output as _keeper_v1_TxnRequest__Output } from './keeper/v1/TxnRequest.js';
 import type { TxnResponse as _keeper_v1_TxnResponse, TxnResponse__Output as _keeper_v1_TxnResponse__Output } from './keeper/v1/TxnResponse.js';
@@ -461,6 +463,7 @@ export interface ProtoGrpcType {
       ProcessList: MessageTypeDefinition<_keeper_v1_ProcessList, _keeper_v1_ProcessList__Output>
       ProcessProfile: MessageTypeDefinition<_keeper_v1_ProcessProfile, _keeper_v1_ProcessProfile__Output>
       ProcessStack: MessageTypeDefinition<_keeper_v1_ProcessStack, _keeper_v1_ProcessStack__Output>
+      ProcessTouches: MessageTypeDefinition<_keeper_v1_ProcessTouches, _keeper_v1_ProcessTouches__Output>
       ProcessUsage: MessageTypeDefinition<_keeper_v1_ProcessUsage, _keeper_v1_ProcessUsage__Output>
       ProcessView: MessageTypeDefinition<_keeper_v1_ProcessView, _keeper_v1_ProcessView__Output>
       ProcessesRequest: MessageTypeDefinition<_keeper_v1_ProcessesRequest, _keeper_v1_ProcessesRequest__Output>
@@ -541,6 +544,7 @@ export interface ProtoGrpcType {
       Telemetry: SubtypeConstructor<typeof grpc.Client, _keeper_v1_TelemetryClient> & { service: _keeper_v1_TelemetryDefinition }
       TelemetryBatch: MessageTypeDefinition<_keeper_v1_TelemetryBatch, _keeper_v1_TelemetryBatch__Output>
       TextMap: MessageTypeDefinition<_keeper_v1_TextMap, _keeper_v1_TextMap__Output>
+      TouchGroup: MessageTypeDefinition<_keeper_v1_TouchGroup, _keeper_v1_TouchGroup__Output>
       TransferLeadershipRequest: MessageTypeDefinition<_keeper_v1_TransferLeadershipRequest, _keeper_v1_TransferLeadershipRequest__Output>
       TxnRequest: MessageTypeDefinition<_keeper_v1_TxnRequest, _keeper_v1_TxnRequest__Output>
       TxnResponse: MessageTypeDefinition<_keeper_v1_TxnResponse, _keeper_v1_TxnResponse__Output>

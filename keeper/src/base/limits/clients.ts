@@ -164,6 +164,7 @@ export const clientLimits = {
   planOutcomesMax: 64,
   planInstancesMax: 1_000, // processes that a plan names
   planTypeChangesMax: 20,
+  touchedNamesMax: 20, // processes that a plan or a publish names for each way in which it touches them
   publishAttemptsMax: 8,
   publishBackoffMs: 20,
   sourceRetryMaxMs: 5_000,

@@ -1,10 +1,11 @@
 import type { ConfigView__Output } from '@keeper/proto'
 import { Command } from 'commander'
 import { KeeperError } from '../../base/errors.js'
+import { atPointer } from '../../base/json-pointer.js'
 import { safeJson } from '../../base/safe-text.js'
 import { withContext } from '../client/context.js'
 import { storedName } from '../client/stored-name.js'
-import { atPointer, parseAs, parseRevision } from '../input/arguments.js'
+import { parseAs, parseRevision } from '../input/arguments.js'
 import { warnIfStale } from '../output/stale.js'
 
 interface Options {

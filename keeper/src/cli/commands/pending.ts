@@ -9,6 +9,7 @@ import { authorOf } from '../input/author.js'
 import { ago, type Output, paint, table } from '../output/output.js'
 import { plain } from '../output/plain.js'
 import { pathChange, printPublished } from '../output/published.js'
+import { isUncounted, touchLines, UNCOUNTED } from '../output/touches.js'
 import { reportPromotion } from './rollout.js'
 
 /** `keeper pending`: the change sets that a guard parked. */
@@ -63,9 +64,11 @@ function printOne(output: Output, set: PendingSet__Output): void {
   )
   for (const { message } of set.guards) output.line(`${paint(output, 'yellow', 'guard')} · ${message}`)
   for (const delta of set.deltas) {
-    output.line(`${paint(output, 'bold', delta.name)}  ${delta.kind}  reaches ${delta.reaches}`)
+    const reach = isUncounted(delta.name, set.touches) ? UNCOUNTED : `reaches ${delta.reaches}`
+    output.line(`${paint(output, 'bold', delta.name)}  ${delta.kind}  ${reach}`)
     for (const path of delta.paths) output.line(`  ${pathChange(path)}`)
   }
+  for (const line of touchLines(set.touches)) output.line(line)
   if (set.rejectedBy !== '') return
   output.line(
     `until ${new Date(Number(set.expiresMs)).toISOString()}: keeper approve ${set.id} · keeper reject ${set.id}`,

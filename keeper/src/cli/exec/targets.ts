@@ -6,12 +6,12 @@ import type { ProcessValues } from '@keeper/agent'
 import type { Rendering } from '@keeper/agent/programs'
 import type { FedConfigs } from '@keeper/sdk'
 import { KeeperError } from '../../base/errors.js'
+import { atPointer } from '../../base/json-pointer.js'
 import { syncFile } from '../../base/platform.js'
 import { printFormatOf, printValue } from '../../features/config/compile/formats/print.js'
 import { type Lacks, withProcessValues } from '../../features/config/compile/refs/process.js'
 import type { Json } from '../../features/config/compile/text/json.js'
 import { hasProcessMark } from '../../model/records/deploy.js'
-import { atPointer } from '../input/arguments.js'
 
 /** One `--render` file. */
 export interface Target {

@@ -81,15 +81,3 @@ export function parseRevision(text: string | undefined): { revision?: number; st
   if (!match) throw new KeeperError('E_INVALID_ARGUMENT', `expected a revision such as 7, r7 or ~1, got "${text}"`)
   return match[1] ? { stepsBack: Number(match[2]) } : { revision: Number(match[2]) }
 }
-
-/** A value inside a JSON document by JSON pointer (RFC 6901); undefined when it is not there. */
-export function atPointer(value: unknown, pointer: string): unknown {
-  if (pointer === '' || pointer === '/') return value
-  let here: unknown = value
-  for (const raw of pointer.replace(/^\//, '').split('/')) {
-    const part = raw.replaceAll('~1', '/').replaceAll('~0', '~')
-    if (typeof here !== 'object' || here === null || !Object.hasOwn(here, part)) return undefined
-    here = (here as Record<string, unknown>)[part]
-  }
-  return here
-}

@@ -10,6 +10,7 @@ import { errorKinds, isErrorCode } from '../../base/errors.js'
 import { ago, type Output, paint } from './output.js'
 import { pathChange } from './published.js'
 import { plannedLines } from './rollout-view.js'
+import { isUncounted, someNames, touchLines, UNCOUNTED } from './touches.js'
 
 const namesShown = 3
 const pathsShown = 20
@@ -21,14 +22,16 @@ export interface Plan {
 
 export function printPlan(output: Output, { summary, configs }: Plan, what: string): void {
   output.line(headline(output, summary, configs, what))
-  for (const config of configs) for (const line of configLines(output, config)) output.line(line)
+  for (const config of configs)
+    for (const line of configLines(output, config, !isUncounted(config.name, summary.touches))) output.line(line)
+  for (const line of touchLines(summary.touches)) output.line(line)
   for (const planned of summary.rollouts) for (const line of plannedLines(output, planned)) output.line(line)
   for (const line of [...blockerLines(output, summary), ...unknownLines(output, summary)]) output.line(line)
 }
 
 function headline(
   output: Output,
-  { revision, affected, processes }: PlanSummary__Output,
+  { revision, affected, processes, touches }: PlanSummary__Output,
   configs: readonly PlannedConfig__Output[],
   what: string,
 ): string {
@@ -37,6 +40,7 @@ function headline(
     return count > 0 ? [`${count} ${kind}`] : []
   })
   const head = `${paint(output, 'bold', what)} on r${revision}: ${counts.join(', ') || 'nothing to change'}`
+  if (configs.some(({ name }) => isUncounted(name, touches))) return `${head} · ${UNCOUNTED}`
   return counts.length === 0 ? head : `${head} · ${affected} of ${counted(processes, 'process')} affected`
 }
 
@@ -105,10 +109,8 @@ function effectOf(kind: string, { changed, hadValue, hasValue }: PlannedOutcome_
 
 function affectedProcesses({ processes, instances, away, unknown }: PlannedOutcome__Output): string {
   if (processes === 0) return 'no live process'
-  const some = instances.slice(0, namesShown).join(', ')
-  const rest = processes - Math.min(namesShown, instances.length)
   const notes = [away > 0 ? `${away} away` : '', unknown > 0 ? `${unknown} unknown` : ''].filter(Boolean)
-  return `${counted(processes, 'process')}: ${some}${rest > 0 ? ` and ${rest} more` : ''}${notes.length > 0 ? ` (${notes.join(', ')})` : ''}`
+  return `${counted(processes, 'process')}: ${someNames(instances, processes, namesShown)}${notes.length > 0 ? ` (${notes.join(', ')})` : ''}`
 }
 
 function blockerLines(output: Output, { holds, guards, refusals }: PlanSummary__Output): string[] {

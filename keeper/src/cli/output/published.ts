@@ -7,6 +7,7 @@ import { deliverySummary } from './delivery.js'
 import { type Output, paint } from './output.js'
 import { plain, stateWord } from './plain.js'
 import { stepsSummary } from './rollout-view.js'
+import { isUncounted, touchLines, UNCOUNTED } from './touches.js'
 
 /** `config/push/room.yaml:4:11 /maxConnections: expected integer, got "lots"`. */
 export function diagnosticLine(
@@ -78,12 +79,19 @@ export function printPublished(output: Output, result: PublishResult__Output, fo
       revision: Number(result.revision),
       changeSet: result.changeSet,
       deltas: plain(result.deltas),
+      ...(result.touches && { touches: result.touches }),
       ...(result.held.length > 0 && { held: plain(result.held) }),
       ...(result.rollouts.length > 0 && { rollouts: plain(result.rollouts) }),
       ...(result.parked && { parked: result.parked }),
     })
   else if (result.deltas.length === 0 && result.held.length === 0) output.line('nothing to change')
-  else for (const line of [...deltaLines(output, result), ...rolloutPlanLines(output, result)]) output.line(line)
+  else
+    for (const line of [
+      ...deltaLines(output, result),
+      ...touchLines(result.touches),
+      ...rolloutPlanLines(output, result),
+    ])
+      output.line(line)
   if (!output.json) for (const line of heldLines(output, result)) output.error(line)
   if (!output.json && result.parked) for (const line of parkedLines(output, result.parked)) output.error(line)
   return result.parked || result.held.length > 0 ? ExitCode.conflict : ExitCode.done
@@ -115,10 +123,8 @@ function deltaLines(output: Output, result: PublishResult__Output): string[] {
     const paths = delta.paths.map(pathChange)
     const what = delta.kind === 'changed' ? (paths[0] ?? 'overlays') : delta.kind
     const more = delta.kind === 'changed' && paths.length > 1 ? `  (+${paths.length - 1} more)` : ''
-    // For a role file that starts a rollout, show the number of restarts instead of the number of readers.
-    const reaches =
-      result.rollouts.find(({ role }) => delta.name === `_keeper/roles/${role}`)?.restarts ?? delta.reaches
-    const reach = reaches === 1 ? '1 process' : `${reaches} processes`
+    const count = delta.reaches === 1 ? '1 process' : `${delta.reaches} processes`
+    const reach = isUncounted(delta.name, result.touches) ? UNCOUNTED : count
     const when = result.changed ? `r${result.revision}` : result.parked?.id ? 'waits' : 'would change'
     return [`${paint(output, 'bold', when)} ${delta.name}  ${what}${more}  ${paint(output, 'dim', reach)}`]
   })

@@ -17,6 +17,8 @@ import type {
 import type { ClientRequest } from '../../model/records/request.js'
 import type { RoleRollout } from '../../model/records/rollout.js'
 import type { Draft, StagingView } from '../../model/rollout/staging.js'
+import type { TouchGroup } from '../../model/touches/kinds.js'
+import type { Touches } from '../../model/touches.js'
 import type { Rights } from '../../session/rights.js'
 import type { LedgerEntry } from '../../session/types.js'
 import type { BlobPiece, Compare, Operation } from '../../store/types.js'
@@ -61,8 +63,6 @@ export interface PublishView extends StagingView {
   /** The size of a blob; 0 if it does not exist. */
   blobBytes(hash: string): number
   hasSecret(name: string): boolean
-  /** All labels of every live process, cluster, role and instance among them. */
-  processes(): readonly Readonly<Record<string, string>>[]
 }
 
 /** One path of a base value that changed. */
@@ -83,7 +83,7 @@ export interface ConfigDelta {
   readonly fromRevision: number
   /** The changes of the base value, at most `limits.deltaPathsMax`. */
   readonly paths: readonly PathDelta[]
-  /** Live processes whose value changes. */
+  /** How many processes the change of this config touches. */
   readonly reaches: number
 }
 
@@ -138,6 +138,7 @@ export interface ChangeSetPlan {
   readonly deletes: readonly Extract<Operation, { kind: 'delete' }>[]
   readonly compares: readonly Compare[]
   readonly deltas: readonly ConfigDelta[]
+  readonly touches: Touches
   /** The new config records, each with the record that it replaces. */
   readonly drafts: readonly Draft[]
   /** Held configs, which are skipped while the rest is published. */
@@ -150,8 +151,6 @@ export interface ChangeSetPlan {
   readonly intervention?: ParkedIntervention
   /** The roles that get the change set through a rollout. */
   readonly rollouts?: readonly RoleRollout[]
-  /** True if the plan needs the view's `readers` (HTTP clients), and must be made again with them. */
-  readonly wantsReaders?: boolean
   /** The hashes of blobs to write before the transaction. */
   readonly blobsNeeded: readonly string[]
   /** The needed blobs that the plan created itself. */
@@ -257,6 +256,8 @@ export interface PublishResult {
   /** Empty when nothing changed. */
   readonly changeSet: string
   readonly deltas: readonly ConfigDelta[]
+  /** The processes that the change set touches. Absent if that is not known, as in a result of an older member. */
+  readonly touches?: readonly TouchGroup[]
   /** Warnings and notes of the compile. */
   readonly diagnostics: readonly Diagnostic[]
   /** Held configs, which were skipped while the rest was published. */

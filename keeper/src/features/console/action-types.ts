@@ -1,6 +1,7 @@
 /** The JSON types of the console's actions: the changes that a user makes from the web page. */
 
 import type { Problem } from '../../model/records/problem.js'
+import type { Touch } from '../../model/touches/kinds.js'
 import type { StackTrace } from './evidence-types.js'
 
 export type ActionName =
@@ -77,13 +78,15 @@ export interface Plan {
   readonly refusal: string
   readonly diagnostics: readonly Diagnostic[]
   readonly total: number
-  /** The first of `total` configs. `reaches` counts the processes whose value changes. */
+  /** The first of `total` configs. `reaches` counts the processes that the config touches. */
   readonly deltas: readonly {
     readonly name: string
     readonly kind: string
     readonly paths: readonly PathChange[]
     readonly reaches?: number
   }[]
+  /** The touched processes, by their strongest touch. `processes` has the paths of the first few. */
+  readonly touches: readonly { readonly how: Touch; readonly count: number; readonly processes: readonly string[] }[]
   /** The messages of the guards that would park the change. */
   readonly guards: readonly string[]
 }

@@ -65,13 +65,16 @@ export async function scale(
   return edit(context, { target, revision: Number(file.revision), path: file.path, text, reason }, dryRun)
 }
 
-type Planned = Pick<Plan, 'deltas'> & Partial<Pick<PublishResult__Output, 'status' | 'diagnostics' | 'parked'>>
+type Planned = Pick<Plan, 'deltas'> &
+  Partial<Pick<PublishResult__Output, 'status' | 'diagnostics' | 'parked' | 'touches'>>
 
-export const planOf = ({ deltas, status, diagnostics = [], parked }: Planned): Plan => ({
+export const planOf = ({ deltas, status, diagnostics = [], parked, touches }: Planned): Plan => ({
   refusal: status?.message ?? '',
   diagnostics,
   total: deltas.length,
   deltas: deltas.slice(0, limits.consoleListedMax),
+  // The page is served by the keeper that made the plan, so it knows each kind.
+  touches: (touches?.groups ?? []) as Plan['touches'],
   guards: parked?.guards ?? [],
 })
 
@@ -88,7 +91,8 @@ async function dryRunOf(context: RequestContext<'preview'>): Promise<Planned> {
   // The remaining action is `approve`. Its target is a rollout (`r44`) or the id of a parked change set.
   const rollout = (await overview()).facts.rollouts.find(({ revision }) => `r${revision}` === target)
   if (rollout) return { deltas: rollout.names.map((name) => ({ name, kind: 'changed', paths: [] })) }
-  return { deltas: (await client.call('control', 'Pending', { id: target })).sets[0]?.deltas ?? [] }
+  const [parked] = (await client.call('control', 'Pending', { id: target })).sets
+  return { deltas: parked?.deltas ?? [], touches: parked?.touches ?? null }
 }
 
 /** Reports how many processes have applied the change set with the requested revision, and which have not. */

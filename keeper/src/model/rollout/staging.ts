@@ -3,16 +3,15 @@
 import type { Program } from '@keeper/agent'
 import { briefList } from '../../base/brief-list.js'
 import { KeeperError } from '../../base/errors.js'
-import { hashFor, within } from '../audience.js'
-import type { Placed } from '../placements.js'
-import type { Stored } from '../read.js'
-import type { ConfigRecord, Guard, HistoryRecord, Verdict } from '../records/config.js'
+import type { ConfigRecord, Guard, Verdict } from '../records/config.js'
 import { DEPLOYED_LABEL } from '../records/deploy.js'
+import { labelsOf } from '../records/process.js'
 import type { RoleRollout } from '../records/rollout.js'
-import { DEFAULT_NAMESPACE } from '../records.js'
 import type { RoleSpec } from '../role.js'
-import { decodeRole, isProxied, programOf, roleFileName } from '../role.js'
+import { decodeRole, deployedPaths, isProxied, programOf, roleFileName } from '../role.js'
 import { labelsOfPath } from '../selector.js'
+import { type ConfigChange, concerns, type RoleSpecs, roleSpecsOf, type TouchView } from '../touches/subjects.js'
+import type { Touches } from '../touches.js'
 import type { Rollout } from './record.js'
 import { rolloutsSince } from './record.js'
 import { instancesByStep } from './steps.js'
@@ -20,40 +19,21 @@ import { instancesByStep } from './steps.js'
 type Labels = Readonly<Record<string, string>>
 
 /** A new config record, and the record that it replaces. */
-export interface Draft {
-  readonly record: ConfigRecord
-  readonly before: Stored<ConfigRecord> | undefined
+export interface Draft extends ConfigChange {
   /** Set if only keys of a role file change that need no rollout, such as `count`. They take effect at once. */
   readonly operating?: Pick<ConfigRecord, 'stagedFrom' | 'stagedBy'>
 }
 
 /** The part of the store that staging reads. */
-export interface StagingView {
-  readonly namespace: string
+export interface StagingView extends TouchView {
   readonly revision: number
   readonly clusterVersion: number
-  /** The programs that read by HTTP, with one entry per config read. Empty unless the members were queried. */
-  readonly readers: readonly { readonly name: string; readonly labels: Labels }[]
-  config(name: string): Stored<ConfigRecord> | undefined
-  /** Ascending. */
-  historyRevisions(name: string): readonly number[]
-  historyAt(name: string, revision: number): HistoryRecord | undefined
-  blob(hash: string): Uint8Array | undefined
-  rollouts(): readonly Rollout[]
-  /** The config names of all role files. */
-  roleFiles(): readonly string[]
   slotHolders(role: string): ReadonlySet<string>
-  /** The instances that are unhealthy. */
-  unhealthy(role: string): ReadonlySet<string>
-  placed(role: string): readonly Placed[]
 }
 
 /** What a change set does to one role that has a role file. */
-interface RoleChange {
-  readonly role: string
+interface RoleChange extends RoleSpecs {
   readonly drafts: readonly Draft[]
-  readonly before: RoleSpec
-  readonly after: RoleSpec
 }
 
 export interface Staging {
@@ -64,8 +44,6 @@ export interface Staging {
    * configs from processes that run an old program.
    */
   readonly isAtOnce: boolean
-  /** True if a role has `rollout`, so programs that read by HTTP may be assigned to steps too. */
-  readonly wantsReaders: boolean
   readonly guards: readonly Guard[]
   readonly problems: readonly KeeperError[]
 }
@@ -74,8 +52,7 @@ export interface Change {
   readonly drafts: readonly Draft[]
   /** The drafts that the change set omits because their configs are held. */
   readonly heldDrafts: readonly Draft[]
-  /** The labels of each live process. */
-  readonly processes: readonly Labels[]
+  readonly touches: Touches
   /** The new values by hash, which the store may not have yet. */
   readonly blobs: ReadonlyMap<string, Uint8Array>
 }
@@ -93,7 +70,7 @@ export function planStaging(
   const changes = roleChanges(view, { ...change, drafts })
   const running = view.rollouts().filter(({ record }) => !record.ended)
   const blocking = running.filter((rollout) => isBlocking(rollout, drafts))
-  const planned = changes.flatMap((one) => rolloutOf(view, one, change.processes) ?? [])
+  const planned = changes.flatMap((one) => rolloutOf(view, one, change.touches) ?? [])
   const isAtOnce = beside === true && blocking.length > 0
   // At once: keep only the roles whose program changes, each as one step that has already begun.
   const roles = isAtOnce ? planned.flatMap((part) => (part.restarts ? { ...part, turns: [[]], step: 1 } : [])) : planned
@@ -108,23 +85,14 @@ export function planStaging(
     ...(approved && !beside ? blocking.map(beganMeanwhile) : []),
     ...(roles.length > 0 && view.clusterVersion < rolloutsSince ? [tooOld()] : []),
   ]
-  return { roles, isAtOnce, guards, problems, wantsReaders: changes.some(({ after }) => after.hasRollout) }
+  return { roles, isAtOnce, guards, problems }
 }
 
 function roleChanges(view: StagingView, { drafts, blobs }: Pick<Change, 'drafts' | 'blobs'>): RoleChange[] {
-  // Role files count in the default namespace only.
-  if (view.namespace !== DEFAULT_NAMESPACE || drafts.length === 0) return []
-  const prefix = roleFileName('')
-  const drafted = new Map(
-    drafts.flatMap(({ record }) => (record.name.startsWith(prefix) ? [[record.name, record] as const] : [])),
-  )
-  const read = (record: ConfigRecord | undefined) => decodeRole(record, (hash) => blobs.get(hash) ?? view.blob(hash))
-  return [...new Set([...view.roleFiles(), ...drafted.keys()])].sort().flatMap((name) => {
-    const role = name.slice(prefix.length)
-    const own = drafts.filter(concerns(role))
-    if (own.length === 0) return []
-    const before = read(view.config(name)?.record)
-    return [{ role, drafts: own, before, after: drafted.has(name) ? read(drafted.get(name)) : before }]
+  if (drafts.length === 0) return []
+  return roleSpecsOf(view, drafts, (hash) => blobs.get(hash) ?? view.blob(hash)).flatMap((specs) => {
+    const own = drafts.filter(concerns(specs.role))
+    return own.length === 0 ? [] : { ...specs, drafts: own }
   })
 }
 
@@ -138,13 +106,6 @@ function revisionsOfProgram(view: StagingView, { role, after }: RoleChange): num
     return isNew(deploy?.program)
   })
   return [...new Set([...known, ...kept])]
-}
-
-/** Returns a test of whether a draft is the role's file, or a config that its processes may get. */
-function concerns(role: string): (draft: Draft) => boolean {
-  const [labels, file] = [labelsOfPath(role), roleFileName(role)]
-  const isFor = (record: ConfigRecord | undefined) => record !== undefined && !within(record.audience, labels).nobody
-  return ({ record, before }) => record.name === file || isFor(record) || isFor(before?.record)
 }
 
 const countOf = ({ deploy }: RoleSpec): number => deploy?.count ?? 0
@@ -161,32 +122,34 @@ function restartsOf({ before, after }: RoleChange): number {
 const isFirstOfRole = ({ role, drafts }: RoleChange): boolean =>
   drafts.every(({ before }) => !before) && drafts.some(({ record }) => record.name === roleFileName(role))
 
+/** The labels of the processes that a rollout brings the change to. Any other would prove nothing in the first step. */
+function pacedProcesses(view: StagingView, change: RoleChange, { touched }: Touches): Labels[] {
+  const { role, after } = change
+  const own = touched.filter(({ subject }) => subject.role === role)
+  const labels = new Map(own.map(({ subject }) => [subject.path, subject.labels]))
+  // A step must name each instance, even one that does not run, or it would keep the old program until the last step.
+  const paths = new Set(deployedPaths(role, restartsOf(change)))
+  for (const { subject, byValues } of own) {
+    // No step can watch a job between its runs, or a reader by HTTP whose config is gone.
+    const isUnwatched = after.deploy?.schedule ? byValues === 'next-run' : subject.reads && byValues === 'removal'
+    if (byValues && (subject.hasSession || !isUnwatched)) paths.add(subject.path)
+  }
+  return Array.from(paths, (path) => labels.get(path) ?? lastLabelsOf(view, path))
+}
+
+/** The labels of an instance that the change does not touch, because it has the new program already. */
+function lastLabelsOf(view: StagingView, path: string): Labels {
+  const identity = view.process(path).live?.identity
+  return identity ? labelsOf(identity) : labelsOfPath(path)
+}
+
 /** Plans one role's rollout. Undefined if the role gets the change at once, or none of its processes would notice. */
-function rolloutOf(view: StagingView, change: RoleChange, live: readonly Labels[]): RoleRollout | undefined {
+function rolloutOf(view: StagingView, change: RoleChange, touches: Touches): RoleRollout | undefined {
   const { role, drafts, before, after } = change
   const count = restartsOf(change)
   if ((!after.hasRollout && count === 0) || isFirstOfRole(change)) return undefined
-  const own = labelsOfPath(role)
-  const hosts = new Map(view.placed(role).map(({ instance, labels }) => [instance, labels]))
-  const restarting = new Set(Array.from({ length: count }, (_, at) => `${own.role}-${at}`))
   const unhealthy = view.unhealthy(role)
-  // If any process of the role has a session, its program is one that joins.
-  const joins = live.some((labels) => labels.cluster === own.cluster && labels.role === own.role)
-  // Include placed instances without a session: unhealthy ones, or all if the program joins (they may be reconnecting).
-  const absent = after.deploy?.schedule ? [] : [...hosts.keys()].filter((name) => joins || unhealthy.has(name))
-  const deployed = [...restarting, ...absent]
-  const readable = new Set(drafts.flatMap(({ record }) => (record.removed ? [] : record.name)))
-  const readers = view.readers.filter(({ name }) => readable.has(name)).map(({ labels }) => labels)
-  const known = new Map(
-    [...deployed.map((instance) => ({ ...hosts.get(instance), ...own, instance }) as Labels), ...readers, ...live]
-      .filter((labels) => labels.cluster === own.cluster && labels.role === own.role)
-      .map((labels): [string, Labels] => [labels.instance ?? '', labels]),
-  )
-  // A process whose values stay the same would prove nothing in the first step.
-  const isAffected = (labels: Labels) =>
-    restarting.has(labels.instance ?? '') ||
-    drafts.some(({ record, before }) => hashFor(before?.record, labels) !== hashFor(record, labels))
-  const processes = [...known.values()].filter(isAffected)
+  const processes = pacedProcesses(view, change, touches)
   if (processes.length === 0) return undefined
   const hasJoined = processes.some((labels) => labels[DEPLOYED_LABEL] !== undefined)
   // A `deployed` label above the current revision can only date from before a restore.

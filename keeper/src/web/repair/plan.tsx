@@ -2,17 +2,37 @@ import type { VNode } from 'preact'
 import type { Diagnostic, Plan } from '../../features/console/types.js'
 import { keeperCommand } from '../parts/commands.js'
 import { pathList } from '../parts/event-log.js'
-import { mark } from '../parts/inline.js'
-import { stateWord, t } from '../words.js'
+import { instanceOf, mark } from '../parts/inline.js'
+import { type Phrase, stateWord, t } from '../words.js'
 
 export const diagnosticText = ({ pointer, message }: Diagnostic): string =>
   pointer ? `${pointer}: ${message}` : message
+
+const touchPhrases: Readonly<Record<Plan['touches'][number]['how'], Phrase>> = {
+  stop: 'Stops {0}: {1}',
+  start: 'Starts {0}: {1}',
+  move: 'Moves {0} to another host: {1}',
+  restart: 'Restarts {0}: {1}',
+  reslot: 'Restarts {0} for the new slot count: {1}',
+  undeploy: 'Ends the deploy of {0}: {1}',
+  signal: 'Signals {0}: {1}',
+  file: 'Rewrites a file of {0}: {1}',
+  value: 'Sends a new value to {0}: {1}',
+  removal: 'Takes a config from {0}: {1}',
+  settings: 'Changes the settings of {0}: {1}',
+  'next-run': 'Changes the next run of {0}: {1}',
+}
+
+function touchLine({ how, count, processes }: Plan['touches'][number]): VNode {
+  const names = [...processes.map(instanceOf), ...(count > processes.length ? ['…'] : [])]
+  return <p>{t(touchPhrases[how], count, names.join(t(', ')))}</p>
+}
 
 /**
  * Shows what a change would do. It may affect more configs than the one that the user selected. Names that begin with
  * `_` are Keeper's own files, such as role files, and are shown without a count of processes.
  */
-export const planView = ({ refusal, diagnostics, deltas, total, guards }: Plan): VNode => (
+export const planView = ({ refusal, diagnostics, deltas, total, touches, guards }: Plan): VNode => (
   <div class="plan">
     {refusal && !diagnostics.some(({ severity }) => severity === 'error') && <p class="wrong">{refusal}</p>}
     {diagnostics.map((one) => (
@@ -33,6 +53,7 @@ export const planView = ({ refusal, diagnostics, deltas, total, guards }: Plan):
       </p>
     ))}
     {total > deltas.length && <p>{t('{0} more are not shown.', total - deltas.length)}</p>}
+    {touches.map(touchLine)}
     {total === 0 && !refusal && <p>{t('Nothing would change.')}</p>}
     {guards.map((guard) => (
       <p>

@@ -1,14 +1,12 @@
 import { decodeText } from '../../../base/codec.js'
 import { limits } from '../../../base/limits.js'
-import { hashFor } from '../../../model/audience.js'
 import type { Stored } from '../../../model/read.js'
 import type { ConfigRecord } from '../../../model/records/config.js'
+import type { Touches } from '../../../model/touches.js'
 import { diffValues } from '../compile/diff/diff.js'
 import { type TypeChange, typeChanges } from '../compile/diff/type-changes.js'
 import type { Json } from '../compile/text/json.js'
 import type { ConfigDelta, PathDelta, PublishView } from '../types.js'
-
-type Labels = Readonly<Record<string, string>>
 
 /** Where the canonical JSON of values is found, by hash. */
 export interface ValueSource {
@@ -17,11 +15,11 @@ export interface ValueSource {
   readonly stored: Pick<PublishView, 'blob'>
 }
 
-/** Describes the change from `before` to `after`: its kind, the changed paths, and how many processes it affects. */
+/** Describes the change from `before` to `after`: its kind, the changed paths, and how many processes it touches. */
 export function deltaOf(
   before: Stored<ConfigRecord> | undefined,
   after: ConfigRecord,
-  processes: readonly Labels[],
+  { byConfig }: Touches,
   values: ValueSource,
 ): ConfigDelta {
   const live = before?.record.removed ? undefined : before?.record
@@ -32,7 +30,7 @@ export function deltaOf(
     kind: after.removed ? 'removed' : live ? 'changed' : 'added',
     fromRevision: before?.modRevision ?? 0,
     paths: from === undefined || to === undefined || from === to ? [] : comparisonOf(values).paths(from, to).paths,
-    reaches: processes.filter((labels) => hashFor(live, labels) !== hashFor(after, labels)).length,
+    reaches: byConfig.get(after.name)?.length ?? 0,
   }
 }
 

@@ -6,10 +6,11 @@ import { hashFor } from '../../../model/audience.js'
 import { BRIDGE_CONFIG } from '../../../model/bridge.js'
 import { ACCESS_CONFIG } from '../../../model/records/access.js'
 import type { ConfigRecord, Guard } from '../../../model/records/config.js'
+import { roleOfFile } from '../../../model/role.js'
 import type { Draft } from '../../../model/rollout/staging.js'
+import type { Touch } from '../../../model/touches/kinds.js'
+import type { Touched, Touches } from '../../../model/touches.js'
 import type { AffectedLimit } from '../types.js'
-
-type Labels = Readonly<Record<string, string>>
 
 /** No limit on the affected processes, for manual changes. */
 export const noAffectedLimit: AffectedLimit = { share: 1, atLeast: 1 }
@@ -19,22 +20,25 @@ const emptyHashes = new Set(['{}', '[]', '""', 'null'].map((text) => createHash(
 /** The reasons to park a change set; empty if there are none. `limit` exempts `staged`, the roles with a rollout. */
 export function guardsOf(
   drafts: readonly Draft[],
-  processes: readonly Labels[],
+  touches: Touches,
   limit: AffectedLimit,
   staged: ReadonlySet<string> = new Set(),
 ): Guard[] {
-  return [...removals(drafts, processes), ...emptied(drafts), ...tooManyAffected(drafts, processes, limit, staged)]
+  return [...removals(drafts, touches), ...emptied(drafts), ...tooManyAffected(touches, limit, staged)]
 }
 
 /** Returns a guard if live processes would lose a config, because it is removed or its audience shrinks. */
-function removals(drafts: readonly Draft[], processes: readonly Labels[]): Guard[] {
+function removals(drafts: readonly Draft[], { byConfig }: Touches): Guard[] {
   const lost = drafts
+    // No process holds a role file. Staging guards the removal of its `deploy`.
+    .filter(({ record }) => roleOfFile(record.name) === undefined)
     .filter(({ record, before }) => record.removed || (before && !sameAudience(before.record, record)))
-    .map(({ record, before }) => ({
+    .map(({ record }) => ({
       name: record.name,
       // `hashFor` gives '' for a process that does not get the config.
-      holders: processes.filter((labels) => hashFor(before?.record, labels) !== '' && hashFor(record, labels) === '')
-        .length,
+      holders: (byConfig.get(record.name) ?? []).filter(
+        ({ labels, hasSession, reads }) => (hasSession || reads) && hashFor(record, labels) === '',
+      ).length,
     }))
     .filter(({ holders }) => holders > 0)
   if (lost.length === 0) return []
@@ -69,21 +73,38 @@ const nameOf = ({ record }: Draft): string => record.name
 const isEmpty = (record: ConfigRecord | undefined): boolean =>
   record === undefined ? true : !record.removed && record.variants.some(({ hash }) => emptyHashes.has(hash))
 
+/** When a touch disturbs the work of a process: `never`, `always`, or unless a rollout brings it step by step. */
+const disturbs: Readonly<Record<Touch, 'never' | 'unless-staged' | 'always'>> = {
+  stop: 'always',
+  start: 'never',
+  move: 'always',
+  restart: 'unless-staged',
+  reslot: 'always',
+  undeploy: 'never',
+  signal: 'unless-staged',
+  file: 'unless-staged',
+  value: 'unless-staged',
+  removal: 'unless-staged',
+  settings: 'never',
+  'next-run': 'never',
+}
+
 function tooManyAffected(
-  drafts: readonly Draft[],
-  processes: readonly Labels[],
+  { touched, existing }: Touches,
   { share, atLeast }: AffectedLimit,
   staged: ReadonlySet<string>,
 ): Guard[] {
-  const affected = processes.filter(
-    (labels) =>
-      drafts.some(({ record, before }) => hashFor(before?.record, labels) !== hashFor(record, labels)) &&
-      !staged.has(`${labels.cluster}/${labels.role}`),
-  ).length
+  const isDisturbed = ({ subject, byRoleFile, byValues }: Touched): boolean =>
+    [byRoleFile, byValues].some((how) => {
+      const when = how ? disturbs[how] : 'never'
+      return when === 'always' || (when === 'unless-staged' && !staged.has(subject.role))
+    })
+  // Jobs between runs are not among the existing processes, but the removal of one is a `stop`.
+  const affected = Math.min(touched.filter(isDisturbed).length, existing)
   // The guard applies only if both limits are met: at least `atLeast` processes, and more than `share` of all.
-  if (affected < atLeast || affected <= processes.length * share) return []
-  const percent = Math.round((100 * affected) / processes.length)
-  const message = `reaches ${affected} of ${processes.length} live processes (${percent} %), more than ${round(100 * share)} %`
+  if (affected < atLeast || affected <= existing * share) return []
+  const percent = Math.round((100 * affected) / existing)
+  const message = `reaches ${affected} of ${existing} live processes (${percent} %), more than ${round(100 * share)} %`
   return [{ kind: 'affects', message }]
 }
 

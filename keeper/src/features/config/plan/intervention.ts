@@ -11,6 +11,7 @@ import type { Draft } from '../../../model/rollout/staging.js'
 import { deployGuards, rolloutConflicts } from '../../../model/rollout/staging.js'
 import { writeEnd, writeLastStep } from '../../../model/rollout/writes.js'
 import { prefixOf } from '../../../model/sources.js'
+import { noTouches, touchesOf } from '../../../model/touches.js'
 import { Writes } from '../../../model/writes.js'
 import { blobsOf, digestOf } from '../records/digest.js'
 import { ownersOf, sourceFinder } from '../records/owners.js'
@@ -40,24 +41,22 @@ export function planIntervention(
   if (drafts.length > 0) writeIntervention(writes, view, drafts, intervention, options)
   if (undone) writeRolloutRevert(writes, view, undone, drafts, options)
   const { puts, deletes, compares } = writes
-  const processes = drafts.length > 0 ? view.processes() : []
+  const touches = touchesOf(view, { drafts, blobs })
   const values = { fresh: blobs, stored: view }
   return {
     puts,
     deletes,
     compares,
     drafts,
+    touches,
     intervention,
     held: [],
     problems: undone ? [] : rolloutConflicts(running, drafts),
     guards:
       options.approved || undone
         ? []
-        : [
-            ...guardsOf(drafts, processes, options.affected ?? noAffectedLimit),
-            ...deployGuards(view, { drafts, blobs }),
-          ],
-    deltas: drafts.map(({ record, before }) => deltaOf(before, record, processes, values)),
+        : [...guardsOf(drafts, touches, options.affected ?? noAffectedLimit), ...deployGuards(view, { drafts, blobs })],
+    deltas: drafts.map(({ record, before }) => deltaOf(before, record, touches, values)),
     blobsNeeded: [...new Set(drafts.flatMap(({ record }) => blobsOf(record)))].filter((hash) => !view.hasBlob(hash)),
   }
 }
@@ -149,5 +148,16 @@ export function planLastStep(view: PublishView, id: string, by: Verdict): Change
   const configs = writeLastStep(writes, view, id, by).record.names.flatMap((name) => view.config(name) ?? [])
   const drafts = configs.map((before) => ({ record: before.record, before }))
   const { puts, deletes, compares } = writes
-  return { puts, deletes, compares, deltas: [], drafts, held: [], guards: [], blobsNeeded: [], problems: [] }
+  return {
+    puts,
+    deletes,
+    compares,
+    deltas: [],
+    touches: noTouches,
+    drafts,
+    held: [],
+    guards: [],
+    blobsNeeded: [],
+    problems: [],
+  }
 }

@@ -13,7 +13,7 @@ import { BlobCollector } from '../cleanup/blob-collector.js'
 import { Publisher } from '../publish/publisher.js'
 import { viewOf } from '../records/view.js'
 import { makeShop, put, type Shop } from '../testing/shop.js'
-import { pendingDeltas } from './parking.js'
+import { pendingPlan } from './parking.js'
 
 const room = (max: number) => ({ 'push/room.yaml': `max: ${max}\n` })
 const common = { 'push/common.yaml': 'addr: a\n' }
@@ -196,7 +196,7 @@ describe('a parked change set', () => {
     }
     const [pending] = parkedIn(shop)
     expect(pending?.secrets).toEqual(['pw'])
-    expect(() => pending && pendingDeltas(viewOf(member.store, 'default'), pending)).toThrow(
+    expect(() => pending && pendingPlan(viewOf(member.store, 'default'), pending)).toThrow(
       expect.objectContaining(lacks),
     )
     await expect(shop.publisher.approve({ id, ...lead })).rejects.toMatchObject(lacks)

@@ -222,9 +222,9 @@ const days = limits.pendingAgeMs / 86_400_000
 const pendingStale = ({ id }: PendingRecord, why: string, names: readonly string[] = []): KeeperError =>
   new KeeperError('E_PENDING_STALE', `${id} can no longer be approved: ${why}`, { id, names: names.slice(0, 100) })
 
-/** What approving the change set would change. */
-export const pendingDeltas = (view: PublishView, record: PendingRecord): ChangeSetPlan['deltas'] =>
-  planParked(view, record, optionsOf(record)).deltas
+/** What approving the change set would change, and for which processes. */
+export const pendingPlan = (view: PublishView, record: PendingRecord): Pick<ChangeSetPlan, 'deltas' | 'touches'> =>
+  planParked(view, record, optionsOf(record))
 
 /** Throws E_SECRET_UNKNOWN if a secret that it names was removed. */
 function planParked(view: PublishView, record: PendingRecord, options: PublishOptions): ChangeSetPlan {

@@ -4,6 +4,7 @@ import { historyAt, historyRevisions } from '../../../model/history.js'
 import { everything, type Stored } from '../../../model/read.js'
 import type { ChangeSetRecord, HistoryRecord, PendingRecord } from '../../../model/records/config.js'
 import { decodeRecord, recordRange } from '../../../model/records.js'
+import { noTouches } from '../../../model/touches.js'
 import type { StoreReader } from '../../../store/types.js'
 import type { ConfigDelta, PublishView } from '../types.js'
 import { deltaOf } from './deltas.js'
@@ -27,7 +28,7 @@ export function deltaAt(
   if (!after) return undefined
   const earlier = revisions.filter((one) => one < revision).at(-1)
   const before = earlier === undefined ? undefined : historyAt(store, namespace, name, earlier)
-  return deltaOf(storedOf(before, earlier), after.config, [], { fresh: new Map(), stored: store })
+  return deltaOf(storedOf(before, earlier), after.config, noTouches, { fresh: new Map(), stored: store })
 }
 
 const storedOf = (record: HistoryRecord | undefined, modRevision = 0) =>

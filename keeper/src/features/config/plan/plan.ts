@@ -8,6 +8,7 @@ import type { Change, Draft, Staging } from '../../../model/rollout/staging.js'
 import { planStaging } from '../../../model/rollout/staging.js'
 import { writeBeginning } from '../../../model/rollout/writes.js'
 import { plainName } from '../../../model/sources.js'
+import { noTouches, touchesOf } from '../../../model/touches.js'
 import { Writes } from '../../../model/writes.js'
 import type { CompiledConfig, CompileOutput, Diagnostic } from '../compile/types.js'
 import { blobsOf, digestOf } from '../records/digest.js'
@@ -51,7 +52,8 @@ export function planChangeSet(
   ]
   if (problems.length > 0) return refused(...problems)
   const drafts = markOperating(view, { drafts: proposal.drafts, blobs: output.blobs })
-  const change = { ...proposal, drafts, processes: drafts.length > 0 ? view.processes() : [], blobs: output.blobs }
+  const { blobs } = output
+  const change = { ...proposal, drafts, blobs, touches: touchesOf(view, { drafts, blobs }) }
   const staging = planStaging(view, change, options)
   if (staging.problems.length > 0) return refused(...staging.problems)
   const writes = new Writes()
@@ -85,6 +87,7 @@ const refused = (...problems: KeeperError[]): ChangeSetPlan => ({
   deletes: [],
   compares: [],
   deltas: [],
+  touches: noTouches,
   drafts: [],
   held: [],
   guards: [],
@@ -288,7 +291,7 @@ function writeSuperseded(
 /** Adds the conditions and deltas, and checks the limit of operations. */
 function checked(
   view: PublishView,
-  { drafts, held, heldDrafts, processes, blobs }: Proposal & Change,
+  { drafts, held, heldDrafts, touches, blobs }: Proposal & Change,
   staging: Staging,
   writes: Writes,
   { approved, affected = noAffectedLimit }: PublishOptions,
@@ -304,7 +307,7 @@ function checked(
   const staged = new Set(staging.roles.map(({ role }) => role))
   const guards = approved
     ? []
-    : [...guardsOf(drafts, processes, affected, staged), ...clusterFileGuards(drafts), ...staging.guards]
+    : [...guardsOf(drafts, touches, affected, staged), ...clusterFileGuards(drafts), ...staging.guards]
   // If the change set is parked until a rollout or hold ends (`behind`), keep its held configs for that later publish.
   const later = guards.some(({ behind }) => behind) ? heldDrafts : []
   const kept = [...drafts, ...later]
@@ -317,8 +320,8 @@ function checked(
     heldDrafts: later,
     guards,
     rollouts: staging.isAtOnce ? [] : staging.roles,
-    wantsReaders: staging.wantsReaders,
-    deltas: drafts.map(({ record, before }) => deltaOf(before, record, processes, values)),
+    touches,
+    deltas: drafts.map(({ record, before }) => deltaOf(before, record, touches, values)),
     blobsNeeded: [...new Set(kept.flatMap(({ record }) => blobsOf(record)))].filter((hash) => !view.hasBlob(hash)),
     problems: [],
   }

@@ -10,7 +10,7 @@ import type { PublishView } from '../types.js'
 type View = Pick<PublishView, 'namespace' | 'config'>
 
 /** A change of a role's slot count. */
-export interface Resizing {
+interface Resizing {
   /** `CLUSTER/ROLE`. */
   readonly role: string
   /** A count is undefined for a role without slots. */
@@ -22,7 +22,7 @@ export interface Resizing {
  * Returns how the new config `record` changes a slot count; undefined if it is no role file or keeps the count. Such a
  * change restarts every active process of the role. `blob` returns a config's value by its hash.
  */
-export function resizingBy(view: View, record: ConfigRecord, blob: PublishView['blob']): Resizing | undefined {
+function resizingBy(view: View, record: ConfigRecord, blob: PublishView['blob']): Resizing | undefined {
   // Role files take effect only in the default namespace.
   const role = view.namespace === DEFAULT_NAMESPACE ? roleOfFile(record.name) : undefined
   if (role === undefined) return undefined

@@ -8,13 +8,13 @@ import type { RoleRollout } from '../../../model/records/rollout.js'
 import { readRollout } from '../../../model/rollout/record.js'
 import { revisionSuffix } from '../../../store/keys/key-range.js'
 import type { StoreReader } from '../../../store/types.js'
-import { pendingDeltas } from '../plan/parking.js'
+import { pendingPlan } from '../plan/parking.js'
 import { deltaAt } from '../plan/past.js'
 import { viewOf } from '../records/view.js'
 import type { ConfigDelta, PublishResult } from '../types.js'
 
 /** A stored result. It omits what other records hold, because with 50,000 configs that would be megabytes. */
-interface StoredResult extends Pick<PublishResult, 'changed' | 'changeSet' | 'held' | 'parked'> {
+interface StoredResult extends Pick<PublishResult, 'changed' | 'changeSet' | 'held' | 'parked' | 'touches'> {
   /** Set only for a parked change set. Otherwise the revision is that of this record. */
   readonly revision?: number
   /** For each delta, how many processes it reached. */
@@ -30,11 +30,13 @@ export const storedResultOf = ({
   deltas,
   held,
   parked,
+  touches,
 }: PublishResult): StoredResult => ({
   changed,
   changeSet,
   reaches: deltas.map((delta) => delta.reaches),
   removals: deltas.flatMap(({ kind }, at) => (kind === 'removed' ? [at] : [])),
+  ...(touches && { touches }),
   ...(held && { held }),
   ...(parked && { parked, revision }),
 })
@@ -67,7 +69,7 @@ export const stepsOf = (rollouts: readonly RoleRollout[] = []): Pick<PublishResu
 function parkedDeltas(store: StoreReader, namespace: string, id: string): readonly ConfigDelta[] {
   const view = viewOf(store, namespace)
   const found = view.pending().find(({ record }) => record.id === id)
-  return found ? pendingDeltas(view, found.record) : []
+  return found ? pendingPlan(view, found.record).deltas : []
 }
 
 /** Rebuilds what the change set at `revision` changed, in the order of the original response. */

@@ -4,6 +4,7 @@ import { limits } from '../../../base/limits.js'
 import type { Random } from '../../../base/random.js'
 import type { ClientRequest } from '../../../model/records/request.js'
 import { readRollout } from '../../../model/rollout/record.js'
+import { touchGroupsOf } from '../../../model/touches.js'
 import { Writes } from '../../../model/writes.js'
 import type { Member } from '../../../node/types.js'
 import type { Blob } from '../../../node/writes/blob-pieces.js'
@@ -20,6 +21,8 @@ import type { ChangeSetPlan, Published, PublishOptions, PublishResult, PublishVi
 import { publishAnswerOf, stepsOf, storedResultOf } from './answers.js'
 import { hidingSecrets } from './unknown-secrets.js'
 
+type Readers = PublishView['readers']
+
 export interface ChangeSetWriterOptions {
   readonly member: Member
   readonly clock: Clock
@@ -27,7 +30,7 @@ export interface ChangeSetWriterOptions {
   readonly checkChange: CheckChange
   readonly collectChangeWarnings: CollectChangeWarnings | undefined
   readonly onPublished: (published: Published) => void
-  readonly readers: () => Promise<PublishView['readers']>
+  readonly readers: () => Promise<Readers>
 }
 
 /** One change set to write. */
@@ -95,12 +98,13 @@ export class ChangeSetWriter {
     let uncertain = false
     for (let attempt = 0; attempt < limits.publishAttemptsMax; attempt++) {
       if (attempt > 0) await this.#backOff(write, attempt)
-      await member.linearizableRead()
+      // The members are asked for their readers during the read, so that a publish waits for only one round trip.
+      const [readers] = await Promise.all([this.#options.readers(), member.linearizableRead()])
       const answered = await publishAnswerOf(member.store, write.namespace, write.request)
       if (answered) return { result: answered, isRepeated: !uncertain }
       const before = uncertain ? this.#earlierAttempt(write) : undefined
       if (before) return { result: before }
-      const done = await this.#attempt(write)
+      const done = await this.#attempt(write, readers)
       if (typeof done === 'object') return { result: done }
       uncertain ||= done === 'uncertain'
     }
@@ -114,9 +118,9 @@ export class ChangeSetWriter {
   }
 
   /** Plans and proposes once. Gives the result or the reason to plan again. */
-  async #attempt(write: WriteRequest): Promise<PublishResult | 'conflict' | 'uncertain'> {
+  async #attempt(write: WriteRequest, readers: Readers): Promise<PublishResult | 'conflict' | 'uncertain'> {
     try {
-      return (await this.#planAndWrite(write)) ?? 'conflict'
+      return (await this.#planAndWrite(write, readers)) ?? 'conflict'
     } catch (error) {
       if (error instanceof KeeperError && error.code === 'E_CONFLICT') return 'conflict'
       if (error instanceof KeeperError && leadershipChanged.has(error.code)) return 'uncertain'
@@ -124,13 +128,10 @@ export class ChangeSetWriter {
     }
   }
 
-  async #planAndWrite(write: WriteRequest): Promise<PublishResult | undefined> {
+  async #planAndWrite(write: WriteRequest, readers: Readers): Promise<PublishResult | undefined> {
     const { member, clock } = this.#options
-    const view = viewOf(member.store, write.namespace, this.#labelsOf(write.namespace), clock.wall())
-    const first = await hidingSecrets(write, () => write.plan(view))
-    // Fetching the HTTP readers asks every member, so it is done only if the first plan needs them.
-    const readers = first.wantsReaders ? await this.#options.readers() : []
-    const plan = readers.length > 0 ? await write.plan({ ...view, readers }) : first
+    const view = { ...viewOf(member.store, write.namespace, this.#labelsOf(write.namespace), clock.wall()), readers }
+    const plan = await hidingSecrets(write, () => write.plan(view))
     const [problem] = plan.problems
     const blob = (hash: string): Uint8Array | undefined =>
       write.blobs().get(hash) ?? plan.blobs?.get(hash) ?? view.blob(hash)
@@ -199,6 +200,7 @@ export class ChangeSetWriter {
       changed,
       changeSet: changed ? write.changeSet : '',
       deltas,
+      touches: touchGroupsOf(plan.touches),
       diagnostics: [],
       held,
       ...stepsOf(plan.rollouts),
@@ -244,11 +246,12 @@ export class ChangeSetWriter {
   }
 }
 
-const unchanged = ({ revision }: PublishView, { deltas, held, rollouts }: ChangeSetPlan): PublishResult => ({
+const unchanged = ({ revision }: PublishView, { deltas, touches, held, rollouts }: ChangeSetPlan): PublishResult => ({
   changed: false,
   revision,
   changeSet: '',
   deltas,
+  touches: touchGroupsOf(touches),
   diagnostics: [],
   held,
   ...stepsOf(rollouts),

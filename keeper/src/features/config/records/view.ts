@@ -3,6 +3,7 @@ import { readUnhealthy } from '../../../model/health.js'
 import { historyAt, historyRevisions } from '../../../model/history.js'
 import { readPendingDeletes } from '../../../model/pending-deletes.js'
 import { readPlaced } from '../../../model/placements.js'
+import { readJoinedLabels, readProcess } from '../../../model/process.js'
 import { everything, readConfigs, readRecord, readRecords, type Stored } from '../../../model/read.js'
 import type { ChangeSetRecord } from '../../../model/records/config.js'
 import { decodeRecord, recordKey, recordPath, recordRange } from '../../../model/records.js'
@@ -61,6 +62,8 @@ export function viewOf(
     blobBytes: (hash) => store.blobBytes(hash),
     hasSecret: (name) => store.get('system', recordKey(namespace, 'secret', name)) !== undefined,
     processes: () => labels.read(store, namespace),
+    process: (path) => readProcess(store, path),
+    hasJoined: (path) => readJoinedLabels(store, path).length > 0,
     // HTTP readers are not in the store. A caller that needs them asks the members.
     readers: [],
     clusterVersion: store.clusterVersion(),

@@ -2,35 +2,35 @@ import { KeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
 import { inAudience, variantFor } from '../../../model/audience.js'
 import type { ConfigRecord, ConfigVariant, Selector } from '../../../model/records/config.js'
+import { roleOfFile } from '../../../model/role.js'
 import type { Draft } from '../../../model/rollout/staging.js'
 import { builtInSchema } from '../compile/source/role-files.js'
 import { type Comparison, comparisonOf } from '../plan/deltas.js'
 import { digestOf } from '../records/digest.js'
 import type { PublishView } from '../types.js'
-import type { ProcessIndex } from './process-index.js'
 import type { LiveProcess, Outcome, ReviewedConfig } from './types.js'
 
 type Labels = Readonly<Record<string, string>>
 
-/**
- * Reviews the change of one config. Calls `onAffected` for each process whose value changes, and for each of
- * `restarted`: processes that do not read the config, but start anew because of it.
- */
+/** The processes that the change of a config touches, and those in its audience that keep their value. */
+export interface Concerned {
+  readonly touched: readonly LiveProcess[]
+  readonly unchanged: readonly LiveProcess[]
+}
+
+/** Reviews the change of one config. */
 export function reviewConfig(
   { record, before }: Draft,
-  processes: ProcessIndex,
   comparison: Comparison,
-  onAffected: (process: LiveProcess) => void = () => {},
-  restarted: readonly LiveProcess[] = [],
+  { touched, unchanged }: Concerned = { touched: [], unchanged: [] },
 ): ReviewedConfig {
   const live = before && !before.record.removed ? before.record : undefined
   const next = record.removed ? undefined : record
-  const concerned = processes.of(live?.audience, next?.audience)
-  const transitions = transitionsOf(live, next, concerned)
-  // The first transition is that of the base value.
-  transitions[0]?.processes.push(...restarted)
-  for (const transition of transitions)
-    if (isChange(transition)) for (const process of transition.processes) onAffected(process)
+  // No process reads a role file. The processes that it touches are listed under its base value, which comes first.
+  const isRoleFile = roleOfFile(record.name) !== undefined
+  const concerned = [...touched, ...unchanged].sort((a, b) => (a.instance < b.instance ? -1 : 1))
+  const transitions = transitionsOf(live, next, isRoleFile ? [] : concerned)
+  if (isRoleFile) for (const process of concerned) transitions[0]?.processes.push(process)
   const outcomes = transitions.map((transition) => outcomeOf(transition, comparison))
   return {
     name: record.name,
@@ -39,8 +39,8 @@ export function reviewConfig(
     digest: next ? digestOf(next) : '',
     audience: record.audience,
     hasSchema: next?.schemaHash !== undefined,
-    processes: concerned.length + restarted.length,
-    affected: transitions.filter(isChange).reduce((sum, transition) => sum + transition.processes.length, 0),
+    processes: concerned.length,
+    affected: touched.length,
     outcomes: outcomes.slice(0, limits.planOutcomesMax),
     outcomesTotal: outcomes.length,
     types: next?.schemaHash === undefined ? typesOf(transitions, comparison.types) : [],

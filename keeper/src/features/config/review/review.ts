@@ -1,11 +1,14 @@
 import type { KeeperError } from '../../../base/errors.js'
+import { hashFor } from '../../../model/audience.js'
+import { AGENT_ROLE } from '../../../model/records/deploy.js'
+import { ProcessIndex } from '../../../model/touches/process-index.js'
+import type { Subject } from '../../../model/touches/subjects.js'
+import { touchGroupsOf } from '../../../model/touches.js'
 import type { CompileOutput } from '../compile/types.js'
 import { comparisonOf } from '../plan/deltas.js'
 import { planChangeSet } from '../plan/plan.js'
-import { type Resizing, resizingBy } from '../plan/slot-notes.js'
 import { staleness } from '../plan/staleness.js'
 import type { ChangeSetPlan, PlannedName, PublishOptions, PublishView } from '../types.js'
-import { ProcessIndex } from './process-index.js'
 import { reviewConfig } from './review-config.js'
 import type { LiveProcess, Review } from './types.js'
 
@@ -14,6 +17,8 @@ export interface ReviewOptions {
   readonly planned?: readonly PlannedName[] | undefined
   /** Compares with all live configs, not with the source's last publish. Ignores configs that the files lack. */
   readonly againstLive?: boolean
+  /** Gives the name under which the client may see a process. Default: its instance. */
+  readonly nameOf?: (labels: LiveProcess['labels']) => string
 }
 
 /** Refusals that do not stop a review, because a takeover resolves them. */
@@ -24,16 +29,17 @@ const resolvedByTakeover = new Set(['E_NOT_OWNER', 'E_STALE_SOURCE'])
  * Writes nothing. Configs of other sources are shown as they would be after a takeover. Held configs are listed.
  */
 export function reviewPublish(
-  view: PublishView,
+  stored: PublishView,
   output: CompileOutput,
   options: PublishOptions,
   processes: readonly LiveProcess[],
-  { planned, againstLive = false }: ReviewOptions = {},
+  { planned, againstLive = false, nameOf = ({ instance = '' }) => instance }: ReviewOptions = {},
 ): Review {
+  const view = { ...stored, processes: () => processes.map(({ labels }) => labels) }
   const { plan, refusals } = againstLive ? planAgainstLive(view, output, options) : planAnyway(view, output, options)
   const stale = planned && staleness(view, planned, plan.drafts)
   return {
-    ...reviewDrafts(view, plan, output, processes),
+    ...reviewDrafts(view, plan, output, processes, nameOf),
     refusals: stale ? [...refusals, stale] : refusals,
     operations: againstLive ? [] : [...plan.puts, ...plan.deletes],
     holds: plan.held,
@@ -67,31 +73,31 @@ function reviewDrafts(
   plan: ChangeSetPlan,
   output: Pick<CompileOutput, 'blobs'>,
   processes: readonly LiveProcess[],
+  nameOf: (labels: LiveProcess['labels']) => string,
 ): Omit<Review, 'refusals' | 'operations' | 'holds' | 'guards' | 'rollouts'> {
-  const index = new ProcessIndex(processes)
-  const affected = new Set<LiveProcess>()
-  const blob = (hash: string) => output.blobs.get(hash) ?? view.blob(hash)
+  const { touches } = plan
+  const sessions = processes.filter(({ labels }) => `${labels.cluster}/${labels.role}` !== AGENT_ROLE)
+  const index = new ProcessIndex(sessions)
+  const byLabels = new Map(sessions.map((process) => [process.labels, process]))
+  const processOf = ({ labels }: Subject): LiveProcess =>
+    byLabels.get(labels) ?? { instance: nameOf(labels), labels, state: 'connected' }
   const configs = plan.drafts.map((draft) => {
-    const resizing = resizingBy(view, draft.record, blob)
-    const restarted = resizing ? restartedBy(resizing, view, index) : []
+    const { record, before } = draft
+    const touched = touches.byConfig.get(record.name)?.map(processOf) ?? []
+    const isTouched = new Set(touched)
+    const unchanged = index
+      .of(before?.record.removed ? undefined : before?.record.audience, record.removed ? undefined : record.audience)
+      .filter((one) => !isTouched.has(one) && hashFor(before?.record, one.labels) === hashFor(record, one.labels))
     // A comparison keeps parsed values, so each config gets its own.
-    const comparison = comparisonOf({ fresh: output.blobs, stored: view })
-    return reviewConfig(draft, index, comparison, (process) => affected.add(process), restarted)
+    return reviewConfig(draft, comparisonOf({ fresh: output.blobs, stored: view }), { touched, unchanged })
   })
   return {
     revision: view.revision,
     configs,
     records: plan.drafts.map(({ record }) => record),
-    processes: processes.length,
-    affected: affected.size,
-    unknown: [...affected].filter(({ state }) => state === 'unknown').length,
+    touches: touchGroupsOf(touches),
+    processes: plan.drafts.length > 0 ? touches.total : sessions.length,
+    affected: touches.touched.length,
+    unknown: touches.touched.filter(({ subject }) => byLabels.get(subject.labels)?.state === 'unknown').length,
   }
-}
-
-/** The processes that a new slot count restarts: the slot holders, or all processes of a role that had no slots. */
-function restartedBy({ role, from }: Resizing, view: PublishView, index: ProcessIndex): LiveProcess[] {
-  const processes = index.all.filter(({ labels }) => `${labels.cluster}/${labels.role}` === role)
-  if (from === undefined) return processes
-  const holders = view.slotHolders(role)
-  return processes.filter(({ instance }) => holders.has(instance))
 }

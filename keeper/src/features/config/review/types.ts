@@ -3,11 +3,12 @@
 import type { KeeperError } from '../../../base/errors.js'
 import type { ConfigRecord, Guard, Selector } from '../../../model/records/config.js'
 import type { RoleRollout } from '../../../model/records/rollout.js'
+import type { TouchGroup } from '../../../model/touches/kinds.js'
 import type { Operation } from '../../../store/types.js'
 import type { TypeChange } from '../compile/diff/type-changes.js'
 import type { HeldName, PathDelta, PlannedName } from '../types.js'
 
-/** A live process and the state of its stream. */
+/** A process and the state of its stream. One without a session counts as `connected`. */
 export interface LiveProcess {
   readonly instance: string
   /** All labels, including cluster, role and instance. */
@@ -38,7 +39,7 @@ export interface ReviewedConfig extends PlannedName {
   readonly kind: 'added' | 'changed' | 'removed' | 'same'
   readonly audience: Selector
   readonly hasSchema: boolean
-  /** Live processes in its audience, before or after the change. */
+  /** The sessions in its audience that keep their value, and the processes that it touches. */
   readonly processes: number
   readonly affected: number
   /**
@@ -66,8 +67,9 @@ export interface Review {
   /** Guards that would park the change set. */
   readonly guards: readonly Guard[]
   readonly rollouts: readonly RoleRollout[]
+  readonly touches: readonly TouchGroup[]
   /**
-   * Live processes of the namespace; `affected`: processes whose value changes; `unknown`: affected processes whose
+   * The processes of the namespace; `affected`: those that the change touches; `unknown`: affected processes whose
    * member does not answer.
    */
   readonly processes: number

@@ -16,6 +16,7 @@ import { wireRollout } from '../../../model/rollout/planned.js'
 import { type Rollout, readRollout } from '../../../model/rollout/record.js'
 import type { Caller, Sink } from '../../../session/grpc/calls.js'
 import { wireStatus } from '../../../session/grpc/wire-status.js'
+import type { Rights } from '../../../session/rights.js'
 import type { CompileOutput, Diagnostic, SourceTree } from '../compile/types.js'
 import type { ConfigContext } from '../context.js'
 import { driftDiagnostics } from '../plan/drift.js'
@@ -25,6 +26,7 @@ import type { ConfigDelta, Owners, PathDelta, PublishResult } from '../types.js'
 import { ledgerChanges, ledgerEntries, ledgerView } from './ledger-view.js'
 import { checkCluster, publishRequest, requireDirectory } from './publish-request.js'
 import { diagnosticOf, type TreeBounds, TreeGatherer } from './tree-gatherer.js'
+import { wireTouches } from './wire-touches.js'
 
 /** Reads the directory that a client sends. Throws E_TOO_LARGE, E_FRAME_ORDER, E_INVALID_ARGUMENT. */
 export async function gather(
@@ -113,10 +115,10 @@ async function publish(
   try {
     checkCluster(header, context.member.status().identity.clusterId)
     const result = await context.publisher.publish({ ...request, ...(seen && { seen }) })
-    if (!header.reportDrift) return wireResult(result)
+    if (!header.reportDrift) return wireResult(result, caller.rights)
     const view = viewOf(context.member.store, header.namespace || DEFAULT_NAMESPACE)
     const drift = driftDiagnostics(view, asStored(view, request).output, [...result.deltas, ...(result.held ?? [])])
-    return wireResult({ ...result, diagnostics: [...result.diagnostics, ...drift] })
+    return wireResult({ ...result, diagnostics: [...result.diagnostics, ...drift] }, caller.rights)
   } catch (error) {
     if (!(error instanceof KeeperError) || !refusals.has(error.code)) throw error
     if (!header.dryRun) await context.publisher.noteRefusal(request, error)
@@ -124,12 +126,13 @@ async function publish(
   }
 }
 
-export const wireResult = (result: PublishResult): WirePublishResult => ({
+export const wireResult = (result: PublishResult, rights: Rights): WirePublishResult => ({
   ok: true,
   changed: result.changed,
   revision: result.revision,
   changeSet: result.changeSet,
   deltas: result.deltas.map(wireDelta),
+  ...(result.touches && { touches: wireTouches(result.touches, rights) }),
   diagnostics: wireDiagnostics(result.diagnostics),
   held: (result.held ?? []).map((one) => ({ ...one })),
   rollouts: (result.rollouts ?? []).map(wireRollout),

@@ -41,6 +41,7 @@ export function changesService(context: ConfigContext, calls: Calls): ChangesHan
     PlanRollback: calls.unary(async (request, caller) => {
       return wireResult(
         await context.publisher.rollback({ ...rollbackFromWire(context, request, caller), dryRun: true }),
+        caller.rights,
       )
     }),
     GuardedUndo: calls.unary(({ maxAffected, dryRun, ...request }, caller) =>
@@ -51,6 +52,7 @@ export function changesService(context: ConfigContext, calls: Calls): ChangesHan
       const affected = affectedLimit(maxAffected)
       return wireResult(
         await context.publisher.rollback({ ...rollbackFromWire(context, request, caller), affected, dryRun }),
+        caller.rights,
       )
     }),
     Diff: calls.unary(async (request, caller) => {
@@ -88,6 +90,7 @@ async function undo(
   const who = { author: author || caller.principal, reason, ...requesterOf(caller) }
   return wireResult(
     await context.publisher.undo({ namespace, changeSet, spreadMs: spreadOf(spreadMs), ...who, ...how }),
+    caller.rights,
   )
 }
 

@@ -57,7 +57,7 @@ export function configsService(context: ConfigContext, calls: Calls): ConfigsHan
       return { ...(await history(context, request, caller.signal)), oldSinceMs }
     }),
     Rollback: calls.unary(async (request, caller) => {
-      return wireResult(await context.publisher.rollback(rollbackFromWire(context, request, caller)))
+      return wireResult(await context.publisher.rollback(rollbackFromWire(context, request, caller)), caller.rights)
     }),
     Release: calls.unary(async ({ name, namespace, author }, caller) => {
       return { released: await context.publisher.release({ name, namespace, author, ...requesterOf(caller) }) }

@@ -10,15 +10,18 @@ import { mapYielding } from '../../../base/map-yielding.js'
 import type { Stored } from '../../../model/read.js'
 import type { ChangeSetRecord, PendingRecord } from '../../../model/records/config.js'
 import { DEFAULT_NAMESPACE } from '../../../model/records.js'
+import { touchGroupsOf } from '../../../model/touches.js'
 import type { Calls } from '../../../session/grpc/calls.js'
+import type { Rights } from '../../../session/rights.js'
 import type { ConfigContext } from '../context.js'
-import { byAge, findPending, pendingDeltas } from '../plan/parking.js'
+import { byAge, findPending, pendingPlan } from '../plan/parking.js'
 import { deltasOf, isStale } from '../plan/past.js'
 import { viewOf } from '../records/view.js'
 import type { PublishView } from '../types.js'
 import { wireDelta, wireResult } from './apply.js'
 import { requireChangeSet, visibleTo } from './permitted.js'
 import { type Requester, requesterOf } from './publish-request.js'
+import { wireTouches } from './wire-touches.js'
 
 /** keeper.v1.Control: parked change sets and the decisions on them, past change sets. */
 export function controlService(context: ConfigContext, calls: Calls): Omit<ControlHandlers, 'Events'> {
@@ -27,11 +30,11 @@ export function controlService(context: ConfigContext, calls: Calls): Omit<Contr
     Pending: calls.unary(async (request, caller) => {
       if (request.id !== '') await requireChangeSet(context, caller, ['read'], request)
       await member.linearizableRead({ signal: caller.signal })
-      return { sets: pending(context, request) }
+      return { sets: await pending(context, request, caller.rights) }
     }),
     Approve: calls.unary(async (request, caller) => {
       await requireChangeSet(context, caller, ['approve'], request)
-      return wireResult(await publisher.approve(verdictOf(request, caller)))
+      return wireResult(await publisher.approve(verdictOf(request, caller)), caller.rights)
     }),
     Reject: calls.unary(async (request, caller) => {
       await requireChangeSet(context, caller, ['approve'], request)
@@ -59,11 +62,18 @@ const verdictOf = ({ namespace, id, author, reason }: VerdictRequest__Output, ca
 })
 
 /** Lists all parked change sets if `id` is empty. Otherwise it returns that one change set, with its deltas. */
-function pending({ member }: ConfigContext, { namespace, id }: PendingRequest__Output): PendingSet[] {
-  const view = viewOf(member.store, namespace || DEFAULT_NAMESPACE)
+async function pending(
+  { member, push, clock }: ConfigContext,
+  { namespace, id }: PendingRequest__Output,
+  rights: Rights,
+): Promise<PendingSet[]> {
+  const readers = id === '' ? [] : await push.cluster.readers()
+  const view = { ...viewOf(member.store, namespace || DEFAULT_NAMESPACE, undefined, clock.wall()), readers }
   if (id === '') return [...view.pending()].sort(byAge).map(({ record }) => pendingSet(view, record))
   const { record } = findPending(view, id)
-  return [{ ...pendingSet(view, record), deltas: pendingDeltas(view, record).map(wireDelta) }]
+  const plan = pendingPlan(view, record)
+  const touches = wireTouches(touchGroupsOf(plan.touches), rights)
+  return [{ ...pendingSet(view, record), deltas: plan.deltas.map(wireDelta), touches }]
 }
 
 const pendingSet = (view: PublishView, record: PendingRecord): PendingSet => ({

@@ -22,7 +22,6 @@ import { comparisonOf } from '../plan/deltas.js'
 import { byPath, filesOf } from '../plan/edit.js'
 import { sourceFinder } from '../records/owners.js'
 import { viewOf } from '../records/view.js'
-import { ProcessIndex } from '../review/process-index.js'
 import { reviewConfig } from '../review/review-config.js'
 import type { EditRequest, PublishView } from '../types.js'
 import { refusals, wireDiagnostics, wireResult } from './apply.js'
@@ -106,7 +105,7 @@ export function diff({ member }: ConfigContext, request: DiffRequest__Output): P
   const after = recordAt(store, { ...which, ...to })
   const draft = { record: after.record, before: { record: before.record, modRevision: before.revision } }
   const comparison = comparisonOf({ fresh: new Map(), stored: store })
-  return { ...wireConfig(reviewConfig(draft, new ProcessIndex([]), comparison)), toRevision: after.revision }
+  return { ...wireConfig(reviewConfig(draft, comparison)), toRevision: after.revision }
 }
 
 export async function edit(
@@ -126,7 +125,7 @@ export async function edit(
     },
   }
   try {
-    sink.send(wireResult(await context.publisher.edit(request)))
+    sink.send(wireResult(await context.publisher.edit(request), caller.rights))
   } catch (error) {
     if (!(error instanceof KeeperError) || !refusals.has(error.code)) throw error
     const diagnostics = wireDiagnostics(output?.diagnostics ?? [])

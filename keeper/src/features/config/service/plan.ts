@@ -26,6 +26,7 @@ import type { LiveProcess, Outcome, Review, ReviewedConfig } from '../review/typ
 import type { PublishView } from '../types.js'
 import { gather, wireDiagnostics } from './apply.js'
 import { checkCluster, publishRequest, requireDirectory } from './publish-request.js'
+import { maySee, wireTouches } from './wire-touches.js'
 
 export async function plan(
   context: ConfigContext,
@@ -53,11 +54,13 @@ export async function plan(
   const view = { ...viewOf(context.member.store, namespace, new ProcessLabels(), wallMs), readers }
   const { output, release } = asStored(view, request)
   const options = { takeover: false, gitCommit: '', ...request, release, changeSet: '', wallMs }
-  const named = processes.map((one) => namedFor(rights, one))
+  const nameOf = (labels: LiveProcess['labels']): string => nameFor(rights, labels)
+  const named = processes.map((one) => ({ ...one, instance: nameOf(one.labels) }))
   const review = await hidingSecrets({ rights, permission: 'publish' }, () =>
     reviewPublish(view, output, options, named, {
       planned: request.planned,
       againstLive: header.againstLive,
+      nameOf,
     }),
   )
 
@@ -80,7 +83,8 @@ export async function plan(
     ...(await keyOrderNotes(view, output)),
   ]
   const summary = summaryOf({ ...output, diagnostics }, { ...review, refusals })
-  sink.send({ summary: { ...summary, clusterId, storeEpoch, unreachableMembers: unreachable } })
+  const touches = wireTouches(review.touches, rights)
+  sink.send({ summary: { ...summary, touches, clusterId, storeEpoch, unreachableMembers: unreachable } })
   for (const config of review.configs) if (!sink.send({ config: wireConfig(config) })) await sink.writable()
 }
 
@@ -91,11 +95,8 @@ function sourceOfFolder(view: PublishView, { configs }: CompileOutput): string |
 }
 
 /** Hides the instance name of a process for which the client has no permission. The process is still counted. */
-function namedFor(rights: Rights, process: LiveProcess): LiveProcess {
-  const path = `${process.labels.cluster}/${process.labels.role}/${process.instance}`
-  const isKnown = (['read', 'publish', 'deploy'] as const).some((permission) => rights.may(permission, path))
-  return isKnown ? process : { ...process, instance: '(hidden)' }
-}
+const nameFor = (rights: Rights, { cluster, role, instance = '' }: LiveProcess['labels']): string =>
+  maySee(rights, `${cluster}/${role}/${instance}`) ? instance : '(hidden)'
 
 /** The live processes of a namespace, gathered from all members. */
 export async function liveProcesses(

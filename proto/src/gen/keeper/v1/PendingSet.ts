@@ -2,6 +2,7 @@
 
 import type { GuardView as _keeper_v1_GuardView, GuardView__Output as _keeper_v1_GuardView__Output } from '../../keeper/v1/GuardView.js';
 import type { ConfigDelta as _keeper_v1_ConfigDelta, ConfigDelta__Output as _keeper_v1_ConfigDelta__Output } from '../../keeper/v1/ConfigDelta.js';
+import type { ProcessTouches as _keeper_v1_ProcessTouches, ProcessTouches__Output as _keeper_v1_ProcessTouches__Output } from '../../keeper/v1/ProcessTouches.js';
 import type { Long } from '@grpc/proto-loader';
 
 export interface PendingSet {
@@ -21,6 +22,7 @@ export interface PendingSet {
   'rejectedBy'?: (string);
   'rejectedReason'?: (string);
   'lacksSecrets'?: (string)[];
+  'touches'?: (_keeper_v1_ProcessTouches | null);
 }
 
 export interface PendingSet__Output {
@@ -40,4 +42,5 @@ export interface PendingSet__Output {
   'rejectedBy': (string);
   'rejectedReason': (string);
   'lacksSecrets': (string)[];
+  'touches': (_keeper_v1_ProcessTouches__Output | null);
 }

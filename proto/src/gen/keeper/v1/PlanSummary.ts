@@ -5,6 +5,7 @@ import type { Status as _keeper_v1_Status, Status__Output as _keeper_v1_Status__
 import type { PlanHold as _keeper_v1_PlanHold, PlanHold__Output as _keeper_v1_PlanHold__Output } from '../../keeper/v1/PlanHold.js';
 import type { PlanGuard as _keeper_v1_PlanGuard, PlanGuard__Output as _keeper_v1_PlanGuard__Output } from '../../keeper/v1/PlanGuard.js';
 import type { PlannedRollout as _keeper_v1_PlannedRollout, PlannedRollout__Output as _keeper_v1_PlannedRollout__Output } from '../../keeper/v1/PlannedRollout.js';
+import type { ProcessTouches as _keeper_v1_ProcessTouches, ProcessTouches__Output as _keeper_v1_ProcessTouches__Output } from '../../keeper/v1/ProcessTouches.js';
 import type { Long } from '@grpc/proto-loader';
 
 export interface PlanSummary {
@@ -22,6 +23,7 @@ export interface PlanSummary {
   'holds'?: (_keeper_v1_PlanHold)[];
   'guards'?: (_keeper_v1_PlanGuard)[];
   'rollouts'?: (_keeper_v1_PlannedRollout)[];
+  'touches'?: (_keeper_v1_ProcessTouches | null);
 }
 
 export interface PlanSummary__Output {
@@ -39,4 +41,5 @@ export interface PlanSummary__Output {
   'holds': (_keeper_v1_PlanHold__Output)[];
   'guards': (_keeper_v1_PlanGuard__Output)[];
   'rollouts': (_keeper_v1_PlannedRollout__Output)[];
+  'touches': (_keeper_v1_ProcessTouches__Output | null);
 }

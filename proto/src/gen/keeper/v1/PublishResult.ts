@@ -6,6 +6,7 @@ import type { Status as _keeper_v1_Status, Status__Output as _keeper_v1_Status__
 import type { HeldName as _keeper_v1_HeldName, HeldName__Output as _keeper_v1_HeldName__Output } from '../../keeper/v1/HeldName.js';
 import type { ParkedSet as _keeper_v1_ParkedSet, ParkedSet__Output as _keeper_v1_ParkedSet__Output } from '../../keeper/v1/ParkedSet.js';
 import type { PlannedRollout as _keeper_v1_PlannedRollout, PlannedRollout__Output as _keeper_v1_PlannedRollout__Output } from '../../keeper/v1/PlannedRollout.js';
+import type { ProcessTouches as _keeper_v1_ProcessTouches, ProcessTouches__Output as _keeper_v1_ProcessTouches__Output } from '../../keeper/v1/ProcessTouches.js';
 import type { Long } from '@grpc/proto-loader';
 
 export interface PublishResult {
@@ -19,6 +20,7 @@ export interface PublishResult {
   'held'?: (_keeper_v1_HeldName)[];
   'parked'?: (_keeper_v1_ParkedSet | null);
   'rollouts'?: (_keeper_v1_PlannedRollout)[];
+  'touches'?: (_keeper_v1_ProcessTouches | null);
 }
 
 export interface PublishResult__Output {
@@ -32,4 +34,5 @@ export interface PublishResult__Output {
   'held': (_keeper_v1_HeldName__Output)[];
   'parked': (_keeper_v1_ParkedSet__Output | null);
   'rollouts': (_keeper_v1_PlannedRollout__Output)[];
+  'touches': (_keeper_v1_ProcessTouches__Output | null);
 }

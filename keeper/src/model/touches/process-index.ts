@@ -1,13 +1,12 @@
-import { inAudience } from '../../../model/audience.js'
-import type { Selector } from '../../../model/records/config.js'
-import type { LiveProcess } from './types.js'
+import { inAudience } from '../audience.js'
+import type { Selector } from '../records/config.js'
 
-/** Indexes live processes by cluster and role, so that a review need not scan all processes for each config. */
-export class ProcessIndex {
-  readonly all: readonly LiveProcess[]
-  readonly #groups = new Map<string, LiveProcess[]>()
+/** Indexes processes by cluster and role, so that a plan need not scan all processes for each config. */
+export class ProcessIndex<Item extends { readonly labels: Readonly<Record<string, string>> }> {
+  readonly all: readonly Item[]
+  readonly #groups = new Map<string, Item[]>()
 
-  constructor(processes: readonly LiveProcess[]) {
+  constructor(processes: readonly Item[]) {
     this.all = processes
     for (const process of processes) {
       const { cluster = '', role = '' } = process.labels
@@ -19,13 +18,19 @@ export class ProcessIndex {
     }
   }
 
+  /** The processes of `cluster/role`. */
+  ofRole(role: string): readonly Item[] {
+    return this.#groups.get(role) ?? []
+  }
+
   /** The processes in at least one of the audiences, each once. */
-  of(...audiences: readonly (Selector | undefined)[]): LiveProcess[] {
-    const found = audiences.flatMap((audience) => (audience ? [this.#in(audience)] : []))
+  of(...audiences: readonly (Selector | undefined)[]): Item[] {
+    const distinct = new Map(audiences.map((audience) => [JSON.stringify(audience), audience]))
+    const found = [...distinct.values()].flatMap((audience) => (audience ? [this.#in(audience)] : []))
     return found.length < 2 ? (found[0] ?? []) : [...new Set(found.flat())]
   }
 
-  #in(audience: Selector): LiveProcess[] {
+  #in(audience: Selector): Item[] {
     // A label of an audience has one value or a list of values. A group's key is `cluster` or `cluster/role`.
     const { cluster, role } = audience.labels
     const roles = role === undefined ? [''] : [role].flat().map((one) => `/${one}`)

@@ -1,0 +1,53 @@
+/** Prints the processes that a change touches, and how. */
+
+import type { ProcessTouches__Output } from '@keeper/proto'
+import { instanceOf } from '../../model/process.js'
+import { roleOfFile } from '../../model/role.js'
+import type { Touch } from '../../model/touches/kinds.js'
+
+const NAMES_SHOWN = 5
+
+/** `N` stands for the number of processes. */
+const phrases: ReadonlyMap<string, string> = new Map(
+  Object.entries({
+    stop: 'stops N',
+    start: 'starts N',
+    move: 'moves N to another host',
+    restart: 'restarts N',
+    reslot: 'restarts N for the new slot count',
+    undeploy: 'ends the deploy of N',
+    signal: 'signals N',
+    file: 'rewrites a file of N',
+    value: 'sends a new value to N',
+    removal: 'takes a config from N',
+    settings: 'changes the settings of N',
+    'next-run': 'changes the next run of N',
+  } satisfies Record<Touch, string>),
+)
+
+/** The touches that the lines of the configs already describe. */
+const plainTouches: ReadonlySet<string> = new Set<Touch>(['value', 'removal'])
+
+/** One line for each kind of touch: `restarts 3: room-0, room-1, room-2`. None for a change of values alone. */
+export function touchLines(touches: ProcessTouches__Output | null): string[] {
+  const groups = touches?.groups ?? []
+  if (groups.every(({ how }) => plainTouches.has(how))) return []
+  return groups.map(({ how, count, processes }) => {
+    // A newer keeper may know further kinds.
+    const phrase = phrases.get(how)?.replace('N', String(count)) ?? `touches ${count} (${how})`
+    return processes.length === 0 ? phrase : `${phrase}: ${someNames(processes.map(instanceOf), count, NAMES_SHOWN)}`
+  })
+}
+
+/** `a, b and 4 more`, where `names` has only the first of `count` names. */
+export function someNames(names: readonly string[], count: number, shown: number): string {
+  const some = names.slice(0, shown)
+  return `${some.join(', ')}${count > some.length ? ` and ${count - some.length} more` : ''}`
+}
+
+/** True if the keeper has not counted the processes of a config. One of 0.12.0 or older counts none for a role file. */
+export const isUncounted = (name: string, touches: ProcessTouches__Output | null): boolean =>
+  !touches && roleOfFile(name) !== undefined
+
+/** Stands in for the number of processes of such a config. */
+export const UNCOUNTED = 'this keeper is too old to count the processes'

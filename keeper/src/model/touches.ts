@@ -1,0 +1,110 @@
+/** Says which processes a change set touches, and how. Plans, publishes, guards and rollouts all ask here. Pure. */
+
+import { limits } from '../base/limits.js'
+import { groupBy } from '../base/lists.js'
+import { roleFileName } from './role.js'
+import { stronger, type Touch, type TouchGroup, touchKinds } from './touches/kinds.js'
+import { ProcessIndex } from './touches/process-index.js'
+import { RoleTouches } from './touches/role.js'
+import {
+  type ConfigChange,
+  concerns,
+  liveSubjects,
+  roleSpecsOf,
+  type Subject,
+  type TouchView,
+  wantedBy,
+} from './touches/subjects.js'
+import { Values } from './touches/values.js'
+
+/** A process that a change set touches. */
+export interface Touched {
+  readonly subject: Subject
+  /** The stronger of `byRoleFile` and `byValues`. */
+  readonly how: Touch
+  readonly byRoleFile?: Touch | undefined
+  /** The strongest touch by the configs that it reads. */
+  readonly byValues?: Touch | undefined
+}
+
+export interface Touches {
+  readonly touched: readonly Touched[]
+  /** The processes that each changed config or role file touches. */
+  readonly byConfig: ReadonlyMap<string, readonly Subject[]>
+  /** How many processes there are: sessions, readers by HTTP, and the instances that services should have. */
+  readonly existing: number
+  /** `existing`, and the touched instances that are new or are jobs between runs. */
+  readonly total: number
+}
+
+export const noTouches: Touches = { touched: [], byConfig: new Map(), existing: 0, total: 0 }
+
+/** Says how `drafts` touch each process, if they took effect at once. `blobs` has the values that the store lacks. */
+export function touchesOf(
+  view: TouchView,
+  { drafts, blobs }: { readonly drafts: readonly ConfigChange[]; readonly blobs: ReadonlyMap<string, Uint8Array> },
+): Touches {
+  if (drafts.length === 0) return noTouches
+  const blob = (hash: string): Uint8Array | undefined => blobs.get(hash) ?? view.blob(hash)
+  const values = new Values(view, drafts, blob)
+  const live = liveSubjects(view)
+  const liveByRole = groupBy([...live.values()], ({ role }) => role)
+  const allSpecs = roleSpecsOf(view, drafts, blob)
+  const roles = new Map(
+    allSpecs
+      .filter(({ role }) => drafts.some(concerns(role)))
+      .map((specs) => [specs.role, new RoleTouches(view, values, specs, liveByRole.get(specs.role) ?? [])]),
+  )
+  const roleOfFile = new Map([...roles.keys()].map((role) => [roleFileName(role), role]))
+  const index = new ProcessIndex([...live.values(), ...[...roles.values()].flatMap((role) => role.absent())])
+
+  const touched = new Map<Subject, Touched>()
+  /** Notes the touches of one config, and returns the processes that it touches. */
+  const note = (by: 'byRoleFile' | 'byValues', some: readonly Subject[], touchOf: TouchOf): Subject[] =>
+    some.filter((subject) => {
+      const how = touchOf(subject)
+      const known = touched.get(subject)
+      if (how && known?.[by] !== how)
+        touched.set(subject, { ...known, subject, how: stronger(how, known?.how), [by]: stronger(how, known?.[by]) })
+      return how !== undefined
+    })
+  const touchedBy = ({ record: { name, audience }, before }: ConfigChange): Subject[] => {
+    const role = roleOfFile.get(name)
+    if (role !== undefined) return note('byRoleFile', index.ofRole(role), (one) => roles.get(role)?.byFile(one))
+    const readers = index.of(before?.record.audience, audience, values.previous(name)?.audience)
+    return note('byValues', readers, (one) => byValue(one, name, values, roles.get(one.role)))
+  }
+  const byConfig = new Map(drafts.map((draft) => [draft.record.name, touchedBy(draft)]))
+
+  const services = allSpecs.flatMap(({ role, before }) => (before.deploy?.schedule ? [] : wantedBy(role, before)))
+  const down = new Set(services.filter((path) => !live.has(path)))
+  const existing = live.size + down.size
+  const others = [...touched.keys()].filter(({ path }) => !live.has(path) && !down.has(path))
+  return { touched: [...touched.values()], byConfig, existing, total: existing + others.length }
+}
+
+type TouchOf = (subject: Subject) => Touch | undefined
+
+/** What the change of one config does to a process. A session counts as reading every config that is meant for it. */
+function byValue(subject: Subject, name: string, values: Values, role: RoleTouches | undefined): Touch | undefined {
+  const after = values.after(name, subject.labels)
+  if (after === values.before(name, subject.labels)) return undefined
+  const plain = after === '' ? 'removal' : 'value'
+  const byHttp = subject.reads?.has(name) ? plain : undefined
+  if (role) return stronger(role.byValue(subject, name, plain), byHttp)
+  return subject.hasSession ? plain : byHttp
+}
+
+/** Groups the touched processes by their touch, the strongest first. */
+export function touchGroupsOf({ touched }: Touches): TouchGroup[] {
+  const groups = groupBy(touched, ({ how }) => how)
+  return touchKinds.flatMap((how) => {
+    const subjects = groups.get(how)?.map(({ subject }) => subject) ?? []
+    const processes = subjects.sort(byName).slice(0, limits.touchedNamesMax)
+    return subjects.length === 0 ? [] : { how, count: subjects.length, processes: processes.map(({ path }) => path) }
+  })
+}
+
+/** Sorts by role, and puts `room-2` before `room-10`. */
+const byName = (a: Subject, b: Subject): number =>
+  a.role === b.role ? a.path.length - b.path.length || (a.path < b.path ? -1 : 1) : a.role < b.role ? -1 : 1

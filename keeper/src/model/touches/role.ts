@@ -1,0 +1,181 @@
+/**
+ * Says how a change set touches the processes of a role that has a file. The rules follow the scheduler
+ * (features/deploy/updates.ts), the agent (config-files.ts, new-keys.ts) and the lifecycle (features/control).
+ */
+
+import { isDeepStrictEqual } from 'node:util'
+import type { Program } from '@keeper/agent'
+import { matches } from '../audience.js'
+import type { Placed } from '../placements.js'
+import { isAgentsSession } from '../process.js'
+import { type DeploySpec, isProxied, programOf } from '../role.js'
+import { labelsOfPath } from '../selector.js'
+import { stronger, type Touch } from './kinds.js'
+import { type RoleSpecs, type Subject, subjectOf, type TouchView, wantedBy } from './subjects.js'
+import { fileTouchOf, type Values } from './values.js'
+
+/** The rules for one role and one change set. It reads placements only when a rule needs them. */
+export class RoleTouches {
+  readonly #view: TouchView
+  readonly #values: Values
+  readonly #specs: RoleSpecs
+  readonly #wantedBefore: ReadonlySet<string>
+  readonly #wantedAfter: ReadonlySet<string>
+  readonly #live: readonly Subject[]
+  #placed: ReadonlyMap<string, Placed> | undefined
+  #unhealthy: ReadonlySet<string> | undefined
+  #hasSdk: boolean | undefined
+
+  /** `live` has the role's sessions and readers. */
+  constructor(view: TouchView, values: Values, specs: RoleSpecs, live: readonly Subject[]) {
+    this.#view = view
+    this.#values = values
+    this.#specs = specs
+    this.#live = live
+    this.#wantedBefore = new Set(wantedBy(specs.role, specs.before))
+    this.#wantedAfter = new Set(wantedBy(specs.role, specs.after))
+  }
+
+  /** The instances that are wanted or placed, but not live. Each has the labels of its host. */
+  absent(): Subject[] {
+    const { before, after } = this.#specs
+    // Processes run on when their role loses its `deploy`. A new `deploy` takes them over.
+    const left = !before.deploy && after.deploy ? this.#placements().keys() : []
+    const paths = new Set([...this.#wantedBefore, ...this.#wantedAfter, ...left])
+    for (const { path } of this.#live) paths.delete(path)
+    return Array.from(paths, (path) => subjectOf(this.#placements().get(path)?.labels ?? labelsOfPath(path), false))
+  }
+
+  /** What the change of the role's file does to a process. */
+  byFile(subject: Subject): Touch | undefined {
+    return stronger(this.#byDeploy(subject), this.#byLifecycle(subject))
+  }
+
+  /** What another value of a config does to a process. `plain` is the touch of a process that reads the config itself. */
+  byValue(subject: Subject, name: string, plain: Touch): Touch | undefined {
+    const { path, hasSession, labels } = subject
+    const deploy = this.#specs.after.deploy
+    if (!deploy || !this.#wantedBefore.has(path)) return hasSession ? plain : undefined
+    const { program, schedule } = deploy
+    if (program.render) {
+      const values = this.#values
+      const before = (one: string): string => values.before(one, labels)
+      const after = (one: string): string => (one === name ? values.after(one, labels) : before(one))
+      if (plain === 'removal') return Object.keys(program.render).some(isOf(name)) ? plain : undefined
+      return values.changeFiles([program, before], [program, after]) ? this.#byRendering(subject, deploy) : undefined
+    }
+    if (hasSession) return this.#readsItself(subject) ? plain : undefined
+    if (schedule) return this.#view.hasJoined(path) ? 'next-run' : undefined
+    if (!this.#mayRead(subject)) return undefined
+    return this.#isRunning(subject) ? plain : 'next-run'
+  }
+
+  #byDeploy(subject: Subject): Touch | undefined {
+    const { path } = subject
+    const before = this.#specs.before.deploy
+    const after = this.#specs.after.deploy
+    if (!before && !after) return undefined
+    const placed = this.#placements().get(path)
+    if (!after) return placed && 'undeploy'
+    // An instance beyond the old count is leaving already.
+    const stays = before ? this.#wantedBefore.has(path) : placed !== undefined
+    if (!this.#wantedAfter.has(path)) return stays && placed ? 'stop' : undefined
+    if (!stays) return after.schedule ? 'next-run' : 'start'
+    const wasJob = before ? before.schedule !== undefined : placed?.isJob
+    if (wasJob && !after.schedule) return 'start'
+    if (!wasJob && after.schedule && this.#isRunning(subject)) return 'stop'
+    // During a rollout, an instance that it has not reached still has the program that an undo brings back.
+    const isNewKeys =
+      !isDeepStrictEqual(before?.program, after.program) && !isDeepStrictEqual(placed?.program, after.program)
+    const isNewHosts = before !== undefined && !isDeepStrictEqual(before.hosts, after.hosts)
+    if (!placed || after.schedule || !this.#isRunning(subject))
+      return isNewKeys || isNewHosts || !isDeepStrictEqual(before?.schedule, after.schedule) ? 'next-run' : undefined
+    if (isNewHosts && mustMove(placed, after)) return 'move'
+    if (!isNewKeys) return undefined
+    const isNewProgram = [before?.program, placed.program].every((one) => programOf(one) !== programOf(after.program))
+    return isNewProgram ? 'restart' : this.#byKeys(subject, before?.program ?? placed.program, after)
+  }
+
+  /** What keys of `deploy` that are no part of the program do to a running process. */
+  #byKeys(subject: Subject, old: Program, deploy: DeploySpec): Touch {
+    const { program } = deploy
+    const waitsForStart =
+      (isProxied(old) && !isProxied(program)) ||
+      (!isProxied(old) && isProxied(program) && this.#specs.after.slots !== undefined) ||
+      (program.artefact !== undefined && !old.render && program.render !== undefined)
+    if (waitsForStart) return 'next-run'
+    const { path, labels } = subject
+    const values = this.#values
+    // Without `onChange` and `signal`, a program knows only the files that it started with.
+    const isBehind = old.render && !old.onChange && !old.signal && fileTouchOf(program) !== 'file'
+    const startedMs = isBehind ? this.#view.process(path).run?.sinceWallMs : undefined
+    const current = (name: string): string => values.before(name, labels)
+    const known = startedMs === undefined ? current : (name: string): string => values.at(startedMs, name, labels)
+    const next = (name: string): string => values.after(name, labels)
+    return values.changeFiles([old, known], [program, next]) ? this.#byRendering(subject, deploy) : 'settings'
+  }
+
+  /** What a changed file does to a process. */
+  #byRendering(subject: Subject, { program, schedule }: DeploySpec): Touch {
+    const touch = fileTouchOf(program)
+    if (schedule) return subject.hasSession && touch !== 'restart' ? touch : 'next-run'
+    if (!this.#isRunning(subject)) return 'next-run'
+    // The program of a standby does not run.
+    const hasSlots = this.#specs.before.slots !== undefined
+    return hasSlots && this.#view.process(subject.path).life?.state === 'standby' ? 'file' : touch
+  }
+
+  /** What the slots and the timeouts do to a process. The keepers send them over its session. */
+  #byLifecycle({ path, hasSession }: Subject): Touch | undefined {
+    const { before, after } = this.#specs
+    if (!hasSession) return undefined
+    const isSame = isDeepStrictEqual(before.stated, after.stated) && before.whenCutOff === after.whenCutOff
+    const settings = isSame ? undefined : 'settings'
+    if (before.slots === after.slots) return settings
+    const { life, stopped } = this.#view.process(path)
+    if (life?.state === 'starting' || life?.state === 'active') return 'reslot'
+    if (life?.state !== 'standby' || stopped) return settings
+    if (after.slots === undefined) return life.needsSlot ? settings : 'start'
+    // The leader decides later which standbys get the added slots.
+    return after.slots > (before.slots ?? 0) ? 'settings' : settings
+  }
+
+  /** False for an instance without a host, and for one that an operator stopped. */
+  #isRunning({ path, hasSession }: Subject): boolean {
+    if (hasSession) return true
+    return Boolean(this.#placements().get(path)?.labels.host) && !this.#view.process(path).stopped
+  }
+
+  /** False if the session is the agent's, which reads only the configs that it renders. */
+  #readsItself({ path }: Subject): boolean {
+    if (!isProxied(this.#specs.before.deploy?.program)) return true
+    const identity = this.#view.process(path).live?.identity
+    return !identity || !isAgentsSession(identity)
+  }
+
+  /** An instance without a session may be reconnecting, if others of its role have the SDK, or fail on a config. */
+  #mayRead({ path, labels }: Subject): boolean {
+    if (!this.#placements().has(path)) return false
+    this.#hasSdk ??= this.#live.some((one) => one.hasSession && this.#readsItself(one))
+    if (this.#hasSdk) return true
+    this.#unhealthy ??= this.#view.unhealthy(this.#specs.role)
+    return this.#unhealthy.has(labels.instance ?? '')
+  }
+
+  #placements(): ReadonlyMap<string, Placed> {
+    this.#placed ??= new Map(this.#view.placed(this.#specs.role).map((one) => [one.path, one]))
+    return this.#placed
+  }
+}
+
+/** Returns a test of whether a key of `render` names the config. */
+const isOf =
+  (name: string) =>
+  (what: string): boolean =>
+    what === name || what.startsWith(`${name}#`)
+
+/** An instance with data stays on its host. */
+function mustMove({ hostLabels, program }: Placed, { hosts }: DeploySpec): boolean {
+  const wanted = Object.fromEntries(Object.entries(hosts).map(([label, value]) => [label, String(value)]))
+  return !program.data && !matches(wanted, hostLabels)
+}

@@ -1,0 +1,110 @@
+/** The processes that a change set may touch, and what it does to the files of their roles. */
+
+import { within } from '../audience.js'
+import type { Placed } from '../placements.js'
+import type { Process } from '../process.js'
+import type { Stored } from '../read.js'
+import type { ConfigRecord, HistoryRecord } from '../records/config.js'
+import { AGENT_ROLE } from '../records/deploy.js'
+import { DEFAULT_NAMESPACE } from '../records.js'
+import { decodeRole, deployedPaths, type RoleSpec, roleFileName, roleOfFile } from '../role.js'
+import type { Rollout } from '../rollout/record.js'
+import { labelsOfPath } from '../selector.js'
+
+type Labels = Readonly<Record<string, string>>
+
+/** The part of the store that tells which processes a change touches. */
+export interface TouchView {
+  readonly namespace: string
+  /** The programs that read by HTTP, with one entry per config read. Empty unless the members were queried. */
+  readonly readers: readonly { readonly name: string; readonly labels: Labels }[]
+  /** All labels of every process with a session, cluster, role and instance among them. */
+  processes(): readonly Labels[]
+  /** The records of one instance. */
+  process(path: string): Process
+  /** True if the instance has or had a session. */
+  hasJoined(path: string): boolean
+  placed(role: string): readonly Placed[]
+  /** The instances that are unhealthy. */
+  unhealthy(role: string): ReadonlySet<string>
+  config(name: string): Stored<ConfigRecord> | undefined
+  /** Ascending. */
+  historyRevisions(name: string): readonly number[]
+  historyAt(name: string, revision: number): HistoryRecord | undefined
+  blob(hash: string): Uint8Array | undefined
+  rollouts(): readonly Rollout[]
+  /** The config names of all role files. */
+  roleFiles(): readonly string[]
+}
+
+/** A new config record, and the record that it replaces. */
+export interface ConfigChange {
+  readonly record: ConfigRecord
+  readonly before: Stored<ConfigRecord> | undefined
+}
+
+/** A role file before and after a change set. Both are the same object if the change set lacks the file. */
+export interface RoleSpecs {
+  /** `cluster/role` */
+  readonly role: string
+  readonly before: RoleSpec
+  readonly after: RoleSpec
+}
+
+/** A process with a session, a reader by HTTP, or an instance that a role file wants or an agent has. */
+export interface Subject {
+  /** `cluster/role/instance` */
+  readonly path: string
+  /** `cluster/role` */
+  readonly role: string
+  readonly labels: Labels
+  readonly hasSession: boolean
+  /** The configs that it reads by HTTP. */
+  readonly reads?: ReadonlySet<string>
+}
+
+/** The roles that have a file before or after the changes, sorted. */
+export function roleSpecsOf(view: TouchView, changes: readonly ConfigChange[], blob: TouchView['blob']): RoleSpecs[] {
+  // Role files count in the default namespace only.
+  if (view.namespace !== DEFAULT_NAMESPACE) return []
+  const files = changes.filter(({ record }) => roleOfFile(record.name) !== undefined)
+  const changed = new Map(files.map(({ record }) => [record.name, record]))
+  return [...new Set([...view.roleFiles(), ...changed.keys()])].sort().map((name) => {
+    const before = decodeRole(view.config(name)?.record, blob)
+    const after = changed.has(name) ? decodeRole(changed.get(name), blob) : before
+    return { role: roleOfFile(name) ?? '', before, after }
+  })
+}
+
+/** Returns a test of whether a change is of the role's file, or of a config that its processes may get. */
+export function concerns(role: string): (change: ConfigChange) => boolean {
+  const labels = labelsOfPath(role)
+  const file = roleFileName(role)
+  const isFor = (record: ConfigRecord | undefined): boolean =>
+    record !== undefined && !within(record.audience, labels).nobody
+  return ({ record, before }) => record.name === file || isFor(record) || isFor(before?.record)
+}
+
+/** The paths of the instances that a role file wants. */
+export const wantedBy = (role: string, { deploy }: RoleSpec): string[] => deployedPaths(role, deploy?.count ?? 0)
+
+/** The sessions and the readers by HTTP, by path. Agents are left out, because they read no config. */
+export function liveSubjects(view: TouchView): Map<string, Subject> {
+  const subjects = new Map<string, Subject>()
+  for (const labels of view.processes()) {
+    const subject = subjectOf(labels, true)
+    if (subject.role !== AGENT_ROLE) subjects.set(subject.path, subject)
+  }
+  // The members list only the readers of the default namespace.
+  for (const { name, labels } of view.namespace === DEFAULT_NAMESPACE ? view.readers : []) {
+    const reader = subjectOf(labels, false)
+    const known = subjects.get(reader.path) ?? reader
+    subjects.set(known.path, { ...known, reads: new Set(known.reads).add(name) })
+  }
+  return subjects
+}
+
+export function subjectOf(labels: Labels, hasSession: boolean): Subject {
+  const role = `${labels.cluster}/${labels.role}`
+  return { path: `${role}/${labels.instance}`, role, labels, hasSession }
+}

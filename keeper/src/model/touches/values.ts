@@ -1,0 +1,104 @@
+/** Compares the values of configs, and the files that agents render from them, before and after a change set. */
+
+import type { Program } from '@keeper/agent'
+import { decodeText } from '../../base/codec.js'
+import { atPointer } from '../../base/json-pointer.js'
+import { hashFor } from '../audience.js'
+import type { ConfigRecord } from '../records/config.js'
+import { rolloutIdOf } from '../rollout/record.js'
+import type { Touch } from './kinds.js'
+import type { ConfigChange, TouchView } from './subjects.js'
+
+type Labels = Readonly<Record<string, string>>
+
+/** Gives the hash of the value that a process has of a config; empty if it has none. */
+export type HashOf = (name: string) => string
+
+/** How an agent hands a changed file to its program. */
+export const fileTouchOf = ({ onChange, signal }: Program): Touch =>
+  onChange === 'restart' ? 'restart' : signal ? 'signal' : 'file'
+
+/** The values that processes have and get. It caches what it reads, so it serves one change set. */
+export class Values {
+  readonly #view: TouchView
+  readonly #blob: TouchView['blob']
+  readonly #changes: ReadonlyMap<string, ConfigChange>
+  readonly #current = new Map<string, (labels: Labels) => ConfigRecord | undefined>()
+  /** The JSON text of a part of a value, by hash and pointer. */
+  readonly #parts = new Map<string, string>()
+
+  constructor(view: TouchView, changes: readonly ConfigChange[], blob: TouchView['blob']) {
+    this.#view = view
+    this.#blob = blob
+    this.#changes = new Map(changes.map((change) => [change.record.name, change]))
+  }
+
+  /** The hash of the value that a process has. Until a running rollout reaches it, that is the previous value. */
+  before(name: string, labels: Labels): string {
+    const current = this.#current.get(name) ?? this.#readCurrent(name)
+    return hashFor(current(labels), labels)
+  }
+
+  after(name: string, labels: Labels): string {
+    const change = this.#changes.get(name)
+    return change ? hashFor(change.record, labels) : this.before(name, labels)
+  }
+
+  /** The hash of the value that was live at a time; empty if the history does not reach back so far. */
+  at(wallMs: number, name: string, labels: Labels): string {
+    for (const revision of this.#view.historyRevisions(name).toReversed()) {
+      const past = this.#view.historyAt(name, revision)
+      if (past && past.wallMs <= wallMs) return hashFor(past.config, labels)
+    }
+    return ''
+  }
+
+  /** The configs that a running rollout has replaced, but that some processes still have. */
+  previous(name: string): ConfigRecord | undefined {
+    const newest = this.#newest(name)
+    return newest?.stagedFrom === undefined ? undefined : this.#view.historyAt(name, newest.stagedFrom)?.config
+  }
+
+  /**
+   * True if the second program and values render a file that the first lack, or have with another content. A file whose
+   * config is gone stays as it is.
+   */
+  changeFiles([oldProgram, oldHash]: [Program, HashOf], [program, hash]: [Program, HashOf]): boolean {
+    const old = new Map(Object.entries(oldProgram.render ?? {}).map(([what, file]) => [file, what]))
+    return Object.entries(program.render ?? {}).some(([what, file]) => {
+      const content = this.#contentOf(what, hash)
+      return content !== '' && content !== this.#contentOf(old.get(file) ?? '', oldHash)
+    })
+  }
+
+  /** Identifies the content of a rendered file. `what` is `NAME` or `NAME#/pointer`. */
+  #contentOf(what: string, hashOf: HashOf): string {
+    const [name = '', pointer = ''] = what.split(/#(.*)/s)
+    const hash = name === '' ? '' : hashOf(name)
+    if (hash === '' || pointer === '') return hash
+    const known = this.#parts.get(hash + pointer)
+    if (known !== undefined) return known
+    const bytes = this.#blob(hash)
+    const part = (bytes && JSON.stringify(atPointer(JSON.parse(decodeText(bytes)), pointer))) ?? hash
+    this.#parts.set(hash + pointer, part)
+    return part
+  }
+
+  #newest(name: string): ConfigRecord | undefined {
+    const change = this.#changes.get(name)
+    return (change ? change.before : this.#view.config(name))?.record
+  }
+
+  #readCurrent(name: string): (labels: Labels) => ConfigRecord | undefined {
+    const newest = this.#newest(name)
+    const rollout =
+      newest?.stagedFrom === undefined
+        ? undefined
+        : this.#view.rollouts().find(({ record }) => record.id === rolloutIdOf(newest) && !record.ended)
+    const previous = rollout && this.previous(name)
+    const current = (labels: Labels): ConfigRecord | undefined =>
+      !rollout || rollout.reaches(labels, name) ? newest : previous
+    this.#current.set(name, current)
+    return current
+  }
+}

@@ -1,0 +1,14 @@
+// Original file: proto/keeper/v1/admin.proto
+
+
+export interface TouchGroup {
+  'how'?: (string);
+  'count'?: (number);
+  'processes'?: (string)[];
+}
+
+export interface TouchGroup__Output {
+  'how': (string);
+  'count': (number);
+  'processes': (string)[];
+}
