@@ -10,20 +10,25 @@ export type Goal =
   | { readonly runs: false; readonly drain: boolean }
   | { readonly runs: true; readonly slot?: SlotAssignment }
 
+/** What the keepers want of this process. */
+type Orders =
+  | { readonly name: 'awaited' }
+  /** No assignment will come, because no keeper answers, or the keeper is too old. */
+  | { readonly name: 'alone' }
+  | { readonly name: 'assigned'; readonly assignment: Assignment__Output }
+
+/** `leaving` begins at the call of `leave`. `fenced` is final: a newer process has joined as the same instance. */
+type Membership = 'staying' | 'leaving' | 'fenced'
+
 /** Decides what this process should do, from the keepers' assignment and from its own calls. It runs no callback. */
 export class DesiredState {
   /** True if the process runs only in a slot, whatever its role says. */
   needsSlot = false
-  /** True from the call of `leave` on. */
-  isLeaving = false
-  /** True once a newer process has joined as the same instance. */
-  isFenced = false
   readonly #runtime: Runtime
   readonly #lease: SessionLease
-  #assignment: Assignment__Output | undefined
+  #orders: Orders = { name: 'awaited' }
+  #membership: Membership = 'staying'
   #policy: RolePolicy
-  /** No assignment will come, because no keeper answers, or the keeper is too old. */
-  #isAlone = false
   #lostEpoch = 0
 
   constructor(runtime: Runtime, lease: SessionLease, policy: RolePolicy) {
@@ -34,7 +39,7 @@ export class DesiredState {
 
   /** The newest assignment. One with epoch 0 has no slot. */
   get assignment(): Assignment__Output | undefined {
-    return this.#assignment
+    return this.#orders.name === 'assigned' ? this.#orders.assignment : undefined
   }
 
   /** The last policy from the keepers, in this run or an earlier one. */
@@ -52,27 +57,45 @@ export class DesiredState {
     return this.needsSlot || this.#policy.hasSlots
   }
 
+  /** True if the process leaves or is fenced. */
+  get isLeaving(): boolean {
+    return this.#membership !== 'staying'
+  }
+
   /** True if the process leaves, or the keepers have stopped it. */
   get isStopped(): boolean {
-    return this.isLeaving || Boolean(this.#assignment?.stopped)
+    return this.isLeaving || Boolean(this.assignment?.stopped)
   }
 
   /** Why a process that takes slots cannot get one; undefined if it can, or if that is not known yet. */
   get whyNoSlot(): string | undefined {
     if (!this.takesSlots) return undefined
-    if (!this.#assignment) return this.#isAlone ? 'no keeper can give it one' : undefined
+    if (!this.assignment) return this.#orders.name === 'alone' ? 'no keeper can give it one' : undefined
     return this.#policy.hasSlots ? undefined : 'its role has none: set `slots` in _keeper/roles/CLUSTER/ROLE.yaml'
   }
 
   assigned(assignment: Assignment__Output): void {
-    this.#assignment = assignment
+    this.#orders = { name: 'assigned', assignment }
     this.#policy = policyOf(assignment)
-    this.#isAlone = false
   }
 
-  /** Proceeds without an assignment. */
+  /** Proceeds without an assignment, unless one has come. */
   startAlone(): void {
-    this.#isAlone = true
+    if (this.#orders.name === 'awaited') this.#orders = { name: 'alone' }
+  }
+
+  leave(): void {
+    if (this.#membership === 'staying') this.#membership = 'leaving'
+  }
+
+  fence(): void {
+    this.#membership = 'fenced'
+  }
+
+  /** Forgets the calls of `run` and `leave`. */
+  forget(): void {
+    this.needsSlot = false
+    if (this.#membership === 'leaving') this.#membership = 'staying'
   }
 
   /** Gives up all epochs up to `epoch` for good. Returns false if they were given up before. */
@@ -84,16 +107,16 @@ export class DesiredState {
 
   /** As `giveUp`, for the epoch of the newest assignment. */
   giveUpAssigned(): boolean {
-    return this.giveUp(toSafe(this.#assignment?.epoch ?? '0'))
+    return this.giveUp(toSafe(this.assignment?.epoch ?? '0'))
   }
 
   /** Returns the goal of a process that is in the activation `active`, or in none. */
   goal(active: Activation | undefined): Goal {
-    const assignment = this.#assignment
+    const { assignment } = this
     const slot = active?.slot
-    if (this.isLeaving || this.isFenced) return { runs: false, drain: !slot?.isLost }
+    if (this.isLeaving) return { runs: false, drain: !slot?.isLost }
     if (!assignment) {
-      if (this.#isAlone && !this.takesSlots) return { runs: true }
+      if (this.#orders.name === 'alone' && !this.takesSlots) return { runs: true }
       return active ? { runs: true, ...(slot && { slot }) } : { runs: false, drain: false }
     }
     if (assignment.stopped) return { runs: false, drain: !assignment.atOnce }
@@ -108,8 +131,9 @@ export class DesiredState {
 
   /** Returns the reason with which a stop aborts the callbacks' signals. `slot` is the one that the process holds. */
   abortReason(slot: HeldSlot | undefined): KeeperClientError {
-    if (this.isFenced) return new KeeperClientError('E_FENCED', 'another process has the name of this one')
-    const { stopped, resized, hasSlots } = this.#assignment ?? {}
+    if (this.#membership === 'fenced')
+      return new KeeperClientError('E_FENCED', 'another process has the name of this one')
+    const { stopped, resized, hasSlots } = this.assignment ?? {}
     // Without `stopped`, it is a resize if the role now has slots and the process has none, or the reverse.
     const isResized = stopped ? resized : hasSlots === !slot
     return isResized && !this.isLeaving

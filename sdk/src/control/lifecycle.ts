@@ -5,10 +5,19 @@ import type { Runtime } from '../runtime.js'
 import { type Activation, activate, type HeldSlot, type SlotAssignment } from './activation.js'
 import { DesiredState } from './desired-state.js'
 import type { SessionLease } from './hold.js'
+import {
+  activationOf,
+  type Callbacks,
+  callbacksOf,
+  type LifecycleState,
+  reportedStateOf,
+  type Working,
+} from './lifecycle-state.js'
 import { defaultPolicy, type RolePolicy } from './role-policy.js'
+import { SerialLoop } from './serial-loop.js'
 import { StartRetry } from './start-retry.js'
 import { type Ending, type Outcome, runTask, within } from './task.js'
-import type { Life, LifeState, Slot, StartTask } from './types.js'
+import type { LifeState, Slot } from './types.js'
 
 /** The lifecycle state that this process reports to the keepers. */
 export interface LifeReport {
@@ -46,39 +55,35 @@ export class Lifecycle {
   readonly #deps: LifecycleDeps
   readonly #desired: DesiredState
   readonly #retry: StartRetry
-  /** The callbacks that were given to `run`. */
-  #hooks: Life<StartTask> | undefined
-  #state: LifeState = 'joined'
-  #reason = ''
+  readonly #loop: SerialLoop
+  /** Only `#enter` changes it. */
+  #state: LifecycleState
   /** The last reason for a missing slot that was logged. */
   #warning: string | undefined
   /** The callback sets whose `start` resolved after its timeout, and whose `stop` has not been called yet. */
-  readonly #unstopped: (Life<StartTask> | undefined)[] = []
-  #active: Activation | undefined
-  /** Set while the process drains. */
-  #drain: AbortController | undefined
-  /** The newest run of the loop that calls the callbacks. */
-  #advancing: Promise<void> | undefined
-  #isAdvancing = false
-  /** Something changed since the last reconciliation. */
-  #isDue = false
+  readonly #unstopped: Callbacks[] = []
 
   constructor(deps: LifecycleDeps) {
     this.#deps = deps
     this.#desired = new DesiredState(deps.runtime, deps.lease, deps.rememberedPolicy ?? defaultPolicy)
     this.#retry = new StartRetry(deps.runtime, () => this.#advance())
-    if (!deps.resumedSlot) return
-    this.#activate(deps.resumedSlot)
-    this.#state = 'active'
+    this.#loop = new SerialLoop(() => deps.outside(() => this.#reconcile()))
+    const { resumedSlot } = deps
+    this.#state = resumedSlot ? { name: 'resumed', activation: this.#activate(resumedSlot) } : { name: 'joined' }
   }
 
   get report(): LifeReport {
-    const epoch = this.#active ? (this.slot?.epoch ?? 0) : this.#desired.lostEpoch
-    return { state: this.#state, epoch, needsSlot: this.#desired.needsSlot, reason: this.#reason }
+    const state = this.#state
+    return {
+      state: reportedStateOf(state),
+      epoch: activationOf(state) ? (this.slot?.epoch ?? 0) : this.#desired.lostEpoch,
+      needsSlot: this.#desired.needsSlot,
+      reason: 'reason' in state ? cutReason(state.reason) : '',
+    }
   }
 
   get slot(): HeldSlot | undefined {
-    return this.#active?.slot
+    return activationOf(this.#state)?.slot
   }
 
   /** The last policy from the keepers, in this run or an earlier one. */
@@ -92,11 +97,13 @@ export class Lifecycle {
   }
 
   /** Throws E_INVALID_ARGUMENT when it was called before. */
-  run(life: Life<StartTask>, needsSlot: boolean): void {
-    if (this.#hooks) throw new KeeperClientError('E_INVALID_ARGUMENT', 'run was called before: call it only once')
-    this.#hooks = life
+  run(callbacks: Callbacks, needsSlot: boolean): void {
+    const state = this.#state
+    if (callbacksOf(state))
+      throw new KeeperClientError('E_INVALID_ARGUMENT', 'run was called before: call it only once')
     this.#desired.needsSlot = needsSlot
-    this.#setState(this.#active ? this.#state : 'standby')
+    if (state.name === 'resumed') this.#becomeActive({ callbacks, activation: state.activation })
+    else this.#becomeStandby(callbacks)
     this.#advance()
   }
 
@@ -123,19 +130,17 @@ export class Lifecycle {
 
   /** Drains and stops the process if it has started, and ends the commands. Never rejects. */
   async leave(): Promise<void> {
-    this.#desired.isLeaving = true
+    this.#desired.leave()
     this.#retry.cancel()
     this.#advance()
-    while (this.#isAdvancing) await this.#advancing
+    await this.#loop.idle()
     await this.#deps.endCommands()
   }
 
   /** Resets after `leave` while the session continues, so that `run` may be called again. */
   forget(): void {
-    this.#hooks = undefined
-    this.#desired.needsSlot = false
-    this.#desired.isLeaving = false
-    this.#setState('joined')
+    this.#desired.forget()
+    this.#enter({ name: 'joined' })
   }
 
   /** Gives up the slot after the session expired, because it may have a new holder. */
@@ -147,31 +152,27 @@ export class Lifecycle {
 
   /** Stops permanently, because a newer process joined as the same instance. */
   async fenced(): Promise<void> {
-    this.#desired.isFenced = true
+    this.#desired.fence()
     this.slot?.lose('another process has the name of this one')
     await this.leave()
   }
 
   /** Loses the slot to a successor that may be running. With `whenCutOff: keep`, `stop` still gets its full time. */
   #takenOver(reason: string): void {
-    if (!this.policy.keepWhenCutOff) this.#active?.exclusive?.lose(reason)
+    if (!this.policy.keepWhenCutOff) activationOf(this.#state)?.exclusive?.lose(reason)
     this.slot?.lose(reason)
   }
 
-  /** Runs callbacks until the state matches the goal. Only one such loop runs at a time. */
+  /** Runs callbacks until the state matches the goal. */
   #advance(): void {
-    this.#isDue = true
     this.#interrupt()
     this.#warnWithoutSlots()
-    if (this.#isAdvancing || (!this.#hooks && this.#unstopped.length === 0)) return
-    // This needs a flag, because `#run` may re-enter here before it has returned its promise.
-    this.#isAdvancing = true
-    this.#advancing = this.#deps.outside(() => this.#run())
+    if (callbacksOf(this.#state) || this.#unstopped.length > 0) this.#loop.wake()
   }
 
   /** Warns once if a process that needs a slot cannot get one. */
   #warnWithoutSlots(): void {
-    const warning = this.#hooks && this.#desired.whyNoSlot
+    const warning = callbacksOf(this.#state) && this.#desired.whyNoSlot
     if (warning && warning !== this.#warning)
       this.#deps.log.warn({}, `keeper: this process stands by, because it needs a slot and ${warning}`)
     this.#warning = warning
@@ -180,42 +181,36 @@ export class Lifecycle {
   /** Aborts the signal of a `start` or `drain` whose work has become pointless. */
   #interrupt(): void {
     const desired = this.#desired
-    if (this.#state === 'starting' && !desired.goal(this.#active).runs)
-      this.#active?.controller.abort(desired.abortReason(this.slot))
-    if (desired.assignment?.atOnce || this.slot?.isLost) this.#drain?.abort(desired.abortReason(this.slot))
-  }
-
-  /** Releases an assigned slot that this process will not start with, so that another process can take it. */
-  #decline(): void {
-    if (this.#desired.isStopped && this.#desired.giveUpAssigned()) this.#setState('standby', this.#reason)
-  }
-
-  async #run(): Promise<void> {
-    while (this.#isDue) {
-      this.#isDue = false
-      await this.#reconcile()
-    }
-    this.#isAdvancing = false
+    const state = this.#state
+    if (state.name === 'starting' && !desired.goal(state.activation).runs)
+      state.activation.controller.abort(desired.abortReason(this.slot))
+    if (state.name === 'draining' && (desired.assignment?.atOnce || this.slot?.isLost))
+      state.drain.abort(desired.abortReason(this.slot))
   }
 
   /** Takes one step after another, until the process is where its goal wants it or must wait. */
   async #reconcile(): Promise<void> {
-    for (;;) {
-      const goal = this.#desired.goal(this.#active)
-      const active = this.#active
-      if (active) {
-        const stays = goal.runs && !active.controller.signal.aborted && goal.slot?.epoch === active.slot?.epoch
-        // A pending `stop` of an earlier `start` would also end the current work, so the current work is stopped first.
-        if (stays && this.#unstopped.length === 0) return
-        await this.#end(active, goal.runs || goal.drain)
-      } else if (this.#unstopped.length > 0) {
-        await this.#stop(this.#unstopped.shift())
-      } else {
-        if (!this.#hooks) return
-        if (!goal.runs || this.#retry.isPending) return this.#decline()
-        await this.#begin(goal.slot)
-      }
+    for (let step = this.#nextStep(); step; step = this.#nextStep()) await step
+  }
+
+  /** Begins the step that brings the process nearer to its goal. Returns undefined if there is none. */
+  #nextStep(): Promise<void> | undefined {
+    const state = this.#state
+    if (state.name === 'resumed') return undefined
+    const goal = this.#desired.goal(activationOf(state))
+    if ('activation' in state) {
+      const { controller, slot } = state.activation
+      const stays = goal.runs && !controller.signal.aborted && goal.slot?.epoch === slot?.epoch
+      // A pending `stop` of an earlier `start` would also end the current work, so the current work is stopped first.
+      return stays && this.#unstopped.length === 0 ? undefined : this.#end(state, goal.runs || goal.drain)
     }
+    const unstopped = this.#unstopped.shift()
+    if (unstopped) return this.#stop(unstopped)
+    if (state.name === 'joined') return undefined
+    if (goal.runs && !this.#retry.isPending) return this.#begin(state.callbacks, goal.slot)
+    // A stopped process releases an assigned slot, so that another process can take it.
+    if (this.#desired.isStopped && this.#desired.giveUpAssigned()) this.#deps.report(this.report)
+    return undefined
   }
 
   #activate(assigned: SlotAssignment | undefined): Activation {
@@ -224,58 +219,65 @@ export class Lifecycle {
       this.#desired.giveUp(epoch)
       this.#advance()
     }
-    this.#active = activate({ runtime, lease, policy: () => this.policy, onSlotEnd }, assigned)
-    return this.#active
+    return activate({ runtime, lease, policy: () => this.policy, onSlotEnd }, assigned)
   }
 
   /** Calls `start`. If it fails, the process releases its slot and goes back to standby. */
-  async #begin(assigned: SlotAssignment | undefined): Promise<void> {
-    const { controller, slot } = this.#activate(assigned)
-    this.#setState('starting')
-    const outcome = await this.#call('start', controller, this.#hooks, slot)
+  async #begin(callbacks: Callbacks, assigned: SlotAssignment | undefined): Promise<void> {
+    const working = this.#becomeStarting(callbacks, assigned)
+    const { controller, slot } = working.activation
+    const outcome = await this.#call('start', controller, callbacks, slot)
     if (outcome.kind === 'done') {
       this.#retry.succeeded()
-      if (!controller.signal.aborted) this.#setState('active')
+      if (!controller.signal.aborted) this.#becomeActive(working)
       return
     }
     slot?.lose(outcome.reason)
     controller.abort(new KeeperClientError('E_STOPPED', 'start failed'))
-    if (outcome.kind === 'late') await this.#stopLateStart(outcome)
-    this.#releaseSlot()
-    if (this.#desired.isStopped) return this.#setState('standby')
+    if (outcome.kind === 'late') await this.#stopLateStart(working, outcome)
+    if (this.#desired.isStopped) return this.#becomeStandby(callbacks)
     this.#warn('start', outcome)
     this.#retry.failed()
-    this.#setState('standby', outcome.reason)
+    this.#becomeStandby(callbacks, outcome.reason)
   }
 
   /** A `start` that timed out may still succeed, and then gets its `stop`: here, or later through `#unstopped`. */
-  async #stopLateStart({ ended, reason }: Extract<Outcome, { kind: 'late' }>): Promise<void> {
-    const life = this.#hooks
-    if (this.slot) this.#setState('stopping', reason)
+  async #stopLateStart(working: Working, { ended, reason }: Extract<Outcome, { kind: 'late' }>): Promise<void> {
+    if (this.slot) this.#becomeStopping(working, reason)
     const ending = await this.#keepSlotUntil(ended)
-    if (ending?.kind === 'done') return await this.#stop(life)
+    if (ending?.kind === 'done') return await this.#stop(working.callbacks)
     void ended.then(({ kind }) => {
       if (kind !== 'done') return
-      this.#unstopped.push(life)
+      this.#unstopped.push(working.callbacks)
       this.#advance()
     })
   }
 
+  /** Ends an activation: drains if asked to, stops, and goes back to standby. */
+  async #end(working: Working, drains: boolean): Promise<void> {
+    const { callbacks, activation } = working
+    const why = this.#desired.abortReason(activation.slot)
+    if (drains && !activation.slot?.isLost) {
+      const drain = this.#becomeDraining(working)
+      await this.#deps.hidden()
+      if (!drain.signal.aborted) this.#warn('drain', await this.#call('drain', drain, callbacks))
+    }
+    this.#becomeStopping(working)
+    activation.controller.abort(why)
+    await this.#stop(callbacks)
+    if (this.#desired.isLeaving) await this.#deps.endCommands()
+    this.#becomeStandby(callbacks)
+  }
+
   /** Calls `stop`. Its signal aborts when the keepers may name a successor. */
-  async #stop(life: Life<StartTask> | undefined): Promise<void> {
+  async #stop(callbacks: Callbacks): Promise<void> {
     const controller = new AbortController()
-    const unbind = this.#active?.exclusive?.bind(controller)
-    const outcome = await this.#call('stop', controller, life)
+    const unbind = activationOf(this.#state)?.exclusive?.bind(controller)
+    const outcome = await this.#call('stop', controller, callbacks)
     unbind?.()
     this.#warn('stop', outcome)
     this.slot?.lose('it was given back')
     if (outcome.kind === 'late') await this.#keepSlotUntil(outcome.ended)
-  }
-
-  /** Marks the process as inactive. The keepers free its slot when they get the next report. */
-  #releaseSlot(): void {
-    this.#active?.exclusive?.lose('it was given back')
-    this.#active = undefined
   }
 
   /** Keeps the slot until a timed-out callback has ended, because it may still do work, but for one TTL at most. */
@@ -283,45 +285,48 @@ export class Lifecycle {
     return this.slot && (await within(this.#deps.runtime, this.#deps.lease.ttlMs, ended))
   }
 
-  /** Ends an activation: drains if asked to, stops, and goes back to standby. */
-  async #end({ slot, controller }: Activation, drain: boolean): Promise<void> {
-    const why = this.#desired.abortReason(this.slot)
-    if (drain && !slot?.isLost) {
-      this.#setState('draining')
-      this.#drain = new AbortController()
-      await this.#deps.hidden()
-      if (!this.#drain.signal.aborted) this.#warn('drain', await this.#call('drain', this.#drain))
-      this.#drain = undefined
-    }
-    this.#setState('stopping')
-    controller.abort(why)
-    await this.#stop(this.#hooks)
-    if (this.#desired.isLeaving) await this.#deps.endCommands()
-    this.#releaseSlot()
-    this.#setState('standby')
-  }
-
   #warn(name: string, outcome: Outcome): void {
     if (outcome.kind !== 'done') this.#deps.log.warn({ reason: outcome.reason }, `${name} failed: ${outcome.reason}`)
   }
 
   /** Runs one callback, with the timeout that the role's policy gives it. */
-  #call(
-    name: 'start' | 'drain' | 'stop',
-    controller: AbortController,
-    life: Life<StartTask> | undefined = this.#hooks,
-    slot?: Slot,
-  ): Promise<Outcome> {
-    return runTask(this.#deps.runtime, (task) => life?.[name]?.({ ...task, ...(slot && { slot }) }), {
+  #call(name: keyof Callbacks, controller: AbortController, callbacks: Callbacks, slot?: Slot): Promise<Outcome> {
+    return runTask(this.#deps.runtime, (task) => callbacks[name]?.({ ...task, ...(slot && { slot }) }), {
       limitMs: this.policy[`${name}Ms`],
       controller,
       endsOnAbort: name === 'drain',
     })
   }
 
-  #setState(state: LifeState, reason = ''): void {
+  /** The report of `standby` frees the slot, so the work of the slot must have ended. */
+  #becomeStandby(callbacks: Callbacks, reason = ''): void {
+    activationOf(this.#state)?.exclusive?.lose('it was given back')
+    this.#enter({ name: 'standby', callbacks, reason })
+  }
+
+  #becomeStarting(callbacks: Callbacks, assigned: SlotAssignment | undefined): Working {
+    const working = { callbacks, activation: this.#activate(assigned) }
+    this.#enter({ name: 'starting', ...working })
+    return working
+  }
+
+  #becomeActive({ callbacks, activation }: Working): void {
+    this.#enter({ name: 'active', callbacks, activation })
+  }
+
+  /** Returns the controller that cuts the drain short. */
+  #becomeDraining({ callbacks, activation }: Working): AbortController {
+    const drain = new AbortController()
+    this.#enter({ name: 'draining', callbacks, activation, drain })
+    return drain
+  }
+
+  #becomeStopping({ callbacks, activation }: Working, reason = ''): void {
+    this.#enter({ name: 'stopping', callbacks, activation, reason })
+  }
+
+  #enter(state: LifecycleState): void {
     this.#state = state
-    this.#reason = cutReason(reason)
     this.#deps.report(this.report)
   }
 }

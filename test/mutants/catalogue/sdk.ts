@@ -20,7 +20,11 @@ export const sdk: readonly Mutant[] = [
     name: 'late-start-never-stopped',
     bug: 'a start that resolves after its time limit gets no stop',
     patches: [
-      { file: lifecycle, find: "if (outcome.kind === 'late') await this.#stopLateStart(outcome)", replace: '' },
+      {
+        file: lifecycle,
+        find: "if (outcome.kind === 'late') await this.#stopLateStart(working, outcome)",
+        replace: '',
+      },
     ],
     noticed: ['lifecycle', 'liveness'],
   },
@@ -30,8 +34,9 @@ export const sdk: readonly Mutant[] = [
     patches: [
       {
         file: lifecycle,
-        find: 'const unbind = this.#active?.exclusive?.bind(controller)',
-        replace: "const unbind = () => {}\n    this.slot?.lose('it was given back')\n    this.#setState('standby')",
+        find: 'const unbind = activationOf(this.#state)?.exclusive?.bind(controller)',
+        replace:
+          "const unbind = () => {}\n    this.slot?.lose('it was given back')\n    this.#deps.report({ ...this.report, state: 'standby' })",
       },
     ],
     noticed: ['one holder'],
