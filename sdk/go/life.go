@@ -14,7 +14,7 @@ import (
 )
 
 // life is the lifecycle of the process: the desired state from the keepers, and the state that the process reports.
-// run.go has the transitions.
+// life_state.go has the states and their transitions, and run_steps.go the work in each state.
 type life struct {
 	k    *Client
 	runs work.Group
@@ -29,13 +29,10 @@ type life struct {
 	closing    bool
 	fenced     error
 
-	running, needsSlot bool
-	quitting           bool         // the context of Run has ended
-	current            *Run         // the run in progress; nil on standby
-	stuck              <-chan error // the result of a function that outlasted its time limits
+	state  state
+	caller *caller      // nil in the states joined and retired
+	stuck  <-chan error // the result of a function that outlasted its time limits
 
-	state        pb.LifeState
-	reason       string
 	lost         uint64 // the greatest epoch that this process has lost or released
 	load, errors uint32
 	commands     []*pb.CommandInfo
@@ -51,7 +48,7 @@ type goal struct {
 }
 
 func (l *life) goal() goal {
-	a, r := l.assignment, l.current
+	a, r := l.assignment, l.current()
 	if r != nil && r.slot.hold != nil && r.slot.Err() != nil {
 		// The running slot is lost.
 		l.lost = max(l.lost, r.slot.Epoch)
@@ -63,8 +60,8 @@ func (l *life) goal() goal {
 	case l.isEnding():
 		return goal{}
 	case a == nil: // No assignment has arrived.
-		return goal{run: l.alone && !l.needsSlot && !l.policy.HasSlots}
-	case !a.HasSlots && !l.needsSlot:
+		return goal{run: l.alone && !l.takesSlots()}
+	case !a.HasSlots && !l.needsSlot():
 		return goal{run: true}
 	case a.Epoch <= l.lost: // No slot is assigned, or only one that the process has given up.
 		return goal{}
@@ -75,9 +72,20 @@ func (l *life) goal() goal {
 	return goal{run: true, hasSlot: true, slot: Slot{Number: int(a.Slot), Of: int(a.Slots), Epoch: a.Epoch}}
 }
 
-func (l *life) isEnding() bool { return l.quitting || l.closing || l.fenced != nil }
+// isEnding reports whether Run must return.
+func (l *life) isEnding() bool {
+	return l.closing || l.fenced != nil || l.caller != nil && l.caller.ctx.Err() != nil
+}
 
-func (l *life) isRunning(epoch uint64) bool { return l.current != nil && l.current.slot.Epoch == epoch }
+func (l *life) needsSlot() bool { return l.caller != nil && l.caller.needsSlot }
+
+// takesSlots reports whether the process runs in a slot, or may be given one.
+func (l *life) takesSlots() bool { return l.caller != nil && (l.caller.needsSlot || l.policy.HasSlots) }
+
+func (l *life) isRunning(epoch uint64) bool {
+	r := l.current()
+	return r != nil && r.slot.Epoch == epoch
+}
 
 func (l *life) timeLimits() (start, drain, stop time.Duration) {
 	p := l.policy
@@ -90,20 +98,16 @@ func (l *life) slotEnds(lease session.Lease) clock.Time {
 	return lease.SlotEnds(stop, l.policy.KeepWhenCutOff)
 }
 
-// enter reports a new state.
-func (l *life) enter(state pb.LifeState, reason string) {
-	l.state, l.reason = state, reason
-	l.refuseSlot()
-	l.report()
-}
-
 func (l *life) report() {
 	report := &pb.Life{
-		State: l.state, Epoch: l.lost, Reason: l.reason, NeedsSlot: l.needsSlot,
+		State: l.state.wire(), Epoch: l.lost, NeedsSlot: l.needsSlot(),
 		Load: l.load, Errors: l.errors, SameCommands: l.commandsSent,
 	}
-	if l.current != nil {
-		report.Epoch = l.current.slot.Epoch
+	if r := l.current(); r != nil {
+		report.Epoch = r.slot.Epoch
+	}
+	if s, ok := l.state.(standby); ok {
+		report.Reason = s.reason
 	}
 	if !l.commandsSent {
 		report.Commands, l.commandsSent = l.commands, true
@@ -114,7 +118,7 @@ func (l *life) report() {
 // refuseSlot gives up an assigned slot that the process will not start, and reports whether there was one.
 func (l *life) refuseSlot() bool {
 	a := l.assignment
-	willStart := l.running && !a.GetStopped() && !l.isEnding()
+	willStart := l.caller != nil && !a.GetStopped() && !l.isEnding()
 	if a.GetEpoch() <= l.lost || l.isRunning(a.Epoch) || willStart {
 		return false
 	}
@@ -124,12 +128,12 @@ func (l *life) refuseSlot() bool {
 
 // update extends the holds and wakes Run after a change of the lease, the policy or the goal.
 func (l *life) update() {
-	if r := l.current; r != nil && r.slot.hold != nil {
+	if r := l.current(); r != nil && r.slot.hold != nil {
 		lease := l.k.session.Lease()
 		r.slot.hold.extend(l.slotEnds(lease), l.policy.KeepWhenCutOff)
 		r.stopHold.extend(lease.StopEnds(), l.policy.KeepWhenCutOff)
 	}
-	holding := l.running && (l.needsSlot || l.policy.HasSlots)
+	holding := l.takesSlots()
 	if holding && !l.holding {
 		l.holding = true
 		l.k.session.Holding(+1)
@@ -142,7 +146,7 @@ func (l *life) update() {
 
 // loseSlot ends the held slot, if there is one. With stopToo it also ends the time that the run has for stopping.
 func (l *life) loseSlot(why string, cause error, stopToo bool) {
-	if r := l.current; r != nil && r.slot.hold != nil {
+	if r := l.current(); r != nil && r.slot.hold != nil {
 		l.lost = max(l.lost, r.slot.Epoch)
 		r.slot.hold.end(why, cause)
 		if stopToo {
@@ -194,10 +198,9 @@ func (l *life) assign(a *pb.Assignment) {
 // explainStandby logs why a process waits for a slot that it cannot get.
 func (l *life) explainStandby() {
 	switch {
-	case !l.running:
-	case l.assignment == nil && l.alone && (l.needsSlot || l.policy.HasSlots):
+	case l.assignment == nil && l.alone && l.takesSlots():
 		l.k.log.Warn("standing by: this process needs a slot, and no keeper is in reach")
-	case l.assignment != nil && l.needsSlot && !l.policy.HasSlots:
+	case l.assignment != nil && l.needsSlot() && !l.policy.HasSlots:
 		l.k.log.Warn("standing by: RunSlot needs `slots` in the role's file", "file", "_keeper/roles/"+l.k.Self().Role+".yaml")
 	}
 }
@@ -206,6 +209,13 @@ func (l *life) confirmed() {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	l.update()
+}
+
+// wake makes Run read its goal again.
+func (l *life) wake() {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.changed.Fire()
 }
 
 func (l *life) startAlone() {
