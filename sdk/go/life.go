@@ -32,6 +32,7 @@ type life struct {
 	state  state
 	caller *caller      // nil in the states joined and retired
 	stuck  <-chan error // the result of a function that outlasted its time limits
+	health *healthCheck
 
 	lost         uint64 // the greatest epoch that this process has lost or released
 	load, errors uint32
@@ -106,13 +107,30 @@ func (l *life) report() {
 	if r := l.current(); r != nil {
 		report.Epoch = r.slot.Epoch
 	}
+	report.Probes, report.ProbeFault = l.health.results()
 	if s, ok := l.state.(standby); ok {
-		report.Reason = s.reason
+		// Keepers give a slot last to a standby with a reason, and take none from an unhealthy holder for it.
+		report.Reason = cmp.Or(s.reason, l.hang())
+		// In a role with slots a reason stops counting after a time, and a probe fault does not.
+		if l.takesSlots() {
+			report.ProbeFault = l.hang()
+		}
 	}
 	if !l.commandsSent {
 		report.Commands, l.commandsSent = l.commands, true
 	}
 	l.stream.Send(&pb.ClientFrame{Kind: &pb.ClientFrame_Life{Life: report}})
+}
+
+// hang names the user code that keeps a standby from taking a slot. It is empty if nothing hangs.
+func (l *life) hang() string {
+	switch {
+	case l.health.hangs():
+		return errHealthOverdue.Error()
+	case l.stuck != nil:
+		return "its last run has not returned"
+	}
+	return ""
 }
 
 // refuseSlot gives up an assigned slot that the process will not start, and reports whether there was one.

@@ -80,6 +80,7 @@ func (l *life) current() *Run {
 func (l *life) enter(next state) {
 	l.state = next
 	l.update()
+	l.followHealth()
 	l.refuseSlot()
 	l.report()
 }

@@ -69,10 +69,9 @@ func (l *life) standBy(s standby) {
 		return
 	}
 	switch g := l.goal(); {
-	case s.retry == nil && g.hasSlot && l.stuck != nil:
-		// The last run has not returned, so the process gives the slot back. The wait limits how often it is offered again.
+	case s.retry == nil && g.hasSlot && l.hang() != "":
 		l.lost = g.slot.Epoch
-		l.awaitOnStandby(nil, time.After(limits.RestartFirst))
+		l.awaitOnStandby(nil, time.After(limits.RefuseSlot))
 		l.report()
 	case s.retry == nil && g.run && l.stuck == nil:
 		l.becomeStarting(g)
@@ -93,7 +92,10 @@ func (l *life) awaitOnStandby(changed <-chan struct{}, timer <-chan time.Time) (
 		stuck = nil
 	}
 	l.mu.Lock()
-	l.stuck = stuck
+	if stuck != l.stuck {
+		l.stuck = nil
+		l.report()
+	}
 	return fired
 }
 
@@ -214,8 +216,6 @@ func (l *life) finish(r *Run, e ending) {
 	case !e.asked && err != nil:
 		l.becomeStandby(fault.ReasonOf(err), time.After(work.Doubled(limits.RestartFirst, c.failures, limits.RestartMax)))
 		c.failures++
-	case l.stuck != nil:
-		l.becomeStandby("its last run has not returned", nil)
 	default:
 		l.becomeStandby("", nil)
 	}

@@ -74,7 +74,7 @@ type scripted struct {
 func script(t *testing.T, welcome *pb.Welcome, options ...grpc.ServerOption) *scripted {
 	listener := must(net.Listen("tcp", "127.0.0.1:0"))
 	s := &scripted{t, listener.Addr().String(), make(chan *pb.ClientFrame, 1000), make(chan struct{}), make(chan *pb.ServerFrame, 1000)}
-	welcome.Serves, welcome.TtlMs, welcome.HeartbeatIntervalMs, welcome.SessionId = cmp.Or(welcome.Serves, 15), 60_000, 50, 1
+	welcome.Serves, welcome.TtlMs, welcome.HeartbeatIntervalMs, welcome.SessionId = cmp.Or(welcome.Serves, 15), cmp.Or(welcome.TtlMs, 60_000), 50, 1
 	server := grpc.NewServer(append(options, grpc.UnknownServiceHandler(func(_ any, stream grpc.ServerStream) error {
 		own := make(chan *pb.ServerFrame, 1000)
 		go func() {
@@ -104,6 +104,9 @@ func script(t *testing.T, welcome *pb.Welcome, options ...grpc.ServerOption) *sc
 				case s.beats <- struct{}{}:
 				default:
 				}
+			case frame.GetLeave() != nil:
+				s.frames <- frame
+				return nil
 			default:
 				s.frames <- frame
 			}

@@ -31,6 +31,7 @@ export type {
   CommandCallOptions,
   Event,
   Firing,
+  HealthFunction,
   Holding,
   Instance,
   Labels,

@@ -11,6 +11,7 @@ import type {
   CommandCallOptions,
   Event,
   Firing,
+  HealthFunction,
   Instance,
   Labels,
   Life,
@@ -146,6 +147,17 @@ export class Keeper {
   /** The API for a process that supervises another program, as an agent does. */
   get program(): ProgramLink {
     return programLink(this.#use)
+  }
+
+  /**
+   * Calls `check` every 5 s, with a timeout of 2 s, while the process is active or has not called `run`. After three
+   * failures in a row the process is unhealthy, until a call passes. Discovery then skips it, a rollout is taken back,
+   * and a slot goes to a standby. A later call replaces `check`. Returns a function that removes it.
+   */
+  health(check: HealthFunction): () => void {
+    checkFunction('check', check)
+    this.#use.check()
+    return this.#use.untilEnd(this.#parts.client.control.checkHealthBy(check))
   }
 
   /** Reports the load, from 0 (idle) to 1 (full). `share` is read once a second. `pick` prefers a lower load. */

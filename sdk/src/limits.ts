@@ -135,6 +135,13 @@ export const limits = {
   /** The backoff before `start` is retried. It doubles from the first value to the second. */
   startRetryFirstMs: 1_000,
   startRetryMsMax: 30_000,
+  /** A hung process gives an assigned slot back after this time, which limits how often it is assigned one. */
+  refuseSlotAfterMs: 1_000,
+  /** The interval and the timeout of the health function. They are those of an agent's probes. */
+  healthEveryMs: 5_000,
+  healthTimeoutMs: 2_000,
+  /** This many consecutive failures make a process unhealthy. */
+  healthFailures: 3,
   /** The longest delay that Node's timers support. */
   timerMsMax: 2 ** 31 - 1,
   /** The first and the largest mean of the jittered delay before a refused request is retried. */

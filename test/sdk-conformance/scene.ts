@@ -5,6 +5,7 @@ import { join } from 'node:path'
 import type {
   CommandAnswer__Output,
   LedgerRow__Output,
+  ProcessHealth__Output,
   ProcessView__Output,
   PublishResult__Output,
 } from '@keeper/proto'
@@ -137,6 +138,11 @@ export class Scene {
 
   async process(path: string): Promise<ProcessView__Output | undefined> {
     return (await this.client.call('operations', 'Processes', { target: this.name(path) })).processes[0]
+  }
+
+  /** The health of a process, as `keeper ps` shows it. */
+  async health(path: string): Promise<ProcessHealth__Output | null | undefined> {
+    return (await this.client.call('operations', 'List', { target: this.name(path) })).processes[0]?.health
   }
 
   /** Waits until the keepers know the process in this state. */

@@ -14,6 +14,7 @@ import { Commands } from './commands.js'
 import { Discovery } from './discovery.js'
 import type { HandlerScope } from './handler-scope.js'
 import { Handlers } from './handlers.js'
+import { HealthCheck } from './health-check.js'
 import type { SessionLease } from './hold.js'
 import { Lifecycle } from './lifecycle.js'
 import { Locks } from './lock.js'
@@ -21,7 +22,7 @@ import type { RememberedPeers } from './peer-list.js'
 import type { RolePolicy } from './role-policy.js'
 import { Shares } from './shares.js'
 import { within } from './task.js'
-import type { Answer, CommandCallOptions, Labels } from './types.js'
+import type { Answer, CommandCallOptions, HealthFunction, Labels } from './types.js'
 
 export interface ControlDeps {
   readonly runtime: Runtime
@@ -67,7 +68,8 @@ export class Control {
   #isReportScheduled = false
   /** The JSON of the command list that was last reported on this stream. */
   #reportedCommands = ''
-  /** The number of passed health probes. */
+  #health: HealthCheck | undefined
+  /** The number of passed probes of a supervised program. */
   #probes = 0
   #probeFault = ''
 
@@ -125,8 +127,10 @@ export class Control {
       report: ({ state }) => {
         // On standby no program runs, so the probe results are reset.
         if (state === 'standby') [this.#probes, this.#probeFault] = [0, '']
+        this.#health?.follow(state)
         this.#reportLifecycle()
       },
+      healthHang: () => this.#health?.hang,
       hidden: () => this.#waitUntilHidden(),
       lease,
       rememberedPolicy,
@@ -139,6 +143,27 @@ export class Control {
   /** Whether this process holds or waits for a slot or lock, which it loses without confirmed heartbeats. */
   get isHolding(): boolean {
     return this.locks.areUsed || this.lifecycle.takesSlots
+  }
+
+  /** The check of the health function; undefined without one. */
+  get health(): HealthCheck | undefined {
+    return this.#health
+  }
+
+  /** As `Keeper.health`. */
+  checkHealthBy(healthFunction: HealthFunction): () => void {
+    const { runtime, log } = this.#deps
+    const replaceBy = (next: HealthCheck | undefined): void => {
+      this.#health?.stop()
+      this.#health = next
+      next?.follow(this.lifecycle.report.state)
+      this.#reportLifecycle()
+    }
+    const health = new HealthCheck({ runtime, log, changed: () => this.#reportLifecycle() }, healthFunction)
+    replaceBy(health)
+    return () => {
+      if (this.#health === health) replaceBy(undefined)
+    }
   }
 
   /**
@@ -250,6 +275,8 @@ export class Control {
   close(error: KeeperClientError): void {
     this.#deps.scope.disable()
     this.shares.stop()
+    this.#health?.stop()
+    this.#health = undefined
     this.discovery.close()
     this.#sampler.stop()
     this.#profiler.stop()
@@ -269,7 +296,9 @@ export class Control {
 
   #reportLifecycle(): void {
     if (!this.#live || !this.#keeperServesControl) return
-    const { state, epoch, needsSlot, reason } = this.lifecycle.report
+    const { state, epoch, needsSlot, reason, hang } = this.lifecycle.report
+    const probes = this.#health?.probes ?? this.#probes
+    const probeFault = hang ?? this.#health?.fault ?? this.#probeFault
     const { served } = this.commands
     const text = JSON.stringify(served)
     const sameCommands = text === this.#reportedCommands
@@ -282,8 +311,8 @@ export class Control {
         reason,
         load: this.shares.stepOf('load'),
         errors: this.shares.stepOf('errors'),
-        ...(this.#probes > 0 && { probes: this.#probes }),
-        ...(this.#probeFault !== '' && { probeFault: this.#probeFault }),
+        ...(probes > 0 && { probes }),
+        ...(probeFault !== '' && { probeFault }),
         ...(sameCommands ? { sameCommands } : { commands: served }),
       },
     })

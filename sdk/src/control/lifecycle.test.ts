@@ -43,6 +43,7 @@ beforeEach(() => {
     log: silentLogger,
     report: ({ state, epoch }) => states.push(epoch ? `${state} ${epoch}` : state),
     hidden: async () => void calls.push('hidden'),
+    healthHang: () => undefined,
     endCommands: async () => {},
     outside: (run) => run(),
     rememberedPolicy: undefined,

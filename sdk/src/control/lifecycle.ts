@@ -1,5 +1,6 @@
 import { type Assignment__Output, toSafe } from '@keeper/proto/wire'
 import { cutReason, KeeperClientError } from '../errors.js'
+import { limits } from '../limits.js'
 import type { Logger } from '../logger.js'
 import type { Runtime } from '../runtime.js'
 import { type Activation, activate, type HeldSlot, type SlotAssignment } from './activation.js'
@@ -27,6 +28,8 @@ export interface LifeReport {
   readonly needsSlot: boolean
   /** Why it went back to standby. */
   readonly reason: string
+  /** Names the callback that has not returned, and so keeps this standby from taking a slot. */
+  readonly hang: string | undefined
 }
 
 export interface LifecycleDeps {
@@ -34,6 +37,8 @@ export interface LifecycleDeps {
   readonly log: Logger
   /** Called at each change. */
   report(life: LifeReport): void
+  /** As `HealthCheck.hang`. */
+  healthHang(): string | undefined
   /** Resolves when no process picks this one any more, or after a short timeout. */
   hidden(): Promise<void>
   readonly lease: SessionLease
@@ -62,6 +67,8 @@ export class Lifecycle {
   #warning: string | undefined
   /** The callback sets whose `start` resolved after its timeout, and whose `stop` has not been called yet. */
   readonly #unstopped: Callbacks[] = []
+  /** The calls of `stop` that have timed out and still run. */
+  readonly #overdueStops = new Set<Promise<Ending>>()
 
   constructor(deps: LifecycleDeps) {
     this.#deps = deps
@@ -74,11 +81,14 @@ export class Lifecycle {
 
   get report(): LifeReport {
     const state = this.#state
+    const hang = this.#hang
     return {
       state: reportedStateOf(state),
       epoch: activationOf(state) ? (this.slot?.epoch ?? 0) : this.#desired.lostEpoch,
       needsSlot: this.#desired.needsSlot,
-      reason: 'reason' in state ? cutReason(state.reason) : '',
+      // Keepers give a slot last to a standby with a reason, and take none from an unhealthy holder for it.
+      reason: cutReason(('reason' in state && state.reason) || (hang ?? '')),
+      hang,
     }
   }
 
@@ -157,6 +167,12 @@ export class Lifecycle {
     await this.leave()
   }
 
+  /** As `LifeReport.hang`. */
+  get #hang(): string | undefined {
+    if (this.#state.name !== 'standby' || !this.takesSlots) return undefined
+    return this.#deps.healthHang() ?? (this.#overdueStops.size > 0 ? 'its last stop has not returned' : undefined)
+  }
+
   /** Loses the slot to a successor that may be running. With `whenCutOff: keep`, `stop` still gets its full time. */
   #takenOver(reason: string): void {
     if (!this.policy.keepWhenCutOff) activationOf(this.#state)?.exclusive?.lose(reason)
@@ -207,7 +223,8 @@ export class Lifecycle {
     const unstopped = this.#unstopped.shift()
     if (unstopped) return this.#stop(unstopped)
     if (state.name === 'joined') return undefined
-    if (goal.runs && !this.#retry.isPending) return this.#begin(state.callbacks, goal.slot)
+    if (goal.runs && !this.#retry.isPending)
+      return goal.slot && this.#hang ? this.#refuse(goal.slot) : this.#begin(state.callbacks, goal.slot)
     // A stopped process releases an assigned slot, so that another process can take it.
     if (this.#desired.isStopped && this.#desired.giveUpAssigned()) this.#deps.report(this.report)
     return undefined
@@ -220,6 +237,12 @@ export class Lifecycle {
       this.#advance()
     }
     return activate({ runtime, lease, policy: () => this.policy, onSlotEnd }, assigned)
+  }
+
+  /** Gives a slot back without a start, unless the hang ends meanwhile. */
+  async #refuse({ epoch }: SlotAssignment): Promise<void> {
+    await new Promise<void>((resolve) => this.#deps.runtime.setDeadline(limits.refuseSlotAfterMs, resolve))
+    if (this.#hang && this.#desired.giveUp(epoch)) this.#deps.report(this.report)
   }
 
   /** Calls `start`. If it fails, the process releases its slot and goes back to standby. */
@@ -277,7 +300,15 @@ export class Lifecycle {
     unbind?.()
     this.#warn('stop', outcome)
     this.slot?.lose('it was given back')
-    if (outcome.kind === 'late') await this.#keepSlotUntil(outcome.ended)
+    if (outcome.kind !== 'late') return
+    const { ended } = outcome
+    this.#overdueStops.add(ended)
+    void ended.then(() => {
+      const hang = this.#hang
+      this.#overdueStops.delete(ended)
+      if (hang) this.#deps.report(this.report)
+    })
+    await this.#keepSlotUntil(ended)
   }
 
   /** Keeps the slot until a timed-out callback has ended, because it may still do work, but for one TTL at most. */

@@ -42,6 +42,12 @@ export interface Life<Start> {
   stop?(task: Task): unknown
 }
 
+/**
+ * Checks whether the process can do its work. It fails if it throws, rejects, returns `false` or an `Error`, or has not
+ * returned when `signal` aborts.
+ */
+export type HealthFunction = (task: Pick<Task, 'signal'>) => unknown
+
 export type StartTask = Task & { readonly slot?: Slot }
 export type SlotTask = Task & { readonly slot: Slot }
 

@@ -47,7 +47,11 @@ export class MemoryPresence {
     const current = this.#processes.all().filter((process) => process.role === role)
     const joined = [...new Set([...(this.#order.get(role) ?? []).filter(({ ended }) => !ended), ...current])]
     this.#order.set(role, joined)
-    return joined.map((process) => ({ instance: this.#instanceOf(process), away: process.isDisconnected }))
+    return joined.map((process) => {
+      const instance = this.#instanceOf(process)
+      // An unhealthy holder stays listed, because no other process serves its keys.
+      return { instance, away: process.isDisconnected || (process.probeFault !== '' && !instance.slot) }
+    })
   }
 
   #instanceOf(process: Process): Instance {

@@ -22,6 +22,8 @@ interface HeldSlot {
   readonly isScripted?: boolean
   /** True if the test revoked the slot. It becomes free when the process has stopped. */
   readonly isTaken?: boolean
+  /** True if the holder was unhealthy, and must give the slot to a standby. */
+  readonly isHandedOver?: boolean
 }
 
 /** The newest holder of a slot. */
@@ -45,6 +47,8 @@ export class MemorySlots {
   readonly #scripted = new Map<string, number>()
   /** Set by the test: whether a process needs a slot to start. A process with an entry gets no slot automatically. */
   readonly #needsSlot = new WeakMap<Process, boolean>()
+  /** The processes that had to hand their last slot over. */
+  readonly #handedOver = new WeakSet<Process>()
   readonly #lastSent = new WeakMap<Peer, string>()
   #isFilling = false
 
@@ -133,6 +137,7 @@ export class MemorySlots {
     // A test expects a process without `needsSlot` to start at once.
     // Epoch 0 means that it has not had a slot yet.
     for (const [one, number] of this.#vacancies()) if (!one.needsSlot && one.epoch === 0) this.#assign(one, number)
+    this.#handOver()
     if (!this.#isFilling && this.#vacancies().length > 0) void this.#fill()
     for (const process of all) this.#sendAssignment(process)
   }
@@ -160,13 +165,32 @@ export class MemorySlots {
     this.#hold(holder, { number, epoch: this.#processes.nextEpoch(), of: this.countOf(holder.role) })
   }
 
-  /** Pairs standbys with free slots. The oldest session comes first. Those whose `start` has failed come last. */
-  #vacancies(): (readonly [Process, number])[] {
-    const standbys = this.#processes
+  /** Tells each unhealthy holder to give its slot back, if a sound standby is left for it. */
+  #handOver(): void {
+    for (const [holder, held] of this.#held) {
+      if (holder.probeFault === '' || held.isHandedOver) continue
+      const { role } = holder
+      const sound = this.#standbys().filter((one) => one.role === role && one.reason === '')
+      const needed = this.#freeSlots(role).length + this.#holdersOf(role).filter(([, one]) => one.isHandedOver).length
+      if (sound.length <= needed) continue
+      this.#held.set(holder, { ...held, isHandedOver: true })
+      this.#handedOver.add(holder)
+    }
+  }
+
+  /** The candidates for slots, oldest session first. Those that have failed to start or have handed over come last. */
+  #standbys(): Process[] {
+    const rankOf = (one: Process): number => 2 * Number(one.reason !== '') + Number(this.#handedOver.has(one))
+    return this.#processes
       .all()
       .filter((one) => one.state === 'standby' && one.peer && !one.isStopped && this.#isAutomatic(one.role))
       .filter((one) => !this.#held.has(one) && !this.#needsSlot.has(one))
-      .sort((a, b) => Number(a.reason !== '') - Number(b.reason !== '') || Number(a.sessionId) - Number(b.sessionId))
+      .sort((a, b) => rankOf(a) - rankOf(b) || Number(a.sessionId) - Number(b.sessionId))
+  }
+
+  /** Pairs standbys with free slots. */
+  #vacancies(): (readonly [Process, number])[] {
+    const standbys = this.#standbys()
     const free = new Map([...new Set(standbys.map(({ role }) => role))].map((role) => [role, this.#freeSlots(role)]))
     return standbys.flatMap((one) => (free.get(one.role)?.splice(0, 1) ?? []).map((number) => [one, number] as const))
   }
@@ -185,6 +209,7 @@ export class MemorySlots {
 
   #hold(process: Process, held: HeldSlot): void {
     this.#free(process)
+    this.#handedOver.delete(process)
     this.#held.set(process, held)
     this.#newest.set(`${process.role}/${held.number}`, { incarnation: process.identity.incarnation, held })
     this.#emit('slot.taken', process, held)
@@ -216,7 +241,8 @@ export class MemorySlots {
     const file = this.#fileOf(process.role)
     const given = this.#held.get(process)
     const held = given?.isTaken ? undefined : given
-    const isResized = held !== undefined && this.#isResized(process, held)
+    // As with a real keeper, `resized` also covers a handover.
+    const isResized = held !== undefined && (this.#isResized(process, held) || held.isHandedOver === true)
     return {
       stopped: process.isStopped || isResized,
       resized: isResized && !process.isStopped,

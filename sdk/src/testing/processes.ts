@@ -35,6 +35,8 @@ export class Process {
   needsSlot = false
   /** Why its `start` failed. */
   reason = ''
+  /** Why it is unhealthy; empty if it is not. */
+  probeFault = ''
   /** The wire encoding: 1 + load × 20, or 0 if not reported. */
   load = 0
   commands: readonly CommandInfo__Output[] = []
@@ -125,6 +127,7 @@ export class Processes {
     process.state = String(life.state).replace('LIFE_STATE_', '').toLowerCase() as LifeState
     process.epoch = toSafe(life.epoch)
     process.reason = life.reason
+    process.probeFault = life.probeFault
     process.needsSlot = life.needsSlot
     process.load = life.load
     process.hasReported = true

@@ -1,4 +1,5 @@
 import { invalidArgument } from '../arguments.js'
+import type { Control } from '../control/control.js'
 import type { Answer, LifeState } from '../control/types.js'
 import { noStore } from '../edge/last-good-store.js'
 import { holdProcess, systemRuntime } from '../edge/system-runtime.js'
@@ -46,6 +47,7 @@ interface Joined {
 class InMemoryTestKeeper implements TestKeeper {
   readonly #keeper: MemoryKeeper
   readonly #joined = new Map<Keeper, Joined>()
+  readonly #controls = new Map<Keeper, Control>()
   // Tiny random numbers shorten all backoffs, so that tests do not wait for retries.
   readonly #runtime = { ...systemRuntime(), unit: () => Math.random() * 0.02 }
   readonly #directory: string | undefined
@@ -69,9 +71,9 @@ class InMemoryTestKeeper implements TestKeeper {
     const options = { ...resolved, instance, logger: collectingFailures(resolved.logger, joined.failures) }
     await this.#compileFor(path, options)
     const transport = memoryTransport((peer) => this.#accept(joined, peer), this.#runtime.defer)
-    const keeper = new Keeper(
-      await keepAliveDuring(join(options, { runtime: this.#runtime, transport, store: noStore })),
-    )
+    const parts = await keepAliveDuring(join(options, { runtime: this.#runtime, transport, store: noStore }))
+    const keeper = new Keeper(parts)
+    this.#controls.set(keeper, parts.client.control)
     this.#joined.set(keeper, joined)
     return keeper
   }
@@ -113,6 +115,19 @@ class InMemoryTestKeeper implements TestKeeper {
       this.#keeper.slots.take(process)
       process.isStopped = false
     })
+  }
+
+  async checkHealth(keeper: Keeper): Promise<string | undefined> {
+    const { instance } = this.#joinedAs(keeper)
+    await this.#delivered()
+    const { health, lifecycle } = this.#controls.get(keeper) ?? {}
+    if (!health || !lifecycle) throw invalidArgument(`${instance} has no health function: call keeper.health first`)
+    const { state } = lifecycle.report
+    if (state !== 'active' && state !== 'joined')
+      throw invalidArgument(`${instance} is in the state ${state}, in which its health is not checked: start it first`)
+    const fault = await keepAliveDuring(health.checkNow())
+    await this.#delivered()
+    return fault || undefined
   }
 
   peers(role: string, list: readonly TestInstance[], { slots }: { readonly slots?: number } = {}): void {
@@ -191,7 +206,9 @@ class InMemoryTestKeeper implements TestKeeper {
     await this.#delivered()
     const isThere = (): boolean => {
       if (process.ended) throw new KeeperClientError('E_STOPPED', `${instance} has left`)
-      if (process.reason !== '') throw new KeeperClientError('E_STOPPED', `start failed: ${process.reason}`)
+      // A process whose `stop` hangs has a reason too, but it has reached the standby.
+      const hasHung = wanted === 'standby' && process.probeFault !== ''
+      if (process.reason !== '' && !hasHung) throw new KeeperClientError('E_STOPPED', `start failed: ${process.reason}`)
       if (wanted === 'active' && slots.isWaiting(process))
         throw invalidArgument(`${instance} stands by, because it has no slot`)
       return process.state === wanted

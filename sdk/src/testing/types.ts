@@ -63,6 +63,11 @@ export interface TestKeeper<Types = Untyped> {
   drain(keeper: Keeper): Promise<void>
   /** Takes the slot of a process, which gets none until `start`. Resolves and rejects as `drain`. */
   lose(keeper: Keeper): Promise<void>
+  /**
+   * Calls the health function now, until it passes or the process is unhealthy. Resolves with the reason why the process
+   * is unhealthy, or undefined. Rejects with E_INVALID_ARGUMENT unless the process has such a function and is working.
+   */
+  checkHealth(keeper: Keeper): Promise<string | undefined>
   /** Sets what `discover(role)` gives, in place of the joined processes. `slots` defaults to what the list needs. */
   peers(role: string, list: readonly TestInstance[], options?: { readonly slots?: number }): void
   /** Sends a command to a process that called `run`. Its arguments are not checked against the schema. */

@@ -47,6 +47,8 @@ func (d *driver) do(ctx context.Context, r request) (result any, err error) {
 		result = d.config(r.Name)
 	case "run":
 		go d.run(ctx, r.NeedsSlot)
+	case "health":
+		d.k.ReportHealth(d.checkHealth)
 	case "lock":
 		err = d.k.WithLock(ctx, r.Name, d.holdLock)
 	case "serve":
@@ -151,6 +153,11 @@ func (d *driver) live(ctx context.Context, run *keeper.Run, slot keeper.Slot) er
 	step.ctx = run.StopContext()
 	_, err := d.callBack("stop", object{}, step)
 	return errors.Join(drainErr, err)
+}
+
+func (d *driver) checkHealth(ctx context.Context) error {
+	_, err := d.callBack("health", object{}, callback{ctx: ctx})
+	return err
 }
 
 func (d *driver) holdLock(ctx context.Context, hold keeper.Hold) error {

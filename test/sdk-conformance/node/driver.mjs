@@ -82,6 +82,7 @@ const operations = {
       drain: (task) => callBack('drain', {}, task),
       stop: (task) => callBack('stop', {}, task),
     }),
+  health: () => void keeper.health((task) => callBack('health', {}, task)),
   async lock({ name }, signal) {
     const lock = await keeper.lock(name, { signal })
     await callBack('lock', { epoch: lock.epoch }, { signal: lock.signal, slot: lock }).finally(lock.release)

@@ -91,8 +91,16 @@ const (
 	Hidden       = time.Second // the wait for discovery to stop listing a draining process
 	RestartFirst = time.Second
 	RestartMax   = 30 * time.Second
+	RefuseSlot   = time.Second     // a hung process gives an assigned slot back after this, which limits how often it is assigned one
 	CloseWait    = 3 * time.Second // for commands, event handlers and holders of locks
 	Roles        = 256             // that a process follows
+)
+
+// The health function. The values are those of an agent's probes.
+const (
+	HealthEvery    = 5 * time.Second
+	HealthTimeout  = 2 * time.Second
+	HealthFailures = 3 // consecutive failures that make a process unhealthy
 )
 
 // Commands, strategies and event handlers.

@@ -86,15 +86,16 @@ type Life struct {
 	Epoch uint64                 `protobuf:"varint,2,opt,name=epoch,proto3" json:"epoch,omitempty"` // the epoch of the slot that it holds or releases; 0: none
 	// The load from 0 to 1, encoded as 1 + load × 20: 1 is idle and 21 is full, in steps of 5 %. 0: not reported.
 	Load         uint32         `protobuf:"varint,3,opt,name=load,proto3" json:"load,omitempty"`
-	Reason       string         `protobuf:"bytes,4,opt,name=reason,proto3" json:"reason,omitempty"`                                  // why it went back to standby
+	Reason       string         `protobuf:"bytes,4,opt,name=reason,proto3" json:"reason,omitempty"`                                  // why it went back to standby, or why it takes no slot
 	NeedsSlot    bool           `protobuf:"varint,5,opt,name=needs_slot,json=needsSlot,proto3" json:"needs_slot,omitempty"`          // the process stays on standby unless it has a slot
 	Commands     []*CommandInfo `protobuf:"bytes,6,rep,name=commands,proto3" json:"commands,omitempty"`                              // the commands that it serves
 	SameCommands bool           `protobuf:"varint,7,opt,name=same_commands,json=sameCommands,proto3" json:"same_commands,omitempty"` // `commands` is omitted, because it is unchanged on this stream
 	// The share of its work that fails, encoded as 1 + share × 10,000, so in steps of 0.01 %. 0: not reported.
 	Errors uint32 `protobuf:"varint,30,opt,name=errors,proto3" json:"errors,omitempty"`
-	// For a program with a health probe such as `deploy.up`: why the last three probes failed; empty: they did not.
+	// Why the process is unhealthy; empty: it is not. Its health function or a probe such as `deploy.up` has failed three
+	// times in a row, or it stands by while a callback hangs.
 	ProbeFault    string `protobuf:"bytes,31,opt,name=probe_fault,json=probeFault,proto3" json:"probe_fault,omitempty"`
-	Probes        uint32 `protobuf:"varint,32,opt,name=probes,proto3" json:"probes,omitempty"` // the number of successful probes; 0: it is not probed
+	Probes        uint32 `protobuf:"varint,32,opt,name=probes,proto3" json:"probes,omitempty"` // grows with each health check that passes; 0: the process is not checked
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
