@@ -18,22 +18,38 @@ const fatalCodes: ReadonlySet<string> = new Set([
   'E_FENCED',
 ])
 
+/** Aborting `reachable` ends the calls in flight. Aborting `sessionless` ends the connection without a session. */
+type LinkState =
+  | { readonly name: 'idle' }
+  /** It waits for its first session. */
+  | { readonly name: 'joining'; readonly cancelTimer: () => void }
+  | { readonly name: 'connected'; readonly reachable: AbortController }
+  /** The connection was lost a moment ago, and calls wait for the next one. */
+  | { readonly name: 'interrupted'; readonly reachable: AbortController; readonly cancelTimer: () => void }
+  /** The keepers are out of reach, or have no quorum. The agent answers their requests without a session. */
+  | { readonly name: 'away'; readonly sessionless: AbortController }
+  /** Another agent has joined under this host's name. */
+  | { readonly name: 'fenced' }
+
+/** Each process may have a call that listens to this controller's signal. */
+function sharedController(): AbortController {
+  const controller = new AbortController()
+  setMaxListeners(0, controller.signal)
+  return controller
+}
+
 /** The agent's session with the keepers. */
 export class Link {
   readonly #options: AgentOptions
   readonly #machine: Machine
+  #state: LinkState = { name: 'idle' }
+  /** Undefined until the agent has joined. The session lasts through reconnects. */
   #keeper: Session | undefined
   #certificate = ''
-  /** Aborted while the keepers are out of reach. */
-  #reachable = new AbortController()
-  /** Set while the agent is disconnected and answers the keepers' requests without a session. */
-  #sessionlessMode: AbortController | undefined
-  #cancelDisconnectTimer: () => void = () => {}
 
   constructor(options: AgentOptions, machine: Machine) {
     this.#machine = machine
     this.#options = options
-    this.#reachable.abort()
   }
 
   /**
@@ -41,28 +57,19 @@ export class Link {
    * Rejects when the keepers refuse the agent, and when another agent joins under the same host name.
    */
   async follow(onStream: () => Following, onMessage: (message: Message) => void, answer: Answering): Promise<never> {
-    const { tell, whileAway } = this.#options
-    const onDisconnected = (): void => {
-      this.#reachable.abort()
-      if (this.#sessionlessMode) return
-      this.#sessionlessMode = new AbortController()
-      setMaxListeners(0, this.#sessionlessMode.signal)
-      whileAway?.(answer, this.#sessionlessMode.signal).catch((error: unknown) =>
-        tell(`no logs without a quorum: ${reasonOf(error)}`),
-      )
-    }
-    this.#cancelDisconnectTimer = this.#machine.setTimer(limits.firstOrdersMs, onDisconnected)
+    const { tell } = this.#options
+    const cancelTimer = this.#machine.setTimer(limits.firstOrdersMs, () => this.#becomeAway(answer))
+    this.#become({ name: 'joining', cancelTimer })
     await this.reconnectIfCertificateRenewed()
     const keeper = await this.#join()
     this.#keeper = keeper
-    this.#onReconnected()
+    this.#becomeConnected()
     const fenced = new AbortController()
     keeper.onConnection(({ state, error }) => {
-      this.#cancelDisconnectTimer()
-      // Fenced means that another agent has joined under this host's name.
-      if (state === 'fenced') fenced.abort(error)
-      else if (state !== 'live') this.#cancelDisconnectTimer = this.#machine.setTimer(limits.outageMs, onDisconnected)
-      else if (this.#reachable.signal.aborted) this.#onReconnected()
+      if (state === 'live') return this.#becomeConnected()
+      if (state !== 'fenced') return this.#becomeInterrupted(answer)
+      this.#become({ name: 'fenced' })
+      fenced.abort(error)
     })
     // `agent.follow` streams the orders. When the stream ends for any reason, a new one is opened.
     for (let lastPrinted = ''; ; await sleep(this.#machine, limits.retryMs)) {
@@ -85,7 +92,7 @@ export class Link {
     signal?: AbortSignal,
     retryForMs = Number.POSITIVE_INFINITY,
   ): Promise<{ readonly response: Plain.Responses[M] | undefined } | undefined> {
-    const over = signal ? AbortSignal.any([signal, this.#reachable.signal]) : this.#reachable.signal
+    const over = signal ? AbortSignal.any([signal, this.#reachable]) : this.#reachable
     let failedMs: number | undefined
     while (!over.aborted && (failedMs === undefined || this.#machine.monotonicMs() - failedMs < retryForMs)) {
       try {
@@ -103,7 +110,7 @@ export class Link {
   async stack(path: string): Promise<Stack> {
     const late = new AbortController()
     const cancel = this.#machine.setTimer(limits.stackMs, () => late.abort())
-    const signal = AbortSignal.any([late.signal, this.#reachable.signal])
+    const signal = AbortSignal.any([late.signal, this.#reachable])
     const answer = await this.#keeper?.call('agent.stack', { path }, { signal }).catch(reasonOf)
     cancel()
     // `answer` is the stack, or the reason of a failure as a string, or undefined before the agent has joined.
@@ -164,12 +171,37 @@ export class Link {
     }
   }
 
-  #onReconnected(): void {
-    this.#cancelDisconnectTimer()
-    this.#sessionlessMode?.abort()
-    this.#sessionlessMode = undefined
-    this.#reachable = new AbortController()
-    // Each process may have a call that listens to this signal.
-    setMaxListeners(0, this.#reachable.signal)
+  /** Aborted while the keepers are out of reach. */
+  get #reachable(): AbortSignal {
+    return 'reachable' in this.#state ? this.#state.reachable.signal : AbortSignal.abort()
+  }
+
+  #becomeConnected(): void {
+    const reachable = 'reachable' in this.#state ? this.#state.reachable : sharedController()
+    this.#become({ name: 'connected', reachable })
+  }
+
+  #becomeInterrupted(answer: Answering): void {
+    if (!('reachable' in this.#state)) return
+    const cancelTimer = this.#machine.setTimer(limits.outageMs, () => this.#becomeAway(answer))
+    this.#become({ name: 'interrupted', reachable: this.#state.reachable, cancelTimer })
+  }
+
+  #becomeAway(answer: Answering): void {
+    const { tell, whileAway } = this.#options
+    const sessionless = sharedController()
+    this.#become({ name: 'away', sessionless })
+    whileAway?.(answer, sessionless.signal).catch((error: unknown) =>
+      tell(`no logs without a quorum: ${reasonOf(error)}`),
+    )
+  }
+
+  /** Enters a state, and ends what only the state before it had. */
+  #become(next: LinkState): void {
+    const before = this.#state
+    this.#state = next
+    if ('cancelTimer' in before) before.cancelTimer()
+    if ('sessionless' in before) before.sessionless.abort()
+    if ('reachable' in before && !('reachable' in next)) before.reachable.abort()
   }
 }
