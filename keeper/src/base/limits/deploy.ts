@@ -41,6 +41,8 @@ export const deployLimits = {
   abilityBytesMax: 768 * 1024,
   dataFoldersPerPage: 2_000,
   hostFaultsShownMax: 3,
+  /** How many reasons a waiting drain or restart shows, and how many processes for each. */
+  waitsShownMax: 10,
   /**
    * An instance without a process is placed on a host that has been fetching its artefact for this time, although the
    * host's preflight check has not finished. The instance shows as `fetching`.

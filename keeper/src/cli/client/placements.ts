@@ -1,6 +1,9 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { PlacementView__Output } from '@keeper/proto'
+import { briefList } from '../../base/brief-list.js'
 import { asKeeperError, ExitCode, KeeperError } from '../../base/errors.js'
+import { limits } from '../../base/limits.js'
+import { groupBy } from '../../base/lists.js'
 import { oneLine } from '../../base/one-line.js'
 import type { Context } from './context.js'
 
@@ -57,7 +60,17 @@ export async function untilFinished(
   return ExitCode.failed
 }
 
+/** Names all that are left, by their state and reason. Those that are not up come first, as the others wait for them. */
 function progressOf(left: readonly PlacementView__Output[]): string | undefined {
-  const one = left.find(({ up }) => !up) ?? left[0]
-  return one && `${left.length} to go · ${one.name} ${one.state}${one.reason && `: ${oneLine(one.reason)}`}`
+  if (left.length === 0) return undefined
+  const sorted = left.toSorted((a, b) => Number(a.up) - Number(b.up))
+  const groups = [...groupBy(sorted, ({ state, reason }) => `${state}${reason && `: ${oneLine(reason)}`}`)]
+  const namesOf = (some: readonly PlacementView__Output[]): string =>
+    briefList(
+      some.map(({ name }) => name),
+      limits.waitsShownMax,
+    )
+  const shown = groups.slice(0, limits.waitsShownMax).map(([text, all]) => `${namesOf(all)} ${text}`)
+  const others = groups.slice(limits.waitsShownMax).flatMap(([, all]) => all)
+  return `${left.length} to go · ${shown.join('; ')}${others.length > 0 ? `; also ${namesOf(others)}` : ''}`
 }

@@ -72,7 +72,8 @@ async function awaitDrain(context: Context, host: string, timeoutMs: number | un
   const unfinished = async (): Promise<PlacementView__Output[]> => {
     const all = await placementsOf(context, `host=${host}`)
     pinned = all.filter(({ dataHost }) => dataHost === host)
-    return all.filter(({ dataHost }) => dataHost !== host)
+    // The wait is for those that can move. The others are named beside them, because they keep the host busy too.
+    return pinned.length < all.length ? all.filter((one) => !pinned.includes(one) || one.state !== 'stopped') : []
   }
   const code = await untilFinished(context, unfinished, timeoutMs)
   if (code !== ExitCode.done) return code
