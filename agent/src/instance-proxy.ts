@@ -48,8 +48,21 @@ export class InstanceProxy {
   keepSlot({ started, exit }: Running): void {
     const { saved, host } = this.#instance
     if (this.#session) this.#session.guard()
-    else if (!exit && needsProxy(started.launch.order.program) && slotOfEarlierAgent(saved, host))
+    else if (!exit && !started.hasSdk && needsProxy(started.launch.order.program) && slotOfEarlierAgent(saved, host))
       this.#open(started.launch)
+  }
+
+  /**
+   * Ends the session of a slot's holder that has joined by itself, and asks the keepers to pass the slot on to it. The
+   * program's own SDK then keeps the slot, and stops it in time.
+   */
+  async passSlotOn(running: Running): Promise<void> {
+    const { session, order } = this.#instance.saved
+    const epoch = this.#session?.slotEpoch
+    if (!epoch || !session || !order.hasSlots || !running.started.hasSdk) return
+    running.fencedAtMs = undefined
+    this.#instance.amendReport({ slotHeir: { epoch, session } })
+    await this.close('it has joined by itself')
   }
 
   /** Keeps the session of a running program open. If the session fails, the program runs on. */

@@ -5,19 +5,20 @@ import { resolve } from 'node:path'
 import { limits } from './limits.js'
 import type { AgentOptions } from './options.js'
 import { type PortNumbers, portNamed } from './ports.js'
-import type { ProbeTarget } from './probe.js'
+import { hostListening, type Listener, type ProbeTarget } from './probe.js'
 import type { Program } from './protocol.js'
 import type { Launch } from './saved-state.js'
 import { fileNameOf } from './wanted.js'
 
-/** Whether the agent keeps a session on the program's behalf (proxy.ts). These settings imply that it has no SDK. */
+/** Whether the agent keeps a session on the program's behalf (proxy.ts). It does until the program joins by itself. */
 export const needsProxy = ({ up, render, pprof }: Program): boolean => (up ?? render ?? pprof) !== undefined
 
 export const versionOf = ({ version, artefact }: Program): string => version ?? (artefact ? fileNameOf(artefact) : '')
 
+const withPort = (host: string, port: number): string => `${isIPv6(host) ? `[${host}]` : host}:${port}`
+
 export function addressesOf({ address }: AgentOptions, ports: PortNumbers): Record<string, string> {
-  const host = isIPv6(address) ? `[${address}]` : address
-  return Object.fromEntries(Object.entries(ports).map(([name, port]) => [name, `${host}:${port}`]))
+  return Object.fromEntries(Object.entries(ports).map(([name, port]) => [name, withPort(address, port)]))
 }
 
 export interface Identity {
@@ -36,11 +37,16 @@ export function identityOf(host: AgentOptions, { order, ports }: Launch): Identi
 }
 
 /** Returns the health probe target from `deploy.up`, if set. Throws if it names an unknown port. */
-export function upTargetOf({ order, ports }: Pick<Launch, 'order' | 'ports'>): ProbeTarget | undefined {
-  const { up } = order.program
+export function upTargetOf(launch: Pick<Launch, 'order' | 'ports' | 'address'>): ProbeTarget | undefined {
+  const { up } = launch.order.program
   if (!up) return undefined
   const [port = '', path] = up.split(/(\/.*)/s)
-  return { name: up, host: '127.0.0.1', port: portNamed('up', port, ports), path }
+  return { name: up, ...listenerOf('up', port, launch), path }
+}
+
+/** Where a program may listen on the port that `deploy.KEY` names. Throws for an unknown port. */
+function listenerOf(key: string, name: string, { ports, address }: Pick<Launch, 'ports' | 'address'>): Listener {
+  return { host: '127.0.0.1', otherHosts: address ? ['::1', address] : ['::1'], port: portNamed(key, name, ports) }
 }
 
 /** Returns the URL from `deploy.pprof`, if set. Throws if it names an unknown port, or is not on loopback. */
@@ -50,6 +56,14 @@ export function pprofUrl({ order, ports }: Launch): URL | undefined {
   const url = new URL(pprof.includes(':') ? pprof : `http://127.0.0.1:${portNamed('pprof', pprof, ports)}`)
   if (!['127.0.0.1', 'localhost', '[::1]'].includes(url.hostname)) throw new Error('deploy.pprof must be on loopback')
   return url
+}
+
+/** As `pprofUrl`, but a named port is taken at the address where the program listens now. */
+export async function findPprof(launch: Launch): Promise<URL | undefined> {
+  const { pprof } = launch.order.program
+  if (pprof === undefined || pprof.includes(':')) return pprofUrl(launch)
+  const listener = listenerOf('pprof', pprof, launch)
+  return new URL(`http://${withPort(await hostListening(listener), listener.port)}`)
 }
 
 /** Fills in `{instance}`, `{ports.NAME}` and, in a role that has one, `{data}`. It leaves a shell's `${…}` alone. */

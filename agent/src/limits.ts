@@ -36,6 +36,8 @@ export const limits = {
   fullBytes: 16 * 1024,
   /** A slot that an agent before 0.12.0 held must be confirmed within this time. */
   claimMs: 15_000,
+  /** After another session has taken the name of a slot's holder, how long the agent waits to learn whose it is. */
+  heirMs: 3_000,
   systemdMs: 5_000,
   /** The probe timeout is shorter than the interval, so a hung program is unhealthy after at most 17 s. */
   probeMs: 2_000,

@@ -54,6 +54,7 @@ export async function prepare(preparation: Preparation): Promise<Launch> {
     cwd,
     data,
     ports: saved.ports,
+    address: host.address,
     marker: folder,
     token: saved.token,
     stateDir,

@@ -1,14 +1,18 @@
 import { once } from 'node:events'
 import { type AddressInfo, createServer, type Socket } from 'node:net'
+import { networkInterfaces } from 'node:os'
 import { describe, expect, test } from 'vitest'
+import { findPprof, upTargetOf } from './launch.js'
 import { Prober, probe } from './probe.js'
 
-async function serving(answer: (socket: Socket) => void, onTestFinished) {
+async function serving(answer: (socket: Socket) => void, onTestFinished, host = '127.0.0.1') {
   const server = createServer((socket) => socket.on('error', () => {}).once('data', () => answer(socket)))
-  await once(server.listen(0, '127.0.0.1'), 'listening')
+  await once(server.listen(0, host), 'listening')
   onTestFinished(() => void server.close())
   return { name: 'http/up', host: '127.0.0.1', port: (server.address() as AddressInfo).port, path: '/up' }
 }
+
+const hasIpv6 = Object.values(networkInterfaces()).some((all) => all?.some(({ address }) => address === '::1'))
 
 const endless = (first: string, again: string) => (socket: Socket) => {
   socket.write(first)
@@ -29,6 +33,16 @@ describe.concurrent('a probe', () => {
   ] as const)('ends on %s', async ([, answer, reason], { onTestFinished }) => {
     expect((await probe(await serving(answer, onTestFinished))) ?? 'up').toMatch(reason)
   })
+
+  test.for([['127.0.0.1', '127.0.0.2'], ['127.0.0.2', '127.0.0.2'], ...(hasIpv6 ? [['::1', '127.0.0.2']] : [])])(
+    'and a profile reach a program on %s, if its host has %s',
+    async ([host, address], { onTestFinished }) => {
+      const { port } = await serving((socket) => socket.end('HTTP/1.1 200 OK\r\n\r\n'), onTestFinished, host)
+      const launch = { order: { program: { up: 'http/up', pprof: 'http' } }, ports: { http: port }, address }
+      expect(await probe(upTargetOf(launch))).toBeUndefined()
+      expect((await findPprof(launch))?.hostname.replace(/[[\]]/g, '')).toBe(host)
+    },
+  )
 
   test('that flaps is a fault only after three failures in a row', async ({ onTestFinished }) => {
     const statuses = [500, 500, 200, 500, 500, 503, 500, 200]

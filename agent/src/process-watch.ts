@@ -47,6 +47,9 @@ export class ProcessWatch {
 
     while (!running.exit) {
       await this.#recogniseSession(running)
+      this.#recogniseLifecycle(started)
+      await proxy.passSlotOn(running)
+      this.#killIfStopHangs(running)
       const stop = reasonToStop(saved, host, running, proxy.session) ?? this.#job.reasonToStop(running.ageMs)
       if (running.exit) break
       if (stop) {
@@ -55,7 +58,10 @@ export class ProcessWatch {
       }
       await proxy.keepOpen(running)
       await this.#upWatch.check(running, proxy.session)
-      await wakeups.next(saved.report.state === 'running' ? this.#job.leftMs(running.ageMs) : limits.pollMs)
+      const awaitsLifecycle = saved.report.slotHeir !== undefined && !started.hasLifecycle
+      const hasDeadline = awaitsLifecycle || (running.fencedAtMs ?? running.stopsUnhealthyAtMs) !== undefined
+      const isSteady = saved.report.state === 'running' && !hasDeadline
+      await wakeups.next(isSteady ? this.#job.leftMs(running.ageMs) : limits.pollMs)
     }
 
     this.#upWatch.stop()
@@ -91,6 +97,16 @@ export class ProcessWatch {
     return running
   }
 
+  /** Kills an unhealthy holder whose `stop` does not return, because the next holder must wait for its end. */
+  #killIfStopHangs(running: Running): void {
+    const { order, session } = this.#instance.saved
+    const { holder, stopMs } = order
+    const isStopping = running.started.hasSdk && holder?.stopsUnhealthy && holder.session === session
+    running.stopsUnhealthyAtMs = isStopping ? (running.stopsUnhealthyAtMs ?? running.ageMs) : undefined
+    if (running.stopsUnhealthyAtMs === undefined || running.ageMs - running.stopsUnhealthyAtMs < stopMs) return
+    running.kill(`not giving its slot back within ${stopMs / 1_000} s`, { kind: 'stop-timeout', limitMs: stopMs })
+  }
+
   #reportMemory({ started, usage, exit }: Running): void {
     const reported = this.#instance.saved.report.highMemory
     const highMemory = highMemoryOf(reported, usage.rssBytes, started.launch.order.program.limits?.memory)
@@ -102,12 +118,23 @@ export class ProcessWatch {
     const { saved, host } = this.#instance
     const { holder } = saved.order
     const { hostname, pid: agentPid } = host.machine
-    if (!holder || holder.session === saved.session || holder.machine !== hostname()) return
+    // An agent before 0.12.0 did not save `hasSdk`.
+    const isKnown = holder?.session === saved.session && started.hasSdk !== undefined
+    if (!holder || isKnown || holder.machine !== hostname()) return
     if (holder.pid !== pid && holder.pid !== agentPid && !(await tree.find()).includes(holder.pid)) return
     saved.session = holder.session
     started.hasSdk = holder.pid !== agentPid
     if (started.hasSdk) noteJoined(saved, started.launch.order.program)
     this.#instance.amendReport({})
+  }
+
+  #recogniseLifecycle(started: Started): void {
+    const { saved, file } = this.#instance
+    const { holder } = saved.order
+    if (started.hasLifecycle || !started.hasSdk || holder?.session !== saved.session || holder?.state === 'joined')
+      return
+    started.hasLifecycle = true
+    void file.save()
   }
 
   /** Keeps the exit, and reports it as a requested stop, a finished job or a crash. */
@@ -142,6 +169,7 @@ export class ProcessWatch {
       restartFor: undefined,
       probeFault: undefined,
       highMemory: undefined,
+      slotHeir: undefined,
       ...(session && { ended: { session, wasAsked: wasAsked || isDone, reason, cause } }),
     }
     if (wasAsked) {

@@ -7,7 +7,7 @@ import { codeOf, reasonOf } from './errors.js'
 import { goCapture } from './go-capture.js'
 import type { Host } from './host.js'
 import { hasJoinedBefore, keyOf, lastGoodFolder, noteJoined } from './last-good.js'
-import { identityOf, needsProxy, pprofUrl, upTargetOf } from './launch.js'
+import { findPprof, identityOf, needsProxy, pprofUrl, upTargetOf } from './launch.js'
 import { limits } from './limits.js'
 import { lacksOwnFolder, tryKeys, withNewKeys } from './new-keys.js'
 import { Prober } from './probe.js'
@@ -39,6 +39,8 @@ export class ProxySession {
   reason = ''
   /** The parameters of the program's start, with the newest `deploy` settings that work (see new-keys.ts). */
   launch: Launch
+  /** The epoch of the slot in which the program was started; 0 without a slot. */
+  slotEpoch = 0
   readonly #options: ProxyOptions
   readonly #closed = new AbortController()
   readonly #opened: Promise<void>
@@ -191,6 +193,7 @@ export class ProxySession {
 
   #setState(state: ProxySession['state']): void {
     this.state = state
+    this.slotEpoch ||= this.#keeper?.program.holding?.slot.epoch ?? 0
     if (state === 'over') this.guard()
     this.#options.changed()
   }
@@ -223,7 +226,9 @@ export class ProxySession {
           const usage = running()?.usage
           return usage && { ...usage, lagMs: 0 }
         },
-        ...(pprof && { profile: goCapture((...args) => host.profile(pprofUrl(this.launch) ?? pprof, ...args)) }),
+        ...(pprof && {
+          profile: goCapture(async (...args) => host.profile((await findPprof(this.launch)) ?? pprof, ...args)),
+        }),
       },
     })
     this.#keeper = keeper
@@ -270,7 +275,8 @@ export class ProxySession {
   /** Keeps the slot until the supervisor closes this session. Kills the program before a successor may start. */
   async #awaitEnd(overdue: AbortSignal): Promise<void> {
     const kill = (): void => {
-      if (codeOf(overdue.reason) === 'E_SLOT_LOST')
+      // A closed session has no process any more: it has ended, or holds the slot by its own session.
+      if (codeOf(overdue.reason) === 'E_SLOT_LOST' && !this.#closed.signal.aborted)
         this.#options.running()?.kill('the loss of its slot', { kind: 'slot-lost' })
     }
     kill()

@@ -46,6 +46,10 @@ export class Running {
   forced = ''
   /** The age of the process when it was first seen with a session. */
   joinedAtMs: number | undefined
+  /** Its age when another session was first seen in the place of its proxy session. */
+  fencedAtMs: number | undefined
+  /** Its age when it was first seen to stop as the unhealthy holder of a slot. */
+  stopsUnhealthyAtMs: number | undefined
   /** Time that does not count for its start timeout, because the keepers were unreachable. */
   startTimeoutPausedMs = 0
   /** The age at which the current pause of the start timeout was last counted; undefined without a pause. */

@@ -15,6 +15,8 @@ export interface Launch {
   /** Its persistent folder, if its role has `data`. */
   readonly data?: string | undefined
   readonly ports: PortNumbers
+  /** The host's address, which the process gets with its ports. Absent if an agent up to 0.12.0 started it. */
+  readonly address?: string
   /** The instance's folder. It is also the process's KEEPER_PROCESS, which its descendants inherit. */
   readonly marker: string
   /** Its credential. */
@@ -50,6 +52,8 @@ export interface Started {
   stopSignal?: string | undefined
   /** True once the process has joined with its own SDK. */
   hasSdk?: boolean
+  /** True once its own session has reported a lifecycle. From then on its SDK works only while it has a slot. */
+  hasLifecycle?: boolean
   stop?: Stop
   /** The stack trace that was taken before its stop. */
   stack?: Stack

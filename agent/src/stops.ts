@@ -3,6 +3,7 @@
 import { OTHER } from './causes.js'
 import type { Host } from './host.js'
 import { needsProxy } from './launch.js'
+import { limits } from './limits.js'
 import type { Machine } from './machine.js'
 import type { Explained, Holder, RunState } from './protocol.js'
 import type { ProxySession } from './proxy.js'
@@ -12,6 +13,14 @@ import type { Saved, Stop } from './saved-state.js'
 // Keepers up to 0.12.0 match the beginnings of these sentences, so they must stay.
 const shutdown = { why: 'its host shuts down', cause: { kind: 'host-shutdown' } } as const
 const stoppedHere = { why: 'stopped on its host', cause: { kind: 'stopped-on-host' } } as const
+const late = (limitMs: number, reason: string): Stop => ({
+  why: `not up within ${limitMs / 1_000} s: ${reason}`,
+  cause: { kind: 'late', limitMs },
+  isFault: true,
+})
+
+const INACTIVE = 'it is no longer active'
+export const ASKS_FOR_NO_SLOT = 'it has joined, but does not ask for a slot'
 
 /** What to report while no process should be started. */
 interface Idle extends Explained {
@@ -69,18 +78,32 @@ export function reasonToStop(
   if (session && order.holder && order.holder.session !== session)
     return { why: 'another process took its name', cause: { kind: 'name-taken', pid: order.holder.pid } }
   if (program.up && report.state === 'launching' && ageMs - startTimeoutPausedMs > startMs)
-    return {
-      why: `not up within ${startMs / 1_000} s: ${report.reason}`,
-      cause: { kind: 'late', limitMs: startMs },
-      isFault: true,
-    }
-  if (order.hasSlots && proxy?.state === 'over' && proxy.isFenced)
-    return {
-      why: 'another session took its name: with slots, a program with the SDK can have no up, render or pprof',
-      cause: { kind: 'name-taken' },
-    }
+    return late(startMs, report.reason)
+  if (order.hasSlots && needsProxy(program)) return reasonToStopHolder(saved, running, proxy)
+  return proxy?.state === 'over' ? { why: INACTIVE, cause: OTHER } : undefined
+}
+
+/** Returns why a program must stop that the agent starts only in a slot. */
+function reasonToStopHolder(
+  { order, report }: Saved,
+  running: Running,
+  proxy: ProxySession | undefined,
+): Stop | undefined {
+  const lost: Stop = { why: INACTIVE, cause: { kind: 'slot-lost' } }
+  const { hasSdk, hasLifecycle, launch } = running.started
+  if (hasSdk && (hasLifecycle || !report.slotHeir)) return undefined
+  // An SDK that does not ask for a slot, such as that of a start script, would not stop the program when it is lost.
+  if (hasSdk && !order.holder) return lost
+  if (hasSdk) {
+    const { startMs } = launch.order
+    return running.ageMs > startMs ? late(startMs, ASKS_FOR_NO_SLOT) : undefined
+  }
+  if (proxy?.isFenced) {
+    // The next order says whether the program itself has taken the name. The slot stays reserved meanwhile.
+    running.fencedAtMs ??= running.ageMs
+    const isLate = running.ageMs - running.fencedAtMs >= limits.heirMs
+    return isLate ? { why: 'another session took its name', cause: { kind: 'name-taken' } } : undefined
+  }
   // A program without the SDK has a slot only through the session of its agent.
-  const lacksSlot = order.hasSlots && needsProxy(program) && (!proxy || proxy.state === 'failed')
-  if (proxy?.state !== 'over' && !lacksSlot) return undefined
-  return { why: 'it is no longer active', cause: order.hasSlots ? { kind: 'slot-lost' } : OTHER }
+  return !proxy || proxy.state === 'failed' || proxy.state === 'over' ? lost : undefined
 }

@@ -6,10 +6,11 @@ import { needsProxy, upTargetOf } from './launch.js'
 import { limits } from './limits.js'
 import { withNewKeys } from './new-keys.js'
 import { Prober, type ProbeTarget, probe } from './probe.js'
-import type { Explained, Report, RunState } from './protocol.js'
+import type { Explained, Order, Report, RunState } from './protocol.js'
 import type { ProxySession } from './proxy.js'
 import type { Running } from './running.js'
 import type { Saved, Started } from './saved-state.js'
+import { ASKS_FOR_NO_SLOT } from './stops.js'
 
 export interface UpWatchOptions {
   readonly host: Host
@@ -22,6 +23,10 @@ export interface UpWatchOptions {
 /** Whether the program has joined with its own SDK. That stays true if it hangs and its session expires. */
 export const hasJoinedItself = ({ started, order: { holder } }: Saved, { machine }: Host): boolean =>
   started?.hasSdk === true || (holder !== undefined && holder.pid !== machine.pid && machine.proc.exists(holder.pid))
+
+/** False while a program with the SDK stands by, or is `busy` starting or draining. Its port may be closed then. */
+const mustAnswer = ({ hasSlots, holder }: Order): boolean =>
+  holder?.state !== 'busy' && (!hasSlots || holder?.slot !== undefined)
 
 /**
  * Decides when a process is up, and probes a program that has the SDK, because a Go program's heartbeats continue
@@ -59,9 +64,10 @@ export class UpWatch {
   async #checkRunning(started: Started, proxy: ProxySession | undefined): Promise<void> {
     const { host, saved, setState } = this.#options
     const isOwn = hasJoinedItself(saved, host)
-    // No probe if the program may be a standby, or is `busy` starting or draining, because its port may be closed then.
-    const shouldProbe = isOwn && !saved.order.hasSlots && saved.order.holder?.state !== 'busy'
-    if (shouldProbe && !proxy) await this.#tryNewUp(started)
+    const isServing = isOwn && mustAnswer(saved.order)
+    // A holder that has handed its slot over stays unhealthy until it answers, because it may still be deadlocked.
+    const shouldProbe = isServing || (isOwn && saved.order.hasSlots && saved.report.probeFault !== undefined)
+    if (isServing && !proxy) await this.#tryNewUp(started)
     this.#probe(shouldProbe ? upTargetOf(started.launch) : undefined)
     if (isOwn) proxy?.stopProbing()
     else proxy?.up()
@@ -113,6 +119,12 @@ async function whyNotUp(running: Running, saved: Saved): Promise<string | undefi
   const { holder } = saved.order
   const command = JSON.stringify(order.program.command)
   const target = upTargetOf(running.started.launch)
+  if (target && order.hasSlots && running.started.hasSdk && !mustAnswer(saved.order)) {
+    if (holder?.state === 'joined') return ASKS_FOR_NO_SLOT
+    // It stands by for a moment until the keepers pass it the slot in which it was started.
+    running.joinedAtMs ??= running.ageMs
+    return holder?.state === 'ready' && running.ageMs - running.joinedAtMs >= limits.joinedMs ? undefined : ''
+  }
   if (target) return probe(target)
   // A job counts as up as soon as it has started.
   if (order.isJob) return undefined

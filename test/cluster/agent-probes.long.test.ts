@@ -1,6 +1,6 @@
 /** `up` under an agent and under `keeper exec`, with a real keeper. */
 
-import { readFileSync } from 'node:fs'
+import { existsSync, readFileSync } from 'node:fs'
 import { rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { ProcessList__Output } from '@keeper/proto'
@@ -21,8 +21,24 @@ const service = `import { Keeper } from '@keeper/sdk'
   const keeper = await Keeper.join()
   console.log('joined')
   keeper.run({})`
+// It notes when it works. Its port is closed until it gets the slot.
+const holder = `import { appendFileSync } from 'node:fs'
+  import { Keeper } from '@keeper/sdk'
+  const [works, isStuck] = process.argv.slice(4)
+  const note = (what) => appendFileSync(works, what + ' ' + process.env.KEEPER_INSTANCE + '\\n')
+  const keeper = await Keeper.join()
+  keeper.run({
+    needsSlot: true,
+    start: () => import('./web.cjs').then(() => note('start')),
+    stop: () => (note('stop'), isStuck && new Promise(() => {})),
+  })`
+const joinsBriefly = `import { Keeper } from '@keeper/sdk'
+  const keeper = await Keeper.join()
+  setTimeout(() => keeper.leave().then(() => process.exit()), 1000)`
+const addressed = `const [host, port] = process.env.KEEPER_ADDRESSES.split('=')[1].split(':')
+  require('http').createServer((_, answer) => answer.end()).listen(port, host)`
 // The tests wait for failed probes, so all of them run side by side.
-vi.setConfig({ maxConcurrency: 10 })
+vi.setConfig({ maxConcurrency: 15 })
 
 const commands: RunningCommand[] = []
 let site: Deployment
@@ -54,10 +70,24 @@ const withSdk = (host, ports, more) => ({
   ...more,
 })
 
+const worksOf = (name) => join(site.folder, `${name}.works`)
+const holders = (name, ...more) => {
+  const deploy = withSdk('h1', '20720-20739', { count: 2 })
+  const command = ['node', 'holder.mjs', '{ports.http}', hangs('{instance}'), worksOf(name), ...more]
+  return { slots: 1, drain: '1s', stop: '1s', deploy: { ...deploy, command } }
+}
+
 beforeAll(async () => {
   site = await Deployment.begin(1)
-  await writeTree(site.folder, { 'srv/web.cjs': web, 'srv/service.mjs': service })
-  await Promise.all(['h1', 'h2', 'h3', 'h4'].map((host) => site.startAgent(host)))
+  await writeTree(site.folder, {
+    'srv/web.cjs': web,
+    'srv/service.mjs': service,
+    'srv/holder.mjs': holder,
+    'srv/joins.mjs': joinsBriefly,
+  })
+  await Promise.all(
+    ['h1', 'h2', 'h3', 'h4'].map((host) => site.startAgent(host, host === 'h1' ? ['--address', '127.0.0.2'] : [])),
+  )
   typo = withSdk('h1', await freePort(), { up: undefined })
   const { code, stderr } = await site.apply({
     web: await role('h1'),
@@ -66,7 +96,13 @@ beforeAll(async () => {
     pair: { slots: 1, deploy: { count: 2, command: ['sleep', '600'], render: {}, place: { hosts: { host: 'h1' } } } },
     late: { start: '1s' },
     joined: { stop: '1s', deploy: withSdk('h3', await freePort(), { restartAfter: '1s' }) },
-    slotted: { slots: 1, deploy: withSdk('h1', await freePort()) },
+    slotted: holders('slotted'),
+    stuck: holders('stuck', 'stuck'),
+    wrapped: {
+      slots: 1,
+      deploy: withSdk('h1', await freePort(), { command: ['sh', '-c', 'node joins.mjs; exec sleep 600'] }),
+    },
+    addressed: { deploy: withSdk('h1', await freePort(), { command: ['node', '-e', addressed] }) },
     typo: { deploy: typo },
     listed: { deploy: withSdk('h4', await freePort()) },
   })
@@ -157,11 +193,36 @@ describe.concurrent('up', () => {
     expect(site.pids('listed-0')).toEqual(pids)
   })
 
-  test('a program with the SDK, slots and `up` is told that these do not go together', async () => {
-    const isTold = async () =>
-      (await site.keeper('logs', 'slotted-0')).stdout.includes('can have no up, render or pprof')
-    await comes('the reason', isTold)
-    await site.keeper('stop', 'slotted-0', '--reason', 'it cannot work')
+  test.for([
+    ['returns', 'slotted', 0],
+    ['never returns', 'stuck', 1],
+  ])('a hung holder with the SDK, whose stop %s, hands its slot over', async ([, name, restarts]) => {
+    const works = () => (existsSync(worksOf(name)) ? readFileSync(worksOf(name), 'utf8').trim().split('\n') : [])
+    await comes('the holder', () => works().length > 0)
+    const [, first] = works()[0].split(' ')
+    const other = first === `${name}-0` ? `${name}-1` : `${name}-0`
+    await site.until(`shop/${name}`, (one) => one.up && (one.name === other || one.pid > 0))
+    await writeFile(hangs(first), '')
+    await comes('the successor', () => works().includes(`start ${other}`))
+    const [placed] = await site.placements(first)
+    expect(placed.restarts).toBe(restarts)
+    if (restarts > 0) expect(placed.exits).toMatchObject([{ cause: { kind: 'KIND_STOP_TIMEOUT' } }])
+    else expect(await healthOf(first)).toMatchObject({ state: 'unhealthy', cause: 'probe' })
+    await rm(hangs(first))
+    await site.until(`shop/${name}`)
+    expect(works()).toEqual([`start ${first}`, `stop ${first}`, `start ${other}`])
+  })
+
+  test('a program whose start script joins for a moment does not run on without its slot', async () => {
+    await site.until('wrapped-0', () => true)
+    const causes = async () => (await site.client.call('stacks', 'Exits', { target: 'wrapped-0' })).exits
+    await comes('its stop', async () => (await causes()).length > 0)
+    expect((await causes())[0].cause.kind).toMatch(/^KIND_(?:SLOT_LOST|NAME_TAKEN)$/)
+    await site.keeper('stop', 'wrapped-0')
+  })
+
+  test('a program that listens only on the address that it was given is healthy', async () => {
+    await becomes('addressed-0', 'healthy')
   })
 
   test('a paused holder that loses its slot is ended, and its fault with it', async () => {

@@ -188,7 +188,8 @@ function runningHealth(
     return health('unknown', 'the restored snapshot lacks its role: publish that again, or stop it', run.sinceWallMs)
   if (run.probeFault) return unhealthy('probe', run.probeFault, run.probeFaultWallMs ?? run.sinceWallMs)
   // The agent keeps the session of a proxied program, which has no SDK.
-  if (isProxied(program)) return health('unknown', run.reason || 'its agent has no session for it', run.sinceWallMs)
+  if (isProxied(program) && !run.slotHeir)
+    return health('unknown', run.reason || 'its agent has no session for it', run.sinceWallMs)
   // A program that never joined is not expected to have a session.
   if (!run.hasJoined) return unchecked
   const endedMs = context.ended?.endedWallMs ?? 0

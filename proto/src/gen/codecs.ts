@@ -1,5 +1,5 @@
 // Generated from the .proto files by `npm run generate`.
-import type { Ack, Ack__Output, AckBatch, AckBatch__Output, AgentAbility, AgentAbility__Output, AgentAnswer, AgentAnswer__Output, AgentArtefact, AgentArtefact__Output, AgentAsk, AgentAsk__Output, AgentBinding, AgentBinding__Output, AgentBindingList, AgentBindingList__Output, AgentDrain, AgentDrain__Output, AgentEndedSession, AgentEndedSession__Output, AgentExit, AgentExit__Output, AgentFetched, AgentFetched__Output, AgentFollow, AgentFollow__Output, AgentHighMemory, AgentHighMemory__Output, AgentHolder, AgentHolder__Output, AgentHolderSlot, AgentHolderSlot__Output, AgentInventory, AgentInventory__Output, AgentJobReport, AgentJobReport__Output, AgentJobRules, AgentJobRules__Output, AgentLogin, AgentLogin__Output, AgentLoginAnswer, AgentLoginAnswer__Output, AgentLogLimits, AgentLogLimits__Output, AgentLogPage, AgentLogPage__Output, AgentMessage, AgentMessage__Output, AgentOrder, AgentOrder__Output, AgentPathList, AgentPathList__Output, AgentProgram, AgentProgram__Output, AgentProgramLimits, AgentProgramLimits__Output, AgentQuestion, AgentQuestion__Output, AgentReport, AgentReport__Output, AgentRun, AgentRun__Output, AgentSecrets, AgentSecrets__Output, AgentStack, AgentStack__Output, AgentTrial, AgentTrial__Output, AgentTrialList, AgentTrialList__Output, AgentTrialResult, AgentTrialResult__Output, AgentUsage, AgentUsage__Output, AgentUsageMap, AgentUsageMap__Output, AgentWantedArtefact, AgentWantedArtefact__Output, Assignment, Assignment__Output, Call, Call__Output, CallBatch, CallBatch__Output, ChosenInstance, ChosenInstance__Output, ClientFrame, ClientFrame__Output, Command, Command__Output, CommandAck, CommandAck__Output, CommandAckBatch, CommandAckBatch__Output, CommandAnswers, CommandAnswers__Output, CommandBatch, CommandBatch__Output, CommandInfo, CommandInfo__Output, CommandRun, CommandRun__Output, Compare, Compare__Output, ConfigChange, ConfigChange__Output, DeleteRequest, DeleteRequest__Output, DeleteResult, DeleteResult__Output, Discover, Discover__Output, EventFilter, EventFilter__Output, EventProblem, EventProblem__Output, Goodbye, Goodbye__Output, HandlerEvent, HandlerEvent__Output, HandlerFence, HandlerFence__Output, HandlersDone, HandlersDone__Output, HandlersServe, HandlersServe__Output, HandlersWork, HandlersWork__Output, HandlerTask, HandlerTask__Output, Heartbeat, Heartbeat__Output, HeartbeatReply, HeartbeatReply__Output, HeldConfig, HeldConfig__Output, HeldSlot, HeldSlot__Output, Hello, Hello__Output, Histogram, Histogram__Output, HistogramBucket, HistogramBucket__Output, InstanceAnswer, InstanceAnswer__Output, KeptExit, KeptExit__Output, KeptExitList, KeptExitList__Output, KeyValue, KeyValue__Output, KvEvent, KvEvent__Output, KvWatchRequest, KvWatchRequest__Output, KvWatchResponse, KvWatchResponse__Output, LeaseGrantRequest, LeaseGrantRequest__Output, LeaseGrantResponse, LeaseGrantResponse__Output, LeaseKeepAliveRequest, LeaseKeepAliveRequest__Output, LeaseKeepAliveResponse, LeaseKeepAliveResponse__Output, LeaseRevokeRequest, LeaseRevokeRequest__Output, LeaseRevokeResponse, LeaseRevokeResponse__Output, Leave, Leave__Output, Life, Life__Output, LifeHidden, LifeHidden__Output, LockAcquire, LockAcquire__Output, LockGrant, LockGrant__Output, LockRelease, LockRelease__Output, MetricReading, MetricReading__Output, Operation, Operation__Output, OperationResult, OperationResult__Output, Peer, Peer__Output, Presence, Presence__Output, ProcessCause, ProcessCause__Output, ProcessIdentity, ProcessIdentity__Output, ProcessStack, ProcessStack__Output, ProfileOrder, ProfileOrder__Output, ProfilePart, ProfilePart__Output, Push, Push__Output, PushChunk, PushChunk__Output, PutRequest, PutRequest__Output, PutResult, PutResult__Output, Queued, Queued__Output, RangeRequest, RangeRequest__Output, RangeResponse, RangeResponse__Output, Reply, Reply__Output, ReplyBatch, ReplyBatch__Output, Request, Request__Output, RequestBatch, RequestBatch__Output, Result, Result__Output, ResultBatch, ResultBatch__Output, Sample, Sample__Output, Scalar, Scalar__Output, ScalarList, ScalarList__Output, ScalarMap, ScalarMap__Output, Schedule, Schedule__Output, ServerFrame, ServerFrame__Output, StackFrame, StackFrame__Output, StackThread, StackThread__Output, Status, Status__Output, StrategyAnswer, StrategyAnswer__Output, StrategyAsk, StrategyAsk__Output, StrategyChoice, StrategyChoice__Output, StrategyQuestion, StrategyQuestion__Output, Subscribe, Subscribe__Output, SubscribeFailure, SubscribeFailure__Output, SubscribeResult, SubscribeResult__Output, TelemetryBatch, TelemetryBatch__Output, TextMap, TextMap__Output, TxnRequest, TxnRequest__Output, TxnResponse, TxnResponse__Output, Welcome, Welcome__Output } from './messages.js'
+import type { Ack, Ack__Output, AckBatch, AckBatch__Output, AgentAbility, AgentAbility__Output, AgentAnswer, AgentAnswer__Output, AgentArtefact, AgentArtefact__Output, AgentAsk, AgentAsk__Output, AgentBinding, AgentBinding__Output, AgentBindingList, AgentBindingList__Output, AgentDrain, AgentDrain__Output, AgentEndedSession, AgentEndedSession__Output, AgentExit, AgentExit__Output, AgentFetched, AgentFetched__Output, AgentFollow, AgentFollow__Output, AgentHighMemory, AgentHighMemory__Output, AgentHolder, AgentHolder__Output, AgentHolderSlot, AgentHolderSlot__Output, AgentInventory, AgentInventory__Output, AgentJobReport, AgentJobReport__Output, AgentJobRules, AgentJobRules__Output, AgentLogin, AgentLogin__Output, AgentLoginAnswer, AgentLoginAnswer__Output, AgentLogLimits, AgentLogLimits__Output, AgentLogPage, AgentLogPage__Output, AgentMessage, AgentMessage__Output, AgentOrder, AgentOrder__Output, AgentPathList, AgentPathList__Output, AgentProgram, AgentProgram__Output, AgentProgramLimits, AgentProgramLimits__Output, AgentQuestion, AgentQuestion__Output, AgentReport, AgentReport__Output, AgentRun, AgentRun__Output, AgentSecrets, AgentSecrets__Output, AgentSlotHeir, AgentSlotHeir__Output, AgentStack, AgentStack__Output, AgentTrial, AgentTrial__Output, AgentTrialList, AgentTrialList__Output, AgentTrialResult, AgentTrialResult__Output, AgentUsage, AgentUsage__Output, AgentUsageMap, AgentUsageMap__Output, AgentWantedArtefact, AgentWantedArtefact__Output, Assignment, Assignment__Output, Call, Call__Output, CallBatch, CallBatch__Output, ChosenInstance, ChosenInstance__Output, ClientFrame, ClientFrame__Output, Command, Command__Output, CommandAck, CommandAck__Output, CommandAckBatch, CommandAckBatch__Output, CommandAnswers, CommandAnswers__Output, CommandBatch, CommandBatch__Output, CommandInfo, CommandInfo__Output, CommandRun, CommandRun__Output, Compare, Compare__Output, ConfigChange, ConfigChange__Output, DeleteRequest, DeleteRequest__Output, DeleteResult, DeleteResult__Output, Discover, Discover__Output, EventFilter, EventFilter__Output, EventProblem, EventProblem__Output, Goodbye, Goodbye__Output, HandlerEvent, HandlerEvent__Output, HandlerFence, HandlerFence__Output, HandlersDone, HandlersDone__Output, HandlersServe, HandlersServe__Output, HandlersWork, HandlersWork__Output, HandlerTask, HandlerTask__Output, Heartbeat, Heartbeat__Output, HeartbeatReply, HeartbeatReply__Output, HeldConfig, HeldConfig__Output, HeldSlot, HeldSlot__Output, Hello, Hello__Output, Histogram, Histogram__Output, HistogramBucket, HistogramBucket__Output, InstanceAnswer, InstanceAnswer__Output, KeptExit, KeptExit__Output, KeptExitList, KeptExitList__Output, KeyValue, KeyValue__Output, KvEvent, KvEvent__Output, KvWatchRequest, KvWatchRequest__Output, KvWatchResponse, KvWatchResponse__Output, LeaseGrantRequest, LeaseGrantRequest__Output, LeaseGrantResponse, LeaseGrantResponse__Output, LeaseKeepAliveRequest, LeaseKeepAliveRequest__Output, LeaseKeepAliveResponse, LeaseKeepAliveResponse__Output, LeaseRevokeRequest, LeaseRevokeRequest__Output, LeaseRevokeResponse, LeaseRevokeResponse__Output, Leave, Leave__Output, Life, Life__Output, LifeHidden, LifeHidden__Output, LockAcquire, LockAcquire__Output, LockGrant, LockGrant__Output, LockRelease, LockRelease__Output, MetricReading, MetricReading__Output, Operation, Operation__Output, OperationResult, OperationResult__Output, Peer, Peer__Output, Presence, Presence__Output, ProcessCause, ProcessCause__Output, ProcessIdentity, ProcessIdentity__Output, ProcessStack, ProcessStack__Output, ProfileOrder, ProfileOrder__Output, ProfilePart, ProfilePart__Output, Push, Push__Output, PushChunk, PushChunk__Output, PutRequest, PutRequest__Output, PutResult, PutResult__Output, Queued, Queued__Output, RangeRequest, RangeRequest__Output, RangeResponse, RangeResponse__Output, Reply, Reply__Output, ReplyBatch, ReplyBatch__Output, Request, Request__Output, RequestBatch, RequestBatch__Output, Result, Result__Output, ResultBatch, ResultBatch__Output, Sample, Sample__Output, Scalar, Scalar__Output, ScalarList, ScalarList__Output, ScalarMap, ScalarMap__Output, Schedule, Schedule__Output, ServerFrame, ServerFrame__Output, StackFrame, StackFrame__Output, StackThread, StackThread__Output, Status, Status__Output, StrategyAnswer, StrategyAnswer__Output, StrategyAsk, StrategyAsk__Output, StrategyChoice, StrategyChoice__Output, StrategyQuestion, StrategyQuestion__Output, Subscribe, Subscribe__Output, SubscribeFailure, SubscribeFailure__Output, SubscribeResult, SubscribeResult__Output, TelemetryBatch, TelemetryBatch__Output, TextMap, TextMap__Output, TxnRequest, TxnRequest__Output, TxnResponse, TxnResponse__Output, Welcome, Welcome__Output } from './messages.js'
 import { decode, encode, type Mutable, noBytes, readEntry, readMessageEntry, readPacked } from '../wire-codec.js'
 import type { WireReader } from '../wire-reader.js'
 import type { WireWriter } from '../wire-writer.js'
@@ -32,8 +32,8 @@ const AgentProgram_OnChangeNumbers: Record<string, number> = { ON_CHANGE_UNSPECI
 const AgentProgram_OnChangeNames: Record<number, string> = { 0: 'ON_CHANGE_UNSPECIFIED', 1: 'ON_CHANGE_RESTART', 2: 'ON_CHANGE_SIGNAL', 3: 'ON_CHANGE_REREAD' }
 const AgentProgram_OnChangeOf = (number: number): string | number => AgentProgram_OnChangeNames[number] ?? number
 
-const AgentQuestion_KindNumbers: Record<string, number> = { KIND_UNSPECIFIED: 0, KIND_LOGS: 1, KIND_USAGE: 2, KIND_REPORT: 3, KIND_DELETE_DATA: 4, KIND_EXITS: 5 }
-const AgentQuestion_KindNames: Record<number, string> = { 0: 'KIND_UNSPECIFIED', 1: 'KIND_LOGS', 2: 'KIND_USAGE', 3: 'KIND_REPORT', 4: 'KIND_DELETE_DATA', 5: 'KIND_EXITS' }
+const AgentQuestion_KindNumbers: Record<string, number> = { KIND_UNSPECIFIED: 0, KIND_LOGS: 1, KIND_USAGE: 2, KIND_REPORT: 3, KIND_DELETE_DATA: 4, KIND_EXITS: 5, KIND_START: 6 }
+const AgentQuestion_KindNames: Record<number, string> = { 0: 'KIND_UNSPECIFIED', 1: 'KIND_LOGS', 2: 'KIND_USAGE', 3: 'KIND_REPORT', 4: 'KIND_DELETE_DATA', 5: 'KIND_EXITS', 6: 'KIND_START' }
 const AgentQuestion_KindOf = (number: number): string | number => AgentQuestion_KindNames[number] ?? number
 
 const AgentRun_StateNumbers: Record<string, number> = { STATE_UNSPECIFIED: 0, STATE_PLACED: 1, STATE_FETCHING: 2, STATE_FAILED: 3, STATE_LAUNCHING: 4, STATE_RUNNING: 5, STATE_BACKOFF: 6, STATE_STOPPING: 7, STATE_STOPPED: 8, STATE_DONE: 9 }
@@ -582,6 +582,10 @@ function readAgentHighMemory(reader: WireReader, end: number): AgentHighMemory__
 }
 
 function writeAgentHolder(writer: WireWriter, message: AgentHolder): void {
+  if (message.stopsUnhealthy != null) {
+    writer.byte(message.stopsUnhealthy ? 1 : 0)
+    writer.byte(48)
+  }
   if (message.slot != null) {
     const before = writer.size
     writeAgentHolderSlot(writer, message.slot)
@@ -615,7 +619,9 @@ function readAgentHolder(reader: WireReader, end: number): AgentHolder__Output {
   let pid = 0
   let state: AgentHolder__Output['state'] | undefined = 'STATE_UNSPECIFIED'
   let slot: AgentHolder__Output['slot'] | undefined = undefined
+  let stopsUnhealthy: AgentHolder__Output['stopsUnhealthy'] | undefined = undefined
   let _slot: AgentHolder__Output['_slot'] | undefined
+  let _stopsUnhealthy: AgentHolder__Output['_stopsUnhealthy'] | undefined
   while (reader.at < end) {
     const tag = reader.varint()
     switch (tag) {
@@ -624,11 +630,12 @@ function readAgentHolder(reader: WireReader, end: number): AgentHolder__Output {
       case 24: pid = reader.varint(); break
       case 32: state = AgentHolder_StateOf(reader.varint()) as AgentHolder__Output['state']; break
       case 42: slot = readAgentHolderSlot(reader, reader.inner(end)) as AgentHolder__Output['slot']; _slot = 'slot'; break
+      case 48: stopsUnhealthy = reader.boolean(); _stopsUnhealthy = 'stopsUnhealthy'; break
       default: reader.skip(tag)
     }
   }
   reader.close(end)
-  return { session, machine, pid, state, slot, _slot } as AgentHolder__Output
+  return { session, machine, pid, state, slot, stopsUnhealthy, _slot, _stopsUnhealthy } as AgentHolder__Output
 }
 
 function writeAgentHolderSlot(writer: WireWriter, message: AgentHolderSlot): void {
@@ -1375,6 +1382,12 @@ function readAgentReport(reader: WireReader, end: number): AgentReport__Output {
 }
 
 function writeAgentRun(writer: WireWriter, message: AgentRun): void {
+  if (message.slotHeir != null) {
+    const before = writer.size
+    writeAgentSlotHeir(writer, message.slotHeir)
+    writer.varint(writer.size - before)
+    writer.varint(170)
+  }
   if (message.highMemory != null) {
     const before = writer.size
     writeAgentHighMemory(writer, message.highMemory)
@@ -1488,6 +1501,7 @@ function readAgentRun(reader: WireReader, end: number): AgentRun__Output {
   let probeFault: AgentRun__Output['probeFault'] | undefined = undefined
   let cause: AgentRun__Output['cause'] | undefined = undefined
   let highMemory: AgentRun__Output['highMemory'] | undefined = undefined
+  let slotHeir: AgentRun__Output['slotHeir'] | undefined = undefined
   let _job: AgentRun__Output['_job'] | undefined
   let _restartFor: AgentRun__Output['_restartFor'] | undefined
   let _revision: AgentRun__Output['_revision'] | undefined
@@ -1496,6 +1510,7 @@ function readAgentRun(reader: WireReader, end: number): AgentRun__Output {
   let _probeFault: AgentRun__Output['_probeFault'] | undefined
   let _cause: AgentRun__Output['_cause'] | undefined
   let _highMemory: AgentRun__Output['_highMemory'] | undefined
+  let _slotHeir: AgentRun__Output['_slotHeir'] | undefined
   while (reader.at < end) {
     const tag = reader.varint()
     switch (tag) {
@@ -1519,11 +1534,12 @@ function readAgentRun(reader: WireReader, end: number): AgentRun__Output {
       case 146: probeFault = reader.string(); _probeFault = 'probeFault'; break
       case 154: cause = readProcessCause(reader, reader.inner(end)) as AgentRun__Output['cause']; _cause = 'cause'; break
       case 162: highMemory = readAgentHighMemory(reader, reader.inner(end)) as AgentRun__Output['highMemory']; _highMemory = 'highMemory'; break
+      case 170: slotHeir = readAgentSlotHeir(reader, reader.inner(end)) as AgentRun__Output['slotHeir']; _slotHeir = 'slotHeir'; break
       default: reader.skip(tag)
     }
   }
   reader.close(end)
-  return { path, generation, state, sinceWallMs, reason, pid, version, addresses, hasJoined, credential, restarts, exits, job, restartFor, revision, keysFault, ended, probeFault, cause, highMemory, _job, _restartFor, _revision, _keysFault, _ended, _probeFault, _cause, _highMemory } as AgentRun__Output
+  return { path, generation, state, sinceWallMs, reason, pid, version, addresses, hasJoined, credential, restarts, exits, job, restartFor, revision, keysFault, ended, probeFault, cause, highMemory, slotHeir, _job, _restartFor, _revision, _keysFault, _ended, _probeFault, _cause, _highMemory, _slotHeir } as AgentRun__Output
 }
 
 function writeAgentSecrets(writer: WireWriter, message: AgentSecrets): void {
@@ -1551,6 +1567,29 @@ function readAgentSecrets(reader: WireReader, end: number): AgentSecrets__Output
   }
   reader.close(end)
   return { path, values } as AgentSecrets__Output
+}
+
+function writeAgentSlotHeir(writer: WireWriter, message: AgentSlotHeir): void {
+  if (message.session?.length) {
+    writer.string(message.session)
+    writer.byte(18)
+  }
+  if (message.epoch != null && writer.uint64(message.epoch)) writer.byte(8)
+}
+
+function readAgentSlotHeir(reader: WireReader, end: number): AgentSlotHeir__Output {
+  let epoch = '0'
+  let session = ''
+  while (reader.at < end) {
+    const tag = reader.varint()
+    switch (tag) {
+      case 8: epoch = reader.uint64(); break
+      case 18: session = reader.string(); break
+      default: reader.skip(tag)
+    }
+  }
+  reader.close(end)
+  return { epoch, session } as AgentSlotHeir__Output
 }
 
 function writeAgentStack(writer: WireWriter, message: AgentStack): void {

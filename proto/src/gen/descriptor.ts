@@ -2047,6 +2047,11 @@ export const descriptor: object = {
          "oneof": [
           "slot"
          ]
+        },
+        "_stopsUnhealthy": {
+         "oneof": [
+          "stopsUnhealthy"
+         ]
         }
        },
        "fields": {
@@ -2069,6 +2074,13 @@ export const descriptor: object = {
         "slot": {
          "type": "AgentHolderSlot",
          "id": 5,
+         "options": {
+          "proto3_optional": true
+         }
+        },
+        "stopsUnhealthy": {
+         "type": "bool",
+         "id": 6,
          "options": {
           "proto3_optional": true
          }
@@ -2237,7 +2249,8 @@ export const descriptor: object = {
           "KIND_USAGE": 2,
           "KIND_REPORT": 3,
           "KIND_DELETE_DATA": 4,
-          "KIND_EXITS": 5
+          "KIND_EXITS": 5,
+          "KIND_START": 6
          }
         }
        }
@@ -2405,6 +2418,11 @@ export const descriptor: object = {
          "oneof": [
           "highMemory"
          ]
+        },
+        "_slotHeir": {
+         "oneof": [
+          "slotHeir"
+         ]
         }
        },
        "fields": {
@@ -2513,6 +2531,13 @@ export const descriptor: object = {
          "options": {
           "proto3_optional": true
          }
+        },
+        "slotHeir": {
+         "type": "AgentSlotHeir",
+         "id": 21,
+         "options": {
+          "proto3_optional": true
+         }
         }
        },
        "nested": {
@@ -2529,6 +2554,18 @@ export const descriptor: object = {
           "STATE_STOPPED": 8,
           "STATE_DONE": 9
          }
+        }
+       }
+      },
+      "AgentSlotHeir": {
+       "fields": {
+        "epoch": {
+         "type": "uint64",
+         "id": 1
+        },
+        "session": {
+         "type": "string",
+         "id": 2
         }
        }
       },
@@ -7689,6 +7726,10 @@ export const descriptor: object = {
         "reason": {
          "type": "string",
          "id": 2
+        },
+        "cause": {
+         "type": "ProcessCause",
+         "id": 3
         }
        }
       },

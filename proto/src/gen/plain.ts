@@ -134,7 +134,7 @@ export interface AgentFetched {
 export interface AgentFollow {
   /** the agent's current orders; after a restore they show the keepers what runs */
   readonly follows: readonly AgentOrder[]
-  /** What the agent supports. `trials`: it answers trials. `data`: it knows `deploy.data`. `process-values`: it fills in `${ref:process#/…}`. `secrets`: it masks secrets in its files. `exits`: it stores exits. */
+  /** What the agent supports. `trials`: it answers trials. `data`: it knows `deploy.data`. `process-values`: it fills in `${ref:process#/…}`. `secrets`: it masks secrets in its files. `exits`: it stores exits. `start`: it answers KIND_START. */
   readonly features: readonly string[]
 }
 
@@ -152,8 +152,10 @@ export interface AgentHolder {
   readonly machine: string
   readonly pid: number
   readonly state: AgentHolderState
-  /** set for a program without the SDK that holds a slot */
+  /** set if it holds a slot, and its program has `up`, `render` or `pprof` */
   readonly slot?: AgentHolderSlot | undefined
+  /** It is unhealthy, still holds its slot, and its `stop` has begun. The agent kills it after the stop timeout. */
+  readonly stopsUnhealthy?: boolean | undefined
 }
 
 /** The slot that a session holds. */
@@ -328,14 +330,14 @@ export type AgentProgramOnChange = 'restart' | 'signal' | 'reread'
 /** The body of an `AgentAsk`. */
 export interface AgentQuestion {
   readonly kind: AgentQuestionKind
-  /** for LOGS, EXITS and DELETE_DATA */
+  /** for LOGS, EXITS, DELETE_DATA and START */
   readonly path?: string | undefined
   /** for LOGS without a cursor: how many lines from the end */
   readonly lines?: number | undefined
   readonly cursor?: string | undefined
 }
 
-export type AgentQuestionKind = 'logs' | 'usage' | 'report' | 'delete-data' | 'exits'
+export type AgentQuestionKind = 'logs' | 'usage' | 'report' | 'delete-data' | 'exits' | 'start'
 
 /** The actual state of a host. At most one report is in flight, so an older report never overwrites a newer one. */
 export interface AgentReport {
@@ -384,6 +386,7 @@ export interface AgentRun {
   readonly cause?: ProcessCause | undefined
   /** set while the process is close to its `limits.memory` */
   readonly highMemory?: AgentHighMemory | undefined
+  readonly slotHeir?: AgentSlotHeir | undefined
 }
 
 export type AgentRunState = 'placed' | 'fetching' | 'failed' | 'launching' | 'running' | 'backoff' | 'stopping' | 'stopped' | 'done'
@@ -392,6 +395,14 @@ export type AgentRunState = 'placed' | 'fetching' | 'failed' | 'launching' | 'ru
 export interface AgentSecrets {
   readonly path: string
   readonly values: readonly string[]
+}
+
+/** A program that the agent started in a slot has joined by itself. The keepers pass that slot to its own session. */
+export interface AgentSlotHeir {
+  /** of the slot that the agent's session held */
+  readonly epoch: number
+  /** the program's own */
+  readonly session: string
 }
 
 /** Asks for the stack of a process that the agent is about to stop. It is answered with a `ProcessStack`. */
@@ -781,7 +792,7 @@ export const enums: Readonly<Record<string, Readonly<Record<string, string>>>> =
   AgentOrderPin: {"PIN_NEW":"new","PIN_MADE":"made"},
   AgentOrderWant: {"WANT_RUN":"run","WANT_LEAVE":"leave","WANT_STOP":"stop","WANT_KILL":"kill"},
   AgentProgramOnChange: {"ON_CHANGE_RESTART":"restart","ON_CHANGE_SIGNAL":"signal","ON_CHANGE_REREAD":"reread"},
-  AgentQuestionKind: {"KIND_LOGS":"logs","KIND_USAGE":"usage","KIND_REPORT":"report","KIND_DELETE_DATA":"delete-data","KIND_EXITS":"exits"},
+  AgentQuestionKind: {"KIND_LOGS":"logs","KIND_USAGE":"usage","KIND_REPORT":"report","KIND_DELETE_DATA":"delete-data","KIND_EXITS":"exits","KIND_START":"start"},
   AgentRunState: {"STATE_PLACED":"placed","STATE_FETCHING":"fetching","STATE_FAILED":"failed","STATE_LAUNCHING":"launching","STATE_RUNNING":"running","STATE_BACKOFF":"backoff","STATE_STOPPING":"stopping","STATE_STOPPED":"stopped","STATE_DONE":"done"},
   AnswerState: {"ANSWER_STATE_DONE":"done","ANSWER_STATE_FAILED":"failed","ANSWER_STATE_REFUSED":"refused","ANSWER_STATE_UNKNOWN":"unknown"},
   LifeState: {"LIFE_STATE_JOINED":"joined","LIFE_STATE_STANDBY":"standby","LIFE_STATE_STARTING":"starting","LIFE_STATE_ACTIVE":"active","LIFE_STATE_DRAINING":"draining","LIFE_STATE_STOPPING":"stopping"},
@@ -803,7 +814,7 @@ export const messages: Readonly<Record<string, readonly Field[]>> = {
   AgentFetched: [["artefact","AgentWantedArtefact","one"],["error","string","optional"],["isForRole","bool","optional"],["isForUser","bool","optional"]],
   AgentFollow: [["features","string","list"],["follows","AgentOrder","list"]],
   AgentHighMemory: [["limitBytes","uint64","one"],["usedBytes","uint64","one"]],
-  AgentHolder: [["machine","string","one"],["pid","uint32","one"],["session","string","one"],["slot","AgentHolderSlot","optional"],["state","AgentHolderState","one"]],
+  AgentHolder: [["machine","string","one"],["pid","uint32","one"],["session","string","one"],["slot","AgentHolderSlot","optional"],["state","AgentHolderState","one"],["stopsUnhealthy","bool","optional"]],
   AgentHolderSlot: [["epoch","uint64","one"],["incarnation","string","one"],["number","uint32","one"],["of","uint32","one"]],
   AgentInventory: [["fetch","AgentWantedArtefact","list"],["paths","string","list"],["roles","string","list"],["trials","AgentTrialList","optional"]],
   AgentJobReport: [["attempts","uint64","one"],["cause","ProcessCause","optional"],["endedWallMs","uint64","optional"],["failures","uint64","one"],["hasTimedOut","bool","optional"],["reason","string","one"],["result","AgentJobReportResult","optional"],["startedWallMs","uint64","one"]],
@@ -819,8 +830,9 @@ export const messages: Readonly<Record<string, readonly Field[]>> = {
   AgentProgramLimits: [["memory","uint64","optional"],["openFiles","uint64","optional"]],
   AgentQuestion: [["cursor","string","optional"],["kind","AgentQuestionKind","one"],["lines","uint64","optional"],["path","string","optional"]],
   AgentReport: [["ability","AgentAbility","optional"],["fetched","AgentFetched","list"],["runs","AgentRun","list"],["trials","AgentTrialResult","list"]],
-  AgentRun: [["addresses","string","map"],["cause","ProcessCause","optional"],["credential","string","one"],["ended","AgentEndedSession","optional"],["exits","AgentExit","list"],["generation","uint64","one"],["hasJoined","bool","one"],["highMemory","AgentHighMemory","optional"],["job","AgentJobReport","optional"],["keysFault","string","optional"],["path","string","one"],["pid","uint32","one"],["probeFault","string","optional"],["reason","string","one"],["restartFor","string","optional"],["restarts","uint64","one"],["revision","uint64","optional"],["sinceWallMs","uint64","one"],["state","AgentRunState","one"],["version","string","one"]],
+  AgentRun: [["addresses","string","map"],["cause","ProcessCause","optional"],["credential","string","one"],["ended","AgentEndedSession","optional"],["exits","AgentExit","list"],["generation","uint64","one"],["hasJoined","bool","one"],["highMemory","AgentHighMemory","optional"],["job","AgentJobReport","optional"],["keysFault","string","optional"],["path","string","one"],["pid","uint32","one"],["probeFault","string","optional"],["reason","string","one"],["restartFor","string","optional"],["restarts","uint64","one"],["revision","uint64","optional"],["sinceWallMs","uint64","one"],["slotHeir","AgentSlotHeir","optional"],["state","AgentRunState","one"],["version","string","one"]],
   AgentSecrets: [["path","string","one"],["values","string","list"]],
+  AgentSlotHeir: [["epoch","uint64","one"],["session","string","one"]],
   AgentStack: [["path","string","one"]],
   AgentTrial: [["id","string","one"],["program","AgentProgram","one"]],
   AgentTrialList: [["items","AgentTrial","list"]],

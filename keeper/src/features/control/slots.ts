@@ -3,9 +3,10 @@
 import { limits } from '../../base/limits.js'
 import { holdersSince, nextEpoch } from '../../model/epoch.js'
 import type { LiveProcess } from '../../model/process.js'
-import { instanceOf, readProcess, roleOf } from '../../model/process.js'
+import { instanceOf, probeFaultOf, readProcess, roleOf } from '../../model/process.js'
 import { isControlPaused, readRecords } from '../../model/read.js'
 import type { LifeRecord, SlotRecord } from '../../model/records/control.js'
+import type { InstanceRecord } from '../../model/records/process.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import { readRole, readRoleNames, roleFileName, roleOfFile } from '../../model/role.js'
 import type { Controller } from '../../runtime/controller.js'
@@ -38,13 +39,26 @@ interface Slot {
   readonly record: SlotRecord
   /** The holder's lifecycle report; undefined if the holder has no session. */
   readonly life: LifeRecord | undefined
+  /** True if the holder's health check fails. */
+  readonly isUnhealthy: boolean
+  /** Set if an agent held the slot for a program that has joined by itself since. */
+  readonly heir: InstanceRecord | undefined
 }
 
 const readSlots = (store: StoreReader, role: string): Slot[] =>
   readRecords(store, DEFAULT_NAMESPACE, 'slot', role).map(({ path, record }) => {
-    const { live, life } = readProcess(store, `${role}/${record.instance}`)
+    const process = readProcess(store, `${role}/${record.instance}`)
+    const { live, life, run } = process
     const isHolders = live && life && isAbout(record, life, live.identity.incarnation)
-    return { path, number: Number(instanceOf(path)), record, life: isHolders ? life : undefined }
+    const isInherited = run?.slotHeir?.epoch === record.epoch && run.slotHeir.session === live?.session
+    return {
+      path,
+      number: Number(instanceOf(path)),
+      record,
+      life: isHolders ? life : undefined,
+      isUnhealthy: isHolders === true && probeFaultOf(process) !== undefined,
+      heir: isInherited ? live : undefined,
+    }
   })
 
 /** The slot count by which clients find a key's holder. A new count takes effect only while control is not paused. */
@@ -69,7 +83,7 @@ export const vacantSlots = (store: StoreReader): number =>
 export const slotController = ({ member: { store } }: Actor, ends: SessionEnds): Controller => ({
   name: 'slots',
   runsOn: 'leader',
-  watches: ['life', 'instance', 'slot', 'stopped', 'config', 'paused'],
+  watches: ['life', 'instance', 'slot', 'stopped', 'config', 'paused', 'run'],
   open({ transact }) {
     const due = new Set(readRoleNames(store))
     const fill = async (role: string): Promise<number> => {
@@ -85,6 +99,7 @@ export const slotController = ({ member: { store } }: Actor, ends: SessionEnds):
     }
     return {
       changed({ kind, path }) {
+        if (kind === 'run' && readRole(store, roleOf(path)).slots === undefined) return due.size > 0
         const roles = kind === 'paused' ? readRoleNames(store) : [kind === 'config' ? roleOfFile(path) : roleOf(path)]
         for (const role of roles) if (role !== undefined) due.add(role)
         return due.size > 0
@@ -112,12 +127,12 @@ function planSlots(tx: Tx, role: string, ends: SessionEnds): number {
   const isResizing = store.clusterVersion() >= holdersSince && taken.some(({ record }) => isResized(record, slots))
   const numbers = new Set(taken.map(({ number }) => number))
   const free = Array.from({ length: slots }, (_, number) => number).filter((number) => !numbers.has(number))
-  const unhealthy = taken.filter(({ life }) => life?.probeFault !== undefined)
+  const unhealthy = taken.filter(({ isUnhealthy }) => isUnhealthy)
   const canAssign = free.length + unhealthy.length > 0 && !isResizing && !tx.get('paused', 'control')
-  const candidates = canAssign ? candidatesOf(store, role, taken) : []
+  const candidates = canAssign ? candidatesOf(store, role, taken, all) : []
   const next = candidates.slice(0, Math.min(free.length, limits.holdersPerTxnMax))
-  // An unhealthy holder is better than none, so it stops only for a standby whose last start did not fail.
-  const standbys = candidates.filter(({ life }) => life.reason === undefined).length
+  // An unhealthy holder is better than none, so it stops only for a standby without a fault.
+  const standbys = candidates.filter((one) => !hasFault(one)).length
   // `spare` counts the standbys that neither a free slot nor a pending handover needs.
   const spare = standbys - free.length - taken.filter(({ record }) => record.handOver).length
   const handingOver = new Set(
@@ -128,20 +143,25 @@ function planSlots(tx: Tx, role: string, ends: SessionEnds): number {
   )
   const usedEpochs = [...all.map(({ record }) => record.epoch), ...next.map(({ life }) => life.epoch ?? 0)]
   const epoch = nextEpoch(store, tx, tx.wallMs, usedEpochs)
-  for (const [at, { path, live, life }] of next.entries()) {
-    tx.dependOn('life', path)
-    tx.set('slot', `${role}/${free[at]}`, {
+  const given = new Set<number>()
+  const give = (number: number, { session, identity }: InstanceRecord, of: number): void => {
+    tx.dependOn('life', `${role}/${identity.instance}`)
+    tx.set('slot', `${role}/${number}`, {
       v: 1,
-      epoch: epoch + at,
-      instance: live.identity.instance,
-      session: life.session,
-      incarnation: live.identity.incarnation,
-      ttlMs: (store.lease('system', BigInt(life.session))?.ttlSeconds ?? 0) * 1_000,
+      epoch: epoch + given.size,
+      instance: identity.instance,
+      session,
+      incarnation: identity.incarnation,
+      ttlMs: (store.lease('system', BigInt(session))?.ttlSeconds ?? 0) * 1_000,
       sinceWallMs: tx.wallMs,
-      of: slots,
+      of,
     })
+    given.add(number)
   }
-  const given = new Set(free.slice(0, next.length))
+  for (const [at, { live }] of next.entries()) give(free[at] as number, live, slots)
+  // The heir is the process that holds the slot already, so it waits neither for a TTL nor for the end of a pause.
+  for (const { number, record, heir } of taken)
+    if (heir && given.size < limits.holdersPerTxnMax) give(number, heir, record.of ?? slots)
   for (const { path, number, record, life, waitMs } of all) {
     // Clear `session` once the holder has provably ended, because the next leader will not have seen that end.
     const session = waitMs === 0 ? '' : (life?.session ?? record.session)
@@ -153,22 +173,23 @@ function planSlots(tx: Tx, role: string, ends: SessionEnds): number {
   return Math.min(...taken.map(({ waitMs }) => waitMs))
 }
 
-/** The standby processes, oldest first. Processes whose start failed come last. */
-function candidatesOf(
-  store: StoreReader,
-  role: string,
-  taken: readonly Slot[],
-): (LiveProcess & { life: LifeRecord })[] {
-  const holders = new Set(taken.map(({ record, life }) => life?.session ?? record.session))
+type Standby = LiveProcess & { readonly life: LifeRecord }
+
+/** Whether a standby's last start or its health check has failed. */
+const hasFault = (standby: Standby): boolean => standby.life.reason !== undefined || probeFaultOf(standby) !== undefined
+
+/** The standby processes, oldest first. Those that have just handed a slot over follow, then those with a fault. */
+function candidatesOf(store: StoreReader, role: string, taken: readonly Slot[], all: readonly Slot[]): Standby[] {
+  const holders = new Set(taken.map(({ record, life, heir }) => heir?.session ?? life?.session ?? record.session))
+  const handedOver = new Set(all.flatMap(({ record }) => (record.handOver ? [`${role}/${record.instance}`] : [])))
+  const rankOf = (standby: Standby): number => (hasFault(standby) ? 2 : Number(handedOver.has(standby.path)))
   return readRecords(store, DEFAULT_NAMESPACE, 'life', role)
     .filter(({ record }) => record.state === 'standby' && !record.away && !holders.has(record.session))
-    .sort(
-      (a, b) =>
-        Number(a.record.reason !== undefined) - Number(b.record.reason !== undefined) ||
-        a.kv.createRevision - b.kv.createRevision,
-    )
+    .sort((a, b) => a.kv.createRevision - b.kv.createRevision)
     .flatMap(({ path }) => {
-      const { live, life, stopped } = readProcess(store, path)
-      return live && life && !stopped ? [{ path, live, life }] : []
+      const process = readProcess(store, path)
+      const { live, life, stopped } = process
+      return live && life && !stopped ? [{ ...process, live, life }] : []
     })
+    .sort((a, b) => rankOf(a) - rankOf(b))
 }

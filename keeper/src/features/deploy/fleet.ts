@@ -4,7 +4,7 @@ import type { Holder } from '@keeper/agent'
 import { groupBy } from '../../base/lists.js'
 import { type Health, healthOf, type Moment } from '../../model/health.js'
 import type { Process } from '../../model/process.js'
-import { currentRun, instanceOf, readProcess, roleOf } from '../../model/process.js'
+import { currentRun, instanceOf, probeFaultOf, readProcess, roleOf } from '../../model/process.js'
 import { isControlPaused, readPaths, readRecord, readRecords } from '../../model/read.js'
 import { ACCESS_CONFIG } from '../../model/records/access.js'
 import type { LifeRecord, PausedRecord, StoppedRecord } from '../../model/records/control.js'
@@ -200,6 +200,7 @@ export function readInstance(store: StoreReader, path: string, role: Role | unde
       pid: live.identity.pid,
       state: holderState(life, role?.hasSlots === true),
       ...slotOf(process, role),
+      ...(stopsUnhealthy(process) && { stopsUnhealthy: true }),
     },
     // A stop by the agent only drains the current process. It is not an operator's stop.
     stopped: stopped?.byAgent ? undefined : stopped,
@@ -208,7 +209,13 @@ export function readInstance(store: StoreReader, path: string, role: Role | unde
   }
 }
 
-/** Returns the slot of a program without the SDK. An agent that has lost its own copy of the slot uses this one. */
+const stopsUnhealthy = (process: Process): boolean =>
+  process.life?.state === 'stopping' && process.life.slot !== undefined && probeFaultOf(process) !== undefined
+
+/**
+ * Returns the slot of a program that the agent probes or joins for. An agent that has lost its own copy of the slot
+ * uses this one.
+ */
 function slotOf({ live, life, placement }: Process, role: Role | undefined): Pick<Holder, 'slot'> {
   if (!live || life?.slot === undefined || life.state === 'standby' || !isProxied(placement?.program)) return {}
   const { incarnation } = live.identity

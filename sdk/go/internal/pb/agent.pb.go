@@ -331,6 +331,7 @@ const (
 	AgentQuestion_KIND_REPORT      AgentQuestion_Kind = 3 // report the data folders; answered once the keepers have the report
 	AgentQuestion_KIND_DELETE_DATA AgentQuestion_Kind = 4 // delete a data folder; answered like KIND_REPORT
 	AgentQuestion_KIND_EXITS       AgentQuestion_Kind = 5 // answered with `exits`
+	AgentQuestion_KIND_START       AgentQuestion_Kind = 6 // end a stop by `keeper agent stop`; answered like KIND_REPORT
 )
 
 // Enum value maps for AgentQuestion_Kind.
@@ -342,6 +343,7 @@ var (
 		3: "KIND_REPORT",
 		4: "KIND_DELETE_DATA",
 		5: "KIND_EXITS",
+		6: "KIND_START",
 	}
 	AgentQuestion_Kind_value = map[string]int32{
 		"KIND_UNSPECIFIED": 0,
@@ -350,6 +352,7 @@ var (
 		"KIND_REPORT":      3,
 		"KIND_DELETE_DATA": 4,
 		"KIND_EXITS":       5,
+		"KIND_START":       6,
 	}
 )
 
@@ -502,7 +505,7 @@ func (x AgentJobReport_Result) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use AgentJobReport_Result.Descriptor instead.
 func (AgentJobReport_Result) EnumDescriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{30, 0}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{31, 0}
 }
 
 type AgentBinding_Kind int32
@@ -551,7 +554,7 @@ func (x AgentBinding_Kind) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use AgentBinding_Kind.Descriptor instead.
 func (AgentBinding_Kind) EnumDescriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{36, 0}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{37, 0}
 }
 
 // Subscribes to the desired state of the host. The call stays open: the keeper sends the whole state, then each change.
@@ -560,6 +563,7 @@ type AgentFollow struct {
 	Follows []*AgentOrder          `protobuf:"bytes,1,rep,name=follows,proto3" json:"follows,omitempty"` // the agent's current orders; after a restore they show the keepers what runs
 	// What the agent supports. `trials`: it answers trials. `data`: it knows `deploy.data`. `process-values`: it fills in
 	// `${ref:process#/…}`. `secrets`: it masks secrets in its files. `exits`: it stores exits.
+	// `start`: it answers KIND_START.
 	Features      []string `protobuf:"bytes,2,rep,name=features,proto3" json:"features,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -1717,14 +1721,16 @@ func (x *AgentJobRules) GetRetryForMs() float64 {
 
 // The live session of an instance.
 type AgentHolder struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Session       string                 `protobuf:"bytes,1,opt,name=session,proto3" json:"session,omitempty"` // its id, in decimal
-	Machine       string                 `protobuf:"bytes,2,opt,name=machine,proto3" json:"machine,omitempty"` // the host name of its machine, as the kernel has it
-	Pid           uint32                 `protobuf:"varint,3,opt,name=pid,proto3" json:"pid,omitempty"`
-	State         AgentHolder_State      `protobuf:"varint,4,opt,name=state,proto3,enum=keeper.v1.AgentHolder_State" json:"state,omitempty"`
-	Slot          *AgentHolderSlot       `protobuf:"bytes,5,opt,name=slot,proto3,oneof" json:"slot,omitempty"` // set for a program without the SDK that holds a slot
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	state   protoimpl.MessageState `protogen:"open.v1"`
+	Session string                 `protobuf:"bytes,1,opt,name=session,proto3" json:"session,omitempty"` // its id, in decimal
+	Machine string                 `protobuf:"bytes,2,opt,name=machine,proto3" json:"machine,omitempty"` // the host name of its machine, as the kernel has it
+	Pid     uint32                 `protobuf:"varint,3,opt,name=pid,proto3" json:"pid,omitempty"`
+	State   AgentHolder_State      `protobuf:"varint,4,opt,name=state,proto3,enum=keeper.v1.AgentHolder_State" json:"state,omitempty"`
+	Slot    *AgentHolderSlot       `protobuf:"bytes,5,opt,name=slot,proto3,oneof" json:"slot,omitempty"` // set if it holds a slot, and its program has `up`, `render` or `pprof`
+	// It is unhealthy, still holds its slot, and its `stop` has begun. The agent kills it after the stop timeout.
+	StopsUnhealthy *bool `protobuf:"varint,6,opt,name=stops_unhealthy,json=stopsUnhealthy,proto3,oneof" json:"stops_unhealthy,omitempty"`
+	unknownFields  protoimpl.UnknownFields
+	sizeCache      protoimpl.SizeCache
 }
 
 func (x *AgentHolder) Reset() {
@@ -1790,6 +1796,13 @@ func (x *AgentHolder) GetSlot() *AgentHolderSlot {
 		return x.Slot
 	}
 	return nil
+}
+
+func (x *AgentHolder) GetStopsUnhealthy() bool {
+	if x != nil && x.StopsUnhealthy != nil {
+		return *x.StopsUnhealthy
+	}
+	return false
 }
 
 // The slot that a session holds.
@@ -2138,7 +2151,7 @@ func (x *AgentAsk) GetQuestion() *AgentQuestion {
 type AgentQuestion struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Kind          AgentQuestion_Kind     `protobuf:"varint,1,opt,name=kind,proto3,enum=keeper.v1.AgentQuestion_Kind" json:"kind,omitempty"`
-	Path          *string                `protobuf:"bytes,2,opt,name=path,proto3,oneof" json:"path,omitempty"`    // for LOGS, EXITS and DELETE_DATA
+	Path          *string                `protobuf:"bytes,2,opt,name=path,proto3,oneof" json:"path,omitempty"`    // for LOGS, EXITS, DELETE_DATA and START
 	Lines         *uint64                `protobuf:"varint,3,opt,name=lines,proto3,oneof" json:"lines,omitempty"` // for LOGS without a cursor: how many lines from the end
 	Cursor        *string                `protobuf:"bytes,4,opt,name=cursor,proto3,oneof" json:"cursor,omitempty"`
 	unknownFields protoimpl.UnknownFields
@@ -2595,6 +2608,7 @@ type AgentRun struct {
 	ProbeFault    *string            `protobuf:"bytes,18,opt,name=probe_fault,json=probeFault,proto3,oneof" json:"probe_fault,omitempty"` // why the `up` probe fails, for a program that has its own session
 	Cause         *ProcessCause      `protobuf:"bytes,19,opt,name=cause,proto3,oneof" json:"cause,omitempty"`                             // `reason` as data
 	HighMemory    *AgentHighMemory   `protobuf:"bytes,20,opt,name=high_memory,json=highMemory,proto3,oneof" json:"high_memory,omitempty"` // set while the process is close to its `limits.memory`
+	SlotHeir      *AgentSlotHeir     `protobuf:"bytes,21,opt,name=slot_heir,json=slotHeir,proto3,oneof" json:"slot_heir,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2769,6 +2783,66 @@ func (x *AgentRun) GetHighMemory() *AgentHighMemory {
 	return nil
 }
 
+func (x *AgentRun) GetSlotHeir() *AgentSlotHeir {
+	if x != nil {
+		return x.SlotHeir
+	}
+	return nil
+}
+
+// A program that the agent started in a slot has joined by itself. The keepers pass that slot to its own session.
+type AgentSlotHeir struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Epoch         uint64                 `protobuf:"varint,1,opt,name=epoch,proto3" json:"epoch,omitempty"`    // of the slot that the agent's session held
+	Session       string                 `protobuf:"bytes,2,opt,name=session,proto3" json:"session,omitempty"` // the program's own
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *AgentSlotHeir) Reset() {
+	*x = AgentSlotHeir{}
+	mi := &file_keeper_v1_agent_proto_msgTypes[28]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *AgentSlotHeir) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*AgentSlotHeir) ProtoMessage() {}
+
+func (x *AgentSlotHeir) ProtoReflect() protoreflect.Message {
+	mi := &file_keeper_v1_agent_proto_msgTypes[28]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use AgentSlotHeir.ProtoReflect.Descriptor instead.
+func (*AgentSlotHeir) Descriptor() ([]byte, []int) {
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{28}
+}
+
+func (x *AgentSlotHeir) GetEpoch() uint64 {
+	if x != nil {
+		return x.Epoch
+	}
+	return 0
+}
+
+func (x *AgentSlotHeir) GetSession() string {
+	if x != nil {
+		return x.Session
+	}
+	return ""
+}
+
 // The memory of a process and its descendants. The agent reports it from 85 % of the limit on, in steps of 5 % of the
 // limit, until it falls below 75 %.
 type AgentHighMemory struct {
@@ -2781,7 +2855,7 @@ type AgentHighMemory struct {
 
 func (x *AgentHighMemory) Reset() {
 	*x = AgentHighMemory{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[28]
+	mi := &file_keeper_v1_agent_proto_msgTypes[29]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2793,7 +2867,7 @@ func (x *AgentHighMemory) String() string {
 func (*AgentHighMemory) ProtoMessage() {}
 
 func (x *AgentHighMemory) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[28]
+	mi := &file_keeper_v1_agent_proto_msgTypes[29]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2806,7 +2880,7 @@ func (x *AgentHighMemory) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentHighMemory.ProtoReflect.Descriptor instead.
 func (*AgentHighMemory) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{28}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{29}
 }
 
 func (x *AgentHighMemory) GetUsedBytes() uint64 {
@@ -2836,7 +2910,7 @@ type AgentExit struct {
 
 func (x *AgentExit) Reset() {
 	*x = AgentExit{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[29]
+	mi := &file_keeper_v1_agent_proto_msgTypes[30]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2848,7 +2922,7 @@ func (x *AgentExit) String() string {
 func (*AgentExit) ProtoMessage() {}
 
 func (x *AgentExit) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[29]
+	mi := &file_keeper_v1_agent_proto_msgTypes[30]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2861,7 +2935,7 @@ func (x *AgentExit) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentExit.ProtoReflect.Descriptor instead.
 func (*AgentExit) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{29}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{30}
 }
 
 func (x *AgentExit) GetWallMs() uint64 {
@@ -2909,7 +2983,7 @@ type AgentJobReport struct {
 
 func (x *AgentJobReport) Reset() {
 	*x = AgentJobReport{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[30]
+	mi := &file_keeper_v1_agent_proto_msgTypes[31]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2921,7 +2995,7 @@ func (x *AgentJobReport) String() string {
 func (*AgentJobReport) ProtoMessage() {}
 
 func (x *AgentJobReport) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[30]
+	mi := &file_keeper_v1_agent_proto_msgTypes[31]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2934,7 +3008,7 @@ func (x *AgentJobReport) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentJobReport.ProtoReflect.Descriptor instead.
 func (*AgentJobReport) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{30}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{31}
 }
 
 func (x *AgentJobReport) GetAttempts() uint64 {
@@ -3006,7 +3080,7 @@ type AgentEndedSession struct {
 
 func (x *AgentEndedSession) Reset() {
 	*x = AgentEndedSession{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[31]
+	mi := &file_keeper_v1_agent_proto_msgTypes[32]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3018,7 +3092,7 @@ func (x *AgentEndedSession) String() string {
 func (*AgentEndedSession) ProtoMessage() {}
 
 func (x *AgentEndedSession) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[31]
+	mi := &file_keeper_v1_agent_proto_msgTypes[32]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3031,7 +3105,7 @@ func (x *AgentEndedSession) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentEndedSession.ProtoReflect.Descriptor instead.
 func (*AgentEndedSession) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{31}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{32}
 }
 
 func (x *AgentEndedSession) GetSession() string {
@@ -3075,7 +3149,7 @@ type AgentFetched struct {
 
 func (x *AgentFetched) Reset() {
 	*x = AgentFetched{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[32]
+	mi := &file_keeper_v1_agent_proto_msgTypes[33]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3087,7 +3161,7 @@ func (x *AgentFetched) String() string {
 func (*AgentFetched) ProtoMessage() {}
 
 func (x *AgentFetched) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[32]
+	mi := &file_keeper_v1_agent_proto_msgTypes[33]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3100,7 +3174,7 @@ func (x *AgentFetched) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentFetched.ProtoReflect.Descriptor instead.
 func (*AgentFetched) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{32}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{33}
 }
 
 func (x *AgentFetched) GetArtefact() *AgentWantedArtefact {
@@ -3148,7 +3222,7 @@ type AgentAbility struct {
 
 func (x *AgentAbility) Reset() {
 	*x = AgentAbility{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[33]
+	mi := &file_keeper_v1_agent_proto_msgTypes[34]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3160,7 +3234,7 @@ func (x *AgentAbility) String() string {
 func (*AgentAbility) ProtoMessage() {}
 
 func (x *AgentAbility) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[33]
+	mi := &file_keeper_v1_agent_proto_msgTypes[34]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3173,7 +3247,7 @@ func (x *AgentAbility) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentAbility.ProtoReflect.Descriptor instead.
 func (*AgentAbility) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{33}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{34}
 }
 
 func (x *AgentAbility) GetFeatures() []string {
@@ -3242,7 +3316,7 @@ type AgentPathList struct {
 
 func (x *AgentPathList) Reset() {
 	*x = AgentPathList{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[34]
+	mi := &file_keeper_v1_agent_proto_msgTypes[35]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3254,7 +3328,7 @@ func (x *AgentPathList) String() string {
 func (*AgentPathList) ProtoMessage() {}
 
 func (x *AgentPathList) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[34]
+	mi := &file_keeper_v1_agent_proto_msgTypes[35]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3267,7 +3341,7 @@ func (x *AgentPathList) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentPathList.ProtoReflect.Descriptor instead.
 func (*AgentPathList) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{34}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{35}
 }
 
 func (x *AgentPathList) GetItems() []string {
@@ -3287,7 +3361,7 @@ type AgentBindingList struct {
 
 func (x *AgentBindingList) Reset() {
 	*x = AgentBindingList{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[35]
+	mi := &file_keeper_v1_agent_proto_msgTypes[36]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3299,7 +3373,7 @@ func (x *AgentBindingList) String() string {
 func (*AgentBindingList) ProtoMessage() {}
 
 func (x *AgentBindingList) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[35]
+	mi := &file_keeper_v1_agent_proto_msgTypes[36]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3312,7 +3386,7 @@ func (x *AgentBindingList) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentBindingList.ProtoReflect.Descriptor instead.
 func (*AgentBindingList) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{35}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{36}
 }
 
 func (x *AgentBindingList) GetItems() []*AgentBinding {
@@ -3334,7 +3408,7 @@ type AgentBinding struct {
 
 func (x *AgentBinding) Reset() {
 	*x = AgentBinding{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[36]
+	mi := &file_keeper_v1_agent_proto_msgTypes[37]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3346,7 +3420,7 @@ func (x *AgentBinding) String() string {
 func (*AgentBinding) ProtoMessage() {}
 
 func (x *AgentBinding) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[36]
+	mi := &file_keeper_v1_agent_proto_msgTypes[37]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3359,7 +3433,7 @@ func (x *AgentBinding) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentBinding.ProtoReflect.Descriptor instead.
 func (*AgentBinding) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{36}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{37}
 }
 
 func (x *AgentBinding) GetKind() AgentBinding_Kind {
@@ -3396,7 +3470,7 @@ type AgentTrialResult struct {
 
 func (x *AgentTrialResult) Reset() {
 	*x = AgentTrialResult{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[37]
+	mi := &file_keeper_v1_agent_proto_msgTypes[38]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3408,7 +3482,7 @@ func (x *AgentTrialResult) String() string {
 func (*AgentTrialResult) ProtoMessage() {}
 
 func (x *AgentTrialResult) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[37]
+	mi := &file_keeper_v1_agent_proto_msgTypes[38]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3421,7 +3495,7 @@ func (x *AgentTrialResult) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentTrialResult.ProtoReflect.Descriptor instead.
 func (*AgentTrialResult) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{37}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{38}
 }
 
 func (x *AgentTrialResult) GetId() string {
@@ -3464,7 +3538,7 @@ type AgentDrain struct {
 
 func (x *AgentDrain) Reset() {
 	*x = AgentDrain{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[38]
+	mi := &file_keeper_v1_agent_proto_msgTypes[39]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3476,7 +3550,7 @@ func (x *AgentDrain) String() string {
 func (*AgentDrain) ProtoMessage() {}
 
 func (x *AgentDrain) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[38]
+	mi := &file_keeper_v1_agent_proto_msgTypes[39]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3489,7 +3563,7 @@ func (x *AgentDrain) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentDrain.ProtoReflect.Descriptor instead.
 func (*AgentDrain) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{38}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{39}
 }
 
 func (x *AgentDrain) GetPath() string {
@@ -3524,7 +3598,7 @@ type AgentLogin struct {
 
 func (x *AgentLogin) Reset() {
 	*x = AgentLogin{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[39]
+	mi := &file_keeper_v1_agent_proto_msgTypes[40]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3536,7 +3610,7 @@ func (x *AgentLogin) String() string {
 func (*AgentLogin) ProtoMessage() {}
 
 func (x *AgentLogin) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[39]
+	mi := &file_keeper_v1_agent_proto_msgTypes[40]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3549,7 +3623,7 @@ func (x *AgentLogin) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentLogin.ProtoReflect.Descriptor instead.
 func (*AgentLogin) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{39}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{40}
 }
 
 func (x *AgentLogin) GetFrom() string {
@@ -3580,7 +3654,7 @@ type AgentLoginAnswer struct {
 
 func (x *AgentLoginAnswer) Reset() {
 	*x = AgentLoginAnswer{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[40]
+	mi := &file_keeper_v1_agent_proto_msgTypes[41]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3592,7 +3666,7 @@ func (x *AgentLoginAnswer) String() string {
 func (*AgentLoginAnswer) ProtoMessage() {}
 
 func (x *AgentLoginAnswer) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[40]
+	mi := &file_keeper_v1_agent_proto_msgTypes[41]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3605,7 +3679,7 @@ func (x *AgentLoginAnswer) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentLoginAnswer.ProtoReflect.Descriptor instead.
 func (*AgentLoginAnswer) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{40}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{41}
 }
 
 func (x *AgentLoginAnswer) GetKind() isAgentLoginAnswer_Kind {
@@ -3659,7 +3733,7 @@ type AgentStack struct {
 
 func (x *AgentStack) Reset() {
 	*x = AgentStack{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[41]
+	mi := &file_keeper_v1_agent_proto_msgTypes[42]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3671,7 +3745,7 @@ func (x *AgentStack) String() string {
 func (*AgentStack) ProtoMessage() {}
 
 func (x *AgentStack) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[41]
+	mi := &file_keeper_v1_agent_proto_msgTypes[42]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3684,7 +3758,7 @@ func (x *AgentStack) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentStack.ProtoReflect.Descriptor instead.
 func (*AgentStack) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{41}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{42}
 }
 
 func (x *AgentStack) GetPath() string {
@@ -3711,7 +3785,7 @@ type ProcessStack struct {
 
 func (x *ProcessStack) Reset() {
 	*x = ProcessStack{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[42]
+	mi := &file_keeper_v1_agent_proto_msgTypes[43]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3723,7 +3797,7 @@ func (x *ProcessStack) String() string {
 func (*ProcessStack) ProtoMessage() {}
 
 func (x *ProcessStack) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[42]
+	mi := &file_keeper_v1_agent_proto_msgTypes[43]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3736,7 +3810,7 @@ func (x *ProcessStack) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ProcessStack.ProtoReflect.Descriptor instead.
 func (*ProcessStack) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{42}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{43}
 }
 
 func (x *ProcessStack) GetInstance() string {
@@ -3800,7 +3874,7 @@ type StackThread struct {
 
 func (x *StackThread) Reset() {
 	*x = StackThread{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[43]
+	mi := &file_keeper_v1_agent_proto_msgTypes[44]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3812,7 +3886,7 @@ func (x *StackThread) String() string {
 func (*StackThread) ProtoMessage() {}
 
 func (x *StackThread) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[43]
+	mi := &file_keeper_v1_agent_proto_msgTypes[44]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3825,7 +3899,7 @@ func (x *StackThread) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StackThread.ProtoReflect.Descriptor instead.
 func (*StackThread) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{43}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{44}
 }
 
 func (x *StackThread) GetCount() uint32 {
@@ -3861,7 +3935,7 @@ type StackFrame struct {
 
 func (x *StackFrame) Reset() {
 	*x = StackFrame{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[44]
+	mi := &file_keeper_v1_agent_proto_msgTypes[45]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3873,7 +3947,7 @@ func (x *StackFrame) String() string {
 func (*StackFrame) ProtoMessage() {}
 
 func (x *StackFrame) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[44]
+	mi := &file_keeper_v1_agent_proto_msgTypes[45]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3886,7 +3960,7 @@ func (x *StackFrame) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StackFrame.ProtoReflect.Descriptor instead.
 func (*StackFrame) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{44}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{45}
 }
 
 func (x *StackFrame) GetName() string {
@@ -3930,7 +4004,7 @@ type KeptExit struct {
 
 func (x *KeptExit) Reset() {
 	*x = KeptExit{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[45]
+	mi := &file_keeper_v1_agent_proto_msgTypes[46]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3942,7 +4016,7 @@ func (x *KeptExit) String() string {
 func (*KeptExit) ProtoMessage() {}
 
 func (x *KeptExit) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[45]
+	mi := &file_keeper_v1_agent_proto_msgTypes[46]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3955,7 +4029,7 @@ func (x *KeptExit) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KeptExit.ProtoReflect.Descriptor instead.
 func (*KeptExit) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{45}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{46}
 }
 
 func (x *KeptExit) GetWallMs() uint64 {
@@ -4045,7 +4119,7 @@ type KeptExitList struct {
 
 func (x *KeptExitList) Reset() {
 	*x = KeptExitList{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[46]
+	mi := &file_keeper_v1_agent_proto_msgTypes[47]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4057,7 +4131,7 @@ func (x *KeptExitList) String() string {
 func (*KeptExitList) ProtoMessage() {}
 
 func (x *KeptExitList) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[46]
+	mi := &file_keeper_v1_agent_proto_msgTypes[47]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4070,7 +4144,7 @@ func (x *KeptExitList) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KeptExitList.ProtoReflect.Descriptor instead.
 func (*KeptExitList) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{46}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{47}
 }
 
 func (x *KeptExitList) GetItems() []*KeptExit {
@@ -4276,20 +4350,22 @@ const file_keeper_v1_agent_proto_rawDesc = "" +
 	"\v_timeout_msB\n" +
 	"\n" +
 	"\b_retriesB\x0f\n" +
-	"\r_retry_for_ms\"\x98\x02\n" +
+	"\r_retry_for_ms\"\xda\x02\n" +
 	"\vAgentHolder\x12\x18\n" +
 	"\asession\x18\x01 \x01(\tR\asession\x12\x18\n" +
 	"\amachine\x18\x02 \x01(\tR\amachine\x12\x10\n" +
 	"\x03pid\x18\x03 \x01(\rR\x03pid\x122\n" +
 	"\x05state\x18\x04 \x01(\x0e2\x1c.keeper.v1.AgentHolder.StateR\x05state\x123\n" +
-	"\x04slot\x18\x05 \x01(\v2\x1a.keeper.v1.AgentHolderSlotH\x00R\x04slot\x88\x01\x01\"Q\n" +
+	"\x04slot\x18\x05 \x01(\v2\x1a.keeper.v1.AgentHolderSlotH\x00R\x04slot\x88\x01\x01\x12,\n" +
+	"\x0fstops_unhealthy\x18\x06 \x01(\bH\x01R\x0estopsUnhealthy\x88\x01\x01\"Q\n" +
 	"\x05State\x12\x15\n" +
 	"\x11STATE_UNSPECIFIED\x10\x00\x12\x10\n" +
 	"\fSTATE_JOINED\x10\x01\x12\x0f\n" +
 	"\vSTATE_READY\x10\x02\x12\x0e\n" +
 	"\n" +
 	"STATE_BUSY\x10\x03B\a\n" +
-	"\x05_slot\"q\n" +
+	"\x05_slotB\x12\n" +
+	"\x10_stops_unhealthy\"q\n" +
 	"\x0fAgentHolderSlot\x12\x16\n" +
 	"\x06number\x18\x01 \x01(\rR\x06number\x12\x14\n" +
 	"\x05epoch\x18\x02 \x01(\x04R\x05epoch\x12\x0e\n" +
@@ -4312,12 +4388,12 @@ const file_keeper_v1_agent_proto_rawDesc = "" +
 	"\x06values\x18\x02 \x03(\tR\x06values\"P\n" +
 	"\bAgentAsk\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x124\n" +
-	"\bquestion\x18\x02 \x01(\v2\x18.keeper.v1.AgentQuestionR\bquestion\"\xa5\x02\n" +
+	"\bquestion\x18\x02 \x01(\v2\x18.keeper.v1.AgentQuestionR\bquestion\"\xb6\x02\n" +
 	"\rAgentQuestion\x121\n" +
 	"\x04kind\x18\x01 \x01(\x0e2\x1d.keeper.v1.AgentQuestion.KindR\x04kind\x12\x17\n" +
 	"\x04path\x18\x02 \x01(\tH\x00R\x04path\x88\x01\x01\x12\x19\n" +
 	"\x05lines\x18\x03 \x01(\x04H\x01R\x05lines\x88\x01\x01\x12\x1b\n" +
-	"\x06cursor\x18\x04 \x01(\tH\x02R\x06cursor\x88\x01\x01\"r\n" +
+	"\x06cursor\x18\x04 \x01(\tH\x02R\x06cursor\x88\x01\x01\"\x82\x01\n" +
 	"\x04Kind\x12\x14\n" +
 	"\x10KIND_UNSPECIFIED\x10\x00\x12\r\n" +
 	"\tKIND_LOGS\x10\x01\x12\x0e\n" +
@@ -4326,7 +4402,9 @@ const file_keeper_v1_agent_proto_rawDesc = "" +
 	"\vKIND_REPORT\x10\x03\x12\x14\n" +
 	"\x10KIND_DELETE_DATA\x10\x04\x12\x0e\n" +
 	"\n" +
-	"KIND_EXITS\x10\x05B\a\n" +
+	"KIND_EXITS\x10\x05\x12\x0e\n" +
+	"\n" +
+	"KIND_START\x10\x06B\a\n" +
 	"\x05_pathB\b\n" +
 	"\x06_linesB\t\n" +
 	"\a_cursor\"\xcf\x01\n" +
@@ -4360,7 +4438,7 @@ const file_keeper_v1_agent_proto_rawDesc = "" +
 	"\aability\x18\x03 \x01(\v2\x17.keeper.v1.AgentAbilityH\x00R\aability\x88\x01\x01\x123\n" +
 	"\x06trials\x18\x04 \x03(\v2\x1b.keeper.v1.AgentTrialResultR\x06trialsB\n" +
 	"\n" +
-	"\b_ability\"\x83\t\n" +
+	"\b_ability\"\xcd\t\n" +
 	"\bAgentRun\x12\x12\n" +
 	"\x04path\x18\x01 \x01(\tR\x04path\x12\x1e\n" +
 	"\n" +
@@ -4391,7 +4469,8 @@ const file_keeper_v1_agent_proto_rawDesc = "" +
 	"probeFault\x88\x01\x01\x122\n" +
 	"\x05cause\x18\x13 \x01(\v2\x17.keeper.v1.ProcessCauseH\x06R\x05cause\x88\x01\x01\x12@\n" +
 	"\vhigh_memory\x18\x14 \x01(\v2\x1a.keeper.v1.AgentHighMemoryH\aR\n" +
-	"highMemory\x88\x01\x01\x1a<\n" +
+	"highMemory\x88\x01\x01\x12:\n" +
+	"\tslot_heir\x18\x15 \x01(\v2\x18.keeper.v1.AgentSlotHeirH\bR\bslotHeir\x88\x01\x01\x1a<\n" +
 	"\x0eAddressesEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"\xc8\x01\n" +
@@ -4414,7 +4493,12 @@ const file_keeper_v1_agent_proto_rawDesc = "" +
 	"\x06_endedB\x0e\n" +
 	"\f_probe_faultB\b\n" +
 	"\x06_causeB\x0e\n" +
-	"\f_high_memory\"Q\n" +
+	"\f_high_memoryB\f\n" +
+	"\n" +
+	"_slot_heir\"?\n" +
+	"\rAgentSlotHeir\x12\x14\n" +
+	"\x05epoch\x18\x01 \x01(\x04R\x05epoch\x12\x18\n" +
+	"\asession\x18\x02 \x01(\tR\asession\"Q\n" +
 	"\x0fAgentHighMemory\x12\x1d\n" +
 	"\n" +
 	"used_bytes\x18\x01 \x01(\x04R\tusedBytes\x12\x1f\n" +
@@ -4557,7 +4641,7 @@ func file_keeper_v1_agent_proto_rawDescGZIP() []byte {
 }
 
 var file_keeper_v1_agent_proto_enumTypes = make([]protoimpl.EnumInfo, 9)
-var file_keeper_v1_agent_proto_msgTypes = make([]protoimpl.MessageInfo, 51)
+var file_keeper_v1_agent_proto_msgTypes = make([]protoimpl.MessageInfo, 52)
 var file_keeper_v1_agent_proto_goTypes = []any{
 	(AgentOrder_Want)(0),        // 0: keeper.v1.AgentOrder.Want
 	(AgentOrder_Pin)(0),         // 1: keeper.v1.AgentOrder.Pin
@@ -4596,29 +4680,30 @@ var file_keeper_v1_agent_proto_goTypes = []any{
 	(*AgentUsage)(nil),          // 34: keeper.v1.AgentUsage
 	(*AgentReport)(nil),         // 35: keeper.v1.AgentReport
 	(*AgentRun)(nil),            // 36: keeper.v1.AgentRun
-	(*AgentHighMemory)(nil),     // 37: keeper.v1.AgentHighMemory
-	(*AgentExit)(nil),           // 38: keeper.v1.AgentExit
-	(*AgentJobReport)(nil),      // 39: keeper.v1.AgentJobReport
-	(*AgentEndedSession)(nil),   // 40: keeper.v1.AgentEndedSession
-	(*AgentFetched)(nil),        // 41: keeper.v1.AgentFetched
-	(*AgentAbility)(nil),        // 42: keeper.v1.AgentAbility
-	(*AgentPathList)(nil),       // 43: keeper.v1.AgentPathList
-	(*AgentBindingList)(nil),    // 44: keeper.v1.AgentBindingList
-	(*AgentBinding)(nil),        // 45: keeper.v1.AgentBinding
-	(*AgentTrialResult)(nil),    // 46: keeper.v1.AgentTrialResult
-	(*AgentDrain)(nil),          // 47: keeper.v1.AgentDrain
-	(*AgentLogin)(nil),          // 48: keeper.v1.AgentLogin
-	(*AgentLoginAnswer)(nil),    // 49: keeper.v1.AgentLoginAnswer
-	(*AgentStack)(nil),          // 50: keeper.v1.AgentStack
-	(*ProcessStack)(nil),        // 51: keeper.v1.ProcessStack
-	(*StackThread)(nil),         // 52: keeper.v1.StackThread
-	(*StackFrame)(nil),          // 53: keeper.v1.StackFrame
-	(*KeptExit)(nil),            // 54: keeper.v1.KeptExit
-	(*KeptExitList)(nil),        // 55: keeper.v1.KeptExitList
-	nil,                         // 56: keeper.v1.ScalarMap.ItemsEntry
-	nil,                         // 57: keeper.v1.TextMap.ItemsEntry
-	nil,                         // 58: keeper.v1.AgentUsageMap.ItemsEntry
-	nil,                         // 59: keeper.v1.AgentRun.AddressesEntry
+	(*AgentSlotHeir)(nil),       // 37: keeper.v1.AgentSlotHeir
+	(*AgentHighMemory)(nil),     // 38: keeper.v1.AgentHighMemory
+	(*AgentExit)(nil),           // 39: keeper.v1.AgentExit
+	(*AgentJobReport)(nil),      // 40: keeper.v1.AgentJobReport
+	(*AgentEndedSession)(nil),   // 41: keeper.v1.AgentEndedSession
+	(*AgentFetched)(nil),        // 42: keeper.v1.AgentFetched
+	(*AgentAbility)(nil),        // 43: keeper.v1.AgentAbility
+	(*AgentPathList)(nil),       // 44: keeper.v1.AgentPathList
+	(*AgentBindingList)(nil),    // 45: keeper.v1.AgentBindingList
+	(*AgentBinding)(nil),        // 46: keeper.v1.AgentBinding
+	(*AgentTrialResult)(nil),    // 47: keeper.v1.AgentTrialResult
+	(*AgentDrain)(nil),          // 48: keeper.v1.AgentDrain
+	(*AgentLogin)(nil),          // 49: keeper.v1.AgentLogin
+	(*AgentLoginAnswer)(nil),    // 50: keeper.v1.AgentLoginAnswer
+	(*AgentStack)(nil),          // 51: keeper.v1.AgentStack
+	(*ProcessStack)(nil),        // 52: keeper.v1.ProcessStack
+	(*StackThread)(nil),         // 53: keeper.v1.StackThread
+	(*StackFrame)(nil),          // 54: keeper.v1.StackFrame
+	(*KeptExit)(nil),            // 55: keeper.v1.KeptExit
+	(*KeptExitList)(nil),        // 56: keeper.v1.KeptExitList
+	nil,                         // 57: keeper.v1.ScalarMap.ItemsEntry
+	nil,                         // 58: keeper.v1.TextMap.ItemsEntry
+	nil,                         // 59: keeper.v1.AgentUsageMap.ItemsEntry
+	nil,                         // 60: keeper.v1.AgentRun.AddressesEntry
 }
 var file_keeper_v1_agent_proto_depIdxs = []int32{
 	11, // 0: keeper.v1.AgentFollow.follows:type_name -> keeper.v1.AgentOrder
@@ -4641,9 +4726,9 @@ var file_keeper_v1_agent_proto_depIdxs = []int32{
 	18, // 17: keeper.v1.AgentProgram.check:type_name -> keeper.v1.ScalarList
 	14, // 18: keeper.v1.AgentProgram.limits:type_name -> keeper.v1.AgentProgramLimits
 	15, // 19: keeper.v1.AgentProgram.logs:type_name -> keeper.v1.AgentLogLimits
-	56, // 20: keeper.v1.ScalarMap.items:type_name -> keeper.v1.ScalarMap.ItemsEntry
+	57, // 20: keeper.v1.ScalarMap.items:type_name -> keeper.v1.ScalarMap.ItemsEntry
 	16, // 21: keeper.v1.ScalarList.items:type_name -> keeper.v1.Scalar
-	57, // 22: keeper.v1.TextMap.items:type_name -> keeper.v1.TextMap.ItemsEntry
+	58, // 22: keeper.v1.TextMap.items:type_name -> keeper.v1.TextMap.ItemsEntry
 	4,  // 23: keeper.v1.AgentHolder.state:type_name -> keeper.v1.AgentHolder.State
 	24, // 24: keeper.v1.AgentHolder.slot:type_name -> keeper.v1.AgentHolderSlot
 	21, // 25: keeper.v1.AgentInventory.fetch:type_name -> keeper.v1.AgentWantedArtefact
@@ -4654,40 +4739,41 @@ var file_keeper_v1_agent_proto_depIdxs = []int32{
 	5,  // 30: keeper.v1.AgentQuestion.kind:type_name -> keeper.v1.AgentQuestion.Kind
 	32, // 31: keeper.v1.AgentAnswer.logs:type_name -> keeper.v1.AgentLogPage
 	33, // 32: keeper.v1.AgentAnswer.usage:type_name -> keeper.v1.AgentUsageMap
-	55, // 33: keeper.v1.AgentAnswer.exits:type_name -> keeper.v1.KeptExitList
-	58, // 34: keeper.v1.AgentUsageMap.items:type_name -> keeper.v1.AgentUsageMap.ItemsEntry
+	56, // 33: keeper.v1.AgentAnswer.exits:type_name -> keeper.v1.KeptExitList
+	59, // 34: keeper.v1.AgentUsageMap.items:type_name -> keeper.v1.AgentUsageMap.ItemsEntry
 	36, // 35: keeper.v1.AgentReport.runs:type_name -> keeper.v1.AgentRun
-	41, // 36: keeper.v1.AgentReport.fetched:type_name -> keeper.v1.AgentFetched
-	42, // 37: keeper.v1.AgentReport.ability:type_name -> keeper.v1.AgentAbility
-	46, // 38: keeper.v1.AgentReport.trials:type_name -> keeper.v1.AgentTrialResult
+	42, // 36: keeper.v1.AgentReport.fetched:type_name -> keeper.v1.AgentFetched
+	43, // 37: keeper.v1.AgentReport.ability:type_name -> keeper.v1.AgentAbility
+	47, // 38: keeper.v1.AgentReport.trials:type_name -> keeper.v1.AgentTrialResult
 	6,  // 39: keeper.v1.AgentRun.state:type_name -> keeper.v1.AgentRun.State
-	59, // 40: keeper.v1.AgentRun.addresses:type_name -> keeper.v1.AgentRun.AddressesEntry
-	38, // 41: keeper.v1.AgentRun.exits:type_name -> keeper.v1.AgentExit
-	39, // 42: keeper.v1.AgentRun.job:type_name -> keeper.v1.AgentJobReport
-	40, // 43: keeper.v1.AgentRun.ended:type_name -> keeper.v1.AgentEndedSession
+	60, // 40: keeper.v1.AgentRun.addresses:type_name -> keeper.v1.AgentRun.AddressesEntry
+	39, // 41: keeper.v1.AgentRun.exits:type_name -> keeper.v1.AgentExit
+	40, // 42: keeper.v1.AgentRun.job:type_name -> keeper.v1.AgentJobReport
+	41, // 43: keeper.v1.AgentRun.ended:type_name -> keeper.v1.AgentEndedSession
 	12, // 44: keeper.v1.AgentRun.cause:type_name -> keeper.v1.ProcessCause
-	37, // 45: keeper.v1.AgentRun.high_memory:type_name -> keeper.v1.AgentHighMemory
-	12, // 46: keeper.v1.AgentExit.cause:type_name -> keeper.v1.ProcessCause
-	7,  // 47: keeper.v1.AgentJobReport.result:type_name -> keeper.v1.AgentJobReport.Result
-	12, // 48: keeper.v1.AgentJobReport.cause:type_name -> keeper.v1.ProcessCause
-	12, // 49: keeper.v1.AgentEndedSession.cause:type_name -> keeper.v1.ProcessCause
-	21, // 50: keeper.v1.AgentFetched.artefact:type_name -> keeper.v1.AgentWantedArtefact
-	44, // 51: keeper.v1.AgentAbility.bindings:type_name -> keeper.v1.AgentBindingList
-	43, // 52: keeper.v1.AgentAbility.exits:type_name -> keeper.v1.AgentPathList
-	45, // 53: keeper.v1.AgentBindingList.items:type_name -> keeper.v1.AgentBinding
-	8,  // 54: keeper.v1.AgentBinding.kind:type_name -> keeper.v1.AgentBinding.Kind
-	52, // 55: keeper.v1.ProcessStack.threads:type_name -> keeper.v1.StackThread
-	53, // 56: keeper.v1.StackThread.frames:type_name -> keeper.v1.StackFrame
-	51, // 57: keeper.v1.KeptExit.stack:type_name -> keeper.v1.ProcessStack
-	12, // 58: keeper.v1.KeptExit.cause:type_name -> keeper.v1.ProcessCause
-	54, // 59: keeper.v1.KeptExitList.items:type_name -> keeper.v1.KeptExit
-	16, // 60: keeper.v1.ScalarMap.ItemsEntry.value:type_name -> keeper.v1.Scalar
-	34, // 61: keeper.v1.AgentUsageMap.ItemsEntry.value:type_name -> keeper.v1.AgentUsage
-	62, // [62:62] is the sub-list for method output_type
-	62, // [62:62] is the sub-list for method input_type
-	62, // [62:62] is the sub-list for extension type_name
-	62, // [62:62] is the sub-list for extension extendee
-	0,  // [0:62] is the sub-list for field type_name
+	38, // 45: keeper.v1.AgentRun.high_memory:type_name -> keeper.v1.AgentHighMemory
+	37, // 46: keeper.v1.AgentRun.slot_heir:type_name -> keeper.v1.AgentSlotHeir
+	12, // 47: keeper.v1.AgentExit.cause:type_name -> keeper.v1.ProcessCause
+	7,  // 48: keeper.v1.AgentJobReport.result:type_name -> keeper.v1.AgentJobReport.Result
+	12, // 49: keeper.v1.AgentJobReport.cause:type_name -> keeper.v1.ProcessCause
+	12, // 50: keeper.v1.AgentEndedSession.cause:type_name -> keeper.v1.ProcessCause
+	21, // 51: keeper.v1.AgentFetched.artefact:type_name -> keeper.v1.AgentWantedArtefact
+	45, // 52: keeper.v1.AgentAbility.bindings:type_name -> keeper.v1.AgentBindingList
+	44, // 53: keeper.v1.AgentAbility.exits:type_name -> keeper.v1.AgentPathList
+	46, // 54: keeper.v1.AgentBindingList.items:type_name -> keeper.v1.AgentBinding
+	8,  // 55: keeper.v1.AgentBinding.kind:type_name -> keeper.v1.AgentBinding.Kind
+	53, // 56: keeper.v1.ProcessStack.threads:type_name -> keeper.v1.StackThread
+	54, // 57: keeper.v1.StackThread.frames:type_name -> keeper.v1.StackFrame
+	52, // 58: keeper.v1.KeptExit.stack:type_name -> keeper.v1.ProcessStack
+	12, // 59: keeper.v1.KeptExit.cause:type_name -> keeper.v1.ProcessCause
+	55, // 60: keeper.v1.KeptExitList.items:type_name -> keeper.v1.KeptExit
+	16, // 61: keeper.v1.ScalarMap.ItemsEntry.value:type_name -> keeper.v1.Scalar
+	34, // 62: keeper.v1.AgentUsageMap.ItemsEntry.value:type_name -> keeper.v1.AgentUsage
+	63, // [63:63] is the sub-list for method output_type
+	63, // [63:63] is the sub-list for method input_type
+	63, // [63:63] is the sub-list for extension type_name
+	63, // [63:63] is the sub-list for extension extendee
+	0,  // [0:63] is the sub-list for field type_name
 }
 
 func init() { file_keeper_v1_agent_proto_init() }
@@ -4726,25 +4812,25 @@ func file_keeper_v1_agent_proto_init() {
 	file_keeper_v1_agent_proto_msgTypes[25].OneofWrappers = []any{}
 	file_keeper_v1_agent_proto_msgTypes[26].OneofWrappers = []any{}
 	file_keeper_v1_agent_proto_msgTypes[27].OneofWrappers = []any{}
-	file_keeper_v1_agent_proto_msgTypes[29].OneofWrappers = []any{}
 	file_keeper_v1_agent_proto_msgTypes[30].OneofWrappers = []any{}
 	file_keeper_v1_agent_proto_msgTypes[31].OneofWrappers = []any{}
 	file_keeper_v1_agent_proto_msgTypes[32].OneofWrappers = []any{}
 	file_keeper_v1_agent_proto_msgTypes[33].OneofWrappers = []any{}
-	file_keeper_v1_agent_proto_msgTypes[37].OneofWrappers = []any{}
-	file_keeper_v1_agent_proto_msgTypes[39].OneofWrappers = []any{}
-	file_keeper_v1_agent_proto_msgTypes[40].OneofWrappers = []any{
+	file_keeper_v1_agent_proto_msgTypes[34].OneofWrappers = []any{}
+	file_keeper_v1_agent_proto_msgTypes[38].OneofWrappers = []any{}
+	file_keeper_v1_agent_proto_msgTypes[40].OneofWrappers = []any{}
+	file_keeper_v1_agent_proto_msgTypes[41].OneofWrappers = []any{
 		(*AgentLoginAnswer_Login)(nil),
 		(*AgentLoginAnswer_Error)(nil),
 	}
-	file_keeper_v1_agent_proto_msgTypes[45].OneofWrappers = []any{}
+	file_keeper_v1_agent_proto_msgTypes[46].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{TypeRegistry: types,
 		File: protoimpl.DescBuilder{FileRegistry: files,
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_keeper_v1_agent_proto_rawDesc), len(file_keeper_v1_agent_proto_rawDesc)),
 			NumEnums:      9,
-			NumMessages:   51,
+			NumMessages:   52,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

@@ -29,7 +29,9 @@ export interface AgentHolder {
   'pid'?: (number);
   'state'?: (_keeper_v1_AgentHolder_State);
   'slot'?: (_keeper_v1_AgentHolderSlot | null);
+  'stopsUnhealthy'?: (boolean);
   '_slot'?: "slot";
+  '_stopsUnhealthy'?: "stopsUnhealthy";
 }
 
 export interface AgentHolder__Output {
@@ -38,5 +40,7 @@ export interface AgentHolder__Output {
   'pid': (number);
   'state': (_keeper_v1_AgentHolder_State__Output);
   'slot'?: (_keeper_v1_AgentHolderSlot__Output | null);
+  'stopsUnhealthy'?: (boolean);
   '_slot'?: "slot";
+  '_stopsUnhealthy'?: "stopsUnhealthy";
 }

@@ -11,6 +11,7 @@ export const _keeper_v1_AgentQuestion_Kind = {
   KIND_REPORT: 'KIND_REPORT',
   KIND_DELETE_DATA: 'KIND_DELETE_DATA',
   KIND_EXITS: 'KIND_EXITS',
+  KIND_START: 'KIND_START',
 } as const;
 
 export type _keeper_v1_AgentQuestion_Kind =
@@ -26,6 +27,8 @@ export type _keeper_v1_AgentQuestion_Kind =
   | 4
   | 'KIND_EXITS'
   | 5
+  | 'KIND_START'
+  | 6
 
 export type _keeper_v1_AgentQuestion_Kind__Output = typeof _keeper_v1_AgentQuestion_Kind[keyof typeof _keeper_v1_AgentQuestion_Kind]
 

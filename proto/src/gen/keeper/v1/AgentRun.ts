@@ -5,6 +5,7 @@ import type { AgentJobReport as _keeper_v1_AgentJobReport, AgentJobReport__Outpu
 import type { AgentEndedSession as _keeper_v1_AgentEndedSession, AgentEndedSession__Output as _keeper_v1_AgentEndedSession__Output } from '../../keeper/v1/AgentEndedSession.js';
 import type { ProcessCause as _keeper_v1_ProcessCause, ProcessCause__Output as _keeper_v1_ProcessCause__Output } from '../../keeper/v1/ProcessCause.js';
 import type { AgentHighMemory as _keeper_v1_AgentHighMemory, AgentHighMemory__Output as _keeper_v1_AgentHighMemory__Output } from '../../keeper/v1/AgentHighMemory.js';
+import type { AgentSlotHeir as _keeper_v1_AgentSlotHeir, AgentSlotHeir__Output as _keeper_v1_AgentSlotHeir__Output } from '../../keeper/v1/AgentSlotHeir.js';
 import type { Long } from '@grpc/proto-loader';
 
 // Original file: proto/keeper/v1/agent.proto
@@ -67,6 +68,7 @@ export interface AgentRun {
   'probeFault'?: (string);
   'cause'?: (_keeper_v1_ProcessCause | null);
   'highMemory'?: (_keeper_v1_AgentHighMemory | null);
+  'slotHeir'?: (_keeper_v1_AgentSlotHeir | null);
   '_job'?: "job";
   '_restartFor'?: "restartFor";
   '_revision'?: "revision";
@@ -75,6 +77,7 @@ export interface AgentRun {
   '_probeFault'?: "probeFault";
   '_cause'?: "cause";
   '_highMemory'?: "highMemory";
+  '_slotHeir'?: "slotHeir";
 }
 
 export interface AgentRun__Output {
@@ -98,6 +101,7 @@ export interface AgentRun__Output {
   'probeFault'?: (string);
   'cause'?: (_keeper_v1_ProcessCause__Output | null);
   'highMemory'?: (_keeper_v1_AgentHighMemory__Output | null);
+  'slotHeir'?: (_keeper_v1_AgentSlotHeir__Output | null);
   '_job'?: "job";
   '_restartFor'?: "restartFor";
   '_revision'?: "revision";
@@ -106,4 +110,5 @@ export interface AgentRun__Output {
   '_probeFault'?: "probeFault";
   '_cause'?: "cause";
   '_highMemory'?: "highMemory";
+  '_slotHeir'?: "slotHeir";
 }

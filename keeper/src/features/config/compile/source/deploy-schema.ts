@@ -124,9 +124,8 @@ export const deployProperties = {
         16,
       ),
       up: text(
-        'The health check, every 5 s on 127.0.0.1. `http/healthz` must answer with 2xx on the port named ' +
-          '`http`; `http` alone must accept a connection. A program with the SDK may have it only in a role' +
-          ' without slots.',
+        'The health check, every 5 s on loopback or the agent’s address. `http/healthz` must answer with 2xx on the ' +
+          'port named `http`; `http` alone must accept a connection.',
         '^[a-z]\\w*(?:/[!-~]*)?$',
       ),
       render: map(
