@@ -29,8 +29,7 @@ export class Answers {
     if (request.kind === 'logs') return request.exits ? this.#readExits(request.path) : this.#readLog(request)
     const supervisor = this.#supervisors.named(request.path)
     maskLog(this.#host, supervisor)
-    supervisor.setStoppedHere(request.kind === 'stop')
-    await supervisor.file.save()
+    await supervisor.setStoppedHere(request.kind === 'stop')
     if (request.kind === 'stop') await supervisor.running?.gone
     return supervisor.saved.order
   }
@@ -49,6 +48,7 @@ export class Answers {
       return { logs: { ...page, text: Buffer.from(base64, 'base64') } }
     }
     if (kind === 'delete-data') await this.#deleteData(path)
+    if (kind === 'start') await this.#supervisors.named(path).setStoppedHere(false)
     await this.#host.report()
     return {}
   }

@@ -7,7 +7,7 @@ import type { Link } from './link.js'
 import type { Ability, Feature, Fetched, Inventory, PreflightResult, Report } from './protocol.js'
 
 /** The optional parts of the protocol that this agent supports. */
-export const features: readonly Feature[] = ['trials', 'data', 'process-values', 'secrets', 'exits']
+export const features: readonly Feature[] = ['trials', 'data', 'process-values', 'secrets', 'exits', 'start']
 
 /** The current state of the host. A change must replace a report or a list of results, never alter it. */
 export interface ReportSources {

@@ -85,11 +85,11 @@ export class Supervisor {
     this.isDismissed = true
   }
 
-  /** Serves `keeper agent stop` and `keeper agent start`. */
-  setStoppedHere(isStopped: boolean): void {
+  /** Serves `keeper agent stop`, `keeper agent start` and `keeper start`. Resolves when the change is saved. */
+  setStoppedHere(isStopped: boolean): Promise<void> {
     this.saved.isStoppedHere = isStopped
-    void this.file.save()
     this.wake()
+    return this.file.save()
   }
 
   /** Runs the loop. Calls `onEnd` when the instance is dismissed and its process is gone. */

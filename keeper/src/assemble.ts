@@ -124,6 +124,7 @@ export function assemble(host: Host, options: KeeperOptions, parts: CleanupStack
     platform,
     (author, reason): Promise<void> => rollout.liftBrakes(author, reason),
     bridge.registry,
+    deploy.endHostStops,
   )
   const rollout = rolloutFeature(platform, {
     configs: config.forRollouts,

@@ -1,3 +1,4 @@
+import type { Plain } from '@keeper/proto'
 import { Agent } from '../../../agent/src/agent.js'
 import type { AllowList } from '../../../agent/src/allow-list.js'
 import { environmentOf } from '../../../agent/src/launch.js'
@@ -31,6 +32,12 @@ const notSimulated = (): never => {
 export class AgentHost {
   readonly computer: Computer
   agent: Service | undefined
+  /** The newest agent, for the commands of `keeper agent`. */
+  local: Agent | undefined
+  /** Changes each report on its way to the keepers. */
+  rewrite = (report: Plain.AgentReport): Plain.AgentReport => report
+  /** The memory that each program here uses. */
+  rssBytes = 1e6
   /** Stands in for the download and the check of an artefact. */
   fetch: (artefact: Artefact) => Promise<unknown> = async () => {}
   /** The `--allow-user` of the next agent. The first is that of roles without a user. */
@@ -75,7 +82,8 @@ export class AgentHost {
     const allowed: AllowList = { users, defaultUser: this.users[0] ?? '', folders: ['/srv'] }
     const survivors = new Set([...this.#children.values()].map(({ marker }) => marker))
     this.agent = service
-    new Agent(options, this.#machine(service), allowed, survivors).run().catch((error: Error) => {
+    this.local = new Agent(options, this.#machine(service), allowed, survivors)
+    this.local.run().catch((error: Error) => {
       service.note(error.message)
       service.exit(1)
     })
@@ -110,7 +118,10 @@ export class AgentHost {
       wallMs: clock.wall,
       setTimer: clock.setTimer,
       // The agent is typed against the built SDK, and the simulator runs its source.
-      join: (options) => agent.join({ ...(options as object), token: this.#token, ttlMs }) as Promise<Session>,
+      join: (options) =>
+        (agent.join({ ...(options as object), token: this.#token, ttlMs }) as Promise<Session>).then((session) =>
+          this.#rewriting(session),
+        ),
       spawn: async (host, launch) => this.#spawn(agent, host, launch),
       readStates: () => [...this.#states.values()].map((text) => JSON.parse(text)),
       openState: (folder, saved) => {
@@ -149,6 +160,13 @@ export class AgentHost {
     }
   }
 
+  #rewriting(session: Session): Session {
+    const call = session.call.bind(session)
+    session.call = (method, request, options) =>
+      call(method, method === 'agent.report' ? (this.rewrite(request as Plain.AgentReport) as never) : request, options)
+    return session
+  }
+
   /** Pids are never used twice, and programs start no children. */
   #proc(): Machine['proc'] {
     const { processes } = this.computer
@@ -173,7 +191,7 @@ export class AgentHost {
       end: async () => {
         for (const pid of pids()) this.computer.processes.get(pid)?.exit()
       },
-      spent: async () => ({ cpuSeconds: 0, rssBytes: 1e6, peakBytes: 1e6 }),
+      spent: async () => ({ cpuSeconds: 0, rssBytes: this.rssBytes, peakBytes: this.rssBytes }),
       descriptors: async () => 0,
       isSuspended: () => false,
     }

@@ -71,7 +71,12 @@ export const agentCommand = (): Command =>
         .addHelpText('after', '\nExamples:\n  keeper agent logs room-7 -f\n  keeper agent logs room-7 --exits')
         .action(withContext<Options & LogOptions, [string]>(logs)),
     )
-    .addCommand(switchCommand('stop', 'Stop a process of this host until `keeper agent start`; needs no keeper'))
+    .addCommand(
+      switchCommand(
+        'stop',
+        'Stop a process of this host until `keeper agent start` or `keeper start`; needs no keeper',
+      ),
+    )
     .addCommand(switchCommand('start', 'Start a process that `keeper agent stop` stopped'))
     .addCommand(
       new Command('shutdown')
@@ -213,7 +218,11 @@ const switchCommand = (kind: 'stop' | 'start', description: string): Command =>
           throw new KeeperError('E_CONFLICT', `the keepers do not want ${name} to run: ${why}`)
         if (output.json) output.value({ path, stopped: kind === 'stop' })
         else
-          output.line(kind === 'stop' ? `${name} is stopped until \`keeper agent start ${name}\`` : `${name} may run`)
+          output.line(
+            kind === 'stop'
+              ? `${name} is stopped until \`keeper agent start ${name}\` or \`keeper start ${name}\``
+              : `${name} may run`,
+          )
         return ExitCode.done
       }),
     )

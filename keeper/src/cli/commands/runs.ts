@@ -1,4 +1,5 @@
 import type { JobRun__Output } from '@keeper/proto'
+import { toPlain } from '@keeper/proto'
 import { Command } from 'commander'
 import { ExitCode, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
@@ -28,12 +29,13 @@ async function list(
   }
   const { runs, more } = await client.call('deploy', 'Runs', { namespace, target, limit })
   if (output.json) {
-    for (const run of runs)
+    for (const { endCause, ...run } of runs)
       output.value({
         ...run,
         firingMs: Number(run.firingMs),
         startedMs: Number(run.startedMs),
         endedMs: Number(run.endedMs),
+        ...(endCause && { endCause: toPlain('ProcessCause', endCause) }),
       })
     return ExitCode.done
   }

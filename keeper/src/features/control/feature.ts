@@ -36,6 +36,7 @@ export function controlFeature(
   platform: Platform,
   onResume?: OperationsContext['onResume'],
   registry: Registry = noRegistry,
+  onStart?: OperationsContext['onStart'],
 ): ControlFeature {
   const { member, clock } = platform
   const lifecycles = new LifecycleTracker(platform)
@@ -48,7 +49,15 @@ export function controlFeature(
   const discovery = new Discovery({ clock, presence, choose: (question) => strategies.choose(question) })
   const find = (question: DiscoverQuery): Promise<readonly Instance[]> => discovery.find(question)
   const { progressOf, servedCommands } = commands
-  const context: OperationsContext = { ...platform, progressOf, servedCommands, discover: find, presence, onResume }
+  const context: OperationsContext = {
+    ...platform,
+    progressOf,
+    servedCommands,
+    discover: find,
+    presence,
+    onResume,
+    onStart,
+  }
   // A member answers this call once it has applied `revision` and has sent its pending discovery updates.
   const seen = new MemberCall(member, 'control.seen', async (revision: number) => {
     if (member.store.revision('system') < revision) await member.linearizableRead()

@@ -24,6 +24,8 @@ import type { PresenceFeed } from './presence.js'
 export interface OperationsContext extends Platform {
   /** Called when control resumes, so that other features can clear their automatic pauses. */
   readonly onResume?: ((author: string, reason: string) => Promise<void>) | undefined
+  /** Called after `keeper start`, to end the stops that agents hold. Rejects if a process stays stopped. */
+  readonly onStart?: ((paths: readonly string[]) => Promise<void>) | undefined
   readonly progressOf: (id: string) => Promise<readonly Progress[]>
   /** Commands that the processes of all members serve. */
   readonly servedCommands: (target: string) => Promise<{ served: ServedCommand[]; unreachableMembers: string[] }>
@@ -111,6 +113,7 @@ export function operationsService(context: OperationsContext, all: Calls): Omit<
       const { answer, revision } = await commit(context, caller, (tx) =>
         setStopped(tx, { ...request, author }, caller.rights),
       )
+      if (!request.stopped && !request.dryRun) await context.onStart?.(answer)
       return { processes: answer, revision }
     }),
     Automation: calls.unary(async (_request, caller) => {

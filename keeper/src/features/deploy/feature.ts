@@ -13,6 +13,7 @@ import type { Feature, Platform } from '../feature.js'
 import type { Deployments } from '../rollout/types.js'
 import { requireKeysKnown } from './data-service.js'
 import { readHosts } from './fleet.js'
+import { endHostStops } from './host-stops.js'
 import { loginFor } from './logins.js'
 import { maskOfInstance } from './masking.js'
 import { sendOrders } from './orders.js'
@@ -29,6 +30,8 @@ export interface DeployFeature extends Feature {
   readonly agents: Agents
   /** The resource usage of a host's processes, by path. Rejects like `agents.ask`. */
   usageAt(host: string): Promise<Record<string, Used>>
+  /** Starts the instances that were stopped on their hosts. Rejects with E_CONFLICT if one stays stopped. */
+  endHostStops(paths: readonly string[]): Promise<void>
   /** Throws for a role file that some member is too old to run correctly. Returns warnings for the client. */
   checkChange(change: Change): readonly string[]
   /** The deployed instances of a target that the client may read. `withUsage` queries their agents. */
@@ -58,6 +61,7 @@ export function deployFeature(base: Platform, options: DeployOptions): DeployFea
       maskOf: (host, path) => maskOfInstance(member.store, options.masks, host, path),
     },
     usageAt: (host) => questions.ask(host, { kind: 'usage' }),
+    endHostStops: (paths) => endHostStops(member.store, questions, paths),
     checkChange(change) {
       requireKeysKnown(member.store, change)
       return hostWarnings(member.store, hostRule, change)

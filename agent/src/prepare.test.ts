@@ -1,0 +1,25 @@
+import { once } from 'node:events'
+import { createServer } from 'node:net'
+import { expect, onTestFinished, test } from 'vitest'
+import { prepare } from './prepare.js'
+
+test('a start that waits for its port says so in the sentence that keepers of 0.12.0 match', async () => {
+  const server = createServer()
+  await once(server.listen(0, '127.0.0.1'), 'listening')
+  onTestFinished(() => void server.close())
+  const { port } = server.address()
+  const allowed = { users: [{ name: 'app' }], defaultUser: 'app', folders: ['/srv'] }
+  const reported = []
+  const preparation = prepare({
+    host: { allowed, machine: { monotonicMs: () => 0, setTimer: () => () => {} } },
+    order: { path: 'a/b/c', program: { command: ['web'] } },
+    saved: {},
+    ports: { choose: async () => ({ http: port }) },
+    setState: (...report) => reported.push(report),
+    whileWanted: () => Promise.reject(new Error('its order has changed')),
+  })
+  await expect(preparation).rejects.toThrow('its order has changed')
+  expect(reported).toEqual([
+    ['launching', { reason: `waits for port ${port}, which is still taken`, cause: { kind: 'port-taken', port } }],
+  ])
+})
