@@ -21,6 +21,7 @@ import { Agreement } from './features/members/agreement.js'
 import { type MembersFeatureOptions, membersFeature } from './features/members/feature.js'
 import { problemsFeature } from './features/problems/feature.js'
 import { processesFeature } from './features/processes/feature.js'
+import { ProcessRows } from './features/processes/rows.js'
 import { rolloutFeature } from './features/rollout/feature.js'
 import { secretsFeature } from './features/secrets/feature.js'
 import { stacksFeature } from './features/stacks/feature.js'
@@ -40,7 +41,6 @@ import { retention } from './runtime/retention.js'
 import { LocalCalls } from './session/grpc/local-calls.js'
 import { SessionHub } from './session/hub/hub.js'
 import type { Gate } from './session/rights.js'
-import type { Session } from './session/stream/session.js'
 import type { LedgerEntry } from './session/types.js'
 import type { KeeperOptions } from './types.js'
 
@@ -88,13 +88,22 @@ export function assemble(host: Host, options: KeeperOptions, parts: CleanupStack
   })
   const localCalls = new LocalCalls()
   const agreement = new Agreement({ member, logger, name: options.name, settings: settingsOf(options) })
-  const configsOf = (session: Session): readonly LedgerEntry[] => hub.configsOf(session)
+  // The features that write into the rows are built below.
+  const rows: ProcessRows = new ProcessRows({
+    member,
+    clock,
+    hub,
+    readerRows: (names) => config.readerRows(names),
+    usageOf: (session) => telemetry.usageOf(session),
+  })
+  parts.onClose(() => rows.close())
 
   const timeline = timelineFeature(platform)
   const bridge = bridgeFeature(platform, printPart, options.zookeeper?.requestBytesMax)
   const config = configFeature(platform, {
     ...options,
     hub,
+    rows,
     compiler: host.compiler,
     surplusEvents,
     // `deploy` is built below. Callbacks like this one run later, which lets features depend on each other.
@@ -122,15 +131,14 @@ export function assemble(host: Host, options: KeeperOptions, parts: CleanupStack
   })
   const control = controlFeature(
     platform,
+    hub.sessions,
     (author, reason): Promise<void> => rollout.liftBrakes(author, reason),
     bridge.registry,
     deploy.endHostStops,
   )
   const rollout = rolloutFeature(platform, {
     configs: config.forRollouts,
-    configsOf,
-    errorsOf: control.errorsOf,
-    provenAt: control.provenAt,
+    rows,
     deployments: deploy.deployments,
   })
   const telemetry = telemetryFeature(platform, {
@@ -138,13 +146,14 @@ export function assemble(host: Host, options: KeeperOptions, parts: CleanupStack
     profilesFolder: join(options.dataDir, 'profiles'),
     usageAt: deploy.usageAt,
     maskOf: (path) => deploy.agents.maskOf('', path),
-    configsOf,
+    sessions: hub.sessions,
   })
   const processes = processesFeature(platform, {
     hub,
-    lifecycles: control.processes,
+    rows,
+    lifecycles: control.lifecycles,
     placements: deploy.placements,
-    usage: telemetry.usage,
+    older: { hub, ledger: config.clusterLedger, usage: telemetry.usage, loads: control.processes },
   })
   const warnings = (): string[] => [
     ...[tls, peerTls].flatMap((one) => one?.ending() ?? []),
@@ -161,9 +170,8 @@ export function assemble(host: Host, options: KeeperOptions, parts: CleanupStack
   })
   const problems = problemsFeature(platform, {
     ...config.forProblems,
-    configsOf,
-    errorsOf: control.errorsOf,
-    slow: telemetry.slowHere,
+    rows,
+    tokenUses: access.tokenUses,
     profiles: telemetry.forProblems,
     rollouts: rollout.progress,
     bridgeFaults: bridge.faults,

@@ -108,6 +108,7 @@ test('a program with neither the SDK nor `up` is healthy, but not checked', () =
   expect(healthOf({ placement, run: run('running', 5) }, around)).toEqual({
     state: 'healthy',
     reason: 'not checked',
+    isUnchecked: true,
     sinceMs: ago(5),
   })
 })

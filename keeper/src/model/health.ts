@@ -8,7 +8,7 @@ import { currentRun, instanceOf, isUnmanaged, probeFaultOf, readProcess, roleOf 
 import { everything, hasRecord, readPaths, readRecord } from './read.js'
 import type { HostRecord, PlacementRecord, RunRecord } from './records/deploy.js'
 import { DEPLOYED_LABEL, isFromBeforeRestore, isSilent, NOT_ADMITTED } from './records/deploy.js'
-import type { Cause, FinalStateRecord, InstanceRecord } from './records/process.js'
+import type { FinalStateRecord, HealthCause, InstanceRecord } from './records/process.js'
 import { DEFAULT_NAMESPACE, decodeRecord, recordPath, recordRange } from './records.js'
 import type { RoleSpec } from './role.js'
 import { isProxied, programOf, readRole } from './role.js'
@@ -19,17 +19,21 @@ export type HealthState = (typeof healthStates)[number]
 
 export interface Health {
   readonly state: HealthState
-  /** For people. For a healthy process it is empty, or `NOT_CHECKED`. */
+  /** For people. */
   readonly reason: string
+  /** Set for a healthy program that has neither the SDK nor a health check (`up`), and so is only known to run. */
+  readonly isUnchecked?: true
   /** Unix time; 0 where no record has it. */
   readonly sinceMs: number
-  readonly cause?: Cause
+  readonly cause?: HealthCause
   /** `reason` as data, if the process is stopped, unplaced, late, crashing or cannot start. */
   readonly origin?: ProcessCause
 }
 
-/** The reason for a program that has neither the SDK nor a health check (`up` in the role file). */
-export const NOT_CHECKED = 'not checked'
+export const uncheckedHealth = (sinceMs: number): Health => ({
+  ...health('healthy', 'not checked', sinceMs),
+  isUnchecked: true,
+})
 
 /** The time of a health evaluation. Deadlines count only the time in which the keepers had a leader. */
 export interface Moment {
@@ -39,6 +43,8 @@ export interface Moment {
   /** The store epoch, which each restore raises. If absent, placements from before a restore count as current. */
   readonly storeEpoch?: number
 }
+
+export const hasQuorum = ({ nowMs, ledSinceMs }: Moment): boolean => ledSinceMs <= nowMs
 
 /** The inputs of health besides the instance's own records. */
 export interface HealthContext extends Moment {
@@ -50,13 +56,13 @@ export interface HealthContext extends Moment {
 }
 
 const health = (state: HealthState, reason: string, sinceMs: number): Health => ({ state, reason, sinceMs })
-const unhealthy = (cause: Cause, reason: string, sinceMs: number): Health => ({
+const unhealthy = (cause: HealthCause, reason: string, sinceMs: number): Health => ({
   ...health('unhealthy', reason, sinceMs),
   cause,
 })
 
 /** An unhealthy state for the reason that an agent has reported. */
-const reported = (cause: Cause, why: Explained, sinceMs: number): Health => ({
+const reported = (cause: HealthCause, why: Explained, sinceMs: number): Health => ({
   ...unhealthy(cause, why.reason, sinceMs),
   origin: causeOf(why),
 })
@@ -68,8 +74,7 @@ export function healthOf(process: Process, context: HealthContext): Health {
     const reason = `stopped by ${stopped.author}${stopped.reason && `: ${stopped.reason}`}`
     return { ...health('stopped', reason, stopped.wallMs), origin: { kind: 'stopped-by-operator' } }
   }
-  // `ledSinceMs` is infinite while the keepers have no leader.
-  if (context.ledSinceMs > context.nowMs) return health('unknown', 'the keepers have no quorum', 0)
+  if (!hasQuorum(context)) return health('unknown', 'the keepers have no quorum', 0)
   // A process with the `deployed` label was started by an agent on the instance's earlier host, and will be stopped.
   const isStartedManually = isUnmanaged(process) && live?.identity.labels[DEPLOYED_LABEL] === undefined
   if (live && (!placement || isStartedManually)) return sessionHealth(process, live, context)
@@ -174,7 +179,7 @@ function runningHealth(
   context: HealthContext,
 ): Health {
   const { live, life } = process
-  const unchecked = health('healthy', NOT_CHECKED, run.sinceWallMs)
+  const unchecked = uncheckedHealth(run.sinceWallMs)
   if (live) {
     const own = sessionHealth(process, live, context)
     // A holder that gives its slot back is not stopped, but about to start again.
@@ -232,7 +237,7 @@ export function readPossiblyUnhealthy(store: StoreReader, name: string, moment: 
   const pathsOf = (kind: 'placement' | 'instance' | 'stopped'): string[] =>
     readPaths(store, DEFAULT_NAMESPACE, kind, name)
   // Without a leader, or if the whole role is stopped, no process of the role is healthy.
-  const checksAll = moment.ledSinceMs > moment.nowMs || hasRecord(store, 'stopped', name)
+  const checksAll = !hasQuorum(moment) || hasRecord(store, 'stopped', name)
   const paths = new Set([...pathsOf('placement'), ...pathsOf(checksAll ? 'instance' : 'stopped')])
   const context = { ...moment, role: readRole(store, name) }
   for (const { key, value } of store.range('system', { ...everything, ...recordRange(DEFAULT_NAMESPACE, 'life', name) })

@@ -21,8 +21,9 @@ export interface ProcessParts<Session, Life, Placement, Usage> {
   usage: Usage | null
   /** The session of a process that was replaced while connected, and so may still run. */
   fenced: Session | null
-  /** Always null here, because none of the joined lists has the health. */
+  /** Always null here, because none of the joined lists has them. */
   readonly health: null
+  readonly status: null
 }
 
 /** Joins the lists by instance. A usage sample alone creates no entry, because its process may have just ended. */
@@ -48,6 +49,7 @@ export function joinProcesses<
       usage: null,
       fenced: null,
       health: null,
+      status: null,
     }
     all.set(`${role}/${name}`, entry)
     return entry

@@ -6,7 +6,7 @@ import type { StoreReader } from '../store/types.js'
 import type { Stored } from './read.js'
 import { readPaths, readRecord } from './read.js'
 import type { LifeRecord, LifeStateName, StoppedRecord } from './records/control.js'
-import { DEPLOYED_LABEL, type PlacementRecord, type RunRecord } from './records/deploy.js'
+import { AGENT_ROLE, DEPLOYED_LABEL, type PlacementRecord, type RunRecord } from './records/deploy.js'
 import type { FinalStateRecord, InstanceRecord, ProcessIdentity, SessionRecord } from './records/process.js'
 import { labelsOf } from './records/process.js'
 import type { RecordKind, RecordTypes } from './records.js'
@@ -95,7 +95,7 @@ export function keysCheckOf(
   const { revision, program } = process.placement ?? {}
   const isTried = run?.revision === revision && (!wanted || JSON.stringify(wanted) === JSON.stringify(program))
   const isPending = run?.state === 'running' && run.revision !== undefined && !isTried
-  return { isPending, fault: isPending ? undefined : run?.keysFault }
+  return { isPending, fault: isTried ? run?.keysFault : undefined }
 }
 
 /** True if a process that no agent started has joined as this deployed instance. */
@@ -116,6 +116,14 @@ export function heldSlotOf({ life }: Process): { readonly number: number; readon
 /** True if an agent keeps this session on behalf of a program. Replacing such a session ends no process. */
 export const isAgentsSession = ({ sdk, labels }: ProcessIdentity): boolean =>
   sdk?.includes(' +program') === true && labels[DEPLOYED_LABEL] !== undefined
+
+/** The pid of a process. A session that an agent keeps for a program without the SDK has the agent's pid in its place. */
+export function readProgramPid(store: StoreReader, identity: ProcessIdentity): number {
+  const { host, [DEPLOYED_LABEL]: deployed } = identity.labels
+  const agent = deployed && readRecord(store, DEFAULT_NAMESPACE, 'instance', `${AGENT_ROLE}/${host}`)?.record.identity
+  if (!agent || agent.pid !== identity.pid || agent.host !== identity.host) return identity.pid
+  return readRecord(store, DEFAULT_NAMESPACE, 'run', pathOf(identity))?.record.pid ?? 0
+}
 
 /** True if this record is of a process that was replaced while it was connected, and so may still run. */
 export const isFenced = ({ why, wasConnected, endedWallMs, identity }: FinalStateRecord, nowMs: number): boolean =>

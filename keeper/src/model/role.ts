@@ -46,6 +46,13 @@ export interface DeploySpec {
   readonly schedule: Schedule | undefined
 }
 
+/** The bounds for one of the program's own metrics. */
+export interface Expectation {
+  readonly metric: string
+  readonly below?: number
+  readonly above?: number
+}
+
 export interface RoleSpec {
   /** Undefined: every instance is active. */
   readonly slots: number | undefined
@@ -62,6 +69,7 @@ export interface RoleSpec {
   readonly hasRollout: boolean
   readonly steps: readonly RolloutStep[]
   readonly watchMs: number
+  readonly expect: readonly Expectation[]
   readonly deploy: DeploySpec | undefined
 }
 
@@ -83,6 +91,7 @@ interface RoleFile {
   readonly away?: number | string
   readonly profile?: string
   readonly rollout?: { readonly steps?: readonly RolloutStep[]; readonly watch?: number }
+  readonly expect?: Readonly<Record<string, Omit<Expectation, 'metric'>>>
   readonly deploy?: Program & {
     readonly count?: number
     readonly place?: Partial<Pick<DeploySpec, 'hosts' | 'apart'>> & { readonly hostLost?: number }
@@ -115,9 +124,15 @@ function specOf(file: RoleFile): RoleSpec {
     hasRollout: rollout !== undefined,
     steps: rollout?.steps ?? [1],
     watchMs: rollout?.watch ?? roleDefaults.watchMs,
+    expect: expectationsOf(file),
     deploy,
   }
 }
+
+const expectationsOf = ({ expect }: RoleFile): Expectation[] =>
+  Object.entries(expect ?? {})
+    .filter(([, bounds]) => typeof bounds?.below === 'number' || typeof bounds?.above === 'number')
+    .map(([metric, bounds]) => ({ ...bounds, metric }))
 
 function deployOf({ deploy }: RoleFile): DeploySpec | undefined {
   if (!deploy || !Array.isArray(deploy.command)) return undefined

@@ -21,7 +21,7 @@ export interface Gathered<T> {
 }
 
 /** The fields of every row: where its process is connected. */
-export interface ProcessRow {
+export interface MemberRow {
   /** The member with the process's newest stream. */
   readonly member: MemberId
   readonly connected: boolean
@@ -33,7 +33,7 @@ export interface ProcessRow {
 }
 
 /** A list of which each member holds a part. */
-export interface RowSource<T extends ProcessRow> {
+export interface RowSource<T extends MemberRow> {
   /** The topic of the requests between members. */
   readonly topic: Topic
   /** The rows that this member knows, including those of other members' processes. Queries and rows are JSON. */
@@ -50,7 +50,7 @@ export interface ClusterRowsOptions {
 }
 
 /** Serves this member's rows from `source` until closed, and gathers the rows of the others. */
-export class ClusterRows<T extends ProcessRow> {
+export class ClusterRows<T extends MemberRow> {
   readonly #options: ClusterRowsOptions
   readonly #source: RowSource<T>
   readonly #call: MemberCall<{ readonly after?: string }, Page<T> | Uint8Array>
@@ -65,8 +65,11 @@ export class ClusterRows<T extends ProcessRow> {
     this.#call.close()
   }
 
-  /** The rows of all members. For a member that does not answer, the rows come from the local store. */
-  async gather(query: object): Promise<Gathered<T>> {
+  /**
+   * The rows of all members. For a member that does not answer, the rows come from the local store.
+   * `revisions` has the system revision of each other member that answered.
+   */
+  async gather(query: object): Promise<Gathered<T> & { readonly revisions: ReadonlyMap<MemberId, number> }> {
     const { member, limits } = this.#options
     const { answers: all } = await this.#call.others(async (id) => {
       const answer = await readPages<T>((after) => this.#call.at(id, { ...query, after }, limits.ledgerAskMs))
@@ -80,6 +83,7 @@ export class ClusterRows<T extends ProcessRow> {
     return {
       ...merged(this.#ownId, this.#source.rows(query), answers, this.#source.keyOf),
       ...(joining > 0 && { joining }),
+      revisions: new Map(all.map(([id, { revision }]) => [id, revision])),
     }
   }
 
@@ -161,7 +165,7 @@ function checkPage<T>(answer: unknown): Page<T> {
 }
 
 /** True if `row` is a newer report of the same HTTP reader. Such a process may poll another member each time. */
-const isLaterReport = (row: ProcessRow, known: ProcessRow): boolean =>
+const isLaterReport = (row: MemberRow, known: MemberRow): boolean =>
   row.reader === true && known.reader === true && (row.atUnixMs ?? 0) > (known.atUnixMs ?? 0)
 
 /**
@@ -169,7 +173,7 @@ const isLaterReport = (row: ProcessRow, known: ProcessRow): boolean =>
  * `since` or later, even if the answer lacks that row. If a process that is changing members has a row at both, the
  * connected row wins.
  */
-function merged<T extends ProcessRow>(
+function merged<T extends MemberRow>(
   ownId: MemberId,
   own: readonly T[],
   answers: ReadonlyMap<MemberId, Answer<T>>,

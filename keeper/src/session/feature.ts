@@ -2,7 +2,6 @@ import type { ClientFrame__Output, Welcome } from '@keeper/proto'
 import type { CheckedHello } from './hub/hello.js'
 import type { CallHandlers } from './stream/calls.js'
 import type { Session } from './stream/session.js'
-import type { LedgerEntry } from './types.js'
 import type { Masking } from './wire/free-text.js'
 
 export type FrameKind = Exclude<ClientFrame__Output['kind'], undefined>
@@ -27,8 +26,6 @@ export interface SessionFeature {
   detached?(session: Session): void
   /** The session has ended, or a newer stream took it over, here or at another member. This is the last call. */
   ended?(session: Session): void
-  /** Returns the configs that the process runs with. They are stored when the session ends. */
-  configs?(session: Session): readonly LedgerEntry[]
   /** The mask of a process's secrets. The hub applies it to frames and calls before any feature sees them. */
   maskOf?(namespace: string, labels: Session['labels']): Masking
 }

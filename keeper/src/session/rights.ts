@@ -18,6 +18,8 @@ export interface Rights {
   readonly principal: string
   /** All principals of the client, because a certificate has several names. `Gate.rightsOf` takes them. */
   readonly principals: readonly string[]
+  /** Set if the client has shown a token: when that ends, and from when the keepers warn of it. Unix times. */
+  readonly token?: { readonly endsMs: number; readonly warnFromMs: number } | undefined
   /**
    * True if the client has the permission on `name`. That is a config name, a role, `cluster/role/instance`, or a name
    * with a prefix such as `kv:KEY`. `ALL_NAMES` checks the permission on every name.

@@ -5289,6 +5289,14 @@ export const descriptor: object = {
          "type": "uint32",
          "id": 43
         },
+        "agents": {
+         "type": "uint32",
+         "id": 56
+        },
+        "agentsHere": {
+         "type": "uint32",
+         "id": 57
+        },
         "disagreements": {
          "rule": "repeated",
          "type": "Status",
@@ -5851,6 +5859,31 @@ export const descriptor: object = {
         "blockedMs": {
          "type": "uint32",
          "id": 25
+        },
+        "troubled": {
+         "rule": "repeated",
+         "type": "TroubledProcess",
+         "id": 26
+        }
+       }
+      },
+      "TroubledProcess": {
+       "fields": {
+        "role": {
+         "type": "string",
+         "id": 1
+        },
+        "instance": {
+         "type": "string",
+         "id": 2
+        },
+        "condition": {
+         "type": "string",
+         "id": 3
+        },
+        "reason": {
+         "type": "string",
+         "id": 4
         }
        }
       },
@@ -6533,6 +6566,16 @@ export const descriptor: object = {
         "unchecked": {
          "type": "uint32",
          "id": 10
+        },
+        "troubled": {
+         "rule": "repeated",
+         "type": "TroubledProcess",
+         "id": 11
+        },
+        "idleMetrics": {
+         "rule": "repeated",
+         "type": "string",
+         "id": 12
         }
        }
       },
@@ -8194,6 +8237,10 @@ export const descriptor: object = {
         "withAgentUsage": {
          "type": "bool",
          "id": 5
+        },
+        "withReaders": {
+         "type": "bool",
+         "id": 6
         }
        }
       },
@@ -8292,6 +8339,31 @@ export const descriptor: object = {
         "health": {
          "type": "ProcessHealth",
          "id": 8
+        },
+        "status": {
+         "type": "ProcessStatus",
+         "id": 9
+        }
+       }
+      },
+      "ProcessStatus": {
+       "fields": {
+        "level": {
+         "type": "string",
+         "id": 1
+        },
+        "condition": {
+         "type": "string",
+         "id": 2
+        },
+        "reason": {
+         "type": "string",
+         "id": 3
+        },
+        "warnings": {
+         "rule": "repeated",
+         "type": "string",
+         "id": 4
         }
        }
       },
@@ -9443,6 +9515,10 @@ export const descriptor: object = {
         "profile": {
          "type": "ProblemProfile",
          "id": 21
+        },
+        "cause": {
+         "type": "ProcessCause",
+         "id": 22
         }
        }
       },

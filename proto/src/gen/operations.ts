@@ -183,6 +183,7 @@ import type { ProcessIdentity as _keeper_v1_ProcessIdentity, ProcessIdentity__Ou
 import type { ProcessList as _keeper_v1_ProcessList, ProcessList__Output as _keeper_v1_ProcessList__Output } from './keeper/v1/ProcessList.js';
 import type { ProcessProfile as _keeper_v1_ProcessProfile, ProcessProfile__Output as _keeper_v1_ProcessProfile__Output } from './keeper/v1/ProcessProfile.js';
 import type { ProcessStack as _keeper_v1_ProcessStack, ProcessStack__Output as _keeper_v1_ProcessStack__Output } from './keeper/v1/ProcessStack.js';
+import type { ProcessStatus as _keeper_v1_ProcessStatus, ProcessStatus__Output as _keeper_v1_ProcessStatus__Output } from './keeper/v1/ProcessStatus.js';
 import type { ProcessTouches as _keeper_v1_ProcessTouches, ProcessTouches__Output as _keeper_v1_ProcessTouches__Output } from './keeper/v1/ProcessTouches.js';
 import type { ProcessUsage as _keeper_v1_ProcessUsage, ProcessUsage__Output as _keeper_v1_ProcessUsage__Output } from './keeper/v1/ProcessUsage.js';
 import type { ProcessView as _keeper_v1_ProcessView, ProcessView__Output as _keeper_v1_ProcessView__Output } from './keeper/v1/ProcessView.js';
@@ -265,6 +266,7 @@ import type { TelemetryBatch as _keeper_v1_TelemetryBatch, TelemetryBatch__Outpu
 import type { TextMap as _keeper_v1_TextMap, TextMap__Output as _keeper_v1_TextMap__Output } from './keeper/v1/TextMap.js';
 import type { TouchGroup as _keeper_v1_TouchGroup, TouchGroup__Output as _keeper_v1_TouchGroup__Output } from './keeper/v1/TouchGroup.js';
 import type { TransferLeadershipRequest as _keeper_v1_TransferLeadershipRequest, TransferLeadershipRequest__Output as _keeper_v1_TransferLeadershipRequest__Output } from './keeper/v1/TransferLeadershipRequest.js';
+import type { TroubledProcess as _keeper_v1_TroubledProcess, TroubledProcess__Output as _keeper_v1_TroubledProcess__Output } from './keeper/v1/TroubledProcess.js';
 import type { TxnRequest as _keeper_v1_TxnRequest, TxnRequest__Output as _keeper_v1_TxnRequest__Output } from './keeper/v1/TxnRequest.js';
 import type { TxnResponse as _keeper_v1_TxnResponse, TxnResponse__Output as _keeper_v1_TxnResponse__Output } from './keeper/v1/TxnResponse.js';
 import type { UsageRequest as _keeper_v1_UsageRequest, UsageRequest__Output as _keeper_v1_UsageRequest__Output } from './keeper/v1/UsageRequest.js';
@@ -465,6 +467,7 @@ export interface ProtoGrpcType {
       ProcessList: MessageTypeDefinition<_keeper_v1_ProcessList, _keeper_v1_ProcessList__Output>
       ProcessProfile: MessageTypeDefinition<_keeper_v1_ProcessProfile, _keeper_v1_ProcessProfile__Output>
       ProcessStack: MessageTypeDefinition<_keeper_v1_ProcessStack, _keeper_v1_ProcessStack__Output>
+      ProcessStatus: MessageTypeDefinition<_keeper_v1_ProcessStatus, _keeper_v1_ProcessStatus__Output>
       ProcessTouches: MessageTypeDefinition<_keeper_v1_ProcessTouches, _keeper_v1_ProcessTouches__Output>
       ProcessUsage: MessageTypeDefinition<_keeper_v1_ProcessUsage, _keeper_v1_ProcessUsage__Output>
       ProcessView: MessageTypeDefinition<_keeper_v1_ProcessView, _keeper_v1_ProcessView__Output>
@@ -548,6 +551,7 @@ export interface ProtoGrpcType {
       TextMap: MessageTypeDefinition<_keeper_v1_TextMap, _keeper_v1_TextMap__Output>
       TouchGroup: MessageTypeDefinition<_keeper_v1_TouchGroup, _keeper_v1_TouchGroup__Output>
       TransferLeadershipRequest: MessageTypeDefinition<_keeper_v1_TransferLeadershipRequest, _keeper_v1_TransferLeadershipRequest__Output>
+      TroubledProcess: MessageTypeDefinition<_keeper_v1_TroubledProcess, _keeper_v1_TroubledProcess__Output>
       TxnRequest: MessageTypeDefinition<_keeper_v1_TxnRequest, _keeper_v1_TxnRequest__Output>
       TxnResponse: MessageTypeDefinition<_keeper_v1_TxnResponse, _keeper_v1_TxnResponse__Output>
       UsageRequest: MessageTypeDefinition<_keeper_v1_UsageRequest, _keeper_v1_UsageRequest__Output>

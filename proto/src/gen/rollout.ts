@@ -8,6 +8,7 @@ import type { RolloutList as _keeper_v1_RolloutList, RolloutList__Output as _kee
 import type { RolloutView as _keeper_v1_RolloutView, RolloutView__Output as _keeper_v1_RolloutView__Output } from './keeper/v1/RolloutView.js';
 import type { RolloutsClient as _keeper_v1_RolloutsClient, RolloutsDefinition as _keeper_v1_RolloutsDefinition } from './keeper/v1/Rollouts.js';
 import type { RolloutsRequest as _keeper_v1_RolloutsRequest, RolloutsRequest__Output as _keeper_v1_RolloutsRequest__Output } from './keeper/v1/RolloutsRequest.js';
+import type { TroubledProcess as _keeper_v1_TroubledProcess, TroubledProcess__Output as _keeper_v1_TroubledProcess__Output } from './keeper/v1/TroubledProcess.js';
 import type { WaitingChangeSet as _keeper_v1_WaitingChangeSet, WaitingChangeSet__Output as _keeper_v1_WaitingChangeSet__Output } from './keeper/v1/WaitingChangeSet.js';
 
 type SubtypeConstructor<Constructor extends new (...args: any) => any, Subtype> = {
@@ -24,6 +25,7 @@ export interface ProtoGrpcType {
       RolloutView: MessageTypeDefinition<_keeper_v1_RolloutView, _keeper_v1_RolloutView__Output>
       Rollouts: SubtypeConstructor<typeof grpc.Client, _keeper_v1_RolloutsClient> & { service: _keeper_v1_RolloutsDefinition }
       RolloutsRequest: MessageTypeDefinition<_keeper_v1_RolloutsRequest, _keeper_v1_RolloutsRequest__Output>
+      TroubledProcess: MessageTypeDefinition<_keeper_v1_TroubledProcess, _keeper_v1_TroubledProcess__Output>
       WaitingChangeSet: MessageTypeDefinition<_keeper_v1_WaitingChangeSet, _keeper_v1_WaitingChangeSet__Output>
     }
   }

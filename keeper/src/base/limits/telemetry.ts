@@ -3,6 +3,11 @@ export const telemetryLimits = {
   // Samples and profiles
   sampleBytesMax: 64 * 1024,
   metricsMax: 20,
+  metricNameChars: 128,
+  /** The usual time between two samples of a process. */
+  sampleIntervalMs: 10_000,
+  metricMissingMs: 35_000, // time without a value after which a metric of `expect` counts as missing
+  metricValuesKept: 3, // latest values of a metric by which `expect` is judged
   bucketsMax: 200,
   /** Samples are ignored for this time after a process starts. */
   warmUpMs: 10_000,

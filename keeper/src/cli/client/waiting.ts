@@ -11,6 +11,7 @@ import { deliveryAdvice, deliverySummary } from '../output/delivery.js'
 import { type Output, paint } from '../output/output.js'
 import { plain } from '../output/plain.js'
 import { isUnconfirmed } from '../output/published.js'
+import { troubledLine } from '../output/rollout-view.js'
 import type { Context } from './context.js'
 import { followStream } from './repeating.js'
 
@@ -140,11 +141,11 @@ export async function waitForProcesses(context: Context, changed: Changed, wait:
   if (!view) return ExitCode.failed
   if (!view.settling && changed.names.some(roleOfFile))
     output.error('note · this keeper is too old to report health: --wait does not see whether programs run')
-  if (!output.json) for (const line of skippedLines(view)) output.error(line)
+  if (!output.json) for (const line of [...skippedLines(view), ...troubledLines(view)]) output.error(line)
   return changed.isResultPrinted && view.enough ? ExitCode.done : printResult(output, view, all)
 }
 
-/** True if the wait continues past the default timeout, because agents are still starting processes. */
+/** True if the wait continues past the default timeout, because agents are starting processes or metrics are awaited. */
 function extendsTimeout(view: FollowView__Output, wait: Wait): boolean {
   const { processes, enough, rejected, failed, settling } = view
   if (!wait.hasDefaultTimeout || enough || !settling || settling.deploying === 0) return false
@@ -271,6 +272,20 @@ function linesOf(
 
 const skippedLines = ({ settling }: FollowView__Output): string[] =>
   settling ? linesOf(settling.skipped, settling.skippedCount, (state) => `skipped, ${state}`) : []
+
+/** The processes that are not fine and that no other line names, such as one that has the change and is slow. */
+function troubledLines({ settling, missing, enough }: FollowView__Output): string[] {
+  if (!settling) return []
+  const listed = [...settling.skipped, ...(enough ? [] : settling.unsettled)].map(
+    ({ role, instance }) => `${role}/${instance}`,
+  )
+  const named = new Set([...listed, ...(enough ? [] : missing.map(pathOf))])
+  const idle = settling.idleMetrics.map((metric) => `  ${metric} is not judged in every process: it had no observation`)
+  return [
+    ...settling.troubled.filter(({ role, instance }) => !named.has(`${role}/${instance}`)).map(troubledLine),
+    ...idle,
+  ]
+}
 
 function unsettledLines(output: Output, { settling }: FollowView__Output): string[] {
   if (!settling) return []

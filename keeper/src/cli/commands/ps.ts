@@ -2,6 +2,7 @@ import type {
   InstanceView__Output,
   PlacementView__Output,
   ProcessHealth__Output,
+  ProcessStatus__Output,
   ProcessUsage__Output,
   ProcessView__Output,
 } from '@keeper/proto'
@@ -44,7 +45,7 @@ const loadOf = ({ load }: ProcessView__Output): number | undefined => (load > 0 
 
 /**
  * One process: its session, lifecycle state (`live`), own usage report (`used`), agent's report (`placed`) and health.
- * An older keeper sends no health.
+ * An older keeper sends no health or no status.
  */
 interface Row {
   readonly role: string
@@ -55,6 +56,7 @@ interface Row {
   readonly used?: ProcessUsage__Output | undefined
   readonly placed?: PlacementView__Output | undefined
   readonly health?: ProcessHealth__Output | undefined
+  readonly status?: ProcessStatus__Output | undefined
 }
 
 /** Returns the `stallMs` field for JSON output, or no field if the process does not measure stalls. */
@@ -66,6 +68,20 @@ const healthJson = (health: ProcessHealth__Output | undefined): object | undefin
     ...(health.reason !== '' && { healthReason: health.reason }),
     ...(health.sinceMs !== '0' && { healthSinceUnixMs: Number(health.sinceMs) }),
   }
+
+const statusJson = (status: ProcessStatus__Output | undefined): object | undefined =>
+  status && {
+    level: status.level,
+    condition: status.condition,
+    ...(status.reason !== '' && { conditionReason: status.reason }),
+    ...(status.warnings.length > 0 && { warnings: status.warnings }),
+  }
+
+/** The HEALTH cell. A process that passes its health check may still have a fault, such as a refused config. */
+function healthWord({ health, status }: Row): string | undefined {
+  const hasFault = status?.level === 'wrong' || status?.level === 'unknown'
+  return hasFault && health?.state === 'healthy' ? status.condition : health?.state
+}
 
 const usageJson = (used: ProcessUsage__Output | undefined) =>
   used && {
@@ -110,9 +126,15 @@ const fencedJson = ({ role, name }: Row, session: InstanceView__Output): object 
 })
 
 function rowJson(row: Row): object {
-  const { role, name, session, live, used, placed, health } = row
+  const { role, name, session, live, used, placed, health, status } = row
   const identity = session?.fenced ? fencedJson(row, session) : live && jsonOf(live)
-  const own = { ...identity, ...usageJson(used), ...healthJson(health), ...(session && sessionJson(session)) }
+  const own = {
+    ...identity,
+    ...usageJson(used),
+    ...healthJson(health),
+    ...statusJson(status),
+    ...(session && sessionJson(session)),
+  }
   if (!placed) return own
   const { state, up, pid, restarts, version, labels, addresses, usage } = placed
   const reason = [live?.reason, placed.reason].filter(Boolean).join(' · ')
@@ -139,7 +161,7 @@ const slowness = ({ lagUs, stallUs }: ProcessUsage__Output): string =>
   stallUs > limits.slowStallMs * 1_000 ? `stalled for ${lagOf(stallUs)}` : `is ${lagOf(lagUs)} late`
 
 /** The WHY NOT cell: why the process is not working, or not healthy. */
-function whyNot({ live, used, placed, health }: Row): string {
+function whyNot({ live, used, placed, health, status }: Row): string {
   const now = Date.now()
   if (live && isStopped(live))
     return `stopped ${ago(Number(live.stoppedMs), now)} by ${live.stoppedBy}${live.reason && `: ${live.reason}`}`
@@ -147,12 +169,14 @@ function whyNot({ live, used, placed, health }: Row): string {
   const exit = placed?.restarts || placed?.state === 'scheduled' ? placed.exits.at(-1) : undefined
   const notes = [
     live?.away ? 'its connection is lost' : live?.reason,
-    used?.slow && !live?.away && `slow: its event loop ${slowness(used)}`,
+    used?.slow && !live?.away && status?.condition !== 'slow' && `slow: its event loop ${slowness(used)}`,
     placed?.reason,
     exit && !placed?.reason.includes(exit.reason) && `last exit ${ago(Number(exit.wallMs), now)}: ${exit.reason}`,
+    ...(status?.warnings ?? []),
   ].filter((text): text is string => Boolean(text))
   // In the other health states, the reason only repeats the columns and the notes.
-  const reason = health && ['healthy', 'unhealthy', 'unknown'].includes(health.state) ? health.reason : ''
+  const reason =
+    status?.reason || (health && ['healthy', 'unhealthy', 'unknown'].includes(health.state) ? health.reason : '')
   // The health reason and the notes may contain each other. Only the longer text is kept.
   if (reason === '' || notes.some((text) => text.includes(reason))) return notes.join(' · ')
   return [reason, ...notes.filter((text) => !reason.includes(text))].join(' · ')
@@ -168,7 +192,7 @@ const METRICS_SHOWN = 2
 
 /** Heading and cell of each column. */
 function cellsOf(row: Row, hasAgents: boolean, metrics: readonly string[], isWide = false): [string, string][] {
-  const { name, role, session, live, used, placed, health } = row
+  const { name, role, session, live, used, placed } = row
   const [load, usage] = [live && loadOf(live), usageOf(row)]
   const sinceMs = placed?.pid ? placed.sinceMs : (live?.startedMs ?? session?.startedUnixMs)
   const cells = {
@@ -176,7 +200,7 @@ function cellsOf(row: Row, hasAgents: boolean, metrics: readonly string[], isWid
     ROLE: role,
     STATE: live ? `${stateWord(live)}${live.away ? ', away' : ''}` : (placed?.state ?? (session && 'fenced')),
     SLOT: live?.epoch === '0' ? undefined : live?.slot,
-    HEALTH: health?.state,
+    HEALTH: healthWord(row),
     LOAD: load === undefined ? undefined : `${Math.round(load * 100)} %`,
     CPU: usage && percentOf(usage.cpu),
     MEMORY: usage && megabytesOf(usage.rssBytes),
@@ -287,7 +311,7 @@ async function rowsOf(context: Context, target: string, withFenced: boolean): Pr
     context.output.error(`${member} did not answer: what its processes use is unknown`)
   // Agents are listed only if a target selects them. `keeper host list` shows them.
   const listed = processes.filter(({ role }) => role !== AGENT_ROLE || target !== '')
-  return listed.flatMap(({ role, name, session, fenced, life, usage, placement, health }) => {
+  return listed.flatMap(({ role, name, session, fenced, life, usage, placement, health, status }) => {
     const row: Row = {
       role,
       name,
@@ -296,6 +320,7 @@ async function rowsOf(context: Context, target: string, withFenced: boolean): Pr
       used: usage ?? undefined,
       placed: placement ?? undefined,
       health: health ?? undefined,
+      status: status ?? undefined,
     }
     return [...(life || placement ? [row] : []), ...(withFenced && fenced ? [{ role, name, session: fenced }] : [])]
   })

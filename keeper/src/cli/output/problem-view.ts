@@ -5,7 +5,7 @@ import { oneLine } from '../../base/one-line.js'
 import { shellWord } from '../../base/safe-text.js'
 import type { PlainProblemText } from '../../model/problems/texts.js'
 import { instanceOf } from '../../model/process.js'
-import type { Problem, Suspect } from '../../model/records/problem.js'
+import { FAILURE, type Problem, type Suspect } from '../../model/records/problem.js'
 import { ago, type Output, paint } from './output.js'
 import { cut } from './published.js'
 
@@ -46,8 +46,10 @@ function profileLines({ profile, role }: Problem): string[] {
   return [`${what} of ${instanceOf(instance)}${alone}: ${command.map(shellWord).join(' ')}`]
 }
 
-/** Describes a suspect: a change that came before the problem, and may have caused it. */
+/** Describes a suspect: a change or a failure that came before the problem, and may have caused it. */
 function changeText({ revision, action, name, others, author, reason, reachedMs }: Suspect): string {
+  if (action === FAILURE)
+    return `${name}, which it discovers, failed ${ago(reachedMs, Date.now())}: ${cut(reason)} · keeper ps ${name}`
   const what = action === 'secret' ? `secret ${name}` : others > 0 ? `${name} and ${others} more` : name
   return `r${revision} ${what}, ${ago(reachedMs, Date.now())} by ${author.replace(/ <.*/, '')}${reason && `: ${cut(reason)}`}`
 }

@@ -1,6 +1,6 @@
 /** Prints the planned steps and the progress of rollouts. */
 
-import type { PlannedRollout__Output, RolloutView__Output } from '@keeper/proto'
+import type { PlannedRollout__Output, RolloutView__Output, TroubledProcess__Output } from '@keeper/proto'
 import { briefList } from '../../base/brief-list.js'
 import { oneLine } from '../../base/one-line.js'
 import { ago, type Output, paint } from './output.js'
@@ -82,9 +82,13 @@ export const rolloutLines = (output: Output, view: RolloutView__Output): string[
   ...view.waiting.map(({ id, names, author }) => `  waits behind it: ${id} ${briefList(names)}, by ${author}`),
 ]
 
+/** `  room-7  push/room  errors: its error rate is 12 %` */
+export const troubledLine = ({ instance, role, condition, reason }: TroubledProcess__Output): string =>
+  `  ${instance}  ${role}  ${condition}${reason && `: ${oneLine(reason)}`}`
+
 export function printRollouts(output: Output, views: readonly RolloutView__Output[]): void {
   for (const view of views) {
     if (output.json) output.value(plain(view))
-    else for (const line of rolloutLines(output, view)) output.line(line)
+    else for (const line of [...rolloutLines(output, view), ...view.troubled.map(troubledLine)]) output.line(line)
   }
 }

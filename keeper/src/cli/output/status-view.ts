@@ -104,9 +104,14 @@ function suspendedLines(
 /** The state of the keeper that answers. */
 const keeperLines = (output: Output, status: StatusResponse__Output): string[] => [
   `${paint(output, 'bold', `keeper ${status.memberName}`)} ${status.version} · ${status.role} of term ${status.term} · ${status.condition} · up since ${new Date(Number(status.startedUnixMs)).toISOString()}`,
-  `cluster ${status.clusterId} epoch ${status.storeEpoch} · applied ${status.appliedIndex} flushed ${status.flushedIndex} · r${status.systemRevision} · ${status.sessions} processes, ${status.sessionsHere} of them here · state ${status.stateHash}`,
+  `cluster ${status.clusterId} epoch ${status.storeEpoch} · applied ${status.appliedIndex} flushed ${status.flushedIndex} · r${status.systemRevision} · ${sessionCounts(status)} · state ${status.stateHash}`,
   ...(status.zookeeper ? [zooKeeperLine(status.zookeeper), ...status.zookeeper.closed.map((text) => `  ${text}`)] : []),
 ]
+
+function sessionCounts({ sessions, sessionsHere, agents, agentsHere }: StatusResponse__Output): string {
+  const ofAgents = agents > 0 ? ` · ${agents} ${agents === 1 ? 'agent' : 'agents'}` : ''
+  return `${Math.max(0, sessions - agents)} processes, ${Math.max(0, sessionsHere - agentsHere)} of them here${ofAgents}`
+}
 
 const zooKeeperLine = ({ sessions, nodes, bytes, zxid }: NonNullable<StatusResponse__Output['zookeeper']>): string =>
   `zookeeper · ${sessions} sessions · ${nodes} nodes · ${bytes} bytes · zxid 0x${BigInt(zxid).toString(16)}`

@@ -27,12 +27,19 @@ const unlisted: Rule = { needs: ['all'] }
 export class Client implements Rights, Requester {
   readonly principal: string
   readonly principals: readonly string[]
+  readonly token: Rights['token']
   readonly #authority: Authority
   readonly #currentGrants: () => Grants | KeeperError
   #known: { readonly generation: number; readonly grants: Grants | KeeperError } | undefined
 
   /** `currentGrants` returns the client's current permissions, or the reason why its credentials are invalid. */
-  constructor(principals: readonly string[], authority: Authority, currentGrants: () => Grants | KeeperError) {
+  constructor(
+    principals: readonly string[],
+    authority: Authority,
+    currentGrants: () => Grants | KeeperError,
+    token?: Rights['token'],
+  ) {
+    this.token = token
     // A certificate without a usable name proves no principal.
     this.principal = principals[0] ?? 'cert:'
     this.principals = principals

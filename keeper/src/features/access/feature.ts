@@ -18,7 +18,7 @@ import { Refusals } from './refusals.js'
 import { RevocationLists } from './revocation-lists.js'
 import { accessService } from './service.js'
 import { Tokens } from './tokens.js'
-import type { Change, CheckChange, HostRule } from './types.js'
+import type { Change, CheckChange, HostRule, TokenUse } from './types.js'
 
 export interface AccessOptions {
   readonly name: string
@@ -41,6 +41,8 @@ export interface AccessFeature extends Feature {
   warnings(): readonly string[]
   /** Returns warnings about parts of the live access file that have no effect. */
   fileWarnings(): readonly string[]
+  /** The tokens that clients of this member keep using, though they are refused or end soon. */
+  tokenUses(): readonly TokenUse[]
   /** Creates a token for a process that this keeper starts, `cluster/role/instance`. It is valid once committed. */
   credentialFor(process: string): string
 }
@@ -134,6 +136,7 @@ export function accessFeature(
     },
     warnings,
     fileWarnings: () => gate.fileWarnings,
+    tokenUses: () => gate.tokenUses.lasting(),
     credentialFor(process) {
       const token = newToken()
       unstored.set(process, tokenHash(token))

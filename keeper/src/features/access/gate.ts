@@ -10,7 +10,7 @@ import { Listeners } from '../../base/listeners.js'
 import { type Certificates, certificateRejection, NONE_SHOWN } from '../../base/tls.js'
 import { accessWarningsOf } from '../../model/access-warnings.js'
 import { readRecord, readRecords } from '../../model/read.js'
-import { ACCESS_CONFIG, type AccessLine, tokenHash } from '../../model/records/access.js'
+import { ACCESS_CONFIG, type AccessLine, type TokenRecord, tokenHash } from '../../model/records/access.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import type { Member } from '../../node/types.js'
 import { watchRecords } from '../../runtime/record-watch.js'
@@ -20,10 +20,11 @@ import { CertificateReader, type ClientCertificate } from './certificates.js'
 import { type Authority, Client } from './client.js'
 import { Grants, linesOf, reservedBy } from './policy.js'
 import type { RevocationLists } from './revocation-lists.js'
+import { TokenUses, warnFromMs, whyInvalid } from './token-uses.js'
 
 export interface GateOptions {
   readonly member: Pick<Member, 'store' | 'status' | 'onApplied' | 'onReplaced' | 'linearizableRead'>
-  readonly clock: Pick<Clock, 'wall'>
+  readonly clock: Pick<Clock, 'wall' | 'monotonic'>
   /** If true, the keeper refuses all clients while there is no access file. */
   readonly closed: boolean
   readonly revocations?: RevocationLists | undefined
@@ -53,6 +54,7 @@ export class AccessGate implements Gate, Authority {
   readonly #wrongTokens = new Map<string | undefined, number>()
   /** The certificates of connected agents, and certificates that expired while their agent was connected. */
   readonly hostCertificates = new Set<ClientCertificate>()
+  readonly tokenUses: TokenUses
   readonly close: () => void
   #lines: readonly AccessLine[] | undefined
   #isReserved = reservedBy([])
@@ -63,6 +65,7 @@ export class AccessGate implements Gate, Authority {
 
   constructor(options: GateOptions) {
     this.#options = options
+    this.tokenUses = new TokenUses(options.clock)
     this.#reader = new CertificateReader(options.tls)
     this.#read()
     const kinds = ['config', 'token', 'credential'] as const
@@ -138,7 +141,12 @@ export class AccessGate implements Gate, Authority {
     if (token === undefined) return this.#withoutToken(certificate, socket, atPort)
     const hash = tokenHash(token)
     const client = isPrivate ? this.#byToken(hash, certificate, atPort) : undefined
+    const known = this.isEnforced && isPrivate ? this.#tokenOf(hash) : undefined
+    if (known && (!client || (client.token?.warnFromMs ?? Number.POSITIVE_INFINITY) <= this.#options.clock.wall()))
+      this.tokenUses.note(hash, { token: known, isRefused: !client, address: from ?? 'an unknown address' })
     if (client) return client
+    // A token never becomes valid again.
+    if (known) throw this.#invalid(hash)
     // An HTTP proxy may add a token of its own, so an unknown token is ignored while access control is off.
     if (!this.isEnforced) return this.#withoutToken(certificate, socket, atPort)
     if (!isPrivate)
@@ -231,8 +239,22 @@ export class AccessGate implements Gate, Authority {
     const currentGrants = (): Grants | KeeperError =>
       this.#refusalOf(certificate) ??
       this.#holderOf(hash, atPort)?.grants ??
-      (this.isEnforced ? unauthenticated(NOT_VALID) : everything)
-    return new Client([principal, ...atPort], this, currentGrants)
+      (this.isEnforced ? this.#invalid(hash) : everything)
+    const token = this.#tokenOf(hash)
+    // The token of `keeper access init` is meant to end soon.
+    const end =
+      token && !token.init && this.isEnforced ? { endsMs: token.endsMs, warnFromMs: warnFromMs(token) } : undefined
+    return new Client([principal, ...atPort], this, currentGrants, end)
+  }
+
+  #tokenOf(hash: string): TokenRecord | undefined {
+    return readRecord(this.store, DEFAULT_NAMESPACE, 'token', hash)?.record
+  }
+
+  /** The error for a token that is not valid. It names a known token, because the client has proved to have it. */
+  #invalid(hash: string): KeeperError {
+    const token = this.#tokenOf(hash)
+    return unauthenticated(token ? `the token is not valid: ${whyInvalid(token)}` : NOT_VALID)
   }
 
   /** Finds the hash among the credentials of processes, then among the tokens. A process may always join as itself. */
@@ -242,7 +264,7 @@ export class AccessGate implements Gate, Authority {
       const principal = `role:${process.split('/', 2).join('/')}`
       return { principal, grants: this.#grantsOf([principal, ...atPort], [{ who: '*', may: ['join'], as: process }]) }
     }
-    const token = readRecord(this.store, DEFAULT_NAMESPACE, 'token', hash)?.record
+    const token = this.#tokenOf(hash)
     if (!token || token.revokedMs !== undefined || this.#hasExpired(token)) return undefined
     const principal = `token:${token.name}`
     return { principal, grants: token.init ? everything : this.#grantsOf([principal, ...atPort]) }

@@ -45,3 +45,10 @@ export interface HostRights {
  * instead of the live access file.
  */
 export type HostRule = (host: string, principals: readonly string[] | undefined, accessFile?: Uint8Array) => HostRights
+
+/** A token that clients keep using, though it is refused or ends soon. */
+export interface TokenUse {
+  readonly principal: string
+  readonly isRefused: boolean
+  readonly reason: string
+}

@@ -31,7 +31,7 @@ export function ledger(view: Wire.LedgerView, requester: Requester): Wire.Ledger
 /** Hides each process's reason, which may quote its output, unless the client may read it or change its role file. */
 export function followed({ settling }: Wire.FollowView, requester: Requester): Wire.FollowView {
   if (!settling) return {}
-  const shown = (all: readonly Wire.UnsettledProcess[] = []): Wire.UnsettledProcess[] =>
+  const shown = <One extends Wire.UnsettledProcess | Wire.TroubledProcess>(all: readonly One[] = []): One[] =>
     all.map((one) => {
       const file = roleFileName(one.role ?? '')
       const mayKnow =
@@ -40,7 +40,8 @@ export function followed({ settling }: Wire.FollowView, requester: Requester): W
         requester.may('undo', file)
       return mayKnow ? one : { ...one, reason: `the reason needs the permission read on ${one.role}` }
     })
-  return { settling: { ...settling, unsettled: shown(settling.unsettled), skipped: shown(settling.skipped) } }
+  const [unsettled, skipped, troubled] = [shown(settling.unsettled), shown(settling.skipped), shown(settling.troubled)]
+  return { settling: { ...settling, unsettled, skipped, troubled } }
 }
 
 export function status(view: Wire.StatusResponse, requester: Requester): Wire.StatusResponse {

@@ -2,6 +2,7 @@ import type { Unbridged } from '../../model/bridge.js'
 import type { SessionHub } from '../../session/hub/hub.js'
 import type { CheckChange, CollectChangeWarnings } from '../access/types.js'
 import type { Platform } from '../feature.js'
+import type { Rows } from '../processes/types.js'
 import type { TreeCompiler } from './compile/types.js'
 import type { Publisher } from './publish/publisher.js'
 import type { ConfigPush } from './push/config-push.js'
@@ -11,6 +12,7 @@ import type { SourceState } from './types.js'
 export interface ConfigContext extends Platform {
   readonly hub: Pick<SessionHub, 'clusterInstances' | 'nameOf'>
   readonly push: Pick<ConfigPush, 'cluster' | 'readers' | 'maskOf'>
+  readonly rows: Pick<Rows, 'gather'>
   readonly publisher: Publisher
   readonly checkChange?: CheckChange | undefined
   readonly collectChangeWarnings?: CollectChangeWarnings | undefined

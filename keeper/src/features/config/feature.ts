@@ -32,7 +32,6 @@ import { changeMetrics } from './service/change-metrics.js'
 import { changesService } from './service/changes-service.js'
 import { configsService } from './service/configs-service.js'
 import { controlService } from './service/control-service.js'
-import { ledgerStatusOf } from './service/ledger-status.js'
 import { configStatus } from './service/status.js'
 import type { ConfigStatus, Published, RolloutConfigs, SourceOutcome, SourceState } from './types.js'
 import { DirectorySource } from './watched-directory/directory-source.js'
@@ -40,6 +39,7 @@ import { PublisherLease } from './watched-directory/publisher-lease.js'
 
 export interface ConfigFeatureOptions extends WatchedOptions, Pick<SweeperOptions, 'surplusEvents'> {
   readonly hub: SessionHub
+  readonly rows: ConfigContext['rows']
   readonly dataDir: string
   /** Compiles what clients apply. Default: a worker thread. */
   readonly compiler?: TreeCompiler | undefined
@@ -60,13 +60,16 @@ export interface ConfigFeature extends Feature {
   /** Which value of each config the processes run, as far as this member knows. */
   readonly ledger: ConfigPush['ledger']
   readonly onLedgerChange: ConfigPush['onLedgerChange']
+  /** The ledger of all members. */
+  clusterLedger(): ReturnType<ConfigPush['cluster']['query']>
+  readonly readerRows: ConfigPush['readerRows']
   readonly forRollouts: RolloutConfigs
   /** Fills the secrets into a string of a role file. Throws E_SECRET_UNKNOWN, E_SECRET_KEY, E_CORRUPT. */
   fillSecrets(text: string): string
   readonly masks: ProcessSecrets
   /** The secret mask for the process at `cluster/role/instance`, by the labels of its session if it has one. */
   maskOfProcess(path: string): Masking
-  readonly forProblems: Pick<ProblemSources, 'unapplied' | 'sessionsOf' | 'readerRows' | 'canUndo'>
+  readonly forProblems: Pick<ProblemSources, 'sessionsOf' | 'readerRows' | 'canUndo'>
   /** The directory that this member watches, if it has one. */
   watched(): readonly SourceState[]
   /** Listens for change sets published through this member. Returns the unsubscribe function. */
@@ -100,6 +103,7 @@ export function configFeature(platform: Platform, options: ConfigFeatureOptions)
     ...platform,
     hub,
     push,
+    rows: options.rows,
     publisher,
     compiler: options.compiler ?? compiler,
     checkChange,
@@ -139,14 +143,14 @@ export function configFeature(platform: Platform, options: ConfigFeatureOptions)
     maskOfProcess: (path) =>
       push.masks.of(DEFAULT_NAMESPACE, labelsOfPath(path), ...readJoinedLabels(platform.member.store, path)),
     ledger: (query) => push.ledger(query),
+    clusterLedger: () => push.cluster.query(),
+    readerRows: (names) => push.readerRows(names),
     onLedgerChange: (listener) => push.onLedgerChange(listener),
     onPublished: (listener) => published.add(listener),
     onOutcome: (listener) => outcomes.add(listener),
     firstOutcome,
     watched: context.sources,
     forProblems: {
-      unapplied: () =>
-        Array.from(push.unapplied(), (one) => ({ ...one, standing: ledgerStatusOf(one.row, new Set()) })),
       sessionsOf: (namespace, name) => push.sessionsOf(namespace, name),
       readerRows: (namespace, name) => push.readers.entries(namespace, name, new Set()),
       canUndo: undoCheck(platform.member.store),
@@ -154,7 +158,6 @@ export function configFeature(platform: Platform, options: ConfigFeatureOptions)
     forRollouts: {
       revert: (id, reason, guardedBy) => publisher.revert(id, reason, guardedBy),
       resume: (id, guardedBy) => publisher.resume(id, guardedBy),
-      readerRows: (name) => push.readers.entries(DEFAULT_NAMESPACE, name, new Set()),
     },
     controllers: [blobCollector(platform), new Sweeper({ ...platform, surplusEvents: options.surplusEvents })],
     start: () => source?.start(),

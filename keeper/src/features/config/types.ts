@@ -20,7 +20,6 @@ import type { Draft, StagingView } from '../../model/rollout/staging.js'
 import type { TouchGroup } from '../../model/touches/kinds.js'
 import type { Touches } from '../../model/touches.js'
 import type { Rights } from '../../session/rights.js'
-import type { LedgerEntry } from '../../session/types.js'
 import type { BlobPiece, Compare, Operation } from '../../store/types.js'
 import type { CompileOutput, Diagnostic, SourceFile, SourceTree } from './compile/types.js'
 
@@ -274,8 +273,6 @@ export interface RolloutConfigs {
   revert(id: string, reason: string, guardedBy: readonly Compare[]): Promise<unknown>
   /** Replans a parked change set whose wait is over. It is then published, parked again, or rejected with a reason. */
   resume(id: string, guardedBy: readonly Compare[]): Promise<unknown>
-  /** Ledger rows of the programs that read a config by HTTP at this member. */
-  readerRows(name: string): readonly LedgerEntry[]
 }
 
 /** A change set that was published through this member. */

@@ -59,7 +59,7 @@ export async function readFacts(client: Client, nowMs: number, depth: Depth): Pr
   const hasRoles = client.namespace === DEFAULT_NAMESPACE
   const [members, list, ledger, events, automation, pending, changeSets, rollouts, fleet, listed] = await Promise.all([
     ask(true, () => client.call('members', 'List', { orOld: true })),
-    ask(depth === 'whole', () => client.call('operations', 'List', { orOld: true })),
+    ask(depth === 'whole', () => client.call('operations', 'List', { orOld: true, withReaders: true })),
     ask(depth === 'whole', () => client.call('configs', 'Ledger', { orOld: true })),
     client.events(0, limits.consoleRecentEvents).catch(failed),
     ask(hasLeader && hasRoles, () => client.call('operations', 'Automation', {})),

@@ -8,14 +8,17 @@ const session = { identity: room, connected: true, member: 'n1', silentMs: '0' }
 const row = { ...room, name: 'push/common', standing: 'applied', current: true, wantedRevision: '7', atUnixMs: '0' }
 const placement = { role: 'push/room', name: 'room-1', state: 'running', restarts: 0, exits: [] }
 
+const fine = { level: 'fine', condition: 'active', reason: '', warnings: [] }
+const wrong = (condition) => ({ ...fine, level: 'wrong', condition })
+
 /** Of a cluster with one healthy process, but for `changes`. */
-const overview = ({ instances = [session], placements = [], health = { state: 'healthy' }, ...changes }) =>
+const overview = ({ instances = [session], placements = [], judged = fine, ...changes }) =>
   overviewOf({
     members: [],
     unreachable: new Set(),
     processes: joinProcesses({ sessions: instances, lifecycles: [], usage: [], placements }).map((one) => ({
       ...one,
-      health,
+      status: one.session?.connected === false ? wrong('away') : judged,
     })),
     ledger: [row],
     problems: [],
@@ -24,25 +27,17 @@ const overview = ({ instances = [session], placements = [], health = { state: 'h
     ...changes,
   })
 
-test.each([
-  [{ state: 'healthy', reason: '' }, 'running', 'fine'],
-  [{ state: 'unhealthy', cause: 'hung', reason: 'its session ran out' }, 'blocked', 'wrong'],
-  [{ state: 'unhealthy', cause: 'probe', reason: 'no answer' }, 'unhealthy', 'wrong'],
-  [{ state: 'unhealthy', cause: 'crashing', reason: 'exit code 1' }, 'crashing', 'wrong'],
-  [{ state: 'unknown', reason: 'host h1 is silent' }, 'unknown', 'unknown'],
-  [{ state: 'starting', reason: '' }, 'starting', 'change'],
-  [{ state: 'stopped', reason: '' }, 'stopped', 'change'],
-  [null, 'unknown', 'unknown'],
-])('a running process without a session and with the health %o is %s', (health, condition, mark) => {
-  const { rows } = overview({ instances: [], ledger: [], placements: [placement], health })
-  expect(rows).toMatchObject([{ condition, health: mark, reason: health?.reason ?? '' }])
+test('a stopped process is counted as idle, and not as changing', () => {
+  const judged = { ...fine, level: 'idle', condition: 'stopped' }
+  const view = overview({ instances: [], ledger: [], placements: [placement], judged })
+  expect(liveViews.processes.of(view, {}).counts).toMatchObject({ idle: 1, change: 0 })
 })
 
 test('a process has the problem of its role and condition, also if the problem names only others', () => {
   const problems = ['crashing', 'slow'].map((kind) =>
     problemOf(kind, 'push/room', { role: 'push/room', processes: ['push/room/room-9'], count: 30 }),
   )
-  const view = overview({ problems, health: { state: 'unhealthy', cause: 'crashing' } })
+  const view = overview({ problems, judged: wrong('crashing') })
   expect(liveViews.process.of(view, { name: 'room-1' }).problems).toMatchObject([
     { kind: 'crashing', processes: ['push/room/room-1'], count: 1 },
   ])
@@ -65,12 +60,17 @@ test('30,000 processes give a small page, with the exception first', () => {
   expect(JSON.stringify(view).length).toBeLessThan(20_000)
 })
 
-test('a healthy process that a problem names is not fine, and the suspect config shows that problem', () => {
-  const suspects = [{ name: 'push/common' }]
+test.each([
+  ['shows the problem', [{ name: 'push/common' }], [{ kind: 'errors' }]],
+  [
+    'is not blamed after the failure of a role',
+    [{ name: 'push/common', action: 'failure' }, { name: 'push/common' }],
+    [],
+  ],
+])('the suspect config %s', (_, suspects, shown) => {
   const problems = [problemOf('errors', 'push/room', { role: 'push/room', processes: ['push/room/room-1'], suspects })]
   const all = overview({ problems, status: { parked: [], stopped: [], held: [] } })
-  expect(all.rows).toMatchObject([{ condition: 'errors', health: 'wrong' }])
-  expect(liveViews.config.of(all, { name: 'push/common' }).problems).toMatchObject([{ kind: 'errors' }])
+  expect(liveViews.config.of(all, { name: 'push/common' }).problems).toMatchObject(shown)
 })
 
 test('an agent is not counted as a process, but a query that names it finds it', () => {
@@ -95,16 +95,11 @@ test("a problem names the newest change of its suspect's config", () => {
 test('a process that nobody can judge is unknown for its role and its host, and not missing', () => {
   const all = overview({
     placements: [{ ...placement, host: 'h1' }],
-    health: { state: 'unknown' },
+    judged: { ...fine, level: 'unknown' },
     status: { held: [] },
     roles: [{ role: 'push/room', wanted: 1 }],
     fleet: { hosts: [{ name: 'h1', labels: {}, processes: 1, up: 0 }] },
   })
   expect(liveViews.roles.of(all, {})).toMatchObject({ short: 0, rows: [{ healthy: 0, counts: { unknown: 1 } }] })
   expect(liveViews.hosts.of(all, {}).rows).toMatchObject([{ up: 0, unknown: 1 }])
-})
-
-test('without a quorum, a process without a connection is unknown', () => {
-  const instances = [{ ...session, connected: false }]
-  expect(overview({ instances, status: { noLeaderSinceMs: '5' } }).rows).toMatchObject([{ health: 'unknown' }])
 })

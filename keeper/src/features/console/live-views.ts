@@ -4,6 +4,7 @@ import type { HeldName__Output, LedgerRow__Output } from '@keeper/proto'
 import { limits } from '../../base/limits.js'
 import { groupBy } from '../../base/lists.js'
 import { AGENT_ROLE } from '../../model/records/deploy.js'
+import { FAILURE } from '../../model/records/problem.js'
 import { searchFor } from '../../model/timeline/filter.js'
 import { changeOf } from './changes.js'
 import type { Depth, Facts } from './facts.js'
@@ -51,7 +52,8 @@ export function overviewOf(facts: Facts): Overview {
 /** Prepares a problem for the page. Its suspects are the change sets that may have caused it, likeliest first. */
 function shown({ changeSets }: Facts, problem: Facts['problems'][number]): Problem {
   // `before` is the likeliest suspect. `later` is the newest change to the same config since then.
-  const [before] = problem.suspects
+  const [first] = problem.suspects
+  const before = first?.action === FAILURE ? undefined : first
   const later =
     before &&
     changeSets.find(({ revision, names }) => Number(revision) > before.revision && names.includes(before.name))
@@ -147,7 +149,7 @@ function haltsOf({ status, automation, fleet }: Facts): Halt[] {
   ]
 }
 
-const healths: readonly Health[] = ['wrong', 'unknown', 'change', 'fine']
+const healths: readonly Health[] = ['wrong', 'unknown', 'change', 'idle', 'fine']
 
 type Order = (a: ProcessRow, b: ProcessRow) => number
 

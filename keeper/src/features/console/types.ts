@@ -9,8 +9,8 @@ export type * from './action-types.js'
 export type * from './evidence-types.js'
 export type { Change }
 
-/** `change` means that the process is in a transition, such as a start or an update, or was stopped on purpose. */
-export type Health = 'wrong' | 'unknown' | 'change' | 'fine'
+/** `change`: it is in a transition, such as a start or an update. `idle`: it was stopped, or is a job between runs. */
+export type Health = 'wrong' | 'unknown' | 'change' | 'idle' | 'fine'
 export type Counts = Record<Health, number>
 
 /** Part of every live view. */
@@ -97,7 +97,7 @@ export interface TimelineEvent extends Authored {
 
 /** A problem as the page shows it, with at most three processes. */
 export interface Problem extends Listed {
-  /** The change set that most likely caused the problem: the first of `suspects`. */
+  /** The change set that most likely caused the problem: the first of `suspects`, unless that is the failure of a role. */
   readonly before?: Change | undefined
   /** The newest later change to the config of `before`. */
   readonly changedSince?: Change | undefined

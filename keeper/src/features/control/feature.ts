@@ -5,7 +5,7 @@ import { delay } from '../../base/clock.js'
 import { limits } from '../../base/limits.js'
 import { noRegistry, type Registry } from '../../model/presence.js'
 import { MemberCall } from '../../runtime/member-call.js'
-import type { Session } from '../../session/stream/session.js'
+import type { LocalSessions, Session } from '../../session/stream/session.js'
 import type { Feature, Platform } from '../feature.js'
 import { connectCommands } from './commands/commands.js'
 import { runForSession } from './commands/session-command.js'
@@ -19,31 +19,36 @@ import { LifecycleTracker } from './lifecycle-tracker.js'
 import { lockReaper } from './lock-reaper.js'
 import { Locks } from './locks.js'
 import { PresenceFeed } from './presence.js'
-import { type DiscoverQuery, type OperationsContext, operationsService, processViews } from './service.js'
+import {
+  type DiscoverQuery,
+  lifecycleViews,
+  type OperationsContext,
+  operationsService,
+  processViews,
+} from './service.js'
 import { slotController, vacantSlots } from './slots.js'
 
 export interface ControlFeature extends Feature {
-  /** The latest error rate (`keeper.errors`, 0 to 1) of a locally connected process. */
-  errorsOf(session: Session): number | undefined
-  /** The monotonic time of the last sign of life from a locally connected process. */
-  provenAt(session: Session): number | undefined
   /** The lifecycle state of a target's processes; of all processes for ''. */
+  lifecycles(target: string): ProcessView[]
+  /** The same, with the loads from all members. */
   processes(target: string): Promise<{ processes: ProcessView[]; unreachableMembers: string[] }>
 }
 
 /** Controls running processes: lifecycle, slots, locks, discovery, commands and event handlers. */
 export function controlFeature(
   platform: Platform,
+  sessions: LocalSessions,
   onResume?: OperationsContext['onResume'],
   registry: Registry = noRegistry,
   onStart?: OperationsContext['onStart'],
 ): ControlFeature {
   const { member, clock } = platform
-  const lifecycles = new LifecycleTracker(platform)
-  const presence = new PresenceFeed(platform, lifecycles, registry)
+  const lifecycles = new LifecycleTracker(platform, sessions)
+  const presence = new PresenceFeed(platform, sessions, registry)
   const ends = new SessionEnds(platform)
   const locks = new Locks(platform, ends)
-  const { delivery, ...commands } = connectCommands(platform, lifecycles)
+  const { delivery, ...commands } = connectCommands(platform, sessions)
   const serving = new Serving(platform)
   const strategies = new Strategies(platform, serving)
   const discovery = new Discovery({ clock, presence, choose: (question) => strategies.choose(question) })
@@ -70,8 +75,7 @@ export function controlFeature(
     await delay(clock, limits.hiddenGraceMs)
   }
   return {
-    errorsOf: (session) => lifecycles.errorsOf(session),
-    provenAt: (session) => lifecycles.provenAt(session),
+    lifecycles: (target) => lifecycleViews(context, target),
     processes: (target) => processViews(context, target),
     controllers: [
       ...[ends, lifecycles, presence, presence.batches, serving, ...commands.controllers],
@@ -91,7 +95,11 @@ export function controlFeature(
       frames: {
         life: (session, { life }) => life && lifecycles.onReport(session, life),
         commandAcks: (session, { commandAcks }) => commandAcks && delivery.answered(session, commandAcks.acks),
-        discover: (session, frame) => frame.discover && presence.follow(session, frame.discover),
+        discover(session, { discover }) {
+          if (!discover) return
+          presence.follow(session, discover)
+          noteDiscovery(session, discover.role)
+        },
       },
       calls: {
         'lock.acquire': (session, { name }, { signal }) => locks.acquire(session, name, signal),
@@ -102,21 +110,27 @@ export function controlFeature(
         'handlers.serve': (session, body, stream) => serving.serve(session, body, stream),
         'handlers.done': (session, body) => serving.done(session, body),
         'strategy.answer': (session, body) => strategies.answered(String(session.id), body),
-        'discover.ask': async (_session, question) => ({ instances: await find(sparseQuestion(question)) }),
+        'discover.ask': async (session, question) => {
+          noteDiscovery(session, question.role)
+          return { instances: await find(sparseQuestion(question)) }
+        },
       },
-      opened(session, hello) {
-        if (hello.predatesCommands) delivery.refuseFor(session)
-        return { serves: Serves.control | Serves.receipts }
-      },
+      opened: () => ({ serves: Serves.control | Serves.receipts }),
       writable: (session) => presence.writable(session),
       detached: (session) => lifecycles.detached(session),
       ended(session) {
         lifecycles.ended(session)
-        delivery.ended(session)
         presence.ended(session)
       },
     },
     stop: () => strategies.stop(),
     close: commands.close,
   }
+}
+
+/** Remembers that the process depends on a role, because that role's failure may explain a problem of the process. */
+function noteDiscovery(session: Session, role: string): void {
+  const { discovers } = session
+  if (role.length <= limits.eventTextChars && !discovers.includes(role))
+    session.discovers = [...discovers, role].slice(-limits.rolesFollowedMax)
 }

@@ -1,10 +1,10 @@
-import type { Assignment, CommandInfo__Output, Life__Output } from '@keeper/proto'
+import type { Assignment, Life__Output } from '@keeper/proto'
 import { toSafe } from '@keeper/proto'
 import type { Clock } from '../../base/clock.js'
 import { decodeText } from '../../base/codec.js'
 import { limits } from '../../base/limits.js'
 import { batchesOf } from '../../base/lists.js'
-import { instanceOf, pathOf, readStop, roleOf } from '../../model/process.js'
+import { instanceOf, readStop, roleOf } from '../../model/process.js'
 import { isControlPaused, readRecords } from '../../model/read.js'
 import type { LifeRecord, LifeStateName, SlotRecord } from '../../model/records/control.js'
 import { DEFAULT_NAMESPACE, decodeRecord, recordKey } from '../../model/records.js'
@@ -14,24 +14,14 @@ import type { Controller, Reconciler, Scope } from '../../runtime/controller.js'
 import { allSettled } from '../../runtime/controller.js'
 import type { RecordChange } from '../../runtime/record-watch.js'
 import type { Actor, Tx } from '../../runtime/transact.js'
-import type { Session } from '../../session/stream/session.js'
+import type { RowLife } from '../../session/stream/row.js'
+import type { LocalSessions, Session } from '../../session/stream/session.js'
 import { hasGivenBack, isAbout, isResized } from './slots.js'
 
-/** A locally connected process, with its latest lifecycle report. */
-export interface LocalLife {
-  readonly session: Session
-  /** `cluster/role/instance` */
-  readonly path: string
-  life: Life__Output
-  /** The commands that the process serves. */
-  commands: readonly CommandInfo__Output[]
-  /** The last assignment (its slot, stop flag and timeouts) that the process was sent, as JSON. */
-  assigned: string
-  /** True if the process's stream has ended. */
-  isDisconnected: boolean
-  /** The monotonic time of the process's last successful probe. */
-  probedAt?: number
-}
+/** A session whose process has reported its lifecycle state. */
+type Reporting = Session & { readonly life: RowLife }
+
+const isReporting = (session: Session | undefined): session is Reporting => session?.life !== undefined
 
 const recordedKeys = ['state', 'epoch', 'needsSlot', 'reason', 'probeFault'] as const
 
@@ -47,16 +37,16 @@ export class LifecycleTracker implements Controller {
   readonly batchMs = limits.lifeBatchMs
   readonly #member: Member
   readonly #clock: Clock
-  /** By path. */
-  readonly #local = new Map<string, LocalLife>()
+  readonly #sessions: LocalSessions
   /** The processes whose record may differ from their report. */
-  readonly #due = new Set<LocalLife>()
+  readonly #due = new Set<Reporting>()
   /** Path of a process → the slots whose records name it, by number. */
   readonly #slots = new Map<string, Map<number, SlotRecord>>()
   readonly #waiting: (() => void)[] = []
   #wake = (): void => {}
 
-  constructor({ member, clock }: Actor) {
+  constructor({ member, clock }: Actor, sessions: LocalSessions) {
+    this.#sessions = sessions
     this.#member = member
     this.#clock = clock
   }
@@ -66,56 +56,30 @@ export class LifecycleTracker implements Controller {
     this.#slots.clear()
     for (const { path, kv } of readRecords(this.#member.store, DEFAULT_NAMESPACE, 'slot'))
       this.#slotChanged({ kind: 'slot', path, kv })
-    for (const local of this.#local.values()) this.#refresh(local)
+    for (const local of this.#sessions.all()) if (isReporting(local)) this.#refresh(local)
     return { changed: (change) => this.#changed(change), reconcile: () => this.#write(scope) }
   }
 
-  all(): Iterable<LocalLife> {
-    return this.#local.values()
-  }
-
-  find(path: string): LocalLife | undefined {
-    return this.#local.get(path)
-  }
-
-  /** Returns the process's error rate from 0 to 1. It is reported as 1 plus ten-thousandths; 0 means no report. */
-  errorsOf(session: Session): number | undefined {
-    const step = this.#of(session)?.life.errors
-    return step ? Math.min(1, (step - 1) / 10_000) : undefined
-  }
-
-  /** The monotonic time of the last successful probe, or of the last frame for a process without probes. */
-  provenAt(session: Session): number | undefined {
-    const local = this.#of(session)
-    return local?.life.probes ? local.probedAt : session.lastSeenAt
-  }
-
   /** Handles a lifecycle report from a process. */
-  onReport(session: Session, life: Life__Output): void {
-    const path = pathOf(session.identity)
-    const known = this.#of(session)
-    const local = known ?? { session, path, life, commands: [], assigned: '', isDisconnected: false }
-    const isSame = recordedKeys.every((key) => known?.life[key] === life[key])
+  onReport(session: Session, report: Life__Output): void {
+    const now = this.#clock.monotonic()
+    const before = session.life?.report
+    session.life ??= { report, commands: [], assigned: '', stateAt: now }
+    const { life } = session
     // `probes` counts the successful probes.
-    if (life.probes > local.life.probes) local.probedAt = this.#clock.monotonic()
-    local.life = life
-    if (!life.sameCommands) local.commands = life.commands
-    this.#local.set(path, local)
-    if (!isSame) this.#refresh(local)
+    if (report.probes > life.report.probes) life.probedAt = now
+    if (report.state !== life.report.state) life.stateAt = now
+    if (!report.sameCommands) life.commands = report.commands
+    life.report = report
+    if (recordedKeys.some((key) => before?.[key] !== report[key])) this.#refresh(session as Reporting)
   }
 
   detached(session: Session): void {
-    const local = this.#of(session)
-    if (!local || session.leaving) return
-    local.isDisconnected = true
-    this.#refresh(local)
+    if (isReporting(session) && !session.leaving) this.#refresh(session)
   }
 
   ended(session: Session): void {
-    const local = this.#of(session)
-    if (!local) return
-    this.#local.delete(local.path)
-    this.#due.delete(local)
+    if (isReporting(session)) this.#due.delete(session)
   }
 
   /** Resolves when all earlier reports are in the log, or their write has failed. */
@@ -124,12 +88,7 @@ export class LifecycleTracker implements Controller {
     return new Promise((resolve) => this.#waiting.push(resolve))
   }
 
-  #of(session: Session): LocalLife | undefined {
-    const local = this.#local.get(pathOf(session.identity))
-    return local?.session === session ? local : undefined
-  }
-
-  #refresh(local: LocalLife): void {
+  #refresh(local: Reporting): void {
     this.#due.add(local)
     this.#wake()
     this.#assign(local)
@@ -137,7 +96,9 @@ export class LifecycleTracker implements Controller {
 
   #changed(change: RecordChange): boolean {
     const { kind, path } = change
-    const named = (kind === 'slot' ? this.#slotChanged(change) : [path]).flatMap((one) => this.#local.get(one) ?? [])
+    const named = (kind === 'slot' ? this.#slotChanged(change) : [path])
+      .map((one) => this.#sessions.at(one))
+      .filter(isReporting)
     // A write whose outcome was unknown may arrive after the process has reported again.
     if (kind === 'life') for (const local of named) this.#due.add(local)
     else for (const local of named) this.#assign(local)
@@ -145,7 +106,8 @@ export class LifecycleTracker implements Controller {
     // A `stopped` record is about a whole role if its path has no instance part.
     const role = kind === 'config' ? roleOfFile(path) : kind === 'stopped' && path === roleOf(path) && path
     if (role || kind === 'paused')
-      for (const local of this.#local.values()) if (!role || roleOf(local.path) === role) this.#assign(local)
+      for (const local of this.#sessions.all())
+        if (isReporting(local) && (!role || roleOf(local.path) === role)) this.#assign(local)
     // Only a changed `life` record of a local process may need another write.
     return kind === 'life' && named.length > 0
   }
@@ -167,21 +129,21 @@ export class LifecycleTracker implements Controller {
   }
 
   /** Returns the process's reported state, and the slots assigned to it as `[number, record]` pairs. */
-  #slotsOf({ session, path, life }: LocalLife) {
-    const reported = { session: String(session.id), state: stateOf(life.state), epoch: toSafe(life.epoch) }
+  #slotsOf({ id, identity, path, life: { report } }: Reporting) {
+    const reported = { session: String(id), state: stateOf(report.state), epoch: toSafe(report.epoch) }
     const all = [...(this.#slots.get(path) ?? [])]
-    return { reported, slots: all.filter(([, slot]) => isAbout(slot, reported, session.identity.incarnation)) }
+    return { reported, slots: all.filter(([, slot]) => isAbout(slot, reported, identity.incarnation)) }
   }
 
-  #assign(local: LocalLife): void {
+  #assign(local: Reporting): void {
     const assignment = this.#assignmentOf(local)
     const text = JSON.stringify(assignment)
-    if (text === local.assigned || !local.session.stream) return
-    local.assigned = text
-    local.session.stream.control({ assignment })
+    if (text === local.life.assigned || !local.stream) return
+    local.life.assigned = text
+    local.stream.control({ assignment })
   }
 
-  #assignmentOf(local: LocalLife): Assignment {
+  #assignmentOf(local: Reporting): Assignment {
     const { store } = this.#member
     const role = readRole(store, roleOf(local.path))
     const stopped = readStop(store, local.path)
@@ -210,8 +172,8 @@ export class LifecycleTracker implements Controller {
     }
   }
 
-  #recordOf(local: LocalLife): LifeRecord {
-    const { needsSlot, reason, probeFault } = local.life
+  #recordOf(local: Reporting): LifeRecord {
+    const { needsSlot, reason, probeFault } = local.life.report
     const { reported, slots } = this.#slotsOf(local)
     const { session, state, epoch } = reported
     const [slot] = slots.find(([, one]) => one.epoch === epoch) ?? []
@@ -224,21 +186,21 @@ export class LifecycleTracker implements Controller {
       ...(slot !== undefined && { slot }),
       ...(reason !== '' && { reason: reason.slice(0, limits.reasonBytesMax) }),
       ...(probeFault !== '' && { probeFault: probeFault.slice(0, limits.reasonBytesMax) }),
-      ...(local.isDisconnected && { away: true }),
+      ...(!local.connected && !local.leaving && { away: true }),
     }
   }
 
   async #write({ transact }: Scope): Promise<undefined> {
     const [due, waiting] = [[...this.#due], this.#waiting.splice(0)]
     this.#due.clear()
-    const write = (batch: readonly LocalLife[]): Promise<void> =>
+    const write = (batch: readonly Reporting[]): Promise<void> =>
       transact((tx) => {
         for (const local of batch) this.#plan(tx, local)
       })
     try {
       await allSettled(batchesOf(due, limits.holdersPerTxnMax).map(write))
     } catch (thrown) {
-      for (const local of due) if (this.#local.get(local.path) === local) this.#due.add(local)
+      for (const local of due) if (this.#sessions.at(local.path) === local) this.#due.add(local)
       throw thrown
     } finally {
       for (const resolve of waiting) resolve()
@@ -250,12 +212,12 @@ export class LifecycleTracker implements Controller {
    * A member that resumes after a pause sees broken streams, and would otherwise mark processes as disconnected that
    * have moved to another member.
    */
-  #plan(tx: Tx, local: LocalLife): void {
-    const { session, path } = local
+  #plan(tx: Tx, local: Reporting): void {
+    const { id, attachment, path } = local
     const stored = tx.store.get('system', recordKey(DEFAULT_NAMESPACE, 'life', path))
     const record = withTimes(this.#recordOf(local), stored && decodeRecord('life', stored.value), tx.wallMs)
     if (stored && decodeText(stored.value) === JSON.stringify(record)) return
-    if (tx.get('session', record.session)?.attachment === session.attachment) tx.set('life', path, record, session.id)
+    if (tx.get('session', record.session)?.attachment === attachment) tx.set('life', path, record, id)
   }
 }
 

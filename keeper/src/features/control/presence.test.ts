@@ -15,7 +15,7 @@ function keeper() {
   const { clock, log, member, hub } = makeHubAndLog()
   const quorum = { moment: () => ({ nowMs: clock.wall(), ledSinceMs: 0 }) }
   const platform = { member, clock, quorum, hub, logger: silentLogger, random: seededRandom(1) }
-  const control = controlFeature(platform)
+  const control = controlFeature(platform, hub.sessions)
   hub.add(control.sessions)
   const controllers = new Controllers(platform)
   for (const one of control.controllers) if (/^(lives|discovery)/.test(one.name)) stops.push(controllers.run(one))

@@ -7,11 +7,10 @@ import { instanceOf, readLive, readProcess, roleOf } from '../../model/process.j
 import { roleOfFile } from '../../model/role.js'
 import type { Controller, Reconciler, Scope } from '../../runtime/controller.js'
 import { MemberCall } from '../../runtime/member-call.js'
-import type { Session } from '../../session/stream/session.js'
+import type { LocalSessions, Session } from '../../session/stream/session.js'
 import type { StoreReader } from '../../store/types.js'
 import type { Platform } from '../feature.js'
 import { FollowedRole } from './followed-role.js'
-import type { LifecycleTracker } from './lifecycle-tracker.js'
 import { PresenceBatches } from './presence-batches.js'
 import { slotsInForce } from './slots.js'
 
@@ -24,7 +23,7 @@ export class PresenceFeed implements Controller {
   readonly watches = ['instance', 'life', 'run', 'config', 'paused', 'stopped'] as const
   readonly batches: PresenceBatches
   readonly #store: StoreReader
-  readonly #lifecycles: LifecycleTracker
+  readonly #sessions: LocalSessions
   readonly #loads: MemberCall<string, Loads>
   readonly #roles = new Map<string, FollowedRole>()
   /** For each followed role that accepts ZooKeeper registrations: the merged list of registrations and processes. */
@@ -35,13 +34,13 @@ export class PresenceFeed implements Controller {
 
   constructor(
     { member, clock, quorum }: Pick<Platform, 'member' | 'clock' | 'quorum'>,
-    lifecycles: LifecycleTracker,
+    sessions: LocalSessions,
     registry: Registry,
   ) {
     this.batches = new PresenceBatches(clock)
     this.#sources = { store: member.store, registry, moment: () => quorum.moment() }
     this.#store = member.store
-    this.#lifecycles = lifecycles
+    this.#sessions = sessions
     this.#loads = new MemberCall(member, 'control.loads', (role) => this.#ownLoads(role), { isText: true })
   }
 
@@ -187,7 +186,8 @@ export class PresenceFeed implements Controller {
   /** Returns the loads of the role's processes that are connected to this member. */
   #ownLoads(role: string): Loads {
     const loads: Record<string, number> = {}
-    for (const { path, life } of this.#lifecycles.all()) if (roleOf(path) === role) loads[instanceOf(path)] = life.load
+    for (const { path, life } of this.#sessions.all())
+      if (life && roleOf(path) === role) loads[instanceOf(path)] = life.report.load
     return loads
   }
 

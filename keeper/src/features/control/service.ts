@@ -3,7 +3,7 @@ import type { Instance } from '@keeper/sdk'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import type { LiveProcess } from '../../model/process.js'
-import { heldSlotOf, lifeStateOf, readLive, readProcess, roleOf } from '../../model/process.js'
+import { heldSlotOf, lifeStateOf, readLive, readProcess, readProgramPid, roleOf } from '../../model/process.js'
 import { readPaths, readRecords } from '../../model/read.js'
 import type { AnswerEntry, CommandRecord } from '../../model/records/control.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
@@ -143,20 +143,34 @@ export function operationsService(context: OperationsContext, all: Calls): Omit<
   }
 }
 
-/** The lifecycle state of a target's processes; of all processes for ''. */
+/** As `lifecycleViews`, with the loads from all members. */
 export async function processViews(
-  { member: { store }, presence }: Pick<OperationsContext, 'member' | 'presence'>,
+  context: Pick<OperationsContext, 'member' | 'presence'>,
   target: string,
 ): Promise<{ processes: ProcessView[]; unreachableMembers: string[] }> {
+  const views = lifecycleViews(context, target)
+  const roles = [...new Set(views.map(({ role = '' }) => role))]
+  const loads = new Map(
+    await Promise.all(roles.map(async (role) => [role, await context.presence.loadsOf(role)] as const)),
+  )
+  return {
+    processes: views.map((view) => ({ ...view, load: loads.get(view.role ?? '')?.loads[view.name ?? ''] ?? 0 })),
+    unreachableMembers: [...new Set([...loads.values()].flatMap(({ unreachable }) => unreachable))],
+  }
+}
+
+/** The lifecycle state of a target's processes; of all processes for ''. */
+export function lifecycleViews(
+  { member: { store }, presence }: Pick<OperationsContext, 'member' | 'presence'>,
+  target: string,
+): ProcessView[] {
   const found =
     target === ''
       ? readLive(store)
       : selectLive(store, target).map(({ path }) => readProcess(store, path) as LiveProcess)
-  const roles = [...new Set(found.map(({ path }) => roleOf(path)))]
-  const loads = new Map(await Promise.all(roles.map(async (role) => [role, await presence.loadsOf(role)] as const)))
   const processes = found.map((process): ProcessView => {
     const { path, live, life, stopped } = process
-    const { instance, host, pid, labels, addresses } = live.identity
+    const { instance, host, labels, addresses } = live.identity
     const role = roleOf(path)
     const { number: slot = 0, epoch = 0 } = heldSlotOf(process) ?? {}
     const lacksSlots = life?.needsSlot && readRole(store, role).slots === undefined
@@ -165,7 +179,6 @@ export async function processViews(
       name: instance,
       state: wireStateOf(lifeStateOf(process)),
       away: life?.away === true,
-      load: loads.get(role)?.loads[instance] ?? 0,
       slot,
       epoch,
       reason:
@@ -175,16 +188,13 @@ export async function processViews(
       stoppedBy: stopped?.author ?? '',
       stoppedMs: stopped?.wallMs ?? 0,
       host,
-      pid,
+      pid: readProgramPid(store, live.identity),
       startedMs: live.startedWallMs,
       labels,
       addresses,
     }
   })
-  return {
-    processes: [...processes, ...registeredViews(presence, target)],
-    unreachableMembers: [...new Set([...loads.values()].flatMap(({ unreachable }) => unreachable))],
-  }
+  return [...processes, ...registeredViews(presence, target)]
 }
 
 /** The instances of a target that came through ZooKeeper's protocol. */

@@ -8,6 +8,7 @@ import { instanceOf, roleOf } from '../../model/process.js'
 import { readOlderMembers } from '../../model/read.js'
 import { stacksSince } from '../../model/records/deploy.js'
 import { placingSince } from '../../model/records/placing.js'
+import { statusSince } from '../../model/records/process.js'
 import { decodeRole, type RoleSpec, roleOfFile } from '../../model/role.js'
 import { type Tx, transact } from '../../runtime/transact.js'
 import type { Caller } from '../../session/grpc/calls.js'
@@ -210,6 +211,7 @@ export function requireKeysKnown(store: StoreReader, { records, blob }: Change):
   const keys = [
     { key: 'deploy.data', since: placingSince, isIn: ({ deploy }: RoleSpec) => deploy?.program.data },
     { key: 'deploy.stacks', since: stacksSince, isIn: ({ deploy }: RoleSpec) => deploy?.stacks !== undefined },
+    { key: 'expect', since: statusSince, isIn: ({ expect }: RoleSpec) => expect.length > 0 },
   ]
   for (const { key, since, isIn } of keys) {
     if (store.clusterVersion() >= since) continue

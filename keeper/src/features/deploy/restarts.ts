@@ -2,7 +2,7 @@
 
 import type { Explained } from '@keeper/agent'
 import { limits } from '../../base/limits.js'
-import { type Health, NOT_CHECKED } from '../../model/health.js'
+import type { Health } from '../../model/health.js'
 import { currentRun, instanceOf } from '../../model/process.js'
 import { isFromBeforeRestore } from '../../model/records/deploy.js'
 import type { Draft } from './draft.js'
@@ -18,11 +18,11 @@ export function healthForPlan(fleet: Fleet, role: Role, instance: DeployedInstan
   // The snapshot's records may describe a process that is gone.
   if (instance.placement && isFromBeforeRestore(instance.placement, fleet.storeEpoch ?? 1))
     return { state: 'unknown', reason: 'its agent has not reported since the restore', sinceMs: 0 }
-  const isUnjoined = role.mustJoin && health.reason === NOT_CHECKED
+  const isUnjoined = role.mustJoin && health.isUnchecked
   if (!isUnjoined) return health
   const isLate = fleet.nowMs - health.sinceMs > role.startMs
   return {
-    ...health,
+    sinceMs: health.sinceMs,
     reason: 'it has not joined',
     ...(isLate ? { state: 'unhealthy', cause: 'late' } : { state: 'starting' }),
   }

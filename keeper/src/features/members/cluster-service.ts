@@ -1,6 +1,7 @@
 import type { ClusterHandlers, StatusResponse } from '@keeper/proto'
 import { KeeperError } from '../../base/errors.js'
-import { readMoves, readRecords } from '../../model/read.js'
+import { readMoves, readPaths, readRecords } from '../../model/read.js'
+import { AGENT_ROLE } from '../../model/records/deploy.js'
 import { closureText } from '../../model/records/tree-move.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import type { Calls } from '../../session/grpc/calls.js'
@@ -12,7 +13,7 @@ import type { Platform } from '../feature.js'
 import type { Agreement } from './agreement.js'
 
 export interface ClusterContext extends Platform {
-  readonly hub: Pick<SessionHub, 'nameOf' | 'stats'>
+  readonly hub: Pick<SessionHub, 'nameOf' | 'sessions' | 'stats'>
   /** Reports the startup settings in which the members differ. */
   readonly agreement: Pick<Agreement, 'disagreements'>
   /** Warnings about this keeper, such as a certificate that expires soon. */
@@ -42,6 +43,7 @@ function status(
   const closed = readMoves(store).flatMap(({ root, closure }) =>
     closure && rights.may('read', `zk:${root}`) ? closureText(root, closure) : [],
   )
+  const agents = readPaths(store, DEFAULT_NAMESPACE, 'instance', AGENT_ROLE)
   return {
     version: context.version,
     clusterId: identity.clusterId,
@@ -61,6 +63,8 @@ function status(
     condition: raft.condition,
     sessions: context.hub.stats().sessionsEverywhere,
     sessionsHere: connectedHere(context.hub.stats()),
+    agents: agents.length,
+    agentsHere: agents.filter((path) => context.hub.sessions.at(path)?.connected).length,
     ...context.configStatus(namespace),
     warnings: [...context.warnings(), ...failing],
     noLeaderSinceMs: context.quorum.lostSince,

@@ -12,11 +12,14 @@ import type { TaskRecord } from '../../model/records/control.js'
 import { taskTitle } from '../../model/records/control.js'
 import { AGENT_ROLE, type HostRecord } from '../../model/records/deploy.js'
 import type { ProblemKind } from '../../model/records/problem.js'
+import { statusSince } from '../../model/records/process.js'
 import { closureText } from '../../model/records/tree-move.js'
 import { DEFAULT_NAMESPACE, decodeRecord } from '../../model/records.js'
 import { readRollouts } from '../../model/rollout/record.js'
+import { refusedFault } from '../../model/status/row-faults.js'
 import type { RecordChange } from '../../runtime/record-watch.js'
 import type { Actor } from '../../runtime/transact.js'
+import { symptomOf } from './symptom.js'
 import type { ProblemSources, Symptom } from './types.js'
 
 const namespace = DEFAULT_NAMESPACE
@@ -64,6 +67,7 @@ export class ClusterSymptoms {
       ...this.#ofPauses(),
       ...this.#ofKeepers(),
       ...this.#ofHosts(isUsed),
+      ...this.#ofRefusedAgents(),
       ...this.#ofTasks(),
       ...this.#ofStuck(),
       ...this.#reverted,
@@ -133,6 +137,18 @@ export class ClusterSymptoms {
         reason: host.state,
         sinceMs: host.sinceWallMs,
       }))
+  }
+
+  /** Returns the agents that are gone because a keeper has shut them out. */
+  #ofRefusedAgents(): Symptom[] {
+    const { store } = this.#actor.member
+    return [...this.#hosts.keys()].flatMap((host) => {
+      const path = `${AGENT_ROLE}/${host}`
+      const { refusal, endedWallMs: sinceMs = 0 } = readRecord(store, namespace, 'lastword', path)?.record ?? {}
+      return refusal && store.clusterVersion() >= statusSince
+        ? symptomOf(path, { ...refusedFault(refusal), sinceMs })
+        : []
+    })
   }
 
   #ofTasks(): Symptom[] {

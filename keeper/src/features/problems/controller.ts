@@ -10,7 +10,7 @@ import { batchesOf, groupBy } from '../../base/lists.js'
 import { problemOf, problemPath, worstFirst } from '../../model/problems/list.js'
 import { readSession } from '../../model/process.js'
 import { readMemberName, readNamespaces, readRecords } from '../../model/read.js'
-import type { ProblemRecord } from '../../model/records/problem.js'
+import { FAILURE, type ProblemRecord } from '../../model/records/problem.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import type { Controller, Reconciler, Scope } from '../../runtime/controller.js'
 import type { MemberCall } from '../../runtime/member-call.js'
@@ -18,11 +18,13 @@ import type { RecordChange } from '../../runtime/record-watch.js'
 import type { Platform } from '../feature.js'
 import { ClusterSymptoms, clusterWatches } from './cluster-symptoms.js'
 import { entriesOf } from './entries.js'
+import { failedRoles, mayFollowFailure } from './failed-roles.js'
 import { delayOf, type Finding, Findings, keyOf, type Now } from './findings.js'
 import type { Report, ReportRequest } from './member-reports.js'
+import { Members } from './members.js'
 import { isRecoveryUnproven, ProcessSymptoms, processWatches } from './process-symptoms.js'
 import { ProblemProfiles, profileKindOf } from './profiles.js'
-import { outageOf, reportedSymptoms } from './reported.js'
+import { outageOf, withReports } from './reported.js'
 import { Suspects } from './suspects.js'
 import type { ProblemSources } from './types.js'
 
@@ -59,6 +61,7 @@ class Problems implements Reconciler {
   readonly #processes: ProcessSymptoms
   readonly #cluster: ClusterSymptoms
   readonly #profiles: ProblemProfiles
+  readonly #members: Members
   readonly #findings = new Findings()
   /** The records by `keyOf`; undefined after a write whose outcome is unknown. */
   #stored: Map<string, StoredProblem> | undefined
@@ -82,6 +85,7 @@ class Problems implements Reconciler {
         : [],
     )
     this.#processes = new ProcessSymptoms(platform.member.store, sources, new Map(lost))
+    this.#members = new Members(platform, options.reports, sources.rows)
     this.#cluster = new ClusterSymptoms(platform, sources)
     const { member, clock } = platform
     this.#profiles = new ProblemProfiles({ store: member.store, clock, profiler: sources.profiles, scope })
@@ -95,21 +99,21 @@ class Problems implements Reconciler {
   }
 
   async reconcile(): Promise<number> {
-    const { platform, reports } = this.#options
+    const { platform } = this.#options
     const { clock, quorum } = platform
-    const { answers, unreachable } = await reports.all({ counted: this.#counted, processes: [] })
+    const { answers, rows, unreachable } = await this.#members.ask(this.#counted)
     // Read in a limited number of batches, because changes may arrive faster than they are read.
     for (let batches = 0; this.#processes.readSome(quorum.moment()) && batches < 200; batches++)
       await delay(clock, 0, this.#scope.signal)
     const moment = quorum.moment()
     const now = { at: clock.monotonic(), wallMs: moment.nowMs }
-    const logged = [
-      ...this.#processes.symptoms(moment),
+    const own = [
+      ...this.#processes.symptoms(moment, rows),
       ...this.#cluster.symptoms((host) => this.#processes.hasInstancesOn(host)),
     ]
-    const reported = reportedSymptoms(platform.member.store, answers, (path) => this.#processes.healthOf(path))
-    this.#counted = reported.counted
-    const found = bounded(this.#findings.of([...logged, ...reported.symptoms], now), now)
+    const { symptoms, counted } = withReports(own, answers)
+    this.#counted = counted
+    const found = bounded(this.#findings.of(symptoms, now), now)
     const openings = await this.#openings(found)
     // If two writes concern the same record, the later one wins.
     const writes = [...this.#updates(found, new Set(unreachable), now), ...openings, ...this.#outage(answers, now)]
@@ -143,7 +147,7 @@ class Problems implements Reconciler {
 
   /** Returns the writes for problems that open, recur, or concern another rollout than their record says. */
   async #openings(found: ReadonlyMap<string, Finding>): Promise<Write[]> {
-    const { platform, reports } = this.#options
+    const { platform } = this.#options
     const opening = [...found].flatMap(([key, { namespace, problem, hasLasted }]) => {
       const before = this.#continued(key)
       const isOtherCrash = !!before && this.#isOtherCrash(namespace, before, problem)
@@ -157,15 +161,20 @@ class Problems implements Reconciler {
       return hasLasted && (isNew || before.endedMs) ? { key, namespace, problem, before, isNew, isOtherCrash } : []
     })
     const processes = opening.flatMap(({ problem }) => (problem.role ? problem.processes : []))
-    const answers = processes.length > 0 ? (await reports.all({ counted: [], processes })).answers : []
-    const configsOf = (path: string): string[] => answers.flatMap(({ configs }) => configs[path] ?? [])
+    const uses = await this.#members.usesOf(processes)
+    const configsOf = (path: string): readonly string[] => uses.get(path)?.configs ?? []
+    const withFailures = (record: ProblemRecord): ProblemRecord => {
+      const roles = mayFollowFailure(record) ? record.processes.flatMap((path) => uses.get(path)?.roles ?? []) : []
+      const discovers = [...new Set(roles)].slice(0, limits.problemProcessesMax)
+      return discovers.length > 0 ? this.#withFailures({ ...record, discovers }, found) : record
+    }
     const writes: Write[] = []
     for (const [namespace, some] of groupBy(opening, (one) => one.namespace)) {
       const finder = new Suspects(platform.member.store, namespace, configsOf)
       for (const { key, problem, before, isNew, isOtherCrash } of some) {
         const fresh = before && !isNew && this.#afterRepair(finder, before, problem)
         if (fresh) {
-          writes.push({ namespace, before, after: this.#withProfile(namespace, fresh, undefined) })
+          writes.push({ namespace, before, after: this.#withProfile(namespace, withFailures(fresh), undefined) })
           continue
         }
         const earlier = before?.suspects ?? []
@@ -175,7 +184,7 @@ class Problems implements Reconciler {
         const sinceMs = before?.sinceMs ?? problem.sinceMs
         const after = this.#withProfile(
           namespace,
-          { v: 1, storeEpoch: this.#storeEpoch, ...problem, sinceMs, suspects },
+          withFailures({ v: 1, storeEpoch: this.#storeEpoch, ...problem, sinceMs, suspects }),
           before,
         )
         writes.push({ namespace, before: this.#records().get(key)?.record, after })
@@ -202,6 +211,23 @@ class Problems implements Reconciler {
     if (!wasRepaired || !newest || newest.wallMs <= endedMs) return undefined
     const sinceMs = Math.max(problem.sinceMs, newest.reachedMs)
     return { v: 1, storeEpoch: this.#storeEpoch, ...problem, sinceMs, suspects }
+  }
+
+  /** Puts the failures of the roles that the problem's processes discover before its other suspects. */
+  #withFailures(record: ProblemRecord, found: ReadonlyMap<string, Finding>): ProblemRecord {
+    const { discovers = [], suspects } = record
+    const unnamed = discovers.filter(
+      (role) => !suspects.some(({ action, name }) => action === FAILURE && name === role),
+    )
+    if (unnamed.length === 0) return record
+    const others = [
+      ...[...this.#records().values()].map((one) => one.record),
+      ...[...found.values()].map((one) => one.problem),
+    ]
+    const failures = failedRoles(this.#options.platform.member.store, record, unnamed, others)
+    return failures.length > 0
+      ? { ...record, suspects: [...failures, ...suspects].slice(0, limits.suspectsMax) }
+      : record
   }
 
   /** True if the exits switched to or from out-of-memory kills, and the earlier suspect cannot be undone. */
@@ -239,8 +265,20 @@ class Problems implements Reconciler {
         const debounceMs = before.kind === 'slow' ? 0 : Math.min(delayOf(before.kind), limits.problemResolvedMs)
         return now.at - gone.at >= debounceMs ? write({ ...before, endedMs: gone.wallMs }) : []
       }
-      const { v, storeEpoch, sinceMs, suspects, profile } = before
-      const after = { v, storeEpoch, ...finding.problem, sinceMs, suspects, ...(profile && { profile }) }
+      // A failure may show later than the problem that it causes, as when a health check must fail three times.
+      const explained =
+        now.wallMs - before.sinceMs < limits.suspectFailureAgeMs ? this.#withFailures(before, found) : before
+      if (explained !== before) return write(explained)
+      const { v, storeEpoch, sinceMs, suspects, profile, discovers } = before
+      const after = {
+        v,
+        storeEpoch,
+        ...finding.problem,
+        sinceMs,
+        suspects,
+        ...(profile && { profile }),
+        ...(discovers && { discovers }),
+      }
       // Keep the count of readers, because those at an unreachable member still exist.
       if (after.config && before.config && unreachable.size > 0)
         after.config = { ...after.config, of: Math.max(after.config.of, before.config.of) }

@@ -1,8 +1,8 @@
 /** Builds the timeline entries for the opening and the closing of a problem. */
 
+import { isGuarded } from '../../model/problems/list.js'
 import { plainWords } from '../../model/problems/texts.js'
 import { instanceOf } from '../../model/process.js'
-import { ACCESS_CONFIG } from '../../model/records/access.js'
 import type { ProblemRecord } from '../../model/records/problem.js'
 import type { TimelineEntry } from '../../model/records.js'
 
@@ -36,7 +36,7 @@ function entryOf(problem: ProblemRecord, kind: TimelineEntry['kind'], when: stri
     // `about` limits who may read the entry, because a source's errors may quote its files, and a refusal may quote a
     // config.
     ...((role !== '' || problem.kind === 'source-refused') && { about: role }),
-    ...((subject === ACCESS_CONFIG || subject.startsWith('zk:/')) && { about: subject }),
+    ...(isGuarded(subject) && { about: subject }),
     ...(kind === 'problem' && reason !== '' && !config && { reason }),
   }
 }

@@ -5,10 +5,11 @@ import type { LabelledReading } from '../../http/metrics.js'
 import { problemOf } from '../../model/problems/list.js'
 import { plainWords } from '../../model/problems/texts.js'
 import { readMemberName } from '../../model/read.js'
-import type { Problem } from '../../model/records/problem.js'
+import { FAILURE, type Problem, type Suspect } from '../../model/records/problem.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import { MemberCall } from '../../runtime/member-call.js'
 import type { Calls } from '../../session/grpc/calls.js'
+import { causeOnWire } from '../../session/grpc/cause-on-wire.js'
 import type { Feature, Platform } from '../feature.js'
 import { problemsController } from './controller.js'
 import { MemberReports, type Report, type ReportRequest } from './member-reports.js'
@@ -22,7 +23,6 @@ export function problemsFeature(platform: Platform, sources: ProblemSources): Fe
     here.report(asked),
   )
   return {
-    sessions: here,
     controllers: [problemsController({ platform, sources, reports })],
     services: [{ definition: services.problems, handlers: (calls) => problemsService(platform, sources, here, calls) }],
     metrics: problemMetrics(() => shownProblems(platform, here.own(), DEFAULT_NAMESPACE)),
@@ -46,8 +46,7 @@ const problemsService = (
     const leader = readMemberName(member.store, member.status().leader)
     const withUndo = (problem: Problem): Problem => {
       const [first] = problem.suspects
-      const canUndo =
-        first && first.action !== 'secret' && canUndoReach(problem) && sources.canUndo(namespace, first.revision)
+      const canUndo = first && isChangeSet(first) && canUndoReach(problem) && sources.canUndo(namespace, first.revision)
       return canUndo ? { ...problem, undo: `r${first.revision}` } : problem
     }
     return {
@@ -57,6 +56,8 @@ const problemsService = (
     }
   }),
 })
+
+const isChangeSet = ({ action }: Suspect): boolean => action !== 'secret' && action !== FAILURE
 
 /** Whether an undo could fix the problem. It cannot reach a process that is disconnected. */
 const canUndoReach = ({ kind }: Problem): boolean => kind !== 'lost' && kind !== 'away' && kind !== 'unknown'
@@ -68,6 +69,7 @@ const viewOf = (problem: Problem): ProblemView => ({
   suspects: [...problem.suspects],
   undo: problem.undo ?? '',
   profile: problem.profile ?? null,
+  cause: problem.cause ? causeOnWire(problem) : null,
 })
 
 function problemMetrics(read: () => Problem[]): LabelledReading[] {

@@ -22,6 +22,11 @@ const delays: Partial<Record<ProblemKind, number>> = {
   restored: 0,
   reverted: 0,
   'rollout-stuck': 0,
+  // These rest on several samples or requests already.
+  unmet: 0,
+  memory: 0,
+  'no-metric': 0,
+  token: 0,
   'job-failed': limits.problemResolvedMs,
   rejected: limits.problemResolvedMs,
   failed: limits.problemResolvedMs,

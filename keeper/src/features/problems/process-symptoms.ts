@@ -2,21 +2,26 @@
 
 import { limits } from '../../base/limits.js'
 import type { Health, Moment } from '../../model/health.js'
-import { readHealth } from '../../model/health.js'
-import { jobFaultOf } from '../../model/job.js'
-import { kindsByCause } from '../../model/problems/list.js'
 import type { Process } from '../../model/process.js'
-import { currentRun, instanceOf, keysCheckOf, processKinds, readProcess, roleOf } from '../../model/process.js'
+import { instanceOf, processKinds, readProcess, roleOf } from '../../model/process.js'
 import { readPaths, readRecord } from '../../model/read.js'
 import { AGENT_ROLE, DEPLOYED_LABEL } from '../../model/records/deploy.js'
 import { jobRunsSince } from '../../model/records/jobs.js'
 import type { ProblemKind, ProblemRecord } from '../../model/records/problem.js'
-import type { ProcessIdentity } from '../../model/records/process.js'
+import { type ProcessIdentity, statusSince } from '../../model/records/process.js'
 import { DEFAULT_NAMESPACE, decodeRecord } from '../../model/records.js'
 import type { RoleSpec } from '../../model/role.js'
-import { deployedPaths, readRole, readRoleNames, roleFileName, roleOfFile } from '../../model/role.js'
+import { deployedPaths, readRole, readRoleNames, roleOfFile } from '../../model/role.js'
+import { causeOf } from '../../model/sentences.js'
+import type { Fault } from '../../model/status/fault.js'
+import { StatusReader } from '../../model/status/read.js'
+import { OUTLIVED_FACTOR } from '../../model/status/record-faults.js'
+import type { LiveRow } from '../../model/status/row.js'
+import { faultsOfRow, refusedFault } from '../../model/status/row-faults.js'
+import type { ProcessStatus } from '../../model/status/status.js'
 import type { RecordChange } from '../../runtime/record-watch.js'
 import type { StoreReader } from '../../store/types.js'
+import { symptomOf } from './symptom.js'
 import type { ProblemSources, Symptom } from './types.js'
 
 const namespace = DEFAULT_NAMESPACE
@@ -28,9 +33,13 @@ interface Ended {
   readonly endedWallMs: number
 }
 
-interface MemoryKill {
-  readonly symptom: Symptom
-  readonly untilMs: number
+/** The cluster version that a kind needs, because an older member has no words for it. */
+const kindsSince: Partial<Record<ProblemKind, number>> = {
+  'job-failed': jobRunsSince,
+  'job-overdue': jobRunsSince,
+  refused: statusSince,
+  memory: statusSince,
+  namesake: statusSince,
 }
 
 export class ProcessSymptoms {
@@ -39,20 +48,14 @@ export class ProcessSymptoms {
   readonly #duePaths = new Set<string>()
   readonly #dueRoles: Set<string>
   readonly #dueSlots = new Set<string>()
-  /** The processes that are not known to be healthy. Time alone can change their health. */
-  readonly #notHealthy = new Map<string, Process>()
+  /** The processes whose status can change with time alone. */
+  readonly #watched = new Map<string, Process>()
   /** By instance path: the host that the instance is placed on. */
   readonly #hosts = new Map<string, string>()
   /** Processes without an agent that fell silent, and when. */
   readonly #lost = new Map<string, number>()
   /** Ended sessions, by path. They are tracked here because a dead keeper writes no final state (`lastword`). */
   readonly #ended = new Map<string, Ended>()
-  /** Processes whose agent tested the settings of a new role file, rejected them, and kept the old ones. */
-  readonly #refusals = new Map<string, Symptom>()
-  /** Jobs with a run in progress, or whose last run failed or was overdue. */
-  readonly #jobs = new Map<string, Process>()
-  /** Processes that were killed for their memory use. A slow leak may not show up as a crash loop. */
-  readonly #memoryKills = new Map<string, MemoryKill>()
   readonly #vacant = new Map<string, readonly number[]>()
   #health = new Map<string, Health>()
 
@@ -89,19 +92,19 @@ export class ProcessSymptoms {
       const known = (['instance', 'placement', 'lastword'] as const).flatMap((kind) =>
         readPaths(store, namespace, kind, role),
       )
-      const notHealthy = [...this.#notHealthy.keys()].filter((path) => roleOf(path) === role)
+      const watched = [...this.#watched.keys()].filter((path) => roleOf(path) === role)
       const wanted = deployedPaths(role, readRole(store, role).deploy?.count ?? 0)
-      for (const path of [...known, ...notHealthy, ...wanted]) this.#duePaths.add(path)
+      for (const path of [...known, ...watched, ...wanted]) this.#duePaths.add(path)
       this.#dueSlots.add(role)
     }
     this.#dueRoles.clear()
-    const roleAt = rolesOf(store)
+    const statuses = new StatusReader(store, moment)
     let reads = 0
     for (const path of this.#duePaths) {
       if (reads++ >= limits.problemReadsMax) return true
       this.#duePaths.delete(path)
       // Skip agents: their faults are reported as host problems.
-      if (roleOf(path) !== AGENT_ROLE) this.#read(path, roleAt(path), moment)
+      if (roleOf(path) !== AGENT_ROLE) this.#read(path, statuses, moment)
     }
     return false
   }
@@ -115,60 +118,54 @@ export class ProcessSymptoms {
     return [...this.#hosts.values()].includes(host)
   }
 
-  symptoms(moment: Moment): Symptom[] {
-    const roleAt = rolesOf(this.#store)
+  /** `rows` are those in which the members see a fault. */
+  symptoms(moment: Moment, rows: readonly LiveRow[]): Symptom[] {
+    const store = this.#store
+    const statuses = new StatusReader(store, moment, rows)
     const symptoms: Symptom[] = []
     this.#health = new Map()
-    for (const [path, process] of this.#notHealthy) {
-      const health = readHealth(this.#store, process, moment, roleAt(path))
-      if (health.state === 'healthy') this.#notHealthy.delete(path)
-      else this.#health.set(path, health)
-      symptoms.push(...symptomsOf(process, health, roleAt(path)))
+    for (const path of new Set([...this.#watched.keys(), ...rows.map((row) => row.path)])) {
+      // The health of an agent is reported as a problem of its host.
+      if (roleOf(path) === AGENT_ROLE) continue
+      const process = this.#watched.get(path) ?? readProcess(store, path)
+      const status = statuses.of(process)
+      if (status.health.state !== 'healthy') this.#health.set(path, status.health)
+      if (!changesWithTime(process, status)) this.#watched.delete(path)
+      symptoms.push(...status.faults.map((fault) => symptomOf(path, fault)))
     }
-    for (const [process, sinceMs] of this.#lost) {
-      const role = roleOf(process)
-      if (moment.nowMs - sinceMs <= limits.problemLostMs)
-        symptoms.push({ kind: 'lost', subject: role, role, process, reason: '', sinceMs })
+    for (const row of rows)
+      if (roleOf(row.path) === AGENT_ROLE)
+        symptoms.push(
+          ...faultsOfRow(row, moment.nowMs).map((fault) => symptomOf(row.path, { ...fault, count: row.count ?? 1 })),
+        )
+    for (const [path, sinceMs] of this.#lost) {
+      if (moment.nowMs - sinceMs <= limits.problemLostMs) symptoms.push(symptomOf(path, this.#lossOf(path, sinceMs)))
       else {
-        this.#lost.delete(process)
-        this.#ended.delete(process)
+        this.#lost.delete(path)
+        this.#ended.delete(path)
       }
     }
-    for (const [path, { symptom, untilMs }] of this.#memoryKills) {
-      if (moment.nowMs <= untilMs) symptoms.push(symptom)
-      else this.#memoryKills.delete(path)
-    }
-    return [...symptoms, ...this.#refusals.values(), ...this.#ofSlots(roleAt), ...this.#ofJobs(roleAt, moment)]
+    const known = symptoms.filter(({ kind }) => store.clusterVersion() >= (kindsSince[kind] ?? 0))
+    return [...known, ...this.#ofSlots(statuses)]
   }
 
-  #ofJobs(roleAt: (path: string) => RoleSpec, { nowMs }: Moment): Symptom[] {
-    if (this.#store.clusterVersion() < jobRunsSince) return []
-    return [...this.#jobs].flatMap(([process, job]) => {
-      const fault = jobFaultOf(job, roleAt(process).startMs, nowMs)
-      if (!fault) return []
-      const { kind, reason, sinceWallMs: sinceMs } = fault
-      return { kind, subject: roleOf(process), role: roleOf(process), process, reason, sinceMs }
-    })
+  /** A process that its keeper has shut out did not fall silent. */
+  #lossOf(path: string, sinceMs: number): Fault {
+    const final = readRecord(this.#store, namespace, 'lastword', path)?.record
+    const isRefused = final?.refusal && final.endedWallMs === sinceMs && this.#store.clusterVersion() >= statusSince
+    return isRefused ? { ...refusedFault(final.refusal), sinceMs } : { kind: 'lost', reason: '', sinceMs }
   }
 
-  #read(path: string, role: RoleSpec, moment: Moment): void {
+  #read(path: string, statuses: StatusReader, moment: Moment): void {
     const process = readProcess(this.#store, path)
     const { live, placement, stopped } = process
+    const role = statuses.roleAt(path)
     if (role.slots !== undefined) this.#dueSlots.add(roleOf(path))
     if (placement) this.#hosts.set(path, placement.host)
     else this.#hosts.delete(path)
     const isThere = live !== undefined || placement !== undefined || isWanted(path, role)
-    if (isThere && readHealth(this.#store, process, moment, role).state !== 'healthy')
-      this.#notHealthy.set(path, process)
-    else this.#notHealthy.delete(path)
-    if (placement?.job?.isDue || placement?.job?.fault) this.#jobs.set(path, process)
-    else this.#jobs.delete(path)
-    const refusal = refusalOf(process, role)
-    if (refusal) this.#refusals.set(path, refusal)
-    else this.#refusals.delete(path)
-    const kill = memoryKillOf(process)
-    if (kill) this.#memoryKills.set(path, kill)
-    else this.#memoryKills.delete(path)
+    if (isThere && changesWithTime(process, statuses.of(process))) this.#watched.set(path, process)
+    else this.#watched.delete(path)
     const lostMs = isThere || stopped ? undefined : this.#lostSince(path, moment.nowMs)
     if (lostMs !== undefined) this.#lost.set(path, lostMs)
     else {
@@ -192,7 +189,7 @@ export class ProcessSymptoms {
   }
 
   /** Returns the vacant slots, except while a process that can take one is starting or the whole role is stopped. */
-  #ofSlots(roleAt: (path: string) => RoleSpec): Symptom[] {
+  #ofSlots(statuses: StatusReader): Symptom[] {
     for (const role of this.#dueSlots) {
       const isStopped = readRecord(this.#store, namespace, 'stopped', role) !== undefined
       const vacant = isStopped ? [] : this.#sources.vacantSlots(role)
@@ -203,29 +200,23 @@ export class ProcessSymptoms {
     if (this.#vacant.size === 0) return []
     const coming = new Map<string, number>()
     for (const [path, { state }] of this.#health) {
-      const process = this.#notHealthy.get(path)
+      const process = this.#watched.get(path)
       // A process counts as coming if it starts for the first time on a host, and has not held a slot.
       if (state === 'starting' && process?.placement?.host && !process.life?.epoch && !process.run?.restarts)
         coming.set(roleOf(path), (coming.get(roleOf(path)) ?? 0) + 1)
     }
     return [...this.#vacant].flatMap(([role, vacant]) =>
       vacant.slice(coming.get(role) ?? 0).map((number): Symptom => {
-        const facts = { wanted: roleAt(role).slots ?? 0 }
+        const facts = { wanted: statuses.roleAt(role).slots ?? 0 }
         return { kind: 'slot-vacant', subject: role, role, item: String(number), reason: '', facts }
       }),
     )
   }
 }
 
-/** Returns a cached look-up from a process path to the settings of its role. */
-function rolesOf(store: StoreReader): (path: string) => RoleSpec {
-  const roles = new Map<string, RoleSpec>()
-  return (path) => {
-    const spec = roles.get(roleOf(path)) ?? readRole(store, roleOf(path))
-    roles.set(roleOf(path), spec)
-    return spec
-  }
-}
+/** False for a process that stays fine until one of its records changes, or its keeper reports a fault. */
+const changesWithTime = ({ live, placement }: Process, { health, faults, expected }: ProcessStatus): boolean =>
+  health.state !== 'healthy' || faults.length > 0 || placement?.job?.isDue === true || (!live && expected.length > 0)
 
 /** Whether the path is one of the role's deployed instances, which are named `ROLE-0` to `ROLE-(count - 1)`. */
 function isWanted(path: string, { deploy }: RoleSpec): boolean {
@@ -234,75 +225,16 @@ function isWanted(path: string, { deploy }: RoleSpec): boolean {
   return /^(?:0|[1-9]\d*)$/.test(number) && Number(number) < (deploy?.count ?? 0)
 }
 
-function kindOf({ life, placement }: Process, { state, cause }: Health): ProblemKind | undefined {
-  if (state === 'unhealthy') return (cause && kindsByCause[cause]) ?? 'unhealthy'
-  if (state === 'unknown') return life?.away ? 'away' : 'unknown'
-  // The role is below its count as soon as no host takes the instance.
-  return state === 'starting' && placement?.host === '' ? 'not-running' : undefined
-}
-
-function symptomsOf(process: Process, health: Health, { deploy }: RoleSpec): Symptom[] {
-  const kind = kindOf(process, health)
-  if (!kind) return []
-  const role = roleOf(process.path)
-  // A probe fault is reported only after several failures, so the problem began earlier.
-  const earlierMs = health.cause === 'probe' ? limits.probeFailuresMs : 0
-  const sinceMs = kind === 'crashing' ? loopSince(process, health.sinceMs) : health.sinceMs - earlierMs
-  const facts = kind === 'not-running' && { facts: { wanted: deploy?.count ?? 0 } }
-  return [{ kind, subject: role, role, process: process.path, reason: health.reason, sinceMs, ...facts }]
-}
-
-function refusalOf(process: Process, { deploy }: RoleSpec): Symptom | undefined {
-  const { path, placement, stopped } = process
-  const reason = keysCheckOf(process).fault
-  if (!reason || !placement || stopped) return undefined
-  const [role, config] = [roleOf(path), { wanted: placement.revision, runs: 0, of: deploy?.count ?? 0 }]
-  return { kind: 'rejected', subject: roleFileName(role), role, process: path, reason, facts: { config } }
-}
-
-/** Returns the symptom of a recent out-of-memory kill. It lasts until the new process clearly outlives the old. */
-function memoryKillOf(process: Process): MemoryKill | undefined {
-  const { path, placement, stopped } = process
-  const run = currentRun(process)
-  if (!run?.restarts || stopped || placement?.job) return undefined
-  const [last, earlier] = [-1, -2].map((at) => {
-    const exit = run.exits.slice(-run.restarts).at(at)
-    return exit?.reason.startsWith('killed for its memory') ? exit : undefined
-  })
-  if (!last) return undefined
-  const lastsMs = Math.min(1.5 * (last.ageMs ?? 0), earlier ? limits.suspectAgeMs : limits.crashLoopMs)
-  const [role, sinceMs] = [roleOf(path), run.failingSinceWallMs ?? run.sinceWallMs]
-  return {
-    symptom: { kind: 'crashing', subject: role, role, process: path, reason: last.reason, sinceMs },
-    untilMs: run.sinceWallMs + Math.max(limits.crashLoopRecoveredMs, lastsMs),
-  }
-}
-
 /**
  * Is the successor of a hung or leaking process too young to prove recovery? A restart or a move clears the recorded
  * exits, and a process that hangs at once looks healthy until its session expires.
  */
-export function isRecoveryUnproven(
-  store: StoreReader,
-  { kind, reason, sinceMs }: ProblemRecord,
-  path: string,
-  nowMs: number,
-): boolean {
-  const lifeSeconds = kind === 'crashing' && /^killed for its memory.*? after ([\d.]+) s/.exec(reason)?.[1]
-  // After a memory kill, the successor must live 1.5 times as long as the killed process did.
+export function isRecoveryUnproven(store: StoreReader, record: ProblemRecord, path: string, nowMs: number): boolean {
+  const { kind, sinceMs } = record
+  const cause = causeOf(record)
+  const killedAfterMs = kind === 'crashing' && cause.kind === 'memory-limit' ? (cause.ageMs ?? 0) : 0
   const probationMs =
-    kind === 'blocked' ? limits.problemRestartedMs : Math.min(1_500 * Number(lifeSeconds || 0), limits.crashLoopMs)
+    kind === 'blocked' ? limits.problemRestartedMs : Math.min(OUTLIVED_FACTOR * killedAfterMs, limits.crashLoopMs)
   const run = probationMs > 0 ? readRecord(store, namespace, 'run', path)?.record : undefined
   return run?.state === 'running' && run.sinceWallMs > sinceMs && nowMs - run.sinceWallMs < probationMs
-}
-
-/** Estimates when a crash loop began. It leaves out a single exit long before a series of quick ones. */
-function loopSince(process: Process, failingSinceMs: number): number {
-  const run = currentRun(process)
-  if (!run || run.restarts > run.exits.length) return failingSinceMs
-  const [first, second, third] = run.exits.slice(-run.restarts).map(({ wallMs }) => wallMs)
-  if (first === undefined || second === undefined || third === undefined) return failingSinceMs
-  // The exit times are by the agent's clock, so only the intervals between them are used.
-  const gapMs = second - first
-  return gapMs > 3 * (third - second) && gapMs <= limits.crashLoopMs ? failingSinceMs + gapMs : failingSinceMs
 }

@@ -1,11 +1,13 @@
 /** Captures one profile for each problem about stalls, errors or memory. The state lasts for one leader term. */
 
+import type { ProcessCause } from '@keeper/agent'
 import type { Clock } from '../../base/clock.js'
 import { asKeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { problemPath } from '../../model/problems/list.js'
 import { currentRun, instanceOf, readProcess } from '../../model/process.js'
-import type { ProblemProfile, ProblemRecord } from '../../model/records/problem.js'
+import { FAILURE, type ProblemProfile, type ProblemRecord } from '../../model/records/problem.js'
+import { causeOf } from '../../model/sentences.js'
 import type { Scope } from '../../runtime/controller.js'
 import type { StoreReader } from '../../store/types.js'
 import type { ProblemCapture, ProblemProfiler } from '../telemetry/types.js'
@@ -28,19 +30,21 @@ interface Attempts {
 
 type Choice = Pick<ProblemCapture, 'instance' | 'seconds'> & { readonly session: string }
 
-/**
- * Matches the exit reasons that suggest a lack of memory: the agent's limit, the kernel's SIGKILL, and V8's abort at
- * its heap limit. A shell reports the last two as the exit codes 137 and 134.
- */
-const memoryExit = /^(?:killed for its memory|killed by SIG(?:KILL|ABRT)|exit code 13[47]\b)/
+/** The kernel's kill, and V8's abort at its heap limit. A shell reports them as the exit codes beside them. */
+const memorySignals = { SIGKILL: 137, SIGABRT: 134 }
+
+const suggestsLackOfMemory = ({ kind, signal, exitCode }: ProcessCause): boolean =>
+  kind === 'memory-limit' ||
+  Object.entries(memorySignals).some(([name, code]) => (kind === 'signalled' ? signal === name : exitCode === code))
 
 /** Returns the kind of profile to capture for a problem; undefined if it gets none. */
-export function profileKindOf({
-  kind,
-  reason,
-}: Pick<ProblemRecord, 'kind' | 'reason'>): ProblemProfile['kind'] | undefined {
-  if (kind === 'crashing') return memoryExit.test(reason) ? 'heap' : undefined
-  return kind === 'slow' || kind === 'errors' || kind === 'blocked' ? 'cpu' : undefined
+export function profileKindOf(
+  problem: Pick<ProblemRecord, 'kind' | 'reason' | 'cause'>,
+): ProblemProfile['kind'] | undefined {
+  const { kind } = problem
+  if (kind === 'crashing') return suggestsLackOfMemory(causeOf(problem)) ? 'heap' : undefined
+  if (kind === 'memory') return 'heap'
+  return kind === 'slow' || kind === 'errors' || kind === 'unmet' || kind === 'blocked' ? 'cpu' : undefined
 }
 
 /** The key of a problem's capture. Every leader computes the same one. */
@@ -116,7 +120,7 @@ export class ProblemProfiles {
     const { process, session, startedWallMs } = chosen
     if (profile.kind === 'cpu') return { instance: process.path, session, seconds: limits.backgroundProfileSeconds }
     // A leaking process must be profiled after its start-up, and before its heap is large or it is killed again.
-    const lifeMs = currentRun(process)?.exits.at(-1)?.ageMs ?? 0
+    const lifeMs = kind === 'memory' ? clock.wall() - startedWallMs : (currentRun(process)?.exits.at(-1)?.ageMs ?? 0)
     const isStarting = Math.abs(clock.wall() - startedWallMs) < Math.min(lifeMs / 20, limits.warmUpMs)
     // Profile for a quarter of the last process's lifetime, and for less after each failed attempt.
     const seconds = Math.min(lifeMs / 4_000, limits.backgroundProfileSeconds) / (1 + failed.length)
@@ -152,7 +156,7 @@ export class ProblemProfiles {
 
   /** Finds a baseline: a stored profile from before the suspect, the change that most likely caused the problem. */
   async #comparison({ role, suspects }: ProblemRecord): Promise<Pick<ProblemProfile, 'beforeRevision' | 'reason'>> {
-    const [suspect] = suspects
+    const suspect = suspects.find(({ action }) => action !== FAILURE)
     if (!suspect) return { beforeRevision: 0, reason: 'the problem has no suspect' }
     return (await this.#options.profiler.mayHaveBefore(role, suspect.revision))
       ? { beforeRevision: suspect.revision, reason: '' }

@@ -1,52 +1,41 @@
-/** Merges the members' reports into one list of symptoms (observed faults). */
+/** Completes the symptoms of processes with what the members report. */
 
 import { limits } from '../../base/limits.js'
-import type { Health } from '../../model/health.js'
-import { everything, readMemberName, readRecord } from '../../model/read.js'
-import { isKept } from '../../model/records/deploy.js'
+import { everything, readMemberName } from '../../model/read.js'
 import { DEFAULT_NAMESPACE, decodeRecord, recordRange } from '../../model/records.js'
+import { roleOfFile } from '../../model/role.js'
 import type { StoreReader } from '../../store/types.js'
 import type { Report } from './member-reports.js'
 import type { Symptom } from './types.js'
 
-/** The relevant symptoms, and the configs whose readers the members must count in the next round. */
-export function reportedSymptoms(
-  store: StoreReader,
+/** Adds the members' own symptoms. Also returns the configs whose readers they must count in the next round. */
+export function withReports(
+  found: readonly Symptom[],
   reports: readonly Report[],
-  healthOf: (path: string) => Health | undefined,
 ): { symptoms: Symptom[]; counted: string[] } {
   const counted = new Set<string>()
-  const symptoms = reports
+  const symptoms = found.flatMap((symptom): Symptom[] => {
+    const { subject, role, process, facts } = symptom
+    if (!facts?.config || roleOfFile(subject) !== undefined) return [symptom]
+    const config = `${DEFAULT_NAMESPACE} ${subject}`
+    // A program that reads by HTTP may have switched to another member.
+    const appliedMs = Math.max(...reports.map(({ appliedByHttp }) => appliedByHttp[`${config} ${process}`] ?? -1))
+    // `of` is the number of the role's processes that read the config.
+    const of = reports.reduce((sum, { readers }) => sum + (readers[`${config} ${role}`] ?? 0), 0)
+    if (counted.size < limits.problemProcessesMax) counted.add(config)
+    // Without a count of readers the symptom waits for the next round, in which the members count them.
+    if (of === 0 && counted.has(config)) return []
+    if (appliedMs >= (symptom.sinceMs ?? 0)) return []
+    return [{ ...symptom, facts: { config: { ...facts.config, of: of || (symptom.count ?? 1) } } }]
+  })
+  // A token is listed by itself only if no process is known to use it.
+  const ofProcesses = new Set(found.map(({ principal }) => principal))
+  const own = reports
     .flatMap((report) => report.symptoms)
-    .flatMap((symptom): Symptom[] => {
-      const { kind, namespace = DEFAULT_NAMESPACE, subject, role, process, facts } = symptom
-      if (process === undefined) return [symptom]
-      // `state` is undefined for a healthy process.
-      const state = namespace === DEFAULT_NAMESPACE ? healthOf(process)?.state : undefined
-      // Skip a stopped process, and a lost connection that the process's health already explains.
-      if (state === 'stopped' || (kind === 'away' && (state === 'unhealthy' || state === 'starting'))) return []
-      // A program applies its configs only when it has started, or at its scheduled restart.
-      if (kind === 'behind' && (state || isHeldBack(store, namespace, process))) return []
-      if (!facts?.config) return [symptom]
-      const config = `${namespace} ${subject}`
-      // A program that reads by HTTP may have switched to another member.
-      const appliedMs = Math.max(...reports.map(({ appliedByHttp }) => appliedByHttp[`${config} ${process}`] ?? -1))
-      // `of` is the number of the role's processes that read the config.
-      const of = reports.reduce((sum, { readers }) => sum + (readers[`${config} ${role}`] ?? 0), 0)
-      if (counted.size < limits.problemProcessesMax) counted.add(config)
-      // Without a count of readers the symptom waits for the next round, in which the members count them.
-      if (of === 0 && counted.has(config)) return []
-      if (appliedMs >= (symptom.sinceMs ?? 0)) return []
-      return [{ ...symptom, facts: { config: { ...facts.config, of: of || (symptom.count ?? 1) } } }]
-    })
-  return { symptoms, counted: [...counted] }
-}
-
-/** Whether a process keeps its old configs on purpose: until its scheduled restart, or after a restore. */
-function isHeldBack(store: StoreReader, namespace: string, path: string): boolean {
-  const placement = readRecord(store, namespace, 'placement', path)?.record
-  const isRestored = placement !== undefined && isKept(placement)
-  return isRestored || readRecord(store, namespace, 'run', path)?.record.restartFor !== undefined
+    .filter(
+      ({ process, principal }) => process === undefined && (principal === undefined || !ofProcesses.has(principal)),
+    )
+  return { symptoms: [...symptoms, ...own], counted: [...counted] }
 }
 
 /** Returns the leaderless period that ended with this leader's election, from the member that saw it longest. */

@@ -1,8 +1,14 @@
 /** Builds the list that one member serves: the stored problems, overridden by its live knowledge of itself. */
 
-import { problemOf, problemPath, problemsSince, readProblems, worstFirst } from '../../model/problems/list.js'
+import {
+  isGuarded,
+  problemOf,
+  problemPath,
+  problemsSince,
+  readProblems,
+  worstFirst,
+} from '../../model/problems/list.js'
 import { readRecord, readRecords } from '../../model/read.js'
-import { ACCESS_CONFIG } from '../../model/records/access.js'
 import type { Problem } from '../../model/records/problem.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import type { Rights } from '../../session/rights.js'
@@ -44,12 +50,8 @@ export function shownProblems({ member, memberName }: Platform, own: readonly Pr
 export function shownTo(rights: Rights, store: StoreReader, problem: Problem): Problem[] {
   const mayRead = (name: string): boolean => rights.may('read', name)
   const { kind, role, subject, config } = problem
-  // The client must be allowed to read the role, and also the subject if that is a config or a ZooKeeper path.
-  if (
-    (role !== '' && !mayRead(role)) ||
-    ((config || subject.startsWith('zk:/') || subject === ACCESS_CONFIG) && !mayRead(subject))
-  )
-    return []
+  // The client must be allowed to read the role, and also the subject if that is a config or otherwise guarded.
+  if ((role !== '' && !mayRead(role)) || ((config || isGuarded(subject)) && !mayRead(subject))) return []
   // The empty name stands for all names. Other clients must be allowed to read every cluster of the source.
   if (kind === 'source-refused' && !mayRead('')) {
     // The errors of a source may quote any of its files.

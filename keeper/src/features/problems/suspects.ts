@@ -28,6 +28,9 @@ interface StoredChangeSet {
   readonly record: ChangeSetRecord
 }
 
+/** The problems that no config of a process causes. */
+const unchangedKinds: readonly Problem['kind'][] = ['refused', 'token', 'namesake']
+
 /** Finds suspects for the problems that open in one round and namespace, and caches their common reads. */
 export class Suspects {
   readonly #store: StoreReader
@@ -46,7 +49,7 @@ export class Suspects {
 
   /** Returns the suspects, newest first. If the problem names a revision or a rollout, that is its only suspect. */
   of(problem: ProblemScope): Suspect[] {
-    if (problem.role === '') return []
+    if (problem.role === '' || unchangedKinds.includes(problem.kind)) return []
     // A process that is behind may hang on an earlier revision than the wanted one.
     const own = problem.kind === 'behind' ? undefined : this.#own(problem)
     if (own) return [own]

@@ -5,6 +5,8 @@ import type { KeeperState } from '../../model/problems/keeper.js'
 import type { Problem, ProblemFacts } from '../../model/records/problem.js'
 import type { Session } from '../../session/stream/session.js'
 import type { LedgerEntry } from '../../session/types.js'
+import type { TokenUse } from '../access/types.js'
+import type { Rows } from '../processes/types.js'
 import type { ProblemProfiler } from '../telemetry/types.js'
 
 /** One current fault, such as that of one process. The symptoms of one kind and role make a problem. */
@@ -22,31 +24,23 @@ export interface Symptom extends Pick<Problem, 'kind' | 'subject' | 'role' | 're
   /** When the fault was observed. Absent if it was observed just now. */
   readonly seenMs?: number
   readonly facts?: ProblemFacts
+  /** The client whose token or permission it is about. */
+  readonly principal?: string
   /** Set if a keeper reports the symptom about itself. */
   readonly member?: string
   /** The affected processes, if the symptom is about something else, such as a keeper. */
   readonly processes?: readonly string[]
 }
 
-/** A ledger row whose process has not applied the wanted revision. `standing` is the row's status. */
-export interface Unapplied {
-  readonly namespace: string
-  readonly row: LedgerEntry
-  readonly standing: string
-}
-
 /** The inputs to the problem list that only this member knows. */
 export interface MemberSources {
   keeperState(): Pick<KeeperState, 'disagreements' | 'warnings' | 'sources'>
-  unapplied(): Iterable<Unapplied>
+  readonly rows: Rows
   /** The sessions at this member that read a config. */
   sessionsOf(namespace: string, name: string): readonly Session[]
   /** The ledger rows of the programs that read a config from this member by HTTP. */
   readerRows(namespace: string, name: string): readonly LedgerEntry[]
-  configsOf(session: Session): readonly LedgerEntry[]
-  errorsOf(session: Session): number | undefined
-  /** The slow processes, each with the sample that shows the slowness. `at` is the sample's monotonic time. */
-  slow(): Iterable<{ session: Session; lagUs: number; stallUs: number; at: number }>
+  tokenUses(): readonly TokenUse[]
 }
 
 export interface ProblemSources extends MemberSources {

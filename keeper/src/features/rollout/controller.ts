@@ -1,6 +1,5 @@
 import { limits } from '../../base/limits.js'
-import { readUnhealthy } from '../../model/health.js'
-import { roleOf } from '../../model/process.js'
+import { instanceOf, roleOf } from '../../model/process.js'
 import { isControlPaused, readRecord, readRecords } from '../../model/read.js'
 import type { Guard } from '../../model/records/config.js'
 import { AGENT_ROLE } from '../../model/records/deploy.js'
@@ -8,6 +7,8 @@ import type { RoleRollout } from '../../model/records/rollout.js'
 import { DEFAULT_NAMESPACE, decodeRecord } from '../../model/records.js'
 import { isAtLastStep, type Rollout, readRollout, readRollouts } from '../../model/rollout/record.js'
 import { writeEnd, writeRollout } from '../../model/rollout/writes.js'
+import { StatusReader } from '../../model/status/read.js'
+import type { LiveRow } from '../../model/status/row.js'
 import type { Controller, Reconciler, Scope } from '../../runtime/controller.js'
 import { allSettled } from '../../runtime/controller.js'
 import type { RecordChange } from '../../runtime/record-watch.js'
@@ -107,11 +108,13 @@ export class RolloutSteps implements Reconciler {
       part,
       ...this.#evaluateRole(rollout, part, reported, askedMs),
     }))
-    const intervalMs = Math.max(limits.rolloutCheckMs, reported.reports.length * limits.rolloutCheckPerProcessMs)
+    const intervalMs = Math.max(limits.rolloutCheckMs, reported.rows.length * limits.rolloutCheckPerProcessMs)
     const pauseMs = Math.min(intervalMs, limits.rolloutCheckMaxMs)
     if (isControlPaused(member.store)) return pauseMs
-    const refused = reported.reports.find(({ refusal }) => refusal)
-    const fault = refused ? `${refused.instance} ${refused.refusal}` : evaluated.find((one) => one.fault)?.fault
+    const refused = reported.rows.find(({ change }) => change?.refusal)
+    const fault = refused
+      ? `${instanceOf(refused.path)} ${refused.change?.refusal}`
+      : evaluated.find((one) => one.fault)?.fault
     if (fault !== undefined) {
       await configs.revert(rollout.record.id, fault.slice(0, limits.eventTextChars), termCondition(this.#scope))
       return pauseMs
@@ -126,19 +129,22 @@ export class RolloutSteps implements Reconciler {
     return pauseMs
   }
 
-  #evaluateRole(rollout: Rollout, part: RoleRollout, { reports, isComplete }: Reported, askedMs: number): Evaluation {
+  #evaluateRole(rollout: Rollout, part: RoleRollout, { rows, isComplete }: Reported, askedMs: number): Evaluation {
     const { member, clock, quorum, deployments } = this.#options
     const { role } = part
     const watched = this.#watchedOf(rollout, part)
     const [deployed, moment] = [deployments.processes(role), quorum.moment()]
     const evaluation = watched.watch.evaluate(rollout, part, {
       nowMs: clock.monotonic(),
-      reports: reports.filter((report) => report.role === role),
+      rows: byInstance(
+        rows.filter(({ connected }) => connected),
+        role,
+      ),
       moment,
       askedMs,
-      agents: new Map(reports.filter((one) => one.role === AGENT_ROLE).map((one) => [one.instance, one])),
+      agents: byInstance(rows, AGENT_ROLE),
       deployed: deployed ?? [],
-      unhealthy: readUnhealthy(member.store, role, moment),
+      statuses: new StatusReader(member.store, moment, rows).ofRole(role),
       isComplete: isComplete && deployed !== undefined,
       fetching: part.restarts ? deployments.fetching(role) : { missing: [] },
       brake: deployments.brake(),
@@ -164,6 +170,15 @@ export class RolloutSteps implements Reconciler {
     watched.step = step
     return watched
   }
+}
+
+/** The rows of one role. The row of a session takes the place of one that the same process has as an HTTP reader. */
+function byInstance(rows: readonly LiveRow[], role: string): Map<string, LiveRow> {
+  const found = new Map<string, LiveRow>()
+  for (const row of rows)
+    if (roleOf(row.path) === role && !(row.reader && found.has(instanceOf(row.path))))
+      found.set(instanceOf(row.path), row)
+  return found
 }
 
 /** Writes the `swapped` roles, or begins the next step of one role whose step is `over`, or ends the rollout. */

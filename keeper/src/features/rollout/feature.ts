@@ -6,12 +6,14 @@ import { Leading } from '../../runtime/controller.js'
 import { MemberCall } from '../../runtime/member-call.js'
 import type { RolloutConfigs } from '../config/types.js'
 import type { Feature, Platform } from '../feature.js'
+import type { Rows } from '../processes/types.js'
 import { RolloutSteps, waitingChanges } from './controller.js'
-import { Reports, type ReportsOptions } from './reports.js'
+import { Reports } from './reports.js'
 import { liftBrakes, rolloutsService, type ServiceContext } from './service.js'
 import type { Deployments } from './types.js'
 
-export interface RolloutOptions extends Pick<ReportsOptions, 'configsOf' | 'errorsOf' | 'provenAt'> {
+export interface RolloutOptions {
+  readonly rows: Rows
   readonly configs: RolloutConfigs
   readonly deployments: Deployments
 }
@@ -26,7 +28,7 @@ export interface RolloutFeature extends Feature {
 /** Rolls change sets out to a role step by step, and reverts them automatically when processes fail. */
 export function rolloutFeature(platform: Platform, options: RolloutOptions): RolloutFeature {
   const { member } = platform
-  const reports = new Reports({ ...platform, ...options })
+  const reports = new Reports(member, options.rows)
   const parts = { ...platform, ...options, reports }
   const steps = new Leading('rollouts', ['rollout', 'paused', 'instance'], (scope) => new RolloutSteps(parts, scope))
   const progressCall = new MemberCall(member, 'rollout.progress', () => steps.current?.progress() ?? {})
@@ -34,7 +36,6 @@ export function rolloutFeature(platform: Platform, options: RolloutOptions): Rol
     progressCall.leader(undefined, limits.ledgerAskMs).catch(() => ({}))
   return {
     liftBrakes: (author, reason) => liftBrakes({ ...platform, progress }, author, reason),
-    sessions: reports,
     progress: () => steps.current?.progress() ?? {},
     services: [
       { definition: services.rollouts, handlers: (calls) => rolloutsService({ ...platform, progress }, calls) },

@@ -12,14 +12,16 @@ function standInFor(turns, live) {
     modRevision: 1,
     createRevision: 1,
   })
-  const reports = live.map((instance) => ({ role, instance, connected: true, state: 'old' }))
+  const rows = new Map(
+    live.map((name) => [name, { path: `${role}/${name}`, connected: true, change: { state: 'old' } }]),
+  )
   const observed = {
     nowMs: 0,
-    reports,
+    rows,
     moment: { nowMs: 0, ledSinceMs: 0 },
     deployed: [],
     agents: new Map(),
-    unhealthy: new Map(),
+    statuses: new Map(),
     isComplete: true,
     fetching: { missing: [] },
     sessionStateOf: () => 'left',

@@ -7,7 +7,9 @@ import { briefList } from '../../base/brief-list.js'
 import { limits } from '../../base/limits.js'
 import type { RoleRollout } from '../../model/records/rollout.js'
 import type { Rollout } from '../../model/rollout/record.js'
-import { type Observed, type ProcessState, ProcessTracker, stillRuns } from './process-tracker.js'
+import { stillRuns } from '../../model/status/blame.js'
+import { type Troubled, troubledOf } from '../../model/status/read.js'
+import { type Observed, type ProcessState, ProcessTracker } from './process-tracker.js'
 
 /** The fields of `RolloutView` that only the leader knows. */
 export interface Progress {
@@ -27,6 +29,8 @@ export interface Progress {
   readonly errors: number
   /** The same for the processes without the change. */
   readonly errorsOfOthers: number
+  /** The first processes of the role that are not fine, with or without the change. */
+  readonly troubled: Troubled[]
 }
 
 export interface Evaluation {
@@ -101,7 +105,7 @@ export class RoleWatch {
     const { goodMs, unproven } = this.#watch(part, named, have, awaited === undefined, nowMs)
     const waitReason: WaitReason | undefined =
       brake === undefined
-        ? (awaited ?? (isWorse ? { why: worse } : unproven))
+        ? (awaited ?? (isWorse ? { why: worse } : (unprovenMetrics(have) ?? unproven)))
         : { why: `${brake}; \`keeper control lift-brakes\` goes on without them`, isBlocked: true }
     this.#blockedSinceMs = waitReason?.isBlocked ? (this.#blockedSinceMs ?? nowMs) : undefined
     return {
@@ -130,6 +134,7 @@ export class RoleWatch {
         blockedMs: Math.floor(nowMs - (this.#blockedSinceMs ?? nowMs)),
         errors,
         errorsOfOthers,
+        troubled: troubledOf(observed.statuses),
       },
     }
   }
@@ -165,6 +170,20 @@ const inState = (all: readonly ProcessState[], state: ProcessState['state']): Pr
   all.filter((one) => one.state === state)
 
 const namesOf = (some: readonly ProcessState[]): string => briefList(some.map(({ instance }) => instance))
+
+/** Returns a reason to wait while the metrics of `expect` have not shown that the processes with the change are good. */
+function unprovenMetrics(have: readonly ProcessState[]): WaitReason | undefined {
+  const unproven = have.filter(({ outcome }) => outcome.is === 'unproven')
+  const worst = unproven.find(({ outcome }) => outcome.isBlocked) ?? unproven[0]
+  if (worst)
+    return { why: `waits for ${namesOf(unproven)} · ${worst.outcome.reason}`, isBlocked: worst.outcome.isBlocked }
+  // One process without requests holds nothing up, but some process must have served one with the change.
+  const measured = new Set(have.flatMap((one) => one.measured))
+  const idle = have.flatMap(({ outcome }) => outcome.idle ?? []).find((metric) => !measured.has(metric))
+  return idle === undefined
+    ? undefined
+    : { why: `waits for an observation of ${idle} in ${namesOf(have)}`, isBlocked: true }
+}
 
 /** Returns a reason to wait if most processes without the change fail too, as when their database is down. */
 function commonFailure(

@@ -107,9 +107,7 @@ test('a role without a profile gets one after its warm-up, and another attempt a
   await publish({ '_keeper/roles/push/off.yaml': 'profile: "off"\n' })
   const [clock, captured] = [new ManualClock(), []]
   const openedWallMs = clock.wall()
-  const here = new Map(
-    ['new', 'known', 'off'].map((role) => [`push/${role}/a`, { identity: { cluster: 'push', role }, openedWallMs }]),
-  )
+  const here = ['new', 'known', 'off'].map((role) => ({ path: `push/${role}/a`, identity: {}, openedWallMs }))
   const capture = async (path) => (captured.push([path, clock.wall() - openedWallMs]) === 1 ? { error: 'gone' } : {})
   const background = new BackgroundProfiles({ member, clock, isHere: () => true, capture })
   for (let at = 0; at < 30; at++, clock.advance(5_000))
@@ -121,11 +119,10 @@ test('a role without a profile gets one after its warm-up, and another attempt a
 })
 
 test('a background capture gives way to that of a client, which begins once the process has ended it', async () => {
-  const captures = new Captures({ member: makeShop().member, clock: new ManualClock() })
   const sent = []
   const stream = { control: ({ commands }) => sent.push(...commands.commands) }
-  const session = { namespace: 'default', identity: { cluster: 'push', role: 'room', instance: 'a' }, stream }
-  captures.opened(session)
+  const session = { path: 'push/room/a', connected: true, stream }
+  const captures = new Captures({ member: makeShop().member, clock: new ManualClock() }, { at: () => session })
   const take = (more) => captures.take({ instance: 'push/room/a', seconds: 1, ...more })
   const [routine, asked] = [take({ background: {} }), take({ heap: {} })]
   expect(sent).toMatchObject([{}, { id: sent[0].id, cancel: true }])

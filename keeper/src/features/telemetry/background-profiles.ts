@@ -81,15 +81,15 @@ export class BackgroundProfiles implements Controller {
 
   /**
    * Profiles one process of each role of which this member has no recent profile, because a change may come before the
-   * role's first period. `here`: the locally connected sessions, by path.
+   * role's first period. `here`: the locally connected sessions.
    */
-  async firstRound(here: ReadonlyMap<string, Session>, kept: readonly KeptProfile[]): Promise<void> {
+  async firstRound(here: readonly Session[], kept: readonly KeptProfile[]): Promise<void> {
     const { member, clock } = this.#options
     if (member.status().alarms.length > 0) return
     const [now, nowMs] = [clock.monotonic(), clock.wall()]
     const recent = kept.filter((one) => isBaseline(one) && nowMs - one.wallMs < limits.firstProfileAgeMs)
     const done = new Set([AGENT_ROLE, ...recent.map(({ instance }) => roleOf(instance))])
-    const roles = groupBy([...here], ([, { identity }]) => `${identity.cluster}/${identity.role}`)
+    const roles = groupBy(here, ({ path }) => roleOf(path))
     for (const [role, { dueAt }] of this.#firstAttempts)
       if (dueAt <= now && (done.has(role) || !roles.has(role))) this.#firstAttempts.delete(role)
     const taken = [...roles].map(async ([role, all]) => {
@@ -97,8 +97,8 @@ export class BackgroundProfiles implements Controller {
       if (done.has(role) || dueAt > now || this.#running >= limits.backgroundProfilesMax) return
       if (readRole(member.store, role).profileShare === 0 || switchedOff(member.store, role)) return
       const ready = all
-        .filter(([, { openedWallMs }]) => Math.abs(nowMs - openedWallMs) >= limits.warmUpMs)
-        .map(([path, session]) => ({ path, id: idOf(path, session) }))
+        .filter(({ openedWallMs }) => Math.abs(nowMs - openedWallMs) >= limits.warmUpMs)
+        .map((session) => ({ path: session.path, id: idOf(session.path, session) }))
         .filter(({ id }) => !this.#cooldownUntil.has(id))
       const process = ready[count % ready.length]
       if (!process) return

@@ -1,11 +1,10 @@
 import { randomUUID } from 'node:crypto'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
-import { pathOf } from '../../model/process.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import { watchRecords } from '../../runtime/record-watch.js'
 import type { CallHandler } from '../../session/stream/calls.js'
-import type { Session } from '../../session/stream/session.js'
+import type { LocalSessions, Session } from '../../session/stream/session.js'
 import type { Platform } from '../feature.js'
 import { switchedOff } from './switch.js'
 
@@ -58,12 +57,12 @@ const busyError = (): KeeperError => new KeeperError('E_REJECTED', 'another prof
 /** Requests profiles from the processes connected to this member, and collects the parts that they send. */
 export class Captures {
   readonly #platform: Platform
-  /** By path. */
-  readonly #sessions = new Map<string, Session>()
+  readonly #sessions: LocalSessions
   readonly #captures = new Map<string, Capture>()
   readonly #unwatch: () => void
 
-  constructor(platform: Platform) {
+  constructor(platform: Platform, sessions: LocalSessions) {
+    this.#sessions = sessions
     this.#platform = platform
     this.#unwatch = watchRecords(platform.member, DEFAULT_NAMESPACE, ['profiling'], () =>
       this.#cancel((path) => switchedOff(platform.member.store, path)),
@@ -75,38 +74,24 @@ export class Captures {
     this.#cancel(() => new KeeperError('E_STOPPED', 'its keeper stops'))
   }
 
-  opened(session: Session): void {
-    if (session.namespace === DEFAULT_NAMESPACE) this.#sessions.set(pathOf(session.identity), session)
-  }
-
   closed(session: Session): void {
-    if (this.#sessions.get(pathOf(session.identity)) === session) this.#sessions.delete(pathOf(session.identity))
     for (const capture of this.#captures.values())
       if (capture.session === session) capture.reject(new KeeperError('E_CONNECTION', 'the process is gone'))
-  }
-
-  isHere(path: string): boolean {
-    return this.#sessions.has(path)
-  }
-
-  /** The sessions with a stream here, by path. */
-  get sessions(): ReadonlyMap<string, Session> {
-    return this.#sessions
   }
 
   /** Captures one profile. Rejects with E_SWITCHED_OFF, E_TIMEOUT, E_REJECTED, E_TOO_LARGE, E_CONNECTION. */
   async take(request: CaptureRequest): Promise<Captured> {
     const { instance, seconds, heap, kind } = request
     const rank = rankOf(request)
-    const running = [...this.#captures].filter(([, one]) => one.session === this.#sessions.get(instance))
+    const running = [...this.#captures].filter(([, one]) => one.session === this.#sessions.at(instance))
     // A background request yields to a capture of equal or higher rank. Any request preempts those of lower rank.
     if (request.background && running.some(([, one]) => one.rank >= rank)) throw busyError()
     for (const [id, one] of running) if (one.rank < rank && this.#captures.has(id)) await this.#preempt(id, one)
     const { member, clock } = this.#platform
     const off = switchedOff(member.store, instance)
     if (off) throw off
-    const session = this.#sessions.get(instance)
-    if (!session) throw new KeeperError('E_CONNECTION', 'the process is not connected')
+    const session = this.#sessions.at(instance)
+    if (!session?.connected) throw new KeeperError('E_CONNECTION', 'the process is not connected')
     const id = randomUUID()
     const timeoutMs = seconds * 1_000 + limits.profileGraceMs
     const late = `no profile within ${timeoutMs / 1_000} s: its event loop is blocked, or its SDK is too old`
@@ -158,7 +143,7 @@ export class Captures {
   /** Cancels the captures of each process for which `errorOf` returns an error. */
   #cancel(errorOf: (path: string) => KeeperError | undefined): void {
     for (const [id, { session, reject }] of this.#captures) {
-      const error = errorOf(pathOf(session.identity))
+      const error = errorOf(session.path)
       if (!error) continue
       session.stream?.control({ commands: { commands: [{ id, kind: COMMAND, cancel: true }] } })
       reject(error)

@@ -1,12 +1,10 @@
-import { type ProcessProfile, Serves, services, toSafe } from '@keeper/proto'
+import { type ProcessProfile, type ProcessUsage, Serves, services, toSafe } from '@keeper/proto'
 import type { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
-import { pathOf } from '../../model/process.js'
 import { readMemberName } from '../../model/read.js'
 import { type Controller, every } from '../../runtime/controller.js'
 import { otherMembers } from '../../runtime/member-call.js'
-import type { Session } from '../../session/stream/session.js'
-import type { LedgerEntry } from '../../session/types.js'
+import type { LocalSessions, Session } from '../../session/stream/session.js'
 import type { Masking } from '../../session/wire/free-text.js'
 import type { Feature, Platform } from '../feature.js'
 import { type AgentSampling, sampleByAgents } from './agent-samples.js'
@@ -17,26 +15,28 @@ import { KeptProfiles } from './kept-profiles.js'
 import { LastHour } from './last-hour.js'
 import { neededProfiles, ProblemCaptures } from './problem-captures.js'
 import { Profiles } from './profiles.js'
-import { readReadings } from './readings.js'
+import { notNumbersOf, readReadings } from './readings.js'
 import { RevisionSums } from './revisions.js'
 import { Samples } from './samples.js'
 import { telemetryService } from './service.js'
 import { ServiceDiscovery } from './service-discovery.js'
 import { switchedOff } from './switch.js'
 import type { ProblemProfiler } from './types.js'
+import { usageOf } from './usage.js'
 
 export interface TelemetryOptions extends Pick<AgentSampling, 'usageAt'> {
   /** The file for this member's resource totals by revision. Samples are saved beside it. Undefined: save nothing. */
   readonly file: string | undefined
   /** The folder for stored profiles. */
   readonly profilesFolder: string
-  /** Which configs a process runs with. */
-  readonly configsOf: (session: Session) => readonly LedgerEntry[]
+  readonly sessions: LocalSessions
   /** Returns the mask that hides the secrets of a process. */
   readonly maskOf: (path: string) => Masking
 }
 
-export interface TelemetryFeature extends Feature, Pick<Samples, 'usage' | 'slowHere'> {
+export interface TelemetryFeature extends Feature, Pick<Samples, 'usage'> {
+  /** The newest sample of a process here, as clients get it. */
+  usageOf(session: Session): ProcessUsage | undefined
   /** Takes the profiles that problems link to. */
   readonly forProblems: ProblemProfiler
   /** Gives the stacks of a Go process, as a goroutine profile. */
@@ -49,17 +49,17 @@ export interface TelemetryFeature extends Feature, Pick<Samples, 'usage' | 'slow
 /** Collects resource usage and profiles of processes, by config revision. Neither enters the Raft log. */
 export function telemetryFeature(
   platform: Platform,
-  { file, profilesFolder, configsOf, usageAt, maskOf }: TelemetryOptions,
+  { file, profilesFolder, sessions, usageAt, maskOf }: TelemetryOptions,
 ): TelemetryFeature {
   const { member } = platform
   const sums = new RevisionSums()
-  const hour = new LastHour({ ...platform, configsOf })
+  const hour = new LastHour(platform)
   const files = file === undefined ? undefined : new TelemetryFiles(platform, file, sums, hour)
-  const samples = new Samples(platform, sums, hour, files?.loaded)
-  const captures = new Captures(platform)
+  const samples = new Samples(platform, sessions, sums, hour, files?.loaded)
+  const captures = new Captures(platform, sessions)
   const kept = new KeptProfiles(profilesFolder, (all) => neededProfiles(member.store, all))
   const profiles = new Profiles(platform, captures, kept, maskOf)
-  const isHere = (path: string): boolean => captures.isHere(path)
+  const isHere = (path: string): boolean => sessions.at(path)?.connected === true
   const background = new BackgroundProfiles({
     ...platform,
     isHere,
@@ -68,12 +68,16 @@ export function telemetryFeature(
 
   const firstProfiles = every('first profiles', limits.firstProfileCheckMs, async () => {
     // Not awaited, because a capture takes longer than the interval.
-    void background.firstRound(captures.sessions, await kept.list())
+    const list = await kept.list()
+    void background.firstRound(
+      [...sessions.all()].filter(({ path }) => isHere(path)),
+      list,
+    )
   })
 
   return {
     usage: (target) => samples.usage(target),
-    slowHere: () => samples.slowHere(),
+    usageOf: (session) => usageOf(session, platform.clock.monotonic()),
     forProblems: new ProblemCaptures({ ...platform, profiles, kept, background, samples }),
     forStacks: {
       goroutines: (instance) => profiles.take({ instance, seconds: 1, kind: 'goroutine', withPprof: true }),
@@ -88,7 +92,6 @@ export function telemetryFeature(
     routes: [new ServiceDiscovery(platform)],
     sessions: {
       opened(session) {
-        captures.opened(session)
         hour.opened(session)
         return { serves: Serves.telemetry }
       },
@@ -104,16 +107,15 @@ export function telemetryFeature(
               stallAgoMs,
               metrics: readReadings(given),
             }
-            samples.take(session, sample, configsOf(session))
+            samples.take(session, sample, notNumbersOf(given))
           }
         },
       },
       detached: (session) => captures.closed(session),
       ended(session) {
         captures.closed(session)
-        samples.ended(session)
         hour.ended(session)
-        background.pauses.delete(pathOf(session.identity))
+        background.pauses.delete(session.path)
       },
     },
     controllers: [

@@ -22,13 +22,14 @@ function scene() {
     keeper(memberName) {
       const began = clock.monotonic()
       const own = { wall: () => clock.wall(), monotonic: () => clock.monotonic() - began }
-      return new LastHour({ clock: own, memberName, configsOf: ({ configs }) => configs })
+      return new LastHour({ clock: own, memberName })
     },
     session: (incarnation, configs = [], instance = 'room-0') => ({
       namespace: 'default',
       identity: { cluster: 'push', role: 'room', instance, incarnation },
       openedWallMs: clock.wall(),
-      configs,
+      path: `push/room/${instance}`,
+      ledger: configs,
     }),
     /** A session with a sample for each size. */
     run(hour, session, sizes, metrics = {}) {
@@ -96,7 +97,7 @@ test('processes that die before a sample leave their configs, as far as the clie
   const n1 = keeper('n1')
   run(n1, session('a', [config('push/room', 4), config('pay/rates', 2)]), [])
   run(n1, session('b'), [])
-  const samples = new Samples({ member: makeShop().member, clock }, new RevisionSums(), n1)
+  const samples = new Samples({ member: makeShop().member, clock }, {}, new RevisionSums(), n1)
   const rights = { ...allRights, may: (_, name) => name.startsWith('push/') }
   expect((await samples.series(path, rights)).configs).toEqual([config('push/room', 4)])
 })

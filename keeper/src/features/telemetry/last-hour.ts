@@ -3,17 +3,15 @@
 import { open, rename, writeFile } from 'node:fs/promises'
 import type { Clock } from '../../base/clock.js'
 import { limits } from '../../base/limits.js'
-import { pathOf } from '../../model/process.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
+import type { Sample } from '../../model/samples.js'
 import type { Session } from '../../session/stream/session.js'
-import type { LedgerEntry } from '../../session/types.js'
 import { type SavedSeries, Series, type Start } from './series.js'
-import type { HourPart, KnownConfig, Loss, Sample } from './types.js'
+import type { HourPart, KnownConfig, Loss } from './types.js'
 
 export interface LastHourOptions {
   readonly clock: Clock
   readonly memberName: string
-  readonly configsOf: (session: Session) => readonly LedgerEntry[]
 }
 
 /** When an instance was last seen, and with which configs. Times are by the monotonic clock. */
@@ -68,7 +66,7 @@ export class LastHour {
 
   opened(session: Session): void {
     if (session.namespace !== DEFAULT_NAMESPACE) return
-    this.#change(pathOf(session.identity), (history) => {
+    this.#change(session.path, (history) => {
       Object.assign(history, this.#seenOf(history), { session })
       history.series.started(session.identity.incarnation, session.openedWallMs - this.#wallOffset)
     })
@@ -76,7 +74,7 @@ export class LastHour {
 
   /** Records the end of a session. Call it before the session's ledger rows are dropped. */
   ended(session: Session): void {
-    const path = pathOf(session.identity)
+    const path = session.path
     if (this.#histories.get(path)?.session === session)
       this.#change(path, (history) => Object.assign(history, this.#seenOf(history), { session: undefined }))
   }
@@ -213,7 +211,7 @@ export class LastHour {
   #seenOf({ session, configs, configsAt, seenAt }: InstanceHistory): Seen {
     if (!session) return { configs, configsAt, seenAt }
     const now = Math.round(this.#options.clock.monotonic())
-    const live = this.#options.configsOf(session).map(({ name, revision, wantedRevision, state, reason }) => ({
+    const live = session.ledger.map(({ name, revision, wantedRevision, state, reason }) => ({
       name,
       revision,
       wantedRevision,

@@ -1,17 +1,25 @@
 import type { MetricReading__Output, Sample__Output } from '@keeper/proto'
 import { limits } from '../../base/limits.js'
-import type { Reading, Readings } from './types.js'
+import { p99Of, type Reading, type Readings } from '../../model/samples.js'
 
 /** The valid metrics of a sample. The input is untrusted. */
 export function readReadings({ readings, metrics }: Pick<Sample__Output, 'readings' | 'metrics'>): Readings {
   const given = readings.length > 0 ? readings.slice(0, limits.metricsMax).map(entryOf) : entriesOfJson(metrics)
   const valid = given.flatMap(([name, reading]): [string, Reading][] => {
     const read = readOne(reading)
-    // Skip names such as `constructor`, because the sums are plain objects.
-    return read && name.length <= 128 && !(name in Object.prototype) ? [[name, read]] : []
+    return read && isName(name) ? [[name, read]] : []
   })
   return Object.fromEntries(valid.slice(0, limits.metricsMax))
 }
+
+/** The names of a sample's gauges that are NaN or infinite. */
+export const notNumbersOf = ({ readings }: Pick<Sample__Output, 'readings'>): string[] =>
+  readings
+    .slice(0, limits.metricsMax)
+    .flatMap(({ name, value }) => (typeof value === 'number' && !Number.isFinite(value) && isName(name) ? name : []))
+
+/** Names such as `constructor` are refused, because the sums are plain objects. */
+const isName = (name: string): boolean => name.length <= limits.metricNameChars && !(name in Object.prototype)
 
 function entryOf({ name, value, rate, histogram }: MetricReading__Output): [string, unknown] {
   const buckets = histogram?.buckets.map(({ upperBound, count }) => [
@@ -99,16 +107,6 @@ export function shownMetrics(sums: Readonly<Record<string, MetricSum>>): Record<
 
 /** Returns the upper bound of the p99's bucket. If that bound is infinite, returns the greatest finite one. */
 function p99(buckets: Readonly<Record<string, number>>): number | undefined {
-  const sorted = Object.entries(buckets)
-    .map(([bound, count]) => ({ bound: bound === '' ? Number.POSITIVE_INFINITY : Number(bound), count }))
-    .sort((a, b) => a.bound - b.bound)
-  const total = sorted.reduce((all, { count }) => all + count, 0)
-  if (total === 0) return undefined
-  let seen = 0
-  const found = sorted.find(({ count }) => {
-    seen += count
-    return seen >= total * 0.99
-  })
-  const finite = sorted.filter(({ bound }) => Number.isFinite(bound))
-  return found && Number.isFinite(found.bound) ? found.bound : finite.at(-1)?.bound
+  const found = p99Of(Object.entries(buckets).map(([bound, count]) => [bound === '' ? null : Number(bound), count]))
+  return found?.max ?? found?.min
 }

@@ -1,7 +1,7 @@
 import { readFile, rename, writeFile } from 'node:fs/promises'
 import { limits } from '../../base/limits.js'
+import type { Sample } from '../../model/samples.js'
 import { addReading, type MetricSum, mergeSums } from './readings.js'
-import type { Sample } from './types.js'
 
 /** The summed resource usage of the processes with one revision, or one version. */
 interface Sum<Processes> {

@@ -1,53 +1,46 @@
 import type { ProcessUsage, RevisionsResponse, RevisionUsage, SeriesResponse, UsageResponse } from '@keeper/proto'
 import { limits } from '../../base/limits.js'
-import { pathOf, roleOf } from '../../model/process.js'
+import { roleOf } from '../../model/process.js'
 import { readMemberName, readRecord } from '../../model/read.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import { roleOfFile } from '../../model/role.js'
+import type { Sample } from '../../model/samples.js'
 import { selectLive } from '../../model/selector.js'
 import { MemberCall, otherMembers } from '../../runtime/member-call.js'
 import type { Rights } from '../../session/rights.js'
-import type { Session } from '../../session/stream/session.js'
-import type { LedgerEntry } from '../../session/types.js'
+import type { LocalSessions, Session } from '../../session/stream/session.js'
 import type { Platform } from '../feature.js'
 import type { LastHour } from './last-hour.js'
 import { mergeHour } from './merged-hour.js'
-import { isHistogram, shownMetrics, shownReadings } from './readings.js'
+import { isHistogram, shownMetrics } from './readings.js'
+import { recordMetrics } from './recent-metrics.js'
 import { mergeRevisions, type RevisionSums, type SumList } from './revisions.js'
 import { isSlow, SlowNotes } from './slow.js'
-import type { HourPart, Sample } from './types.js'
+import type { HourPart } from './types.js'
+import { usageOf } from './usage.js'
 
-interface Process {
-  readonly session: Session
-  newest: Sample
-  /** When the newest sample arrived, by the monotonic clock. */
-  at: number
-  /** When the last long stall ended, and how long after the previous stall that was. */
-  stall?: { readonly at: number; readonly intervalMs: number }
-  /** Config → the revision that the process ran at its last sample. */
-  revisions: ReadonlyMap<string, number>
-  /** The stall of the sample before the newest. A process that stalls every 11 s has samples without a stall. */
-  earlierStallUs: number
-  /** The latest slow sample after warm-up, with monotonic times. A normal sample after `staysUntil` clears it. */
-  slow?: (Pick<Sample, 'lagUs' | 'stallUs'> & { readonly at: number; readonly staysUntil: number }) | undefined
-}
-
-/** Stores the samples of this member's processes, and answers queries for the whole cluster. */
+/** Writes the samples of this member's processes into their rows, and answers queries for the whole cluster. */
 export class Samples {
   readonly #platform: Platform
   readonly #sums: RevisionSums
   readonly #hour: LastHour
   readonly slow: SlowNotes
-  /** By path. */
-  readonly #processes = new Map<string, Process>()
+  readonly #sessions: LocalSessions
   readonly #usage: MemberCall<string, ProcessUsage[]>
   readonly #series: MemberCall<string, HourPart>
   readonly #revisions: MemberCall<string, { revisions: SumList; versions: SumList }>
 
   /** `loaded` resolves when the saved sums and samples have been read from disk. */
-  constructor(platform: Platform, sums: RevisionSums, hour: LastHour, loaded: Promise<void> = Promise.resolve()) {
+  constructor(
+    platform: Platform,
+    sessions: LocalSessions,
+    sums: RevisionSums,
+    hour: LastHour,
+    loaded: Promise<void> = Promise.resolve(),
+  ) {
     const { member } = platform
     this.#platform = platform
+    this.#sessions = sessions
     this.#sums = sums
     this.#hour = hour
     this.slow = new SlowNotes(platform.clock)
@@ -61,29 +54,23 @@ export class Samples {
     )
   }
 
-  /** Records a sample. `configs` are the configs that the process runs with. */
-  take(session: Session, sample: Sample, configs: readonly LedgerEntry[]): void {
+  /** Records a sample. `notNumbers` names the gauges that it left out because they were NaN or infinite. */
+  take(session: Session, sample: Sample, notNumbers: readonly string[]): void {
     const { clock } = this.#platform
-    const path = pathOf(session.identity)
-    const revisions = new Map(configs.map(({ name, revision }) => [name, revision]))
+    const { path, samples: known } = session
+    const revisions = new Map(session.ledger.map(({ name, revision }) => [name, revision]))
     if (session.namespace === DEFAULT_NAMESPACE) this.#hour.add(path, sample)
-    const known = this.#processes.get(path)
     // The first sample only serves as the base for the next one.
     if (!known) {
-      this.#processes.set(path, {
-        session,
-        newest: sample,
-        at: clock.monotonic(),
-        revisions,
-        earlierStallUs: 0,
-      })
+      session.samples = { newest: sample, at: clock.monotonic(), revisions, earlierStallUs: 0 }
       return
     }
-    const before = known.revisions
-    known.revisions = revisions
     // Skip start-up, which costs CPU under any config. `Math.abs` tolerates clock skew between members.
     const wasStarting = (agoMs: number): boolean =>
       Math.abs(clock.wall() - agoMs - session.openedWallMs) < limits.warmUpMs
+    if (!wasStarting(0)) recordMetrics(session, known, { sample, notNumbers, at: clock.monotonic() })
+    const before = known.revisions
+    known.revisions = revisions
     known.earlierStallUs = wasStarting(clock.monotonic() - known.at) ? 0 : known.newest.stallUs
     const grownBytes = sample.rssBytes - known.newest.rssBytes
     known.newest = sample
@@ -107,16 +94,6 @@ export class Samples {
     if (version) this.#sums.add(`${cluster}/${role}@version`, version, path, sample, grownBytes)
   }
 
-  ended(session: Session): void {
-    if (this.#processes.get(pathOf(session.identity))?.session === session)
-      this.#processes.delete(pathOf(session.identity))
-  }
-
-  /** The processes here that are slow, each with the sample that shows it. */
-  *slowHere(): Iterable<{ session: Session; lagUs: number; stallUs: number; at: number }> {
-    for (const { session, slow } of this.#processes.values()) if (slow) yield { session, ...slow }
-  }
-
   /** The newest sample of each process of a target; of all processes when it is empty. */
   async usage(target: string): Promise<UsageResponse & { processes: ProcessUsage[] }> {
     const { answers, unreachable: unreachableMembers } = await this.#usage.all(target)
@@ -125,8 +102,8 @@ export class Samples {
 
   /** The time between the last two long stalls of a slow process here; 0 if it is unknown. */
   stallIntervalMs(path: string): number {
-    const process = this.#processes.get(path)
-    return (process?.slow && process.stall?.intervalMs) ?? 0
+    const samples = this.#sessions.at(path)?.samples
+    return (samples?.slow && samples.stall?.intervalMs) ?? 0
   }
 
   /** The last hour of an instance, with the configs that the client may read. */
@@ -160,26 +137,12 @@ export class Samples {
 
   #usageHere(target: string): ProcessUsage[] {
     const { member, clock } = this.#platform
+    const sessions = this.#sessions
     const found =
       target === ''
-        ? [...this.#processes.values()]
-        : selectLive(member.store, target).flatMap(({ path }) => this.#processes.get(path) ?? [])
-    return found.map(({ session: { identity }, newest, at, earlierStallUs }) => {
-      const { cpu, rssBytes, lagUs, metrics } = newest
-      const stallUs = Math.max(newest.stallUs, earlierStallUs)
-      return {
-        role: `${identity.cluster}/${identity.role}`,
-        name: identity.instance,
-        version: identity.version ?? '',
-        cpu,
-        rssBytes,
-        lagUs,
-        stallUs,
-        ageMs: Math.round(clock.monotonic() - at),
-        metricsJson: JSON.stringify(shownReadings(metrics)),
-        slow: isSlow({ lagUs, stallUs }),
-      }
-    })
+        ? [...sessions.all()]
+        : selectLive(member.store, target).flatMap(({ path }) => sessions.at(path) ?? [])
+    return found.flatMap((session) => usageOf(session, clock.monotonic()) ?? [])
   }
 }
 

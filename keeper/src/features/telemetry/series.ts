@@ -1,6 +1,6 @@
 import { limits } from '../../base/limits.js'
+import type { Sample } from '../../model/samples.js'
 import { shownReadings } from './readings.js'
-import type { Sample } from './types.js'
 
 const MINUTE_MS = 60_000
 /** Samples keep their full resolution for this long. */

@@ -3,8 +3,8 @@ import type { Clock } from '../../base/clock.js'
 import { limits } from '../../base/limits.js'
 import { groupBy } from '../../base/lists.js'
 import type { TimelineEntry } from '../../model/records.js'
+import type { Sample } from '../../model/samples.js'
 import { TimelineNotes } from '../../runtime/notes.js'
-import type { Sample } from './types.js'
 
 type Delays = Pick<Sample, 'lagUs' | 'stallUs'>
 

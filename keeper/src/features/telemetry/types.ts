@@ -1,24 +1,4 @@
-/** A metric as a process reported it: see Sample in session.proto. */
-export type Reading =
-  | { readonly value: number }
-  | { readonly rate: number }
-  | { readonly buckets: readonly (readonly [number | null, number])[] }
-
-export type Readings = Readonly<Record<string, Reading>>
-
-/** One sample of a process. */
-export interface Sample {
-  /** In thousandths of a core. */
-  readonly cpu: number
-  readonly rssBytes: number
-  /** The p99 of the event loop's delays. */
-  readonly lagUs: number
-  /** The longest delay of the event loop; 0 if the process does not measure it. */
-  readonly stallUs: number
-  /** The time from the end of that stall to the sample. */
-  readonly stallAgoMs?: number
-  readonly metrics: Readings
-}
+import type { Sample } from '../../model/samples.js'
 
 /** A period in which a member may have lost samples: see SeriesLoss in telemetry.proto. */
 export interface Loss {

@@ -2,16 +2,18 @@
 
 import type { StoreReader } from '../../store/types.js'
 import { readRecords } from '../read.js'
+import { ACCESS_CONFIG } from '../records/access.js'
 import type { Problem, ProblemKind, ProblemRecord } from '../records/problem.js'
 import { problemKinds } from '../records/problem.js'
-import type { Cause } from '../records/process.js'
+import type { HealthCause } from '../records/process.js'
 import { DEFAULT_NAMESPACE } from '../records.js'
+import { causeOf } from '../sentences.js'
 
 /** The cluster version that the list needs. An older leader stores no problems, and an older member reports none. */
 export const problemsSince = 8
 
 /** The kind of problem that an unhealthy process has. */
-export const kindsByCause: Readonly<Record<Cause, ProblemKind>> = {
+export const kindsByCause: Readonly<Record<HealthCause, ProblemKind>> = {
   unplaced: 'not-running',
   'cannot-start': 'not-running',
   late: 'unhealthy',
@@ -33,7 +35,13 @@ export const worstFirst = <One extends Pick<Problem, 'kind' | 'count'>>(problems
 
 /** The open problems of a namespace, the worst first. Problems of keepers and hosts are in the default namespace. */
 export const readProblems = (store: StoreReader, namespace: string = DEFAULT_NAMESPACE): ProblemRecord[] =>
-  worstFirst(readRecords(store, namespace, 'problem').flatMap(({ record }) => (record.endedMs ? [] : record)))
+  worstFirst(
+    readRecords(store, namespace, 'problem').flatMap(({ record }) => (record.endedMs ? [] : withCause(record))),
+  )
+
+/** An older leader has recorded only the sentence about an exit. */
+const withCause = (record: ProblemRecord): ProblemRecord =>
+  record.kind === 'crashing' ? { ...record, cause: causeOf(record) } : record
 
 /** Builds a problem that belongs to no role. Its `suspects`, the changes that may have caused it, start empty. */
 export const problemOf = (kind: Problem['kind'], subject: string, more: Partial<Problem> = {}): Problem => ({
@@ -47,3 +55,7 @@ export const problemOf = (kind: Problem['kind'], subject: string, more: Partial<
   suspects: [],
   ...more,
 })
+
+/** True for a subject that a client must be allowed to read: the access file, a ZooKeeper path or a token. */
+export const isGuarded = (subject: string): boolean =>
+  subject === ACCESS_CONFIG || subject.startsWith('zk:/') || subject.startsWith('token:')

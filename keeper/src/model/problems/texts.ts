@@ -127,10 +127,22 @@ const problemTexts: Readonly<Record<ProblemKind, (problem: Problem) => ProblemTe
     advice: [['When the reason is gone, let them go on:']],
     command: resume,
   }),
+  refused: (problem) => ({
+    title: problem.role
+      ? roleSentence('The keepers refuse {1}|The keepers refuse {0} processes of {2}', problem)
+      : ['The keepers refuse a client with {0}', problem.subject],
+    detail: [
+      problem.role ? withReason(problem) : verbatim(problem.reason),
+      ['A refused process keeps its last values, and gets no change.'],
+    ],
+    advice: [['Give it a valid token or certificate, or its permission in the access file. These are the tokens:']],
+    command: ['keeper', 'token', 'list'],
+  }),
   crashing: (problem) => ({
-    title: problem.reason?.startsWith('killed for its memory')
-      ? roleSentence('{1} was killed for its memory|{0} processes of {2} were killed for their memory', problem)
-      : roleSentence('{1} keeps exiting|{0} processes of {2} keep exiting', problem),
+    title:
+      problem.cause?.kind === 'memory-limit'
+        ? roleSentence('{1} was killed for its memory|{0} processes of {2} were killed for their memory', problem)
+        : roleSentence('{1} keeps exiting|{0} processes of {2} keep exiting', problem),
     detail: [withReason(problem)],
     advice: [['The agent keeps starting it. Read its last output:']],
     command: ['keeper', 'logs', first(problem)],
@@ -163,6 +175,44 @@ const problemTexts: Readonly<Record<ProblemKind, (problem: Problem) => ProblemTe
     detail: [['The error rate of {0} is up to {1}.', named(problem), `${Math.round((problem.errors ?? 0) * 100)} %`]],
     advice: [['Check what it depends on, and read its last output:']],
     command: ['keeper', 'logs', first(problem)],
+  }),
+  unmet: (problem) => ({
+    title: roleSentence('{1} misses what its role expects|{0} processes of {2} miss what their role expects', problem),
+    detail: [withReason(problem)],
+    advice: [['Check what it depends on. These are its metrics:']],
+    command: ['keeper', 'ps', problem.subject],
+  }),
+  'no-metric': (problem) => ({
+    title: roleSentence(
+      '{1} lacks a metric that its role expects|{0} processes of {2} lack a metric that their role expects',
+      problem,
+    ),
+    detail: [withReason(problem)],
+    advice: [['Compare {0} in the role file with the metrics that the program gives to the SDK:', { name: 'expect' }]],
+    command: ['keeper', 'ps', problem.subject],
+  }),
+  memory: (problem) => ({
+    title: roleSentence(
+      '{1} is close to its memory limit|{0} processes of {2} are close to their memory limit',
+      problem,
+    ),
+    detail: [withReason(problem), ['Its agent kills it at the limit.']],
+    advice: [['Raise {0}, or find the leak:', { name: 'deploy.limits.memory' }]],
+    command: ['keeper', 'profile', first(problem), '--heap'],
+  }),
+  namesake: (problem) => ({
+    title: roleSentence('Two processes had the name {1}|{0} names of {2} were each used by two processes', problem),
+    detail: [withReason(problem)],
+    advice: [['The older process gets no change. Stop it, or give each process a name of its own. These are both:']],
+    command: ['keeper', 'ps', problem.subject, '--all'],
+  }),
+  token: (problem) => ({
+    title: problem.role
+      ? roleSentence('The token of {1} ends soon|The token of {0} processes of {2} ends soon', problem)
+      : ['A client uses {0}, which ends soon', problem.subject],
+    detail: [problem.role ? withReason(problem) : verbatim(problem.reason)],
+    advice: [['Create a new token, and restart the client with it. These are the tokens:']],
+    command: ['keeper', 'token', 'list'],
   }),
   slow: (problem) => ({
     title: roleSentence('{1} is slow|{0} processes of {2} are slow', problem),

@@ -1,4 +1,5 @@
-import type { ProblemView__Output } from '@keeper/proto'
+import type { ProcessCause } from '@keeper/agent'
+import { type ProblemView__Output, toPlain } from '@keeper/proto'
 import type { Problem, ProblemKind, ProblemProfile } from '../records/problem.js'
 
 /** Converts a wire problem. Drops its English text, and the facts that are not set. */
@@ -20,6 +21,7 @@ export function problemOfView(view: ProblemView__Output): Problem {
       reachedMs: Number(one.reachedMs),
     })),
     ...(config && { config: { wanted: Number(config.wanted), runs: Number(config.runs), of: config.of } }),
+    ...(view.cause && { cause: toPlain('ProcessCause', view.cause) as ProcessCause }),
     ...(view.profile && {
       profile: { ...view.profile, beforeRevision: Number(view.profile.beforeRevision) } as ProblemProfile,
     }),

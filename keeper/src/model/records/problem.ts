@@ -1,4 +1,6 @@
-/** Records of problems. The browser imports this file, so it imports nothing. Times are Unix milliseconds. */
+/** Records of problems. The browser imports this file, so it imports only a type. Times are Unix milliseconds. */
+
+import type { ProcessCause } from '@keeper/agent'
 
 /** The worst first. */
 export const problemKinds = [
@@ -8,13 +10,18 @@ export const problemKinds = [
   // Too many hosts fell silent at once, so Keeper has paused the replacement of processes.
   'brake',
   'restored',
+  // A keeper refuses the token, the certificate or the permission of a client that worked before.
+  'refused',
   'crashing',
   'start-failed',
   'blocked',
   'unhealthy',
   'slot-vacant',
   'errors',
+  // A metric misses `expect` in its role file.
+  'unmet',
   'slow',
+  'memory',
   'failed',
   'rejected',
   'job-failed',
@@ -29,6 +36,9 @@ export const problemKinds = [
   'away',
   'unknown',
   'behind',
+  'no-metric',
+  // A process took its name from one that was connected.
+  'namesake',
   'bridge',
   'handler',
   'paused',
@@ -36,6 +46,7 @@ export const problemKinds = [
   'recovering',
   'disagreement',
   'certificate',
+  'token',
   'warning',
   'unread',
 ] as const
@@ -54,7 +65,10 @@ export interface Change {
   readonly others: number
 }
 
-/** A change that reached the affected processes shortly before a problem began. It need not be the cause. */
+/** The `action` of a suspect that is no change, but the failure of a role. `name` is that role, and `revision` is 0. */
+export const FAILURE = 'failure'
+
+/** What happened shortly before a problem began: a change reached its processes, or a role that they discover failed. */
 export interface Suspect extends Change {
   /** The time of the change, or of the last step of its rollout before the problem. */
   readonly reachedMs: number
@@ -75,6 +89,8 @@ export interface ProblemFacts {
   readonly stallMs?: number
   /** The error rate of the worst process, 0 to 1. */
   readonly errors?: number
+  /** For `crashing`: the cause of the last exit. */
+  readonly cause?: ProcessCause | undefined
 }
 
 /** The profile that the keepers take of one affected process. */
@@ -107,7 +123,7 @@ export interface Problem extends ProblemFacts {
   readonly processes: readonly string[]
   /** The number of all processes, slots or events concerned. */
   readonly count: number
-  /** The changes that may have caused the problem, newest first. */
+  /** What may have caused the problem: failures of roles, then changes, each newest first. */
   readonly suspects: readonly Suspect[]
   /** The revision of the first suspect, as `r12`, while it can be undone. It is computed on reading, never stored. */
   readonly undo?: string | undefined
@@ -121,5 +137,7 @@ export interface ProblemRecord extends Problem {
   readonly storeEpoch: number
   /** Set if a keeper reports the problem about itself: that keeper's name. */
   readonly member?: string | undefined
+  /** The roles that its processes discover. Their failure may be seen only after the problem has opened. */
+  readonly discovers?: readonly string[] | undefined
   readonly endedMs?: number | undefined
 }

@@ -43,6 +43,10 @@ export interface FinalStateRecord {
   readonly reason?: string
   /** `reason` as data, if an agent reported the exit. Read it with `causeOf`. */
   readonly cause?: ProcessCause | undefined
+  /** Set if its keeper ended its stream, because it had lost its permission to join. */
+  readonly refusal?: Refusal | undefined
+  /** The roles that it discovered. */
+  readonly discovers?: readonly string[] | undefined
   readonly applied: Readonly<
     Record<string, { readonly revision: number; readonly hash: string; readonly state: string }>
   >
@@ -56,6 +60,12 @@ export interface FinalStateRecord {
  */
 export const endings = ['left', 'silent', 'exited', 'replaced', 'reported'] as const
 export type Ending = (typeof endings)[number]
+
+/** A lost permission to join: whose it was, and what the keeper answered. */
+export interface Refusal {
+  readonly principal: string
+  readonly reason: string
+}
 
 /** The names of the configs that an instance reads, by its final state. */
 export function configsRead(final: FinalStateRecord | undefined): readonly string[] {
@@ -97,4 +107,4 @@ export const labelsOf = (
 })
 
 /** Why a process is unhealthy. `hung`: it runs, but its session expired. `probe`: its health check fails. */
-export type Cause = 'unplaced' | 'cannot-start' | 'late' | 'crashing' | 'start-failed' | 'hung' | 'probe'
+export type HealthCause = 'unplaced' | 'cannot-start' | 'late' | 'crashing' | 'start-failed' | 'hung' | 'probe'

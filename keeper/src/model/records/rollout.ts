@@ -1,7 +1,7 @@
 /** Records of rollouts. */
 
 import type { Verdict } from './config.js'
-import type { Cause } from './process.js'
+import type { HealthCause } from './process.js'
 
 /** The progress of a rollout in one role. */
 export interface RoleRollout {
@@ -22,7 +22,7 @@ export interface RoleRollout {
   /**
    * The instances that were unhealthy before their step, and why. If they stay unhealthy, the change is not at fault.
    */
-  readonly unhealthy?: Readonly<Record<string, Cause | undefined>>
+  readonly unhealthy?: Readonly<Record<string, HealthCause | undefined>>
   /** Set if the old program opened its own session. A process of the new program without a session counts as hung. */
   readonly mustJoin?: true
   readonly watchMs: number

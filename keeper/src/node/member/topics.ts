@@ -33,6 +33,7 @@ export const topicSince = {
   'stacks.read': 12,
   'telemetry.problem-find': 12,
   'telemetry.problem-take': 12,
+  'processes.rows': 13,
 } as const
 
 export type Topic = keyof typeof topicSince

@@ -125,6 +125,7 @@ export class Admission {
       ttlMs: ttlSeconds * 1000,
       openedWallMs: record.openedWallMs,
       attachedAt: this.#options.clock.monotonic(),
+      predatesCommands: hello.predatesCommands,
     })
   }
 

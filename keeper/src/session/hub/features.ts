@@ -3,7 +3,6 @@ import { KeeperError } from '../../base/errors.js'
 import type { FrameHandler, FrameKind, SessionFeature } from '../feature.js'
 import type { CallHandler, CallHandlers } from '../stream/calls.js'
 import type { Session } from '../stream/session.js'
-import type { LedgerEntry } from '../types.js'
 import { maskFreeText } from '../wire/free-text.js'
 import type { CheckedHello } from './hello.js'
 
@@ -66,9 +65,5 @@ export class SessionFeatures implements Required<Omit<SessionFeature, 'frames' |
   /** Masks the free text of a message of a process, in place. */
   mask({ namespace, labels }: Pick<Session, 'namespace' | 'labels'>, message: object): void {
     maskFreeText(message, () => this.#all.find((feature) => feature.maskOf)?.maskOf?.(namespace, labels))
-  }
-
-  configs(session: Session): readonly LedgerEntry[] {
-    return this.#all.flatMap((feature) => feature.configs?.(session) ?? [])
   }
 }

@@ -11,9 +11,9 @@ import { ANONYMOUS, allRights, type Rights } from '../rights.js'
 import { SessionCalls } from '../stream/calls.js'
 import { ClientStream, type ClientStreamHost } from '../stream/client-stream.js'
 import { Requests } from '../stream/requests.js'
-import type { Session } from '../stream/session.js'
+import type { LocalSessions, Session } from '../stream/session.js'
 import { newerStream, type Opened } from '../stream/session-records.js'
-import type { Connection, InstanceEntry, LedgerEntry } from '../types.js'
+import type { Connection, InstanceEntry } from '../types.js'
 import type { SessionHubOptions } from '../wire/options.js'
 import { Admission } from './admission.js'
 import { AdmissionQueue } from './admission-queue.js'
@@ -130,9 +130,9 @@ export class SessionHub {
     this.#queue.yieldToBacklog()
   }
 
-  /** Returns the configs that the session's process runs with. */
-  configsOf(session: Session): readonly LedgerEntry[] {
-    return this.#parts.features.configs(session)
+  /** The row of each process at this member. Features read it, and keep no lists of sessions. */
+  get sessions(): LocalSessions {
+    return this.#table
   }
 
   /** The name of a member. */

@@ -2,16 +2,19 @@
 
 import { KeeperError } from '../../base/errors.js'
 import type { FinalStateRecord, SessionRecord } from '../../model/records/process.js'
+import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import type { ClientStream } from '../stream/client-stream.js'
-import type { OutboundStream, Session } from '../stream/session.js'
+import type { LocalSessions, OutboundStream, Session } from '../stream/session.js'
 import { newerStream } from '../stream/session-records.js'
 import type { InstanceEntry } from '../types.js'
 import type { HubComponents } from './parts.js'
 
-export class SessionTable {
+export class SessionTable implements LocalSessions {
   readonly #parts: HubComponents
   /** Keyed by the session id in decimal, the form that it has in the record's key. */
   readonly #sessions = new Map<string, Session>()
+  /** The sessions of the default namespace, by path. */
+  readonly #byPath = new Map<string, Session>()
 
   constructor(parts: HubComponents) {
     this.#parts = parts
@@ -25,6 +28,10 @@ export class SessionTable {
     return this.#sessions.get(id)
   }
 
+  at(path: string): Session | undefined {
+    return this.#byPath.get(path)
+  }
+
   all(): Iterable<Session> {
     return this.#sessions.values()
   }
@@ -32,6 +39,7 @@ export class SessionTable {
   add(session: Session): void {
     const id = String(session.id)
     this.#sessions.set(id, session)
+    if (session.namespace === DEFAULT_NAMESPACE) this.#byPath.set(session.path, session)
     this.#parts.remote.delete(id)
   }
 
@@ -106,7 +114,7 @@ export class SessionTable {
   *instances(): Iterable<InstanceEntry> {
     const now = this.#parts.clock.monotonic()
     for (const session of this.#sessions.values()) {
-      const configs = this.#parts.features.configs(session)
+      const configs = session.ledger
       yield {
         namespace: session.namespace,
         identity: session.identity,
@@ -124,6 +132,7 @@ export class SessionTable {
 
   #drop(session: Session): void {
     this.#sessions.delete(String(session.id))
+    if (this.#byPath.get(session.path) === session) this.#byPath.delete(session.path)
     // `ended` must be the last call to a feature. Clearing the stream first prevents a later `detached`.
     session.stream = undefined
     this.#parts.features.ended(session)
@@ -139,13 +148,17 @@ export class SessionTable {
   }
 
   #finalState(session: Session, why: FinalStateRecord['why']): FinalStateRecord {
-    const rows = this.#parts.features.configs(session)
+    const rows = session.ledger
     return {
       v: 1,
       identity: session.identity,
       endedWallMs: this.#parts.clock.wall(),
       why,
       ...(why === 'replaced' && session.connected && { wasConnected: true }),
+      refusal: session.refusal,
+      ...(session.discovers.length > 0 && {
+        discovers: session.discovers.slice(-this.#parts.limits.problemProcessesMax),
+      }),
       applied: Object.fromEntries(rows.map(({ name, revision, hash, state }) => [name, { revision, hash, state }])),
     }
   }

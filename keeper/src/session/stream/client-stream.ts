@@ -79,7 +79,10 @@ export class ClientStream implements OutboundStream {
 
   /** Throws unless the client may join as this process. The stream ends when the client loses that permission. */
   joinsAs(identity: ProcessIdentity): void {
-    this.#stopPermissionChecks = askWhileOpen(this.rights, 'frame hello', identity, (refusal) => this.goodbye(refusal))
+    this.#stopPermissionChecks = askWhileOpen(this.rights, 'frame hello', identity, (refusal) => {
+      if (this.session) this.session.refusal = { principal: this.rights.principal, reason: refusal.message }
+      this.goodbye(refusal)
+    })
   }
 
   /** Reports to a client that waits for its welcome how many clients are ahead of it in the admission queue. */

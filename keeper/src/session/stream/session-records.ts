@@ -140,7 +140,7 @@ export class SessionLog {
     // If an agent has stored why the process ended, keep that. Add the configs, which only this member knows.
     const state =
       stored?.reason && stored.identity.incarnation === incarnation
-        ? { ...stored, applied: finalState.applied }
+        ? { ...stored, applied: finalState.applied, discovers: finalState.discovers }
         : finalState
     await this.#member.propose({ principal: 'system', body: txnBody([], [putFinalState(namespace, state)]) })
   }

@@ -1,11 +1,13 @@
-/** One session on this member: its process, its stream, and the time of its last frame. */
+/** The one row of a process at this member: its session, stream, lifecycle, configs and last sample. */
 
 import type { ServerFrame } from '@keeper/proto'
 import type { MonotonicMs } from '../../base/clock.js'
 import type { KeeperError } from '../../base/errors.js'
-import { labelsOf, type ProcessIdentity } from '../../model/records/process.js'
+import { pathOf } from '../../model/process.js'
+import { labelsOf, type ProcessIdentity, type Refusal } from '../../model/records/process.js'
 import type { Rights } from '../rights.js'
-import type { Connection, EncodedFrame } from '../types.js'
+import type { Connection, EncodedFrame, LedgerEntry } from '../types.js'
+import type { RowConfigs, RowLife, RowSamples } from './row.js'
 
 /** The sending side of a session's stream. `ClientStream` implements it. */
 export interface OutboundStream {
@@ -30,7 +32,18 @@ export interface SessionInit {
   readonly openedWallMs: number
   /** When this stream began. */
   readonly attachedAt: MonotonicMs
+  /** True if the process has the SDK of Keeper 0.1.0, which ignores commands. */
+  readonly predatesCommands: boolean
 }
+
+/** The rows of the processes whose newest stream is, or was, at this member. */
+export interface LocalSessions {
+  all(): Iterable<Session>
+  /** The session of `cluster/role/instance` in the default namespace. */
+  at(path: string): Session | undefined
+}
+
+const noRoles: readonly string[] = []
 
 export class Session {
   readonly id: bigint
@@ -38,12 +51,24 @@ export class Session {
   readonly principal: string
   readonly rights: Rights
   readonly identity: ProcessIdentity
+  /** `cluster/role/instance` */
+  readonly path: string
   readonly labels: Readonly<Record<string, string>>
   readonly attachment: number
   readonly member: number
   readonly ttlMs: number
   readonly openedWallMs: number
   readonly attachedAt: MonotonicMs
+  readonly predatesCommands: boolean
+  /** Undefined until the process has reported its lifecycle state on this stream. */
+  life: RowLife | undefined
+  configs: RowConfigs | undefined
+  /** Undefined until the first sample on this stream. */
+  samples: RowSamples | undefined
+  /** The roles whose instances the process has asked for. */
+  discovers = noRoles
+  /** Why this keeper ended the stream, if the process lost its permission to join. */
+  refusal: Refusal | undefined
   /** The stream, while there is one. */
   stream: OutboundStream | undefined
   /** True while the stream is full. Nothing is pushed until it is writable again. */
@@ -67,12 +92,14 @@ export class Session {
     this.principal = init.rights.principal
     this.rights = init.rights
     this.identity = init.identity
+    this.path = pathOf(init.identity)
     this.labels = labelsOf(init.identity)
     this.attachment = init.attachment
     this.member = init.member
     this.ttlMs = init.ttlMs
     this.openedWallMs = init.openedWallMs
     this.attachedAt = init.attachedAt
+    this.predatesCommands = init.predatesCommands
   }
 
   get connected(): boolean {
@@ -82,6 +109,11 @@ export class Session {
   /** True if the stream accepts a frame now. Otherwise `SessionFeature.writable` is called when it does. */
   get takesFrames(): boolean {
     return this.stream !== undefined && !this.slow
+  }
+
+  /** The configs that the process runs with. */
+  get ledger(): readonly LedgerEntry[] {
+    return this.configs?.entries() ?? []
   }
 
   /** Sends a frame on the stream, if there is one. */

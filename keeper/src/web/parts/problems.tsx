@@ -3,7 +3,7 @@
  * CSS classes: `asks` is the table, `ask` is a row, and `q` is a cell's label, which only narrow screens show.
  */
 
-import type { VNode } from 'preact'
+import type { ComponentChildren, VNode } from 'preact'
 import type { Change, Problem } from '../../features/console/types.js'
 import { hrefOf } from '../address.js'
 import { shownProblem } from '../problem-texts.js'
@@ -20,6 +20,17 @@ export const changeLink = ({ revision, name, others, action }: Change): VNode =>
     {action === 'secret' ? sentence('secret {0}', mono(name)) : shortList([name], configLink, others + 1)}
   </>
 )
+
+const isFailure = ({ action }: Change): boolean => action === 'failure'
+
+const roleLink = (role: string): VNode => (
+  <a class="m" href={hrefOf('processes', '', { role })}>
+    {role}
+  </a>
+)
+
+const suspectLink = (suspect: Change): ComponentChildren =>
+  isFailure(suspect) ? sentence('{0} failed', roleLink(suspect.name)) : changeLink(suspect)
 
 /**
  * Shows a problem's suspects: the changes that may have caused it, likeliest first. `isRepeated` means that a row above
@@ -39,23 +50,22 @@ function suspectCell(
   return (
     <>
       <p>
-        {changeLink(suspect)}
+        {suspectLink(suspect)}
         {config?.wanted === revision ? t(' itself') : sinceMs > 0 && t(', {0} earlier', duration(sinceMs - reachedMs))}
       </p>
-      {!isRepeated && action !== 'secret' && (
+      {!isRepeated && action !== 'secret' && !isFailure(suspect) && (
         <p>
           <ChangedPaths key={revision} name={name} revision={revision} />
         </p>
       )}
       <p class="dim" hidden={isRepeated}>
-        {person(author)}
-        {reason && `: ${reason}`}
+        {[person(author), reason].filter(Boolean).join(': ')}
       </p>
       {olderSuspects.length > 0 && !isRepeated && (
         <p class="dim">
           {sentence(
             'Earlier: {0}',
-            olderSuspects.map((one, at) => [at > 0 && t(', '), changeLink(one)]),
+            olderSuspects.map((one, at) => [at > 0 && t(', '), suspectLink(one)]),
           )}
         </p>
       )}
@@ -94,9 +104,9 @@ export function Problems({ problems }: { readonly problems: readonly Problem[] }
       </div>
       {problems.map((problem, at) => {
         const rowsAbove = problems.slice(0, at)
-        // `before` is a problem's first suspect.
+        const [first] = problem.suspects
         const isRepeated = rowsAbove.some(
-          ({ before }) => before?.revision === problem.before?.revision && before?.name === problem.before?.name,
+          ({ suspects: [other] }) => other?.revision === first?.revision && other?.name === first?.name,
         )
         // The revision that an undo would revert, such as `r12`. Undefined if the first suspect cannot be undone.
         const target = problem.undo

@@ -65,6 +65,7 @@ function Counts(): VNode {
     <p>
       <a href={hrefOf('processes')}>{t('{0} process is fine|{0} processes are fine', counts.fine)}</a>
       {counts.change > 0 && t(', {0} changing', counts.change)}
+      {counts.idle > 0 && t(', {0} idle', counts.idle)}
       {counts.unknown > 0 && t(', {0} unknown', counts.unknown)}
       {t('. ')}
       {answering.length > 0 && t('Keeper {1} answers.|Keepers {1} answer.', answering.length, answering.join(t(', ')))}

@@ -16,12 +16,13 @@ import { type Column, Table } from '../parts/table.js'
 import { when } from '../parts/time.js'
 import { bytes, count, milliseconds, orDash, percent, stateWord, t } from '../words.js'
 
-const total = (counts: Counts): number => counts.wrong + counts.unknown + counts.change + counts.fine
+const total = (counts: Counts): number => counts.wrong + counts.unknown + counts.change + counts.idle + counts.fine
 
 const filters = [
   ['wrong', 'Wrong'],
   ['unknown', 'Unknown'],
   ['change', 'Changing'],
+  ['idle', 'Idle'],
   ['fine', 'Fine'],
 ] as const
 

@@ -3,7 +3,7 @@
 import { type Clock, delay } from '../../../base/clock.js'
 import { DEFAULT_NAMESPACE } from '../../../model/records.js'
 import type { Member } from '../../../node/types.js'
-import type { Gathered, ProcessRow } from '../../../runtime/cluster-rows.js'
+import type { Gathered, MemberRow } from '../../../runtime/cluster-rows.js'
 import { ClusterRows } from '../../../runtime/cluster-rows.js'
 import { MemberCall, otherMembers } from '../../../runtime/member-call.js'
 import type { SessionHub } from '../../../session/hub/hub.js'
@@ -30,7 +30,7 @@ export interface ClusterLedgerOptions {
 export class ClusterLedger {
   readonly #options: ClusterLedgerOptions
   readonly #rows: ClusterRows<LedgerEntry>
-  readonly #readers: ClusterRows<ProcessRow & Reader>
+  readonly #readers: ClusterRows<MemberRow & Reader>
   readonly #changes: ChangePolls
   readonly #changed: MemberCall<ChangePoll, number>
 

@@ -25,7 +25,7 @@ import { ClusterLedger } from '../ledger/cluster-ledger.js'
 import type { Readers } from '../ledger/http-readers.js'
 import type { Masks } from './masks.js'
 import type { Subscription } from './outbox.js'
-import { Outbox } from './outbox.js'
+import { Outbox, outboxOf } from './outbox.js'
 import { type ConfigPushOptions, makeParts, type PushParts } from './parts.js'
 import { subscribe, unsubscribe } from './subscribing.js'
 import { ValueChanges } from './value-changes.js'
@@ -80,14 +80,13 @@ export class ConfigPush implements SessionFeature {
   /** What the processes of all members run. */
   readonly cluster: ClusterLedger
   readonly #parts: PushParts
-  readonly #outboxes = new Map<Session, Outbox>()
   readonly #changes: ValueChanges
   #acksIgnored = 0
 
   constructor(options: ConfigPushOptions) {
     const parts = makeParts(options)
     this.#parts = parts
-    this.#changes = new ValueChanges(parts, () => this.#outboxes.values())
+    this.#changes = new ValueChanges(parts, () => this.#outboxes())
     this.cluster = new ClusterLedger(parts)
   }
 
@@ -122,19 +121,19 @@ export class ConfigPush implements SessionFeature {
 
   /** The rows of `ledger` whose process is connected to this member. */
   connectedRows(): LedgerEntry[] {
-    return this.#parts.ledger.connected(this.#outboxes.keys())
+    return this.#parts.ledger.connected(this.#parts.hub.sessions.all())
   }
 
-  /** The rows of this member's processes that do not run the live value. A process that does costs one comparison. */
-  *unapplied(): Iterable<{ namespace: string; row: LedgerEntry }> {
-    for (const { session, subscriptions } of this.#outboxes.values())
-      for (const one of subscriptions)
-        if (!one.current && one.listed) yield { namespace: session.namespace, row: one.entry() }
-    const namespace = DEFAULT_NAMESPACE
-    // The full ledger is queried only if an HTTP reader is behind. It omits readers that also have a session.
-    for (const name of new Set(this.readers.active(namespace).map((reader) => reader.name)))
-      if (this.readers.entries(namespace, name, new Set()).some(({ current }) => !current))
-        for (const row of this.ledger({ name })) if (row.reader && !row.current) yield { namespace, row }
+  /**
+   * The rows of the programs that read from this member by HTTP; with `unapplied`, only of the configs that one of them
+   * lacks. The full ledger is queried then, because it omits a reader that also has a session.
+   */
+  readerRows(names: readonly string[] | 'all' | 'unapplied'): LedgerEntry[] {
+    const rowsOf = (name: string): LedgerEntry[] => this.readers.entries(DEFAULT_NAMESPACE, name, new Set())
+    if (names !== 'unapplied') return (names === 'all' ? this.readers.names(DEFAULT_NAMESPACE) : names).flatMap(rowsOf)
+    return [...new Set(this.readers.active(DEFAULT_NAMESPACE).map(({ name }) => name))]
+      .filter((name) => rowsOf(name).some(({ current }) => !current))
+      .flatMap((name) => this.ledger({ name }).filter(({ reader, current }) => reader && !current))
   }
 
   /** The sessions of this member that read a config. */
@@ -151,7 +150,7 @@ export class ConfigPush implements SessionFeature {
   opened(session: Session, hello: CheckedHello): Subscribed {
     const takes = (feature: bigint) => (hello.features & feature) !== 0n
     const outbox = new Outbox(session, { takesDeltas: takes(TAKES_DELTAS), takesBrief: takes(TAKES_BRIEF) })
-    this.#outboxes.set(session, outbox)
+    session.configs = outbox
     this.#changes.updateKeepsConfigs(outbox)
     const { clusterId } = this.#parts.member.status().identity
     // Revisions from another keeper cluster's history are meaningless here, even if the bytes are equal.
@@ -167,7 +166,7 @@ export class ConfigPush implements SessionFeature {
   }
 
   writable(session: Session): void {
-    const outbox = this.#outboxes.get(session)
+    const outbox = outboxOf(session)
     if (!outbox) return
     this.#parts.cache.trim()
     this.#changes.pump(outbox)
@@ -185,15 +184,9 @@ export class ConfigPush implements SessionFeature {
       unsubscribe(index, subscription)
       ledger.changed(subscription.interest.name)
     }
-    const outbox = this.#outboxes.get(session)
+    const outbox = outboxOf(session)
     if (outbox) this.#changes.ended(outbox)
-    this.#outboxes.delete(session)
-  }
-
-  configs(session: Session): readonly LedgerEntry[] {
-    return this.#subscriptions(session)
-      .filter((row) => row.listed)
-      .map((row) => row.entry())
+    session.configs = undefined
   }
 
   close(): void {
@@ -202,12 +195,19 @@ export class ConfigPush implements SessionFeature {
     this.masks.close()
   }
 
+  *#outboxes(): Iterable<Outbox> {
+    for (const session of this.#parts.hub.sessions.all()) {
+      const outbox = outboxOf(session)
+      if (outbox) yield outbox
+    }
+  }
+
   #subscriptions(session: Session): readonly Subscription[] {
-    return this.#outboxes.get(session)?.subscriptions ?? []
+    return outboxOf(session)?.subscriptions ?? []
   }
 
   #acks(session: Session, batch: NonNullable<ClientFrame__Output['acks']>): void {
-    const outbox = this.#outboxes.get(session)
+    const outbox = outboxOf(session)
     if (!outbox) return
     const { storeEpoch, clock, limits, ledger, onRefused } = this.#parts
     const refused = (row: Subscription) => onRefused(row.entry(), session.namespace)
@@ -216,7 +216,7 @@ export class ConfigPush implements SessionFeature {
   }
 
   #subscribe(session: Session, frame: NonNullable<ClientFrame__Output['subscribe']>): void {
-    const outbox = this.#outboxes.get(session)
+    const outbox = outboxOf(session)
     if (!outbox) return
     const { index, ledger, limits } = this.#parts
     // The id is echoed unchanged. This throws if it is not a safe integer.

@@ -5,6 +5,7 @@
 
 import type { MonotonicMs } from '../../../base/clock.js'
 import { limits } from '../../../base/limits.js'
+import type { RowConfigs } from '../../../session/stream/row.js'
 import type { Session } from '../../../session/stream/session.js'
 import { type LedgerEntry, State, type StateNumber, stateNames, type Taken } from '../../../session/types.js'
 import type { Frames } from './chunk-frames.js'
@@ -21,7 +22,10 @@ export interface DeltaSupport {
   readonly takesBrief: boolean
 }
 
-export class Outbox {
+/** The outbox in a session's row. */
+export const outboxOf = ({ configs }: Session): Outbox | undefined => configs as Outbox | undefined
+
+export class Outbox implements RowConfigs {
   readonly session: Session
   /** Sorted by name, so that equal sets of changes reach the same node of the push cache. */
   readonly subscriptions: Subscription[] = []
@@ -42,6 +46,14 @@ export class Outbox {
   constructor(session: Session, support: DeltaSupport) {
     this.session = session
     this.#support = support
+  }
+
+  entries(): LedgerEntry[] {
+    return this.subscriptions.filter((row) => row.listed).map((row) => row.entry())
+  }
+
+  unapplied(): LedgerEntry[] {
+    return this.subscriptions.filter((row) => !row.current && row.listed).map((row) => row.entry())
   }
 
   find(name: string): Subscription | undefined {

@@ -5,19 +5,18 @@ import { KeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
 import { inAudience, matches, variantFor } from '../../../model/audience.js'
 import type { Unbridged } from '../../../model/bridge.js'
-import { NOT_CHECKED } from '../../../model/health.js'
 import { instanceOf, pathOf, roleOf } from '../../../model/process.js'
 import { readRecord, type Stored } from '../../../model/read.js'
 import type { ConfigRecord } from '../../../model/records/config.js'
 import { DEFAULT_NAMESPACE } from '../../../model/records.js'
 import { desiredConfig, readRollouts } from '../../../model/rollout/record.js'
 import { type Caller, type Sink, uint } from '../../../session/grpc/calls.js'
+import { type LedgerStatus, ledgerStatusOf, worse } from '../../../session/ledger-status.js'
 import type { LedgerEntry, Taken } from '../../../session/types.js'
 import type { ConfigContext } from '../context.js'
 import { ProcessLabels } from '../records/process-labels.js'
-import { type LedgerStatus, ledgerStatusOf, worse } from './ledger-status.js'
 import { ledgerChanges, ledgerEntries, rowOf } from './ledger-view.js'
-import { type AssessedProcess, type Readers, SettlingProcesses } from './settling.js'
+import { type AssessedProcess, isHealthyWith, type Readers, SettlingProcesses } from './settling.js'
 
 type Labels = Readonly<Record<string, string>>
 
@@ -55,11 +54,16 @@ export async function followChange(
   try {
     for (;;) {
       const ledger = await readLedger(context, wanted, labels)
+      await settling?.readMetrics(ledger.readers)
       const isOver = ({ enough, cannotSucceed }: Progress): boolean => ended.signal.aborted || enough || cannotSucceed
       const first = progressAt(ledger, false)
       const view = isOver(first) && settling?.isStale ? progressAt(ledger, true) : first
       const over = isOver(view)
-      sink.send({ ...wireView(context, view, over), ...(request.settled && { settling: wireSettling(view, over) }) })
+      const troubled = over ? ((await settling?.troubled(ledger.worst.keys())) ?? []) : []
+      sink.send({
+        ...wireView(context, view, over),
+        ...(request.settled && { settling: { ...wireSettling(view, over), troubled } }),
+      })
       if (over) return
       await sink.writable()
       // Poll as well, because health and the end of a burst of joins depend on time, not only on events.
@@ -122,6 +126,8 @@ interface Progress extends Pick<LedgerSummary, 'missing' | 'unreachable' | 'join
   readonly unknownRoles: readonly string[]
   /** The number of processes that count as settled although their health was not checked. */
   readonly unchecked: number
+  /** The histograms of `expect` of which a settled process has had no observation since the change. */
+  readonly idleMetrics: readonly string[]
   /** For each applied process that only got a rendered file: whether the file was only written, or also signalled. */
   readonly taken: readonly Taken[]
   /** The ZooKeeper nodes to which the bridge has not yet written the change. */
@@ -167,13 +173,13 @@ function progressOf(
   for (const [path, one] of assessed) {
     const status = all.get(path) ?? 'applied'
     // A process that refused the change keeps that state, whatever its health, unless it is skipped.
-    if (one.is === 'settled' || (one.is !== 'skipped' && isRefusal(status))) {
+    if (isHealthyWith(one) || (one.is !== 'skipped' && isRefusal(status))) {
       all.set(path, status)
       continue
     }
     unsettled.push([path, one])
     if (one.is === 'skipped') all.delete(path)
-    else if (one.state === 'rejected') all.set(path, 'rejected')
+    else if (one.is === 'refused') all.set(path, 'rejected')
     else all.set(path, one.is === 'broken' ? 'unhealthy' : worse('not yet', status as LedgerStatus))
   }
   const processes = [...all.values()]
@@ -181,11 +187,23 @@ function progressOf(
   const missing = ledger.missing.filter(({ entry }) => (all.get(processKey(entry)) ?? 'unhealthy') !== 'unhealthy')
   const unknownRoles = rolesUnknown(unsettled, all)
   const taken = [...ledger.weakest].flatMap(([path, how]) => (all.get(path) === 'applied' ? [how] : []))
-  const unchecked = [...assessed.values()].filter(({ is, reason }) => is === 'settled' && reason === NOT_CHECKED).length
+  const unchecked = [...assessed.values()].filter((one) => isHealthyWith(one) && one.isUnchecked).length
+  const idleMetrics = [...new Set([...assessed.values()].flatMap(({ idle = [] }) => idle))]
   const { unreachable, joining } = ledger
   const isForAll = Object.keys(wanted.selector).length === 0
   const unbridged = (isForAll && context.unbridged?.(wanted.namespace, wanted.names)) || []
-  const seen = { unchecked, processes, taken, missing, unreachable, joining, unsettled, unknownRoles, unbridged }
+  const seen = {
+    unchecked,
+    idleMetrics,
+    processes,
+    taken,
+    missing,
+    unreachable,
+    joining,
+    unsettled,
+    unknownRoles,
+    unbridged,
+  }
   // After a reverted rollout, every process has the live value, but not the change.
   const rollout = readRollouts(context.member.store, wanted.namespace).find(
     ({ revision }) => revision === wanted.revision,
@@ -295,20 +313,22 @@ function wireView(
   }
 }
 
-function wireSettling({ unsettled, unknownRoles, unchecked }: Progress, ended: boolean): Settling {
-  const inState = (is: AssessedProcess['is']): Progress['unsettled'] => unsettled.filter(([, one]) => one.is === is)
-  const [broken, coming, skipped] = [inState('broken'), inState('coming'), inState('skipped')]
+function wireSettling({ unsettled, unknownRoles, unchecked, idleMetrics }: Progress, ended: boolean): Settling {
+  const inState = (...states: AssessedProcess['is'][]): Progress['unsettled'] =>
+    unsettled.filter(([, one]) => states.includes(one.is))
+  const [broken, coming, skipped] = [inState('broken', 'refused'), inState('coming', 'unproven'), inState('skipped')]
   const wire = (some: Progress['unsettled'], max: number): UnsettledProcess[] =>
     some
       .slice(0, max)
       .map(([path, { state, reason }]) => ({ role: roleOf(path), instance: instanceOf(path), state, reason }))
   return {
-    unhealthy: broken.filter(([, { state }]) => state === 'unhealthy').length,
-    deploying: coming.filter(([, { isDeployed }]) => isDeployed).length,
+    unhealthy: inState('broken').length,
+    deploying: coming.filter(([, { is, isDeployed }]) => isDeployed || is === 'unproven').length,
     unsettled: wire([...broken, ...coming], ended ? limits.followMissingMax : 1),
     skipped: wire(skipped, ended ? limits.followMissingMax : 0),
     skippedCount: skipped.length,
     unchecked,
+    idleMetrics: idleMetrics.slice(0, limits.metricsMax),
     unknownRoles: [...unknownRoles],
   }
 }

@@ -1,9 +1,9 @@
 import type { AckState, LedgerRow, LedgerView } from '@keeper/proto'
 import { Changes } from '../../../base/change-flag.js'
 import type { Gathered } from '../../../runtime/cluster-rows.js'
+import { type LedgerStatus, ledgerStatusOf } from '../../../session/ledger-status.js'
 import type { LedgerEntry } from '../../../session/types.js'
 import type { ConfigContext } from '../context.js'
-import { type LedgerStatus, ledgerStatusOf } from './ledger-status.js'
 
 const ackState: Record<LedgerEntry['state'], keyof typeof AckState> = {
   unknown: 'ACK_STATE_UNSPECIFIED',

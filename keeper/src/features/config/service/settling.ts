@@ -2,20 +2,22 @@
 
 import { limits } from '../../../base/limits.js'
 import { inAudience, matches } from '../../../model/audience.js'
-import { type Moment, readHealth, readPossiblyUnhealthy, runsWantedProgram } from '../../../model/health.js'
+import { type Moment, readPossiblyUnhealthy, runsWantedProgram } from '../../../model/health.js'
 import { readPlaced } from '../../../model/placements.js'
-import { currentRun, readProcess, roleOf } from '../../../model/process.js'
+import { currentRun, keysCheckOf, readProcess, roleOf } from '../../../model/process.js'
 import { readPaths, readRecord } from '../../../model/read.js'
 import { configsRead, labelsOf } from '../../../model/records/process.js'
 import { DEFAULT_NAMESPACE } from '../../../model/records.js'
 import { deployedPaths, type RoleSpec, readRole, readRoleNames, roleFileName, roleOfFile } from '../../../model/role.js'
 import { readRollouts } from '../../../model/rollout/record.js'
 import { labelsOfPath } from '../../../model/selector.js'
-import { type Settling, settlingOf } from '../../../model/settled.js'
 import { readPendingForSlots } from '../../../model/slot-count.js'
+import { type Outcome, outcomeOf } from '../../../model/status/outcome.js'
+import { StatusReader, type Troubled, troubledOf } from '../../../model/status/read.js'
+import type { LiveRow } from '../../../model/status/row.js'
 import { revisionSuffix } from '../../../store/keys/key-range.js'
 import type { StoreReader } from '../../../store/types.js'
-import type { Platform } from '../../feature.js'
+import type { ConfigContext } from '../context.js'
 
 type Labels = Readonly<Record<string, string>>
 
@@ -26,10 +28,13 @@ export interface Followed {
   readonly selector: Labels
 }
 
-export interface AssessedProcess extends Settling {
+export interface AssessedProcess extends Outcome {
   /** True if an agent runs the process. */
   readonly isDeployed: boolean
+  readonly isUnchecked?: boolean | undefined
 }
+
+type Platform = Pick<ConfigContext, 'member' | 'clock' | 'quorum' | 'rows'>
 
 /** Maps each process with a session and a ledger row to the time when it applied the change, or to Infinity. */
 export type Readers = ReadonlyMap<string, number>
@@ -40,6 +45,8 @@ export class SettlingProcesses {
   readonly #followed: Followed
   /** The paths of all processes that the change has concerned so far. */
   readonly #counted = new Set<string>()
+  /** The rows of the roles that have `expect`, and when they were asked for. */
+  #metrics: { readonly rows: readonly LiveRow[]; readonly at: number } | undefined
   #last:
     | { readonly assessed: ReadonlyMap<string, AssessedProcess>; readonly at: number; readonly revision: number }
     | undefined
@@ -59,7 +66,32 @@ export class SettlingProcesses {
     return this.#last?.revision !== this.#platform.member.store.revision('system')
   }
 
-  /** Returns the health by path. Reuses a recent result, unless `isFinal` and the store has changed. */
+  /** Asks the members for the metrics of the concerned roles that have `expect`, unless it did a moment ago. */
+  async readMetrics(readers: Readers): Promise<void> {
+    const { member, clock, rows } = this.#platform
+    const at = clock.monotonic()
+    if (this.#metrics && at - this.#metrics.at < limits.rolloutCheckMaxMs) return
+    const { names, revision } = this.#followed
+    const concerned = [...this.#counted, ...readers.keys(), ...names.flatMap((name) => roleOfFile(name) ?? [])]
+    const roles = [...new Set(concerned.map(roleOf))].filter((role) => readRole(member.store, role).expect.length > 0)
+    this.#metrics = {
+      at,
+      rows: roles.length > 0 ? (await rows.gather({ roles, change: { names, revision } })).rows : [],
+    }
+  }
+
+  /** The concerned processes that are not fine. `others` are the paths of those that only the ledger knows. */
+  async troubled(others: Iterable<string>): Promise<Troubled[]> {
+    const { member, quorum, rows } = this.#platform
+    const concerned = new Set([...this.#counted, ...others])
+    const roles = [...new Set(Array.from(concerned, roleOf))]
+    if (roles.length === 0) return []
+    const faulty = await rows.gather({ roles, onlyFaulty: true })
+    const statuses = new StatusReader(member.store, quorum.moment(), faulty.rows)
+    return troubledOf(roles.flatMap((role) => [...statuses.ofRole(role)]).filter(([path]) => concerned.has(path)))
+  }
+
+  /** Returns the outcome by path. Reuses a recent result, unless `isFinal` and the store has changed. */
   read(readers: Readers, isFinal: boolean): ReadonlyMap<string, AssessedProcess> {
     const { member, clock } = this.#platform
     const at = clock.monotonic()
@@ -71,7 +103,8 @@ export class SettlingProcesses {
   #assessAll(readers: Readers): Map<string, AssessedProcess> {
     const { store } = this.#platform.member
     const moment = this.#platform.quorum.moment()
-    const assess = assessorOf(store, this.#followed, moment)
+    const statuses = new StatusReader(store, moment, this.#metrics?.rows)
+    const assess = assessorOf(store, this.#followed, moment, statuses)
     const assessed = new Map<string, AssessedProcess>()
     for (const path of readers.keys()) this.#counted.add(path)
     const roles = new Set(Array.from(this.#counted, roleOf))
@@ -85,17 +118,21 @@ export class SettlingProcesses {
     const pendingForSlots = new Map(changedRoles.flatMap((role) => readPendingForSlots(store, role)))
     for (const path of this.#counted) {
       const reason = pendingForSlots.get(path)
-      // The ledger alone decides about a healthy reader that no agent runs.
-      if (readers.has(path) && !possiblyUnhealthy.has(path) && !reason) continue
+      // The ledger alone decides about a healthy reader that no agent runs, and of which no metric is expected.
+      if (readers.has(path) && !possiblyUnhealthy.has(path) && !reason && statuses.roleAt(path).expect.length === 0)
+        continue
       const one = assess(path, readers.get(path) ?? 0)
       if (!one) continue
       // A new slot count restarts the holders. Their health is `healthy` before that, and `stopped` while they drain.
-      const isRestarting = reason && (one.is === 'settled' || one.state === 'stopped')
+      const isRestarting = reason && (isHealthyWith(one) || one.state === 'stopped')
       assessed.set(path, isRestarting ? { ...one, is: 'coming', state: 'not yet', reason } : one)
     }
     return assessed
   }
 }
+
+/** True if nothing but the ledger stands between the process and the goal. */
+export const isHealthyWith = ({ is }: Outcome): boolean => is === 'settled' || is === 'unacknowledged'
 
 /**
  * Lists the instances of roles whose role file changed; these have `isWanted` set. Also lists the deployed instances of
@@ -141,9 +178,9 @@ function assessorOf(
   store: StoreReader,
   { names, revision }: Followed,
   moment: Moment,
+  statuses: StatusReader,
 ): (path: string, appliedAtMs: number) => AssessedProcess | undefined {
   const changedMs = availableAtMs(store, revision)
-  const roles = new Map<string, RoleSpec>()
   // Do not wait for a program that a later change set deploys.
   const deployedNow = new Set(
     names.flatMap((name) => {
@@ -153,23 +190,32 @@ function assessorOf(
   )
   return (path, appliedAtMs) => {
     const name = roleOf(path)
-    const role = roles.get(name) ?? readRole(store, name)
-    roles.set(name, role)
+    const role = statuses.roleAt(path)
     const process = readProcess(store, path)
     const { placement, live } = process
     const isDeployed = placement !== undefined || (!live && isDeployedInstance(path, role))
     if (!live && !isDeployed) return assessEnded(store, path)
-    const settling = settlingOf(process, readHealth(store, process, moment, role), {
-      ...moment,
-      // A process that an agent has started got the change at its start.
-      reachedMs: placement && placement.wallMs >= changedMs ? changedMs : reachedAt(live, changedMs, appliedAtMs),
-      appliedMs: Number.isFinite(appliedAtMs) ? appliedAtMs : 0,
-      isOutdated: deployedNow.has(name) ? !runsWantedProgram(process, role) : Boolean(currentRun(process)?.restartFor),
-      program: deployedNow.has(name) ? role.deploy?.program : undefined,
-      isHostDisconnected:
-        placement !== undefined && readRecord(store, DEFAULT_NAMESPACE, 'host', placement.host)?.record.state !== 'up',
+    const status = statuses.of(process)
+    const program = deployedNow.has(name) ? role.deploy?.program : undefined
+    const hasProgram = !deployedNow.has(name) || runsWantedProgram(process, role)
+    const delivered = Number.isFinite(appliedAtMs) ? 'applied' : 'due'
+    const outcome = outcomeOf(status, {
+      arrival: currentRun(process)?.restartFor ? 'awaits-restart' : hasProgram ? delivered : 'old-program',
+      isJob: placement?.job !== undefined && !process.stopped,
+      keys: program && keysCheckOf(process, program),
+      evidence: {
+        kind: 'recorded',
+        ...moment,
+        process,
+        // A process that an agent has started got the change at its start.
+        reachedMs: placement && placement.wallMs >= changedMs ? changedMs : reachedAt(live, changedMs, appliedAtMs),
+        appliedMs: Number.isFinite(appliedAtMs) ? appliedAtMs : 0,
+        isHostDisconnected:
+          placement !== undefined &&
+          readRecord(store, DEFAULT_NAMESPACE, 'host', placement.host)?.record.state !== 'up',
+      },
     })
-    return { ...settling, isDeployed }
+    return { ...outcome, isDeployed, isUnchecked: status.health.isUnchecked }
   }
 }
 

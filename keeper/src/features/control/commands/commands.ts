@@ -7,7 +7,7 @@ import type { Controller } from '../../../runtime/controller.js'
 import { Leading } from '../../../runtime/controller.js'
 import { MemberCall } from '../../../runtime/member-call.js'
 import type { Actor } from '../../../runtime/transact.js'
-import type { LifecycleTracker } from '../lifecycle-tracker.js'
+import type { LocalSessions } from '../../../session/stream/session.js'
 import { ArgumentCheck } from './argument-check.js'
 import { CommandDelivery } from './delivery.js'
 import type { Answers, Delivery, Progress } from './messages.js'
@@ -24,11 +24,11 @@ export interface Commands {
   close(): Promise<void>
 }
 
-export function connectCommands(actor: Actor, lifecycles: LifecycleTracker): Commands {
+export function connectCommands(actor: Actor, sessions: LocalSessions): Commands {
   const { member, clock } = actor
   const check = new ArgumentCheck(clock)
   const delivery = new CommandDelivery({
-    lifecycles,
+    sessions,
     check,
     sendToLeader: (all) => answers.leader(all, limits.ledgerAskMs),
   })
@@ -42,7 +42,7 @@ export function connectCommands(actor: Actor, lifecycles: LifecycleTracker): Com
     runner.current?.answered(all),
   )
   const progress = new MemberCall(member, 'control.progress', (id: string) => runner.current?.progressOf(id) ?? [])
-  const served = new MemberCall(member, 'control.served', (paths: string[]) => servedHere(lifecycles, new Set(paths)))
+  const served = new MemberCall(member, 'control.served', (paths: string[]) => servedHere(sessions, new Set(paths)))
   return {
     delivery,
     controllers: [delivery, runner],
@@ -59,11 +59,11 @@ export function connectCommands(actor: Actor, lifecycles: LifecycleTracker): Com
 }
 
 /** The commands of the locally connected processes in `wanted`, or of all of them when it is empty. */
-const servedHere = (lifecycles: LifecycleTracker, wanted: ReadonlySet<string>): ServedCommand[] =>
+const servedHere = (sessions: LocalSessions, wanted: ReadonlySet<string>): ServedCommand[] =>
   merged(
-    [...lifecycles.all()]
+    [...sessions.all()]
       .filter(({ path }) => wanted.size === 0 || wanted.has(path))
-      .flatMap(({ path, commands }) => commands.map((one) => ({ ...one, role: roleOf(path), processes: 1 }))),
+      .flatMap(({ path, life }) => (life?.commands ?? []).map((one) => ({ ...one, role: roleOf(path), processes: 1 }))),
   )
 
 /** Merges rows with the same role and command name, and sorts the result by role and name. */

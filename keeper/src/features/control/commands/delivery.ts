@@ -1,17 +1,14 @@
 import type { CommandAck__Output } from '@keeper/proto'
 import { decodeText, encodeText } from '../../../base/codec.js'
 import { limits } from '../../../base/limits.js'
-import { pathOf } from '../../../model/process.js'
 import type { AnswerEntry, AnswerState } from '../../../model/records/control.js'
-import { DEFAULT_NAMESPACE } from '../../../model/records.js'
 import type { Controller, Reconciler, Scope } from '../../../runtime/controller.js'
-import type { Session } from '../../../session/stream/session.js'
-import type { LifecycleTracker, LocalLife } from '../lifecycle-tracker.js'
+import type { LocalSessions, Session } from '../../../session/stream/session.js'
 import type { ArgumentCheck } from './argument-check.js'
 import { type Answers, type Delivery, inBatches, type Progress } from './messages.js'
 
 export interface DeliveryOptions {
-  readonly lifecycles: LifecycleTracker
+  readonly sessions: LocalSessions
   readonly check: ArgumentCheck
   readonly sendToLeader: (answers: Answers) => Promise<void>
 }
@@ -33,8 +30,6 @@ export class CommandDelivery implements Controller {
   readonly #options: DeliveryOptions
   /** The unanswered commands of each stream, by wire id. The leader resends them when the process reconnects. */
   readonly #open = new WeakMap<Session, Map<string, Delivery>>()
-  /** This member's sessions whose SDK is too old to support commands, by process path. */
-  readonly #tooOld = new Map<string, Session>()
   /** Answers not yet sent to the leader, by the command's id on the wire. */
   #unsent = new Map<string, { id: string; attempt: number; answers: AnswerEntry[]; progress: Progress[] }>()
   #wake = (): void => {}
@@ -48,23 +43,15 @@ export class CommandDelivery implements Controller {
     return { reconcile: () => this.#sendAnswers() }
   }
 
-  /** Refuses each command for this process, because its SDK would never answer. */
-  refuseFor(session: Session): void {
-    if (session.namespace === DEFAULT_NAMESPACE) this.#tooOld.set(pathOf(session.identity), session)
-  }
-
-  ended(session: Session): void {
-    if (this.#tooOld.get(pathOf(session.identity)) === session) this.#tooOld.delete(pathOf(session.identity))
-  }
-
   /** Sends a command to its local targets. Returns the paths of the processes that cannot receive it yet. */
   async deliver(delivery: Delivery): Promise<string[]> {
     const missed: string[] = []
     for (const { path, incarnation } of delivery.targets) {
-      const local = this.#options.lifecycles.find(path)
-      if (local?.session.connected && local.session.identity.incarnation === incarnation)
-        await this.#begin(local, path, delivery)
-      else if (this.#tooOld.get(path)?.identity.incarnation === incarnation)
+      const session = this.#options.sessions.at(path)
+      if (session?.identity.incarnation !== incarnation) missed.push(path)
+      else if (session.life && session.connected) await this.#begin(session, delivery)
+      // Its SDK would never answer.
+      else if (session.predatesCommands)
         this.#queueAnswer(delivery, {
           path,
           state: 'refused',
@@ -76,7 +63,7 @@ export class CommandDelivery implements Controller {
   }
 
   answered(session: Session, acks: readonly CommandAck__Output[]): void {
-    const path = pathOf(session.identity)
+    const { path } = session
     const open = this.#open.get(session)
     for (const { id, state, result, progress, ...ack } of acks) {
       const reason = ack.reason.slice(0, limits.reasonBytesMax)
@@ -92,12 +79,13 @@ export class CommandDelivery implements Controller {
     }
   }
 
-  async #begin({ session, commands }: LocalLife, path: string, delivery: Delivery): Promise<void> {
+  async #begin(session: Session, delivery: Delivery): Promise<void> {
+    const { path, life } = session
     const id = wireId(delivery)
     const open = this.#open.get(session) ?? new Map<string, Delivery>()
     this.#open.set(session, open)
     if (!open.has(id) && !delivery.cancel) {
-      const schema = commands.find(({ name }) => name === delivery.name)?.schemaJson ?? ''
+      const schema = life?.commands.find(({ name }) => name === delivery.name)?.schemaJson ?? ''
       const fault = await this.#options.check.faultOf(schema, delivery.args)
       if (fault !== undefined) return this.#queueAnswer(delivery, { path, state: 'refused', reason: fault })
     }

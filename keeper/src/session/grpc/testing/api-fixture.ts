@@ -24,6 +24,7 @@ import { Members } from '../../../features/members/members.js'
 import { membersService } from '../../../features/members/service.js'
 import { snapshotService } from '../../../features/members/snapshots/service.js'
 import { processesFeature } from '../../../features/processes/feature.js'
+import { ProcessRows, type RowsOptions } from '../../../features/processes/rows.js'
 import { secretsFeature } from '../../../features/secrets/feature.js'
 import { timelineFeature } from '../../../features/timeline/feature.js'
 import { QuorumWatch } from '../../../node/events/quorum-watch.js'
@@ -84,7 +85,9 @@ export async function openApi(options: ApiFixtureOptions = {}): Promise<ApiFixtu
   const hub = new TestHub({ ...platform, executeRequests: createRequestExecutor(member, logger), ...sealing })
   const publisher = new Publisher(platform)
   const compiler = { compile: async (files: Parameters<typeof compileTree>[0]) => compileTree(files) }
-  const real = { hub, push: hub.configs }
+  const readerRows: RowsOptions['readerRows'] = (names) => hub.configs.readerRows(names)
+  const rows = new ProcessRows({ ...platform, hub, readerRows, usageOf: () => undefined })
+  const real = { hub, rows, push: hub.configs }
   const configs: ConfigContext = {
     ...platform,
     ...real,
@@ -112,12 +115,18 @@ export async function openApi(options: ApiFixtureOptions = {}): Promise<ApiFixtu
     features: 0,
   })
   const members = new Members({ ...platform, own, founders: [] })
-  const control = controlFeature(platform)
+  const control = controlFeature(platform, hub.sessions)
   const sources = {
     hub,
-    lifecycles: control.processes,
+    rows,
+    lifecycles: control.lifecycles,
     placements: async () => [],
-    usage: async () => ({ processes: [] }),
+    older: {
+      hub,
+      ledger: () => hub.configs.cluster.query(),
+      loads: control.processes,
+      usage: async () => ({ processes: [] }),
+    },
   }
   const served = [
     ...(kvFeature(platform).services ?? []),

@@ -7,6 +7,7 @@ export interface ListProcessesRequest {
   'orOld'?: (boolean);
   'sessionsOnly'?: (boolean);
   'withAgentUsage'?: (boolean);
+  'withReaders'?: (boolean);
 }
 
 export interface ListProcessesRequest__Output {
@@ -15,4 +16,5 @@ export interface ListProcessesRequest__Output {
   'orOld': (boolean);
   'sessionsOnly': (boolean);
   'withAgentUsage': (boolean);
+  'withReaders': (boolean);
 }

@@ -4,6 +4,7 @@ import type { ProblemSuspect as _keeper_v1_ProblemSuspect, ProblemSuspect__Outpu
 import type { ProblemConfig as _keeper_v1_ProblemConfig, ProblemConfig__Output as _keeper_v1_ProblemConfig__Output } from '../../keeper/v1/ProblemConfig.js';
 import type { ProblemKeeper as _keeper_v1_ProblemKeeper, ProblemKeeper__Output as _keeper_v1_ProblemKeeper__Output } from '../../keeper/v1/ProblemKeeper.js';
 import type { ProblemProfile as _keeper_v1_ProblemProfile, ProblemProfile__Output as _keeper_v1_ProblemProfile__Output } from '../../keeper/v1/ProblemProfile.js';
+import type { ProcessCause as _keeper_v1_ProcessCause, ProcessCause__Output as _keeper_v1_ProcessCause__Output } from '../../keeper/v1/ProcessCause.js';
 import type { Long } from '@grpc/proto-loader';
 
 export interface ProblemView {
@@ -28,6 +29,7 @@ export interface ProblemView {
   'stallMs'?: (number | string);
   'errors'?: (number | string);
   'profile'?: (_keeper_v1_ProblemProfile | null);
+  'cause'?: (_keeper_v1_ProcessCause | null);
 }
 
 export interface ProblemView__Output {
@@ -52,4 +54,5 @@ export interface ProblemView__Output {
   'stallMs': (number);
   'errors': (number);
   'profile': (_keeper_v1_ProblemProfile__Output | null);
+  'cause': (_keeper_v1_ProcessCause__Output | null);
 }

@@ -1,6 +1,7 @@
 // Original file: proto/keeper/v1/rollout.proto
 
 import type { WaitingChangeSet as _keeper_v1_WaitingChangeSet, WaitingChangeSet__Output as _keeper_v1_WaitingChangeSet__Output } from '../../keeper/v1/WaitingChangeSet.js';
+import type { TroubledProcess as _keeper_v1_TroubledProcess, TroubledProcess__Output as _keeper_v1_TroubledProcess__Output } from '../../keeper/v1/TroubledProcess.js';
 import type { Long } from '@grpc/proto-loader';
 
 export interface RolloutView {
@@ -29,6 +30,7 @@ export interface RolloutView {
   'names'?: (string)[];
   'waiting'?: (_keeper_v1_WaitingChangeSet)[];
   'blockedMs'?: (number);
+  'troubled'?: (_keeper_v1_TroubledProcess)[];
 }
 
 export interface RolloutView__Output {
@@ -57,4 +59,5 @@ export interface RolloutView__Output {
   'names': (string)[];
   'waiting': (_keeper_v1_WaitingChangeSet__Output)[];
   'blockedMs': (number);
+  'troubled': (_keeper_v1_TroubledProcess__Output)[];
 }

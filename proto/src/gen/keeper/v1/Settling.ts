@@ -1,6 +1,7 @@
 // Original file: proto/keeper/v1/changes.proto
 
 import type { UnsettledProcess as _keeper_v1_UnsettledProcess, UnsettledProcess__Output as _keeper_v1_UnsettledProcess__Output } from '../../keeper/v1/UnsettledProcess.js';
+import type { TroubledProcess as _keeper_v1_TroubledProcess, TroubledProcess__Output as _keeper_v1_TroubledProcess__Output } from '../../keeper/v1/TroubledProcess.js';
 
 export interface Settling {
   'unhealthy'?: (number);
@@ -10,6 +11,8 @@ export interface Settling {
   'skippedCount'?: (number);
   'unknownRoles'?: (string)[];
   'unchecked'?: (number);
+  'troubled'?: (_keeper_v1_TroubledProcess)[];
+  'idleMetrics'?: (string)[];
 }
 
 export interface Settling__Output {
@@ -20,4 +23,6 @@ export interface Settling__Output {
   'skippedCount': (number);
   'unknownRoles': (string)[];
   'unchecked': (number);
+  'troubled': (_keeper_v1_TroubledProcess__Output)[];
+  'idleMetrics': (string)[];
 }

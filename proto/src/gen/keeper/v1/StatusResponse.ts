@@ -42,6 +42,8 @@ export interface StatusResponse {
   'parked'?: (_keeper_v1_HeldName)[];
   'warnings'?: (string)[];
   'zookeeper'?: (_keeper_v1_ZooKeeperStatus | null);
+  'agents'?: (number);
+  'agentsHere'?: (number);
 }
 
 export interface StatusResponse__Output {
@@ -80,4 +82,6 @@ export interface StatusResponse__Output {
   'parked': (_keeper_v1_HeldName__Output)[];
   'warnings': (string)[];
   'zookeeper': (_keeper_v1_ZooKeeperStatus__Output | null);
+  'agents': (number);
+  'agentsHere': (number);
 }

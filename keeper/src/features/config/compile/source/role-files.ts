@@ -36,6 +36,23 @@ export const roleSchema = {
     },
     ...deployProperties,
     rollout: rolloutSchema,
+    expect: {
+      type: 'object',
+      maxProperties: limits.metricsMax,
+      propertyNames: { pattern: `^[a-zA-Z_][\\w:.-]{0,${limits.metricNameChars - 1}}$` },
+      additionalProperties: {
+        type: 'object',
+        additionalProperties: false,
+        minProperties: 1,
+        properties: {
+          below: { type: 'number', description: 'The metric must stay below this number.' },
+          above: { type: 'number', description: 'The metric must stay above this number.' },
+        },
+      },
+      description:
+        'Bounds for the program’s own metrics, as `{ latency_ms: { below: 200 } }`: a gauge’s value, a ' +
+        'histogram’s p99 or a counter’s rate per second. A miss is a problem, and takes a rollout back.',
+    },
     whenCutOff: {
       enum: ['stop', 'keep'],
       description:

@@ -1,4 +1,4 @@
-import type { LedgerEntry } from '../../../session/types.js'
+import type { LedgerEntry } from './types.js'
 
 /**
  * A ledger status is a process's state with one config. The list is ordered from worst to best, so that a process with

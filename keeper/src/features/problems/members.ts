@@ -1,0 +1,79 @@
+/** Asks the members for what the log does not have. */
+
+import { readMemberName, readRecord } from '../../model/read.js'
+import { statusSince } from '../../model/records/process.js'
+import { DEFAULT_NAMESPACE } from '../../model/records.js'
+import type { LiveRow } from '../../model/status/row.js'
+import type { MemberCall } from '../../runtime/member-call.js'
+import type { Platform } from '../feature.js'
+import type { Rows } from '../processes/types.js'
+import type { Report, ReportRequest } from './member-reports.js'
+import { rowsOfSymptoms } from './older-members.js'
+
+interface Asked {
+  readonly answers: readonly Report[]
+  /** The rows that show a fault. */
+  readonly rows: readonly LiveRow[]
+  /** The names of the members that did not answer. */
+  readonly unreachable: readonly string[]
+}
+
+export class Members {
+  readonly #platform: Pick<Platform, 'member' | 'clock'>
+  readonly #reports: MemberCall<ReportRequest, Report>
+  readonly #rows: Rows
+
+  constructor(platform: Pick<Platform, 'member' | 'clock'>, reports: MemberCall<ReportRequest, Report>, rows: Rows) {
+    this.#platform = platform
+    this.#reports = reports
+    this.#rows = rows
+  }
+
+  get #haveRows(): boolean {
+    return this.#platform.member.store.clusterVersion() >= statusSince
+  }
+
+  /** `counted` are the configs whose readers the members must count. */
+  async ask(counted: readonly string[]): Promise<Asked> {
+    const { member, clock } = this.#platform
+    if (!this.#haveRows) {
+      const { answers, unreachable } = await this.#reports.all({ counted, processes: [] })
+      return {
+        answers,
+        unreachable,
+        rows: rowsOfSymptoms(
+          answers.flatMap(({ symptoms }) => symptoms),
+          clock.wall(),
+        ),
+      }
+    }
+    const [{ answers, unreachable }, { rows, silent }] = await Promise.all([
+      this.#reports.all({ counted }),
+      this.#rows.gather({ onlyFaulty: true }),
+    ])
+    return { answers, rows, unreachable: [...unreachable, ...silent.map((id) => readMemberName(member.store, id))] }
+  }
+
+  /** By path: the configs that a process reads, and the roles that it or its predecessor has discovered. */
+  async usesOf(paths: readonly string[]): Promise<Map<string, LiveRow['uses']>> {
+    if (paths.length === 0) return new Map()
+    if (!this.#haveRows) {
+      const { answers } = await this.#reports.all({ counted: [], processes: paths })
+      return new Map(
+        answers
+          .flatMap(({ configs }) => Object.entries(configs))
+          .map(([path, configs]) => [path, { configs, roles: [] }]),
+      )
+    }
+    const { rows } = await this.#rows.gather({ paths })
+    const live = new Map(rows.flatMap(({ path, uses }) => (uses ? [[path, uses]] : [])))
+    return new Map(
+      paths.map((path) => {
+        const { configs = [], roles = [] } = live.get(path) ?? {}
+        const earlier =
+          readRecord(this.#platform.member.store, DEFAULT_NAMESPACE, 'lastword', path)?.record.discovers ?? []
+        return [path, { configs, roles: [...roles, ...earlier] }]
+      }),
+    )
+  }
+}

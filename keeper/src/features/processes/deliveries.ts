@@ -1,0 +1,49 @@
+/** Reduces the ledger rows of one process to what its row carries. */
+
+import { limits } from '../../base/limits.js'
+import type { Delivery, UnappliedConfig } from '../../model/status/row.js'
+import { ledgerStatusOf } from '../../session/ledger-status.js'
+import type { LedgerEntry } from '../../session/types.js'
+
+const nobody: ReadonlySet<number> = new Set()
+
+/** For each status, the config with the newest wanted revision. Undefined if the process runs every live value. */
+export function unappliedOf(entries: readonly LedgerEntry[]): UnappliedConfig[] | undefined {
+  if (entries.length === 0) return undefined
+  const newest = new Map<string, UnappliedConfig>()
+  for (const entry of entries) {
+    const status = ledgerStatusOf(entry, nobody)
+    const { name, wantedRevision: wanted, revision: runs, reason, atUnixMs } = entry
+    if (status === 'applied' || (newest.get(status)?.wanted ?? -1) >= wanted) continue
+    newest.set(status, { name, status, wanted, runs, reason: reason.slice(0, limits.eventTextChars), atUnixMs })
+  }
+  return [...newest.values()]
+}
+
+/** How far the change set of `revision` has come at a process, by the ledger rows of its configs. */
+export function deliveryOf(revision: number, rows: readonly LedgerEntry[]): Delivery {
+  // A value that the change set left as it was says nothing about the change.
+  const changed = rows.filter((row) => row.wantedRevision >= revision)
+  const refused = changed.find(isRefused)
+  if (refused) {
+    // A push is refused as a whole, and the SDK's reason begins with the config that caused it.
+    const isNamed = changed.some(({ name }) => refused.reason.includes(`${name}: `))
+    const refusal = `${refused.state === 'failed' ? 'failed on' : 'refused'} ${isNamed ? '' : `${refused.name}: `}${refused.reason}`
+    return { state: 'refused', refusal: refusal.slice(0, limits.eventTextChars) }
+  }
+  // A program that reads by HTTP (`reader`) sends no acknowledgement, so it has the value once it was sent.
+  const open = changed.find(
+    (row) => !isSent(row) || (!row.reader && (row.state === 'sent' || row.state === 'received')),
+  )
+  if (!open) return { state: 'has', ...(changed.length === 0 && { isUnchanged: true }) }
+  return { state: open.dueUnixMs ? 'spread' : 'due' }
+}
+
+/** Whether the process was sent the wanted value. `lacking` is set while a push is outstanding. */
+const isSent = (row: LedgerEntry): boolean => (row.reader ? row.revision >= row.wantedRevision : !row.lacking)
+
+/** Whether the process refused the wanted value. If it runs that value, a `rejected` refers to an earlier one. */
+const isRefused = (row: LedgerEntry): boolean =>
+  isSent(row) &&
+  (row.state === 'failed' ||
+    (row.state === 'rejected' && (row.reader === true || row.hash !== row.wantedHash || row.hash === '')))

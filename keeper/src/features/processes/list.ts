@@ -1,0 +1,162 @@
+/** `Operations.List` and `Cluster.Instances`: one entry for each instance, with its status. */
+
+import type {
+  InstanceView,
+  ListProcessesRequest__Output,
+  PlacementView,
+  ProcessEntry,
+  ProcessList,
+  ProcessView,
+} from '@keeper/proto'
+import { hasQuorum, runsWantedProgram, uncheckedHealth } from '../../model/health.js'
+import { registeredLabels } from '../../model/presence.js'
+import { instanceOf, readProcess, readProgramPid, roleOf } from '../../model/process.js'
+import { joinProcesses } from '../../model/process-list.js'
+import { type FinalStateRecord, labelsOf, statusSince } from '../../model/records/process.js'
+import { DEFAULT_NAMESPACE } from '../../model/records.js'
+import { parseSelector, selects } from '../../model/selector.js'
+import { StatusReader } from '../../model/status/read.js'
+import type { LiveRow, RowFilter } from '../../model/status/row.js'
+import { fencedProcesses } from '../../session/fenced.js'
+import type { Caller } from '../../session/grpc/calls.js'
+import type { SessionHub } from '../../session/hub/hub.js'
+import type { Rights } from '../../session/rights.js'
+import type { Platform } from '../feature.js'
+import { type OlderCalls, type OlderRows, olderRows } from './older-members.js'
+import { roleSummaries } from './role-metrics.js'
+import type { Rows } from './types.js'
+
+export interface ListSources {
+  readonly rows: Rows
+  readonly older: OlderCalls
+  readonly hub: Pick<SessionHub, 'nameOf'>
+  /** The lifecycle states of a target's processes, without their loads. An empty target means all processes. */
+  lifecycles(target: string): ProcessView[]
+  placements(target: string, rights: Rights, withUsage: boolean): Promise<PlacementView[]>
+}
+
+export type ListContext = Platform & ListSources
+
+async function gather(context: ListContext, filter: RowFilter, sessionsOnly: boolean): Promise<OlderRows> {
+  if (context.member.store.clusterVersion() < statusSince) return await olderRows(context.older, filter, sessionsOnly)
+  const { rows, silent } = await context.rows.gather({ ...filter, withDetails: true })
+  const withProcesses = silent.filter((id) => rows.some(({ member }) => member === id))
+  return { rows, silent: withProcesses, withoutUsage: silent.map((id) => context.hub.nameOf(id)) }
+}
+
+/** Lists the sessions from all members, followed by the fenced processes: those that a newer process replaced. */
+export async function listSessions(
+  context: ListContext,
+  namespace: string,
+  target: string,
+): Promise<{ instances: InstanceView[]; unreachableMembers: string[] }> {
+  if (!isDefault(namespace)) return { instances: [], unreachableMembers: [] }
+  const { rows, silent } = await gather(context, { target }, true)
+  return {
+    instances: sessionViews(context, rows, target),
+    unreachableMembers: silent.map((id) => context.hub.nameOf(id)),
+  }
+}
+
+/** Only the default namespace has sessions. */
+const isDefault = (namespace: string): boolean => namespace === '' || namespace === DEFAULT_NAMESPACE
+
+export async function listProcesses(
+  context: ListContext,
+  { namespace, target, orOld, sessionsOnly, withAgentUsage, withReaders }: ListProcessesRequest__Output,
+  { rights, signal }: Caller,
+): Promise<ProcessList> {
+  const { member, quorum, hub } = context
+  // A wrong target is refused here, before a member is asked.
+  if (target !== '') parseSelector(target)
+  if (sessionsOnly || !isDefault(namespace)) {
+    const { instances, unreachableMembers } = await listSessions(context, namespace, target)
+    return {
+      processes: joinProcesses({ sessions: instances, lifecycles: [], placements: [], usage: [] }),
+      unreachableMembers,
+    }
+  }
+  const oldSinceMs = await quorum.read({ orOld, signal })
+  const lifecycles = context.lifecycles(target)
+  const [gathered, placements] = await Promise.all([
+    gather(context, { target, ...(withReaders && { withReaders }) }, false),
+    context.placements(target, rights, withAgentUsage),
+  ])
+  const rows = gathered.rows.map((row) => readableBy(rights, row))
+  const loads = new Map(rows.flatMap(({ path, details }) => (details ? [[path, details.load]] : [])))
+  const joined = joinProcesses({
+    sessions: sessionViews(context, rows, target),
+    lifecycles: lifecycles.map((life) => ({ ...life, load: loads.get(`${life.role}/${life.name}`) ?? 0 })),
+    placements,
+    usage: rows.flatMap(({ details }) => details?.usage ?? []),
+  })
+  const listed = new Set(joined.map(({ role, name }) => `${role}/${name}`))
+  const readers = rows.filter(({ path, reader }) => withReaders && reader && !listed.has(path))
+  const statuses = new StatusReader(member.store, quorum.moment(), rows, gathered.silent)
+  return {
+    processes: [
+      ...joined.map((entry) =>
+        entry.session || entry.life || entry.placement ? withStatus(context, statuses, entry) : entry,
+      ),
+      ...readers.map(({ path }) => withStatus(context, statuses, { role: roleOf(path), name: instanceOf(path) })),
+    ],
+    roles: roleSummaries(member.store).filter(({ role }) => rights.may('read', role)),
+    oldSinceMs,
+    unreachableMembers: gathered.silent.map((id) => hub.nameOf(id)),
+    membersWithoutUsage: [...gathered.withoutUsage],
+  }
+}
+
+/** Leaves out the configs that the client may not read, because a refusal may quote them. */
+const readableBy = (rights: Rights, row: LiveRow): LiveRow =>
+  row.unapplied ? { ...row, unapplied: row.unapplied.filter(({ name }) => rights.may('read', name)) } : row
+
+function withStatus(
+  { member: { store }, quorum }: ListContext,
+  statuses: StatusReader,
+  entry: ProcessEntry,
+): ProcessEntry {
+  const process = readProcess(store, `${entry.role}/${entry.name}`)
+  // An instance that registered through ZooKeeper's protocol has no health check. It is healthy while a quorum exists.
+  const isRegistered = !process.live && entry.life?.labels?.via === registeredLabels.via
+  const given = isRegistered && hasQuorum(quorum.moment()) ? uncheckedHealth(Number(entry.life?.startedMs)) : undefined
+  const { health, level, condition, reason, faults } = statuses.of(process, given)
+  const warnings = faults.flatMap((fault) => (fault.weight === 'warning' ? fault.reason : []))
+  return {
+    ...entry,
+    health: { ...health, wantedProgram: isRegistered || runsWantedProgram(process, statuses.roleAt(process.path)) },
+    status: { level, condition: given ? 'active' : condition, reason, warnings },
+  }
+}
+
+function sessionViews(context: ListContext, rows: readonly LiveRow[], target: string): InstanceView[] {
+  const selector = target === '' ? undefined : parseSelector(target)
+  const live = rows.flatMap(({ details, connected, member, silentMs = 0 }): InstanceView[] => {
+    if (!details) return []
+    const { identity, sessionId, startedUnixMs, lagMs, configs, configsCurrent } = details
+    const pid = readProgramPid(context.member.store, identity)
+    const seen = { eventLoopLagMs: Math.round(lagMs), silentMs: Math.round(silentMs), configs, configsCurrent }
+    return [
+      {
+        identity: { ...identity, pid },
+        sessionId,
+        connected,
+        member: context.hub.nameOf(member),
+        startedUnixMs,
+        ...seen,
+      },
+    ]
+  })
+  const fenced = fencedProcesses(context, DEFAULT_NAMESPACE)
+  return [
+    ...live,
+    ...fenced.filter(({ identity }) => !selector || selects(selector, labelsOf(identity))).map(fencedView),
+  ]
+}
+
+const fencedView = ({ identity, endedWallMs, applied }: FinalStateRecord): InstanceView => ({
+  identity,
+  fenced: true,
+  startedUnixMs: endedWallMs,
+  configs: Object.keys(applied).length,
+})

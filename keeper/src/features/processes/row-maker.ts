@@ -1,0 +1,156 @@
+/** Turns sessions and HTTP readers into the rows that one filter asks for. */
+
+import type { ProcessUsage } from '@keeper/proto'
+import { limits } from '../../base/limits.js'
+import { pathOf, roleOf } from '../../model/process.js'
+import { DEFAULT_NAMESPACE } from '../../model/records.js'
+import { decodeRole, type Expectation, roleFileName } from '../../model/role.js'
+import { desiredConfig, readRollout } from '../../model/rollout/record.js'
+import { labelsOfPath } from '../../model/selector.js'
+import type { ExpectedMetric } from '../../model/status/expect.js'
+import type { Delivery, LiveRow, RowDetails, RowFilter } from '../../model/status/row.js'
+import type { RemoteSession } from '../../session/hub/remote-sessions.js'
+import { type Revisions, workingSince } from '../../session/stream/row.js'
+import type { Session } from '../../session/stream/session.js'
+import type { LedgerEntry } from '../../session/types.js'
+import type { StoreReader } from '../../store/types.js'
+import type { Platform } from '../feature.js'
+import { deliveryOf, unappliedOf } from './deliveries.js'
+
+type Labels = Readonly<Record<string, string>>
+
+export interface RowMakerOptions extends Pick<Platform, 'member' | 'clock'> {
+  /** The newest sample of a process, as clients get it. */
+  usageOf(session: Session): ProcessUsage | undefined
+}
+
+/** `Life.errors` is 1 plus the rate in steps of this size; 0 means no report. */
+const ERROR_STEP = 1 / 10_000
+
+/** Create one for each question, because it reads the clock once and caches the role files. */
+export class RowMaker {
+  readonly #store: StoreReader
+  readonly #filter: RowFilter
+  readonly #usageOf: RowMakerOptions['usageOf']
+  readonly #now: number
+  readonly #nowMs: number
+  readonly #changed: ReadonlySet<string>
+  readonly #isReached: (labels: Labels) => boolean
+  readonly #roleFiles = new Map<string, ReturnType<typeof desiredConfig>>()
+
+  constructor({ member: { store }, clock, usageOf }: RowMakerOptions, filter: RowFilter) {
+    this.#store = store
+    this.#filter = filter
+    this.#usageOf = usageOf
+    this.#now = clock.monotonic()
+    this.#nowMs = clock.wall()
+    this.#changed = new Set(filter.change?.names)
+    const id = filter.change?.rollout
+    const rollout = id === undefined ? undefined : readRollout(store, DEFAULT_NAMESPACE, id)
+    this.#isReached = (labels) => id === undefined || rollout?.reaches(labels) === true
+  }
+
+  ofSession(session: Session): LiveRow {
+    const { path, member, connected, life, samples, lastSeenAt, refusal, rights } = session
+    const { change, withDetails, paths } = this.#filter
+    const changed = change ? session.ledger.filter(({ name }) => this.#changed.has(name)) : []
+    const provenAt = life?.report.probes ? life.probedAt : lastSeenAt
+    const { slow } = samples ?? {}
+    const isTokenEnding = rights.token !== undefined && rights.token.warnFromMs <= this.#nowMs
+    return {
+      path,
+      member,
+      connected,
+      silentMs: this.#agoMs(lastSeenAt),
+      provenAgoMs: provenAt === undefined ? Number.MAX_SAFE_INTEGER : this.#agoMs(provenAt),
+      errors: life?.report.errors ? Math.min(1, (life.report.errors - 1) * ERROR_STEP) : undefined,
+      slow: slow && { lagMs: slow.lagUs / 1_000, stallMs: slow.stallUs / 1_000, agoMs: this.#agoMs(slow.at) },
+      unapplied: unappliedOf(session.configs?.unapplied() ?? []),
+      expected: this.#expectedOf(session, changed),
+      refusal,
+      token: isTokenEnding ? { principal: rights.principal, endsMs: rights.token.endsMs } : undefined,
+      change: this.#deliveryTo(session.labels, changed),
+      details: withDetails && this.#detailsOf(session),
+      uses: paths && this.#usesOf(session),
+    }
+  }
+
+  /** `entries` are the ledger rows of one program that reads by HTTP. */
+  ofReader(path: string, entries: readonly [LedgerEntry, ...LedgerEntry[]]): LiveRow {
+    const polled = entries.filter(({ connected, name }) => connected && this.#changed.has(name))
+    return {
+      path,
+      member: entries[0].member,
+      connected: entries.some(({ connected }) => connected),
+      reader: true,
+      atUnixMs: Math.max(...entries.map(({ atUnixMs }) => atUnixMs)),
+      unapplied: unappliedOf(entries.filter(({ current }) => !current)),
+      change: polled.length > 0 ? this.#deliveryTo(labelsOfPath(path), polled) : undefined,
+    }
+  }
+
+  /** A session of which this member has only the record. The row of its own member replaces this one. */
+  ofRemote({ id, record: { identity, member, openedWallMs }, since }: RemoteSession): LiveRow {
+    const unknown = { lagMs: 0, load: 0, configs: 0, configsCurrent: 0 }
+    const details = { identity, sessionId: String(id), startedUnixMs: openedWallMs, ...unknown }
+    return { path: pathOf(identity), member, connected: false, since, details }
+  }
+
+  #agoMs(at: number): number {
+    return Math.ceil(this.#now - at)
+  }
+
+  #deliveryTo(labels: Labels, changed: readonly LedgerEntry[]): Delivery | undefined {
+    const { change } = this.#filter
+    return change && (this.#isReached(labels) ? deliveryOf(change.revision, changed) : { state: 'old' })
+  }
+
+  #detailsOf(session: Session): RowDetails {
+    const { identity, id, openedWallMs, lagMs, life, ledger } = session
+    return {
+      identity,
+      sessionId: String(id),
+      startedUnixMs: openedWallMs,
+      lagMs,
+      load: life?.report.load ?? 0,
+      configs: ledger.length,
+      configsCurrent: ledger.filter(({ current }) => current).length,
+      usage: this.#usageOf(session),
+    }
+  }
+
+  #usesOf({ openedWallMs, ledger, discovers }: Session): LiveRow['uses'] {
+    // A process that has just joined may not have asked for all its configs yet.
+    const hasSettled = openedWallMs < this.#nowMs - limits.warmUpMs
+    return { configs: hasSettled ? ledger.map(({ name }) => name) : [], roles: discovers }
+  }
+
+  /** By the revision of the role file that the process is meant to have, because a new metric may need a new program. */
+  #expectationsOf({ path, labels }: Session): readonly Expectation[] {
+    const role = roleOf(path)
+    const desired = this.#roleFiles.get(role) ?? desiredConfig(this.#store, DEFAULT_NAMESPACE, roleFileName(role))
+    this.#roleFiles.set(role, desired)
+    return decodeRole(desired(labels)?.record, (hash) => this.#store.blob(hash)).expect
+  }
+
+  #expectedOf(session: Session, changed: readonly LedgerEntry[]): ExpectedMetric[] | undefined {
+    const expectations = this.#expectationsOf(session)
+    const workingAt = workingSince(session)
+    if (expectations.length === 0 || workingAt === undefined) return expectations.length === 0 ? undefined : []
+    const isSinceChange = (revisions: Revisions): boolean =>
+      changed.every(({ name, revision }) => revisions.get(name) === revision)
+    return expectations.map((expectation) => {
+      const known = session.samples?.metrics?.get(expectation.metric)
+      return {
+        ...expectation,
+        values: (known?.values ?? []).map(({ measure, revisions }) => ({
+          ...measure,
+          isSinceChange: isSinceChange(revisions),
+        })),
+        absentMs: this.#agoMs(Math.max(known?.at ?? 0, workingAt)),
+        isNotANumber: known?.isNotANumber,
+        isReportedSinceChange: (known?.revisions && isSinceChange(known.revisions)) || undefined,
+      }
+    })
+  }
+}

@@ -1,0 +1,101 @@
+/** The one call by which a member asks the others for their processes. */
+
+import { limits } from '../../base/limits.js'
+import { groupBy } from '../../base/lists.js'
+import { pathOf, roleOf } from '../../model/process.js'
+import { labelsOf } from '../../model/records/process.js'
+import { DEFAULT_NAMESPACE } from '../../model/records.js'
+import { labelsOfPath, parseSelector, selects } from '../../model/selector.js'
+import type { LiveRow, RowFilter } from '../../model/status/row.js'
+import { faultsOfRow } from '../../model/status/row-faults.js'
+import { ClusterRows } from '../../runtime/cluster-rows.js'
+import { otherMembers } from '../../runtime/member-call.js'
+import type { SessionHub } from '../../session/hub/hub.js'
+import type { LedgerEntry } from '../../session/types.js'
+import type { Platform } from '../feature.js'
+import { RowMaker, type RowMakerOptions } from './row-maker.js'
+import type { GatheredRows, Rows } from './types.js'
+
+type Labels = Readonly<Record<string, string>>
+
+export interface RowsOptions extends Pick<Platform, 'member' | 'clock'>, Pick<RowMakerOptions, 'usageOf'> {
+  readonly hub: Pick<SessionHub, 'sessions' | 'remoteSessions'>
+  /** The ledger rows of the programs that read from this member by HTTP. */
+  readerRows(configs: readonly string[] | 'all' | 'unapplied'): readonly LedgerEntry[]
+}
+
+export class ProcessRows implements Rows {
+  readonly #options: RowsOptions
+  readonly #cluster: ClusterRows<LiveRow>
+
+  constructor(options: RowsOptions) {
+    this.#options = options
+    this.#cluster = new ClusterRows<LiveRow>(
+      { member: options.member, limits },
+      {
+        topic: 'processes.rows',
+        rows: (filter) => this.here(filter),
+        keyOf: ({ path, reader }) => (reader ? `${path} http` : path),
+      },
+    )
+  }
+
+  close(): void {
+    this.#cluster.close()
+  }
+
+  async gather(filter: RowFilter): Promise<GatheredRows> {
+    const { rows, revisions } = await this.#cluster.gather(filter)
+    const others = otherMembers(this.#options.member)
+    return {
+      rows,
+      silent: others.flatMap(({ id }) => (revisions.has(id) ? [] : id)),
+      isCurrentAt: (revision) => others.every(({ id, active }) => !active || (revisions.get(id) ?? -1) >= revision),
+    }
+  }
+
+  here(filter: RowFilter): LiveRow[] {
+    const { hub, clock, readerRows } = this.#options
+    const { paths, change, withReaders, withDetails, onlyFaulty } = filter
+    const maker = new RowMaker(this.#options, filter)
+    const isSelected = selectionOf(filter)
+    const nowMs = clock.wall()
+    const rows: LiveRow[] = []
+    const add = (path: string, labels: Labels, make: () => LiveRow): void => {
+      const isWanted = isSelected(path, labels)
+      // A refusal in any role takes a rollout back.
+      const row = isWanted || change?.rollout !== undefined ? make() : undefined
+      if (!row || !(isWanted || row.change?.state === 'refused')) return
+      if (!onlyFaulty || faultsOfRow(row, nowMs).length > 0) rows.push(row)
+    }
+    for (const session of paths ? paths.flatMap((path) => hub.sessions.at(path) ?? []) : hub.sessions.all())
+      if (session.namespace === DEFAULT_NAMESPACE) add(session.path, session.labels, () => maker.ofSession(session))
+    for (const [path, entries] of groupBy(readerRows(withReaders ? 'all' : (change?.names ?? 'unapplied')), pathOf))
+      add(path, labelsOfPath(path), () => maker.ofReader(path, entries))
+    for (const remote of withDetails ? hub.remoteSessions() : []) {
+      const { identity } = remote.record
+      if (remote.namespace === DEFAULT_NAMESPACE)
+        add(pathOf(identity), labelsOf(identity), () => maker.ofRemote(remote))
+    }
+    return onlyFaulty ? firstOfEachFault(rows, nowMs) : rows
+  }
+}
+
+function selectionOf({ roles, paths, target }: RowFilter): (path: string, labels: Labels) => boolean {
+  const selector = target ? parseSelector(target) : undefined
+  const [someRoles, somePaths] = [roles && new Set(roles), paths && new Set(paths)]
+  return (path, labels) =>
+    (!someRoles || someRoles.has(roleOf(path))) &&
+    (!somePaths || somePaths.has(path)) &&
+    (!selector || selects(selector, labels))
+}
+
+/** Keeps the first rows of each role and set of faults. The `count` of the last one includes the omitted rows. */
+function firstOfEachFault(rows: readonly LiveRow[], nowMs: number): LiveRow[] {
+  const keyOf = (row: LiveRow): string => [roleOf(row.path), ...faultsOfRow(row, nowMs).map(({ kind }) => kind)].join()
+  const groups = [...groupBy(rows, keyOf).values()]
+  const each = Math.max(1, Math.min(limits.problemProcessesMax, Math.floor(limits.symptomsMax / groups.length)))
+  return groups
+    .slice(0, limits.symptomsMax)
+    .flatMap((all) => all.slice(0, each).map((row, at) => (at === each - 1 ? { ...row, count: all.length - at } : row)))
+}

@@ -1,0 +1,36 @@
+/** Keeps the last values of a process's own metrics in its row, because a role's `expect` is judged by them. */
+
+import { limits } from '../../base/limits.js'
+import { measureOf, type Sample } from '../../model/samples.js'
+import { type RowSamples, workingSince } from '../../session/stream/row.js'
+import type { Session } from '../../session/stream/session.js'
+
+interface Arrival {
+  readonly sample: Sample
+  /** The gauges that were NaN or infinite. */
+  readonly notNumbers: readonly string[]
+  readonly at: number
+}
+
+/** Call it while `before` still describes the previous sample. A period counts if the process worked all through it. */
+export function recordMetrics(session: Session, before: RowSamples, { sample, notNumbers, at }: Arrival): void {
+  const workingAt = workingSince(session)
+  if (workingAt === undefined || workingAt > before.at) {
+    before.metrics?.clear()
+    return
+  }
+  const readings = Object.entries(sample.metrics)
+  if (readings.length + notNumbers.length === 0) return
+  before.metrics ??= new Map()
+  const { metrics, revisions } = before
+  for (const name of notNumbers) metrics.set(name, { at: metrics.get(name)?.at ?? 0, values: [], isNotANumber: true })
+  for (const [name, reading] of readings) {
+    const measure = measureOf(reading)
+    const earlier = metrics.get(name)?.values ?? []
+    const values = measure ? [...earlier, { measure, revisions }].slice(-limits.metricValuesKept) : earlier
+    metrics.set(name, { at, revisions, values })
+  }
+  // A process may send new names in each sample.
+  if (metrics.size > limits.metricsMax)
+    for (const name of metrics.keys()) if (!(name in sample.metrics) && !notNumbers.includes(name)) metrics.delete(name)
+}

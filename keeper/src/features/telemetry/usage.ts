@@ -1,0 +1,24 @@
+import type { ProcessUsage } from '@keeper/proto'
+import { roleOf } from '../../model/process.js'
+import type { Session } from '../../session/stream/session.js'
+import { shownReadings } from './readings.js'
+import { isSlow } from './slow.js'
+
+/** The newest sample of a process, as clients get it. `now` is monotonic. */
+export function usageOf({ path, identity, samples }: Session, now: number): ProcessUsage | undefined {
+  if (!samples) return undefined
+  const { cpu, rssBytes, lagUs, metrics } = samples.newest
+  const stallUs = Math.max(samples.newest.stallUs, samples.earlierStallUs)
+  return {
+    role: roleOf(path),
+    name: identity.instance,
+    version: identity.version ?? '',
+    cpu,
+    rssBytes,
+    lagUs,
+    stallUs,
+    ageMs: Math.round(now - samples.at),
+    metricsJson: JSON.stringify(shownReadings(metrics)),
+    slow: isSlow({ lagUs, stallUs }),
+  }
+}

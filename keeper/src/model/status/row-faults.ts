@@ -1,0 +1,113 @@
+/** The faults that only a process's keeper sees: in acks, samples and heartbeats. */
+
+import { limits } from '../../base/limits.js'
+import { roleOf } from '../process.js'
+import { AGENT_ROLE } from '../records/deploy.js'
+import type { Refusal } from '../records/process.js'
+import { type ExpectedMetric, metricText, metricVerdictOf } from './expect.js'
+import type { Fault } from './fault.js'
+import type { LiveRow, UnappliedConfig } from './row.js'
+
+export const refusedFault = ({ principal, reason }: Refusal): Fault => ({ kind: 'refused', reason, principal })
+
+/** Lists the faults of one row. A member uses it to select the rows that it sends. */
+export function faultsOfRow(row: LiveRow, nowMs: number): Fault[] {
+  const ofAccess = accessFaults(row)
+  // The other faults of an agent are those of its host.
+  if (roleOf(row.path) === AGENT_ROLE) return ofAccess
+  const silence = silenceFault(row, nowMs)
+  const ofConfigs = (row.unapplied ?? []).flatMap((config) => configFault(config, nowMs) ?? [])
+  // A silent process applies no config and sends no sample, so those are no further faults.
+  const own = silence
+    ? [silence, ...ofConfigs.filter(({ kind }) => kind !== 'behind')]
+    : [...ofConfigs, ...expectFaults(row.expected ?? [], nowMs)]
+  return [...own, ...loadFaults(row, nowMs), ...ofAccess]
+}
+
+function accessFaults({ path, refusal, token }: LiveRow): Fault[] {
+  if (refusal) return roleOf(path) === AGENT_ROLE ? [refusedFault(refusal)] : []
+  if (!token) return []
+  const { principal, endsMs } = token
+  return [
+    {
+      kind: 'token',
+      reason: `${principal.replace(':', ' ')} ends at ${new Date(endsMs).toISOString()}`,
+      principal,
+      weight: 'warning',
+    },
+  ]
+}
+
+function silenceFault({ connected, reader, since, silentMs = 0, refusal }: LiveRow, nowMs: number): Fault | undefined {
+  if (reader || since !== undefined) return undefined
+  if (!connected) return refusal ? refusedFault(refusal) : { kind: 'away', reason: '', text: 'its connection is lost' }
+  if (silentMs <= 2 * limits.heartbeatIntervalMs) return undefined
+  // The fault began when the first missed heartbeat was due.
+  const sinceMs = Math.round(nowMs - silentMs + limits.heartbeatIntervalMs)
+  return { kind: 'blocked', reason: '', text: 'it is connected, but no heartbeat comes', sinceMs }
+}
+
+function configFault(
+  { name, status, wanted, runs, reason, atUnixMs }: UnappliedConfig,
+  nowMs: number,
+): Fault | undefined {
+  // The leader fills in `of`, the number of readers, from the reports of all members.
+  const about = { subject: name, facts: { config: { wanted, runs, of: 0 } } }
+  if (status === 'not yet') {
+    const isBrief = nowMs - atUnixMs < limits.problemBehindMs
+    return {
+      kind: 'behind',
+      reason: '',
+      text: `it has not applied ${name} r${wanted}`,
+      ...(isBrief && { weight: 'brief' }),
+      ...about,
+    }
+  }
+  if (status !== 'rejected' && status !== 'failed') return undefined
+  const text = `it ${status === 'failed' ? 'failed on' : 'refuses'} ${name} r${wanted}${reason && `: ${reason}`}`
+  return { kind: status, reason, text, sinceMs: atUnixMs, ...about }
+}
+
+function loadFaults({ errors = 0, slow }: LiveRow, nowMs: number): Fault[] {
+  const faults: Fault[] = []
+  if (errors * 100 > limits.problemErrorsPercent)
+    faults.push({
+      kind: 'errors',
+      reason: '',
+      text: `its error rate is ${Math.round(errors * 100)} %`,
+      facts: { errors },
+    })
+  if (slow) {
+    const { lagMs, stallMs, agoMs } = slow
+    const seenMs = Math.round(nowMs - agoMs)
+    const how =
+      stallMs > limits.slowStallMs ? `stalled for ${Math.round(stallMs)} ms` : `is ${Math.round(lagMs)} ms late`
+    faults.push({
+      kind: 'slow',
+      reason: '',
+      text: `slow: its event loop ${how}`,
+      sinceMs: seenMs,
+      seenMs,
+      facts: { lagMs, stallMs },
+    })
+  }
+  return faults
+}
+
+/** One fault for the metrics that miss their expectation, and one for those that do not arrive. */
+export function expectFaults(expected: readonly ExpectedMetric[], nowMs: number): Fault[] {
+  const unmet = expected.filter((metric) => metricVerdictOf(metric) === 'unmet')
+  const missing = expected.filter((metric) => metricVerdictOf(metric) === 'missing')
+  const faults: Fault[] = []
+  const sinceOf = (some: readonly ExpectedMetric[]): number =>
+    Math.round(nowMs - Math.max(...some.map(({ absentMs }) => absentMs)))
+  // The earlier of the two values that miss was taken a sample before the newest.
+  if (unmet.length > 0)
+    faults.push({
+      kind: 'unmet',
+      reason: unmet.map(metricText).join('; '),
+      sinceMs: sinceOf(unmet) - limits.sampleIntervalMs,
+    })
+  if (missing.length > 0) faults.push({ kind: 'no-metric', reason: missing.map(metricText).join('; ') })
+  return faults
+}

@@ -1,0 +1,102 @@
+/** What a member knows of a process beyond the log. Rows travel between members as JSON. */
+
+import type { ProcessUsage } from '@keeper/proto'
+import type { ProcessIdentity, Refusal } from '../records/process.js'
+import type { ExpectedMetric } from './expect.js'
+
+/** Selects rows, and says which of their parts are wanted. An empty filter selects every process with a session. */
+export interface RowFilter {
+  readonly roles?: readonly string[]
+  readonly paths?: readonly string[]
+  /** As on the command line: a role, an instance or labels. */
+  readonly target?: string
+  /** Only rows that show a fault. Of many with the same faults in one role, a member sends the first few. */
+  readonly onlyFaulty?: true
+  /** Adds `details`, and a row for each session whose member has no report of it. */
+  readonly withDetails?: true
+  /** Adds all programs that read by HTTP. Otherwise only those are listed that lack a value, or that `change` concerns. */
+  readonly withReaders?: true
+  /** Adds `change`. A process that refuses the change is listed whatever its role. */
+  readonly change?: ChangeFilter
+}
+
+export interface ChangeFilter {
+  readonly names: readonly string[]
+  readonly revision: number
+  /** The id of its rollout, if the steps decide which processes get it. */
+  readonly rollout?: string
+}
+
+/** How far the configs of one change set have come at one process. */
+export interface Delivery {
+  /**
+   * `old`: no step has reached the process. `spread`: `--spread` delays its delivery. `due`: it has not acknowledged
+   * the change. `has`: it has applied the change. `refused`: it has rejected the change or failed on it.
+   */
+  readonly state: 'old' | 'spread' | 'due' | 'has' | 'refused'
+  /** What the process refused, and why. */
+  readonly refusal?: string
+  /** True if the process reads no value that the change set changes. */
+  readonly isUnchanged?: true
+}
+
+/** A config whose live value the process does not run. */
+export interface UnappliedConfig {
+  readonly name: string
+  /** As in `keeper ledger`. */
+  readonly status: 'rejected' | 'failed' | 'unknown' | 'away' | 'not yet' | 'waiting'
+  readonly wanted: number
+  readonly runs: number
+  readonly reason: string
+  /** When it was sent or answered. */
+  readonly atUnixMs: number
+}
+
+/** What only lists of processes show. */
+export interface RowDetails {
+  readonly identity: ProcessIdentity
+  readonly sessionId: string
+  readonly startedUnixMs: number
+  /** The event-loop lag in its last heartbeat. */
+  readonly lagMs: number
+  /** Encoded as `Life.load`. */
+  readonly load: number
+  /** How many configs the process has, and for how many of them it has applied the live value. */
+  readonly configs: number
+  readonly configsCurrent: number
+  readonly usage?: ProcessUsage | undefined
+}
+
+/** One process at one member. Durations are by that member's monotonic clock. */
+export interface LiveRow {
+  /** `cluster/role/instance` */
+  readonly path: string
+  readonly member: number
+  readonly connected: boolean
+  /** Set if the row comes from the log alone: the revision at which the process connected to `member`. */
+  readonly since?: number
+  /** Set if the process reads by HTTP. `atUnixMs` is then the time of its last report. */
+  readonly reader?: true
+  readonly atUnixMs?: number
+  /** The time since its last frame. */
+  readonly silentMs?: number | undefined
+  /** The age of its last passed health check, or else heartbeat. Absent if it has no way to prove either. */
+  readonly provenAgoMs?: number | undefined
+  /** Its latest error rate, from 0 to 1. */
+  readonly errors?: number | undefined
+  /** The sample that shows it to be slow. */
+  readonly slow?: { readonly lagMs: number; readonly stallMs: number; readonly agoMs: number } | undefined
+  /** For each status, the config with the newest wanted revision. */
+  readonly unapplied?: readonly UnappliedConfig[] | undefined
+  /** The metrics of its role's `expect`. Empty while the process does not work, as on standby. */
+  readonly expected?: readonly ExpectedMetric[] | undefined
+  readonly refusal?: Refusal | undefined
+  /** Set if it joined with a token that ends soon. */
+  readonly token?: { readonly principal: string; readonly endsMs: number } | undefined
+  readonly change?: Delivery | undefined
+  readonly details?: RowDetails | undefined
+  /** With the filter `paths`: the configs that it reads, unless it has just joined, and the roles that it discovers. */
+  readonly uses?: { readonly configs: readonly string[]; readonly roles: readonly string[] } | undefined
+  /** With `onlyFaulty`: how many processes this row stands for. Default: 1. */
+  readonly count?: number | undefined
+}

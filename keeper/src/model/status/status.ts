@@ -1,0 +1,104 @@
+/** How a process is. `keeper ps`, the console, the list of problems, rollouts and `--wait` all show this one status. */
+
+import type { Health } from '../health.js'
+import { lifeStateOf, type Process } from '../process.js'
+import { isKept } from '../records/deploy.js'
+import { problemKinds } from '../records/problem.js'
+import type { ExpectedMetric } from './expect.js'
+import type { Fault } from './fault.js'
+import { faultsOfRecords, type Records } from './record-faults.js'
+import type { LiveRow } from './row.js'
+import { expectFaults, faultsOfRow } from './row-faults.js'
+
+/** `change`: it is in a transition, such as a start or an update. `idle`: it was stopped, or is a job between runs. */
+export type Level = 'wrong' | 'unknown' | 'change' | 'idle' | 'fine'
+
+export interface ProcessStatus {
+  /** What the log alone says. The scheduler and discovery act on this part. */
+  readonly health: Health
+  readonly level: Level
+  /** One word: the kind of its worst fault, or else its state. */
+  readonly condition: string
+  /** Why its level is `wrong` or `unknown`, for people. */
+  readonly reason: string
+  /** The worst first, one of each kind. */
+  readonly faults: readonly Fault[]
+  /** The metrics that its role expects of it. */
+  readonly expected: readonly ExpectedMetric[]
+}
+
+export interface Evidence extends Records {
+  /** What its keepers have reported: a row for its session, and one if it reads by HTTP. */
+  readonly rows: readonly LiveRow[]
+  /** Set if its keeper did not answer, or has no quorum. What that keeper last said of the process may be old. */
+  readonly keeper?: 'silent' | 'cut-off' | undefined
+}
+
+export function statusOf(evidence: Evidence): ProcessStatus {
+  const { health, keeper } = evidence
+  const expected = expectedOf(evidence)
+  const faults = faultsOf(evidence, expected)
+  const known = { health, faults, expected }
+  if (keeper === 'silent')
+    return { ...known, level: 'unknown', condition: 'unknown', reason: 'its keeper does not answer' }
+  const worst = faults.find(({ weight }) => weight === undefined)
+  if (!worst) return { ...known, ...conditionWithoutFault(evidence) }
+  const level = worst.kind === 'unknown' ? 'unknown' : 'wrong'
+  return { ...known, level, condition: worst.kind, reason: worst.text ?? worst.reason }
+}
+
+function expectedOf({ process, health, role, rows, nowMs }: Evidence): readonly ExpectedMetric[] {
+  const reported = rows.find((row) => row.expected)?.expected
+  if (reported || health.state !== 'healthy' || process.placement?.job) return reported ?? []
+  // A program without a session sends no metric. Of one with a session, no keeper has said anything yet.
+  const absentMs = process.live || !process.placement ? 0 : nowMs - health.sinceMs
+  return role.expect.map((expectation) => ({ ...expectation, values: [], absentMs }))
+}
+
+function faultsOf(evidence: Evidence, expected: readonly ExpectedMetric[]): Fault[] {
+  const { process, health, rows, keeper, nowMs } = evidence
+  const isOnlyReader = !process.live && !process.placement && rows.some(({ reader }) => reader)
+  const seen = rows.flatMap((row) =>
+    faultsOfRow(row, nowMs).map((fault) => ({ ...fault, ...(row.count && { count: row.count }) })),
+  )
+  const all = [
+    ...(isOnlyReader ? [] : faultsOfRecords(evidence)),
+    ...seen.filter((fault) => isNews(fault, process, health)),
+    ...(process.live ? [] : expectFaults(expected, nowMs)),
+  ]
+  // A keeper ends the stream of a process that it refuses, and every stream when it has no quorum.
+  const isAwayExplained = keeper === 'cut-off' || all.some(({ kind }) => kind === 'refused')
+  return all
+    .filter(({ kind }, at) => all.findIndex((other) => other.kind === kind) === at)
+    .filter(({ kind }) => kind !== 'away' || !isAwayExplained)
+    .sort((a, b) => problemKinds.indexOf(a.kind) - problemKinds.indexOf(b.kind))
+}
+
+/** False for a fault that the process's health or its placement already explains. */
+function isNews({ kind }: Fault, { placement, run }: Process, { state }: Health): boolean {
+  if (state === 'stopped') return false
+  if (kind === 'away') return state !== 'unhealthy' && state !== 'starting'
+  if (kind !== 'behind') return true
+  // A program applies its configs only when it has started, at its scheduled restart, or when a restore is resolved.
+  return state === 'healthy' && run?.restartFor === undefined && !(placement && isKept(placement))
+}
+
+type Condition = Pick<ProcessStatus, 'level' | 'condition' | 'reason'>
+
+const as = (level: Level, condition: string, reason = ''): Condition => ({ level, condition, reason })
+
+function conditionWithoutFault({ process, health, rows }: Evidence): Condition {
+  const { live, run, placement } = process
+  const state = live || !placement ? lifeStateOf(process) : (run?.state ?? 'placed')
+  const isMoving = state === 'draining' || state === 'stopping'
+  if (health.state === 'unknown') return as('unknown', 'unknown', health.reason)
+  if (health.state === 'stopped') {
+    if (isMoving) return as('change', state)
+    return as('idle', placement?.job?.isDue === false && !process.stopped ? 'scheduled' : 'stopped')
+  }
+  if (rows.some(({ since }) => since !== undefined))
+    return as('unknown', 'unknown', 'it has not reconnected to its keeper')
+  if (health.state === 'starting')
+    return as('change', isMoving || ['placed', 'fetching', 'launching', 'backoff'].includes(state) ? state : 'starting')
+  return rows.some(({ unapplied }) => unapplied?.length) ? as('change', 'updating') : as('fine', state)
+}

@@ -1,0 +1,70 @@
+/** The parts of a process's row that features write. `Session` is the row, and ends them all with itself. */
+
+import type { CommandInfo__Output, Life__Output } from '@keeper/proto'
+import type { Measure, Sample } from '../../model/samples.js'
+import type { LedgerEntry } from '../types.js'
+
+/** The latest lifecycle report. The feature `control` writes it. Times are monotonic. */
+export interface RowLife {
+  report: Life__Output
+  /** The commands that the process serves. */
+  commands: readonly CommandInfo__Output[]
+  /** The last assignment (its slot, stop flag and timeouts) that the process was sent, as JSON. */
+  assigned: string
+  /** When it entered its state. */
+  stateAt: number
+  /** When its health check last passed. */
+  probedAt?: number
+}
+
+/** The configs that the process subscribes to. The feature `config` writes them. */
+export interface RowConfigs {
+  entries(): LedgerEntry[]
+  /** The entries whose live value the process does not run. A config that it runs costs one comparison. */
+  unapplied(): LedgerEntry[]
+}
+
+/** By config: the revision that a process runs. */
+export type Revisions = ReadonlyMap<string, number>
+
+/** The recent past of one of the program's own metrics. */
+export interface RowMetric {
+  /** When a sample last had the metric, by the monotonic clock. */
+  readonly at: number
+  /** The revisions that the process ran when the period of that sample began. */
+  readonly revisions?: Revisions
+  /** Set if that sample had NaN or an infinite value. `at` is then the time of the last number. */
+  readonly isNotANumber?: true
+  /** Its last values, oldest first. Each has the revisions that the process ran when the sample's period began. */
+  readonly values: readonly { readonly measure: Measure; readonly revisions: Revisions }[]
+}
+
+/** The last sample, and what is remembered of earlier ones. The feature `telemetry` writes it. Times are monotonic. */
+export interface RowSamples {
+  newest: Sample
+  /** When the newest sample arrived. */
+  at: number
+  /** The revisions that the process ran at that time. */
+  revisions: Revisions
+  /** The stall of the sample before the newest. A process that stalls every 11 s has samples without a stall. */
+  earlierStallUs: number
+  /** When the last long stall ended, and how long after the previous stall that was. */
+  stall?: { readonly at: number; readonly intervalMs: number }
+  /** The latest slow sample after warm-up. A normal sample after `staysUntil` clears it. */
+  slow?: (Pick<Sample, 'lagUs' | 'stallUs'> & { readonly at: number; readonly staysUntil: number }) | undefined
+  /** By name. Absent until the process reports a metric. */
+  metrics?: Map<string, RowMetric>
+}
+
+/** Since when the process works on this stream; undefined while it stands by, starts, drains or stops. */
+export function workingSince({
+  life,
+  attachedAt,
+}: {
+  life: RowLife | undefined
+  attachedAt: number
+}): number | undefined {
+  if (!life) return attachedAt
+  const { state } = life.report
+  return state === 'LIFE_STATE_ACTIVE' || state === 'LIFE_STATE_JOINED' ? life.stateAt : undefined
+}
