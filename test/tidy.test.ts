@@ -203,6 +203,42 @@ describe('a feature', () => {
   })
 })
 
+describe('a sentence for people', () => {
+  const sentence = String.raw`\b\w*(?:[rR]eason|[wW]hy|[fF]ault)\)?`
+  /** A constant, or a literal with a word outside its placeholders. */
+  const wording = String.raw`(?:[A-Z][A-Z_]{3}|'[^']*[a-z]|\x60(?:\$\{[^}]*\}|[^\x60$a-z])*[a-z])`
+  const matchings = [
+    String.raw`${sentence}\??\.(?:startsWith|endsWith|match|matchAll|search)\(`,
+    String.raw`${sentence}\??\.(?:includes|indexOf)\(${wording}`,
+    String.raw`\.(?:test|exec)\((?:\w+\??\.)*${sentence}(?:\)| \?\?)`,
+    // A single word, such as `why === 'left'`, is the value of an enum.
+    `${sentence} [!=]== (?:[A-Z][A-Z_]{3}|'[^']* [^']*')`,
+  ].map((source) => new RegExp(source))
+  const isMatching = (line: string): boolean => matchings.some((pattern) => pattern.test(line))
+
+  test.each([
+    ["exit?.reason.startsWith('killed for')", true],
+    ["run.reason.includes('has the name')", true],
+    ['/^exit code 0/.test(line.reason)', true],
+    ['placement.why === NOT_ADMITTED', true],
+    ["why !== 'it waits for its time'", true],
+    ["final.why === 'left' && reason !== ''", false],
+    ['!reason.includes(text)', false],
+  ])('is matched by %s: %s', (line, isMatched) => expect(isMatching(line)).toBe(isMatched))
+
+  test('is matched only in model/sentences.ts', () => {
+    const agent = filesBelow(join(root, 'agent/src'))
+      .filter((file) => !file.endsWith('.test.ts'))
+      .map((file) => ({ path: relative(root, file), text: readFileSync(file, 'utf8') }))
+    const breaches = [...product, ...agent]
+      .filter(({ path }) => path !== 'model/sentences.ts')
+      .flatMap(({ path, text }) =>
+        text.split('\n').flatMap((line, at) => (isMatching(line) ? [`${path}:${at + 1}`] : [])),
+      )
+    expect(breaches, 'decide by data, such as the kind that `causeOf` gives: the wording may change').toEqual([])
+  })
+})
+
 test('the store knows no roles, rollouts or agents', () => {
   const store = product.filter(({ path }) => path.startsWith('store/'))
   const knowing = store.filter(({ text }) => /@keeper\/agent|\b(?:rollout|placement)s?\b/i.test(text))

@@ -97,3 +97,6 @@ export function endingOf({ kind, text, ending }: Told): Ending | undefined {
 
 /** The role of a timeline line about processes. */
 export const roleOfLine = ({ about, text }: Told): string | undefined => about || / of ([^\s,]+)/.exec(text)?.[1]
+
+/** Whether an SDK's error says that the process has answered, but takes no goroutine profiles. */
+export const refusesGoroutines = (error: string): boolean => /CPU and heap only|gives no goroutine/.test(error)

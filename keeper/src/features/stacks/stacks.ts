@@ -6,6 +6,7 @@ import { instanceOf, type Process, readProcess, readSession } from '../../model/
 import { readMemberName, readRecord } from '../../model/read.js'
 import { stacksSince } from '../../model/records/deploy.js'
 import { DEFAULT_NAMESPACE as namespace } from '../../model/records.js'
+import { refusesGoroutines } from '../../model/sentences.js'
 import { MemberCall } from '../../runtime/member-call.js'
 import type { Offered, Offers, StackRequest } from './offers.js'
 import { shownStack } from './shown.js'
@@ -102,8 +103,7 @@ export class Stacks {
   async #bySession(path: string, sdk: string, isProxied: boolean): Promise<Found | undefined> {
     const { error, pprof } = await this.#context.goroutines(path)
     if (!error) return { kind: 'goroutines', threads: readGoroutines(Buffer.from(pprof ?? '')) }
-    // These two texts mean that the process answered, but cannot take a goroutine profile.
-    if (!/CPU and heap only|gives no goroutine/.test(error)) return isProxied || !isNode(sdk) ? { error } : undefined
+    if (!refusesGoroutines(error)) return isProxied || !isNode(sdk) ? { error } : undefined
     if (isProxied) return { error: WITHOUT_SDK }
     return isOlderNode(sdk) ? { error: `its session answers, but ${OLDER_SDK}` } : { kind: 'responsive' }
   }
