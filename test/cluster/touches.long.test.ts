@@ -3,6 +3,7 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
+import { freePort } from '../../keeper/src/transport/testing/free-address.js'
 import { Deployment } from '../harness/deployment.js'
 import { writeTree } from '../harness/tree.js'
 
@@ -11,7 +12,7 @@ const note = `const note = (how) => fs.appendFileSync('seen', how + ' ' + proces
 const plain = `const fs = require('fs'); ${note}
   process.on('SIGHUP', () => note('signal'))
   process.on('SIGTERM', () => { note('stop'); process.exit() })
-  setInterval(() => {}, 1000)
+  require('net').createServer().listen(process.env.KEEPER_PORT_TCP ?? 0, '127.0.0.1')
   note('start')`
 const sdk = `import fs from 'node:fs'; import { Keeper } from '@keeper/sdk'; ${note}
   const keeper = await Keeper.join()
@@ -24,10 +25,12 @@ const deploy = (keys: object = {}, program = 'plain.cjs') => ({
   away: 2,
 })
 const rendering = (role: string, keys: object) => deploy({ render: { [`shop/all#/${role}`]: `${role}.json` }, ...keys })
+// A signal waits until the program is up, which takes 10 s without `up`.
+const probed = { ports: { tcp: await freePort() }, up: 'tcp' }
 const first = {
   bare: deploy({ count: 2 }),
   sdk: deploy({}, 'sdk.mjs'),
-  hup: rendering('hup', { signal: 'HUP' }),
+  hup: rendering('hup', { ...probed, signal: 'HUP' }),
   anew: rendering('anew', { onChange: 'restart' }),
   still: rendering('still', {}),
 }
@@ -64,7 +67,7 @@ async function touchesOf(...args: string[]): Promise<string[]> {
   return touches.groups.flatMap(({ how, processes }) => processes.map((path) => `${how} ${path.split('/')[2]}`))
 }
 
-/** Waits until the programs have noted exactly what the touches say, and all are up. */
+/** Waits until the programs have noted exactly what the touches say. A further note fails the next call. */
 async function happened(touches: readonly string[]): Promise<void> {
   const notes = touches.flatMap((one) => {
     const [how = '', instance] = one.split(' ')
@@ -72,14 +75,12 @@ async function happened(touches: readonly string[]): Promise<void> {
     return how === 'file' || how === 'settings' ? [] : one
   })
   await expect.poll(seen).toEqual(notes.sort())
-  await site.until('cluster=shop')
-  expect(seen()).toEqual(notes)
   seenBefore += notes.length
 }
 
-async function applied(expected: readonly string[]): Promise<void> {
+async function applied(expected: readonly string[], ...flags: string[]): Promise<void> {
   const [plan, dry] = await Promise.all([touchesOf('plan', config), touchesOf('apply', config, '--dry-run')])
-  expect([plan, dry, await touchesOf('apply', config)]).toEqual([expected, expected, expected])
+  expect([plan, dry, await touchesOf('apply', config, ...flags)]).toEqual([expected, expected, expected])
   await happened(expected)
 }
 
@@ -109,14 +110,17 @@ test('plan, apply and undo name the processes that then start, restart, stop, or
   await expect.poll(() => JSON.parse(readFileSync(join(site.folder, 'srv/still.json'), 'utf8'))).toEqual({ a: 2 })
 
   // Only the file of `still` has changed since its process started without being told.
-  const restarting = { still: rendering('still', { onChange: 'restart' }), hup: rendering('hup', { signal: 'USR2' }) }
+  const restarting = {
+    still: rendering('still', { onChange: 'restart' }),
+    hup: rendering('hup', { ...probed, signal: 'USR2' }),
+  }
   await write(restarting, changed)
   await applied(['restart still-0', 'settings hup-0'])
   await undone(['settings hup-0', 'settings still-0'], 'undo')
 
   const slots = { sdk: { ...first.sdk, slots: 1 } }
   await write(slots, changed)
-  await applied(['reslot sdk-0'])
+  await applied(['reslot sdk-0'], '--wait')
 
   // The rollout of the new program stays in its first step, so its undo restarts only one process.
   await write({ ...slots, bare: deploy({ count: 2, env: { A: '1' } }) }, changed)

@@ -119,6 +119,7 @@ describe.skipIf(!chromiumPath || process.platform !== 'linux')('edits and logs i
     }
     await press(oncall, 'Keep my text')
     await oncall.shows('/pool 10 → 30 reaches 2 connected processes', '.plan')
+    await oncall.shows('Sends a new value to 2: ', '.plan')
   })
 
   test('a log shows markup and escapes as text, cuts a line of 10 MB, and keeps up with 10,000 lines a second', async () => {

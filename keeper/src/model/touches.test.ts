@@ -210,7 +210,11 @@ describe('a role file', () => {
     )
     const view = viewOf({
       ...rendering(),
-      records: { 'app-0': { run: { sinceWallMs: 50 } }, 'app-1': { run: { sinceWallMs: 150 } } },
+      // app-0 was still launching at the change.
+      records: {
+        'app-0': { live: { startedWallMs: 50 }, run: { sinceWallMs: 150 } },
+        'app-1': { run: { sinceWallMs: 150 } },
+      },
       view: { historyRevisions: () => [0, 1], historyAt: (_name, revision) => history[revision] },
     })
     expect(textOf(touch(view, { [FILE]: role({ render, onChange: 'restart' }) }))).toBe('restart app-0, settings app-1')

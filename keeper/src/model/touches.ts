@@ -59,31 +59,31 @@ export function touchesOf(
   const index = new ProcessIndex([...live.values(), ...[...roles.values()].flatMap((role) => role.absent())])
 
   const touched = new Map<Subject, Touched>()
+  const note = (subject: Subject, how: Touch | undefined, by: 'role-file' | 'value'): boolean => {
+    if (how === undefined) return false
+    const known = touched.get(subject)
+    const byRoleFile = by === 'role-file' ? how : known?.byRoleFile
+    const byValues = by === 'value' ? stronger(how, known?.byValues) : known?.byValues
+    touched.set(subject, { subject, how: stronger(how, known?.how), byRoleFile, byValues })
+    return true
+  }
   /** Notes the touches of one config, and returns the processes that it touches. */
-  const note = (by: 'byRoleFile' | 'byValues', some: readonly Subject[], touchOf: TouchOf): Subject[] =>
-    some.filter((subject) => {
-      const how = touchOf(subject)
-      const known = touched.get(subject)
-      if (how && known?.[by] !== how)
-        touched.set(subject, { ...known, subject, how: stronger(how, known?.how), [by]: stronger(how, known?.[by]) })
-      return how !== undefined
-    })
   const touchedBy = ({ record: { name, audience }, before }: ConfigChange): Subject[] => {
     const role = roleOfFile.get(name)
-    if (role !== undefined) return note('byRoleFile', index.ofRole(role), (one) => roles.get(role)?.byFile(one))
-    const readers = index.of(before?.record.audience, audience, values.previous(name)?.audience)
-    return note('byValues', readers, (one) => byValue(one, name, values, roles.get(one.role)))
+    if (role !== undefined)
+      return index.ofRole(role).filter((one) => note(one, roles.get(role)?.byFile(one), 'role-file'))
+    return index
+      .of(before?.record.audience, audience, values.previous(name)?.audience)
+      .filter((one) => note(one, byValue(one, name, values, roles.get(one.role)), 'value'))
   }
   const byConfig = new Map(drafts.map((draft) => [draft.record.name, touchedBy(draft)]))
 
   const services = allSpecs.flatMap(({ role, before }) => (before.deploy?.schedule ? [] : wantedBy(role, before)))
   const down = new Set(services.filter((path) => !live.has(path)))
   const existing = live.size + down.size
-  const others = [...touched.keys()].filter(({ path }) => !live.has(path) && !down.has(path))
+  const others = [...touched.keys()].filter(({ path, hasSession, reads }) => !hasSession && !reads && !down.has(path))
   return { touched: [...touched.values()], byConfig, existing, total: existing + others.length }
 }
-
-type TouchOf = (subject: Subject) => Touch | undefined
 
 /** What the change of one config does to a process. A session counts as reading every config that is meant for it. */
 function byValue(subject: Subject, name: string, values: Values, role: RoleTouches | undefined): Touch | undefined {

@@ -1,26 +1,25 @@
-import { inAudience } from '../audience.js'
+import { groupBy } from '../../base/lists.js'
+import { allowed, inAudience } from '../audience.js'
 import type { Selector } from '../records/config.js'
+import { labelsOfPath } from '../selector.js'
 
 /** Indexes processes by cluster and role, so that a plan need not scan all processes for each config. */
 export class ProcessIndex<Item extends { readonly labels: Readonly<Record<string, string>> }> {
-  readonly all: readonly Item[]
-  readonly #groups = new Map<string, Item[]>()
+  /** By cluster, then by role. */
+  readonly #clusters = new Map<string, ReadonlyMap<string, readonly Item[]>>()
 
   constructor(processes: readonly Item[]) {
-    this.all = processes
-    for (const process of processes) {
-      const { cluster = '', role = '' } = process.labels
-      for (const key of [`${cluster}`, `${cluster}/${role}`]) {
-        const group = this.#groups.get(key) ?? []
-        this.#groups.set(key, group)
-        group.push(process)
-      }
-    }
+    for (const [cluster, some] of groupBy(processes, ({ labels }) => labels.cluster ?? ''))
+      this.#clusters.set(
+        cluster,
+        groupBy(some, ({ labels }) => labels.role ?? ''),
+      )
   }
 
   /** The processes of `cluster/role`. */
-  ofRole(role: string): readonly Item[] {
-    return this.#groups.get(role) ?? []
+  ofRole(path: string): readonly Item[] {
+    const { cluster = '', role = '' } = labelsOfPath(path)
+    return this.#clusters.get(cluster)?.get(role) ?? []
   }
 
   /** The processes in at least one of the audiences, each once. */
@@ -31,11 +30,12 @@ export class ProcessIndex<Item extends { readonly labels: Readonly<Record<string
   }
 
   #in(audience: Selector): Item[] {
-    // A label of an audience has one value or a list of values. A group's key is `cluster` or `cluster/role`.
-    const { cluster, role } = audience.labels
-    const roles = role === undefined ? [''] : [role].flat().map((one) => `/${one}`)
-    const keys = cluster === undefined ? [] : [cluster].flat().flatMap((one) => roles.map((rest) => one + rest))
-    const some = cluster === undefined ? this.all : keys.flatMap((key) => this.#groups.get(key) ?? [])
-    return some.filter(({ labels }) => inAudience(audience, labels))
+    const groups = (allowed(audience, 'cluster') ?? [...this.#clusters.keys()]).flatMap((cluster) => {
+      const roles = this.#clusters.get(cluster)
+      return (allowed(audience, 'role') ?? [...(roles?.keys() ?? [])]).map((role) => roles?.get(role) ?? [])
+    })
+    const found: Item[] = []
+    for (const group of new Set(groups)) for (const one of group) if (inAudience(audience, one.labels)) found.push(one)
+    return found
   }
 }

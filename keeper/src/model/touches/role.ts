@@ -7,7 +7,7 @@ import { isDeepStrictEqual } from 'node:util'
 import type { Program } from '@keeper/agent'
 import { matches } from '../audience.js'
 import type { Placed } from '../placements.js'
-import { isAgentsSession } from '../process.js'
+import { isAgentsSession, type Process } from '../process.js'
 import { type DeploySpec, isProxied, programOf } from '../role.js'
 import { labelsOfPath } from '../selector.js'
 import { stronger, type Touch } from './kinds.js'
@@ -108,7 +108,7 @@ export class RoleTouches {
     const values = this.#values
     // Without `onChange` and `signal`, a program knows only the files that it started with.
     const isBehind = old.render && !old.onChange && !old.signal && fileTouchOf(program) !== 'file'
-    const startedMs = isBehind ? this.#view.process(path).run?.sinceWallMs : undefined
+    const startedMs = isBehind ? startOf(this.#view.process(path)) : undefined
     const current = (name: string): string => values.before(name, labels)
     const known = startedMs === undefined ? current : (name: string): string => values.at(startedMs, name, labels)
     const next = (name: string): string => values.after(name, labels)
@@ -167,6 +167,10 @@ export class RoleTouches {
     return this.#placed
   }
 }
+
+/** When the agent wrote a program's first files. It opens the session just before, and again after its own restart. */
+const startOf = ({ live, run }: Process): number | undefined =>
+  run && Math.min(run.sinceWallMs, live?.startedWallMs ?? run.sinceWallMs)
 
 /** Returns a test of whether a key of `render` names the config. */
 const isOf =

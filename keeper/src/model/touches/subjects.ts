@@ -88,11 +88,15 @@ export function concerns(role: string): (change: ConfigChange) => boolean {
 /** The paths of the instances that a role file wants. */
 export const wantedBy = (role: string, { deploy }: RoleSpec): string[] => deployedPaths(role, deploy?.count ?? 0)
 
+/** Cache by the labels of a session, because each publish looks at all sessions. */
+const sessions = new WeakMap<Labels, Subject>()
+
 /** The sessions and the readers by HTTP, by path. Agents are left out, because they read no config. */
 export function liveSubjects(view: TouchView): Map<string, Subject> {
   const subjects = new Map<string, Subject>()
   for (const labels of view.processes()) {
-    const subject = subjectOf(labels, true)
+    const subject = sessions.get(labels) ?? subjectOf(labels, true)
+    sessions.set(labels, subject)
     if (subject.role !== AGENT_ROLE) subjects.set(subject.path, subject)
   }
   // The members list only the readers of the default namespace.

@@ -53,7 +53,7 @@ export class Values {
     return ''
   }
 
-  /** The configs that a running rollout has replaced, but that some processes still have. */
+  /** The revision from before a config's rollout, which some processes may still have. */
   previous(name: string): ConfigRecord | undefined {
     const newest = this.#newest(name)
     return newest?.stagedFrom === undefined ? undefined : this.#view.historyAt(name, newest.stagedFrom)?.config
