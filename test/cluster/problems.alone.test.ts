@@ -1,10 +1,12 @@
 import { rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
+import { isDeepStrictEqual } from 'node:util'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { signal } from '../../agent/src/proc.js'
 import { limits } from '../../keeper/src/base/limits.js'
 import { batchesOf } from '../../keeper/src/base/lists.js'
+import { instanceOf } from '../../keeper/src/model/process.js'
 import { freeAddress } from '../../keeper/src/transport/testing/free-address.js'
 import { noCertificates, TestAuthority } from '../harness/certificates.js'
 import { keeperCommand } from '../harness/command-line.js'
@@ -52,6 +54,12 @@ const probed = `require('node:http').createServer((_, answer) => {
   answer.end()
 }).listen(process.argv[3], '127.0.0.1')`
 
+/** Grows to nine tenths of 400 MB once its file exists. */
+const hungry = `const kept = []
+setInterval(() => {
+  while (require('node:fs').existsSync(process.argv[2]) && process.memoryUsage.rss() < 360e6) kept.push(Buffer.alloc(5e6, 1))
+}, 200)`
+
 /** A deployment in which each case has a cluster and a source of its own, with the role `app`. */
 function sceneOf(members, extra = []) {
   const scene = { services: [], applies: [] }
@@ -61,7 +69,7 @@ function sceneOf(members, extra = []) {
     const main = `import { Keeper } from '@keeper/sdk'
       globalThis.__name = (named) => named
       await (${app})({ keeper: await Keeper.join(), say() {}, given: JSON.parse(process.argv[2]) })`
-    await writeTree(join(site.folder, 'srv'), { 'app.mjs': main, 'probed.cjs': probed })
+    await writeTree(join(site.folder, 'srv'), { 'app.mjs': main, 'probed.cjs': probed, 'hungry.cjs': hungry })
     await site.startAgent('h1')
     scene.displays = await ProblemDisplays.of(site.cluster.process('n1'), site.folder)
   }, options.timeout)
@@ -125,6 +133,48 @@ function caseOf(scene, cluster) {
   return one
 }
 
+/** `status`, `ps`, the page and `--wait` give each process of the role the same condition, and so does a rollout. */
+async function expectAgreement({ site }, one, kind) {
+  const json = async (...args) =>
+    (await site.keeper(...args, '--output', 'json')).stdout
+      .split('\n')
+      .flatMap((line) => (line ? JSON.parse(line) : []))
+  const conditions = (all) => Object.fromEntries(all.map(({ instance, condition }) => [instance, condition]))
+  const isTroubled = ({ level, health }) => ['wrong', 'unknown'].includes(level ?? health)
+  const page = `http://${site.cluster.process('n1').ready.http}/v1/console/processes?role=${one.role}`
+  const follow = { names: [one.role, `_keeper/roles/${one.role}`], share: 1, settled: true, timeoutMs: 1 }
+  const views = async () => {
+    const { problems } = await site.client.call('problems', 'List', {})
+    const named = problems.filter((problem) => problem.role === one.role && problem.kind === kind)
+    const ps = await json('ps', one.role)
+    // A process that is gone has a problem, and no row.
+    const listed = named
+      .flatMap(({ processes }) => processes.map(instanceOf))
+      .filter((name) => ps.some(({ instance }) => instance === name))
+    const [rollout] = (await site.client.call('rollouts', 'List', { target: one.role })).rollouts
+    let wait
+    for await (const view of await site.client.watch('changes', 'Follow', follow)) wait = view.settling.troubled
+    const status = conditions(listed.map((instance) => ({ instance, condition: kind })))
+    return {
+      status,
+      others: [
+        conditions(ps.filter(isTroubled)),
+        conditions((await (await fetch(page)).json()).rows.filter(isTroubled)),
+        conditions(wait),
+        rollout?.state === 'running' ? conditions(rollout.troubled) : status,
+      ],
+    }
+  }
+  // The views are read one after the other, and a crashing process changes between two of them.
+  const differences = async () => {
+    const { status, others } = await views()
+    return others.every((view) => isDeepStrictEqual(view, status))
+      ? ''
+      : `${kind}: ${JSON.stringify({ status, others })}`
+  }
+  await expect.poll(differences, { interval: 1_000, timeout: 30_000 }).toBe('')
+}
+
 const byMode = (kind) => ({ kind, cause: (one) => one.mode(kind), cure: (one) => one.mode('well') })
 const byHang = (kind) => ({
   kind,
@@ -168,6 +218,15 @@ const ofRoles = [
     cure: (one) => rm(one.flag),
   },
   {
+    kind: 'memory',
+    prepare: (one, { folder }) =>
+      one.deploy(
+        one.program({ command: ['node', join(folder, 'srv/hungry.cjs'), one.flag], limits: { memory: '400MB' } }),
+      ),
+    cause: (one) => writeFile(one.flag, ''),
+    cure: (one) => rm(one.flag).then(() => one.keeper('restart', one.role)),
+  },
+  {
     kind: 'not-running',
     prepare: () => {},
     cause: (one) => one.roleFile({ deploy: { command: ['sleep', '600'], place: { hosts: { zone: 'nowhere' } } } }),
@@ -208,7 +267,7 @@ describe.runIf(isLinux && hasPrometheus)('the page, status and Prometheus', () =
           scene.displays,
           [[kind, one.role]],
           () => cause(one),
-          () => cure(one),
+          () => expectAgreement(scene, one, kind).then(() => cure(one)),
         )
       })
       const failures = (await Promise.allSettled(staged)).flatMap(({ reason }) => reason?.message ?? [])

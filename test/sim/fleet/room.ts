@@ -71,6 +71,10 @@ export class Room extends RoomConfigs {
   readonly computer: Computer
   /** What it reports as `keeper.errors`. */
   errors: (() => number) | undefined
+  /** With it, the room sends samples. */
+  usage: Service['takeUsage']
+  token: string | undefined
+  onJoin: (keeper: Keeper) => unknown = () => {}
   #service: Service | undefined
 
   constructor(fleet: Fleet, number: number, role = 'room') {
@@ -98,13 +102,16 @@ export class Room extends RoomConfigs {
   }
 
   async #live(service: Service): Promise<void> {
+    service.takeUsage = this.usage
     const keeper = await service.join({
       cluster: 'push',
       role: this.role,
       instance: this.name,
       labels: { zone: this.zone },
+      ...(this.token && { token: this.token }),
     })
     if (this.errors) keeper.errors(this.errors)
+    await this.onJoin(keeper)
     await this.follow(service, keeper)
   }
 }

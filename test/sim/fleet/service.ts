@@ -8,6 +8,7 @@ import { Keeper } from '../../../sdk/src/keeper.js'
 import { silentLogger } from '../../../sdk/src/logger.js'
 import { type JoinOptions, resolveOptions } from '../../../sdk/src/options.js'
 import type { Runtime } from '../../../sdk/src/runtime.js'
+import type { Usage } from '../../../sdk/src/telemetry/sampler.js'
 import type { ClientStream, StreamEvents, Transport } from '../../../sdk/src/transport.js'
 import type { Owner } from '../virtual-time.js'
 import type { Computer } from './computer.js'
@@ -31,6 +32,9 @@ export class Service {
   onExit: (code: number | null) => void = () => {}
   /** Lets a test watch or change what passes between the SDK and the network. */
   wrapTransport: (transport: Transport) => Transport = (transport) => transport
+
+  /** With it, the process sends samples. */
+  takeUsage: (() => Usage) | undefined
 
   constructor(computer: Computer, name: string) {
     this.computer = computer
@@ -99,7 +103,14 @@ export class Service {
     const open = (endpoint: string, events: StreamEvents): ClientStream =>
       this.#open(endpoint, options.token.token, events)
     const transport = this.wrapTransport({ open })
-    this.keeper = new Keeper(await join(options, { runtime: this.#runtime(), transport, store: noStore }))
+    this.keeper = new Keeper(
+      await join(options, {
+        runtime: this.#runtime(),
+        transport,
+        store: noStore,
+        ...(this.takeUsage && { takeUsage: this.takeUsage }),
+      }),
+    )
     return this.keeper
   }
 
