@@ -155,18 +155,15 @@ export function assemble(host: Host, options: KeeperOptions, parts: CleanupStack
     placements: deploy.placements,
     older: { hub, ledger: config.clusterLedger, usage: telemetry.usage, loads: control.processes },
   })
-  const warnings = (): string[] => [
-    ...[tls, peerTls].flatMap((one) => one?.ending() ?? []),
-    ...access.warnings(),
-    ...(hub.stats().crowd > 0 ? [joinBurstWarning] : []),
-  ]
+  const certificates = (): string[] => [tls, peerTls].flatMap((one) => one?.ending() ?? [])
+  const warnings = (): string[] => [...access.warnings(), ...(hub.stats().crowd > 0 ? [joinBurstWarning] : [])]
   const members = membersFeature(platform, {
     hub,
     agreement,
     place,
     clients,
     configStatus: config.status,
-    warnings,
+    warnings: () => [...certificates(), ...warnings()],
   })
   const problems = problemsFeature(platform, {
     ...config.forProblems,
@@ -179,6 +176,7 @@ export function assemble(host: Host, options: KeeperOptions, parts: CleanupStack
     vacantSlots: (role) => vacantSlotsOf(member.store, role),
     keeperState: () => ({
       disagreements: agreement.disagreements().map(({ code, text }) => ({ code, message: text })),
+      certificates: certificates(),
       warnings: warnings(),
       sources: config.watched(),
     }),

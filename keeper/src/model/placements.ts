@@ -4,6 +4,7 @@ import type { StoreReader } from '../store/types.js'
 import { readRecord, readRecords } from './read.js'
 import { DEPLOYED_LABEL, isFromBeforeRestore, isKept, type PlacementRecord } from './records/deploy.js'
 import { DEFAULT_NAMESPACE } from './records.js'
+import { causeOf } from './sentences.js'
 
 type Labels = Readonly<Record<string, string>>
 
@@ -37,6 +38,14 @@ export const readPlaced = (store: StoreReader, ...role: [string] | []): Placed[]
       isJob: record.job !== undefined,
       ...(isKept(record) && { kept: record }),
     }
+  })
+
+/** The instances that `keeper agent stop` has stopped, as their agents have reported. */
+export const readHostStops = (store: StoreReader): { path: string; host: string; wallMs: number }[] =>
+  readRecords(store, DEFAULT_NAMESPACE, 'run').flatMap(({ path, record: run }) => {
+    if (run.state !== 'stopped' || causeOf(run).kind !== 'stopped-on-host') return []
+    const placement = readRecord(store, DEFAULT_NAMESPACE, 'placement', path)?.record
+    return placement?.generation === run.generation ? { path, host: placement.host, wallMs: run.sinceWallMs } : []
   })
 
 /**

@@ -100,3 +100,9 @@ export const roleOfLine = ({ about, text }: Told): string | undefined => about |
 
 /** Whether an SDK's error says that the process has answered, but takes no goroutine profiles. */
 export const refusesGoroutines = (error: string): boolean => /CPU and heap only|gives no goroutine/.test(error)
+
+/** Splits the warnings of `Cluster.Status`, for a keeper that gives no list of problems. */
+export function warningsByKind(all: readonly string[]): { certificates: string[]; warnings: string[] } {
+  const certificates = all.filter((warning) => /certificate .* end(?:s|ed) /.test(warning))
+  return { certificates, warnings: all.filter((warning) => !certificates.includes(warning)) }
+}

@@ -8,6 +8,7 @@ import { plainWords } from '../../model/problems/texts.js'
 import { problemOfView } from '../../model/problems/wire.js'
 import type { ProblemKind } from '../../model/records/problem.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
+import { warningsByKind } from '../../model/sentences.js'
 import { type Context, withContext } from '../client/context.js'
 import { configTable } from '../output/config-table.js'
 import { plain } from '../output/plain.js'
@@ -83,7 +84,8 @@ async function readProblems(
     const { memberName, version } = status
     const reason =
       code === 'E_UNSUPPORTED' ? `keeper ${memberName} (${version}) keeps no list of problems: upgrade it.` : message
-    const problems = [...problemsOfKeeper(status), problemOf('unread', memberName, { reason })]
+    const own = problemsOfKeeper({ ...status, ...warningsByKind(status.warnings) })
+    const problems = [...own, problemOf('unread', memberName, { reason })]
     return problems.map((problem) => ({ ...problem, ...plainWords(problem) }))
   }
 }

@@ -2,6 +2,7 @@ import type { StatusResponse__Output } from '@keeper/proto'
 import { expect, test } from 'vitest'
 import { problemsOfKeeper } from '../../model/problems/keeper.js'
 import { plainWords } from '../../model/problems/texts.js'
+import { warningsByKind } from '../../model/sentences.js'
 import { createOutput } from './output.js'
 import { firstLines } from './status-view.js'
 
@@ -20,7 +21,11 @@ const well = {
   parked: [],
 } as unknown as StatusResponse__Output
 
-const worded = (status) => problemsOfKeeper(status).map((problem) => ({ ...problem, ...plainWords(problem) }))
+const worded = (status) =>
+  problemsOfKeeper({ ...status, ...warningsByKind(status.warnings) }).map((problem) => ({
+    ...problem,
+    ...plainWords(problem),
+  }))
 
 test('status begins with nothing when all is well', () => {
   expect(firstLines(output, well)).toEqual([])

@@ -1,5 +1,6 @@
-import type { ClusterHandlers, StatusResponse } from '@keeper/proto'
+import type { ClusterHandlers, HeldName, StatusResponse } from '@keeper/proto'
 import { KeeperError } from '../../base/errors.js'
+import { readHostStops } from '../../model/placements.js'
 import { readMoves, readPaths, readRecords } from '../../model/read.js'
 import { AGENT_ROLE } from '../../model/records/deploy.js'
 import { closureText } from '../../model/records/tree-move.js'
@@ -8,6 +9,7 @@ import type { Calls } from '../../session/grpc/calls.js'
 import { wireStatus } from '../../session/grpc/wire-status.js'
 import type { HubStats, SessionHub } from '../../session/hub/hub.js'
 import type { Rights } from '../../session/rights.js'
+import type { StoreReader } from '../../store/types.js'
 import type { ConfigStatus } from '../config/types.js'
 import type { Platform } from '../feature.js'
 import type { Agreement } from './agreement.js'
@@ -69,16 +71,7 @@ function status(
     warnings: [...context.warnings(), ...failing],
     noLeaderSinceMs: context.quorum.lostSince,
     waitsFor: raft.leader === 0 ? context.quorum.silent().map((id) => context.hub.nameOf(id)) : [],
-    stopped: readRecords(store, namespace, 'stopped')
-      // A stop by an agent only drains one process. It is not an operator's stop.
-      .filter(({ record }) => !record.byAgent)
-      .map(({ path, record: { author, reason, wallMs } }) => ({
-        name: path,
-        action: 'stop',
-        author,
-        reason,
-        wallMs,
-      })),
+    stopped: stopsOf(store, namespace),
     // The zxid is 0 until ZooKeeper's tree is written for the first time.
     zookeeper: store.tree.zxid > 0 ? { ...store.tree.size(), zxid: store.tree.zxid, closed } : null,
     logBytes: raft.logBytes,
@@ -88,6 +81,24 @@ function status(
     alarms: [...raft.alarms],
     freeBytes: Number.isFinite(raft.freeBytes) ? raft.freeBytes : 0,
   }
+}
+
+/** What people have stopped: by `keeper stop`, or on a host. */
+function stopsOf(store: StoreReader, namespace: string): HeldName[] {
+  const byKeepers = readRecords(store, namespace, 'stopped')
+    // A stop by an agent only drains one process. It is not an operator's stop.
+    .filter(({ record }) => !record.byAgent)
+    .map(({ path, record: { author, reason, wallMs } }) => ({ name: path, action: 'stop', author, reason, wallMs }))
+  const onHosts = (namespace === DEFAULT_NAMESPACE ? readHostStops(store) : [])
+    .filter(({ path }) => !byKeepers.some(({ name }) => name === path))
+    .map(({ path, host, wallMs }) => ({
+      name: path,
+      action: 'stop',
+      author: `somebody on ${host}`,
+      reason: 'keeper agent stop',
+      wallMs,
+    }))
+  return [...byKeepers, ...onHosts]
 }
 
 /** Counts the processes connected to this member. A stream whose hello frame is still queued does not count. */

@@ -120,10 +120,10 @@ test.each([
     'disagreement',
     { disagreements: ['labels', 'heartbeats'].map((message) => ({ code: 'E_SETTINGS_DIFFER', message })) },
   ],
-  ['certificate', { warnings: ['the certificate n1.pem ends at 2030-01-01, in 3 days'] }],
+  ['certificate', { certificates: ['the certificate n1.pem ends at 2030-01-01, in 3 days'] }],
   ['warning', { warnings: ['the controller "slots" of n1 keeps failing'] }],
 ])('a keeper finds a problem of kind %s in itself, and no other', (kind, state) => {
-  const well = { condition: 'clean', alarms: [], disagreements: [], warnings: [], sources: [] }
+  const well = { condition: 'clean', alarms: [], disagreements: [], certificates: [], warnings: [], sources: [] }
   expect(problemsOfKeeper({ ...well, ...state })).toMatchObject([{ kind }])
 })
 

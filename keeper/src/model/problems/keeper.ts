@@ -14,14 +14,14 @@ export interface KeeperState {
   readonly condition: string
   readonly startedUnixMs: number | string
   readonly disagreements: readonly { readonly code: string; readonly message: string }[]
+  /** The warnings about its own certificates that end, and all others. */
+  readonly certificates: readonly string[]
   readonly warnings: readonly string[]
   readonly sources: readonly { readonly source: string; readonly lastError: string; readonly lastErrorCode: string }[]
 }
 
-const isOfCertificate = (warning: string): boolean => /certificate .* end(?:s|ed) /.test(warning)
-
 export function problemsOfKeeper(state: KeeperState): Problem[] {
-  const { memberName, alarms, condition, warnings } = state
+  const { memberName, alarms, condition, certificates, warnings } = state
   const sinceMs = Number(state.noLeaderSinceMs)
   const warned = (kind: Problem['kind'], lines: readonly string[]): Problem | false =>
     lines.length > 0 && problemOf(kind, memberName, { reason: lines.join('; ') })
@@ -42,11 +42,8 @@ export function problemsOfKeeper(state: KeeperState): Problem[] {
         })
       },
     ),
-    warned('certificate', warnings.filter(isOfCertificate)),
-    warned(
-      'warning',
-      warnings.filter((warning) => !isOfCertificate(warning)),
-    ),
+    warned('certificate', certificates),
+    warned('warning', warnings),
     // A parked change set only waits for approval, so it is not reported as a refused source.
     ...state.sources
       .filter(({ lastError, lastErrorCode }) => lastError && lastErrorCode !== 'E_PARKED')

@@ -106,6 +106,8 @@ test('`keeper start` ends a stop on the host, or says what to do while the agent
   await started(1)
   await onHost({ kind: 'stop', path: PATH })
   await fleet.until('the stop', () => fleet.record('run', PATH).state === 'stopped')
+  const stops = async () => (await fleet.ask('cluster', 'Status', {}))[0].stopped
+  expect(await stops()).toMatchObject([{ name: PATH, author: 'somebody on h0' }])
   const restartAgent = async (rewrite, knowsStart) => {
     host.agent.exit(0)
     host.rewrite = rewrite
@@ -120,4 +122,5 @@ test('`keeper start` ends a stop on the host, or says what to do while the agent
   expect(program.starts).toBe(1)
   await start()
   await started(2)
+  expect(await stops()).toEqual([])
 })
