@@ -1,8 +1,7 @@
 import { rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { isDeepStrictEqual } from 'node:util'
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
 import { signal } from '../../agent/src/proc.js'
 import { limits } from '../../keeper/src/base/limits.js'
 import { batchesOf } from '../../keeper/src/base/lists.js'
@@ -165,14 +164,12 @@ async function expectAgreement({ site }, one, kind) {
       ],
     }
   }
-  // The views are read one after the other, and a crashing process changes between two of them.
-  const differences = async () => {
+  const agree = async () => {
     const { status, others } = await views()
-    return others.every((view) => isDeepStrictEqual(view, status))
-      ? ''
-      : `${kind}: ${JSON.stringify({ status, others })}`
+    expect({ kind, others }).toEqual({ kind, others: others.map(() => status) })
   }
-  await expect.poll(differences, { interval: 1_000, timeout: 30_000 }).toBe('')
+  // The views are read one after the other, and a crashing process changes between two of them.
+  await vi.waitFor(agree, { interval: 1_000, timeout: 30_000 })
 }
 
 const byMode = (kind) => ({ kind, cause: (one) => one.mode(kind), cure: (one) => one.mode('well') })
@@ -270,7 +267,9 @@ describe.runIf(isLinux && hasPrometheus)('the page, status and Prometheus', () =
           () => expectAgreement(scene, one, kind).then(() => cure(one)),
         )
       })
-      const failures = (await Promise.allSettled(staged)).flatMap(({ reason }) => reason?.message ?? [])
+      const failures = (await Promise.allSettled(staged)).flatMap(({ reason }) =>
+        reason ? `${reason.message} ${JSON.stringify(reason.actual) ?? ''}` : [],
+      )
       expect(failures).toEqual([])
       const others = scene.displays.seen.filter(({ kind, role }) => role !== `${kind}/app`)
       expect([...new Set(others.map(({ kind, role }) => `${kind} ${role}`))], 'told twice').toEqual([])
@@ -280,7 +279,7 @@ describe.runIf(isLinux && hasPrometheus)('the page, status and Prometheus', () =
   describe.concurrent('with three keepers', () => {
     const scene = sceneOf(3, shortElections())
 
-    test('name a silent keeper, and a lost quorum, which the timeline has afterwards', options, async () => {
+    test('name a silent keeper, and a lost quorum, which the timeline has afterwards', options, async ({ expect }) => {
       const { cluster } = scene.site
       const each = (act) => () => Promise.all(['n2', 'n3'].map(act))
       await stage(
