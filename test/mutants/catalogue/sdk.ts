@@ -36,7 +36,7 @@ export const sdk: readonly Mutant[] = [
         file: lifecycle,
         find: 'const unbind = activationOf(this.#state)?.exclusive?.bind(controller)',
         replace:
-          "const unbind = () => {}\n    this.slot?.lose('it was given back')\n    this.#deps.report({ ...this.report, state: 'standby' })",
+          "const unbind = () => {}\n    this.slot?.lose('it was given back')\n    this.#becomeStandby(callbacks)",
       },
     ],
     noticed: ['one holder'],
