@@ -57,7 +57,9 @@ const healthOf = async (target) =>
     .map((line) => JSON.parse(line).health)
 
 describe.concurrent('--wait', () => {
-  test('fails for a first deployment that cannot start, again without a change, and passes with the cure', async () => {
+  test('fails for a first deployment that cannot start, again without a change, and passes with the cure', async ({
+    expect,
+  }) => {
     const first = shop('first')
     const broken = { common: {}, web: first.service(1, { command: ['./missing'] }), good: first.service(1) }
     expect(await first.apply(broken, ...all)).toEqual(ended(5, /web-0 {2}first\/web {2}unhealthy: .*missing/))
@@ -70,7 +72,7 @@ describe.concurrent('--wait', () => {
     expect(await healthOf('first/web')).toEqual(['healthy'])
   })
 
-  test('counts processes that a shared config crashes, and waits for them after the undo', async () => {
+  test('counts processes that a shared config crashes, and waits for them after the undo', async ({ expect }) => {
     const shared = shop('shared')
     expect(await shared.apply({ common: { fatal: false }, web: shared.service(2) }, ...all)).toEqual(
       ended(0, /2\/2 applied/),
@@ -84,7 +86,7 @@ describe.concurrent('--wait', () => {
     expect(await healthOf('shared/web')).toEqual(['healthy', 'healthy'])
   })
 
-  test('waits for a greater count, names what it skips, and ends at a share or its timeout', async () => {
+  test('waits for a greater count, names what it skips, and ends at a share or its timeout', async ({ expect }) => {
     const more = shop('more')
     const job = { deploy: { command: ['true'], at: '0 0 29 2 *', place: { hosts: { zone: 'bj' } } } }
     expect(await more.apply({ common: {}, web: more.service(1), job }, ...all)).toEqual(
@@ -100,7 +102,7 @@ describe.concurrent('--wait', () => {
 })
 
 describe('--wait, when machines die', () => {
-  test('goes on at another keeper, skips an unknown process, and fails for an unknown role', async () => {
+  test('goes on at another keeper, skips an unknown process, and fails for an unknown role', async ({ expect }) => {
     const far = shop('far')
     const sleeper = (count, place) => ({ deploy: { count, command: ['sleep', 600], place } })
     const roles = { alone: sleeper(1, { hosts: { zone: 'far' } }), spread: sleeper(3, { apart: ['host'] }) }

@@ -73,9 +73,10 @@ export class FleetWorld {
     this.#stage = stage
     this.#commands = new CommandChecker(fleet)
     // Visitors, the guest whose token is revoked and the passing host never come back.
-    this.#problems = new ProblemChecker(fleet, ({ kind, subject }) =>
-      kind === 'lost' ? subject.startsWith('web/') : kind === 'host-silent' && subject === PASSING_HOST,
-    )
+    this.#problems = new ProblemChecker(fleet, ({ kind, subject }) => {
+      if (kind === 'refused') return subject === 'web/former' || subject === 'token:former'
+      return kind === 'lost' ? subject.startsWith('web/') : kind === 'host-silent' && subject === PASSING_HOST
+    })
     this.#access = new Access(stage)
     this.#registers = new Registers(stage)
     this.#rooms = new Rooms(stage, this.#commands)

@@ -39,7 +39,6 @@ const kindsSince: Partial<Record<ProblemKind, number>> = {
   'job-overdue': jobRunsSince,
   refused: statusSince,
   memory: statusSince,
-  namesake: statusSince,
 }
 
 export class ProcessSymptoms {

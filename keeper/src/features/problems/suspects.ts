@@ -29,7 +29,7 @@ interface StoredChangeSet {
 }
 
 /** The problems that no config of a process causes. */
-const unchangedKinds: readonly Problem['kind'][] = ['refused', 'token', 'namesake']
+const unchangedKinds: readonly Problem['kind'][] = ['refused', 'token']
 
 /** Finds suspects for the problems that open in one round and namespace, and caches their common reads. */
 export class Suspects {

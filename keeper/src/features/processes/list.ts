@@ -120,12 +120,11 @@ function withStatus(
   // An instance that registered through ZooKeeper's protocol has no health check. It is healthy while a quorum exists.
   const isRegistered = !process.live && entry.life?.labels?.via === registeredLabels.via
   const given = isRegistered && hasQuorum(quorum.moment()) ? uncheckedHealth(Number(entry.life?.startedMs)) : undefined
-  const { health, level, condition, reason, faults } = statuses.of(process, given)
-  const warnings = faults.flatMap((fault) => (fault.weight === 'warning' ? fault.reason : []))
+  const { health, level, condition, reason, warnings } = statuses.of(process, given)
   return {
     ...entry,
     health: { ...health, wantedProgram: isRegistered || runsWantedProgram(process, statuses.roleAt(process.path)) },
-    status: { level, condition: given ? 'active' : condition, reason, warnings },
+    status: { level, condition: given ? 'active' : condition, reason, warnings: [...warnings] },
   }
 }
 

@@ -200,12 +200,6 @@ const problemTexts: Readonly<Record<ProblemKind, (problem: Problem) => ProblemTe
     advice: [['Raise {0}, or find the leak:', { name: 'deploy.limits.memory' }]],
     command: ['keeper', 'profile', first(problem), '--heap'],
   }),
-  namesake: (problem) => ({
-    title: roleSentence('Two processes had the name {1}|{0} names of {2} were each used by two processes', problem),
-    detail: [withReason(problem)],
-    advice: [['The older process gets no change. Stop it, or give each process a name of its own. These are both:']],
-    command: ['keeper', 'ps', problem.subject, '--all'],
-  }),
   token: (problem) => ({
     title: problem.role
       ? roleSentence('The token of {1} ends soon|The token of {0} processes of {2} ends soon', problem)

@@ -37,8 +37,6 @@ export const problemKinds = [
   'unknown',
   'behind',
   'no-metric',
-  // A process took its name from one that was connected.
-  'namesake',
   'bridge',
   'handler',
   'paused',

@@ -22,7 +22,7 @@ export interface Records {
 }
 
 export const faultsOfRecords = (records: Records): Fault[] =>
-  [healthFault, memoryKill, highMemory, refusedSettings, jobFault, namesake].flatMap((find) => find(records) ?? [])
+  [healthFault, memoryKill, highMemory, refusedSettings, jobFault].flatMap((find) => find(records) ?? [])
 
 function kindOf({ life, placement }: Process, { state, cause }: Health): ProblemKind | undefined {
   if (state === 'unhealthy') return (cause && kindsByCause[cause]) ?? 'unhealthy'
@@ -97,11 +97,13 @@ function jobFault({ process, role, nowMs }: Records): Fault | undefined {
   return fault && { kind: fault.kind, reason: fault.reason, sinceMs: fault.sinceWallMs }
 }
 
-/** The process took its name from one that was connected. That one may still run, and gets no change. */
-function namesake({ process: { live }, final, nowMs }: Records): Fault | undefined {
-  if (!live || !final || !isFenced(final, nowMs) || nowMs - final.endedWallMs > limits.problemLostMs) return undefined
+/**
+ * Warns that the process took its name from one that was connected, which may still run. It is no fault, because a
+ * program that restarts without a gap does just that, and nothing tells a keeper when the older process ends.
+ */
+export function namesakeWarning({ process: { live }, final, nowMs }: Records): string | undefined {
+  if (!live || !final || !isFenced(final, nowMs)) return undefined
   const { host, pid, incarnation } = final.identity
-  if (incarnation === live.identity.incarnation) return undefined
-  const reason = `it took its name from pid ${pid} on ${host}, which may still run`
-  return { kind: 'namesake', reason, sinceMs: final.endedWallMs, weight: 'warning' }
+  const isOther = incarnation !== live.identity.incarnation
+  return isOther ? `it took its name from pid ${pid} on ${host}, which may still run` : undefined
 }

@@ -84,8 +84,9 @@ test('a token that ends soon and a namesake are warnings, which leave the proces
     endedWallMs: nowMs,
     identity: { ...identity, incarnation: 'old' },
   }
-  const { level, faults } = status({ final, row: { token: { principal: 'token:room-a', endsMs: nowMs } } })
-  expect([level, ...faults.map(({ kind }) => kind)]).toEqual(['fine', 'namesake', 'token'])
+  const { level, faults, warnings } = status({ final, row: { token: { principal: 'token:room-a', endsMs: nowMs } } })
+  expect([level, ...faults.map(({ kind }) => kind)]).toEqual(['fine', 'token'])
+  expect(warnings).toEqual([expect.stringMatching(/^token room-a ends/), expect.stringMatching(/^it took its name/)])
 })
 
 test('a program without a session lacks every expected metric', () => {

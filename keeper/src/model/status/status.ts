@@ -6,7 +6,7 @@ import { isKept } from '../records/deploy.js'
 import { problemKinds } from '../records/problem.js'
 import type { ExpectedMetric } from './expect.js'
 import type { Fault } from './fault.js'
-import { faultsOfRecords, type Records } from './record-faults.js'
+import { faultsOfRecords, namesakeWarning, type Records } from './record-faults.js'
 import type { LiveRow } from './row.js'
 import { expectFaults, faultsOfRow } from './row-faults.js'
 
@@ -23,6 +23,8 @@ export interface ProcessStatus {
   readonly reason: string
   /** The worst first, one of each kind. */
   readonly faults: readonly Fault[]
+  /** For people: what may need a look, though it leaves the process fine. */
+  readonly warnings: readonly string[]
   /** The metrics that its role expects of it. */
   readonly expected: readonly ExpectedMetric[]
 }
@@ -38,7 +40,11 @@ export function statusOf(evidence: Evidence): ProcessStatus {
   const { health, keeper } = evidence
   const expected = expectedOf(evidence)
   const faults = faultsOf(evidence, expected)
-  const known = { health, faults, expected }
+  const warnings = [
+    ...faults.map(({ weight, reason }) => (weight === 'warning' ? reason : undefined)),
+    namesakeWarning(evidence),
+  ].filter((warning) => warning !== undefined)
+  const known = { health, faults, warnings, expected }
   if (keeper === 'silent')
     return { ...known, level: 'unknown', condition: 'unknown', reason: 'its keeper does not answer' }
   const worst = faults.find(({ weight }) => weight === undefined)

@@ -202,13 +202,13 @@ test('a token in use is a warning before it ends, and the cause after that', asy
   expect(await listOf(fleet)).toMatchObject([{ kind: 'refused', role: 'push/room', count: 2, reason, suspects: [] }])
 })
 
-test('a process that takes the name of a connected one is listed, and stays fine', async () => {
+test('a process that takes the name of a connected one has a warning, and is no problem', async () => {
   const fleet = await openScene(version(1, '{}'))
   await fleet.join(fleet.add(1))
   fleet.rooms.length = 0
   await fleet.join(fleet.add(1))
   await fleet.pass(10_000)
-  expect(await kindsOf(fleet)).toEqual(['namesake'])
+  expect(await kindsOf(fleet)).toEqual([])
   const [{ processes }] = await fleet.ask('operations', 'List', {})
   expect(processes).toMatchObject([
     { status: { level: 'fine', warnings: [expect.stringMatching(/took its name from pid/)] } },
