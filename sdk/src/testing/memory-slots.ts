@@ -184,7 +184,7 @@ export class MemorySlots {
     return this.#processes
       .all()
       .filter((one) => one.state === 'standby' && one.peer && !one.isStopped && this.#isAutomatic(one.role))
-      .filter((one) => !this.#held.has(one) && !this.#needsSlot.has(one))
+      .filter((one) => !this.#held.has(one) && !this.#needsSlot.has(one) && one.probeFault === '')
       .sort((a, b) => rankOf(a) - rankOf(b) || Number(a.sessionId) - Number(b.sessionId))
   }
 

@@ -214,3 +214,21 @@ test('a process that takes the name of a connected one has a warning, and is no 
     { status: { level: 'fine', warnings: [expect.stringMatching(/took its name from pid/)] } },
   ])
 })
+
+test('a deadlocked standby is offered no slot, so the vacancy is a problem', async () => {
+  const fleet = await openScene(version(1, 'slots: 1'))
+  const rooms = fleet.add(2)
+  for (const room of rooms)
+    room.onJoin = (keeper) => {
+      room.keeper = keeper
+      keeper.health(() => room !== rooms[0] || new Promise(() => {}))
+      keeper.run({ start() {} })
+    }
+  for (const room of rooms) await fleet.join([room])
+  await fleet.until('the handover', () => fleet.record('slot', 'push/room/0')?.instance === 'room-1')
+  const { epoch } = fleet.record('slot', 'push/room/0')
+  void rooms[1].keeper.leave()
+  await fleet.pass(20_000)
+  expect(fleet.record('slot', 'push/room/0').epoch).toBe(epoch)
+  expect(await kindsOf(fleet)).toEqual(['unhealthy', 'slot-vacant'])
+})
