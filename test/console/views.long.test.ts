@@ -54,7 +54,12 @@ describe.skipIf(!chromiumPath)('the console of three keepers', () => {
     await expect.poll(() => page.evaluate('navigator.clipboard.readText()')).toMatch(/^keeper undo r\d+ --reason '.+'$/)
     await page.locator('article', { hasText: 'processes refuse' }).getByRole('link', { name: 'room-2' }).click()
     await tab.shows('room-2', 'h1')
-    await tab.shows(/2 of 15 processes refuse.*not enough memory/, 'article')
+    await tab.shows(`it refuses push/room ${revision}: push/room: not enough memory`)
+    // The other process gives another reason, so the problem says whose it shows.
+    await tab.shows(
+      /2 of 15 processes refuse.*For (room-2: “push\/room: not enough memory|<img.*: “push\/room: <img)/,
+      'article',
+    )
     await tab.shows('push/room.yaml · ci')
   })
 

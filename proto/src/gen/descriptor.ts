@@ -9519,6 +9519,14 @@ export const descriptor: object = {
         "cause": {
          "type": "ProcessCause",
          "id": 22
+        },
+        "reasonOf": {
+         "type": "string",
+         "id": 23
+        },
+        "withoutAgent": {
+         "type": "bool",
+         "id": 24
         }
        }
       },

@@ -290,9 +290,10 @@ function troubledLines({ settling, missing, enough }: FollowView__Output): strin
 function unsettledLines(output: Output, { settling }: FollowView__Output): string[] {
   if (!settling) return []
   const { unsettled, unknownRoles } = settling
-  const broken = unsettled.find(({ state }) => state === 'unhealthy')
+  const isBroken = (state: string): boolean => ['unhealthy', 'unmet', 'no-metric'].includes(state)
+  const broken = unsettled.find(({ state }) => isBroken(state))
   return [
-    ...linesOf(unsettled, unsettled.length, (state) => paint(output, state === 'unhealthy' ? 'red' : 'yellow', state)),
+    ...linesOf(unsettled, unsettled.length, (state) => paint(output, isBroken(state) ? 'red' : 'yellow', state)),
     ...(broken ? [`  keeper logs ${broken.instance} · keeper ps ${broken.role}`] : []),
     ...unknownRoles.map((role) => `  no process of ${role} is known to have the change: keeper ps ${role}`),
   ]

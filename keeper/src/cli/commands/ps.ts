@@ -77,12 +77,6 @@ const statusJson = (status: ProcessStatus__Output | undefined): object | undefin
     ...(status.warnings.length > 0 && { warnings: status.warnings }),
   }
 
-/** The HEALTH cell. A process that passes its health check may still have a fault, such as a refused config. */
-function healthWord({ health, status }: Row): string | undefined {
-  const hasFault = status?.level === 'wrong' || status?.level === 'unknown'
-  return hasFault && health?.state === 'healthy' ? status.condition : health?.state
-}
-
 const usageJson = (used: ProcessUsage__Output | undefined) =>
   used && {
     cpu: used.cpu / 1_000,
@@ -175,8 +169,11 @@ function whyNot({ live, used, placed, health, status }: Row): string {
     ...(status?.warnings ?? []),
   ].filter((text): text is string => Boolean(text))
   // In the other health states, the reason only repeats the columns and the notes.
-  const reason =
-    status?.reason || (health && ['healthy', 'unhealthy', 'unknown'].includes(health.state) ? health.reason : '')
+  const ofHealth = health && ['healthy', 'unhealthy', 'unknown'].includes(health.state) ? health.reason : ''
+  // A process that passes its health check may still have a fault, which HEALTH does not name.
+  const reason = status?.reason
+    ? `${health?.state === 'healthy' ? `${status.condition}: ` : ''}${status.reason}`
+    : ofHealth
   // The health reason and the notes may contain each other. Only the longer text is kept.
   if (reason === '' || notes.some((text) => text.includes(reason))) return notes.join(' · ')
   return [reason, ...notes.filter((text) => !reason.includes(text))].join(' · ')
@@ -200,7 +197,7 @@ function cellsOf(row: Row, hasAgents: boolean, metrics: readonly string[], isWid
     ROLE: role,
     STATE: live ? `${stateWord(live)}${live.away ? ', away' : ''}` : (placed?.state ?? (session && 'fenced')),
     SLOT: live?.epoch === '0' ? undefined : live?.slot,
-    HEALTH: healthWord(row),
+    HEALTH: row.health?.state,
     LOAD: load === undefined ? undefined : `${Math.round(load * 100)} %`,
     CPU: usage && percentOf(usage.cpu),
     MEMORY: usage && megabytesOf(usage.rssBytes),

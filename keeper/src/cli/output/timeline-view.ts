@@ -1,7 +1,8 @@
-import { type EventView__Output, toPlain } from '@keeper/proto'
+import type { EventView__Output } from '@keeper/proto'
 import { type Clock, systemClock } from '../../base/clock.js'
 import { limits } from '../../base/limits.js'
 import { type Folded, foldLoops, processesOf, unfolded } from '../../model/timeline/folding.js'
+import { asJson } from '../../model/timeline/shown.js'
 import { type Output, paint } from './output.js'
 import { plain } from './plain.js'
 
@@ -68,12 +69,10 @@ export class TimelineView {
     this.#backlogLimit = this.#cancelTimer = undefined
   }
 
-  #print({ bad, loop, about: _about, ending, cause, ...event }: Folded<EventLine>): void {
+  #print({ bad, loop, ...event }: Folded<EventLine>): void {
     const output = this.#output
     if (output.json) {
-      output.value(
-        plain({ ...event, ...(ending && { ending }), ...(cause && { cause: toPlain('ProcessCause', cause) }) }),
-      )
+      output.value(plain(asJson(event)))
       return
     }
     const { kind, text, reason, wallMs, revision } = event

@@ -23,16 +23,17 @@ interface Uses {
   /** By the monotonic clock. */
   readonly firstAt: number
   readonly lastAt: number
+  readonly lastWallMs: number
   readonly count: number
   readonly address: string
 }
 
 export class TokenUses {
-  readonly #clock: Pick<Clock, 'monotonic'>
+  readonly #clock: Pick<Clock, 'monotonic' | 'wall'>
   /** By the token's hash, so the records of tokens bound its size. */
   readonly #uses = new Map<string, Uses>()
 
-  constructor(clock: Pick<Clock, 'monotonic'>) {
+  constructor(clock: Pick<Clock, 'monotonic' | 'wall'>) {
     this.#clock = clock
   }
 
@@ -44,6 +45,7 @@ export class TokenUses {
       ...use,
       firstAt: goesOn ? before.firstAt : now,
       lastAt: now,
+      lastWallMs: this.#clock.wall(),
       count: goesOn ? before.count + 1 : 1,
     })
   }
@@ -52,11 +54,16 @@ export class TokenUses {
   lasting(): TokenUse[] {
     const now = this.#clock.monotonic()
     for (const [hash, { lastAt }] of this.#uses) if (now - lastAt > limits.tokenUseGapMs) this.#uses.delete(hash)
-    return [...this.#uses.values()].flatMap(({ token, isRefused, firstAt, lastAt, count, address }) => {
+    return [...this.#uses.values()].flatMap(({ token, isRefused, firstAt, lastAt, lastWallMs, count, address }) => {
       const neededMs = isRefused ? limits.problemFlickerMs : limits.tokenInUseMs
       if (count < limits.tokenUsesMin || lastAt - firstAt < neededMs) return []
       const what = isRefused ? whyInvalid(token) : `token ${token.name} ends at ${new Date(token.endsMs).toISOString()}`
-      return { principal: `token:${token.name}`, isRefused, reason: `${what}; its last use came from ${address}` }
+      return {
+        principal: `token:${token.name}`,
+        isRefused,
+        lastWallMs,
+        reason: `${what}; its last use came from ${address}`,
+      }
     })
   }
 }

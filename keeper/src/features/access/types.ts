@@ -50,5 +50,6 @@ export type HostRule = (host: string, principals: readonly string[] | undefined,
 export interface TokenUse {
   readonly principal: string
   readonly isRefused: boolean
+  readonly lastWallMs: number
   readonly reason: string
 }

@@ -7,6 +7,7 @@ import { timelineKinds } from '../../model/records.js'
 import { parseLabels } from '../../model/selector.js'
 import { processRequest, searchFor, timelineFilter } from '../../model/timeline/filter.js'
 import { foldLoops, unfolded } from '../../model/timeline/folding.js'
+import { asJson } from '../../model/timeline/shown.js'
 import { permission } from './actions.js'
 import { withNumbers } from './client.js'
 import { arrival, liveFile, preview } from './edits.js'
@@ -117,7 +118,7 @@ async function events({ client, query, nowMs, overview }: RequestContext<'events
       (line) => passes(line) && (!oddName || line.names.includes(oddName)),
     )
     const shown = fold === 'loops' ? foldLoops(lines.reverse()).reverse() : fold ? lines.map(unfolded) : lines
-    return shown.filter(({ revision }) => revision <= until)
+    return shown.filter(({ revision }) => revision <= until).map(asJson)
   }
   const size = limits.consoleEventsPerPage
   let found = await read(size * 2)

@@ -7,6 +7,7 @@ import { plainWords } from '../../model/problems/texts.js'
 import { readMemberName } from '../../model/read.js'
 import { FAILURE, type Problem, type Suspect } from '../../model/records/problem.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
+import { readRole } from '../../model/role.js'
 import { MemberCall } from '../../runtime/member-call.js'
 import type { Calls } from '../../session/grpc/calls.js'
 import { causeOnWire } from '../../session/grpc/cause-on-wire.js'
@@ -49,8 +50,13 @@ const problemsService = (
       const canUndo = first && isChangeSet(first) && canUndoReach(problem) && sources.canUndo(namespace, first.revision)
       return canUndo ? { ...problem, undo: `r${first.revision}` } : problem
     }
+    const withAgent = (problem: Problem): Problem =>
+      problem.role && !readRole(member.store, problem.role).deploy ? { ...problem, withoutAgent: true } : problem
     return {
-      problems: [...problems.map(withUndo), ...unlisted.map((reason) => problemOf('warning', leader, { reason }))]
+      problems: [
+        ...problems.map(withUndo).map(withAgent),
+        ...unlisted.map((reason) => problemOf('warning', leader, { reason })),
+      ]
         .flatMap((problem) => shownTo(rights, member.store, problem))
         .map(viewOf),
     }
@@ -68,6 +74,8 @@ const viewOf = (problem: Problem): ProblemView => ({
   processes: [...problem.processes],
   suspects: [...problem.suspects],
   undo: problem.undo ?? '',
+  reasonOf: problem.reasonOf ?? '',
+  withoutAgent: problem.withoutAgent ?? false,
   profile: problem.profile ?? null,
   cause: problem.cause ? causeOnWire(problem) : null,
 })

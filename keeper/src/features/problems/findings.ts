@@ -106,13 +106,24 @@ function findingOf(all: readonly [Seen, ...Seen[]], now: Now): Finding {
       (seenMs === undefined ? now.at - firstAt : seenMs - firstSeenMs) >= delayOf(kind),
   )
   const sorted = all.toSorted((a, b) => weightOf(b) - weightOf(a) || a.firstAt - b.firstAt)
-  const { namespace = DEFAULT_NAMESPACE, kind, subject, role, reason, facts, member } = (sorted[0] as Seen).symptom
+  const {
+    namespace = DEFAULT_NAMESPACE,
+    kind,
+    subject,
+    role,
+    reason,
+    facts,
+    member,
+    process,
+  } = (sorted[0] as Seen).symptom
+  const reasonsDiffer = all.some(({ symptom }) => symptom.reason !== reason)
   const problem = {
     kind,
     subject,
     role,
     sinceMs: (lasted.length > 0 ? lasted : all).map(({ sinceMs }) => sinceMs).reduce((a, b) => Math.min(a, b)),
     reason: reason.slice(0, limits.eventTextChars * 2),
+    ...(reasonsDiffer && process !== undefined && { reasonOf: process }),
     processes: sorted
       .slice(0, limits.problemProcessesMax)
       .flatMap(({ symptom }) => symptom.process ?? symptom.processes ?? [])

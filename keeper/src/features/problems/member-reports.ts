@@ -89,12 +89,14 @@ export class MemberReports {
   }
 
   #ofTokens(): Symptom[] {
-    return this.#sources.tokenUses().map(({ principal, isRefused, reason }) => ({
+    return this.#sources.tokenUses().map(({ principal, isRefused, lastWallMs, reason }) => ({
       kind: isRefused ? 'refused' : 'token',
       subject: principal,
       role: '',
       principal,
       reason,
+      // Only a further use opens the problem. The earlier ones may be those of a process that has a new token by now.
+      seenMs: lastWallMs,
       count: 0,
     }))
   }

@@ -1,5 +1,6 @@
 /** Finds a problem's suspects: the changes that reached its processes shortly before it began. */
 
+import { isDeepStrictEqual } from 'node:util'
 import { limits } from '../../base/limits.js'
 import { hashFor } from '../../model/audience.js'
 import { instanceOf, readProcess } from '../../model/process.js'
@@ -8,13 +9,16 @@ import type { ChangeSetRecord, ConfigRecord } from '../../model/records/config.j
 import type { Problem, Suspect } from '../../model/records/problem.js'
 import { configsRead, labelsOf } from '../../model/records/process.js'
 import { DEFAULT_NAMESPACE, decodeRecord, recordKey, recordRange } from '../../model/records.js'
-import { roleFileName } from '../../model/role.js'
+import { decodeRole, roleFileName } from '../../model/role.js'
 import { readRollout } from '../../model/rollout/record.js'
 import { labelsOfPath } from '../../model/selector.js'
 import { revisionSuffix } from '../../store/keys/key-range.js'
 import type { StoreReader } from '../../store/types.js'
 
-type ProblemScope = Pick<Problem, 'kind' | 'subject' | 'role' | 'sinceMs' | 'processes' | 'config' | 'rollout'>
+type ProblemScope = Pick<
+  Problem,
+  'kind' | 'subject' | 'role' | 'sinceMs' | 'processes' | 'config' | 'rollout' | 'cause'
+>
 
 interface Affected {
   readonly instance: string
@@ -94,9 +98,10 @@ export class Suspects {
     })
   }
 
-  #changeSets({ kind, role, sinceMs, config, subject }: ProblemScope, all: readonly Affected[]): Suspect[] {
+  #changeSets({ kind, role, sinceMs, config, subject, cause }: ProblemScope, all: readonly Affected[]): Suspect[] {
     this.#sets ??= this.#newestSets()
     const found: Suspect[] = []
+    const isOfMemory = kind === 'memory' || cause?.kind === 'memory-limit'
     for (const set of this.#sets) {
       const { id, names, removed, wallMs, author, undoes } = set.record
       // An automatic revert is never a suspect, because it restores values that worked.
@@ -110,7 +115,9 @@ export class Suspects {
       const reaching = [...names, ...removed].filter(
         (name) =>
           // A refusal of one config can only be caused by a change of that config.
-          (!config || kind === 'behind' || name === subject) && this.#reaches(name, set.revision, role, affected),
+          (!config || kind === 'behind' || name === subject) &&
+          this.#reaches(name, set.revision, role, affected) &&
+          !(isOfMemory && name === roleFileName(role) && this.#onlyAddsMemory(name, set.revision)),
       )
       // Prefer a config that existed before. A newly added config is a suspect only for a shorter time.
       const changed = reaching.find((name) => this.#versionsAt(name, set.revision)[1] !== undefined)
@@ -129,6 +136,16 @@ export class Suspects {
       const [after, before] = this.#versionsAt(name, revision)
       return hashFor(after, labels) !== hashFor(before, labels)
     })
+  }
+
+  /** Did the revision give the role's program more memory, and leave it as it was otherwise? */
+  #onlyAddsMemory(name: string, revision: number): boolean {
+    const [after, before] = this.#versionsAt(name, revision).map(
+      (version) => decodeRole(version, (hash) => this.#store.blob(hash)).deploy?.program,
+    )
+    const [now, was] = [after?.limits?.memory, before?.limits?.memory]
+    if (!before || now === undefined || was === undefined) return false
+    return now > was && isDeepStrictEqual(after, { ...before, limits: { ...before.limits, memory: now } })
   }
 
   /** Returns a config as the revision wrote it, followed by its previous version. */

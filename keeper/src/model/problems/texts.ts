@@ -34,7 +34,14 @@ const instance = (path: string): string => path.slice(path.lastIndexOf('/') + 1)
 const first = ({ processes }: Problem): string => processes[0] ?? ''
 const named = ({ processes, count }: Problem): Part => ({ processes, count })
 const verbatim = (text: string): Sentence => ['{0}', text]
-const withReason = (problem: Problem): Sentence => ['{0}: {1}', named(problem), `“${problem.reason}”`]
+
+/** Names the processes with their reason, or with that of one process if their reasons differ. */
+function withReason(problem: Problem, phrase: '{0}: {1}' | '{0}: {1}.' = '{0}: {1}'): Sentence {
+  const { reason, reasonOf } = problem
+  return reasonOf
+    ? ['{0}. For {2}: {1}', named(problem), `“${reason}”`, instance(reasonOf)]
+    : [phrase, named(problem), `“${reason}”`]
+}
 
 /** Builds a sentence about a role: {0} is the number of processes, {1} the first of them, {2} the role. */
 const roleSentence = (phrase: string, problem: Problem): Sentence => [
@@ -52,7 +59,11 @@ const configSentence = (phrase: string, { count, config, subject }: Problem): Se
   `${subject} r${config?.wanted}`,
 ]
 
-const restartAfter: Sentence = ['With {0} in the role file, an agent restarts it.', { name: 'deploy.restartAfter' }]
+const restartAfter = ({ withoutAgent }: Problem): Sentence[] =>
+  withoutAgent ? [] : [['With {0} in the role file, an agent restarts it.', { name: 'deploy.restartAfter' }]]
+/** Only an agent keeps the output of a process. */
+const readOutput = (problem: Problem): Pick<ProblemText, 'command'> =>
+  problem.withoutAgent ? {} : { command: ['keeper', 'logs', first(problem)] }
 const afterGoodRun: Sentence = [
   'This ends with the next good run, which {0} begins at once.',
   { name: 'keeper restart' },
@@ -150,19 +161,25 @@ const problemTexts: Readonly<Record<ProblemKind, (problem: Problem) => ProblemTe
   'start-failed': (problem) => ({
     title: roleSentence('{1} cannot begin its work|{0} processes of {2} cannot begin their work', problem),
     detail: [withReason(problem)],
-    advice: [['Its start callback failed and is tried again. Repair what the reason names.'], restartAfter],
+    advice: [['Its start callback failed and is tried again. Repair what the reason names.'], ...restartAfter(problem)],
   }),
   blocked: (problem) => ({
     title: roleSentence('{1} does not answer|{0} processes of {2} do not answer', problem),
     detail: [problem.reason ? withReason(problem) : ['{0}: connected, but no heartbeat comes.', named(problem)]],
-    advice: [restartAfter, ['It may be paused, swapping or in an endless loop. This shows where it hangs:']],
+    advice: [
+      ...restartAfter(problem),
+      ['It may be paused, swapping or in an endless loop. This shows where it hangs:'],
+    ],
     command: ['keeper', 'profile', first(problem), '--stack'],
   }),
   unhealthy: (problem) => ({
     title: roleSentence('{1} is unhealthy|{0} processes of {2} are unhealthy', problem),
     detail: [withReason(problem)],
-    advice: [restartAfter, ['Check what it depends on, and read its last output:']],
-    command: ['keeper', 'logs', first(problem)],
+    advice: problem.withoutAgent
+      ? [['Check what it depends on, or restart it. If it hangs, this shows where:']]
+      : [...restartAfter(problem), ['Check what it depends on, and read its last output:']],
+    command: ['keeper', 'profile', first(problem), '--stack'],
+    ...readOutput(problem),
   }),
   'slot-vacant': ({ subject, count, wanted = 0 }) => ({
     title: ['{0} of {1} slots of {2} is vacant|{0} of {1} slots of {2} are vacant', count, wanted, subject],
@@ -173,8 +190,14 @@ const problemTexts: Readonly<Record<ProblemKind, (problem: Problem) => ProblemTe
   errors: (problem) => ({
     title: roleSentence('{1} reports many errors|{0} processes of {2} report many errors', problem),
     detail: [['The error rate of {0} is up to {1}.', named(problem), `${Math.round((problem.errors ?? 0) * 100)} %`]],
-    advice: [['Check what it depends on, and read its last output:']],
-    command: ['keeper', 'logs', first(problem)],
+    advice: [
+      [
+        problem.withoutAgent
+          ? 'Check what it depends on, and read its log.'
+          : 'Check what it depends on, and read its last output:',
+      ],
+    ],
+    ...readOutput(problem),
   }),
   unmet: (problem) => ({
     title: roleSentence('{1} misses what its role expects|{0} processes of {2} miss what their role expects', problem),
@@ -225,15 +248,17 @@ const problemTexts: Readonly<Record<ProblemKind, (problem: Problem) => ProblemTe
     detail: [withReason(problem)],
     advice: [
       [
-        'The new value may be in use only in part, and a restart begins with it. Check the value of {0}, and read the last output:',
+        problem.withoutAgent
+          ? 'The new value may be in use only in part, and a restart begins with it. Check the value of {0}, and read the process’s log.'
+          : 'The new value may be in use only in part, and a restart begins with it. Check the value of {0}, and read the last output:',
         { config: problem.subject },
       ],
     ],
-    command: ['keeper', 'logs', first(problem)],
+    ...readOutput(problem),
   }),
   rejected: (problem) => ({
     title: configSentence('{0} of {1} processes refuses {2}|{0} of {1} processes refuse {2}', problem),
-    detail: [['{0}: {1}.', named(problem), `“${problem.reason}”`], runsOn(problem)],
+    detail: [withReason(problem, '{0}: {1}.'), runsOn(problem)],
     advice: [
       [
         isOfRoleFile(problem) ? 'Correct {0}.' : 'Correct the value of {0}, or give these processes an overlay.',
@@ -265,7 +290,10 @@ const problemTexts: Readonly<Record<ProblemKind, (problem: Problem) => ProblemTe
   'rollout-stuck': ({ subject, reason }) => ({
     title: ['The rollout of {0} is stuck', subject],
     detail: [verbatim(reason)],
-    advice: [['It goes on by itself when you repair or start what it waits for:']],
+    advice: [
+      ['It goes on by itself when it has what it waits for. {0} skips the wait.', { name: 'keeper rollout promote' }],
+      ['These are its processes:'],
+    ],
     command: ['keeper', 'ps', subject],
   }),
   'keeper-silent': ({ subject, count, keeper }) => ({
@@ -288,7 +316,7 @@ const problemTexts: Readonly<Record<ProblemKind, (problem: Problem) => ProblemTe
   'not-running': (problem) => ({
     title: roleSentence('{1} does not run|{0} processes of {2} do not run', problem),
     detail: [
-      ['{0}: {1}.', named(problem), `“${problem.reason}”`],
+      withReason(problem, '{0}: {1}.'),
       ['{0} is below its count of {1}.', problem.subject, problem.wanted ?? 0],
     ],
     advice: [['Compare the role file with the hosts: labels, ports, user and artefact.']],

@@ -5,7 +5,17 @@ import type { Problem, ProblemKind, ProblemProfile } from '../records/problem.js
 /** Converts a wire problem. Drops its English text, and the facts that are not set. */
 export function problemOfView(view: ProblemView__Output): Problem {
   const { subject, role, reason, processes, count, config, keeper, wanted, lagMs, stallMs, errors, undo } = view
-  const facts = { keeper, wanted, rollout: Number(view.rollout), lagMs, stallMs, errors, undo }
+  const facts = {
+    keeper,
+    wanted,
+    rollout: Number(view.rollout),
+    lagMs,
+    stallMs,
+    errors,
+    undo,
+    reasonOf: view.reasonOf,
+    withoutAgent: view.withoutAgent,
+  }
   return {
     kind: view.kind as ProblemKind,
     subject,

@@ -117,6 +117,10 @@ export interface Problem extends ProblemFacts {
   readonly sinceMs: number
   /** The message of the process or keeper that reports it. */
   readonly reason: string
+  /** The path of the process that `reason` is of; set if the others have other reasons. */
+  readonly reasonOf?: string | undefined
+  /** Set if no agent runs the role. It is computed on reading, never stored. */
+  readonly withoutAgent?: boolean | undefined
   /** The first processes concerned, as paths. */
   readonly processes: readonly string[]
   /** The number of all processes, slots or events concerned. */

@@ -25,6 +25,8 @@ export interface RoleRollout {
   readonly unhealthy?: Readonly<Record<string, HealthCause | undefined>>
   /** Set if the old program opened its own session. A process of the new program without a session counts as hung. */
   readonly mustJoin?: true
+  /** Set if a step also waits for samples of the role's metrics. */
+  readonly hasExpect?: true
   readonly watchMs: number
   /** A process that takes longer to apply its configs is late. */
   readonly startMs: number

@@ -14,7 +14,7 @@ import { type ConfigChange, concerns, type RoleSpecs, roleSpecsOf, type TouchVie
 import type { Touches } from '../touches.js'
 import type { Rollout } from './record.js'
 import { rolloutsSince } from './record.js'
-import { instancesByStep } from './steps.js'
+import { holdersByStep, instancesByStep } from './steps.js'
 
 type Labels = Readonly<Record<string, string>>
 
@@ -156,16 +156,18 @@ function rolloutOf(view: StagingView, change: RoleChange, touches: Touches): Rol
   const restored = [...new Set(processes.map((labels) => Number(labels[DEPLOYED_LABEL])))].filter(
     (one) => one > view.revision,
   )
+  const byStep = after.slots !== undefined && isProxied(after.deploy?.program) ? holdersByStep : instancesByStep
   return {
     role,
     names: drafts.map(({ record }) => record.name),
-    turns: instancesByStep(after.steps, processes, view.slotHolders(role), unhealthy),
+    turns: byStep(after.steps, processes, view.slotHolders(role), unhealthy),
     processes: processes.length,
     step: 0,
     ...(count > 0 &&
       hasJoined &&
       !isProxied(before.deploy?.program) &&
       !isProxied(after.deploy?.program) && { mustJoin: true }),
+    ...(after.expect.length > 0 && { hasExpect: true }),
     watchMs: after.watchMs,
     startMs: after.startMs,
     ...(count > 0 && {

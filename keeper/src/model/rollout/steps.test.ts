@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { instancesByStep } from './steps.js'
+import { holdersByStep, instancesByStep } from './steps.js'
 
 const rooms = (count: number) =>
   Array.from({ length: count }, (_, at) => ({ instance: `room-${at}`, zone: at % 3 === 0 ? 'bj' : 'sh' })).reverse()
@@ -22,4 +22,10 @@ test('standbys come first, in the order of their numbers', () => {
 test('a first step whose labels match nobody takes one process', () => {
   const processes = ['a', 'b', 'c'].map((instance) => ({ instance, zone: 'bj' }))
   expect(instancesByStep(['zome=bj'], processes, new Set())).toEqual([['a'], ['b', 'c']])
+})
+
+test('where standbys run no program, the first step has a holder and every standby', () => {
+  const byStep = (...holders) => holdersByStep([1], rooms(4), new Set(holders), new Set())
+  expect(byStep('room-0', 'room-2')).toEqual([['room-1', 'room-3', 'room-0'], ['room-2']])
+  expect(byStep()).toEqual([['room-0'], ['room-1', 'room-2', 'room-3']])
 })

@@ -38,3 +38,20 @@ export function instancesByStep(
   }
   return byStep
 }
+
+/**
+ * As `instancesByStep`, for a role whose standbys run no program. A standby alone would prove nothing, so the steps
+ * count the holders. All standbys are in the first step, because the first holder's slot may pass to any of them.
+ */
+export function holdersByStep(
+  steps: readonly RolloutStep[],
+  processes: readonly Labels[],
+  holders: ReadonlySet<string>,
+  unhealthy: ReadonlySet<string>,
+): string[][] {
+  const holding = processes.filter(({ instance = '' }) => holders.has(instance))
+  const [first, ...later] = instancesByStep(steps, holding, holders, unhealthy)
+  if (!first) return instancesByStep(steps, processes, holders, unhealthy)
+  const standbys = processes.map(({ instance = '' }) => instance).filter((name) => !holders.has(name))
+  return [[...standbys.sort(byName.compare), ...first], ...later]
+}

@@ -22,7 +22,7 @@ export interface Outcome {
     | 'broken'
     | 'as-before'
     | 'settled'
-  /** For people: the health state, or `not yet`, `rejected`, `scheduled`, or `outdated` (it runs the old program). */
+  /** For people: the health state, a kind of fault, `not yet`, `scheduled`, or `outdated` (it runs the old program). */
   readonly state: string
   readonly reason: string
   /** For `unproven`: true if time alone will not bring the proof. */
@@ -70,7 +70,8 @@ function byMetrics(expected: readonly ExpectedMetric[], baseline: Baseline | und
   const missing = having('missing')
   // A metric that was missing before the change, too, proves nothing for it or against it.
   const failed = [...having('unmet'), ...missing.filter(({ metric }) => !baseline || baseline.has(metric))]
-  if (failed.length > 0) return { is: 'broken', state: 'unhealthy', reason: failed.map(metricText).join('; ') }
+  const state = having('unmet').length > 0 ? 'unmet' : 'no-metric'
+  if (failed.length > 0) return { is: 'broken', state, reason: failed.map(metricText).join('; ') }
   if (missing.length > 0)
     return { is: 'unproven', state: 'not yet', reason: missing.map(metricText).join('; '), isBlocked: true }
   const pending = having('pending').map(({ metric }) => metric)

@@ -75,7 +75,7 @@ function memoryKill({ process, nowMs }: Records): Fault | undefined {
   return { kind: 'crashing', reason: last.reason, sinceMs, facts: { cause: causeOf(last) } }
 }
 
-const megabytes = (bytes: number): string => `${Math.round(bytes / 1e6)} MB`
+const megabytes = (bytes: number): string => `${Math.ceil(bytes / 1e6)} MB`
 
 function highMemory({ process, health }: Records): Fault | undefined {
   const high = currentRun(process)?.highMemory

@@ -85,7 +85,7 @@ function loadFaults({ errors = 0, slow }: LiveRow, nowMs: number): Fault[] {
     faults.push({
       kind: 'slow',
       reason: '',
-      text: `slow: its event loop ${how}`,
+      text: `its event loop ${how}`,
       sinceMs: seenMs,
       seenMs,
       facts: { lagMs, stallMs },

@@ -54,7 +54,7 @@ const refusal = { principal: 'token:room-a', reason: 'token room-a has ended' }
 test.each([
   [{}, 'active', ''],
   [{ errors: 0.5 }, 'errors', 'its error rate is 50 %'],
-  [{ slow: { lagMs: 300, stallMs: 0, agoMs: 0 } }, 'slow', 'slow: its event loop is 300 ms late'],
+  [{ slow: { lagMs: 300, stallMs: 0, agoMs: 0 } }, 'slow', 'its event loop is 300 ms late'],
   [config('rejected'), 'rejected', 'it refuses push/room r7: no'],
   [config('not yet'), 'updating', ''],
   [config('not yet', 0), 'behind', 'it has not applied push/room r7'],

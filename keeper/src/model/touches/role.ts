@@ -93,7 +93,15 @@ export class RoleTouches {
     if (isNewHosts && mustMove(placed, after)) return 'move'
     if (!isNewKeys) return undefined
     const isNewProgram = [before?.program, placed.program].every((one) => programOf(one) !== programOf(after.program))
-    return isNewProgram ? 'restart' : this.#byKeys(subject, before?.program ?? placed.program, after)
+    if (!isNewProgram) return this.#byKeys(subject, before?.program ?? placed.program, after)
+    return isProxied(after.program) && this.#lacksProgram(subject) ? 'next-run' : 'restart'
+  }
+
+  /** True for a standby whose program its agent starts only in a slot. */
+  #lacksProgram(subject: Subject): boolean {
+    const isStandby =
+      this.#specs.after.slots !== undefined && this.#view.process(subject.path).life?.state === 'standby'
+    return isStandby && !this.#readsItself(subject)
   }
 
   /** What keys of `deploy` that are no part of the program do to a running process. */

@@ -124,3 +124,16 @@ test('`keeper start` ends a stop on the host, or says what to do while the agent
   await started(2)
   expect(await stops()).toEqual([])
 })
+
+test('a greater memory limit is no suspect of the next shortage', async () => {
+  const { fleet, host, started } = await open('limits: { memory: 100MB }', scrambled)
+  await started(1)
+  const file = 'stop: 1s\nrollout: { watch: 1s }\ndeploy: { command: [bill], limits: { memory: 200MB } }'
+  const { revision } = await fleet.apply({ ...version(1, ''), [ROLE_FILE]: file })
+  await fleet.rolloutsEnded(60_000)
+  host.rssBytes = 190e6
+  await fleet.pass(15_000)
+  const [{ problems }] = await fleet.ask('problems', 'List', {})
+  expect(problems).toMatchObject([{ kind: 'memory', undo: '' }])
+  expect(problems[0].suspects.map((one) => one.revision)).not.toContain(revision)
+})

@@ -73,7 +73,10 @@ describe('a role with `expect`', () => {
     expect(await wait(2)).toMatchObject({ enough: true, applied: 3 })
     const slow = await wait(3)
     expect(slow).toMatchObject({ enough: false, applied: 0 })
-    expect(slow.settling.unsettled[0]).toMatchObject({ reason: 'latency_ms is 7000, and should be below 200' })
+    expect(slow.settling.unsettled[0]).toMatchObject({
+      state: 'unmet',
+      reason: 'latency_ms is 7000, and should be below 200',
+    })
     await fleet.pass(15_000)
     expect(await listOf(fleet)).toMatchObject([{ kind: 'unmet', count: 3, undo: expect.stringMatching(/^r\d+$/) }])
   })
@@ -200,6 +203,13 @@ test('a token in use is a warning before it ends, and the cause after that', asy
   await fleet.pass(160_000)
   const reason = expect.stringMatching(/token rooms ended at/)
   expect(await listOf(fleet)).toMatchObject([{ kind: 'refused', role: 'push/room', count: 2, reason, suspects: [] }])
+  for (const room of fleet.rooms) {
+    room.kill()
+    room.token = 'ops'
+  }
+  await fleet.join(fleet.rooms)
+  await fleet.pass(10_000)
+  expect(await listOf(fleet)).toEqual([])
 })
 
 test('a process that takes the name of a connected one has a warning, and is no problem', async () => {
@@ -231,4 +241,18 @@ test('a deadlocked standby is offered no slot, so the vacancy is a problem', asy
   await fleet.pass(20_000)
   expect(fleet.record('slot', 'push/room/0').epoch).toBe(epoch)
   expect(await kindsOf(fleet)).toEqual(['unhealthy', 'slot-vacant'])
+})
+
+test('a problem says whose reason it shows, offers no undo of a first publish, and no log without an agent', async () => {
+  const fleet = await openScene({ 'other/app.json': '{}' })
+  await fleet.apply({ 'other/app.json': '{}', ...version(1, '{}') })
+  const rooms = fleet.add(2)
+  for (const room of rooms) room.onJoin = (keeper) => keeper.health(() => new Error(`${room.name} is ill`))
+  await fleet.join(rooms)
+  await fleet.pass(25_000)
+  const [problem] = await listOf(fleet)
+  expect(problem).toMatchObject({ kind: 'unhealthy', count: 2, suspects: [{ action: 'apply' }], undo: '' })
+  expect(problem.detail).toMatch(/For (room-\d): “the health function failed: \1 is ill”/)
+  expect(problem.command).toEqual(['keeper', 'profile', expect.any(String), '--stack'])
+  expect(problem.advice).not.toContain('restartAfter')
 })

@@ -1,40 +1,49 @@
 import { KeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
-import { everything } from '../../../model/read.js'
+import { everything, readRecords } from '../../../model/read.js'
 import { recordRange } from '../../../model/records.js'
 import { markOperating } from '../../../model/rollout/operating.js'
-import { rolloutConflicts } from '../../../model/rollout/staging.js'
+import { type Draft, rolloutConflicts } from '../../../model/rollout/staging.js'
+import { prefixOf } from '../../../model/sources.js'
 import type { StoreReader } from '../../../store/types.js'
 import { viewOf } from '../records/view.js'
 import { undoDrafts } from './undo.js'
 
 /**
- * Returns a test of whether the change set at a revision can be undone. The first publish cannot. Results are cached
- * until the next change set.
+ * Returns a test of whether the change set at a revision is worth undoing. Results are cached until the next change set.
  */
 export function undoCheck(store: StoreReader): (namespace: string, revision: number) => boolean {
   const answers = new Map<string, boolean>()
   return (namespace, revision) => {
     const range = { ...everything, ...recordRange(namespace, 'changeset'), keysOnly: true, limit: 1 }
-    const [oldest] = store.range('system', range).kvs
     const [newest] = store.range('system', { ...range, sortTarget: 'key', sortOrder: 'descend' }).kvs
     const key = `${namespace} ${revision} ${newest?.modRevision}`
     // Callers ask about one change set for each problem, so that limit bounds the cache.
     if (answers.size >= limits.problemsMax) answers.clear()
-    if (!answers.has(key)) answers.set(key, revision !== oldest?.modRevision && hasDrafts(store, namespace, revision))
+    if (!answers.has(key)) answers.set(key, hasDrafts(store, namespace, revision))
     return answers.get(key) === true
   }
 }
 
-/** True if the undo would change at least one config, and conflicts with no other running rollout. */
+/** True if the undo would change a config, takes back no first publish, and conflicts with no other running rollout. */
 function hasDrafts(store: StoreReader, namespace: string, revision: number): boolean {
   const view = viewOf(store, namespace)
   try {
     const { id, drafts, blobs } = undoDrafts(view, `r${revision}`, '')
     const others = view.rollouts().filter(({ record }) => !record.ended && record.id !== id)
-    return drafts.length > 0 && rolloutConflicts(others, markOperating(view, { drafts, blobs })).length === 0
+    if (drafts.length === 0 || isFirstPublish(store, namespace, revision, drafts)) return false
+    return rolloutConflicts(others, markOperating(view, { drafts, blobs })).length === 0
   } catch (thrown) {
     if (thrown instanceof KeeperError) return false
     throw thrown
   }
+}
+
+/** True if the undo only removes configs, and their clusters have none from before them to go back to. */
+function isFirstPublish(store: StoreReader, namespace: string, revision: number, drafts: readonly Draft[]): boolean {
+  if (!drafts.every(({ record }) => record.removed)) return false
+  const prefixes = new Set(drafts.map(({ record }) => prefixOf(record.name)))
+  return !readRecords(store, namespace, 'config').some(
+    ({ kv, record }) => kv.createRevision < revision && prefixes.has(prefixOf(record.name)),
+  )
 }

@@ -30,6 +30,8 @@ export interface ProblemView {
   'errors'?: (number | string);
   'profile'?: (_keeper_v1_ProblemProfile | null);
   'cause'?: (_keeper_v1_ProcessCause | null);
+  'reasonOf'?: (string);
+  'withoutAgent'?: (boolean);
 }
 
 export interface ProblemView__Output {
@@ -55,4 +57,6 @@ export interface ProblemView__Output {
   'errors': (number);
   'profile': (_keeper_v1_ProblemProfile__Output | null);
   'cause': (_keeper_v1_ProcessCause__Output | null);
+  'reasonOf': (string);
+  'withoutAgent': (boolean);
 }

@@ -13,6 +13,7 @@ import type { SchemaFault } from '../schema/messages.js'
 import type { ConfigSchema } from '../schema/schema.js'
 import { isForeignToBridge } from '../source/bridge-file.js'
 import { deployFaults } from '../source/deploy-schema.js'
+import { expectFaults, withExpectHint } from '../source/expect-schema.js'
 import { filesOf, ignoredNote } from '../source/group.js'
 import { bridgePath } from '../source/naming.js'
 import { isForeignToRoles } from '../source/role-files.js'
@@ -134,10 +135,12 @@ class Variants {
   #checked(schema: ConfigSchema, draft: Json, set: readonly number[], resolved?: Resolved): Json {
     const { value, faults } = schema.check(draft)
     // `isCertain` drops the faults that may vanish once a secret or a process placeholder is filled in.
+    const { name } = this.#reader.group
     const known = faults
       .filter((fault) => isCertain(fault, at(value, fault.pointer)))
       .flatMap((fault) => (resolved ? this.#throughRef(fault, resolved, set) : fault))
-    if (known.length === 0) known.push(...deployFaults(this.#reader.group.name, value))
+      .map((fault) => withExpectHint(name, fault))
+    if (known.length === 0) known.push(...deployFaults(name, value), ...expectFaults(name, value))
     this.#findings.push(...this.#blame(set, known))
     return value
   }

@@ -9,6 +9,7 @@ import type { Json } from '../text/json.js'
 import { accessSchema } from './access-file.js'
 import { bridgeSchema } from './bridge-file.js'
 import { deployProperties } from './deploy-schema.js'
+import { expectSchema } from './expect-schema.js'
 import type { GroupFile } from './group.js'
 
 export const rolesFolder = '_keeper/roles/'
@@ -36,23 +37,7 @@ export const roleSchema = {
     },
     ...deployProperties,
     rollout: rolloutSchema,
-    expect: {
-      type: 'object',
-      maxProperties: limits.metricsMax,
-      propertyNames: { pattern: `^[a-zA-Z_][\\w:.-]{0,${limits.metricNameChars - 1}}$` },
-      additionalProperties: {
-        type: 'object',
-        additionalProperties: false,
-        minProperties: 1,
-        properties: {
-          below: { type: 'number', description: 'The metric must stay below this number.' },
-          above: { type: 'number', description: 'The metric must stay above this number.' },
-        },
-      },
-      description:
-        'Bounds for the program’s own metrics, as `{ latency_ms: { below: 200 } }`: a gauge’s value, a ' +
-        'histogram’s p99 or a counter’s rate per second. A miss is a problem, and takes a rollout back.',
-    },
+    expect: expectSchema,
     whenCutOff: {
       enum: ['stop', 'keep'],
       description:
