@@ -6,8 +6,9 @@ type Labels = Readonly<Record<string, string>>
 
 /** True if every label of `when` matches. */
 export function matches(when: Selector['labels'], labels: Labels): boolean {
-  for (const label of Object.keys(when)) {
-    const [wanted, value = ''] = [when[label], labels[label]]
+  for (const label in when) {
+    const wanted = when[label]
+    const value = labels[label] ?? ''
     if (!Object.hasOwn(labels, label)) return false
     if (typeof wanted === 'string' ? value !== wanted : !wanted?.includes(value)) return false
   }
@@ -22,11 +23,15 @@ export const audienceLabels = ({ labels, nobody }: Selector): Record<string, str
 export const inAudience = (audience: Selector, labels: Readonly<Record<string, string>>): boolean =>
   !audience.nobody && matches(audience.labels, labels)
 
+const isBase = ({ overlays }: Pick<ConfigVariant, 'overlays'>): boolean => overlays.length === 0
+
 /** The variant for a process with these labels; undefined if the record has none for the matching overlays. */
 export function variantFor<V extends Pick<ConfigVariant, 'overlays'>>(
   record: { readonly overlays: ConfigRecord['overlays']; readonly variants: readonly V[] },
   labels: Readonly<Record<string, string>>,
 ): V | undefined {
+  // A publish asks this for every process, and most configs have no overlay.
+  if (record.overlays.length === 0) return record.variants.find(isBase)
   const matched = record.overlays.flatMap((overlay, at) => (matches(overlay.when, labels) ? [at] : []))
   const wanted = matched.join(',')
   return record.variants.find((variant) => variant.overlays.join(',') === wanted)

@@ -100,9 +100,22 @@ export function touchGroupsOf({ touched }: Touches): TouchGroup[] {
   const groups = groupBy(touched, ({ how }) => how)
   return touchKinds.flatMap((how) => {
     const subjects = groups.get(how)?.map(({ subject }) => subject) ?? []
-    const processes = subjects.sort(byName).slice(0, limits.touchedNamesMax)
-    return subjects.length === 0 ? [] : { how, count: subjects.length, processes: processes.map(({ path }) => path) }
+    return subjects.length === 0
+      ? []
+      : { how, count: subjects.length, processes: firstByName(subjects).map(({ path }) => path) }
   })
+}
+
+/** The first subjects by name. Sorting thousands would delay each publish. */
+function firstByName(subjects: readonly Subject[]): Subject[] {
+  const first: Subject[] = []
+  for (const subject of subjects) {
+    const last = first[limits.touchedNamesMax - 1]
+    if (last && byName(subject, last) > 0) continue
+    first.push(subject)
+    first.sort(byName).splice(limits.touchedNamesMax)
+  }
+  return first
 }
 
 /** Sorts by role, and puts `room-2` before `room-10`. */
