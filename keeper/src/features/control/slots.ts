@@ -183,9 +183,9 @@ function candidatesOf(store: StoreReader, role: string, taken: readonly Slot[], 
   const holders = new Set(taken.map(({ record, life, heir }) => heir?.session ?? life?.session ?? record.session))
   const handedOver = new Set(all.flatMap(({ record }) => (record.handOver ? [`${role}/${record.instance}`] : [])))
   const rankOf = (standby: Standby): number => (hasFault(standby) ? 2 : Number(handedOver.has(standby.path)))
+  // A standby reports a fault of its own only while a callback hangs, and would refuse the slot.
   return readRecords(store, DEFAULT_NAMESPACE, 'life', role)
     .filter(({ record }) => record.state === 'standby' && !record.away && !holders.has(record.session))
-    // A standby reports a fault of its own only while a callback hangs, and would refuse the slot.
     .filter(({ record }) => record.probeFault === undefined)
     .sort((a, b) => a.kv.createRevision - b.kv.createRevision)
     .flatMap(({ path }) => {
