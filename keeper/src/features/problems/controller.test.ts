@@ -12,9 +12,9 @@ import { problemsController } from './controller.js'
 import { shownProblems, shownTo } from './shown.js'
 
 /** A leader whose rounds the test runs. */
-function lead(shop = makeShop(), symptoms = []) {
+function lead(shop = makeShop(), symptoms = [], startMs = 1e12) {
   const { member, log } = shop
-  let nowMs = 1e12
+  let nowMs = startMs
   const clock = { ...systemClock, monotonic: () => nowMs, wall: () => nowMs }
   const platform = { member, memberName: 'n1', clock, quorum: { moment: () => ({ nowMs, ledSinceMs: 0 }) } }
   const controller = problemsController({
@@ -25,6 +25,7 @@ function lead(shop = makeShop(), symptoms = []) {
       rollouts: () => ({}),
       accessWarnings: () => [],
       bridgeFaults: () => [],
+      canUndo: () => false,
     },
     reports: { all: async () => ({ answers: [{ symptoms, configs: {} }], unreachable: [] }) },
   })
@@ -104,6 +105,26 @@ test.each([
   expect(await round(limits.sessionTtlMs)).toMatchObject([{ kind }])
   await round(limits.problemRestartedMs)
   expect(await round(limits.problemResolvedMs)).toEqual([])
+})
+
+test('another kind of crash gets its own suspect, also if it begins after a calm second', async () => {
+  const symptoms = []
+  const { publish, round } = lead(makeShop(), symptoms, Date.now() + limits.problemRelapseMs)
+  const crash = (cause) => ({ kind: 'crashing', subject: 'push/room', role: 'push/room', reason: '', facts: { cause } })
+  const change = async (text) => (await publish({ '_keeper/roles/push/room.yaml': text })).revision
+  const leak = await change('stop: 1s')
+  symptoms.push(crash({ kind: 'memory-limit' }))
+  await round()
+  expect(await round(limits.problemFlickerMs)).toMatchObject([{ suspects: [{ revision: leak }] }])
+  await round(limits.problemRewriteMs)
+  const fatal = await change('stop: 2s')
+  symptoms.pop()
+  await round(1_000)
+  symptoms.push(crash({ kind: 'exited', exitCode: 1 }))
+  await round(1_000)
+  expect(await round(limits.problemFlickerMs)).toMatchObject([
+    { cause: { exitCode: 1 }, suspects: [{ revision: fatal }, { revision: leak }] },
+  ])
 })
 
 test('the list says that it is incomplete while a member runs an older release', () => {

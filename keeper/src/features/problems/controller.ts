@@ -283,7 +283,9 @@ class Problems implements Reconciler {
       if (after.config && before.config && unreachable.size > 0)
         after.config = { ...after.config, of: Math.max(after.config.of, before.config.of) }
       const isDue = writtenAgoMs >= limits.problemRewriteMs || after.count !== before.count
-      return isDue && after.rollout === before.rollout && !isDeepStrictEqual(after, before) ? write(after) : []
+      // Another rollout or another kind of crash has other suspects, which `#openings` finds once it has lasted.
+      if (!isDue || after.rollout !== before.rollout || this.#isOtherCrash(namespace, before, after)) return []
+      return isDeepStrictEqual(after, before) ? [] : write(after)
     })
   }
 
