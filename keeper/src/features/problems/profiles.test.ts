@@ -100,6 +100,16 @@ test('the successor of a hung process is not profiled in its place', async () =>
   expect(captures).toMatchObject([{ instance: 'push/room/b' }])
 })
 
+test('a shortage of memory and the kill that follows share one heap profile', async () => {
+  const { captures, problem, lead } = scene()
+  const killed = { ...problem('crashing'), cause: { kind: 'memory-limit' } }
+  const profile = { state: 'taken', kind: 'heap', id: 'first', member: 'n2' }
+  const short = { ...problem('memory'), profile }
+  expect([await lead(killed, short)(), captures]).toMatchObject([profile, []])
+  expect(await lead(killed, { ...short, role: 'pay/api' })()).toMatchObject({ state: 'pending' })
+  expect(await lead(killed, short)(1_000, ['n2'])).toMatchObject({ state: 'pending' })
+})
+
 test('a role file and the switch each forbid the profile, and the problem says which', async () => {
   const { captures, problem, lead, write, publish } = scene()
   await publish({ '_keeper/roles/push/room.yaml': 'profile: "off"\n' })

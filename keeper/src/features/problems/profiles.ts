@@ -82,12 +82,22 @@ export class ProblemProfiles {
     const keys = new Set(records.map(keyOf))
     for (const key of this.#attempts.keys()) if (!keys.has(key)) this.#attempts.delete(key)
     for (const [role, until] of this.#cooldownUntil) if (until <= now) this.#cooldownUntil.delete(role)
+    const isReadable = ({ state, member = '' }: ProblemProfile): boolean =>
+      state === 'taken' && !silent.includes(member)
+    // A shortage of memory and the kills that follow have one cause, so they share the role's heap profile.
+    const heaps = new Map<string, ProblemProfile>()
+    for (const record of records) {
+      const profile = this.of(record)
+      if (profile?.kind === 'heap' && isReadable(profile)) heaps.set(record.role, profile)
+    }
     const due = records.flatMap((record) => {
       const profile = this.of(record)
-      if (!profile || record.endedMs || (profile.state === 'taken' && !silent.includes(profile.member ?? ''))) return []
+      if (!profile || record.endedMs || isReadable(profile)) return []
       const attempts = this.#attempts.get(keyOf(record)) ?? { profile, isRunning: false, failed: [], dueAt: now }
       this.#attempts.set(keyOf(record), attempts)
-      return attempts.isRunning || attempts.dueAt > now ? [] : { record, attempts }
+      const shared = profile.kind === 'heap' ? heaps.get(record.role) : undefined
+      if (shared) attempts.profile = shared
+      return shared || attempts.isRunning || attempts.dueAt > now ? [] : { record, attempts }
     })
     for (const { record, attempts } of due.sort((a, b) => a.attempts.dueAt - b.attempts.dueAt)) {
       if (this.#running >= limits.problemProfilesMax || this.#cooldownUntil.has(record.role)) continue
