@@ -17,6 +17,9 @@ type Params = Readonly<Record<string, Json>>
 type Message = Pick<Issue, 'message' | 'side'> & { readonly pointer?: string; readonly anchor?: string }
 type MessageWriter = (params: Params, error: ErrorObject, pointer: string) => Message
 
+/** A longer pattern helps no reader, so its description stands in its place. */
+const READABLE_PATTERN_CHARS = 80
+
 const got = (error: ErrorObject) => `, got ${shown(error.data as Json)}`
 const plain =
   (text: (params: Params) => string): MessageWriter =>
@@ -68,12 +71,12 @@ const messages: Readonly<Record<string, MessageWriter>> = {
   maxProperties: limited(' properties'),
   multipleOf: (_, error) => ({ message: `expected a multiple of ${String(error.schema)}${got(error)}` }),
   pattern: ({ pattern }, error) => {
-    // Prefer the description to a long pattern.
-    const about = String(pattern).length > 80 && error.parentSchema?.description
-    if (typeof about === 'string' && /^an? /.test(about)) return { message: `expected ${about}${got(error)}` }
-    return {
-      message: `expected text that matches ${about ? `the pattern for "${about}"` : `/${String(pattern)}/`}${got(error)}`,
-    }
+    const about: unknown = error.parentSchema?.description
+    const exact = `expected text that matches /${String(pattern)}/${got(error)}`
+    if (typeof about !== 'string') return { message: exact }
+    if (String(pattern).length <= READABLE_PATTERN_CHARS) return { message: `${exact} (${about})` }
+    const wanted = /^an? /.test(about) ? about : `text that matches the pattern for "${about}"`
+    return { message: `expected ${wanted}${got(error)}` }
   },
   format: plain(({ format }) => `text of format ${String(format)}`),
   uniqueItems: ({ i, j }) => ({

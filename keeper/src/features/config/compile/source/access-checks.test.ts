@@ -10,6 +10,7 @@ test.each([
   ["who: 'ip:1::2::3', may: [read], on: ['zk:/']", 'a network'],
   ["who: 'digest:app*', may: [read], on: ['zk:/']", 'without *'],
   ["who: 'digest:app:password', may: [read], on: ['zk:/']", 'SHA-1'],
+  ["who: 'token:b', may: [join], as: 'solo/*'", 'The role that `join` is for: push/room'],
 ])('{ %s } is an error at its line', (line, words) => {
   const { diagnostics } = compiled({ '_keeper/access.yaml': `- { who: 'token:a', may: [all] }\n- { ${line} }` })
   expect(diagnostics).toMatchObject([{ severity: 'error', line: 2, message: expect.stringContaining(words) }])
