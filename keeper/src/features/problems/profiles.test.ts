@@ -107,6 +107,8 @@ test('a shortage of memory and the kill that follows share one heap profile', as
   const short = { ...problem('memory'), profile }
   expect([await lead(killed, short)(), captures]).toMatchObject([profile, []])
   expect(await lead(killed, { ...short, role: 'pay/api' })()).toMatchObject({ state: 'pending' })
+  const older = { ...short, suspects: [{ revision: 3 }] }
+  expect(await lead(killed, older)()).toMatchObject({ state: 'pending' })
   expect(await lead(killed, short)(1_000, ['n2'])).toMatchObject({ state: 'pending' })
 })
 

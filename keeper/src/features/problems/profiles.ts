@@ -50,6 +50,9 @@ export function profileKindOf(
 /** The key of a problem's capture. Every leader computes the same one. */
 const keyOf = (record: ProblemRecord): string => `${problemPath(record)} ${record.sinceMs}`
 
+/** Problems of one role with another first suspect may be about other code. */
+const leakOf = ({ role, suspects }: ProblemRecord): string => `${role} ${suspects[0]?.revision ?? 0}`
+
 function noteProgress(attempts: Attempts, state: 'pending' | 'none', reason: string): void {
   if (attempts.profile.state !== 'taken') attempts.profile = { ...attempts.profile, state, reason }
 }
@@ -84,18 +87,18 @@ export class ProblemProfiles {
     for (const [role, until] of this.#cooldownUntil) if (until <= now) this.#cooldownUntil.delete(role)
     const isReadable = ({ state, member = '' }: ProblemProfile): boolean =>
       state === 'taken' && !silent.includes(member)
-    // A shortage of memory and the kills that follow have one cause, so they share the role's heap profile.
+    // A shortage of memory and the kills that follow share a heap profile.
     const heaps = new Map<string, ProblemProfile>()
     for (const record of records) {
       const profile = this.of(record)
-      if (profile?.kind === 'heap' && isReadable(profile)) heaps.set(record.role, profile)
+      if (profile?.kind === 'heap' && isReadable(profile)) heaps.set(leakOf(record), profile)
     }
     const due = records.flatMap((record) => {
       const profile = this.of(record)
       if (!profile || record.endedMs || isReadable(profile)) return []
       const attempts = this.#attempts.get(keyOf(record)) ?? { profile, isRunning: false, failed: [], dueAt: now }
       this.#attempts.set(keyOf(record), attempts)
-      const shared = profile.kind === 'heap' ? heaps.get(record.role) : undefined
+      const shared = profile.kind === 'heap' ? heaps.get(leakOf(record)) : undefined
       if (shared) attempts.profile = shared
       return shared || attempts.isRunning || attempts.dueAt > now ? [] : { record, attempts }
     })
