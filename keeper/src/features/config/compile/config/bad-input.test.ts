@@ -268,6 +268,15 @@ describe('a schema that is none', () => {
       expect.stringContaining('error push/good.schema.json:1:34 /properties/a/pattern: Invalid regular expression'),
     ])
   })
+  test.each([
+    ['The zone.\nMore text.', '(The zone.)'],
+    ['x'.repeat(5_000), `(${'x'.repeat(200)})`],
+    [' ', 'got "b"'],
+  ])('a missed pattern quotes only the beginning of its description: %#', (description, end) => {
+    const properties = { zone: { type: 'string', pattern: '^a', description } }
+    const files = { 'push/good.schema.json': JSON.stringify({ properties }), 'push/good.yaml': 'zone: b' }
+    expect(compileTree(tree(files)).diagnostics.map(({ message }) => message.slice(-end.length))).toEqual([end])
+  })
   test('a remote reference is never fetched', () => {
     expect(schema('{"properties": {"a": {"$ref": "http://127.0.0.1:1/x.json"}}}')).toEqual([
       'error push/good.schema.json:1:31 /properties/a/$ref: $ref may only point into the same file (#/…): nothing is fetched',

@@ -19,6 +19,8 @@ type MessageWriter = (params: Params, error: ErrorObject, pointer: string) => Me
 
 /** A longer pattern helps no reader, so its description stands in its place. */
 const READABLE_PATTERN_CHARS = 80
+/** A message quotes the first line of a description, up to this length. */
+const ABOUT_CHARS = 200
 
 const got = (error: ErrorObject) => `, got ${shown(error.data as Json)}`
 const plain =
@@ -71,9 +73,10 @@ const messages: Readonly<Record<string, MessageWriter>> = {
   maxProperties: limited(' properties'),
   multipleOf: (_, error) => ({ message: `expected a multiple of ${String(error.schema)}${got(error)}` }),
   pattern: ({ pattern }, error) => {
-    const about: unknown = error.parentSchema?.description
+    const description: unknown = error.parentSchema?.description
     const exact = `expected text that matches /${String(pattern)}/${got(error)}`
-    if (typeof about !== 'string') return { message: exact }
+    const about = typeof description === 'string' && description.trim().split('\n', 1)[0]?.slice(0, ABOUT_CHARS).trim()
+    if (!about) return { message: exact }
     if (String(pattern).length <= READABLE_PATTERN_CHARS) return { message: `${exact} (${about})` }
     const wanted = /^an? /.test(about) ? about : `text that matches the pattern for "${about}"`
     return { message: `expected ${wanted}${got(error)}` }
