@@ -22,11 +22,11 @@ describe.skipIf(!chromiumPath || process.platform !== 'linux')('five incidents i
     return article
   }
 
-  /** `offer` is a text that the dialog must show before it is sent. */
-  async function undo(role, offer = 'Reason') {
+  /** `beforeSending` runs when the dialog is filled in. */
+  async function undo(role, beforeSending) {
     await page.getByRole('button', { name: `Undo ${revisions[role]}…` }).click()
     await page.getByLabel('Reason').fill('it hurts')
-    await tab.shows(offer, 'dialog')
+    await beforeSending?.()
     await page.click('dialog [type=submit]')
     await tab.shows('Accepted as r', 'dialog')
   }
@@ -63,8 +63,18 @@ describe.skipIf(!chromiumPath || process.platform !== 'linux')('five incidents i
     await tab.shows(/Blocked for.*splitBatches.*shop.mjs:\d+/, '.stack')
     await tab.fitsPhone('loop')
     expect(await page.locator('.chart b', { hasText: /(^|\s)0\sms/ }).count()).toBe(0)
-    // The dialog offers the restart once the keeper has said that this user may order it.
-    await undo('mail', 'Then restart mail-0')
+    // The dialog waits until the keeper has said whether this user may order the restart.
+    let answer
+    const answered = new Promise((resolve) => {
+      answer = resolve
+    })
+    await page.route(/permission.*action=restart/, (route) => answered.then(() => route.continue()))
+    await undo('mail', async () => {
+      const isDisabled = await page.isDisabled('dialog [type=submit]')
+      answer()
+      expect(isDisabled).toBe(true)
+      await tab.shows('Then restart mail-0', 'dialog')
+    })
     await tab.shows('1 of 1 processes has it', 'dialog')
     await tab.fitsPhone('restarted')
   })

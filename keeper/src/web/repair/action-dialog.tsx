@@ -26,7 +26,9 @@ export function ActionDialog({ intent, onClose }: { readonly intent: Intent; rea
   const [restarts, setRestarts] = useState(true)
   const [restarting, follow] = useRequest<unknown>()
   // Hung processes need a restart to apply an undo. `useRefusal` returns '' if the user may restart them.
-  const mayRestart = useRefusal('restart', hung[0] ?? '') === '' && hung.length > 0
+  const refusal = useRefusal('restart', hung[0] ?? '')
+  const mayRestart = refusal === '' && hung.length > 0
+  const isChecked = refusal !== undefined || hung.length === 0
   const onDone = (done: ActionResult, reason: string): void => {
     setResult(done)
     if (done.changed && mayRestart && restarts)
@@ -40,7 +42,7 @@ export function ActionDialog({ intent, onClose }: { readonly intent: Intent; rea
       {result ? (
         [outcomeOf(result), errorLine(restarting.error), followed.map((path) => <Following path={path} />)]
       ) : (
-        <ActionForm name={name} request={request} title={title} isReady={isReady} onDone={onDone}>
+        <ActionForm name={name} request={request} title={title} isReady={isReady && isChecked} onDone={onDone}>
           <p>{t(actions[name].effect)}</p>
           {name === 'release' && pullInstructions(request.target)}
           {name === 'scale' && (
