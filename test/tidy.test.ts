@@ -96,6 +96,7 @@ function isAllowed(from: string, to: string): boolean {
   if (module === 'web')
     return [
       'features/console/types.ts',
+      'model/problems/sentence.ts',
       'model/problems/texts.ts',
       'base/safe-text.ts',
       'base/profile/ranking.ts',

@@ -2,7 +2,8 @@
 
 import type { ComponentChildren, VNode } from 'preact'
 import type { Problem } from '../features/console/types.js'
-import { type Part, problemTextOf, type Sentence } from '../model/problems/texts.js'
+import type { Part, Sentence } from '../model/problems/sentence.js'
+import { problemTextOf } from '../model/problems/texts.js'
 import { hrefOf } from './address.js'
 import { Command, keeperCommand } from './parts/commands.js'
 import { configLink, mono, processLink, shortList } from './parts/inline.js'

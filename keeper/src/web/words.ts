@@ -1,7 +1,7 @@
 /** Formats sentences and numbers in the user's language. */
 
 import type { ComponentChildren } from 'preact'
-import { filled } from '../model/problems/texts.js'
+import { filled } from '../model/problems/sentence.js'
 import chinese from './chinese.json' with { type: 'json' }
 import { settings } from './settings.js'
 

@@ -1,0 +1,152 @@
+/** The wording of problems of keepers, hosts, rollouts and sources. */
+
+import { type ProblemTexts, type Sentence, verbatim } from './sentence.js'
+
+const resume = ['keeper', 'control', 'resume']
+// A brake is an automatic pause of deployments, after many hosts fell silent or after a restore.
+const liftBrakes = ['keeper', 'control', 'lift-brakes']
+
+/** Says how many more keepers may fail. `spare` is negative if the quorum is lost already. */
+function keepersLeft(spare: number): Sentence[] {
+  if (spare < 0) return []
+  return [
+    [
+      spare === 0
+        ? 'The other keepers go on. If one more fails, nothing can be published.'
+        : 'The other keepers go on.',
+    ],
+  ]
+}
+
+export const clusterTexts = {
+  'no-leader': ({ subject }) => ({
+    title: ['The keepers have no leader'],
+    detail: [
+      ['Nothing can be changed. Processes keep their values. What is shown may be old.'],
+      ['Slot holders stop, unless their role file says {0}.', { name: 'whenCutOff: keep' }],
+    ],
+    advice: [
+      ['More than half of the keepers must run and reach each other. Look at these: {0}.', { name: subject || '–' }],
+    ],
+    command: ['keeper', 'member', 'list'],
+  }),
+  quota: () => ({
+    title: ['The store is full'],
+    detail: [['Writes that need room are refused.']],
+    advice: [['Delete keys that you do not need. Their room returns with the next compaction.']],
+    command: ['keeper', 'kv', '--help'],
+  }),
+  'disk-low': ({ subject }) => ({
+    title: subject
+      ? ['The disk of keeper {0} is almost full', subject]
+      : ['The disks of other keepers are almost full'],
+    detail: [['Writes that need room are refused.']],
+    advice: [['Make room on the file system of the data folder. No restart is needed.']],
+    command: ['df', '-h'],
+  }),
+  brake: ({ reason }) => ({
+    title: ['Many hosts fell silent at once'],
+    detail: [['Keeper replaces no process and begins no rollout step.'], verbatim(reason)],
+    advice: [['Check the network first. If the hosts are really gone, let Keeper replace their processes:']],
+    command: liftBrakes,
+  }),
+  restored: ({ reason }) => ({
+    title: ['Deployments wait after a restore'],
+    detail: [verbatim(reason)],
+    advice: [['Publish what the snapshot lacks. Then let Keeper bring the processes to their role files:']],
+    command: liftBrakes,
+  }),
+  paused: ({ reason }) => ({
+    title: ['Control is paused'],
+    detail: [['Slots, events and schedules are paused.'], verbatim(reason)],
+    advice: [['When the reason is gone, let them go on:']],
+    command: resume,
+  }),
+  reverted: ({ subject, reason }) => ({
+    title: ['The rollout of {0} went back', subject],
+    detail: [verbatim(reason)],
+    advice: [['Its configs are held, and the status lists them. Correct the change in its source, then release them.']],
+    command: ['keeper', 'rollout', subject],
+  }),
+  'rollout-stuck': ({ subject, reason }) => ({
+    title: ['The rollout of {0} is stuck', subject],
+    detail: [verbatim(reason)],
+    advice: [
+      ['It goes on by itself when it has what it waits for. {0} skips the wait.', { name: 'keeper rollout promote' }],
+      ['These are its processes:'],
+    ],
+    command: ['keeper', 'ps', subject],
+  }),
+  'keeper-silent': ({ subject, count, keeper }) => ({
+    title: ['Keeper {0} does not answer', subject],
+    detail: [
+      ...(count > 0
+        ? [['{0} process at {1} is unknown.|{0} processes at {1} are unknown.', count, subject] as const]
+        : []),
+      ...keepersLeft(keeper?.spare ?? 0),
+    ],
+    advice: [['On its host, {0}, see whether it runs:', { name: keeper?.peer.replace(/:\d+$/, '') ?? '' }]],
+    command: ['systemctl', 'status', 'keeper'],
+  }),
+  'host-silent': ({ subject }) => ({
+    title: ['The agent of {0} does not answer', subject],
+    detail: [['No process is started or stopped on {0}.', subject]],
+    advice: [['See whether the host and its agent run. The processes of a lost host move by themselves.']],
+    command: ['keeper', 'host', 'list'],
+  }),
+  'tree-closed': ({ subject, reason }) => ({
+    title: ['The import of the ZooKeeper path {0} has not finished', subject.replace(/^zk:/, '')],
+    detail: [verbatim(reason)],
+    advice: [['Its clients are not served until the path opens.']],
+  }),
+  bridge: ({ subject, reason, count }) => ({
+    title: [
+      'The ZooKeeper bridge has a fault at {1}|The ZooKeeper bridge has {0} faults at {1}',
+      count,
+      subject.replace(/^zk:/, ''),
+    ],
+    detail: [verbatim(reason)],
+    advice: [['Take the step named above. The bridge then catches up by itself. Its other lines are not affected.']],
+  }),
+  handler: ({ subject, reason, count }) => ({
+    title: ['A handler of {1} does not finish {0} event|Handlers of {1} do not finish {0} events', count, subject],
+    detail: [verbatim(reason)],
+    advice: [
+      ['Keeper tries again. Read the log of the handler. If it does harm, pause all slots, events and schedules:'],
+    ],
+    command: ['keeper', 'control', 'pause'],
+  }),
+  'source-refused': ({ subject, reason }) => ({
+    title: ['An edit was refused'],
+    detail: [['{0}', { name: reason }], ['Processes keep the last good values.']],
+    advice: [['Correct the file and save it. Until then, {0} publishes nothing.', { name: subject }]],
+  }),
+  recovering: ({ subject, reason }) => ({
+    title: ['Keeper {0} is not ready', subject],
+    detail: [['Its condition is {0}.', `“${reason}”`]],
+    advice: [['Keep the other keepers running, and read the log of this one.']],
+  }),
+  disagreement: ({ reason }) => ({
+    title: ['The keepers were started with different options'],
+    detail: [verbatim(reason)],
+    advice: [['Restart the keepers that differ with the same options, one at a time.']],
+  }),
+  certificate: ({ reason }) => ({
+    title: ['A certificate needs renewal'],
+    detail: [verbatim(reason)],
+    advice: [['Replace the files of the certificate. A keeper reads them without a restart.']],
+  }),
+  warning: ({ subject, reason }) => ({
+    title:
+      subject === '_keeper/access'
+        ? ['A part of the access file has no effect']
+        : ['Keeper {0} has a warning', subject],
+    detail: [verbatim(reason)],
+    advice: [['Take the step that the warning names.']],
+  }),
+  unread: ({ reason }) => ({
+    title: ['This list is incomplete'],
+    detail: [verbatim(reason)],
+    advice: [['If this lasts, ask another keeper.']],
+  }),
+} satisfies Partial<ProblemTexts>
