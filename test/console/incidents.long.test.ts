@@ -105,7 +105,9 @@ describe.skipIf(!chromiumPath || process.platform !== 'linux')('five incidents i
   })
 
   test('a leak is named by a heap profile, and its chart outlives the kill', async () => {
-    await (await problem(/cart-0.*where its memory goes/)).getByRole('link', { name: 'where its memory goes' }).click()
+    // The warning before the kill may be open too, with the same profile.
+    const article = await problem(/cart-0 was killed for its memory.*where its memory goes/)
+    await article.getByRole('link', { name: 'where its memory goes' }).click()
     await tab.shows('rememberSessions allocated', '.lead')
     await tab.fitsPhone('leak')
     await undo('cart')
