@@ -2,7 +2,7 @@ import type { ErrorObject } from 'ajv'
 import { limits } from '../../../../base/limits.js'
 import type { Issue } from '../text/finding.js'
 import { child, isArray, isObject, type Json, shown } from '../text/json.js'
-import { units } from '../text/units.js'
+import { GO_DURATION, units } from '../text/units.js'
 
 /** An error that a schema finds in a value. */
 export interface SchemaFault extends Issue {
@@ -21,6 +21,8 @@ type MessageWriter = (params: Params, error: ErrorObject, pointer: string) => Me
 const READABLE_PATTERN_CHARS = 80
 /** A message quotes the first line of a description, up to this length. */
 const ABOUT_CHARS = 200
+
+const goDurationText = 'a duration like "300ms" or "1m30s" (units ns, us, ms, s, m, h; no spaces; at most 292 years)'
 
 const got = (error: ErrorObject) => `, got ${shown(error.data as Json)}`
 const plain =
@@ -81,7 +83,7 @@ const messages: Readonly<Record<string, MessageWriter>> = {
     const wanted = /^an? /.test(about) ? about : `text that matches the pattern for "${about}"`
     return { message: `expected ${wanted}${got(error)}` }
   },
-  format: plain(({ format }) => `text of format ${String(format)}`),
+  format: plain(({ format }) => (format === GO_DURATION ? goDurationText : `text of format ${String(format)}`)),
   uniqueItems: ({ i, j }) => ({
     message: `expected different items, but items ${String(j)} and ${String(i)} are equal`,
   }),
@@ -95,7 +97,8 @@ const messages: Readonly<Record<string, MessageWriter>> = {
 
 function typeText(type: Json | undefined, error: ErrorObject): string {
   const text = isArray(type) ? type.join(' or ') : String(type)
-  const unit = (error.parentSchema as { unit?: string } | undefined)?.unit
+  const { unit, format } = (error.parentSchema ?? {}) as { unit?: string; format?: string }
+  if (format === GO_DURATION && text === 'string') return goDurationText
   const known = unit === undefined ? undefined : units[unit]
   return known ? `${text} of ${unit}, or text like ${known.examples}` : text
 }

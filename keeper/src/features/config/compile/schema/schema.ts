@@ -2,9 +2,9 @@ import type { Ajv, Options, ValidateFunction } from 'ajv'
 import { parseJson } from '../formats/json.js'
 import { Generations } from '../text/cache.js'
 import type { Issue } from '../text/finding.js'
-import { child, copy, isObject, type Json, type JsonObject } from '../text/json.js'
+import { child, copy, isObject, type Json, type JsonObject, shown } from '../text/json.js'
 import { ajvDraft07, ajvDraft2020, ajvFormats } from '../text/libraries.js'
-import { units } from '../text/units.js'
+import { GO_DURATION, isGoDuration, units } from '../text/units.js'
 import { applyUnits, usesUnits, withUnitDefaults } from './convert.js'
 import { faultsOf, type SchemaFault } from './messages.js'
 
@@ -65,7 +65,7 @@ export class SchemaCompiler {
     try {
       const hasUnits = usesUnits(schema)
       const prepared = (hasUnits ? withUnitDefaults(schema) : schema) as JsonObject
-      const unknown = allowUnknownFormats(instance.ajv, prepared)
+      const unknown = unknownWords(instance.ajv, prepared)
       const validate = instance.ajv.compile(prepared)
       const issues = instance.warnings.map(
         (message): Issue => ({ severity: 'warning', rule: 'schema/strict', message }),
@@ -106,6 +106,8 @@ export class SchemaCompiler {
     const ajv = newAjv(draft, options)
     ajvFormats().default(ajv)
     ajv.addKeyword({ keyword: 'unit', schemaType: 'string', metaSchema: { enum: Object.keys(units) } })
+    ajv.addFormat(GO_DURATION, isGoDuration)
+    ajv.addKeyword('onChange')
     ajv.removeKeyword('multipleOf')
     ajv.addKeyword({ keyword: 'multipleOf', type: 'number', schemaType: 'number', errors: false, validate: divides })
     const instance = Object.assign(fresh, { ajv })
@@ -129,17 +131,27 @@ function decimalOf(value: number): { digits: bigint; exponent: number } {
 
 const anyText = (): boolean => true
 
-/** Makes Ajv accept the unknown `format` values of a schema, as JSON Schema allows. Returns a warning for each. */
-function allowUnknownFormats(ajv: Ajv, schema: Json, pointer = ''): Issue[] {
+/** Values of the keyword `onChange`. */
+const onChangeValues: readonly Json[] = ['restart', 'reload']
+
+/**
+ * Returns a warning for each unknown value of `format` and `onChange`. It makes Ajv accept such formats, as JSON Schema
+ * allows.
+ */
+function unknownWords(ajv: Ajv, schema: Json, pointer = ''): Issue[] {
   if (typeof schema !== 'object' || schema === null) return []
+  // The keys are then the user's names for properties or definitions, and no keywords.
+  const hasNames = namingKeywords.test(pointer)
   return Object.entries(schema).flatMap(([key, value]): Issue[] => {
-    // Skip data such as a `default`, unless the key is only the user's name for a property or definition.
-    if (dataKeywords.test(key) && !namingKeywords.test(pointer)) return []
-    if (key !== 'format' || typeof value !== 'string') return allowUnknownFormats(ajv, value, child(pointer, key))
+    const here = child(pointer, key)
+    const warn = (message: string): Issue[] => [{ severity: 'warning', rule: 'schema/strict', pointer: here, message }]
+    if (dataKeywords.test(key) && !hasNames) return []
+    if (key === 'onChange' && !hasNames && !onChangeValues.includes(value))
+      return warn(`onChange has no effect: expected ${onChangeValues.map(shown).join(' or ')}, got ${shown(value)}`)
+    if (key !== 'format' || typeof value !== 'string') return unknownWords(ajv, value, here)
     if (!ajv.formats[value]) ajv.addFormat(value, anyText)
     if (ajv.formats[value] !== anyText) return []
-    const message = `unknown format ${JSON.stringify(value)} is not checked: add a pattern to check it`
-    return [{ severity: 'warning', rule: 'schema/strict', pointer: child(pointer, key), message }]
+    return warn(`unknown format ${JSON.stringify(value)} is not checked: add a pattern to check it`)
   })
 }
 
