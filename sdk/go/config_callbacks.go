@@ -20,6 +20,7 @@ type changeSet struct {
 	named                []*entry          // an ack covers the whole push; these configs are listed as exceptions
 	waiting              int               // listeners that have not finished
 	failure              string
+	givenUp              bool // a callback did not complete because the client ended
 	slow                 *time.Timer
 }
 
@@ -46,7 +47,8 @@ func (c *configs) done(set *changeSet, failure string) {
 	}
 	kept, replaced := set.split()
 	// No ack is sent if later sets replaced every value, or if the first call of OnValue succeeded.
-	if len(kept) == 0 || set.stream == nil && set.failure == "" {
+	// A set that was given up has neither applied nor failed.
+	if len(kept) == 0 || (set.stream == nil || set.givenUp) && set.failure == "" {
 		return
 	}
 	state, named := ackApplied, slices.Concat(set.named, replaced)
@@ -54,7 +56,8 @@ func (c *configs) done(set *changeSet, failure string) {
 		state = ackFailed
 	}
 	for _, e := range kept {
-		if e.state != ackRejected {
+		// Meanwhile the first call of an OnValue may have failed, or a newer value may have been rejected. That report stays.
+		if e.state != ackRejected && (e.state != ackFailed || state == ackFailed) {
 			e.report(state, set.failure)
 		}
 		// A value whose callback failed is not a last good value, so the previous one is saved again.
@@ -74,8 +77,9 @@ func (c *configs) done(set *changeSet, failure string) {
 type listener struct {
 	watchers []*watcher
 	call     func(ctx context.Context, next, previous Snapshot, changed []string) error
-	seen     Snapshot // the snapshot of its newest run
-	removed  bool
+	// seen has the values of its newest run, and completed those of its newest run that returned nil.
+	seen, completed Snapshot
+	removed         bool
 
 	cancel  context.CancelCauseFunc // cancels the current run; nil if there is none
 	changed []*watcher              // the configs that the current run is for
@@ -83,46 +87,95 @@ type listener struct {
 	queued  []*changeSet            // the sets that wait for the next run
 }
 
-var errSuperseded = errors.New("a newer value has arrived")
+var (
+	errSuperseded  = errors.New("a newer value has arrived")
+	errWatchClosed = errors.New("the config was closed")
+)
 
-// unseen returns the watchers whose current values the listener has not been called with.
-func (l *listener) unseen(now Snapshot) (changed []*watcher) {
+// changedSince returns the open watchers whose values differ between two snapshots.
+func (l *listener) changedSince(then, now Snapshot) (changed []*watcher) {
 	for _, w := range l.watchers {
-		if seen := l.seen.values[w]; !w.closed && (seen == nil || seen.version != now.of(w).version) {
+		if old := then.values[w]; !w.closed && (old == nil || old.version != now.of(w).version) {
 			changed = append(changed, w)
 		}
 	}
 	return changed
 }
 
+// own returns the listener's part of a snapshot, so that it does not keep the old values of other configs alive.
+func (l *listener) own(all Snapshot) Snapshot {
+	values := make(map[*watcher]*loaded, len(l.watchers))
+	for _, w := range l.watchers {
+		values[w] = all.of(w)
+	}
+	return Snapshot{values}
+}
+
+func (l *listener) hasOpenWatcher() bool {
+	return slices.ContainsFunc(l.watchers, func(w *watcher) bool { return !w.closed })
+}
+
 // listen adds a callback, and returns the function that removes it. With initial, it also runs for the current value.
 func (c *configs) listen(watchers []*watcher, initial bool, call func(context.Context, Snapshot, Snapshot, []string) error) func() {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	l := &listener{watchers: watchers, call: call, seen: c.snapshot()}
+	l := &listener{watchers: watchers, call: call}
+	if !l.hasOpenWatcher() {
+		return func() {}
+	}
 	c.listeners = append(c.listeners, l)
-	if initial && !watchers[0].closed {
+	if initial {
 		e := c.entries[watchers[0].name]
 		first := &changeSet{storeEpoch: e.held.StoreEpoch, revision: e.held.Revision, values: map[*entry]uint64{e: e.swaps}, waiting: 1}
-		l.seen, l.queued = Snapshot{}, []*changeSet{first}
+		l.queued = []*changeSet{first}
 		c.run(l)
+	} else {
+		l.seen = l.own(c.snapshot())
+		l.completed = l.seen
 	}
 	return func() {
 		c.mu.Lock()
 		defer c.mu.Unlock()
-		l.removed, c.listeners = true, without(c.listeners, l)
+		c.removeListener(l)
+	}
+}
+
+// removeListener prevents further calls. A current run goes on, because a callback may remove itself before it works.
+// The listener stays listed until that run ends, so that a newer value or a Close still cancels it.
+func (c *configs) removeListener(l *listener) {
+	l.removed, l.call, l.completed = true, nil, Snapshot{}
+	if l.cancel == nil {
+		l.seen, c.listeners = Snapshot{}, without(c.listeners, l)
+	}
+}
+
+// removeOrphans removes the listeners whose configs are all closed, and cancels their runs.
+func (c *configs) removeOrphans() {
+	for _, l := range c.listeners {
+		if l.hasOpenWatcher() {
+			continue
+		}
+		if l.cancel != nil {
+			l.cancel(errWatchClosed)
+		}
+		c.removeListener(l)
 	}
 }
 
 // notify runs the listeners of a set that was swapped in.
 func (c *configs) notify(set *changeSet) {
 	set.waiting = 1 // notify counts itself, so that the set cannot complete before all listeners have started.
+	hasValue := func(w *watcher) bool {
+		e := c.entries[w.name]
+		_, has := set.values[e]
+		return has && !w.closed && !e.removed
+	}
 	for _, l := range c.listeners {
-		if !slices.ContainsFunc(l.watchers, func(w *watcher) bool { _, has := set.values[c.entries[w.name]]; return has }) {
+		if !slices.ContainsFunc(l.watchers, hasValue) {
 			continue
 		}
 		set.waiting++
-		unseen := l.unseen(c.snapshot())
+		unseen := l.changedSince(l.seen, c.snapshot())
 		// The listener is already running with the current values, so that run completes this set too.
 		if l.cancel != nil && len(unseen) == 0 {
 			l.running = append(dropReplaced(l.running), set)
@@ -160,18 +213,12 @@ func dropReplaced(sets []*changeSet) []*changeSet {
 	})
 }
 
-// run calls an idle listener for its queued sets.
+// run calls an idle listener for its queued sets, and for the changes that its earlier runs did not complete.
 func (c *configs) run(l *listener) {
-	next, previous := c.snapshot(), l.seen
-	l.changed, l.running, l.queued = l.unseen(next), l.queued, nil
-	finish := func(failure string) {
-		for _, set := range l.running {
-			c.done(set, failure)
-		}
-		l.running, l.cancel = nil, nil
-	}
-	if len(l.changed) == 0 || l.removed || c.k.ctx.Err() != nil {
-		finish("")
+	next, previous := c.snapshot(), l.completed
+	l.changed, l.running, l.queued = l.changedSince(previous, next), l.queued, nil
+	if len(l.changed) == 0 || c.k.ctx.Err() != nil {
+		c.finish(l, "", len(l.changed) > 0)
 		return
 	}
 	var names []string
@@ -183,13 +230,16 @@ func (c *configs) run(l *listener) {
 		secret = secret || next.of(w).status.Secret || previous.of(w).status.Secret
 	}
 	ctx, cancel := context.WithCancelCause(c.k.ctx)
-	l.seen, l.cancel = next, cancel
-	given := slices.Clone(names)
-	c.busy.Guard(func() error { return l.call(ctx, next, previous, given) }, func(err error) {
-		failure := ""
-		// An error after a cancellation is no failure: a newer value has arrived, or the client has ended.
-		if err != nil && ctx.Err() == nil {
-			failure = fault.ReasonOf(err)
+	l.seen, l.cancel = l.own(next), cancel
+	call, given := l.call, slices.Clone(names)
+	c.busy.Guard(func() error { return call(ctx, next, previous, given) }, func(err error) {
+		reason := ""
+		if err != nil {
+			reason = fault.ReasonOf(err)
+		}
+		// An error after a cancellation is not logged: a newer value has arrived, or the config or the client is closed.
+		cause := context.Cause(ctx)
+		if err != nil && cause == nil {
 			if secret {
 				err = errors.New("the value holds secrets, so only `keeper ledger` shows why")
 			}
@@ -198,9 +248,33 @@ func (c *configs) run(l *listener) {
 		cancel(nil)
 		c.mu.Lock()
 		defer c.mu.Unlock()
-		finish(failure)
-		if len(l.queued) > 0 {
+		failure := ""
+		switch {
+		case err == nil:
+			l.completed = l.seen
+		case cause == nil:
+			failure = reason
+		case l.removed && c.k.ctx.Err() == nil:
+			failure = fault.Reason("the callback was removed before it completed: " + reason)
+		}
+		// A removed listener gets no further run, so the sets that wait share the outcome of this one.
+		if l.removed {
+			l.running, l.queued = append(l.running, l.queued...), nil
+		}
+		c.finish(l, failure, err != nil && c.k.ctx.Err() != nil)
+		if l.removed {
+			c.removeListener(l)
+		} else if len(l.queued) > 0 {
 			c.run(l)
 		}
 	})
+}
+
+// finish ends the current run of a listener.
+func (c *configs) finish(l *listener, failure string, givenUp bool) {
+	for _, set := range l.running {
+		set.givenUp = set.givenUp || givenUp
+		c.done(set, failure)
+	}
+	l.changed, l.running, l.cancel = nil, nil, nil
 }

@@ -216,7 +216,8 @@ func (c *configs) swap(set *changeSet, changes []*change, decoded map[*watcher]a
 				e.version++
 			}
 			// before is saved again if a callback of the new value fails.
-			if e.saved == nil || e.saved.Hash != one.value.Hash {
+			// A value that is replaced while its callbacks run has not proved good.
+			if e.state != ackReceived && (e.saved == nil || e.saved.Hash != one.value.Hash) {
 				e.before = e.saved
 			}
 			e.held, e.fromDisk = one.value, false
@@ -234,6 +235,18 @@ func (c *configs) swap(set *changeSet, changes []*change, decoded map[*watcher]a
 	}
 	c.publish(slices.Collect(maps.Keys(set.values))...)
 	c.notify(set)
+}
+
+// release drops what the configs hold for an entry that is no longer subscribed. Its last good value stays in the file.
+func (c *configs) release(e *entry) {
+	e.swaps++ // No ack follows for the sets that are still open.
+	for at, set := range c.withheld {
+		c.withheld[at] = slices.DeleteFunc(slices.Clone(set), func(one *change) bool { return one.entry == e })
+	}
+	c.withheld = slices.DeleteFunc(c.withheld, func(set []*change) bool { return len(set) == 0 })
+	c.k.store.Change(limits.SaveDelay, func(state *lastgood.State) {
+		state.TrimConfigs(limits.Subscriptions, func(name string) bool { return c.entries[name] != nil })
+	})
 }
 
 func (c *configs) save(e *entry, value *lastgood.Value) {

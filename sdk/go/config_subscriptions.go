@@ -209,6 +209,7 @@ func (c *configs) unwatch(w *watcher) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	c.remove(w)
+	c.removeOrphans()
 }
 
 func (c *configs) remove(w *watcher) {
@@ -232,6 +233,7 @@ func without[T comparable](items []T, item T) []T {
 
 func (c *configs) unsubscribe(e *entry) {
 	delete(c.entries, e.name)
+	c.release(e)
 	c.cancel(e.name)
 }
 

@@ -10,13 +10,13 @@ export interface ChangeSet<Name extends string> {
   readonly revision: number
   /** Aborts when a newer change set supersedes this one, or the process leaves. */
   readonly signal: AbortSignal
-  /** The configs whose value changed. */
+  /** The configs whose value changed since the last call that completed. A call that threw does not count. */
   readonly changed: ReadonlySet<Name>
   /** The configs that were removed. They keep their last values. */
   readonly removed: ReadonlySet<Name>
   /** The current values of all configs, changed or not, as one consistent set; undefined where there is none yet. */
   readonly values: Values<Name>
-  /** The values of the changed configs before this change set. */
+  /** The values of the changed configs as of the last call that completed. */
   readonly previous: Partial<Values<Name>>
 }
 

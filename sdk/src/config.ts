@@ -43,7 +43,10 @@ export interface ConfigStatus {
   readonly secret?: true
 }
 
-/** Receives a new value. `signal` aborts when a newer value supersedes it, or the process leaves. */
+/**
+ * Receives a new value. `previous` is the last value whose call completed: a call that threw does not count. `signal`
+ * aborts when a newer value supersedes this one, the callback is cancelled, or the process leaves.
+ */
 export type UpdateCallback<T> = (
   next: DeepReadonly<T>,
   previous: DeepReadonly<T> | undefined,

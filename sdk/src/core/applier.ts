@@ -7,7 +7,7 @@ import { type ConfigVersion, isLater, type Position, type Reported, wireState, w
 import { ofBrief, ofDelta } from './delta.js'
 import type { Entry } from './entry.js'
 import { Feed, type FeedDeps } from './feed.js'
-import type { Change, Done } from './listener.js'
+import { type Change, type Done, GIVEN_UP, type Outcome } from './listener.js'
 import { parseChecked, parseValue } from './values.js'
 
 /** One validated change of a subscribed config. `held` is the new value, or undefined if the config was removed. */
@@ -80,7 +80,7 @@ export class Applier {
     const swaps = entries.map((entry) => ({ entry, held: entry.held, late: false, goodBefore: entry.good }))
     return (failure) => {
       done()
-      if (failure === undefined) return
+      if (typeof failure !== 'string') return
       for (const swap of swaps) if (swap.held) this.#ackOutcome(swap.held, [swap], [failure])
     }
   }
@@ -158,7 +158,9 @@ export class Applier {
     const nowMs = this.#deps.runtime.wallMs()
     const changes = new Map<string, Change>()
     const swaps = prepared.map(({ entry, held, late }) => {
-      const goodBefore = entry.good
+      // A value that is replaced while its callbacks run has not proved good.
+      if (!entry.held || entry.reported !== 'received') entry.goodBefore = entry.good
+      const { goodBefore } = entry
       const moved = held ? moveTo(entry, held) : removeFrom(entry, this.#deps.configs)
       if (moved) changes.set(entry.name, moved)
       entry.report('received', '', nowMs)
@@ -175,10 +177,10 @@ export class Applier {
   #callBack(position: Position, swaps: readonly Swap[], changes: ReadonlyMap<string, Change>): void {
     const done = this.#begin()
     let cancelReceived: CancelTimer = () => {}
-    const progress = new Progress((failures) => {
+    const progress = new Progress((failures, isGivenUp) => {
       cancelReceived()
       this.#timers.delete(cancelReceived)
-      this.#ackOutcome(position, swaps, failures)
+      if (failures.length > 0 || !isGivenUp) this.#ackOutcome(position, swaps, failures)
       done()
     })
     this.#deps.configs.deliver({ revision: position.revision, changes }, () => progress.add())
@@ -196,13 +198,17 @@ export class Applier {
     const reported: Reported = failures.length > 0 ? 'failed' : 'applied'
     const reason = cutReason(failures.join('; '))
     for (const { entry, goodBefore } of current) {
-      entry.report(reported, reason, this.#deps.runtime.wallMs())
+      // Meanwhile an `initial` callback may have failed, or a newer value may have been rejected. That report stays.
+      const stays = entry.reported === 'rejected' || (entry.reported === 'failed' && reported === 'applied')
+      if (!stays) entry.report(reported, reason, this.#deps.runtime.wallMs())
       if (reported === 'failed' && entry.good === entry.held) entry.good = goodBefore
+      entry.goodBefore = undefined
     }
     if (reported === 'failed') this.#warnFailed(position, reason)
     // An ack lists a config only if its state differs from the push's: it was withheld, replaced since, or is being
     // fed.
-    const differs = ({ entry, held, late }: Swap): boolean => late || entry.held !== held || entry.onFed !== undefined
+    const differs = ({ entry, held, late }: Swap): boolean =>
+      late || entry.held !== held || entry.onFed !== undefined || entry.reported !== reported
     const named = reported === 'failed' ? swaps : swaps.filter(differs)
     this.#report(
       position,
@@ -269,11 +275,8 @@ function readValue(change: ConfigChange__Output, isChecked: boolean): unknown {
   }
 }
 
-/**
- * Makes `held` the entry's current value. Returns the change for the listeners, or undefined if only the revision
- * differs.
- */
-function moveTo(entry: Entry, held: ConfigVersion): Change | undefined {
+/** Makes `held` the entry's current value, and returns the change for the listeners. */
+function moveTo(entry: Entry, held: ConfigVersion): Change {
   const before = entry.held
   const same = before?.hash === held.hash
   const wasRemoved = entry.removed
@@ -283,13 +286,13 @@ function moveTo(entry: Entry, held: ConfigVersion): Change | undefined {
   entry.from = 'live'
   entry.removed = false
   entry.absent = false
-  if (same && !wasRemoved) return undefined
   return {
     next: entry.held.value,
     previous: before?.value,
     revision: held.revision,
     removed: false,
     valueChanged: !same,
+    revisionOnly: same && !wasRemoved,
   }
 }
 
@@ -304,19 +307,20 @@ function removeFrom(entry: Entry, configs: ConfigSet): Change | undefined {
 
 /** Counts the callbacks of one push; `finish` is called once, when the last of them is done. */
 class Progress {
-  readonly #finish: (failures: readonly string[]) => void
+  readonly #finish: (failures: readonly string[], isGivenUp: boolean) => void
   readonly #failures: string[] = []
+  #isGivenUp = false
   // One for the push itself, so that it cannot finish while callbacks are still being started.
   #outstanding = 1
 
-  constructor(finish: (failures: readonly string[]) => void) {
+  constructor(finish: (failures: readonly string[], isGivenUp: boolean) => void) {
     this.#finish = finish
   }
 
   /** Counts one more callback. Call the returned function when it is done. */
-  add(): (failure: string | undefined) => void {
+  add(): Done {
     this.#outstanding++
-    return (failure) => this.#done(failure)
+    return (outcome) => this.#done(outcome)
   }
 
   /** Call it once all callbacks have started. Returns true if all are already done. */
@@ -325,8 +329,9 @@ class Progress {
     return this.#outstanding === 0
   }
 
-  #done(failure: string | undefined): void {
-    if (failure !== undefined) this.#failures.push(failure)
-    if (--this.#outstanding === 0) this.#finish(this.#failures)
+  #done(outcome: Outcome): void {
+    if (outcome === GIVEN_UP) this.#isGivenUp = true
+    else if (outcome !== undefined) this.#failures.push(outcome)
+    if (--this.#outstanding === 0) this.#finish(this.#failures, this.#isGivenUp)
   }
 }

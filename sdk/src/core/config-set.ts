@@ -62,7 +62,7 @@ export class ConfigSet {
   /** Drops a reference to a config, and unsubscribes at the last one. */
   unsubscribe(entry: Entry): void {
     if (--entry.wanted > 0 || this.#entries.get(entry.name) !== entry) return
-    if (entry.good) this.#good.set(entry.name, entry.good)
+    if (entry.good) this.#keepUnwanted(entry.good)
     this.#entries.delete(entry.name)
     this.#deps.subscriptionsChanged()
   }
@@ -73,11 +73,11 @@ export class ConfigSet {
     this.#deps.subscriptionsChanged()
   }
 
-  listen(listener: Listener): () => void {
+  listen(listener: Listener): (reason?: KeeperClientError) => void {
     this.#listeners.add(listener)
-    return () => {
+    return (reason) => {
       this.#listeners.delete(listener)
-      listener.close()
+      listener.close(reason)
     }
   }
 
@@ -167,7 +167,15 @@ export class ConfigSet {
 
   /** The completion callback for listeners whose outcome no ack reports. */
   readonly #warn: Done = (failure) => {
-    if (failure !== undefined) this.#deps.log.warn({ failure }, `a config callback failed: ${failure}`)
+    if (typeof failure === 'string') this.#deps.log.warn({ failure }, `a config callback failed: ${failure}`)
+  }
+
+  /** Keeps a value for the last-good file. It drops the one that was let go first when the file has no room for it. */
+  #keepUnwanted(good: ConfigVersion): void {
+    this.#good.delete(good.name)
+    this.#good.set(good.name, good)
+    const [oldest] = this.#good.keys()
+    if (oldest !== undefined && this.#good.size > limits.subscriptionsMax) this.#good.delete(oldest)
   }
 
   #newEntry(name: string): Entry {

@@ -25,6 +25,8 @@ export class Entry {
   held: ConfigVersion | undefined
   /** The value for the last-good file: `held`, or the previous value if the callbacks for `held` failed. */
   good: ConfigVersion | undefined
+  /** The last good value from before the callbacks that are running. It is `good` again if they fail. */
+  goodBefore: ConfigVersion | undefined
   from: 'live' | 'last-good' = 'last-good'
   /** The config no longer exists, and `held` is its last value. */
   removed = false

@@ -8,6 +8,8 @@ export interface Change {
   readonly removed: boolean
   /** False if only the revision or `removed` changed. */
   readonly valueChanged: boolean
+  /** True if only the revision changed. That concerns only a callback that has yet to complete a call for the value. */
+  readonly revisionOnly?: boolean
 }
 
 /** The changes, by config name, that one call of a callback gets. */
@@ -17,8 +19,13 @@ export interface Round {
   readonly changes: ReadonlyMap<string, Change>
 }
 
-/** Called once with the outcome: the reason of a failure, or undefined on success. */
-export type Done = (failure: string | undefined) => void
+/** The outcome of a call that the process gave up because it leaves. The value has neither applied nor failed. */
+export const GIVEN_UP = Symbol('given up')
+/** The reason of a failure, `GIVEN_UP`, or undefined on success. */
+export type Outcome = string | typeof GIVEN_UP | undefined
+
+/** Called once with the outcome. */
+export type Done = (outcome: Outcome) => void
 
 /** A config callback. The signal is wrapped, because Node creates it at the first read, which is costly. */
 export type Callback = (round: Round, abort: { readonly signal: AbortSignal }) => unknown
@@ -26,14 +33,17 @@ export type Callback = (round: Round, abort: { readonly signal: AbortSignal }) =
 /**
  * Wraps one config callback of the user, and never runs it concurrently. Changes that arrive during a run are merged
  * into one round. A run is aborted if all its changes are superseded. So the callback sees each revision at most once,
- * and always sees the newest.
+ * and always sees the newest. The changes of a run that threw are part of the next round too, so `previous` is always
+ * the value of the last run that completed.
  */
 export class Listener {
   readonly names: ReadonlySet<string>
   readonly #callback: Callback
   /** If true, the callback is not called when only the revision or `removed` changed. */
   readonly #valuesOnly: boolean
-  #closed = false
+  #state: 'open' | 'removed' | 'left' = 'open'
+  /** The round of the last run, if that threw. */
+  #unfinished: Round | undefined
   #running: { round: Round; controller: AbortController } | undefined
   #pending: { round: Round; done: Done[] } | undefined
 
@@ -45,9 +55,9 @@ export class Listener {
 
   /** The part of `round` for this listener; undefined if it is empty. */
   concerns(round: Round): Round | undefined {
-    if (this.#closed) return undefined
+    if (this.#state !== 'open') return undefined
     const relevant = [...round.changes].filter(
-      ([name, change]) => this.names.has(name) && (change.valueChanged || !this.#valuesOnly),
+      ([name, change]) => this.names.has(name) && (this.#isNews(change) || (!change.removed && this.#owes(name))),
     )
     return relevant.length > 0 ? { revision: round.revision, changes: new Map(relevant) } : undefined
   }
@@ -70,15 +80,41 @@ export class Listener {
     const pending = this.#pending
     if (this.#running || !pending) return
     this.#pending = undefined
-    if (this.#closed) settle(pending.done, undefined)
-    else this.#run(pending.round, pending.done)
+    const round = this.#unfinished ? mergeRounds(this.#unfinished, pending.round) : pending.round
+    if ([...round.changes.values()].some((change) => this.#isNews(change))) this.#run(round, pending.done)
+    else settle(pending.done, undefined)
   }
 
-  /** Prevents further calls, and aborts the signal of the run in progress. */
+  /** Prevents further calls, and aborts the signal of the run in progress. `reason` is set if the process leaves. */
   close(reason?: unknown): void {
-    this.#closed = true
-    this.#running?.controller.abort(reason)
-    if (!this.#running) this.drain()
+    if (this.#state !== 'open') return
+    this.#state = reason === undefined ? 'removed' : 'left'
+    if (this.#running) this.#running.controller.abort(reason)
+    else this.#release(undefined)
+  }
+
+  #isNews(change: Change): boolean {
+    return change.valueChanged || !(this.#valuesOnly || change.revisionOnly)
+  }
+
+  /** Whether the callback has yet to complete a call for the current value of a config. */
+  #owes(name: string): boolean {
+    return [this.#unfinished, this.#running?.round, this.#pending?.round].some((round) => round?.changes.has(name))
+  }
+
+  /** Drops the values of a closed listener. The changes that wait share the outcome of its last run. */
+  #release(outcome: Outcome): void {
+    const waiting = this.#pending?.done ?? []
+    this.#pending = undefined
+    this.#unfinished = undefined
+    settle(waiting, this.#state === 'left' ? GIVEN_UP : outcome)
+  }
+
+  #outcomeOf(error: unknown, signal: AbortSignal): Outcome {
+    if (this.#state === 'left') return GIVEN_UP
+    if (this.#state === 'removed') return `the callback was removed before it completed: ${messageOf(error)}`
+    // A run that was overtaken has not failed. No ack covers its values, because all of them are replaced.
+    return signal.aborted ? undefined : messageOf(error)
   }
 
   #run(round: Round, done: readonly Done[]): void {
@@ -86,9 +122,11 @@ export class Listener {
     this.#running = { round, controller }
     const finish = (thrown?: { error: unknown }) => {
       this.#running = undefined
-      // A callback that throws after it was aborted has not failed.
-      settle(done, thrown && !controller.signal.aborted ? messageOf(thrown.error) : undefined)
-      this.drain()
+      this.#unfinished = thrown && round
+      const outcome = thrown && this.#outcomeOf(thrown.error, controller.signal)
+      settle(done, outcome)
+      if (this.#state === 'open') this.drain()
+      else this.#release(outcome)
     }
     try {
       const result = this.#callback(round, controller)
@@ -105,13 +143,17 @@ export class Listener {
 
   #abortIfOvertaken(round: Round): void {
     const running = this.#running
-    if (!running || ![...running.round.changes.keys()].every((name) => round.changes.has(name))) return
+    const isReplaced = ([name, change]: [string, Change]): boolean => {
+      const newer = round.changes.get(name)
+      return newer !== undefined && (change.valueChanged ? newer.valueChanged : this.#isNews(newer))
+    }
+    if (!running || ![...running.round.changes].every(isReplaced)) return
     running.controller.abort(new DOMException(`overtaken by revision ${round.revision}`, 'AbortError'))
   }
 }
 
-function settle(done: readonly Done[], failure: string | undefined): void {
-  for (const callback of done) callback(failure)
+function settle(done: readonly Done[], outcome: Outcome): void {
+  for (const callback of done) callback(outcome)
 }
 
 export function isThenable(value: unknown): value is PromiseLike<unknown> {
@@ -126,7 +168,12 @@ function mergeRounds(first: Round, second: Round): Round {
     changes.set(
       name,
       earlier
-        ? { ...change, previous: earlier.previous, valueChanged: earlier.valueChanged || change.valueChanged }
+        ? {
+            ...change,
+            previous: earlier.previous,
+            valueChanged: earlier.valueChanged || change.valueChanged,
+            revisionOnly: earlier.revisionOnly === true && change.revisionOnly === true,
+          }
         : change,
     )
   }

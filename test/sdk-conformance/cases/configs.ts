@@ -48,8 +48,47 @@ each('a callback runs once at a time, and then gets the newest value', async ({ 
   expect(room.callbacks).toEqual(['update'])
   room.blocking.clear()
   await slow.end({ error: 'it was overtaken' })
-  expect(await room.next('update')).toMatchObject({ value: { n: 4 }, previous: { n: 2 } })
+  expect(await room.next('update')).toMatchObject({ value: { n: 4 }, previous: { n: 1 } })
   await scene.ledger('room', 'applied', newest)
+})
+
+each('previous is the last value whose callback completed', async ({ scene, sdk, expect }) => {
+  const { room } = await watching(scene, sdk, { room: { n: 1 } })
+  room.block('update')
+  const call = async (n, previous) => {
+    const revision = await scene.publish({ room: { n } })
+    const update = await room.next('update')
+    expect(update).toMatchObject({ value: { n }, previous: { n: previous } })
+    return { revision, update }
+  }
+  const failed = await call(2, 1)
+  await failed.update.end({ error: 'no such port' })
+  await scene.ledger('room', 'failed', failed.revision)
+  // The way back is a call too, because the failed call may have done a part of its work.
+  await (await call(1, 1)).update.end()
+  const overtaken = await call(3, 1)
+  const newest = await scene.publish({ room: { n: 4 } })
+  await overtaken.update.cancelled()
+  await overtaken.update.end()
+  const last = await room.next('update')
+  expect(last, 'an overtaken call that completes counts').toMatchObject({ value: { n: 4 }, previous: { n: 3 } })
+  await last.end()
+  await scene.ledger('room', 'applied', newest)
+})
+
+each('a value whose callback was overtaken is not a good one', async ({ scene, sdk, expect }) => {
+  const { room } = await watching(scene, sdk, { room: { n: 1 } })
+  room.block('update')
+  await scene.publish({ room: { n: 2 } })
+  const overtaken = await room.next('update')
+  const revision = await scene.publish({ room: { n: 3 } })
+  await overtaken.cancelled()
+  await overtaken.end({ error: 'it was overtaken' })
+  await (await room.next('update')).end({ error: 'no such port' })
+  await scene.ledger('room', 'failed', revision)
+  await room.kill('SIGTERM')
+  const again = await scene.join(sdk, 'room/a', await noKeeper())
+  expect(await again.ask('watch', { name: scene.name('room') })).toMatchObject({ value: { n: 1 }, from: 'last-good' })
 })
 
 each('a change set is swapped whole, or rejected whole', async ({ scene, sdk, expect }) => {

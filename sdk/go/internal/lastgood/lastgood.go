@@ -6,6 +6,7 @@ package lastgood
 
 import (
 	"bytes"
+	"cmp"
 	"crypto/aes"
 	"crypto/cipher"
 	"crypto/sha256"
@@ -17,6 +18,7 @@ import (
 	"maps"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"sync"
 	"time"
@@ -37,6 +39,18 @@ type State struct {
 	Policy    Policy            `json:"policy"`
 	Configs   map[string]*Value `json:"configs"`
 	Roles     map[string]*List  `json:"roles"`
+}
+
+// TrimConfigs drops the oldest values that are not in use, until at most limit values are left.
+func (s *State) TrimConfigs(limit int, isUsed func(name string) bool) {
+	if len(s.Configs) <= limit {
+		return
+	}
+	unused := slices.DeleteFunc(slices.Collect(maps.Keys(s.Configs)), isUsed)
+	slices.SortFunc(unused, func(a, b string) int { return cmp.Compare(s.Configs[a].Revision, s.Configs[b].Revision) })
+	for _, name := range unused[:min(len(unused), len(s.Configs)-limit)] {
+		delete(s.Configs, name)
+	}
 }
 
 // Policy is the role's last policy from the keepers. A time of 0 is unknown.
