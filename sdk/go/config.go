@@ -12,10 +12,14 @@ import (
 )
 
 // ConfigHandle ties the name of a config to its type. `keeper types --lang go --sdk` writes one for each config.
-type ConfigHandle[T any] struct{ name string }
+type ConfigHandle[T any] struct {
+	name     string
+	decoding *decoding[T] // a pointer, so that handles stay comparable
+}
 
-// Config returns the handle of a config whose JSON decodes into T.
-func Config[T any](name string) ConfigHandle[T] { return ConfigHandle[T]{name} }
+// Config returns the handle of a config that decodes into T. Fields take their keys from json, toml, yaml and mapstructure
+// tags, and a time.Duration reads "1m30s". docs/reference/go-structs.md has the rules.
+func Config[T any](name string) ConfigHandle[T] { return ConfigHandle[T]{name: name} }
 
 // Name returns the config's name.
 func (h ConfigHandle[T]) Name() string { return h.name }
@@ -32,15 +36,27 @@ func (h ConfigHandle[T]) Watch(ctx context.Context, k *Client, validators ...fun
 	if !settings.IsText(h.name, limits.ConfigNameBytes) {
 		return nil, fault.New(fault.BadName, "config %q: expected a name such as push/room", h.name)
 	}
-	w := &watcher{name: h.name, ready: make(chan error, 1), decode: func(data []byte) (any, error) {
-		value, err := decode.JSON[T](data)
-		for _, validate := range validators {
-			if err == nil && validate != nil {
-				err = validate(value)
+	how := h.options()
+	if err := decode.Check[T](how.units); err != nil {
+		return nil, fault.Invalid("config %s: %v", h.name, err)
+	}
+	w := &watcher{
+		name:   h.name,
+		ready:  make(chan error, 1),
+		nodes:  decode.Describe[T](how.units),
+		decode: how.decoder(h.name, k.log),
+		validate: func(value any) error {
+			for _, validate := range validators {
+				if validate == nil {
+					continue
+				}
+				if err := validate(value.(*T)); err != nil {
+					return err
+				}
 			}
-		}
-		return value, err
-	}}
+			return nil
+		},
+	}
 	bounded := k.session.BoundedOutsideQueue
 	if k.store.Found {
 		bounded = session.Bounded // Time in a keeper's queue counts too: a last good value is better than a longer wait.
@@ -145,10 +161,12 @@ func (k *Client) Settled(ctx context.Context) error {
 
 // watcher is one call of Watch.
 type watcher struct {
-	name   string
-	decode func([]byte) (any, error)
-	ready  chan error
-	last   atomic.Pointer[loaded] // the newest value, for snapshots that lack this watcher
+	name     string
+	nodes    []decode.Node             // the keys that its type takes
+	decode   func([]byte) (any, error) // runs user code: the defaults, and the unmarshal methods of the type
+	validate func(any) error           // runs the validators on a result of decode
+	ready    chan error
+	last     atomic.Pointer[loaded] // the newest value, for snapshots that lack this watcher
 
 	// Under configs.mu:
 	value  any // decoded from entry.held, or from entry.stored while the config has no current value

@@ -100,7 +100,9 @@ func (c *configs) validate(w *watcher, value *lastgood.Value) (any, error) {
 	defer c.mu.Lock()
 	var decoded any
 	err := work.Within(c.k.ctx, limits.Validation, func() (err error) {
-		decoded, err = w.decode(value.Bytes)
+		if decoded, err = w.decode(value.Bytes); err == nil {
+			err = w.validate(decoded)
+		}
 		return err
 	})
 	if err != nil {

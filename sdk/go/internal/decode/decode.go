@@ -33,29 +33,40 @@ func (m *Misfit) Error() string {
 
 func (m *Misfit) Unwrap() error { return m.Cause }
 
-// JSON decodes data. Its error is a *Misfit. It runs the UnmarshalJSON methods of T, which are user code.
+// JSON decodes the arguments or the result of a command, by the rules of encoding/json. Its error is a *Misfit.
+// It runs the UnmarshalJSON methods of T, which are user code.
 func JSON[T any](data []byte) (*T, error) {
-	value := new(T)
+	value, t := new(T), reflect.TypeFor[T]()
 	err := json.Unmarshal(data, value)
 	if err == nil {
-		if err := checkRequired(reflect.TypeFor[T](), data); err != nil {
-			return nil, err
+		if !hasRequired(t, map[reflect.Type]bool{}) {
+			return value, nil
+		}
+		if path := missingIn(t, data); path != "" {
+			return nil, &Misfit{Path: path, Problem: "it is missing"}
 		}
 		return value, nil
 	}
 	if !json.Valid(data) {
 		return nil, &Misfit{Path: "/", Problem: "it is not valid JSON"}
 	}
-	misfit := describe(err)
-	same := misfit.Error()
-	misfit.Path = locate(data, func(part []byte) bool {
-		err := json.Unmarshal(part, new(T))
-		return err != nil && describe(err).Error() == same
-	})
+	misfit := locatedMisfit(t, bytes.TrimSpace(data), err)
+	misfit.Path = orRoot(misfit.Path)
 	return nil, misfit
 }
 
-func describe(err error) *Misfit {
+// locatedMisfit explains the error that encoding/json gave for data and t. The path is "" for the whole of data.
+func locatedMisfit(t reflect.Type, data raw, err error) *Misfit {
+	misfit := misfitOf(err)
+	same := misfit.Error()
+	misfit.Path = locate(data, func(part []byte) bool {
+		err := json.Unmarshal(part, reflect.New(t).Interface())
+		return err != nil && misfitOf(err).Error() == same
+	})
+	return misfit
+}
+
+func misfitOf(err error) *Misfit {
 	var wrong *json.UnmarshalTypeError
 	if !errors.As(err, &wrong) || wrong.Type == nil {
 		return &Misfit{Problem: "its type refuses the value", Cause: err}
@@ -79,14 +90,14 @@ func describe(err error) *Misfit {
 type member struct {
 	name  string
 	key   []byte // `"name":` in an object
-	value json.RawMessage
+	value raw
 }
 
 // locate returns the path of the first value that makes a document fail.
 //
 // encoding/json names neither indices nor keys of maps, and a type's UnmarshalJSON hides all that lies below it.
 // So locate asks the decoder itself. At each level it halves the members until one is left that still fails.
-func locate(node []byte, fails func(document []byte) bool) string {
+func locate(node raw, fails func(document []byte) bool) string {
 	var path strings.Builder
 	// before and after are the JSON around node, without its siblings.
 	var before, after []byte
@@ -120,38 +131,21 @@ func locate(node []byte, fails func(document []byte) bool) string {
 		after = append([]byte{closing}, after...)
 		node = members[0].value
 	}
-	if path.Len() == 0 {
-		return "/"
-	}
 	return path.String()
 }
 
 var pointer = strings.NewReplacer("~", "~0", "/", "~1")
 
 // split returns the members of valid JSON with its brackets, or none for a scalar.
-func split(node []byte) (members []member, opening, closing byte) {
-	decoder := json.NewDecoder(bytes.NewReader(node))
-	token, _ := decoder.Token()
-	switch token {
-	case json.Delim('{'):
-		opening, closing = '{', '}'
-	case json.Delim('['):
-		opening, closing = '[', ']'
-	default:
-		return nil, 0, 0
-	}
-	for decoder.More() {
-		one := member{name: strconv.Itoa(len(members))}
-		if opening == '{' {
-			token, _ = decoder.Token()
-			one.name, _ = token.(string)
-			one.key, _ = json.Marshal(one.name)
-			one.key = append(one.key, ':')
+func split(node raw) (members []member, opening, closing byte) {
+	if node.isObject() {
+		for key, value := range node.members() {
+			members = append(members, member{key.text(), append(slices.Clone(key), ':'), value})
 		}
-		if decoder.Decode(&one.value) != nil {
-			return nil, 0, 0
+	} else if node.isArray() {
+		for item := range node.items() {
+			members = append(members, member{name: strconv.Itoa(len(members)), value: item})
 		}
-		members = append(members, one)
 	}
-	return members, opening, closing
+	return members, node[0], node[len(node)-1]
 }

@@ -10,20 +10,19 @@ import (
 	"strings"
 )
 
-// checkRequired finds a member that data lacks although its field has the tag keeper:"required". encoding/json would leave
-// that field zero, so a misspelled key would pass as a limit of 0.
-func checkRequired(t reflect.Type, data []byte) error {
+// missingIn returns the path of a member that data lacks although its field has the tag keeper:"required", or "".
+// encoding/json would leave that field zero, so a misspelled key would pass as a limit of 0.
+func missingIn(t reflect.Type, data []byte) string {
 	var document any
-	if !hasRequired(t, map[reflect.Type]bool{}) || json.Unmarshal(data, &document) != nil {
-		return nil
+	if json.Unmarshal(data, &document) != nil {
+		return ""
 	}
-	if path := firstMissing(t, document); path != "" {
-		return &Misfit{Path: path, Problem: "it is missing"}
-	}
-	return nil
+	return firstMissing(t, document)
 }
 
-func isRequired(field reflect.StructField) bool { return field.Tag.Get("keeper") == "required" }
+func isRequired(field reflect.StructField) bool {
+	return field.Tag.Get("keeper") != "" && tagsOf(field).required
+}
 
 func hasRequired(t reflect.Type, seen map[reflect.Type]bool) bool {
 	if seen[t] {

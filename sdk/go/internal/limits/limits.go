@@ -78,6 +78,8 @@ const (
 	Validation      = 10 * time.Second       // to decode and validate one value
 	ReceivedAfter   = 100 * time.Millisecond // callbacks that take longer cause an interim ack
 	PathDepth       = 64                     // of the path in a decoding error
+	WarningsOfAKind = 32                     // from decoding one value
+	WarningsLogged  = 1024                   // from decoding all values of one watch
 	SaveDelay       = 100 * time.Millisecond
 	SavePeers       = 10 * time.Second // the delay before discovered instances are saved
 	StateFile       = 512 << 20

@@ -1,0 +1,136 @@
+package decode
+
+import (
+	"fmt"
+	"reflect"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+)
+
+// Kind says which keys a Node takes.
+type Kind int
+
+const (
+	// Whole takes all that it gets: a scalar, an `any`, or a type that unmarshals itself.
+	Whole Kind = iota
+	// Struct takes only its Fields.
+	Struct
+	// Map takes its Fields, and every other key into Element.
+	Map
+	// List takes each item into Element.
+	List
+	// Nanoseconds is a time.Duration for which no unit was named.
+	Nanoseconds
+)
+
+// Node describes one type. Nodes refer to each other by index, so that a type can contain itself.
+type Node struct {
+	Kind    Kind
+	Fields  []Field
+	Element int
+}
+
+// Field is a field of a struct.
+type Field struct {
+	// Keys has every key that the field accepts in any letter case, first the one that people would write.
+	Keys []string
+	Node int
+	// Spare marks a second way to fields that are listed anyway, such as an embedded struct by its name. It is no news if
+	// such a field gets no key.
+	Spare bool
+}
+
+// Describe returns the keys that Config takes for T, with the root at index 0. Callers share the result and must not change it.
+func Describe[T any](units Units) []Node { return describe[T](units).nodes }
+
+type description struct {
+	nodes  []Node
+	known  map[described]int
+	badTag error
+}
+
+// described is all that a node depends on.
+type described struct {
+	typ       reflect.Type
+	units     *unitTree
+	hasUnit   bool
+	isPointee bool
+}
+
+var descriptions sync.Map
+
+func describe[T any](units Units) *description {
+	type key struct {
+		typ   reflect.Type
+		units string
+	}
+	return cached(&descriptions, key{reflect.TypeFor[T](), fmt.Sprintf("%q", units)}, func() *description {
+		d := &description{known: map[described]int{}}
+		d.node(reflect.TypeFor[T](), place{isPointee: true}.under(units.tree()))
+		d.known = nil
+		return d
+	})
+}
+
+func (d *description) node(t reflect.Type, at place) int {
+	for seen := map[reflect.Type]bool{}; t.Kind() == reflect.Pointer && !seen[t]; t = t.Elem() {
+		seen[t], at.isPointee = true, true
+	}
+	own := methodsAt(t, at)
+	key := described{t, at.units, at.unit != 0, at.isPointee && t.Name() == ""}
+	isContainer := slices.Contains([]reflect.Kind{reflect.Struct, reflect.Map, reflect.Slice, reflect.Array}, t.Kind())
+	switch {
+	case t == durationType && at.unit == 0:
+		key = described{typ: t}
+	case !isContainer || own != nil && own.generated == nil:
+		key = described{} // All that take a whole value share a node.
+	}
+	if index, ok := d.known[key]; ok {
+		return index
+	}
+	index := len(d.nodes)
+	d.known[key], d.nodes = index, append(d.nodes, Node{})
+	if own != nil && own.generated != nil {
+		at.unit, at.units = time.Nanosecond, nil // Any unit will do: each of its durations has one.
+	}
+	var node Node
+	switch {
+	case key.typ == nil:
+	case t == durationType:
+		node.Kind = Nanoseconds
+	case t.Kind() == reflect.Struct:
+		node = d.object(tableOf(t), at)
+	case t.Kind() == reflect.Map:
+		node = Node{Kind: Map, Element: d.node(t.Elem(), at.element())}
+	default:
+		node = Node{Kind: List, Element: d.node(t.Elem(), at.element())}
+	}
+	d.nodes[index] = node
+	return index
+}
+
+func (d *description) object(t *table, at place) Node {
+	node := Node{Kind: Struct}
+	for _, f := range t.fields {
+		if _, ok := tagUnits[f.unit]; !ok && f.unit != "" {
+			d.badTag = fmt.Errorf("the tag of the field %s has the unit %q: expected ns, us, ms, s, min or h", f.name, f.unit)
+		}
+		var keys []string
+		for _, one := range f.claims {
+			if !slices.ContainsFunc(keys, func(key string) bool { return strings.EqualFold(key, one.key) }) {
+				keys = append(keys, one.key)
+			}
+		}
+		if len(keys) > 0 {
+			node.Fields = append(node.Fields, Field{keys, d.node(f.typ, at.field(f)), f.claims[0].rank > byTag})
+		}
+	}
+	if len(t.readers) > 0 {
+		node.Kind, node.Element = Map, d.node(reflect.TypeFor[any](), place{})
+	} else if t.rest != nil {
+		node.Kind, node.Element = Map, d.node(t.rest.typ.Elem(), at.rest(t.rest))
+	}
+	return node
+}

@@ -1,0 +1,82 @@
+package decode
+
+import (
+	"encoding/json"
+	"strings"
+	"testing"
+	"time"
+)
+
+// drawn writes a table of nodes as one expression. ^ stands for a node that contains itself.
+func drawn(nodes []Node, at int, open map[int]bool) string {
+	if open[at] {
+		return "^"
+	}
+	open[at] = true
+	defer delete(open, at)
+	var parts []string
+	for _, field := range nodes[at].Fields {
+		parts = append(parts, strings.Join(field.Keys, "|")+map[bool]string{true: "?"}[field.Spare]+":"+drawn(nodes, field.Node, open))
+	}
+	switch node := nodes[at]; node.Kind {
+	case Whole:
+		return "_"
+	case Nanoseconds:
+		return "ns"
+	case List:
+		return "[" + drawn(nodes, node.Element, open) + "]"
+	case Map:
+		parts = append(parts, "*:"+drawn(nodes, node.Element, open))
+	}
+	return "{" + strings.Join(parts, " ") + "}"
+}
+
+type keeperSeconds time.Duration
+
+// released has the methods that the released `keeper types` writes.
+type released struct {
+	Idle  time.Duration `json:"idle" keeper:"required"`
+	Inner Server        `json:"inner"`
+}
+
+func (v released) MarshalJSON() ([]byte, error) { return nil, nil }
+
+func (v *released) UnmarshalJSON(data []byte) error {
+	type plain released
+	return json.Unmarshal(data, &struct {
+		*plain
+		Idle keeperSeconds `json:"idle"`
+	}{plain: (*plain)(v)})
+}
+
+func TestDescribe(t *testing.T) {
+	type tree struct {
+		Server
+		MaxConns int            `toml:"max_conns"`
+		Skipped  int            `yaml:"-"`
+		Idle     *time.Duration `json:"idle"`
+		Children []tree         `json:"children"`
+		Raw      json.RawMessage
+		ByHand   timed
+		Released released
+		Rest     map[string]time.Duration `json:"-" yaml:",inline"`
+	}
+	const want = "{Server?:{http_port|Port:_} http_port|Port:_ max_conns|MaxConns:_ idle:ns children:[^] Raw:_ ByHand:_ " +
+		"Released:{idle:_ inner:{http_port|Port:_}} *:ns}"
+	if got := drawn(Describe[tree](nil), 0, map[int]bool{}); got != want {
+		t.Errorf("\n got %s\nwant %s", got, want)
+	}
+	type chain struct {
+		Idle time.Duration
+		Next *chain
+	}
+	for want, path := range map[string]string{"{Idle:_ Next:{Idle:_ Next:^}}": "/", "{Idle:_ Next:{Idle:ns Next:^}}": "/idle"} {
+		if got := drawn(Describe[chain](Units{{path, time.Second}}), 0, map[int]bool{}); got != want {
+			t.Errorf("%s\n got %s\nwant %s", path, got, want)
+		}
+	}
+	if &Describe[tree](nil)[0] != &Describe[tree](nil)[0] {
+		t.Error("the description is not cached")
+	}
+	expect[released](t, map[string]string{`{"idle":1.5,"inner":{"port":"80"}}`: "{1.5s {80}} ! …", `{}`: "/idle: it is missing"})
+}

@@ -1,0 +1,230 @@
+package decode
+
+import (
+	"encoding"
+	"encoding/json"
+	"errors"
+	"reflect"
+	"slices"
+	"strconv"
+	"sync"
+	"time"
+)
+
+// methods lists the ways in which a type unmarshals itself.
+type methods struct {
+	json, text  bool
+	yaml, toml  reflect.Value // functions that take the receiver first
+	isYAMLNode  bool
+	hasRequired bool
+	generated   *generated
+}
+
+var methodSets sync.Map // reflect.Type → *methods
+
+func methodsOf(t reflect.Type) *methods {
+	return cached(&methodSets, t, func() *methods {
+		receiver := reflect.PointerTo(t)
+		yaml, _ := receiver.MethodByName("UnmarshalYAML")
+		toml, _ := receiver.MethodByName("UnmarshalTOML")
+		own := &methods{
+			json: receiver.Implements(reflect.TypeFor[json.Unmarshaler]()),
+			text: receiver.Implements(reflect.TypeFor[encoding.TextUnmarshaler]()),
+			yaml: yaml.Func, toml: toml.Func, isYAMLNode: isYAMLNode(t),
+		}
+		if own.json {
+			own.generated, own.hasRequired = generatedOf(t), hasRequired(t, map[reflect.Type]bool{})
+		}
+		return own
+	})
+}
+
+// methodsAt returns nil for a type that has none. As in encoding/json, an unnamed struct has those of its embedded fields
+// only behind a pointer.
+func methodsAt(t reflect.Type, at place) *methods {
+	if t.PkgPath() == "" && !(at.isPointee && t.Kind() == reflect.Struct) {
+		return nil
+	}
+	if own := methodsOf(t); own.json || own.text || own.yaml.IsValid() || own.toml.IsValid() || own.isYAMLNode {
+		return own
+	}
+	return nil
+}
+
+func (d *decoder) byMethod(data raw, v reflect.Value, at place, own *methods) error {
+	library, method := libYAML, own.yaml
+	if !method.IsValid() || own.toml.IsValid() && at.style.has(libTOML) && !at.style.has(libYAML) {
+		library, method = libTOML, own.toml
+	}
+	switch {
+	case own.generated != nil && data.isObject() && v.Kind() == reflect.Struct:
+		return d.object(data, v, place{}, own.generated.fields)
+	case own.generated != nil && v.Kind() != reflect.Struct:
+		return d.byKind(data, v, place{style: libJSON, unit: own.generated.unit})
+	case own.json:
+		return d.byJSON(data, v, at, own)
+	case own.isYAMLNode:
+		fillYAMLNode(v, data, false)
+		return nil
+	case own.text && data.isString():
+		return d.byText(data.text(), v)
+	case data.isNull():
+		return d.byKind(data, v, at)
+	case method.IsValid() && (d.trial != 0 || !own.text && d.isForJSON(data, v, at, library)):
+		return d.byKind(data, v, at)
+	case method.IsValid():
+		return d.byForeign(data, v, at, library, method)
+	case data.isObject() || data.isArray() || at.isOnly(libJSON):
+		return d.misfit("expected string, got %s", data.kind())
+	}
+	text, err := d.asText(data)
+	if err != nil {
+		return err
+	}
+	return d.byText(text, v)
+}
+
+func (d *decoder) byText(text string, v reflect.Value) error {
+	return d.placed(v.Addr().Interface().(encoding.TextUnmarshaler).UnmarshalText([]byte(text)))
+}
+
+func (d *decoder) byJSON(data raw, v reflect.Value, at place, own *methods) error {
+	// Clip keeps a method from appending into the document.
+	err := v.Addr().Interface().(json.Unmarshaler).UnmarshalJSON(slices.Clip(data))
+	if err == nil && own.hasRequired {
+		if path := missingIn(v.Type(), data); path != "" {
+			return &Misfit{Path: d.pointer(false) + path, Problem: "it is missing"}
+		}
+	}
+	if err == nil {
+		return nil
+	}
+	if data.isString() && v.Type() == reflect.TypeFor[time.Time]() && setLocalTime(data.text(), v, at) {
+		return nil
+	}
+	// A big.Int, for one, reads a quoted number only as text.
+	if data.isString() && own.text && !at.isOnly(libJSON) && d.byText(data.text(), v) == nil {
+		return nil
+	}
+	misfit := locatedMisfit(v.Type(), data, err)
+	misfit.Path = orRoot(d.pointer(false) + misfit.Path)
+	return misfit
+}
+
+// setLocalTime reads a date or a time without an offset, in the zone that the field's library assumes.
+func setLocalTime(text string, v reflect.Value, at place) bool {
+	zone := time.UTC
+	if at.style.has(libTOML) == at.style.has(libYAML) {
+		return false
+	} else if at.style.has(libTOML) {
+		zone = time.Local
+	}
+	for _, layout := range []string{"2006-1-2", "2006-1-2T15:4:5", "2006-1-2 15:4:5"} {
+		if parsed, err := time.ParseInLocation(layout, text, zone); err == nil {
+			v.Set(reflect.ValueOf(parsed))
+			return true
+		}
+	}
+	return false
+}
+
+// isForJSON reports whether a value was written for encoding/json, which knows neither UnmarshalYAML nor UnmarshalTOML.
+// The method would lose such a value: it has keys that only the json tags take, or its field has no other tag.
+func (d *decoder) isForJSON(data raw, v reflect.Value, at place, library libraries) bool {
+	if !data.isObject() && !data.isArray() {
+		return at.isOnly(libJSON) && json.Unmarshal(data, reflect.New(v.Type()).Interface()) == nil
+	}
+	trial := decoder{trial: library}
+	if trial.byKind(data, reflect.New(v.Type()).Elem(), at) != nil {
+		return false
+	}
+	if trial.misspelled > 0 && !at.isOnly(libJSON) {
+		d.warn("the value has keys that only encoding/json takes, so the unmarshal method of %s is not called: use the keys of its tags", v.Type())
+	}
+	return trial.misspelled > 0
+}
+
+var (
+	callbackType = reflect.TypeFor[func(any) error]()
+	errorType    = reflect.TypeFor[error]()
+)
+
+// byForeign calls an UnmarshalYAML or an UnmarshalTOML. It knows their signatures, and imports none of their libraries.
+func (d *decoder) byForeign(data raw, v reflect.Value, at place, library libraries, method reflect.Value) error {
+	if v.Kind() == reflect.String && data.isNumber() {
+		if _, err := d.asText(data); err != nil {
+			return err
+		}
+	}
+	var argument reflect.Value
+	if signature := method.Type(); signature.NumIn() == 2 && signature.NumOut() == 1 && signature.Out(0) == errorType {
+		argument = d.argument(signature.In(1), data, at, library)
+	}
+	if !argument.IsValid() {
+		return d.misfit("Keeper cannot call the unmarshal method of %s with this %s: give the type an UnmarshalJSON or an UnmarshalText", v.Type(), data.kind())
+	}
+	err, _ := method.Call([]reflect.Value{v.Addr(), argument})[0].Interface().(error)
+	if misfit := (*Misfit)(nil); errors.As(err, &misfit) {
+		return misfit
+	}
+	return d.placed(err)
+}
+
+// argument returns the zero Value for a parameter that it cannot fill.
+func (d *decoder) argument(parameter reflect.Type, data raw, at place, library libraries) reflect.Value {
+	switch {
+	case parameter == reflect.TypeFor[[]byte]() && (library == libYAML || !data.isObject()):
+		return reflect.ValueOf([]byte(slices.Clone(data)))
+	case parameter == callbackType:
+		return reflect.ValueOf(func(target any) error { return d.callback(data, target, at, library) })
+	case parameter.Kind() == reflect.Pointer && isYAMLNode(parameter.Elem()):
+		node := reflect.New(parameter.Elem())
+		fillYAMLNode(node.Elem(), data, false)
+		return node
+	case parameter == reflect.TypeFor[any]():
+		if value, err := untyped(data, tomlNumber); err == nil {
+			return reflect.ValueOf(withTables(value))
+		}
+	}
+	return reflect.Value{}
+}
+
+// callback is the function that an UnmarshalYAML in the style of yaml.v2 decodes with.
+func (d *decoder) callback(data raw, target any, at place, library libraries) error {
+	v := reflect.ValueOf(target)
+	if v.Kind() != reflect.Pointer || v.IsNil() {
+		return d.misfit("the type's unmarshal method decodes into %T, which is no pointer", target)
+	}
+	defer func(was bool) { d.inPlace = was }(d.inPlace)
+	d.inPlace, at.style, at.isPointee = true, library, true
+	return d.value(data, v.Elem(), at)
+}
+
+func tomlNumber(data raw) (any, error) {
+	if whole, err := strconv.ParseInt(string(data), 10, 64); err == nil {
+		return whole, nil
+	}
+	return strconv.ParseFloat(string(data), 64)
+}
+
+// withTables turns each list of objects into the type that BurntSushi/toml has for [[tables]].
+func withTables(value any) any {
+	switch value := value.(type) {
+	case map[string]any:
+		for key, member := range value {
+			value[key] = withTables(member)
+		}
+	case []any:
+		var tables []map[string]any
+		for at, item := range value {
+			value[at] = withTables(item)
+			if table, ok := item.(map[string]any); ok {
+				tables = append(tables, table)
+			}
+		}
+		if len(tables) > 0 && len(tables) == len(value) {
+			return tables
+		}
+	}
+	return value
+}
