@@ -11,6 +11,8 @@ export const fileLimits = {
   treeFilesMax: 50_000, // files of a config directory
   nestingDepthMax: 100, // objects and arrays inside each other
   listIndicesMax: 4, // indices after one name in `.properties` and INI: `grid[1][2]` has two
+  formatPatternsMax: 200, // patterns under `formats` in the settings
+  formatSettingsBytesMax: 128 * 1024, // a settings file that has `formats`
   keyOrderBytesMax: 32 * 1024, // a file whose order of keys `keeper plan` compares
   keyOrderFilesMax: 100, // such files in one plan
   yamlScalarsMax: 1_000_000, // keys and values written in a YAML file, about 8 MB of records; JSON has no such limit

@@ -2,7 +2,8 @@
 
 import type { PublishResult__Output, RolloutView__Output } from '@keeper/proto'
 import { asKeeperError, ExitCode, KeeperError } from '../../base/errors.js'
-import { nameOf } from '../../features/config/compile/source/naming.js'
+import { formatsIn } from '../../features/config/compile/source/named-formats.js'
+import { nameOf, settingsPath } from '../../features/config/compile/source/naming.js'
 import type { SourceTree } from '../../features/config/compile/types.js'
 import { BRIDGE_CONFIG } from '../../model/bridge.js'
 import type { Output } from '../output/output.js'
@@ -43,7 +44,10 @@ export async function waitForUnchanged(context: Context, { files }: SourceTree, 
 
 /** The readable configs among these files that some process may not have applied. */
 async function unappliedConfigs({ client, namespace }: Context, files: SourceTree['files']): Promise<string[]> {
-  const own = new Set(files.map(({ path }) => nameOf(path)).flatMap((one) => (one.kind === 'base' ? [one.name] : [])))
+  const formats = formatsIn(files.find(({ path }) => path === settingsPath)?.bytes)
+  const own = new Set(
+    files.map(({ path }) => nameOf(path, formats)).flatMap((one) => (one.kind === 'base' ? [one.name] : [])),
+  )
   try {
     const { rows, joining, unbridged } = await client.call('configs', 'Ledger', { namespace })
     // `standing` is the process's status for this config in the ledger.

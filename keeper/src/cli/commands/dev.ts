@@ -73,8 +73,10 @@ async function dev(
   const errorOutput = createOutput(output.json, process.stderr, process.stderr)
   let keeper: RunningKeeper | undefined
   try {
-    keeper = await startDevKeeper(dir, folder, secrets, environmentOf(identity.KEEPER_LABELS), configPollMs)
+    keeper = await startDevKeeper(dir, folder, environmentOf(identity.KEEPER_LABELS), configPollMs)
+    // It listens from the start, because the first publish has the warnings about the files.
     const printer = new Narrator(keeper, errorOutput)
+    await firstPublish(keeper, secrets)
     printer.ready()
     const env = { ...process.env, ...identity, ...keeperVariables(keeper, folder) }
     const child = await Child.start(command, { env, killAfterMs, log: (line) => errorOutput.error(`keeper: ${line}`) })
@@ -97,13 +99,12 @@ const environmentOf = (labels = ''): Record<string, string> => {
 async function startDevKeeper(
   dir: string,
   folder: string,
-  secrets: ReadonlyMap<string, Uint8Array>,
   labels: Readonly<Record<string, string>>,
   configPollMs: number | undefined,
 ): Promise<RunningKeeper> {
   const { startKeeper, createLogger } = await import('../../main.js')
   const anywhere = { host: '127.0.0.1', port: 0 }
-  const keeper = await startKeeper({
+  return await startKeeper({
     name: 'dev',
     dataDir: join(folder, 'data'),
     configDir: dir,
@@ -115,14 +116,16 @@ async function startDevKeeper(
     sealingKeys: readSealingKeys(newSealingKey(systemRandom), systemRandom),
     logger: createLogger('error', process.stderr.isTTY === true),
   })
+}
+
+/** Waits until the directory is published. Throws the error with which the keeper refused it. */
+async function firstPublish(keeper: RunningKeeper, secrets: ReadonlyMap<string, Uint8Array>): Promise<void> {
   const refused = firstRefusal(keeper)
   await keeper.ready()
   await putSecrets(keeper.addresses.client, secrets)
   await keeper.published()
   const refusal = refused()
-  if (!refusal) return keeper
-  await keeper.close()
-  throw refusal
+  if (refusal) throw refusal
 }
 
 /** Returns a getter for the error with which the keeper refused the directory, if it did. */

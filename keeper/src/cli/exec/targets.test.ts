@@ -60,6 +60,13 @@ test('a folder that can be written to is left as it was', async () => {
   expect(await readdir(folder)).toEqual([])
 })
 
+test('a config of the format text is written as it is, whatever the extension', () => {
+  const own = { instance: 'room-0', data: undefined, port: () => 80 }
+  const value = '\ufeffa: "$host"\r\nb: ${ref:process#/ports/http}'
+  const bytes = Buffer.from(JSON.stringify(value))
+  expect(rendered(target('edge=/x.yaml'), { value, bytes }, own)).toBe('\ufeffa: "$host"\r\nb: 80')
+})
+
 test('a part of a value is shown in the file’s own format, and one that is not there is told', () => {
   const value = { redis: { addr: 'a:1' } }
   const own = { instance: 'room-0', data: undefined, port: () => undefined }

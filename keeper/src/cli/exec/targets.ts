@@ -76,11 +76,10 @@ export function rendered(target: Target, { value, bytes }: Config, own: ProcessV
     if (part !== undefined) return part as Json
     throw new KeeperError('E_NOT_FOUND', `${target.name} has nothing at ${target.pointer} for ${target.file}`)
   }
-  return printValue(
-    printFormatOf(target.file),
-    // A value that refers to `${ref:process#/…}` gets the process's own instance, folder and ports filled in.
-    hasProcessMark(bytes) ? withProcessValues(bytes, partOf, own, lacks) : partOf(value),
-  )
+  // A value that refers to `${ref:process#/…}` gets the process's own instance, folder and ports filled in.
+  const part = hasProcessMark(bytes) ? withProcessValues(bytes, partOf, own, lacks) : partOf(value)
+  // A config of the format `text` is written as it is, whatever the file's extension.
+  return typeof value === 'string' ? String(part) : printValue(printFormatOf(target.file), part)
 }
 
 /** As `rendered`, for `keeper exec`. It takes the folder and the ports from the variables that an agent would set. */

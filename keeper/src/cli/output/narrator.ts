@@ -53,7 +53,9 @@ export class Narrator {
       `${paint(this.#output, 'bold', `keeper ${name} ready`)}${config}${note || ` · ${addresses.client}`}`,
     )
     this.#isReady = true
-    if (this.#outcomeBeforeReady?.kind === 'refused') this.#printOutcome(this.#outcomeBeforeReady)
+    const first = this.#outcomeBeforeReady
+    if (first?.kind === 'refused') this.#printOutcome(first)
+    else if (first) this.#printWarnings(first)
   }
 
   stop(): void {
@@ -72,6 +74,10 @@ export class Narrator {
       ])
     if (outcome.kind === 'unchanged' && this.#refusing) this.#output.line('ok again · nothing to change')
     this.#refusing = outcome.kind === 'refused'
+    this.#printWarnings(outcome)
+  }
+
+  #printWarnings(outcome: SourceOutcome): void {
     for (const warning of outcome.diagnostics.filter((one) => one.severity === 'warning')) {
       this.#output.line(`${paint(this.#output, 'yellow', 'warning')} · ${this.#diagnosticLine(warning)}`)
     }
@@ -90,7 +96,7 @@ export class Narrator {
   /** ` · room-1 stays on r4`, for the config that the file belongs to. */
   #stays(diagnostic: Diagnostic): string {
     // The config name is the file's path without an overlay suffix (`@…`), `.schema` and the extension.
-    const name = diagnostic.file.replace(/(@[^/]*)?(\.schema)?\.[^./]+$/, '')
+    const name = diagnostic.file.replace(/(@[^/]*)?(\.schema)?(\.[^./]+)?$/, '')
     const rows = this.#keeper.ledger(name).filter((row) => row.revision > 0)
     const revision = rows[0]?.revision
     return revision === undefined

@@ -34,7 +34,7 @@ export interface SecretUse {
 export interface ConfigFile {
   readonly path: string
   readonly hash: string
-  /** The file's format, if its extension does not imply it: `properties-flat`. */
+  /** The file's format, if its extension does not imply it: `properties-flat`, or one that the settings name. */
   readonly format?: string
 }
 

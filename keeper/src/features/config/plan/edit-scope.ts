@@ -8,6 +8,7 @@ import { limits } from '../../../base/limits.js'
 import type { ConfigRecord } from '../../../model/records/config.js'
 import { plainName, SETTINGS_CONFIG } from '../../../model/sources.js'
 import type { Rights } from '../../../session/rights.js'
+import { formatsIn } from '../compile/source/named-formats.js'
 import { nameOf } from '../compile/source/naming.js'
 import { isError } from '../compile/text/finding.js'
 import type { CompileOutput, Diagnostic, SourceFile, SourceTree } from '../compile/types.js'
@@ -34,9 +35,11 @@ interface Edit extends Pick<EditRequest, 'name' | 'files' | 'compile'> {
 export async function compileEdit(view: PublishView, request: Edit): Promise<CompileOutput> {
   const { files, rights, compile } = request
   const scope = scopeOf(view, request.name)
-  const edited = new Set(files.map(({ path }) => editedBy(path, scope, request)))
+  const configOf = configFinder(view, scope)
+  const edited = new Set(files.map(({ path }) => editedBy(path, configOf(path), scope, request)))
   const mayRead = (name: string): boolean =>
     scope.has(name) && (rights?.may('read', scope.get(name)?.name ?? '') ?? true)
+  const mayReadFile = (path: string): boolean => mayRead(configOf(path) ?? '')
   const treeOf = (names: Iterable<string>, replacing: readonly SourceFile[]): SourceTree => {
     const live = [...names, SETTINGS_CONFIG]
       .flatMap((name) => scope.get(name) ?? [])
@@ -50,7 +53,7 @@ export async function compileEdit(view: PublishView, request: Edit): Promise<Com
   const refs = alone.diagnostics.flatMap(({ missingRef }) => missingRef?.name ?? [])
   const refusal = (found: readonly Diagnostic[]): CompileOutput => ({
     ...alone,
-    diagnostics: visibleDiagnostics(found, edited, mayRead),
+    diagnostics: visibleDiagnostics(found, edited, mayReadFile),
   })
   // `code` means that the compiler exceeded a limit and gave no result.
   if (alone.code !== undefined) return refusal(alone.diagnostics)
@@ -70,7 +73,7 @@ export async function compileEdit(view: PublishView, request: Edit): Promise<Com
   const output = needed.size === edited.size ? alone : await compile(treeOf(needed, files))
   const configs = output.configs.filter(({ name }) => changing.has(name))
   const stored = renamed({ ...output, configs }, new Map([...scope].map(([name, record]) => [name, record.name])))
-  return { ...stored, diagnostics: visibleDiagnostics(output.diagnostics, edited, mayRead) }
+  return { ...stored, diagnostics: visibleDiagnostics(output.diagnostics, edited, mayReadFile) }
 }
 
 /** The live configs in the source of a config. */
@@ -85,15 +88,19 @@ export function scopeOf(view: PublishView, edited: string): Scope {
   return new Map(ordered.map((record) => [plainName(record.name), record]))
 }
 
-/** The plain name of the config that a file is part of. */
-function configOf(path: string): string | undefined {
-  const naming = nameOf(path)
-  if (naming.kind === 'settings') return SETTINGS_CONFIG
-  return 'name' in naming ? naming.name : undefined
+/** Returns a function that gives the plain name of the config that a file is part of, by the live settings. */
+function configFinder(view: PublishView, scope: Scope): (path: string) => string | undefined {
+  const settings = scope.get(SETTINGS_CONFIG)
+  const formats = formatsIn(settings && filesOf(view, settings)[0]?.bytes)
+  return (path) => {
+    const naming = nameOf(path, formats)
+    if (naming.kind === 'settings') return SETTINGS_CONFIG
+    return 'name' in naming ? naming.name : undefined
+  }
 }
 
-function editedBy(path: string, scope: Scope, { name, rights }: Edit): string {
-  const config = configOf(path) ?? path
+function editedBy(path: string, found: string | undefined, scope: Scope, { name, rights }: Edit): string {
+  const config = found ?? path
   const record = scope.get(config)
   rights?.require('read', record?.name ?? config)
   if (record) return config
@@ -115,9 +122,9 @@ function newRefs(before: CompileOutput, after: CompileOutput): { name: string; d
 function visibleDiagnostics(
   all: readonly Diagnostic[],
   edited: ReadonlySet<string>,
-  mayRead: (name: string) => boolean,
+  mayReadFile: (path: string) => boolean,
 ): Diagnostic[] {
-  const isReadable = ({ file }: Diagnostic): boolean => file === '' || mayRead(configOf(file) ?? '')
+  const isReadable = ({ file }: Diagnostic): boolean => file === '' || mayReadFile(file)
   // Only part of the source is compiled, so warnings that the settings name missing configs are usually false.
   const relevant = all.filter(({ rule }) => rule !== 'settings/unused' || edited.has(SETTINGS_CONFIG))
   const readable = relevant.filter(isReadable)

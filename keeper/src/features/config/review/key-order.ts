@@ -2,7 +2,7 @@ import { setImmediate } from 'node:timers/promises'
 import { isDeepStrictEqual } from 'node:util'
 import { limits } from '../../../base/limits.js'
 import type { ConfigFile } from '../../../model/records/config.js'
-import { type Format, formatOf, pointersOf } from '../compile/formats/parse.js'
+import { type Format, pointersOf, storedFormatOf } from '../compile/formats/parse.js'
 import { sourceText } from '../compile/text/text.js'
 import type { CompiledConfig, CompileOutput, Diagnostic } from '../compile/types.js'
 import type { PublishView } from '../types.js'
@@ -17,7 +17,7 @@ export async function keyOrderNotes(view: View, output: CompileOutput): Promise<
   const edits = output.configs.flatMap((config) => editsWithoutEffect(view, config))
   for (const [live, file] of edits.slice(0, limits.keyOrderFilesMax)) {
     const [before, after] = [view.blob(live.hash), output.blobs.get(file.hash)]
-    const change = before && after && describe((file.format ?? formatOf(file.path)) as Format, before, after)
+    const change = before && after && describe(storedFormatOf(file) as Format, before, after)
     if (change)
       notes.push({ severity: 'note', rule: 'plan/key-order', file: file.path, message: `${change}; ${advice}` })
     // Yield between files, because they are parsed on the thread that also runs Raft.

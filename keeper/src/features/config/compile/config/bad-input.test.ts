@@ -75,7 +75,7 @@ describe('YAML', () => {
 
   test('several documents', () => {
     expect(refusal('push/a.yaml', 'a: 1\n---\nb: 2\n')).toEqual([
-      'error push/a.yaml:2:1: several documents in one file; write one',
+      'error push/a.yaml:3:1: several documents in one file: only the first may lack spring.config.activate.on-profile; merge this one into it',
     ])
   })
 

@@ -68,7 +68,7 @@ export class IncrementalCompiler {
     const file = files.find(({ path }) => path === settingsPath)
     if (!this.#settings || this.#settings.bytes !== file?.bytes) this.#settings = this.#readSettings(file)
     const { context, diagnostics, config } = this.#settings
-    const { groups, names, findings } = this.#groups.update(files, context.settings.flatProperties)
+    const { groups, names, findings } = this.#groups.update(files, context.settings)
     this.#compileAll(groups, context)
     this.#saved = undefined
     schemas.evictUnused()
@@ -78,6 +78,7 @@ export class IncrementalCompiler {
       ...locate(findings, () => undefined),
       ...diagnostics,
       ...context.settings.problemsWith(names),
+      ...context.settings.unusedFormats(files),
       ...bridgedSecrets(this.#units),
       ...results.flatMap((result) => result.diagnostics),
     ])

@@ -4,6 +4,7 @@ import { within } from '../../../../model/audience.js'
 import { BRIDGE_CONFIG } from '../../../../model/bridge.js'
 import type { ConfigOverlay, Selector } from '../../../../model/records/config.js'
 import { locate } from '../formats/locate.js'
+import { formatOf } from '../formats/parse.js'
 import { audienceText } from '../overlays/audience.js'
 import { combinations } from '../overlays/combinations.js'
 import { mergePatch } from '../overlays/overlays.js'
@@ -210,7 +211,7 @@ function assemble(
   const files = filesOf(group).map(({ file, format }) => {
     const hash = hashOf(file.bytes)
     blobs.set(hash, file.bytes)
-    return { path: file.path, hash, ...(format === 'properties-flat' && { format }) }
+    return { path: file.path, hash, ...(format !== formatOf(file.path) && { format }) }
   })
   const [schema] = group.schemas
   const refNames = [...new Set(refs.map(({ ref }) => ref.name))].sort()

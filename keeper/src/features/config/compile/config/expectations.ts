@@ -2,6 +2,7 @@ import { decodeText } from '../../../../base/codec.js'
 import { inAudience, variantFor } from '../../../../model/audience.js'
 import { diffValues } from '../diff/diff.js'
 import { locate } from '../formats/locate.js'
+import { oneDocument } from '../formats/parse.js'
 import { parseYaml } from '../formats/yaml.js'
 import { mergePatch } from '../overlays/overlays.js'
 import { isCertain } from '../refs/placeholders.js'
@@ -65,7 +66,7 @@ class TestRunner {
   runFile(file: SourceFile): TestReport {
     const decoded = decodeSource(file.bytes)
     if ('issue' in decoded) return broken(file, '', [decoded.issue])
-    const parsed = parseYaml(decoded.text)
+    const parsed = oneDocument(parseYaml(decoded.text))
     if (parsed.value === undefined) return broken(file, decoded.text, parsed.issues)
     const { value, faults } = this.#shape.check(copy(parsed.value))
     if (faults.length > 0) return broken(file, decoded.text, faults)

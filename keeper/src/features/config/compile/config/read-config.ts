@@ -1,14 +1,13 @@
-import { decodeText, encodeText } from '../../../../base/codec.js'
 import { BRIDGE_CONFIG } from '../../../../model/bridge.js'
 import { ACCESS_CONFIG } from '../../../../model/records/access.js'
-import type { Parsed } from '../formats/json.js'
 import type { LocatableText } from '../formats/locate.js'
-import { isTextFormat } from '../formats/parse.js'
+import { decodeFile, isTextFormat } from '../formats/parse.js'
+import { inDocument } from '../formats/yaml.js'
 import { ambiguousTextRule } from '../formats/yaml-ambiguities.js'
 import type { When } from '../overlays/combinations.js'
-import { checkOverlayList, listedOverlays } from '../overlays/overlay-list.js'
-import { byPrecedence, checkBase, checkOverlay, whenKey } from '../overlays/overlays.js'
-import { eachTemplate, placeholderProblems, placeholdersIn, type Ref } from '../refs/placeholders.js'
+import { listedOverlays } from '../overlays/overlay-list.js'
+import { byPrecedence, whenKey } from '../overlays/overlays.js'
+import { eachTemplate, placeholdersIn, type Ref } from '../refs/placeholders.js'
 import { typesOf, typeText } from '../schema/convert.js'
 import { withIndexedLists } from '../schema/indexed-lists.js'
 import { letterCaseIssues } from '../schema/letter-case.js'
@@ -17,13 +16,12 @@ import { schemasAt } from '../schema/walk.js'
 import { accessProblems } from '../source/access-checks.js'
 import { bridgeProblems } from '../source/bridge-file.js'
 import { type ConfigGroup, filesOf, type GroupFile, groupProblems } from '../source/group.js'
-import { builtInSchema, rolesFolder } from '../source/role-files.js'
-import { parseFile } from '../source/role-literals.js'
-import { inOrder } from '../text/canonical.js'
-import { type Finding, type Issue, inFile } from '../text/finding.js'
+import { builtInSchema } from '../source/role-files.js'
+import { type Finding, inFile } from '../text/finding.js'
 import { isArray, isObject, type Json, at as valueAt } from '../text/json.js'
 import { decodeSource } from '../text/text.js'
 import type { ConfigContext } from './context.js'
+import { type FileKind, readFile } from './read-file.js'
 
 /** A file that parsed, with its value. */
 export interface ReadFile extends GroupFile {
@@ -61,6 +59,8 @@ export class ConfigReader {
   /** The labels in the conditions of all overlays, even of those that no process of this keeper can match. */
   readonly labels: ReadonlySet<string>
   readonly #context: ConfigContext
+  /** The overlays inside the base file. */
+  readonly #profiles: ReadOverlay[] = []
 
   /** Pass the `schemaResult` of an earlier reader of the same group as `schema` to skip compiling it again. */
   constructor(group: ConfigGroup, context: ConfigContext, schema?: SchemaResult) {
@@ -85,14 +85,14 @@ export class ConfigReader {
 
   textOf(path: string): LocatableText | undefined {
     const found = filesOf(this.group).find(({ file }) => file.path === path)
-    const decoded = found && decodeSource(found.file.bytes)
+    const decoded = found && decodeFile(found.file.bytes, found.format)
     return found && decoded && 'text' in decoded ? { text: decoded.text, format: found.format } : undefined
   }
 
   /** Parses the base file. Returns undefined unless there is exactly one and it parses. */
   #readBase(): ReadFile | undefined {
     const read = this.group.bases.flatMap(({ file, format }): ReadFile[] => {
-      const value = this.#read({ file, format }, 'base', checkBase)
+      const value = this.#read({ file, format }, 'base')
       return value === undefined ? [] : [{ file, format, value }]
     })
     const [base] = read
@@ -100,13 +100,13 @@ export class ConfigReader {
   }
 
   #readOverlays(): ReadOverlay[] {
-    const overlays: ReadOverlay[] = []
+    const overlays = [...this.#profiles]
     for (const { file, format, when } of this.group.overlays) {
-      const value = this.#read({ file, format }, 'overlay', checkOverlay)
+      const value = this.#read({ file, format }, 'overlay')
       if (value !== undefined) overlays.push({ file, format, value, when, at: '' })
     }
     for (const { file, format } of this.group.overlayLists) {
-      const list = this.#read({ file, format }, 'overlays', checkOverlayList) ?? []
+      const list = this.#read({ file, format }, 'overlays') ?? []
       for (const { value, when, at } of listedOverlays(list)) overlays.push({ file, format, value, when, at })
     }
     return overlays
@@ -117,7 +117,7 @@ export class ConfigReader {
     const all = byPrecedence(whens, this.#context.settings.overlayOrder)
       .map((at) => overlays[at] as ReadOverlay)
       .filter((one) => this.#fits(one))
-    if (all.some(({ at }) => at !== '')) this.#reportDuplicates(all)
+    if (this.#profiles.length > 0 || all.some(({ at }) => at !== '')) this.#reportDuplicates(all)
     return all.flatMap((overlay): ReadOverlay[] => {
       const when = within(overlay.when, this.#context.labels)
       return when ? [{ ...overlay, value: this.#typed(overlay, overlay.at), when }] : []
@@ -125,22 +125,24 @@ export class ConfigReader {
   }
 
   /** Parses and checks one file, and records its findings. Returns undefined if it does not parse. */
-  #read({ file, format }: GroupFile, kind: string, check: (value: Json) => Issue[]): Json | undefined {
+  #read({ file, format }: GroupFile, kind: FileKind): Json | undefined {
     this.#context.onProgress(file.path)
-    const cacheKind = `${kind} ${format} ${file.path.startsWith(rolesFolder)}`
-    const written = parseOnce(file.bytes, cacheKind, () => parseBytes({ file, format }, check))
+    const written = readFile({ file, format }, kind)
     const parsed = withIndexedLists(written, format, this.schema?.source)
     const { value = null, issues } = parsed
     // Drop the parser's warnings about whether a value is meant as text where the schema expects a string.
-    const open = issues.filter(
-      ({ rule, pointer = '' }) => rule !== ambiguousTextRule || !this.#isText(kind, value, pointer),
-    )
+    const open = issues.filter(({ rule, pointer = '' }) => {
+      if (rule !== ambiguousTextRule) return true
+      const place = written.documents && inDocument(pointer)
+      return !this.#isText(kind, written.documents?.[place?.index ?? 0] ?? value, place?.pointer ?? pointer)
+    })
+    for (const profile of written.profiles ?? []) this.#profiles.push({ file, format, ...profile })
     this.findings.push(...inFile(file.path, open))
     return parsed.value
   }
 
   /** Whether the schema expects a string at `pointer` in a file. */
-  #isText(kind: string, value: Json, pointer: string): boolean {
+  #isText(kind: FileKind, value: Json, pointer: string): boolean {
     const patch = kind === 'overlays' ? /^\/\d+\/set/.exec(pointer)?.[0] : ''
     // Outside `set`, a list of overlays has only labels, which are strings.
     if (patch === undefined) return true
@@ -170,20 +172,26 @@ export class ConfigReader {
         `env=${env} is not one of the environments in the settings: ${environments.join(', ')}`,
         at === '' ? undefined : at,
       )
+    if (this.base && (this.base.format === 'text') !== (overlay.format === 'text'))
+      return report('overlay/type', 'the overlay and its base must both have the format text, or neither', at)
     if (!this.base || isArray(this.base.value) === isArray(value)) return true
     return report('overlay/type', 'the overlay and its base must both be objects, or both arrays', at)
   }
 
-  /** Reports overlays with the same condition, if one of them is in a list. `groupProblems` reports duplicate files. */
+  /** Reports overlays with the same condition, if one is a part of a file. `groupProblems` reports duplicate files. */
   #reportDuplicates(overlays: readonly ReadOverlay[]): void {
     const first = new Map<string, ReadOverlay>()
+    const isProfile = (overlay: ReadOverlay): boolean => overlay.file === this.base?.file
+    const isWholeFile = (overlay: ReadOverlay): boolean => overlay.at === '' && !isProfile(overlay)
     for (const overlay of overlays) {
       const key = whenKey(overlay.when)
       const known = first.get(key)
       if (!known) first.set(key, overlay)
-      else if (known.at !== '' || overlay.at !== '') {
-        const [{ file, at }, other] = overlay.at === '' ? [known, overlay] : [overlay, known]
-        const place = other.at === '' ? other.file.path : `entry ${other.at.split('/')[1]} of ${other.file.path}`
+      // Several documents may have one profile. The later one wins, as in Spring.
+      else if (![known, overlay].every(isWholeFile) && ![known, overlay].every(isProfile)) {
+        const [{ file, at }, other] = isWholeFile(overlay) ? [known, overlay] : [overlay, known]
+        const part = isProfile(other) ? 'a document of ' : other.at === '' ? '' : `entry ${other.at.split('/')[1]} of `
+        const place = part + other.file.path
         const issue = { rule: 'overlay/twice', pointer: at, message: `the same labels as ${place}: put both into one` }
         this.findings.push(...inFile(file.path, [issue]))
       }
@@ -249,38 +257,4 @@ function eachDefault(schema: Json, pointer: string, visit: (value: Json, pointer
     if (key === 'default' && isObject(schema)) visit(part, here)
     else eachDefault(part, here, visit)
   }
-}
-
-function parseBytes({ file, format }: GroupFile, check: (value: Json) => Issue[]): Parsed {
-  const decoded = decodeSource(file.bytes)
-  if ('issue' in decoded) return { issues: [decoded.issue] }
-  const parsed = parseFile(file.path, format, decoded.text)
-  if (parsed.value === undefined) return parsed
-  const issues = check(parsed.value)
-  eachTemplate(parsed.value, (text, pointer) => issues.push(...placeholderProblems(text, pointer)))
-  return issues.length === 0 ? { ...parsed, value: inOrder(parsed.value) } : { issues }
-}
-
-/** Larger files are parsed each time, because few configs have them. */
-const cachedBytesMax = 256 * 1024
-
-/**
- * Caches the values of valid files as JSON, while their bytes are in use. JSON parses a hundred times faster than YAML,
- * and takes less memory than a value.
- */
-const parsedFiles = new WeakMap<
-  Uint8Array,
-  { readonly kind: string; readonly json: Uint8Array; readonly issues: readonly Issue[] }
->()
-
-/** Calls `parse`, or returns the cached result. Calls with the same `bytes` and `kind` must parse alike. */
-function parseOnce(bytes: Uint8Array, kind: string, parse: () => Parsed): Parsed {
-  const known = parsedFiles.get(bytes)
-  if (known?.kind === kind) return { value: JSON.parse(decodeText(known.json)), issues: known.issues }
-  const parsed = parse()
-  if (parsed.value === undefined || bytes.length > cachedBytesMax) return parsed
-  const json = encodeText(JSON.stringify(parsed.value))
-  // YAML aliases can make a value much larger than its file.
-  if (json.length <= bytes.length * 2) parsedFiles.set(bytes, { kind, json, issues: parsed.issues })
-  return parsed
 }

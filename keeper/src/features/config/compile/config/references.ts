@@ -1,6 +1,6 @@
 import { ACCESS_CONFIG } from '../../../../model/records/access.js'
 import { audienceText, covers } from '../overlays/audience.js'
-import type { Ref } from '../refs/placeholders.js'
+import { placeOfPlaceholder, type Ref } from '../refs/placeholders.js'
 import { BoundRefs } from '../refs/resolve.js'
 import { type RefTarget, refTarget } from '../refs/target.js'
 import { type Finding, type Issue, inFile } from '../text/finding.js'
@@ -51,7 +51,7 @@ export function bindRefs(
       : target === undefined
         ? missing(ref)
         : audienceError(group.name, ref.name, context)
-    if (problem) findings.push(...inFile(file, [{ ...problem, pointer }]))
+    if (problem) findings.push(...inFile(file, [{ ...problem, ...placeOfPlaceholder(pointer, ref) }]))
     else if (target === 'broken') isBlocked = true
     else if (target) refs.bind(ref, target)
   }

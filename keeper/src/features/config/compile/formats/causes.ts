@@ -47,8 +47,9 @@ export function withCauses(format: string, text: string, parsed: Parsed): Parsed
   const marker = text.search(anyMarker)
   if (marker >= 0) {
     const issue = warning('text/merge-conflict', marker, conflictMessage)
-    // In a file that parses, the marker is inside a string and may be intended, so it is only a warning.
-    if (parsed.value !== undefined) return { ...parsed, issues: [issue, ...parsed.issues] }
+    // In a file that parses, the marker is inside a string and may be intended, so it is only a warning. Among several
+    // YAML documents, the markers may parse as a document.
+    if (parsed.value !== undefined && !parsed.documents) return { ...parsed, issues: [issue, ...parsed.issues] }
     return { issues: [{ ...issue, severity: 'error' }] }
   }
   if (text.trimStart().startsWith('```'))

@@ -10,7 +10,7 @@ const onlyComment = /^[ \t]*(?:[;#].*)?$/
 const keyOrSection = /^(?:[\w.-]+(?:\[\])?[ \t]*(?:=(?!=)|: )|\[[\w. -]+\]$)/
 
 /** A line without the white space around it. */
-interface Line {
+export interface Line {
   readonly content: string
   readonly offset: number
   readonly indent: number
@@ -58,22 +58,28 @@ function read(entries: readonly Entry[], onPlace?: OnPlace): Parsed {
   const tree = new TextTree(onPlace)
   let section: readonly string[] = []
   for (const [line, ...more] of entries) {
-    if (line.content.startsWith('[')) section = header(line.content, line.offset, tree) ?? section
+    if (line.content.startsWith('[')) section = header(line.content, line.offset, tree, 'ini/syntax') ?? section
     else member(line, more, section, tree)
   }
   return tree.parsed
 }
 
-/** Each header, and each key with the indented and empty lines after it. */
-function* entriesOf(text: string): Generator<Entry> {
-  let entry: Entry | undefined
+/** The lines that are no comments. */
+export function* linesOf(text: string): Generator<Line> {
   let start = 0
   for (const raw of withLineFeeds(text).split('\n')) {
     const indent = raw.length - raw.trimStart().length
     const line = { content: raw.trim(), offset: start + indent, indent }
     start += raw.length + 1
-    if (/^[;#]/.test(line.content)) continue
-    if (line.content === '' || (entry && indent > entry[0].indent && !entry[0].content.startsWith('[')))
+    if (!/^[;#]/.test(line.content)) yield line
+  }
+}
+
+/** Each header, and each key with the indented and empty lines after it. */
+function* entriesOf(text: string): Generator<Entry> {
+  let entry: Entry | undefined
+  for (const line of linesOf(text)) {
+    if (line.content === '' || (entry && line.indent > entry[0].indent && !entry[0].content.startsWith('[')))
       entry?.push(line)
     else {
       if (entry) yield entry
@@ -83,11 +89,12 @@ function* entriesOf(text: string): Generator<Entry> {
   if (entry) yield entry
 }
 
-function header(content: string, offset: number, tree: TextTree): readonly string[] | undefined {
+/** Creates the section that a header names, and returns its path. `rule` is that of the error for a wrong header. */
+export function header(content: string, offset: number, tree: TextTree, rule: string): readonly string[] | undefined {
   const name = /^\[([^\]]*)\][ \t]*(?:[;#].*)?$/.exec(content)?.[1]?.trim()
   const path = name?.split('.').map((part) => part.trim())
   if (!path || path.includes('')) {
-    tree.error('ini/syntax', offset, 'expected [section] or [section.part]')
+    tree.error(rule, offset, 'expected [section] or [section.part]')
     return undefined
   }
   tree.group(path, offset)
@@ -103,7 +110,7 @@ function member({ content, offset }: Line, more: readonly Line[], section: reado
   }
   const rest = content.slice(separator + 1)
   const valueAt = offset + separator + 1 + (rest.length - rest.trimStart().length)
-  const value = continued(rest.trim(), more, tree) ?? unquoted(rest.trim())
+  const value = continued(rest.trim(), more, tree) ?? quotedValue(rest.trim()) ?? uncommented(rest.trim())
   if (name.endsWith('[]')) tree.push([...section, name.slice(0, -2).trim()], value, offset, valueAt)
   else tree.put([...section, name], value, offset, valueAt)
 }
@@ -126,13 +133,13 @@ function continued(start: string, more: readonly Line[], tree: TextTree): string
 const uncommented = (text: string): string =>
   /^(?:;|#+(?:\s|$))/.test(text) ? '' : text.replace(comment, '').trimEnd()
 
-/** Strips the quotes. If the quote is not closed, or text follows it, the quotes are part of the value. */
-function unquoted(text: string): string {
+/** The text between the quotes. Undefined if there are none, if the quote is not closed, or if text follows it. */
+export function quotedValue(text: string): string | undefined {
   const isDouble = text.startsWith('"')
   const close = isDouble || text.startsWith("'") ? closingQuote(text, 0, isDouble) : -1
   if (close > 0 && onlyComment.test(text.slice(close + 1))) {
     const content = text.slice(1, close)
     return isDouble ? content.replace(/\\(["\\])/g, '$1') : content
   }
-  return uncommented(text)
+  return undefined
 }

@@ -5,6 +5,8 @@ import { child, type Json, keyProblem, numberProblem } from '../text/json.js'
 /** The result of a parser: a value, unless there is an error, and all issues. */
 export interface Parsed {
   readonly value?: Json
+  /** All documents of a YAML file that has several. `value` is the first. */
+  readonly documents?: readonly Json[]
   readonly issues: readonly Issue[]
 }
 

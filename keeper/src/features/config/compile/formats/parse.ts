@@ -4,9 +4,12 @@
  */
 
 import { limits } from '../../../../base/limits.js'
+import type { ConfigFile } from '../../../../model/records/config.js'
 import { isError, type OnPlace, type Place, type Places } from '../text/finding.js'
 import { isArray, isObject } from '../text/json.js'
+import { type Decoded, decodeSource, decodeVerbatim } from '../text/text.js'
 import { withCauses } from './causes.js'
+import { parseConf } from './conf.js'
 import { parseCsv } from './csv.js'
 import { parseEnv } from './env.js'
 import { hasIndexedKeys, listPointers } from './indexed-keys.js'
@@ -14,10 +17,25 @@ import { parseIni } from './ini.js'
 import { type OnLiteral, type Parsed, parseJson, parseJsonc } from './json.js'
 import { parseFlatProperties, parseProperties } from './properties.js'
 import { parseToml } from './toml.js'
-import { parseYaml } from './yaml.js'
+import { parseWholeText } from './whole-text.js'
+import { documentPointer, parseYaml } from './yaml.js'
+
+/** The formats that the settings can name for a file. */
+export const namedFormats = [
+  'yaml',
+  'json',
+  'jsonc',
+  'toml',
+  'properties',
+  'env',
+  'ini',
+  'csv',
+  'conf',
+  'text',
+] as const
 
 /** `properties-flat` is a .properties file whose keys are not split at dots. `_keeper/settings.yaml` selects it. */
-export type Format = 'yaml' | 'json' | 'jsonc' | 'toml' | 'properties' | 'properties-flat' | 'env' | 'ini' | 'csv'
+export type Format = (typeof namedFormats)[number] | 'properties-flat'
 
 /** Extension (lower case, without the dot) → format. */
 export const formats: ReadonlyMap<string, Format> = new Map([
@@ -39,6 +57,14 @@ export function formatOf(path: string): Format | undefined {
   return dot > 0 ? formats.get(file.slice(dot + 1).toLowerCase()) : undefined
 }
 
+/** The format of a file of a compiled or stored config. */
+export const storedFormatOf = ({ path, format }: ConfigFile): Format | undefined =>
+  (format as Format | undefined) ?? formatOf(path)
+
+/** Decodes a config file. A `text` stays as it is; in the other formats, traces of editors are removed. */
+export const decodeFile = (bytes: Uint8Array, format: Format): Decoded =>
+  format === 'text' ? decodeVerbatim(bytes) : decodeSource(bytes)
+
 const parsers: Readonly<Record<Format, (text: string, onPlace?: OnPlace, onLiteral?: OnLiteral) => Parsed>> = {
   yaml: parseYaml,
   json: parseJson,
@@ -49,25 +75,43 @@ const parsers: Readonly<Record<Format, (text: string, onPlace?: OnPlace, onLiter
   env: parseEnv,
   ini: parseIni,
   csv: parseCsv,
+  conf: parseConf,
+  text: parseWholeText,
 }
 
-const textFormats: ReadonlySet<Format> = new Set(['properties', 'properties-flat', 'env', 'ini', 'csv'])
+const textFormats: ReadonlySet<Format> = new Set(['properties', 'properties-flat', 'env', 'ini', 'csv', 'conf'])
 
 /** True for formats whose values are all strings. Only a schema gives them types. */
 export const isTextFormat = (format: Format): boolean => textFormats.has(format)
 
 /**
- * Parses a config file, which must hold an object or an array. Returns the value with a limited number of warnings, or
+ * Parses a config file, which holds an object or an array unless it is a `text`. Returns the value with a limited number of warnings, or
  * only the errors. `withCauses` adds the likely cause to the first error, such as a merge conflict. `onLiteral` may
  * replace the value of each number, boolean and date.
  */
-export function parseConfig(format: Format, text: string, onLiteral?: OnLiteral): Parsed {
-  const { value, issues } = parsers[format](text, undefined, onLiteral)
+export function parseUserConfig(format: Format, text: string, onLiteral?: OnLiteral): Parsed {
+  const parsed = parsers[format](text, undefined, onLiteral)
+  if (format === 'text') return parsed
+  const { value, issues } = parsed
   if (isObject(value) || isArray(value))
-    return withCauses(format, text, { value, issues: issues.slice(0, limits.warningsPerFileMax) })
+    return withCauses(format, text, { ...parsed, issues: issues.slice(0, limits.warningsPerFileMax) })
   const topLevel = { rule: 'value/top-level', pointer: '', message: 'expected an object or an array at the top' }
   return withCauses(format, text, { issues: value === undefined ? issues.filter(isError) : [topLevel] })
 }
+
+/** As `parseUserConfig`, for a file that has one document and no schema from its author, such as Keeper's own files. */
+export const parseConfig = (format: Format, text: string, onLiteral?: OnLiteral): Parsed =>
+  oneDocument(parseUserConfig(format, text, onLiteral))
+
+/** Refuses a YAML file with several documents. */
+export const oneDocument = (parsed: Parsed): Parsed =>
+  parsed.documents
+    ? {
+        issues: [
+          { rule: 'yaml/documents', anchor: documentPointer(1), message: 'several documents in one file; write one' },
+        ],
+      }
+    : parsed
 
 /** The places of the values at `pointers`, in a text without errors. Values that do not exist have none. */
 export function placesOf(format: Format, text: string, pointers: ReadonlySet<string>): Places {

@@ -6,7 +6,7 @@ import type { Parsed } from './json.js'
 type Mutable = Record<string, Json>
 
 /**
- * Builds the value of a format whose values are all text (.properties, .env, INI), path by path. Duplicate keys,
+ * Builds the value of a format whose values are all text (.properties, .env, INI, conf), path by path. Duplicate keys,
  * prototype keys, a key that is a value and a group at once, and more nesting or values than the limits are issues.
  */
 export class TextTree {
@@ -43,11 +43,7 @@ export class TextTree {
       this.error(group ? 'text/conflict' : 'text/duplicate-key', key, message, pointer)
       return
     }
-    if (++this.#values > limits.valuesPerFileMax) {
-      // Only the first value over the limit is reported.
-      if (this.#values === limits.valuesPerFileMax + 1) this.issues.push(tooManyValues(key))
-      return
-    }
+    if (!this.#count(key)) return
     if (/^[“„‘].*[”“’]$/.test(text))
       this.warn('text/quotes', value, 'curly quotes are part of the value: delete them if they are not meant')
     object[name] = text
@@ -63,6 +59,7 @@ export class TextTree {
       this.error('text/conflict', key, `${path.join('.')} has a value already and is no list`, pointer)
       return
     }
+    if (!this.#count(key)) return
     const list = (known as Json[] | undefined) ?? []
     if (!known) this.#onPlace?.(pointer, key, value)
     object[name] = list
@@ -74,6 +71,12 @@ export class TextTree {
   group(path: readonly string[], offset: number): void {
     // `#parentOf` creates every group above the last name, so an empty last name is added.
     this.#parentOf([...path, ''], offset)
+  }
+
+  /** Counts a value. Returns false above the limit, and reports only the first such value. */
+  #count(offset: number): boolean {
+    if (++this.#values === limits.valuesPerFileMax + 1) this.issues.push(tooManyValues(offset))
+    return this.#values <= limits.valuesPerFileMax
   }
 
   /** Creates the groups above the last name of `path`. After an error it returns no `object`. */

@@ -50,8 +50,10 @@ export class YamlBuilder {
     this.#onLiteral = onLiteral
   }
 
-  build(root: Node): Json {
-    return this.#node(root, '', offsetOf(root)).value
+  /** Builds a document, whose values get places below `pointer`. The limits on aliases hold for all documents together. */
+  build(root: Node, pointer: string): Json {
+    this.#anchors.clear()
+    return this.#node(root, pointer, offsetOf(root)).value
   }
 
   /** `key` is the offset of the node's key, or of the node itself if it has no key. */

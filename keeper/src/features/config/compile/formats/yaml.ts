@@ -6,31 +6,33 @@ import { withLineFeeds } from '../text/text.js'
 import type { OnLiteral, Parsed } from './json.js'
 import { YamlBuilder } from './yaml-builder.js'
 
+/** Where the values of a file's document begin. The first has the top; the second is at `/---/2`. */
+export const documentPointer = (index: number): string => (index === 0 ? '' : `/---/${index + 1}`)
+
+/** Takes a pointer apart into the index of its document, and the pointer within that. */
+export function inDocument(pointer: string): { index: number; pointer: string } {
+  const [prefix = '', number = 1] = /^\/---\/(\d+)/.exec(pointer) ?? []
+  return { index: Number(number) - 1, pointer: pointer.slice(prefix.length) }
+}
+
 /**
- * Parses one YAML 1.2 document (core schema) into a JSON value. Keys are strings. These are errors: custom tags,
- * several documents, duplicate or prototype keys, numbers that JavaScript would alter, and exceeding the limits on
- * nesting or values.
+ * Parses the YAML 1.2 documents (core schema) of a text into JSON values. Keys are strings. These are errors: custom
+ * tags, duplicate or prototype keys, numbers that JavaScript would alter, and exceeding the limits on nesting or values.
  */
 export function parseYaml(text: string, onPlace?: OnPlace, onLiteral?: OnLiteral): Parsed {
   if (hasTooManyScalars(text)) return tooLarge
-  const documents = compose(withLineFeeds(text))
-  if ('issue' in documents) return { issues: [documents.issue] }
-  // A `---` with nothing after it does not count as a document.
-  const [document, second] = documents.documents.filter(
-    (one) => problems(one) || (one.contents && !isEmpty(one.contents)),
-  )
-  if (!document?.contents || isEmpty(document.contents)) return problems(document) ?? emptyFile
-  if (second)
-    return {
-      issues: [
-        { rule: 'yaml/documents', offset: second.range[0], message: 'several documents in one file; write one' },
-      ],
-    }
-  const broken = problems(document)
+  const composed = compose(withLineFeeds(text))
+  if ('issue' in composed) return { issues: [composed.issue] }
+  const broken = composed.documents.map(problems).find(Boolean)
   if (broken) return broken
+  // A `---` with nothing after it does not count as a document.
+  const roots = composed.documents.flatMap(({ contents }) => (contents && !isEmpty(contents) ? [contents] : []))
   const builder = new YamlBuilder(text, onPlace, onLiteral)
-  const value = builder.build(document.contents)
-  return builder.issues.length === 0 ? { value, issues: builder.warnings } : { issues: builder.issues }
+  const documents = roots.map((root, index) => builder.build(root, documentPointer(index)))
+  const [value] = documents
+  if (value === undefined) return emptyFile
+  if (builder.issues.length > 0) return { issues: builder.issues }
+  return { value, ...(documents.length > 1 && { documents }), issues: builder.warnings }
 }
 
 const tooLarge: Parsed = {
@@ -84,8 +86,8 @@ function compose(text: string): { documents: Documents } | { issue: Issue } {
   return { documents: [...composer.compose(tokens, true, text.length)] }
 }
 
-function problems(document: Document.Parsed | undefined): Parsed | undefined {
-  const found: YAMLError[] = [...(document?.errors ?? []), ...(document?.warnings ?? [])]
+function problems(document: Document.Parsed): Parsed | undefined {
+  const found: YAMLError[] = [...document.errors, ...document.warnings]
   // Report only the tabs, because the library lists their follow-up errors first.
   const tabs = found.filter(({ code }) => code === 'TAB_AS_INDENT')
   const issues: Issue[] = (tabs.length > 0 ? tabs : found).map((error) => ({
@@ -95,7 +97,7 @@ function problems(document: Document.Parsed | undefined): Parsed | undefined {
       ? `${error.message}; quote a text that begins with !`
       : error.message,
   }))
-  const { version, explicit } = document?.directives?.yaml ?? {}
+  const { version, explicit } = document.directives?.yaml ?? {}
   if (explicit && version !== '1.2') issues.push({ rule: 'yaml/version', message: `YAML ${version}; write YAML 1.2` })
   return issues.length > 0 ? { issues } : undefined
 }

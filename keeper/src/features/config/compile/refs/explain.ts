@@ -4,8 +4,10 @@ import { matches } from '../../../../model/audience.js'
 import type { ConfigFile, ConfigOverlay, ConfigVariant } from '../../../../model/records/config.js'
 import { isOwnFile, qualifiedName } from '../../../../model/sources.js'
 import { hasIndexedKeys } from '../formats/indexed-keys.js'
-import { type Format, formatOf, placesOf } from '../formats/parse.js'
+import { decodeFile, type Format, placesOf, storedFormatOf } from '../formats/parse.js'
+import type { ListedOverlay } from '../overlays/overlay-list.js'
 import { touches } from '../overlays/overlays.js'
+import { profilesOf } from '../overlays/profiles.js'
 import { withIndexedLists } from '../schema/indexed-lists.js'
 import { builtInSchema } from '../source/role-files.js'
 import { parseFile } from '../source/role-literals.js'
@@ -129,7 +131,7 @@ function overlayLayer(
   source: ExplainSource,
 ): FoundLayer[] {
   const file = readSource(config, path, source)
-  const patch = at(file.value, inFile) ?? {}
+  const patch = file.profiles?.find((one) => one.at === inFile)?.value ?? at(file.value, inFile) ?? {}
   const found = reach(patch, pointer)
   const touch = touches(patch, found.pointer)
   if (touch === 'untouched') return []
@@ -175,15 +177,22 @@ interface SourceText {
   readonly text: string
   readonly format: Format
   readonly value: Json
+  /** The overlays among the documents of a YAML file. */
+  readonly profiles?: readonly ListedOverlay[]
 }
 
 function readSource({ name, files, schemaHash }: Explainable, path: string, source: ExplainSource): SourceText {
   const file = files.find((one) => one.path === path)
   const bytes = file && source.blob(file.hash)
-  const format = (file?.format ?? formatOf(path)) as Format | undefined
+  const format = file && storedFormatOf(file)
   if (!bytes || !format) throw new KeeperError('E_NOT_FOUND', `the text of ${path} is gone`, { path })
-  const text = sourceText(bytes)
+  const decoded = decodeFile(bytes, format)
+  const text = 'text' in decoded ? decoded.text : ''
   const parsed = parseFile(path, format, text)
+  if (parsed.documents) {
+    const { base, overlays } = profilesOf(parsed.documents)
+    return { text, format, value: base, profiles: overlays }
+  }
   const schema = hasIndexedKeys(format) && (schemaHash ? source.blob(schemaHash) : builtInSchema(name)?.file.bytes)
   const { value } = schema ? withIndexedLists(parsed, format, JSON.parse(sourceText(schema))) : parsed
   return { text, format, value: value ?? parsed.value ?? {} }

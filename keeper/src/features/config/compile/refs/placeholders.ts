@@ -49,6 +49,12 @@ export function placeholdersIn(text: string): Placeholder[] {
   })
 }
 
+/** The place of a placeholder in the string at `pointer`. A string at the top is a whole file, so the offset holds there. */
+export const placeOfPlaceholder = (
+  pointer: string,
+  { at }: { readonly at: number },
+): { pointer: string; offset?: number } => (pointer === '' ? { pointer, offset: at } : { pointer })
+
 /** Calls `visit` with every string of `value` that has a `${`, and its pointer. */
 export function eachTemplate(value: Json, visit: (text: string, pointer: string) => void, pointer = ''): void {
   if (typeof value === 'string') {
@@ -67,10 +73,18 @@ export function placeholderProblems(text: string, pointer: string): Issue[] {
   const issues = found.flatMap((one): Issue[] => {
     const message =
       one.kind === 'ref' ? refProblem(one) : one.kind === 'secret' ? secretProblem(one) : processProblem(one)
-    return message ? [{ rule: `${one.kind === 'secret' ? 'secret' : 'ref'}/syntax`, pointer, message }] : []
+    return message
+      ? [{ rule: `${one.kind === 'secret' ? 'secret' : 'ref'}/syntax`, ...placeOfPlaceholder(pointer, one), message }]
+      : []
   })
-  if ([...text.matchAll(opened)].length > found.length)
-    issues.push({ rule: 'ref/syntax', pointer, message: 'a \u0024{ref:…} or \u0024{secret:…} without its }' })
+  const starts = new Set(found.map(({ at }) => at))
+  const open = [...text.matchAll(opened)].find(({ index }) => !starts.has(index))
+  if (open)
+    issues.push({
+      rule: 'ref/syntax',
+      ...placeOfPlaceholder(pointer, { at: open.index }),
+      message: 'a \u0024{ref:…} or \u0024{secret:…} without its }',
+    })
   return issues
 }
 

@@ -1,7 +1,7 @@
 import type { ConfigOverlay } from '../../../../model/records/config.js'
 import { whenKey } from '../overlays/overlays.js'
 import { child, copy, isArray, isObject, type Json, shown } from '../text/json.js'
-import { placeholdersIn, type Ref } from './placeholders.js'
+import { placeholdersIn, placeOfPlaceholder, type Ref } from './placeholders.js'
 import type { RefTarget } from './target.js'
 
 /** A value with its references resolved. */
@@ -86,7 +86,8 @@ class RefWalk {
     this.refTexts.set(pointer, text)
     const [only] = refs
     // A reference that is the whole string keeps the type of its value. Inside a longer string it becomes text.
-    if (only && only.text === text) {
+    // A string at the top is a file of the format `text`, which stays a text.
+    if (only && only.text === text && pointer !== '') {
       const value = this.#found(only, pointer)
       return value === undefined ? text : copy(value)
     }
@@ -103,7 +104,7 @@ class RefWalk {
     const value = this.#found(ref, pointer)
     if (typeof value === 'object') {
       const message = `${ref.text} is ${value === null ? 'null' : shown(value)}: a text can embed only text, numbers and booleans`
-      this.#fault(pointer, 'ref/embedded', message)
+      this.#fault(ref, pointer, 'ref/embedded', message)
     }
     return value === undefined || typeof value === 'object' ? ref.text : String(value)
   }
@@ -111,12 +112,13 @@ class RefWalk {
   #found(ref: Ref, pointer: string): Json | undefined {
     const found = this.#lookUp(ref)
     if (!found) this.unknown.add(pointer)
-    else if (found.value === undefined) this.#fault(pointer, 'ref/nothing', `${ref.name} has nothing at ${ref.pointer}`)
+    else if (found.value === undefined)
+      this.#fault(ref, pointer, 'ref/nothing', `${ref.name} has nothing at ${ref.pointer}`)
     return found?.value
   }
 
-  #fault(pointer: string, rule: string, message: string): void {
+  #fault(ref: Ref, pointer: string, rule: string, message: string): void {
     this.unknown.add(pointer)
-    this.faults.push({ pointer, rule, message })
+    this.faults.push({ ...placeOfPlaceholder(pointer, ref), rule, message })
   }
 }

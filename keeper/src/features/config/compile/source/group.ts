@@ -3,7 +3,7 @@ import { compareText } from '../overlays/overlays.js'
 import type { Finding } from '../text/finding.js'
 import { inFile } from '../text/finding.js'
 import type { SourceFile } from '../types.js'
-import { likeBridgeFile, likeRoleFiles, type Naming, nameOf } from './naming.js'
+import { likeBridgeFile, likeRoleFiles, type Naming } from './naming.js'
 
 export interface GroupFile {
   readonly file: SourceFile
@@ -39,7 +39,7 @@ export const filesOf = ({ bases, overlays, overlayLists, schemas }: ConfigGroup)
 export function groupFiles(
   files: readonly SourceFile[],
   isFlat: (name: string) => boolean,
-  namingOf: (path: string) => Naming = nameOf,
+  namingOf: (path: string) => Naming,
 ): { groups: ConfigGroup[]; findings: Finding[] } {
   const groups = new Map<string, ConfigGroup>()
   const findings: Finding[] = []

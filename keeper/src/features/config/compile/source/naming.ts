@@ -1,8 +1,10 @@
+import { posix } from 'node:path'
 import { limits } from '../../../../base/limits.js'
 import { BRIDGE_CONFIG } from '../../../../model/bridge.js'
 import { ACCESS_CONFIG } from '../../../../model/records/access.js'
 import { type Format, formatOf, formats } from '../formats/parse.js'
 import type { Issue } from '../text/finding.js'
+import type { NamedFormats } from './named-formats.js'
 
 /** The role of a file, derived from its path. `name` is the config name: the path without extension and label. */
 export type Naming =
@@ -48,8 +50,8 @@ export const likeRoleFiles = /^_keeper\/(?:roles|rules|deployments|roles\.yaml|p
 /** Would a file of this name be a config, so that a directory of this name is a mistake? */
 export const looksLikeConfig = (segment: string): boolean => formatOf(segment) !== undefined
 
-/** Classifies a path of the tree. */
-export function nameOf(path: string): Naming {
+/** Classifies a path of the tree. `named` is the setting `formats`. */
+export function nameOf(path: string, named: NamedFormats): Naming {
   const segments = path.split('/')
   for (const [index, segment] of segments.entries()) {
     const why = whyIgnored(segment, index === 0)
@@ -61,9 +63,32 @@ export function nameOf(path: string): Naming {
   const folder = segments.slice(0, -1).find(looksLikeConfig)
   if (folder !== undefined) return refused('name/directory', `${folder} is a directory, not a file: rename it`)
   const file = segments.at(-1) ?? ''
-  const format = formatOf(file)
-  if (!format) return { kind: 'ignored', why: `its extension is none of ${extensions}` }
-  return nameOfConfig(path, file, format, segments.length)
+  const typed = typedPath(path, segments.length > 1 ? named : undefined)
+  if (!typed) return { kind: 'ignored', why: unknownExtension(path, segments.length) }
+  return nameOfConfig(typed.stem, file, typed.format, segments.length)
+}
+
+/**
+ * The format of a file, and its path without the extension. A pattern of the settings holds for an overlay if it fits
+ * the path without the label. Schemas and lists of overlays go by their extensions.
+ */
+function typedPath(path: string, named: NamedFormats | undefined): { stem: string; format: Format } | undefined {
+  const [extension, own] = [posix.extname(path), formatOf(path)]
+  const stem = path.slice(0, path.length - extension.length)
+  if (own && /\.(?:schema|overlays)$/i.test(stem)) return { stem, format: own }
+  const base = stem.replace(/@[^/]*$/, '')
+  const format = named?.of(base + extension) ?? (base === stem ? own : (named?.of(path) ?? own))
+  if (format) return { stem, format }
+  // In `sshd_config@host=a.example`, the dot belongs to the label.
+  const bare = base === stem ? undefined : named?.of(base)
+  return bare && { stem: path, format: bare }
+}
+
+function unknownExtension(path: string, depth: number): string {
+  const why = `its extension is none of ${extensions}`
+  if (depth < 2) return why
+  const pattern = path.replace(/@[^/]*?(?=(?:\.[^./]*)?$)/, '').replaceAll("'", "''")
+  return `${why}; to take it in, name its format (text, conf, ini, …) in ${settingsPath}: formats: { '${pattern}': text }`
 }
 
 const extensions = [...formats.keys()].map((extension) => `.${extension}`).join(', ')
@@ -108,10 +133,9 @@ function nameOfRole(path: string): Naming | undefined {
   return { kind: 'base', name: path.slice(0, path.lastIndexOf('.')), format }
 }
 
-function nameOfConfig(path: string, file: string, format: Format, depth: number): Naming {
+function nameOfConfig(stem: string, file: string, format: Format, depth: number): Naming {
   if (depth < 2)
     return refused('name/no-cluster', 'a config lives in a folder named after its cluster, e.g. push/room.yaml')
-  const stem = path.slice(0, path.lastIndexOf('.'))
   if (/\.schema$/i.test(stem)) {
     if (format !== 'json') return refused('schema/format', 'a schema is written as JSON: NAME.schema.json')
     return { kind: 'schema', name: stem.slice(0, -'.schema'.length) }

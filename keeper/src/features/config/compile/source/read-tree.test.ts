@@ -43,7 +43,7 @@ test('files come sorted, with their bytes; what is no config is noted and not re
     ['push/room.yaml', 'a: 1'],
   ])
   expect(tree.problems.map(formatDiagnostic)).toEqual([
-    'note push/README.md: no config: its extension is none of .yaml, .yml, .json, .jsonc, .toml, .properties, .env, .ini, .csv',
+    expect.stringMatching(/^note push\/README.md: no config: its extension is none of .yaml, .* .csv; to take it in/),
   ])
 })
 

@@ -8,7 +8,8 @@ import type { Finding } from '../text/finding.js'
 import { fileTooLarge } from '../text/text.js'
 import type { Diagnostic, SourceFile, SourceTree } from '../types.js'
 import { ignoredNote, shownPath } from './group.js'
-import { badPath, looksLikeConfig, nameOf, whyIgnored } from './naming.js'
+import { formatsIn, type NamedFormats, noFormats } from './named-formats.js'
+import { badPath, keeperFolder, looksLikeConfig, nameOf, settingsPath, whyIgnored } from './naming.js'
 
 /**
  * Reads a directory as a tree of config files. Other files get a note and are not read. Symlinks are followed while
@@ -56,6 +57,8 @@ export class TreeReader {
   #known = new Map<string, CachedFile>()
   #last: Reading | undefined
   #hasLinks = false
+  /** The newest read of the whole directory, finished or not. */
+  #newest: Pick<TreeWalk, 'formats'> = { formats: noFormats }
 
   /** `onProgress` gets the number of files read so far, every 200 files. */
   constructor(dir: string, onProgress: (files: number) => void = () => {}, follower?: FolderFollower) {
@@ -64,11 +67,19 @@ export class TreeReader {
     this.#follower = follower
   }
 
+  /** The formats in the settings. A read knows them before it lists any folder of configs. */
+  get formats(): NamedFormats {
+    return this.#newest.formats
+  }
+
   /** Reads the whole directory. */
   async read(): Promise<Reading> {
     const walk = new TreeWalk(await realpath(this.#dir), this.#known, this.#onProgress, this.#follower)
+    walk.formats = this.formats
+    this.#newest = walk
     await walk.folder('', [walk.root])
     this.#follower?.done()
+    this.#newest = { formats: walk.formats }
     this.#hasLinks = walk.hasLinks
     this.#known = walk.found
     this.#last = { tree: walk.tree(), root: await identityOf(this.#dir), filesRead: walk.filesRead }
@@ -84,15 +95,18 @@ export class TreeReader {
   }
 
   /**
-   * Reads only `paths`, if each is a known regular file that still exists and the tree has no symlinks. Otherwise reads
-   * the whole directory.
+   * Reads only `paths`, if each is a known regular file that still exists, the tree has no symlinks, and the
+   * settings name the same formats. Otherwise reads the whole directory.
    */
   async update(paths: ReadonlySet<string>): Promise<Reading> {
     if (this.#hasLinks || [...paths].some((path) => !this.#known.has(path))) return this.read()
     const walk = new TreeWalk(await realpath(this.#dir), this.#known)
+    walk.formats = this.formats
     for (const path of paths) await walk.entry(path, [join(walk.root, dirname(path))])
     const last = this.#last
     if (!last || walk.hasLinks || walk.problems.length > 0 || walk.found.size !== paths.size) return this.read()
+    const settings = walk.found.get(settingsPath)?.file.bytes
+    if (settings && formatsIn(settings).key !== this.formats.key) return this.read()
     for (const [path, cached] of walk.found) this.#known.set(path, cached)
     const files = last.tree.files.map((file) => walk.found.get(file.path)?.file ?? file)
     this.#last = { ...last, tree: { ...last.tree, files }, filesRead: walk.filesRead }
@@ -118,6 +132,7 @@ class TreeWalk {
   readonly #known: ReadonlyMap<string, CachedFile>
   readonly #onProgress: (files: number) => void
   readonly #follower: FolderFollower | undefined
+  formats = noFormats
   hasLinks = false
   filesRead = 0
   #entries = 0
@@ -153,9 +168,17 @@ class TreeWalk {
       this.#problem(path, 'read/folder', `cannot read the folder: ${codeOf(thrown)}`)
       return
     }
-    const entries = names.flatMap((name) => this.#nameOf(path, name)).sort()
+    const all = names.flatMap((name) => this.#nameOf(path, name)).sort()
+    const entries = path === '' ? await this.#afterSettings(all, folders) : all
     for (let at = 0; at < entries.length && !this.#isOverLimit; at += foldersAtOnce)
       await Promise.all(entries.slice(at, at + foldersAtOnce).map((entry) => this.entry(entry, folders)))
+  }
+
+  /** Reads Keeper's own folder first, because the settings say which other files are configs. Returns the rest. */
+  async #afterSettings(entries: readonly string[], folders: readonly string[]): Promise<string[]> {
+    if (entries.includes(keeperFolder)) await this.entry(keeperFolder, folders)
+    this.formats = formatsIn(this.found.get(settingsPath)?.file.bytes)
+    return entries.filter((entry) => entry !== keeperFolder)
   }
 
   /** One file or folder; `folders` as above. */
@@ -185,7 +208,7 @@ class TreeWalk {
       stats = await lstat(target, { bigint: true })
     }
     if (stats.isDirectory()) return this.#visitFolder(path, name, target, folders, idOf(stats))
-    const naming = nameOf(path)
+    const naming = nameOf(path, this.formats)
     if (naming.kind === 'other') return
     if (naming.kind === 'ignored') return this.#ignore(path, name, naming.why)
     if (!stats.isFile()) return this.#problem(path, 'read/kind', 'no regular file')
@@ -212,7 +235,7 @@ class TreeWalk {
     folders: readonly string[],
     id: string,
   ): Promise<void> {
-    if (nameOf(path).kind === 'other') return
+    if (nameOf(path, this.formats).kind === 'other') return
     if (looksLikeConfig(name))
       return this.#problem(path, 'name/directory', `${name} is a directory, not a file: rename it`)
     if (folders.includes(target)) return this.#problem(path, 'read/symlink', 'a symlink that forms a loop')

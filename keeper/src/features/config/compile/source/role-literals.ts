@@ -1,9 +1,10 @@
 /** Parses role files. Arguments and variables are strings there, so `1.10` must not become the number 1.1. */
 
 import { type OnLiteral, type Parsed, parseJson } from '../formats/json.js'
-import { type Format, isTextFormat, parseConfig } from '../formats/parse.js'
+import { type Format, isTextFormat, parseConfig, parseUserConfig } from '../formats/parse.js'
 import type { Issue } from '../text/finding.js'
 import { child, isArray, isObject, type Json, numberProblem } from '../text/json.js'
+import { keeperFolder } from './naming.js'
 import { rolesFolder } from './role-files.js'
 
 /** The pointers of the values that a program or an agent uses as strings. */
@@ -11,9 +12,11 @@ const textPointer = /^\/deploy\/(?:version|(?:command|env|place\/hosts)\/[^/]+)$
 /** At these pointers, a format with only strings (such as INI) may hold a list or object as JSON text. */
 const containerPointer = /^\/deploy(?:\/(?:command|env|place|place\/hosts))?$/
 
-/** parseConfig for the file at `path`. In a role file, values that a program gets as text stay as written. */
-export const parseFile = (path: string, format: Format, text: string): Parsed =>
-  path.startsWith(rolesFolder) ? new RoleParser(format).parse(text) : parseConfig(format, text)
+/** Parses the file at `path`. In a role file, values that a program gets as text stay as written. */
+export function parseFile(path: string, format: Format, text: string): Parsed {
+  if (path.startsWith(rolesFolder)) return new RoleParser(format).parse(text)
+  return path.startsWith(`${keeperFolder}/`) ? parseConfig(format, text) : parseUserConfig(format, text)
+}
 
 /**
  * Parses in two steps, because aliases and merge keys move a value. First each literal becomes its index in a table.

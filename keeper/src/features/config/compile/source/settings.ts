@@ -1,3 +1,4 @@
+import { limits } from '../../../../base/limits.js'
 import { ACCESS_CONFIG } from '../../../../model/records/access.js'
 import type { Selector } from '../../../../model/records/config.js'
 import { locate } from '../formats/locate.js'
@@ -9,6 +10,7 @@ import { type Issue, inFile } from '../text/finding.js'
 import { at, child, isArray, isObject, type Json, shown } from '../text/json.js'
 import { decodeSource } from '../text/text.js'
 import type { Diagnostic, SourceFile } from '../types.js'
+import { checkFormats, NamedFormats, noFormats } from './named-formats.js'
 import { settingsPath } from './naming.js'
 import { DeclaredAudiences, fits } from './settings-audiences.js'
 
@@ -20,9 +22,12 @@ export interface Settings {
   readonly environments: readonly string[]
   /** The configs whose .properties keys are not split at dots. Each entry is a config name or `folder/*`. */
   readonly flatProperties: readonly string[]
+  readonly formats: NamedFormats
   audienceOf(name: string): Selector
   /** Checks the settings against the names of all configs. */
   problemsWith(names: readonly string[]): Diagnostic[]
+  /** Warns of the patterns in `formats` that fit none of the files. */
+  unusedFormats(files: readonly SourceFile[]): Diagnostic[]
   /** Canonical value, for the config `_keeper/settings`; absent without a file. */
   readonly value?: Json
 }
@@ -32,8 +37,10 @@ export const defaultSettings: Settings = {
   overlayOrder: defaultOverlayOrder,
   environments: [],
   flatProperties: [],
+  formats: noFormats,
   audienceOf,
   problemsWith: () => [],
+  unusedFormats: () => [],
 }
 
 /** Reads `_keeper/settings.yaml`. If it has errors, returns the default settings. */
@@ -44,6 +51,9 @@ export function readSettings(file: SourceFile): { settings: Settings; diagnostic
     locate(inFile(settingsPath, issues), () => ('text' in decoded ? { text: decoded.text, format: 'yaml' } : undefined))
   if (parsed.value === undefined) return { settings: defaultSettings, diagnostics: place(parsed.issues) }
   const issues = check(parsed.value)
+  // The directory's reader parses the settings for `formats`, on the thread that also runs Raft.
+  if (file.bytes.length > limits.formatSettingsBytesMax && at(parsed.value, '/formats') !== undefined)
+    issues.push(settingsError('/formats', `settings with formats have at most ${limits.formatSettingsBytesMax} bytes`))
   if (issues.length > 0) return { settings: defaultSettings, diagnostics: place(issues) }
   return { settings: settingsOf(parsed.value, place), diagnostics: [] }
 }
@@ -54,6 +64,7 @@ const checks: Readonly<Record<string, Check>> = {
   overlayOrder: (value, pointer) => checkNames(value, pointer, /^[\w.-]+$/, 'label'),
   environments: (value, pointer) => checkNames(value, pointer, /^[^=,/\s]+$/, 'environment'),
   flatProperties: (value, pointer) => checkNames(value, pointer, patternPattern, 'config'),
+  formats: checkFormats,
   audiences: (value, pointer) => {
     if (!isObject(value)) return [settingsError(pointer, `expected CONFIG: {label: value}, got ${shown(value)}`)]
     return Object.entries(value).flatMap(([name, audience]) => checkAudience(name, audience, child(pointer, name)))
@@ -106,8 +117,11 @@ function settingsOf(value: Json, place: (issues: readonly Issue[]) => Diagnostic
   const list = (key: string) => (at(value, child('', key)) ?? []) as readonly string[]
   const declared = new DeclaredAudiences((at(value, '/audiences') ?? {}) as Record<string, Json>)
   const order = list('overlayOrder')
+  const formats = new NamedFormats(at(value, '/formats'))
   return {
     value,
+    formats,
+    unusedFormats: (files) => place(formats.unused(files).map(unusedFormat)),
     overlayOrder: order.length > 0 ? order : defaultOverlayOrder,
     environments: list('environments'),
     flatProperties: list('flatProperties'),
@@ -117,6 +131,14 @@ function settingsOf(value: Json, place: (issues: readonly Issue[]) => Diagnostic
     ),
   }
 }
+
+const unusedFormat = (pattern: string): Issue => ({
+  severity: 'warning',
+  rule: 'settings/unused',
+  pointer: child('/formats', pattern),
+  side: 'key',
+  message: `no file in this directory fits ${pattern}; a pattern has the file's extension, and * stays within a folder`,
+})
 
 /** Caches the last result, by the identity of `names`. */
 function memoizeLast<T>(answer: (names: readonly string[]) => T): (names: readonly string[]) => T {

@@ -4,7 +4,9 @@ import { Generations } from '../text/cache.js'
 import type { Finding } from '../text/finding.js'
 import type { SourceFile } from '../types.js'
 import { type ConfigGroup, caseRule, filesOf, foldedName, type GroupFile, groupFiles, prefixesOf } from './group.js'
+import { noFormats } from './named-formats.js'
 import { type Naming, nameOf } from './naming.js'
+import type { Settings } from './settings.js'
 import { fits } from './settings-audiences.js'
 
 export interface Grouped {
@@ -32,12 +34,18 @@ export class TreeGroups {
   #indices = new Map<string, number>()
   /** Case-folded name or folder → its spelling. Deleted names stay, so a false collision only costs a full regroup. */
   #spellings = new Map<string, string>()
-  readonly #namings = new Generations<Naming>()
+  #namings = new Generations<Naming>()
+  #formats = noFormats
+  readonly #nameOf = (path: string): Naming => nameOf(path, this.#formats)
 
-  /** `flat` has the patterns of the config names for which `IsFlat` holds. */
-  update(files: readonly SourceFile[], flat: readonly string[]): Grouped {
+  update(files: readonly SourceFile[], settings: Pick<Settings, 'flatProperties' | 'formats'>): Grouped {
+    const { flatProperties: flat, formats } = settings
     const isFlat = (name: string) => flat.some((pattern) => fits(pattern, name))
-    const changes = this.#flat === flat.join('\n') ? changesOf(this.#files, files) : undefined
+    const hasSameFormats = formats.key === this.#formats.key
+    if (!hasSameFormats) this.#namings = new Generations()
+    this.#formats = formats
+    const isSameNaming = hasSameFormats && this.#flat === flat.join('\n')
+    const changes = isSameNaming ? changesOf(this.#files, files, this.#nameOf) : undefined
     this.#grouped = (changes && this.#regroupChanged(changes, isFlat)) ?? this.#regroupAll(files, isFlat)
     this.#files = files
     this.#flat = flat.join('\n')
@@ -46,7 +54,7 @@ export class TreeGroups {
 
   #regroupAll(files: readonly SourceFile[], isFlat: IsFlat): Grouped {
     const { groups: sorted, findings } = groupFiles(files, isFlat, (path) => {
-      return this.#namings.get(path, () => nameOf(path))
+      return this.#namings.get(path, () => this.#nameOf(path))
     })
     this.#namings.evictUnused()
     const groups = sorted.map((group) => this.#known(group) ?? group)
@@ -70,7 +78,7 @@ export class TreeGroups {
     const removed = new Set<string>()
     for (const [name, files] of changes) {
       const index = this.#indices.get(name)
-      const group = groupOf(index === undefined ? undefined : groups[index], files, isFlat)
+      const group = groupOf(index === undefined ? undefined : groups[index], files, isFlat, this.#nameOf)
       if (group && index !== undefined) groups[index] = group
       else if (group) added.push(group)
       else if (index !== undefined) removed.add(name)
@@ -105,7 +113,11 @@ export class TreeGroups {
 }
 
 /** Lists the changed files by config. Undefined if there are too many, or if one belongs to no config. */
-function changesOf(before: readonly SourceFile[], after: readonly SourceFile[]): Changes | undefined {
+function changesOf(
+  before: readonly SourceFile[],
+  after: readonly SourceFile[],
+  namingOf: (path: string) => Naming,
+): Changes | undefined {
   const changes = new Map<string, Map<string, SourceFile | undefined>>()
   const known = new Map(before.map((file) => [file.path, file.bytes]))
   const touched = new Map<string, SourceFile | undefined>()
@@ -116,7 +128,7 @@ function changesOf(before: readonly SourceFile[], after: readonly SourceFile[]):
   for (const path of known.keys()) touched.set(path, undefined)
   if (touched.size > limits.groupsChangedMax) return undefined
   for (const [path, file] of touched) {
-    const naming = nameOf(path)
+    const naming = namingOf(path)
     if (naming.kind === 'settings' || naming.kind === 'other') continue
     if (!('name' in naming)) return undefined
     changes.set(naming.name, (changes.get(naming.name) ?? new Map()).set(path, file))
@@ -129,6 +141,7 @@ function groupOf(
   group: ConfigGroup | undefined,
   changes: ReadonlyMap<string, SourceFile | undefined>,
   isFlat: IsFlat,
+  namingOf: (path: string) => Naming,
 ): ConfigGroup | undefined {
   const files = new Map(group ? filesOf(group).map(({ file }): [string, SourceFile] => [file.path, file]) : [])
   for (const [path, file] of changes) {
@@ -138,6 +151,7 @@ function groupOf(
   return groupFiles(
     [...files.values()].sort((a, b) => compareText(a.path, b.path)),
     isFlat,
+    namingOf,
   ).groups[0]
 }
 

@@ -233,7 +233,7 @@ class TreeWatcher implements TreeWatch {
     if (this.#isClosed || isUnwatched(path)) return
     // Kubernetes updates a mount by swapping its `..data` symlink, which may change every file.
     if (path.split('/').some((part) => part.startsWith('..'))) this.#touch('')
-    else if (nameOf(path).kind !== 'ignored') {
+    else if (nameOf(path, this.#reader.formats).kind !== 'ignored') {
       this.#unfinished.note(event, path)
       this.#touch(path)
     } else if (event === 'rename') void this.#onIgnoredEntry(path, name)

@@ -43,6 +43,20 @@ export function decodeSource(bytes: Uint8Array): Decoded {
   return { issue: { rule: 'text/utf8', ...new LineIndex(text).position(zero), message: mixed } }
 }
 
+/** Decodes a file that is written again byte for byte. So it must be UTF-8, and keeps its byte order mark. */
+export function decodeVerbatim(bytes: Uint8Array): Decoded {
+  if (bytes.length > limits.fileBytesMax)
+    return { issue: { rule: 'limit/file-size', message: fileTooLarge(bytes.length) } }
+  const buffer = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length)
+  const zero = buffer.indexOf(0)
+  if (zero < 0) return isUtf8(buffer) ? { text: buffer.toString() } : { issue: invalidUtf8(bytes) }
+  const isUtf16 = /^(?:fffe|feff|(?:(?!00)..00){4}|(?:00(?!00)..){4})/.test(buffer.toString('hex', 0, 8))
+  const message = isUtf16
+    ? 'UTF-16: save the file as UTF-8, because the format text keeps its bytes'
+    : `a binary file, not a text (byte ${zero + 1} is zero): take it out of the directory, or out of formats in the settings`
+  return { issue: { rule: isUtf16 ? 'text/utf8' : 'text/binary', message } }
+}
+
 /** The text of a file that compiled. */
 export function sourceText(bytes: Uint8Array): string {
   const decoded = decodeSource(bytes)

@@ -164,7 +164,7 @@ function adviceFor(file: SourceFile | undefined, { files }: SourceTree, isTimeou
   const { path = '', bytes = [] } = file ?? {}
   if (formatOf(path) === 'yaml' && bytes.length >= limits.compileHeavyBytes)
     return 'write it as JSON, which takes far less time and memory than YAML'
-  const schemaPath = path.replace(/\.[^.]+$/, '.schema.json')
+  const schemaPath = path.replace(/(?:\.[^./]+)?$/, '.schema.json')
   if (isTimeout && files.some((one) => one.path === schemaPath && Buffer.from(one.bytes).includes('"pattern')))
     return 'is there a catastrophic pattern in its schema?'
   return 'split it into several configs, or give it fewer overlays'
