@@ -4,6 +4,7 @@
 
 export { type CallForm, type Method, methodOf, typedCalls } from './calls.js'
 export { openSocket, parseEndpoint as placeOf } from './dial.js'
+export { exactJson, hasExactIntegers, parseExact, plainJson } from './exact-json.js'
 export { fileNameTrouble } from './file-name.js'
 export {
   type Codec,

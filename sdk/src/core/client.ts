@@ -22,8 +22,8 @@ import { Requests } from './requests.js'
 import { Session } from './session.js'
 import { Subscriptions } from './subscriptions.js'
 
-/** `Hello.features`: this SDK accepts deltas (1), deltas in the brief form (2) and `queued` frames (8). */
-const FEATURES = 1 | 2 | 8
+/** `Hello.features`: this SDK accepts deltas (1), their brief form (2), `queued` frames (8) and int64 (16). */
+const FEATURES = 1 | 2 | 8 | 16
 
 /**
  * The core of the SDK: connects one session to the configs, the requests and control, and passes its events to them. It

@@ -1,4 +1,5 @@
 import { hash as digest } from 'node:crypto'
+import { parseExact } from '@keeper/proto/wire'
 import { KeeperClientError } from '../errors.js'
 
 /** SHA-256 as the wire has it: lower-case hex. */
@@ -20,7 +21,7 @@ const utf8 = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true })
 
 function parse(bytes: Uint8Array): unknown {
   try {
-    return JSON.parse(utf8.decode(bytes))
+    return parseExact(utf8.decode(bytes))
   } catch (cause) {
     throw new KeeperClientError('E_CORRUPT', 'its bytes are not valid JSON', {}, { cause })
   }

@@ -1,6 +1,7 @@
 import { execFile } from 'node:child_process'
 import { createRequire } from 'node:module'
 import { resolve } from 'node:path'
+import { parseExact } from '@keeper/proto/wire'
 import { invalidArgument } from '../arguments.js'
 import type { Labels } from '../control/types.js'
 import { limits } from '../limits.js'
@@ -24,7 +25,7 @@ export function readConfigs(directory: string, labels: Labels): Promise<Director
     const args = [compilerPath(directory), directory, JSON.stringify(labels)]
     // The output holds all values of a process, as the file of last good values does, so it has the same size limit.
     execFile(process.execPath, args, { maxBuffer: limits.lastGoodFileBytesMax }, (error, stdout, stderr) =>
-      error ? fail(invalidArgument(`${directory}: ${stderr || error.message}`)) : done(JSON.parse(stdout)),
+      error ? fail(invalidArgument(`${directory}: ${stderr || error.message}`)) : done(parseExact(stdout)),
     )
   })
 }

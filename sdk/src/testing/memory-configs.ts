@@ -2,7 +2,9 @@ import {
   type Ack__Output,
   type AckState,
   type ConfigChange,
+  exactJson,
   type HeldConfig__Output,
+  parseExact,
   type Subscribe__Output,
   type SubscribeFailure,
   toSafe,
@@ -214,7 +216,7 @@ const holds = (held: readonly HeldConfig__Output[], { name, hash }: Config): boo
 
 function configOf(name: string, value: unknown, revision: number): Config {
   if (value === undefined) return { name, revision, removed: true }
-  const bytes = Buffer.from(JSON.stringify(JSON.parse(jsonOf(name, value), withSortedKeys)))
+  const bytes = Buffer.from(exactJson(parseExact(jsonOf(name, value), withSortedKeys)))
   return { name, revision, hash: hashOf(bytes), value: bytes }
 }
 
@@ -226,7 +228,7 @@ const withSortedKeys = (_key: string, value: unknown): unknown =>
 
 function jsonOf(name: string, value: unknown): string {
   try {
-    const text: string | undefined = JSON.stringify(value)
+    const text: string | undefined = exactJson(value)
     if (text !== undefined) return text
   } catch (cause) {
     throw new KeeperClientError('E_INVALID_ARGUMENT', `${name}: no JSON: ${messageOf(cause)}`, {}, { cause })

@@ -1,4 +1,5 @@
 import type { ConfigView__Output, PlannedConfig__Output } from '@keeper/proto'
+import { parseExact, plainJson } from '@keeper/proto/wire'
 import { Command } from 'commander'
 import { ExitCode, KeeperError } from '../../base/errors.js'
 import { diffValues } from '../../features/config/compile/diff/diff.js'
@@ -98,9 +99,9 @@ async function diffAs(
   const get = (revision: string | undefined) =>
     client.call('configs', 'Get', { name, namespace, ...parseAs(as), ...parseRevision(revision) })
   const [before, after] = await Promise.all([get(from), get(to)])
-  const value = (view: ConfigView__Output) => (view.removed ? undefined : JSON.parse(view.valueJson))
+  const value = (view: ConfigView__Output) => (view.removed ? undefined : parseExact(view.valueJson))
   const changes = diffValues(value(before), value(after))
-  const json = (one: unknown) => (one === undefined ? '' : JSON.stringify(one))
+  const json = (one: unknown) => (one === undefined ? '' : plainJson(one))
   const paths = changes.map((one) => ({
     pointer: one.pointer,
     beforeJson: json(one.before),

@@ -1,4 +1,5 @@
 import type { ConfigView__Output } from '@keeper/proto'
+import { parseExact, plainJson } from '@keeper/proto/wire'
 import { Command } from 'commander'
 import { KeeperError } from '../../base/errors.js'
 import { atPointer } from '../../base/json-pointer.js'
@@ -49,12 +50,12 @@ export function getCommand(): Command {
         })
         if (view.removed) throw new KeeperError('E_NOT_FOUND', `${name} was removed at r${view.revision}`)
         warnIfStale(output, view.oldSinceMs)
-        const value: unknown = JSON.parse(view.valueJson)
+        const value: unknown = parseExact(view.valueJson)
         const part = path === undefined ? value : atPointer(value, path)
         if (part === undefined) throw new KeeperError('E_NOT_FOUND', `${name} has nothing at ${path}`)
         if (options.raw && typeof part === 'string') output.data(part)
         else if (output.json) output.value({ name, revision: Number(view.revision), value: part, ...oldSince(view) })
-        else output.data(output.terminal ? safeJson(JSON.stringify(part, null, 2)) : JSON.stringify(part))
+        else output.data(output.terminal ? safeJson(plainJson(part, 2)) : plainJson(part))
         return 0
       }),
     )

@@ -1,4 +1,5 @@
 import type { ConfigView__Output, GetConfigRequest } from '@keeper/proto'
+import { parseExact } from '@keeper/proto/wire'
 import { Command } from 'commander'
 import { type Context, withContext } from '../client/context.js'
 import { exact } from '../client/exact.js'
@@ -24,7 +25,7 @@ export function watchCommand(): Command {
         for await (const view of views(context, request)) {
           const revision = Number(view.revision)
           context.output.value(
-            view.removed ? { name, revision, removed: true } : { name, revision, value: JSON.parse(view.valueJson) },
+            view.removed ? { name, revision, removed: true } : { name, revision, value: parseExact(view.valueJson) },
           )
         }
         return 0

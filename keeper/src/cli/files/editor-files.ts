@@ -1,6 +1,7 @@
 import { access, readFile, rm } from 'node:fs/promises'
 import { homedir } from 'node:os'
 import { dirname, join, relative, resolve, sep } from 'node:path'
+import { plainJson } from '@keeper/proto/wire'
 import { applyEdits, modify, type ParseError, parse } from 'jsonc-parser'
 import { KeeperError } from '../../base/errors.js'
 import { withSlashes } from '../../base/platform.js'
@@ -80,7 +81,7 @@ function addSchemas(
   ]
 }
 
-const schemaText = (schema: Schema): string => `${JSON.stringify(schema, null, 2)}\n`
+const schemaText = (schema: Schema): string => `${plainJson(schema, 2)}\n`
 
 async function mergedSettings(file: string, base: string, associations: readonly Association[]): Promise<string> {
   const existing = await readFile(file, 'utf8').catch((thrown: NodeJS.ErrnoException) => {

@@ -1,6 +1,7 @@
 /** What the command line prints: tables and colour on a terminal, plain when piped, JSON when asked. */
 
 import { randomUUID } from 'node:crypto'
+import { plainJson } from '@keeper/proto/wire'
 import { safeJson, safeLine, safeLines } from '../../base/safe-text.js'
 
 /** Text to print. Each string is one line. Control characters are escaped, because the text may be untrusted. */
@@ -50,7 +51,7 @@ export function createOutput(json: boolean, stdout: Stream = process.stdout, std
     raw: (data) => new Promise((resolve) => stdout.write(data, () => resolve())),
     value(value) {
       endProgress()
-      stdout.write(`${safeJson(JSON.stringify(value) ?? 'null')}\n`)
+      stdout.write(`${safeJson(plainJson(value) ?? 'null')}\n`)
     },
     progress(text) {
       if (stderr.isTTY !== true || json) return

@@ -52,7 +52,8 @@ export function pathChange(change: { pointer: string; beforeJson: string; afterJ
 
 /** The objects that were removed from and added to a list, such as lines of the access file. Empty for other values. */
 function changedItems(...texts: [before: string, after: string]): string[] {
-  if (!texts.every((text) => text.startsWith('[{'))) return []
+  // JSON.parse would round a number of 16 digits or more.
+  if (!texts.every((text) => text.startsWith('[{') && !/[:,[]-?\d{16}/.test(text))) return []
   try {
     const [before = [], after = []] = texts.map((text) =>
       (JSON.parse(text) as unknown[]).map((item) => visible(JSON.stringify(item))),

@@ -4,6 +4,7 @@
  * Keeper's own configs, such as role files. If the files do not compile, it prints their errors and fails.
  */
 
+import { exactJson, parseExact } from '@keeper/proto/wire'
 import { decodeText } from '../../base/codec.js'
 import { asKeeperError, ExitCode } from '../../base/errors.js'
 import { inAudience, variantFor } from '../../model/audience.js'
@@ -20,16 +21,16 @@ async function configsFor(directory: string, labels: Readonly<Record<string, str
   const own: [string, unknown][] = []
   for (const config of compiled.configs) {
     const bytes = compiled.blobs.get(variantFor(config, labels)?.hash ?? '')
-    if (bytes && inAudience(config.audience, labels)) values.push([config.name, JSON.parse(decodeText(bytes))])
+    if (bytes && inAudience(config.audience, labels)) values.push([config.name, parseExact(decodeText(bytes))])
     else refused.push(config.name)
-    if (bytes && config.name.startsWith('_keeper/')) own.push([config.name, JSON.parse(decodeText(bytes))])
+    if (bytes && config.name.startsWith('_keeper/')) own.push([config.name, parseExact(decodeText(bytes))])
   }
   return { values, refused, own }
 }
 
 const [directory = '', labels = '{}'] = process.argv.slice(2)
 try {
-  process.stdout.write(JSON.stringify(await configsFor(directory, JSON.parse(labels))))
+  process.stdout.write(exactJson(await configsFor(directory, JSON.parse(labels))))
 } catch (thrown) {
   process.stderr.write(asKeeperError(thrown).message)
   process.exitCode = ExitCode.invalidConfig

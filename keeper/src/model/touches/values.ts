@@ -1,6 +1,7 @@
 /** Compares the values of configs, and the files that agents render from them, before and after a change set. */
 
 import type { Program } from '@keeper/agent'
+import { exactJson, parseExact } from '@keeper/proto/wire'
 import { decodeText } from '../../base/codec.js'
 import { atPointer } from '../../base/json-pointer.js'
 import { hashFor } from '../audience.js'
@@ -79,7 +80,7 @@ export class Values {
     const known = this.#parts.get(hash + pointer)
     if (known !== undefined) return known
     const bytes = this.#blob(hash)
-    const part = (bytes && JSON.stringify(atPointer(JSON.parse(decodeText(bytes)), pointer))) ?? hash
+    const part = (bytes && exactJson(atPointer(parseExact(decodeText(bytes)), pointer))) ?? hash
     this.#parts.set(hash + pointer, part)
     return part
   }

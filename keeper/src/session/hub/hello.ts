@@ -16,6 +16,9 @@ export const TAKES_DELTAS = 1n
 export const TAKES_BRIEF = 2n
 /** The process keeps its place in the queue while it gets `queued` frames. */
 export const TAKES_QUEUED = 8n
+/** The Node SDK keeps integers beyond 2^53 exact. Its earlier releases round them. */
+const TAKES_INT64 = 16n
+const NODE_SDK = '@keeper/sdk '
 export const FEATURES = TAKES_DELTAS | TAKES_BRIEF | TAKES_QUEUED
 /** Only the SDK of Keeper 0.1.0 sets this bit. That SDK reports the same version string as 0.2.0. */
 const LISTENS_FOR_BEACONS = 4n
@@ -40,6 +43,8 @@ export interface CheckedHello {
   readonly features: bigint
   /** True if the process has the SDK of Keeper 0.1.0, which ignores commands. */
   readonly predatesCommands: boolean
+  /** True if the process has a Node SDK that would round an integer beyond 2^53. */
+  readonly roundsIntegers: boolean
   /** The session to resume; absent for a new one. */
   readonly resume?: { readonly id: bigint; readonly secret: Uint8Array }
   /** The process's own number for this connection attempt; 0 if it does not number them. */
@@ -65,6 +70,7 @@ export function checkHello(hello: Hello__Output, limits: SessionLimits): Checked
     identity: checkIdentity(hello, limits),
     features: toBigInt(hello.features) & FEATURES,
     predatesCommands: (toBigInt(hello.features) & LISTENS_FOR_BEACONS) !== 0n,
+    roundsIntegers: hello.sdk.startsWith(NODE_SDK) && (toBigInt(hello.features) & TAKES_INT64) === 0n,
     ...(id === 0n ? {} : { resume: { id, secret: checkSecret(hello.sessionSecret) } }),
     attempt: toSafe(hello.attempt),
     hadSession: hello.hadSession,

@@ -1,3 +1,4 @@
+import { parseExact, plainJson } from '@keeper/proto/wire'
 import { decodeText } from '../../../base/codec.js'
 import { limits } from '../../../base/limits.js'
 import type { Stored } from '../../../model/read.js'
@@ -47,7 +48,7 @@ export function comparisonOf({ fresh, stored }: ValueSource): Comparison {
   const read = (hash: string): Json | undefined => {
     if (!parsed.has(hash)) {
       const bytes = fresh.get(hash) ?? stored.blob(hash)
-      parsed.set(hash, bytes && (JSON.parse(decodeText(bytes)) as Json))
+      parsed.set(hash, bytes && (parseExact(decodeText(bytes)) as Json))
     }
     return parsed.get(hash)
   }
@@ -73,6 +74,6 @@ function changedPaths(before: Json | undefined, after: Json | undefined): { path
 
 /** JSON of a value; of a large one, a JSON string that gives its length. */
 function shortJson(value: Json): string {
-  const text = JSON.stringify(value)
+  const text = plainJson(value)
   return text.length <= limits.deltaValueChars ? text : JSON.stringify(`… ${text.length} characters`)
 }

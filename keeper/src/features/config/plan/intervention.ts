@@ -18,6 +18,7 @@ import { ownersOf, sourceFinder } from '../records/owners.js'
 import { writeDrafts, writeHold } from '../records/writes.js'
 import type { ChangeSetPlan, PublishOptions, PublishView } from '../types.js'
 import { deltaOf } from './deltas.js'
+import { exactIntegerProblems } from './exact-integers.js'
 import { guardsOf, noAffectedLimit } from './guards.js'
 import { removedRecord } from './plan.js'
 import { carryRevisions } from './variants.js'
@@ -51,7 +52,7 @@ export function planIntervention(
     touches,
     intervention,
     held: [],
-    problems: undone ? [] : rolloutConflicts(running, drafts),
+    problems: undone ? [] : [...rolloutConflicts(running, drafts), ...exactIntegerProblems(view, drafts, blobs)],
     guards:
       options.approved || undone
         ? []

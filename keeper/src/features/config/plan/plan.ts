@@ -25,6 +25,7 @@ import { BULK_CONFIGS, writeDrafts } from '../records/writes.js'
 import type { ChangeSetPlan, HeldName, PublishOptions, PublishView } from '../types.js'
 import { deltaOf } from './deltas.js'
 import { withDependents } from './dependents.js'
+import { exactIntegerProblems } from './exact-integers.js'
 import { clusterFileGuards, guardsOf, noAffectedLimit } from './guards.js'
 import { carryRevisions } from './variants.js'
 
@@ -49,6 +50,7 @@ export function planChangeSet(
   const problems = [
     ...ownerProblems(proposal.otherOwners, source, options),
     ...staleProblems(view, source?.record, proposal, options),
+    ...exactIntegerProblems(view, proposal.drafts, output.blobs),
   ]
   if (problems.length > 0) return refused(...problems)
   const drafts = markOperating(view, { drafts: proposal.drafts, blobs: output.blobs })

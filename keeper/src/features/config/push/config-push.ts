@@ -149,7 +149,11 @@ export class ConfigPush implements SessionFeature {
 
   opened(session: Session, hello: CheckedHello): Subscribed {
     const takes = (feature: bigint) => (hello.features & feature) !== 0n
-    const outbox = new Outbox(session, { takesDeltas: takes(TAKES_DELTAS), takesBrief: takes(TAKES_BRIEF) })
+    const outbox = new Outbox(session, {
+      takesDeltas: takes(TAKES_DELTAS),
+      takesBrief: takes(TAKES_BRIEF),
+      roundsIntegers: hello.roundsIntegers,
+    })
     session.configs = outbox
     this.#changes.updateKeepsConfigs(outbox)
     const { clusterId } = this.#parts.member.status().identity

@@ -3,6 +3,7 @@
  * belongs to is computed once per process and config, and again only when the config's audience or overlays change.
  */
 
+import { hasExactIntegers } from '@keeper/proto/wire'
 import type { MonotonicMs } from '../../../base/clock.js'
 import type { Logger } from '../../../base/logger.js'
 import { inAudience, matches } from '../../../model/audience.js'
@@ -61,6 +62,8 @@ export class Interest<S extends Subscriber> {
   #targets = new Map<string, Target>()
   /** Values with their secrets in place, by the hash of the value that names the secrets. */
   #filled = new Map<string, Filled>()
+  /** The answers of `hasExactIntegers`, by hash. */
+  readonly #isExact = new Map<string, boolean>()
 
   constructor(source: InterestSource, namespace: string, name: string) {
     this.#source = source
@@ -120,6 +123,21 @@ export class Interest<S extends Subscriber> {
     )
   }
 
+  /** Whether a target's value has an integer beyond 2^53. */
+  hasExactIntegers({ kind, hash, opened }: Target): boolean {
+    if (kind !== 'value') return false
+    const known = this.#isExact.get(hash)
+    if (known !== undefined) return known
+    try {
+      const isExact = hasExactIntegers(opened ?? this.#source.store.blob(hash) ?? new Uint8Array())
+      this.#isExact.set(hash, isExact)
+      return isExact
+    } catch {
+      // The push of a value that cannot be read fails too, and reports the error.
+      return false
+    }
+  }
+
   /** Forgets a group without members. */
   discard(group: Group<S>): this {
     if (group.members.length === 0) this.groups.delete(group.key)
@@ -151,6 +169,7 @@ export class Interest<S extends Subscriber> {
     this.#staged = stagedOf(this.#source.store, this.namespace, this.#record)
     this.#wallMs = wallMs
     this.#targets = new Map()
+    this.#isExact.clear()
     this.#fillSecrets()
   }
 

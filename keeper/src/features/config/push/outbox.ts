@@ -14,13 +14,18 @@ import type { PushCache, PushNode } from './push-cache.js'
 import { shareOf } from './staggering.js'
 import { dueTarget, lacks } from './target.js'
 
-/** Which delta encodings a process supports. */
-export interface DeltaSupport {
+/** Which values and delta encodings a process supports. */
+export interface PushSupport {
   /** It can apply a delta to the value that it runs. */
   readonly takesDeltas: boolean
   /** It accepts the brief form, which has a short checksum instead of the hashes. */
   readonly takesBrief: boolean
+  /** It would round an integer beyond 2^53, so it gets no value that has one. */
+  readonly roundsIntegers?: boolean
 }
+
+export const wouldRoundReason =
+  'it has an integer beyond 2^53, which this process would round: upgrade its @keeper/sdk, agent or keeper exec'
 
 /** The outbox in a session's row. */
 export const outboxOf = ({ configs }: Session): Outbox | undefined => configs as Outbox | undefined
@@ -38,12 +43,12 @@ export class Outbox implements RowConfigs {
   paused = false
   /** Set after a restore: the process keeps the values that it has. */
   keepsConfigs = false
-  readonly #support: DeltaSupport
+  readonly #support: PushSupport
   /** The rest of a chunked push; no other push may start before it is through. */
   #chunks: { readonly frames: Frames; next: number } | undefined
   #pushes = 0
 
-  constructor(session: Session, support: DeltaSupport) {
+  constructor(session: Session, support: PushSupport) {
     this.session = session
     this.#support = support
   }
@@ -62,8 +67,14 @@ export class Outbox implements RowConfigs {
   }
 
   /** True if the process lacks the value that it should get, unless it keeps an existing value after a restore. */
-  isDue({ hash, group }: Subscription): boolean {
-    return lacks(hash, group.target) && !(this.keepsConfigs && hash !== '')
+  isDue(subscription: Subscription): boolean {
+    const { hash, group } = subscription
+    return lacks(hash, group.target) && !(this.keepsConfigs && hash !== '') && !this.wouldRound(subscription)
+  }
+
+  /** True if the process would round an integer of the value that it should get. */
+  wouldRound({ interest, group }: Subscription): boolean {
+    return this.#support.roundsIntegers === true && interest.hasExactIntegers(group.target)
   }
 
   insert(subscription: Subscription): void {
@@ -226,6 +237,7 @@ export class Subscription implements Subscriber {
   entry(): LedgerEntry {
     const { identity, connected, member } = this.outbox.session
     const { target } = this.group
+    const wouldRound = this.outbox.wouldRound(this)
     return {
       name: this.interest.name,
       cluster: identity.cluster,
@@ -243,7 +255,9 @@ export class Subscription implements Subscriber {
       ...(this.taken && this.current && { taken: this.taken }),
       connected,
       member,
-      ...(lacks(this.hash, target) && { lacking: true, dueUnixMs: this.outbox.dueUnixMs }),
+      ...(lacks(this.hash, target) && !wouldRound && { lacking: true, dueUnixMs: this.outbox.dueUnixMs }),
+      // The keeper refuses the value for the process, which keeps the one that it has.
+      ...(wouldRound && { state: 'rejected', reason: wouldRoundReason }),
     }
   }
 }

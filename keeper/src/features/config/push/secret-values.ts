@@ -1,6 +1,7 @@
 /** Fills secrets into values, for the processes and agents that may have them. Secrets are decrypted nowhere else. */
 
 import { createHash } from 'node:crypto'
+import { exactJson, parseExact } from '@keeper/proto/wire'
 import { decodeText, encodeText } from '../../../base/codec.js'
 import { asKeeperError, KeeperError } from '../../../base/errors.js'
 import type { Sealed, SealingKeys } from '../../../base/sealing.js'
@@ -23,7 +24,7 @@ interface Decrypted extends SecretPlain {
   readonly revision: number
 }
 
-type Json = null | boolean | number | string | Json[] | { [key: string]: Json }
+type Json = null | boolean | number | bigint | string | Json[] | { [key: string]: Json }
 
 const mark = Buffer.from('${secret:')
 
@@ -40,7 +41,7 @@ export class SecretValues {
   fill(namespace: string, blobHash: string): Filled | undefined {
     const blob = this.#store.blob(blobHash)
     if (!blob || !Buffer.from(blob.buffer, blob.byteOffset, blob.length).includes(mark)) return undefined
-    const value: Json = JSON.parse(decodeText(blob))
+    const value: Json = parseExact(decodeText(blob))
     const names = [...namesIn(value)].sort()
     if (names.length === 0) return undefined
     const nothing = { revision: 0, bytes: new Uint8Array(), hash: '' }
@@ -88,8 +89,8 @@ function filled(value: Json, secrets: ReadonlyMap<string, Decrypted>): Pick<Fill
       .slice(1, -1)
       .replace(/\$(?=\{ref:process)/g, '\\u0024')
   // A unique marker delimits each secret's name while the value is serialized.
-  const marker = `<${createHash('sha256').update(JSON.stringify(value)).digest('hex')}>`
-  const text = JSON.stringify(value, (_key, part: Json) =>
+  const marker = `<${createHash('sha256').update(exactJson(value)).digest('hex')}>`
+  const text = exactJson(value, (_key, part) =>
     typeof part === 'string' ? part.replace(secretPlaceholder, `${marker}$1${marker}`) : part,
   )
     .split(marker)

@@ -8,7 +8,7 @@ import { checkConfigName } from '../../../session/wire/names.js'
 import type { SessionLimits } from '../../../session/wire/options.js'
 import type { InterestIndex } from './interest.js'
 import type { Outbox } from './outbox.js'
-import { Subscription } from './outbox.js'
+import { Subscription, wouldRoundReason } from './outbox.js'
 
 export interface SubscribingOptions {
   readonly index: InterestIndex<Subscription>
@@ -45,7 +45,9 @@ export function subscribe(
 
 function classify(outcome: Subscribed, subscription: Subscription): void {
   const { interest, group, hash, outbox } = subscription
-  const { refusal } = group.target
+  const refusal = outbox.wouldRound(subscription)
+    ? new KeeperError('E_UNSUPPORTED', `${interest.name}: ${wouldRoundReason}`)
+    : group.target.refusal
   // The process stays subscribed, and gets the value as soon as there is one.
   if (refusal) outcome.refused.push({ name: interest.name, status: statusOf(refusal) })
   else if (outbox.isDue(subscription)) outcome.pending++

@@ -6,6 +6,7 @@ import type {
   ExplainResponse,
   Explanation as WireExplanation,
 } from '@keeper/proto'
+import { parseExact, plainJson } from '@keeper/proto/wire'
 import { decodeText } from '../../../base/codec.js'
 import { KeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
@@ -37,7 +38,7 @@ export function explain({ member }: ConfigContext, request: ExplainRequest__Outp
     throw new KeeperError('E_INVALID_ARGUMENT', `a pointer begins with a slash, e.g. ${name}#/${pointer}`)
   const variant = labels ? variantFor(live.record, labels) : live.record.variants[0]
   const bytes = variant && store.blob(variant.hash)
-  const value = bytes && at(JSON.parse(decodeText(bytes)), pointer)
+  const value = bytes && at(parseExact(decodeText(bytes)), pointer)
   const pointers = value === undefined ? [pointer] : leavesOf(value, pointer, limits.explainValuesMax)
   const newest = readRecord(store, namespace, 'config', name)?.modRevision ?? 0
   // If the newest record is not the viewer's, it belongs to a rollout that has not reached the viewer.
@@ -72,7 +73,7 @@ const sourceOf = (store: StoreReader, namespace: string, rolloutRevision: number
 const wireExplanation = ({ name, pointer, value, layers, refs }: Explanation): WireExplanation => ({
   name,
   pointer,
-  valueJson: value === undefined ? '' : JSON.stringify(value),
+  valueJson: value === undefined ? '' : plainJson(value),
   layers: layers.map(wireLayer),
   refs: refs.map(({ text, from }) => ({ text, from: wireExplanation(from) })),
 })
@@ -80,5 +81,5 @@ const wireExplanation = ({ name, pointer, value, layers, refs }: Explanation): W
 const wireLayer = ({ value, when, ...layer }: Layer): ExplainedLayer => ({
   ...layer,
   when: { ...when },
-  valueJson: value === undefined ? '' : JSON.stringify(value),
+  valueJson: value === undefined ? '' : plainJson(value),
 })

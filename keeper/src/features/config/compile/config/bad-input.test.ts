@@ -158,11 +158,15 @@ describe('numbers that a number cannot hold', () => {
     ['yaml', 'a: .inf', '1:4 /a: .inf is out of range; quote it if text is meant'],
     ['yaml', 'a: -.inf', '1:4 /a: -.inf is out of range; quote it if text is meant'],
     ['yaml', 'a: .NaN', '1:4 /a: NaN is not a number that JSON has; quote it if text is meant'],
-    ['yaml', 'a: 9007199254740993', '1:4 /a: 9007199254740993 is beyond ±(2^53 − 1) and would be changed; quote it'],
+    [
+      'yaml',
+      'a: 9007199254740993',
+      '1:4 /a: 9007199254740993 is beyond ±(2^53 − 1): quote it, or give it {"type": "integer", "format": "int64"} in push/a.schema.json',
+    ],
     [
       'yaml',
       'a: 0xffffffffffffffff',
-      '1:4 /a: 0xffffffffffffffff is beyond ±(2^53 − 1) and would be changed; quote it',
+      '1:4 /a: 0xffffffffffffffff is beyond the range of int64 and would be changed; quote it',
     ],
     ['yaml', 'a: 9007199254740993.0', '1:4 /a: 9007199254740993.0 would be changed to 9007199254740992; quote it'],
     ['json', '{"a": 1e400}', '1:7 /a: 1e400 is out of range; quote it if text is meant'],
@@ -171,11 +175,15 @@ describe('numbers that a number cannot hold', () => {
     [
       'json',
       '{"a": -9007199254740993}',
-      '1:7 /a: -9007199254740993 is beyond ±(2^53 − 1) and would be changed; quote it',
+      '1:7 /a: -9007199254740993 is beyond ±(2^53 − 1): quote it, or give it {"type": "integer", "format": "int64"} in push/a.schema.json',
     ],
     ['toml', 'a = 1e400', '1:5 /a: Infinity is out of range; quote it if text is meant'],
     ['toml', 'a = nan', '1:5 /a: NaN is not a number that JSON has; quote it if text is meant'],
-    ['toml', 'a = 9007199254740993', '1:5 /a: 9007199254740993 is beyond ±(2^53 − 1) and would be changed; quote it'],
+    [
+      'toml',
+      'a = 9007199254740993',
+      '1:5 /a: 9007199254740993 is beyond ±(2^53 − 1): quote it, or give it {"type": "integer", "format": "int64"} in push/a.schema.json',
+    ],
   ])('%s: %s', (format, text, expected) => {
     expect(refusal(`push/a.${format}`, text)).toEqual([`error push/a.${format}:${expected}`])
   })

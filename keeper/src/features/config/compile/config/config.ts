@@ -10,6 +10,7 @@ import { combinations } from '../overlays/combinations.js'
 import { mergePatch } from '../overlays/overlays.js'
 import { isCertain, secretsOf } from '../refs/placeholders.js'
 import type { BoundRefs, Resolved } from '../refs/resolve.js'
+import { int64Faults } from '../schema/int64.js'
 import type { SchemaFault } from '../schema/messages.js'
 import type { ConfigSchema } from '../schema/schema.js'
 import { isForeignToBridge } from '../source/bridge-file.js'
@@ -107,7 +108,12 @@ class Variants {
     }
     this.#reportUnreachable(new Set(sets.flat()))
     this.#context.onProgress(this.#base.file.path)
-    return sets.map((overlays) => ({ overlays, value: this.#valueFor(overlays) }))
+    const { group, schema } = this.#reader
+    return sets.map((overlays) => {
+      const value = this.#valueFor(overlays)
+      this.#findings.push(...this.#blame(overlays, int64Faults(group.name, schema?.source ?? {}, value)))
+      return { overlays, value }
+    })
   }
 
   /** Returns the labels that a reader may have: the audience's, with `env` limited to the declared environments. */

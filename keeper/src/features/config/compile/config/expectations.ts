@@ -1,3 +1,4 @@
+import { parseExact } from '@keeper/proto/wire'
 import { decodeText } from '../../../../base/codec.js'
 import { inAudience, variantFor } from '../../../../model/audience.js'
 import { diffValues } from '../diff/diff.js'
@@ -95,7 +96,7 @@ class TestRunner {
     if (!config) return failed('E_NOT_FOUND')
     if (!inAudience(config.audience, as)) return failed('E_NOT_IN_AUDIENCE')
     const bytes = this.#output.blobs.get(variantFor(config, as)?.hash ?? '')
-    const value: Json = bytes ? JSON.parse(decodeText(bytes)) : null
+    const value: Json = bytes ? parseExact(decodeText(bytes)) : null
     return set === undefined ? { value } : this.#checked(name, mergePatch(value, set))
   }
 

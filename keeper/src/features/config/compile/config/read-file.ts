@@ -1,5 +1,6 @@
 /** Parses one file of a config, and checks what needs no other file. */
 
+import { exactJson, parseExact } from '@keeper/proto/wire'
 import { decodeText, encodeText } from '../../../../base/codec.js'
 import type { Parsed } from '../formats/json.js'
 import { decodeFile, oneDocument } from '../formats/parse.js'
@@ -65,10 +66,10 @@ const parsedFiles = new WeakMap<
 /** Calls `parse`, or returns the cached result. Calls with the same `bytes` and `kind` must parse alike. */
 function parseOnce(bytes: Uint8Array, kind: string, parse: () => ParsedFile): ParsedFile {
   const known = parsedFiles.get(bytes)
-  if (known?.kind === kind) return { value: JSON.parse(decodeText(known.json)), issues: known.issues }
+  if (known?.kind === kind) return { value: parseExact(decodeText(known.json)), issues: known.issues }
   const parsed = parse()
   if (parsed.value === undefined || parsed.documents || bytes.length > cachedBytesMax) return parsed
-  const json = encodeText(JSON.stringify(parsed.value))
+  const json = encodeText(exactJson(parsed.value))
   // YAML aliases can make a value much larger than its file.
   if (json.length <= bytes.length * 2) parsedFiles.set(bytes, { kind, json, issues: parsed.issues })
   return parsed

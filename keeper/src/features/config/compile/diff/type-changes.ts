@@ -51,5 +51,5 @@ function itemType(items: readonly Json[]): TypeName | undefined {
 function typeName(value: Json): TypeName {
   if (value === null) return 'null'
   if (isArray(value)) return 'array'
-  return typeof value as TypeName
+  return typeof value === 'bigint' ? 'number' : (typeof value as TypeName)
 }

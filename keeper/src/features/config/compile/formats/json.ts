@@ -1,6 +1,6 @@
 import { limits } from '../../../../base/limits.js'
 import type { Issue, OnPlace } from '../text/finding.js'
-import { child, type Json, keyProblem, numberProblem } from '../text/json.js'
+import { child, int64Of, type Json, keyProblem, numberProblem } from '../text/json.js'
 
 /** The result of a parser: a value, unless there is an error, and all issues. */
 export interface Parsed {
@@ -30,7 +30,7 @@ class SyntaxFault {
 
 /**
  * Parses JSON (RFC 8259) strictly. Duplicate keys, prototype keys, nesting beyond limits.nestingDepthMax and numbers
- * that JavaScript would alter are errors. Calls `onPlace` with the offsets of each key and value.
+ * that JavaScript would alter, other than 64-bit integers, are errors. Calls `onPlace` with the offsets of each key and value.
  */
 export const parseJson = (text: string, onPlace?: OnPlace, onLiteral?: OnLiteral): Parsed =>
   parsed(new JsonParser(text, onPlace, onLiteral, false))
@@ -174,6 +174,8 @@ class JsonParser {
     if (literal === undefined) return this.#unexpected('a number')
     const value = Number(literal)
     if (this.#onLiteral) return this.#onLiteral(literal, value)
+    const exact = int64Of(literal, value)
+    if (exact !== undefined) return exact
     const message = numberProblem(literal, value)
     if (message) this.issues.push({ rule: 'value/number', offset, pointer, message })
     return value

@@ -5,8 +5,8 @@
 
 import { limits } from '../../../../base/limits.js'
 import type { ConfigFile } from '../../../../model/records/config.js'
-import { isError, type OnPlace, type Place, type Places } from '../text/finding.js'
-import { isArray, isObject } from '../text/json.js'
+import { type Issue, isError, type OnPlace, type Place, type Places } from '../text/finding.js'
+import { child, hasBigInt, isArray, isObject, type Json, numberProblem } from '../text/json.js'
 import { type Decoded, decodeSource, decodeVerbatim } from '../text/text.js'
 import { withCauses } from './causes.js'
 import { parseConf } from './conf.js'
@@ -99,9 +99,19 @@ export function parseUserConfig(format: Format, text: string, onLiteral?: OnLite
   return withCauses(format, text, { issues: value === undefined ? issues.filter(isError) : [topLevel] })
 }
 
-/** As `parseUserConfig`, for a file that has one document and no schema from its author, such as Keeper's own files. */
-export const parseConfig = (format: Format, text: string, onLiteral?: OnLiteral): Parsed =>
-  oneDocument(parseUserConfig(format, text, onLiteral))
+/** As `parseUserConfig`, for a file without profiles and without 64-bit integers, such as Keeper's own files. */
+export function parseConfig(format: Format, text: string, onLiteral?: OnLiteral): Parsed {
+  const parsed = oneDocument(parseUserConfig(format, text, onLiteral))
+  const issues = bigIntIssues(parsed.value ?? null, '')
+  return issues.length > 0 ? { issues } : parsed
+}
+
+function bigIntIssues(value: Json, pointer: string): Issue[] {
+  if (!hasBigInt(value)) return []
+  if (typeof value === 'bigint')
+    return [{ rule: 'value/number', pointer, message: numberProblem(String(value), Number(value)) ?? '' }]
+  return Object.entries(value ?? {}).flatMap(([key, part]) => bigIntIssues(part, child(pointer, key)))
+}
 
 /** Refuses a YAML file with several documents. */
 export const oneDocument = (parsed: Parsed): Parsed =>

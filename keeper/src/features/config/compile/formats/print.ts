@@ -1,5 +1,6 @@
 /** Writes values as files, for programs that read files. */
 
+import { parseExact, plainJson } from '@keeper/proto/wire'
 import type { ScalarTag } from 'yaml'
 import { decodeText } from '../../../../base/codec.js'
 import { KeeperError } from '../../../../base/errors.js'
@@ -33,9 +34,9 @@ export function printValue(format: PrintFormat, value: Json): string {
 
 /** Prints part of a value for a ZooKeeper node. Large YAML uses flow style, because the YAML library would block. */
 export const printPart: PrintPart = (format, bytes, pointer) => {
-  const value = valueAt(JSON.parse(decodeText(bytes)), pointer)
+  const value = valueAt(parseExact(decodeText(bytes)), pointer)
   if (value === undefined) return undefined
-  const json = JSON.stringify(value)
+  const json = plainJson(value)
   if (format === 'json' || (format === 'text' && typeof value !== 'string')) return json
   if (format === 'yaml' && json.length > limits.bridgeYamlBytesMax) return flowYaml(json)
   return printValue(format, value)
@@ -49,12 +50,12 @@ const flowYaml = (json: string): string =>
   })
 
 const printers: Readonly<Record<PrintFormat, (value: Json) => string>> = {
-  json: (value) => `${JSON.stringify(value, null, 2)}\n`,
+  json: (value) => `${plainJson(value, 2)}\n`,
   yaml: printYaml,
   toml: printToml,
   properties: (value) => lines('.properties', value, propertyName, propertyValue),
   env: (value) => lines('.env', value, variableName, variableValue),
-  text: (value) => (typeof value === 'string' ? value : `${JSON.stringify(value, null, 2)}\n`),
+  text: (value) => (typeof value === 'string' ? value : `${plainJson(value, 2)}\n`),
 }
 
 const unicodeEscape = (char: string): string => `\\u${char.charCodeAt(0).toString(16).padStart(4, '0')}`

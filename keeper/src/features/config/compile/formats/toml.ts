@@ -1,7 +1,7 @@
 import type { TomlError } from 'smol-toml'
 import { limits } from '../../../../base/limits.js'
 import type { Issue, OnPlace } from '../text/finding.js'
-import { child, type Json, keyProblem, numberProblem } from '../text/json.js'
+import { child, int64Of, type Json, keyProblem, numberProblem } from '../text/json.js'
 import { toml } from '../text/libraries.js'
 import type { OnLiteral, Parsed } from './json.js'
 import { tomlPlaces } from './toml-places.js'
@@ -91,6 +91,7 @@ function scalarOf(given: bigint | number | Date, pointer: string, { issues, lite
   const value = typeof given === 'object' ? timeText(given, literal ?? '') : Number(given)
   if (onLiteral) return onLiteral(literal ?? String(value), value)
   if (typeof value === 'string') return value
+  if (typeof given === 'bigint' && int64Of(String(given), value) !== undefined) return given
   // A float is passed in exponent form, so that it is not checked as an integer literal.
   const message = numberProblem(typeof given === 'number' ? given.toExponential() : String(given), value)
   if (message) issues.push({ rule: 'value/number', pointer, message })

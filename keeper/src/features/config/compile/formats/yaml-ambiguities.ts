@@ -4,7 +4,7 @@
 export const ambiguousTextRule = 'yaml/text-like'
 
 /** Returns a warning if the number `value`, written as `source` at `pointer`, was probably meant otherwise. */
-export function ambiguousNumberWarning(source: string, value: number, pointer: string): string | undefined {
+export function ambiguousNumberWarning(source: string, value: number | bigint, pointer: string): string | undefined {
   if (/^0[0-7]+$/.test(source))
     return `${source} is ${value} here: write 0o${source.slice(1)} for an octal number, or quote it`
   // A code looks like an id with leading zeros, a phone number, or a hash such as `12e345`.

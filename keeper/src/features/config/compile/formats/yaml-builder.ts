@@ -2,7 +2,16 @@ import { isDeepStrictEqual } from 'node:util'
 import type { Alias, Node, Pair, Scalar, YAMLMap, YAMLSeq } from 'yaml'
 import { limits } from '../../../../base/limits.js'
 import { type Issue, type OnPlace, warning } from '../text/finding.js'
-import { child, isArray, isObject, type Json, type JsonObject, keyProblem, numberProblem } from '../text/json.js'
+import {
+  child,
+  int64Of,
+  isArray,
+  isObject,
+  type Json,
+  type JsonObject,
+  keyProblem,
+  numberProblem,
+} from '../text/json.js'
 import { yaml } from '../text/libraries.js'
 import type { OnLiteral } from './json.js'
 import { ambiguousNumberWarning, ambiguousTextRule, ambiguousTextWarning, lacksSpace } from './yaml-ambiguities.js'
@@ -193,9 +202,12 @@ export class YamlBuilder {
   #scalar(node: Scalar, pointer: string): Built {
     const { value, source = '' } = node
     if (typeof value === 'number') {
-      const problem = numberProblem(source, value)
+      const exact = this.#onLiteral ? undefined : int64Of(source, value)
+      const problem = exact === undefined && numberProblem(source, value)
       if (problem && !this.#onLiteral) this.#error(node, 'value/number', pointer, problem)
-      else if (!node.tag) this.#warn(node, 'yaml/number-like', pointer, ambiguousNumberWarning(source, value, pointer))
+      else if (!node.tag)
+        this.#warn(node, 'yaml/number-like', pointer, ambiguousNumberWarning(source, exact ?? value, pointer))
+      if (exact !== undefined) return scalar(exact)
     }
     if (typeof value === 'number' || typeof value === 'boolean')
       return scalar(this.#onLiteral?.(source, value) ?? value)

@@ -1,3 +1,4 @@
+import { parseExact } from '@keeper/proto/wire'
 import { decodeText } from '../../../../base/codec.js'
 import { KeeperError } from '../../../../base/errors.js'
 import { matches } from '../../../../model/audience.js'
@@ -102,7 +103,7 @@ function explain(
   const matched = config.overlays.flatMap(({ when }, index) => (matches(when, labels) ? [index] : []))
   const variant = config.variants.find(({ overlays }) => overlays.join() === matched.join()) ?? config.variants[0]
   const bytes = variant && source.blob(variant.hash)
-  const value = bytes && at(JSON.parse(decodeText(bytes)), pointer)
+  const value = bytes && at(parseExact(decodeText(bytes)), pointer)
   const found = layersOf(config, variant?.overlays ?? [], pointer, source)
   const refs = refsOf(config, found[0], labels, source)
   return { name, pointer, ...(value !== undefined && { value }), layers: found.map(({ layer }) => layer), refs }

@@ -5,6 +5,7 @@
 
 import { randomUUID } from 'node:crypto'
 import type { ProcessValues } from '@keeper/agent'
+import { exactJson, parseExact } from '@keeper/proto/wire'
 import { decodeText } from '../../../../base/codec.js'
 import { KeeperError } from '../../../../base/errors.js'
 import type { Json } from '../text/json.js'
@@ -44,6 +45,6 @@ export function withProcessValues(
     // In a replacement string, `$$` stands for one `$`.
     return [...pieces, text.slice(ends.at(-1))].join('').replaceAll(dollar, '$$')
   }
-  const part = JSON.stringify(partOf(JSON.parse(masked)))
-  return JSON.parse(part, (_key, value: Json) => (typeof value === 'string' ? fill(value) : value))
+  const part = exactJson(partOf(parseExact(masked)))
+  return parseExact(part, (_key, value) => (typeof value === 'string' ? fill(value) : value))
 }

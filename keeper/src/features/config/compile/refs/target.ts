@@ -1,3 +1,4 @@
+import { parseExact } from '@keeper/proto/wire'
 import { decodeText, encodeText } from '../../../../base/codec.js'
 import type { ConfigOverlay } from '../../../../model/records/config.js'
 import { canonicalText, sha256 } from '../text/canonical.js'
@@ -58,7 +59,7 @@ function variantValuesOf(config: CompiledConfig, blobs: Blobs, pointer: string):
   return config.variants.map(({ overlays, hash }) => {
     let known = byHash.get(hash)
     if (!known) {
-      const value = at(JSON.parse(decodeText(blobs.get(hash) ?? new Uint8Array())), pointer)
+      const value = at(parseExact(decodeText(blobs.get(hash) ?? new Uint8Array())), pointer)
       known = { value, text: value === undefined ? '' : canonicalText(value) }
       byHash.set(hash, known)
     }

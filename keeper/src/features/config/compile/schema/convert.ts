@@ -1,5 +1,5 @@
 import { parseJson } from '../formats/json.js'
-import { copy, isArray, isObject, type Json, type JsonObject, numberProblem } from '../text/json.js'
+import { copy, int64Of, isArray, isObject, type Json, type JsonObject, numberProblem } from '../text/json.js'
 import { toUnit } from '../text/units.js'
 import { walkSchema } from './walk.js'
 
@@ -48,6 +48,9 @@ function typed(schemas: readonly JsonObject[], value: Json): Json {
   const read = value.includes('${') ? value : schemas.reduce<Json>(typedBy, value)
   if (read !== value || mayBeText) return read
   const text = value.trim()
+  // Without `format: int64` it becomes a bigint, too, so that the error says how to let it in.
+  const exact = types.includes('integer') || types.includes('number') ? int64Of(text, Number(text)) : undefined
+  if (exact !== undefined && decimal.test(text)) return exact
   // `1` and `0` become booleans only here, after the schemas have had the chance to read them as numbers.
   if (types.includes('boolean') && (text === '1' || text === '0')) return text === '1'
   const isJson = (types.includes('object') && text.startsWith('{')) || (types.includes('array') && text.startsWith('['))
@@ -74,7 +77,15 @@ export function typesOf({ type, enum: values, const: only }: JsonObject): string
 }
 
 const typeOf = (value: Json): string =>
-  value === null ? 'null' : isArray(value) ? 'array' : isObject(value) ? 'object' : typeof value
+  value === null
+    ? 'null'
+    : isArray(value)
+      ? 'array'
+      : isObject(value)
+        ? 'object'
+        : typeof value === 'bigint'
+          ? 'integer'
+          : typeof value
 
 const decimal = /^[-+]?(?:\d+(?:\.\d*)?|\.\d+)(?:e[-+]?\d+)?$/i
 

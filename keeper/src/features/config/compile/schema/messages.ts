@@ -1,7 +1,7 @@
 import type { ErrorObject } from 'ajv'
 import { limits } from '../../../../base/limits.js'
 import type { Issue } from '../text/finding.js'
-import { child, isArray, isObject, type Json, shown } from '../text/json.js'
+import { child, int64Of, isArray, isObject, type Json, shown } from '../text/json.js'
 import { GO_DURATION, units } from '../text/units.js'
 
 /** An error that a schema finds in a value. */
@@ -73,7 +73,7 @@ const messages: Readonly<Record<string, MessageWriter>> = {
   maxItems: limited(' items'),
   minProperties: limited(' properties'),
   maxProperties: limited(' properties'),
-  multipleOf: (_, error) => ({ message: `expected a multiple of ${String(error.schema)}${got(error)}` }),
+  multipleOf: ({ step }, error) => ({ message: `expected a multiple of ${String(step ?? error.schema)}${got(error)}` }),
   pattern: ({ pattern }, error) => {
     const description: unknown = error.parentSchema?.description
     const exact = `expected text that matches /${String(pattern)}/${got(error)}`
@@ -107,6 +107,8 @@ function typeHint(types: string, value: unknown): string {
   if (typeof value !== 'string') return ''
   if (/integer|number/.test(types) && /^-?\d[\d.]*[,'\s]\d[\d.,'\s]*$/.test(value))
     return ': write a decimal point, and no separator of thousands'
+  if (/integer|number/.test(types) && /^[-+]?\d{19,}$/.test(value) && int64Of(value, Number(value)) === undefined)
+    return ': it is beyond the range of int64'
   if (/array|object/.test(types) && /^\s*[[{]/.test(value))
     return ': a text with brackets must be JSON, with double quotes'
   return ''

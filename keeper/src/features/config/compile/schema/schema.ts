@@ -1,12 +1,15 @@
-import type { Ajv, Options, ValidateFunction } from 'ajv'
+import type { Ajv, ErrorObject, Options, ValidateFunction } from 'ajv'
 import { parseJson } from '../formats/json.js'
 import { Generations } from '../text/cache.js'
 import type { Issue } from '../text/finding.js'
-import { child, copy, isObject, type Json, type JsonObject, shown } from '../text/json.js'
+import { child, copy, hasBigInt, isObject, type Json, type JsonObject, shown } from '../text/json.js'
 import { ajvDraft07, ajvDraft2020, ajvFormats } from '../text/libraries.js'
 import { GO_DURATION, isGoDuration, units } from '../text/units.js'
 import { applyUnits, usesUnits, withUnitDefaults } from './convert.js'
+import { divides, exactErrors, useExactNumbers, withStandIns } from './exact-numbers.js'
+import { INT64 } from './int64.js'
 import { faultsOf, type SchemaFault } from './messages.js'
+import { namingKeywords } from './walk.js'
 
 /** A JSON Schema ready for use. */
 export interface ConfigSchema {
@@ -32,7 +35,7 @@ const schemasPerInstance = 2_000
  */
 export class SchemaCompiler {
   readonly #known = new Generations<SchemaResult>()
-  readonly #instances = new Map<'07' | '2020', { readonly ajv: Ajv; warnings: string[]; used: number }>()
+  readonly #instances = new Map<string, { readonly ajv: Ajv; warnings: string[]; used: number }>()
 
   /** Compiles the text of a schema file. */
   compile(text: string): SchemaResult {
@@ -53,13 +56,15 @@ export class SchemaCompiler {
     const draft = typeof dialect !== 'string' ? undefined : draftOf(dialect)
     if (!draft) return invalidSchema('/$schema', 'expected JSON Schema draft-07 or 2020-12')
     const issues = checkStrings(source)
-    return issues.length > 0 ? { issues } : this.#compile(source, draft)
+    return issues.length > 0 ? { issues } : this.#compile(source, draft, text.includes(INT64) || hasBigInt(source))
   }
 
-  #compile(source: JsonObject, draft: '07' | '2020'): SchemaResult {
-    const instance = this.#instance(draft)
+  /** `isExact` means that the schema has or allows integers beyond 2^53. */
+  #compile(source: JsonObject, draft: '07' | '2020', isExact: boolean): SchemaResult {
+    const instance = this.#instance(draft, isExact)
     // Drop `$id`. A schema may refer only to its own file, and the id could collide with another file's.
     const { $id: _, $schema: __, ...schema } = copy(source) as Record<string, Json>
+    if (isExact) withStandIns(schema)
     if (!instance.ajv.validateSchema(schema)) return { issues: distinct(faultsOf(instance.ajv.errors ?? [])) }
     instance.warnings = []
     try {
@@ -71,7 +76,7 @@ export class SchemaCompiler {
         (message): Issue => ({ severity: 'warning', rule: 'schema/strict', message }),
       )
       return {
-        schema: configSchema(source, hasUnits ? prepared : undefined, validate),
+        schema: configSchema(source, hasUnits ? prepared : undefined, validate, isExact),
         issues: [...unknown, ...issues],
       }
     } catch (thrown) {
@@ -89,8 +94,9 @@ export class SchemaCompiler {
     }
   }
 
-  #instance(draft: '07' | '2020') {
-    const known = this.#instances.get(draft)
+  #instance(draft: '07' | '2020', isExact: boolean) {
+    const key = `${draft} ${isExact}`
+    const known = this.#instances.get(key)
     if (known && known.used++ < schemasPerInstance) return known
     const fresh = { ajv: undefined as unknown as Ajv, warnings: [] as string[], used: 0 }
     const note = (...parts: unknown[]) => void fresh.warnings.push(parts.join(' '))
@@ -110,23 +116,11 @@ export class SchemaCompiler {
     ajv.addKeyword('onChange')
     ajv.removeKeyword('multipleOf')
     ajv.addKeyword({ keyword: 'multipleOf', type: 'number', schemaType: 'number', errors: false, validate: divides })
+    if (isExact) useExactNumbers(ajv)
     const instance = Object.assign(fresh, { ajv })
-    this.#instances.set(draft, instance)
+    this.#instances.set(key, instance)
     return instance
   }
-}
-
-/** Divides the decimal numbers as they are written, because 0.3 / 0.1 is no whole number in binary. */
-function divides(step: number, value: number): boolean {
-  const [a, b] = [decimalOf(value), decimalOf(step)]
-  const least = Math.min(a.exponent, b.exponent)
-  return (a.digits * 10n ** BigInt(a.exponent - least)) % (b.digits * 10n ** BigInt(b.exponent - least)) === 0n
-}
-
-/** The number as digits × 10^exponent. */
-function decimalOf(value: number): { digits: bigint; exponent: number } {
-  const [, whole = '0', fraction = '', exponent] = /(\d)\.?(\d*)e(.+)/.exec(value.toExponential()) ?? []
-  return { digits: BigInt(whole + fraction), exponent: Number(exponent) - fraction.length }
 }
 
 const anyText = (): boolean => true
@@ -155,8 +149,6 @@ function unknownWords(ajv: Ajv, schema: Json, pointer = ''): Issue[] {
   })
 }
 
-/** Under these keywords, the keys are names that the user chose. */
-const namingKeywords = /(?:^|\/)(?:properties|patternProperties|definitions|\$defs|dependentSchemas)$/
 /** These keywords contain values, not schemas. */
 const dataKeywords = /^(?:enum|const|default|examples)$/
 
@@ -172,13 +164,21 @@ const invalidSchema = (pointer: string, message: string): SchemaResult => ({
   issues: [{ rule: 'schema/invalid', pointer, message }],
 })
 
-function configSchema(source: Json, unitSchema: Json | undefined, validate: ValidateFunction): ConfigSchema {
+function configSchema(
+  source: Json,
+  unitSchema: Json | undefined,
+  validate: ValidateFunction,
+  isExact: boolean,
+): ConfigSchema {
+  // Under any schema a bigint counts as an integer, so that only `int64Faults` reports a missing format.
+  const errorsOf = (value: Json): ErrorObject[] =>
+    isExact || hasBigInt(value) ? exactErrors(validate, value) : validate(value) ? [] : (validate.errors ?? [])
   return {
     source,
     check(value) {
       const converted = unitSchema === undefined ? value : applyUnits(unitSchema, unitSchema, value)
       try {
-        return { value: converted, faults: validate(converted) ? [] : faultsOf(validate.errors ?? []) }
+        return { value: converted, faults: faultsOf(errorsOf(converted)) }
       } catch (thrown) {
         // A RangeError is a stack overflow.
         if (!(thrown instanceof RangeError)) throw thrown

@@ -2,6 +2,9 @@
 
 import { at, below, isArray, isObject, type Json, type JsonObject, steps } from '../text/json.js'
 
+/** Under these keywords, the keys are names that the user chose. */
+export const namingKeywords = /(?:^|\/)(?:properties|patternProperties|definitions|\$defs|dependentSchemas)$/
+
 type Schemas = readonly JsonObject[]
 
 /** Returns the new value for a value to which `schemas` apply. `path` is valid during the call only. */

@@ -1,3 +1,4 @@
+import { parseExact } from '@keeper/proto/wire'
 import { decodeText } from '../../../../base/codec.js'
 import { inAudience, variantFor } from '../../../../model/audience.js'
 import { type CompileOptions, compileTree } from '../config/compiler.js'
@@ -28,7 +29,7 @@ export function effective(output: CompileOutput, name: string, as: string): Json
     variants: config.variants.map((one) => ({ ...one, revision: 1 })),
   } as const
   const variant = variantFor(record, labels)
-  return variant && JSON.parse(decodeText(output.blobs.get(variant.hash) ?? new Uint8Array()))
+  return variant && parseExact(decodeText(output.blobs.get(variant.hash) ?? new Uint8Array()))
 }
 
 /** Returns the formatted diagnostics. Throws if a failed compile has output. */
@@ -41,5 +42,5 @@ export function diagnosticsOf(files: Files, options: CompileOptions = {}): strin
 /** The base value of the first config. Throws if the files have errors. */
 export function valueOfFiles(files: Files): Json {
   const { configs, blobs } = compiled(files)
-  return JSON.parse(decodeText(blobs.get(configs[0]?.variants[0]?.hash ?? '') ?? new Uint8Array()))
+  return parseExact(decodeText(blobs.get(configs[0]?.variants[0]?.hash ?? '') ?? new Uint8Array()))
 }

@@ -1,20 +1,21 @@
 import { hash } from 'node:crypto'
+import { exactJson } from '@keeper/proto/wire'
 import { encodeText } from '../../../../base/codec.js'
 import { isArray, isObject, type Json, type JsonObject } from './json.js'
 
 /**
  * JSON in the form of RFC 8785: keys sorted by UTF-16 code units, no spaces, numbers and strings as JSON.stringify
- * writes them. Equal values give equal bytes, so the hash names the value.
+ * writes them. Equal values give equal bytes, so the hash names the value. A bigint is written as `exactJson` does.
  */
 export const canonicalJson = (value: Json): Uint8Array => encodeText(canonicalText(value))
 
 /** canonicalJson as a string. */
-export const canonicalText = (value: Json): string => (isInOrder(value) ? JSON.stringify(value) : sortedText(value))
+export const canonicalText = (value: Json): string => (isInOrder(value) ? exactJson(value) : sortedText(value))
 
 function sortedText(value: Json): string {
   // One call for a flat list, which may have 100,000 items.
-  if (isArray(value)) return value.every(isPlain) ? JSON.stringify(value) : `[${value.map(sortedText).join(',')}]`
-  if (!isObject(value)) return JSON.stringify(value)
+  if (isArray(value)) return value.every(isPlain) ? exactJson(value) : `[${value.map(sortedText).join(',')}]`
+  if (!isObject(value)) return exactJson(value)
   const members = Object.keys(value)
     .sort()
     .map((key) => `${JSON.stringify(key)}:${sortedText(value[key] as Json)}`)

@@ -1,6 +1,7 @@
 /** JSON values, which the files of every format become, and JSON pointers into them (RFC 6901). */
 
-export type Json = null | boolean | number | string | readonly Json[] | JsonObject
+/** A bigint is an integer beyond ±(2^53 − 1) that fits 64 bits. Every other number is a `number`. */
+export type Json = null | boolean | number | bigint | string | readonly Json[] | JsonObject
 export interface JsonObject {
   readonly [key: string]: Json
 }
@@ -49,13 +50,18 @@ export function copy(value: Json): Json {
   return out
 }
 
+export function hasBigInt(value: Json): boolean {
+  if (typeof value !== 'object' || value === null) return typeof value === 'bigint'
+  return (isArray(value) ? value : Object.values(value)).some(hasBigInt)
+}
+
 const shownMax = 60
 
 /** Formats a value for a message, as truncated JSON. */
 export function shown(value: Json | undefined): string {
   if (isArray(value)) return `an array of ${value.length}`
   if (isObject(value)) return 'an object'
-  const text = value === undefined ? 'nothing' : JSON.stringify(value)
+  const text = value === undefined ? 'nothing' : typeof value === 'bigint' ? String(value) : JSON.stringify(value)
   return text.length <= shownMax ? text : `${text.slice(0, shownMax)}… (${text.length} characters)`
 }
 
@@ -66,6 +72,15 @@ const refused = new Set(['__proto__', 'constructor', 'prototype'])
 export const keyProblem = (key: string): string | undefined =>
   refused.has(key) ? `the key ${JSON.stringify(key)} is not allowed` : undefined
 
+const integerPattern = /^(?:[-+]?\d+|0x[\da-f]+|0o[0-7]+|0b[01]+)$/i
+
+/** The exact value of an integer that a double would change, if it fits 64 bits. `value` is the nearest double. */
+export function int64Of(literal: string, value: number): bigint | undefined {
+  if (Number.isSafeInteger(value) || !(Math.abs(value) <= 2 ** 63) || !integerPattern.test(literal)) return undefined
+  const exact = BigInt(literal)
+  return BigInt.asIntN(64, exact) === exact ? exact : undefined
+}
+
 /**
  * Why JavaScript would change a number of a file, or undefined when it would not. `literal` is the number's text
  * without underscores. Integers must lie within ±(2^53 − 1). Fractions may be rounded to the nearest double, but not to
@@ -74,8 +89,11 @@ export const keyProblem = (key: string): string | undefined =>
 export function numberProblem(literal: string, value: number): string | undefined {
   if (Number.isNaN(value)) return 'NaN is not a number that JSON has; quote it if text is meant'
   if (!Number.isFinite(value)) return `${literal} is out of range; quote it if text is meant`
-  if (/^[-+]?(?:\d+|0[xob][\da-f]+)$/i.test(literal))
-    return Number.isSafeInteger(value) ? undefined : `${literal} is beyond ±(2^53 − 1) and would be changed; quote it`
+  if (integerPattern.test(literal)) {
+    if (Number.isSafeInteger(value)) return undefined
+    const range = int64Of(literal, value) === undefined ? 'the range of int64' : '±(2^53 − 1)'
+    return `${literal} is beyond ${range} and would be changed; quote it`
+  }
   if (value === 0 && /[1-9]/.test(literal.split(/e/i, 1)[0] ?? ''))
     return `${literal} is too small and would become 0; quote it`
   if (Number.isInteger(value) && !Number.isSafeInteger(value) && significant(literal) !== significant(String(value)))
