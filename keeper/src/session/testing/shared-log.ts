@@ -1,6 +1,7 @@
 /** Test members with real stores over one instant log. Proposals made in the same tick form one entry. */
 
 import { createHash } from 'node:crypto'
+import { exactJson } from '@keeper/proto/wire'
 import type { Clock } from '../../base/clock.js'
 import { KeeperError } from '../../base/errors.js'
 import { secretsOf } from '../../features/config/compile/refs/placeholders.js'
@@ -34,7 +35,7 @@ export interface Publication {
   readonly spreadMs?: number
 }
 
-export const hashOf = (value: unknown): string => createHash('sha256').update(JSON.stringify(value)).digest('hex')
+export const hashOf = (value: unknown): string => createHash('sha256').update(exactJson(value)).digest('hex')
 
 export class SharedLog {
   readonly members: LogMember[] = []
@@ -153,7 +154,7 @@ function recordOf(name: string, publication: Publication, blobs: Map<string, Uin
   const labels: Record<string, string> = role === 'common' ? { cluster } : { cluster, role }
   const made = variants.map(({ overlays: matched = [], value, revision = 0 }) => {
     const hash = hashOf(value)
-    blobs.set(hash, Buffer.from(JSON.stringify(value)))
+    blobs.set(hash, Buffer.from(exactJson(value)))
     return { overlays: matched, hash, revision }
   })
   return {

@@ -41,6 +41,14 @@ test('a process gets the value with its secrets in place, marked, and every memb
   expect(two).toEqual(one)
 })
 
+test('a 64-bit integer beside a secret keeps its digits', async () => {
+  const { hub, log, put } = openHub()
+  await put('pw', 'one')
+  log.publish({ 'push/room': { value: { id: 1823456789012345678n, pw: '${secret:pw}' } } })
+  const { pushes } = await TestClient.join(hub, 'room-1', { subscriptions })
+  expect(`${Buffer.from(pushes[0]?.changes[0]?.value ?? [])}`.trim()).toBe('{"id":\t1823456789012345678,"pw":"one"}')
+})
+
 test('another value of a secret is pushed to those whose config names it, under a later revision', async () => {
   const { hub, log, put } = openHub()
   await put('pw', 'one')

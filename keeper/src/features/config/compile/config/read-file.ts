@@ -13,7 +13,7 @@ import { keeperFolder } from '../source/naming.js'
 import { rolesFolder } from '../source/role-files.js'
 import { parseFile } from '../source/role-literals.js'
 import { inOrder } from '../text/canonical.js'
-import type { Issue } from '../text/finding.js'
+import { type Issue, isError } from '../text/finding.js'
 import type { Json } from '../text/json.js'
 
 /** A parsed file. If its YAML documents have profiles, they are overlays, and `value` is the document without one. */
@@ -48,7 +48,8 @@ function parseBytes({ file, format }: GroupFile, kind: FileKind): ParsedFile {
   const issues = [...found, ...checks[kind](base)]
   for (const { value, at } of [{ value: base, at: '' }, ...overlays])
     eachTemplate(value, (text, pointer) => issues.push(...placeholderProblems(text, pointer)), at)
-  return issues.length === 0 ? { ...parsed, value: inOrder(base), profiles: overlays } : { issues }
+  if (issues.some(isError)) return { issues }
+  return { ...parsed, value: inOrder(base), profiles: overlays, issues: [...parsed.issues, ...issues] }
 }
 
 /** Larger files are parsed each time, because few configs have them. */

@@ -9,7 +9,7 @@ test.each([
   ],
   ['save 900 1\nport 1\nsave 300 10', { save: ['900 1', '300 10'], port: '1' }],
   ['logfile ""\npass "a # b" # why\ncolor #fff\nflag', { logfile: '', pass: 'a # b', color: '#fff', flag: '' }],
-  ['Port=22\nUser = a=b', { Port: '22', User: 'a=b' }],
+  ['Port=22\t# ssh\nUser = a=b', { Port: '22', User: 'a=b' }],
   ['X11 yes\nMatch User git\nX11 no', { X11: 'yes', Match: { 'User git': { X11: 'no' } } }],
   ['Host a\n  Port 1\nHost *\n  Port 2', { Host: { a: { Port: '1' }, '*': { Port: '2' } } }],
   ['Host db\nmatch ^a', { Host: 'db', match: '^a' }],

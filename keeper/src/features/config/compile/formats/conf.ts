@@ -77,15 +77,21 @@ function settingOf(line: Line, section: readonly string[], tree: TextTree): Sett
     const quoted = quotedValue(written)
     const doubt = quoted === undefined ? doubtOf(key, written) : undefined
     if (doubt) tree.warn('conf/value', offset, doubt)
-    return { path: [...section, key], value: quoted ?? written, keyAt: offset, valueAt }
+    return { path: [...section, key], value: quoted ?? uncommented(written), keyAt: offset, valueAt }
   }
   return undefined
 }
 
+function uncommented(value: string): string {
+  const start = value.search(/(?:^|\s)#(?:\s|$)/)
+  return start < 0 ? value : value.slice(0, start).trimEnd()
+}
+
 /** Warns of what some programs read otherwise. */
 function doubtOf(key: string, value: string): string | undefined {
-  if (/(?:^|\s)#\s/.test(value))
-    return 'the # and what follows are part of the value: put a comment on a line of its own, or quote the value'
+  // After a tab or several spaces, it can only be meant as a comment.
+  if (/(?:^|\S )#(?:\s|$)/.test(value))
+    return 'the # begins a comment here, but not in every program: put two spaces before it, or quote the value'
   if (/\s\\$/.test(value)) return `the \\ is part of the value, and continues no line: join the lines, or ${asText}`
   return key.endsWith(':')
     ? 'the colon is part of the key: write key value, or give the file the format ini'

@@ -27,6 +27,12 @@ test('a later document wins, an empty value is null, and the first document may 
   expect(valuesOf(files, 'a', 'b', 'c')).toEqual([{ x: 1, y: 1 }, { x: 2, y: null, spring: { name: 'n' } }, {}])
 })
 
+test('a profile replaces a key however it nests it', () => {
+  expect(valuesOf(file('a: { b: 1 }\nc.d: 1', `${on('dev')}\na.b: 2\nc: { d: 2 }`), 'dev')).toEqual([
+    { a: { b: 2 }, 'c.d': 2 },
+  ])
+})
+
 test('a single document and spring.profiles.active are ordinary values', () => {
   expect(valuesOf(file('spring: { profiles: a }'), 'b')).toEqual([{ spring: { profiles: 'a' } }])
   const base = 'spring: { profiles: { active: a } }'
@@ -46,11 +52,10 @@ test('explain and the schema find the line in the document', () => {
 test.each([
   [file('a: 1', on('"!prod"')), /:3:36: .*excludes a profile/],
   [file('a: 1', on('"a & b"')), /two profiles at once/],
-  [file('a: 1', on('default')), /move its values to the first document/],
+  [file('a: 1', on('default')), /^warning .*for env=default/],
   [file('a: 1', on('')), /expected the name of a profile/],
   [file('a: 1', 'spring.config.activate.on-cloud-platform: kubernetes'), /on-cloud-platform has no label/],
   [file('a: 1', 'b: 1'), /:3:1: several documents/],
-  [file('a: { b: 1 }', `${on('dev')}\na.b: 2`), /:4:1: a.b is nested otherwise above/],
   [{ ...file('a: 1', on('dev')), 'push/app@env=dev.yml': 'a: 2' }, /the same labels as push\/app@env=dev.yml/],
   [{ ...file('a: 1', on('dev')), '_keeper/settings.yaml': 'environments: [prod]' }, /env=dev is not one of/],
   [{ ...file('a: 1'), 'push/app@zone=bj.yml': `a: 1\n---\n${on('dev')}` }, /:3:1: several documents/],

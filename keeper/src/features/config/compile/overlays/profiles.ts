@@ -3,11 +3,11 @@
 import { limits } from '../../../../base/limits.js'
 import { documentPointer } from '../formats/yaml.js'
 import type { Issue } from '../text/finding.js'
-import { child, isArray, isObject, type Json, type JsonObject, shown } from '../text/json.js'
+import { child, copy, isArray, isObject, type Json, type JsonObject, shown } from '../text/json.js'
 import { checkLabel, type ListedOverlay } from './overlay-list.js'
 import { checkOverlay } from './overlays.js'
 
-/** The documents of a file as a base and its overlays. They hold only if there are no issues. */
+/** The documents of a file as a base and its overlays. They hold only if no issue is an error. */
 export interface Profiles {
   readonly base: Json
   /** In the order of the file. */
@@ -15,7 +15,7 @@ export interface Profiles {
   readonly issues: readonly Issue[]
 }
 
-/** A value that is no map, with the name that Spring gives it. */
+/** A value that has no keys, with the name that Spring gives it. */
 interface Property {
   /** Its keys joined by dots, however the file nests them. */
   readonly name: string
@@ -30,7 +30,7 @@ const profileKey = /^spring\.(?:config\.activate\.on[-_]?profile|profiles)(?:\[\
 export function profilesOf(documents: readonly Json[]): Profiles {
   const overlays: ListedOverlay[] = []
   const issues: Issue[] = []
-  const spellings = new Map<string, string>()
+  const spellings = new Map<string, readonly string[]>()
   let base: Json = {}
   for (const [index, document] of documents.entries()) {
     const at = documentPointer(index)
@@ -38,10 +38,11 @@ export function profilesOf(documents: readonly Json[]): Profiles {
     const conditions = properties.filter(({ name }) => profileKey.test(name) || activation.test(name))
     if (conditions.length === 0 && index > 0) return { base, overlays, issues: [withoutProfile(at)] }
     const values = properties.filter((one) => !conditions.includes(one))
-    for (const one of values) issues.push(...spellingIssues(one, at, spellings))
+    // Spring takes `a.b: 1` and `a: {b: 1}` for one key, so a profile nests each key as the file first did.
+    for (const { name, path } of values) if (!spellings.has(name)) spellings.set(name, path)
     if (conditions.length === 0) base = document
     else {
-      const value = conditions.reduce((all, { path }) => without(all, path), document as JsonObject)
+      const value = objectOf(values.map((one) => ({ ...one, path: spellings.get(one.name) ?? one.path })))
       // An empty value is usual in a profile, and sets null.
       issues.push(...checkOverlay(value, at).filter(({ rule }) => rule !== 'overlay/null'))
       const profiles = new Set(conditions.flatMap((one) => profilesIn(one, one.path.reduce(child, at), issues)))
@@ -63,19 +64,22 @@ const withoutProfile = (pointer: string): Issue => ({
 function* propertiesOf(object: JsonObject, above: readonly string[]): Generator<Property> {
   for (const [key, value] of Object.entries(object)) {
     const path = [...above, key]
-    if (isObject(value)) yield* propertiesOf(value, path)
+    if (isObject(value) && Object.keys(value).length > 0) yield* propertiesOf(value, path)
     else yield { name: path.join('.'), path, value }
   }
 }
 
-/** Spring takes `a.b: 1` and `a: {b: 1}` for one key. An overlay would add the second beside the first. */
-function spellingIssues({ name, path }: Property, at: string, spellings: Map<string, string>): Issue[] {
-  const pointer = path.reduce(child, '')
-  const first = spellings.get(name) ?? pointer
-  spellings.set(name, first)
-  if (first === pointer) return []
-  const message = `${name} is nested otherwise above (${first}), so this would not replace it: write both alike`
-  return [{ rule: 'overlay/profile', anchor: at + pointer, side: 'key', message }]
+function objectOf(properties: readonly Property[]): JsonObject {
+  const root: Record<string, Json> = {}
+  for (const { path, value } of properties) {
+    let object = root
+    for (const key of path.slice(0, -1)) {
+      if (!Object.hasOwn(object, key) || !isObject(object[key])) object[key] = {}
+      object = object[key] as Record<string, Json>
+    }
+    object[path.at(-1) ?? ''] = copy(value)
+  }
+  return root
 }
 
 /** The profiles that a condition names. Adds to `issues` what no value of `env` can express. */
@@ -94,17 +98,11 @@ function profilesIn({ name, value }: Property, anchor: string, issues: Issue[]):
   if (text.includes('!'))
     return refuse(`${shown(text)} excludes a profile, which an overlay cannot: list the profiles that it is for`)
   const profiles = text.split(/[,|]/).map((one) => one.replace(/[()]/g, '').trim())
-  if (profiles.includes('default'))
-    return refuse(
-      'the profile default stands for no env, which an overlay cannot: move its values to the first document',
-    )
+  if (profiles.includes('default')) {
+    const message =
+      'this document is for env=default; unlike in Spring, a process without the label env does not get it'
+    issues.push({ severity: 'warning', rule: 'overlay/profile', anchor, message })
+  }
   const isName = (one: string): boolean => /^[^\s=${}]+$/.test(one) && checkLabel('env', one, '').length === 0
   return profiles.every(isName) ? profiles : refuse(`expected names of profiles, e.g. "dev | test", got ${shown(text)}`)
-}
-
-/** Removes the key at `path`, and the maps that held nothing else. */
-function without(object: JsonObject, [key = '', ...rest]: readonly string[]): JsonObject {
-  const { [key]: part, ...others } = object
-  const left = rest.length > 0 && isObject(part) ? without(part, rest) : {}
-  return Object.keys(left).length === 0 ? others : { ...object, [key]: left }
 }
