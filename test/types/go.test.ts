@@ -7,9 +7,10 @@ import { afterEach, beforeEach, expect, test } from 'vitest'
 import { compileTree } from '../../keeper/src/features/config/compile/config/compiler.js'
 import { tree } from '../../keeper/src/features/config/compile/testing/tree.js'
 import { goOf } from '../../keeper/src/features/config/compile/typegen/go.js'
-import { hasGo } from '../harness/go.js'
+import { go, hasGo } from '../harness/go.js'
 
 const run = promisify(execFile)
+const sdk = join(import.meta.dirname, '../../sdk/go')
 let folder: string
 
 beforeEach(async () => {
@@ -93,6 +94,61 @@ func main() {
 	fmt.Println(json.Unmarshal([]byte(\`[1, 1500]\`), &list), []time.Duration(list))
 }
 `
+
+const throughSdk = `package main
+
+import (
+	"encoding/json"
+	"fmt"
+	"os"
+
+	"example.com/keeper/internal/decode"
+)
+
+func main() {
+	var standard PushRoom
+	data := []byte(os.Args[1])
+	err := json.Unmarshal(data, &standard)
+	text, _ := json.Marshal(standard)
+	fmt.Println(string(text), err)
+	room, warnings, err := decode.Config[PushRoom](data, nil, nil)
+	fmt.Println(*room, warnings, err)
+	fmt.Println(decode.Describe[PushRoom](nil), decode.Describe[PushList](nil))
+}
+`
+
+test.skipIf(!hasGo)(
+  'drafted durations decode with and without the SDK, which knows the keys of generated types',
+  async () => {
+    const value = { idle: '1m30s', pool: { wait: 1.5 }, timeouts: { '/a': '5s' } }
+    const text = { type: 'string', format: 'go-duration' }
+    const pool = { required: ['wait'], properties: { wait: seconds } }
+    const source = tree({
+      'push/room.json': JSON.stringify(value),
+      'push/room.schema.json': JSON.stringify({
+        inferRequired: true,
+        properties: { idle: text, pool, timeouts: { type: 'object', additionalProperties: text } },
+      }),
+      'push/list.yaml': '[1s]',
+    })
+    const files = {
+      // The path lets the program import the SDK's internal packages.
+      'go.mod': `module example.com/keeper/x\ngo 1.24.0\nrequire example.com/keeper v0.0.0\nreplace example.com/keeper => ${sdk}\n`,
+      'configs.go': goOf(compileTree(source), source, 'main').text,
+      'main.go': throughSdk,
+    }
+    for (const [path, content] of Object.entries(files)) await writeFile(join(folder, path), content)
+    expect((await run('gofmt', ['-d', '.'], { cwd: folder })).stdout).toBe('')
+    const [standard = '', ...rest] = (
+      await go(['run', '.', JSON.stringify(value)], folder, { CGO_ENABLED: '0' })
+    ).split('\n')
+    expect(JSON.parse(standard.replace(/ <nil>$/, ''))).toEqual(value)
+    expect(rest).toEqual([
+      '{1m30s {1.5s} map[/a:5s]} [] <nil>',
+      '[{1 [{[idle] 1 false} {[pool] 2 false} {[timeouts] 3 false}] 0} {0 [] 0} {1 [{[wait] 1 false}] 0} {2 [] 1}] [{3 [] 1} {0 [] 0}]',
+    ])
+  },
+)
 
 test.skipIf(!hasGo)(
   'a Go program reads a config into its struct: durations are durations, and JSON again comes out',

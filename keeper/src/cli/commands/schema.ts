@@ -3,8 +3,15 @@ import { dirname, join } from 'node:path'
 import { Command } from 'commander'
 import { ExitCode, KeeperError } from '../../base/errors.js'
 import { makeFolder } from '../../base/make-folder.js'
-import { schemaToReview } from '../../features/config/compile/typegen/infer.js'
-import { type TypedConfig, typedConfigs } from '../../features/config/compile/typegen/typed-configs.js'
+import {
+  type DraftFile,
+  draftFile,
+  draftProblem,
+  withDrafts,
+} from '../../features/config/compile/typegen/draft-files.js'
+import { typedConfigs } from '../../features/config/compile/typegen/typed-configs.js'
+import type { CompileOutput, SourceTree } from '../../features/config/compile/types.js'
+import { CompileWorker } from '../../features/config/compile/worker/worker.js'
 import { type Context, withContext } from '../client/context.js'
 import { compileDirectory, printCompilerDiagnostics } from '../files/compiled.js'
 import { exportSchemas } from '../files/editor-files.js'
@@ -26,7 +33,16 @@ function initCommand(): Command {
     )
     .argument('<dir>', 'the config directory')
     .argument('[name]', 'a config, such as push/room')
-    .addHelpText('after', '\nExamples:\n  keeper schema init ./config push/room\n  keeper schema init ./config')
+    .addHelpText(
+      'after',
+      `
+Examples:
+  keeper schema init ./config push/room
+  keeper schema init ./config
+
+A draft changes no value. It checks types, durations such as "5s", and the spelling of keys.
+It requires no key: list under "required" those that a service cannot do without.`,
+    )
     .action(
       withContext<object, [string, string | undefined]>(async (context, [dir, name]) => {
         const { tree, compiled } = await compileDirectory(dir)
@@ -38,17 +54,31 @@ function initCommand(): Command {
         if (name !== undefined && !configs.some((config) => config.name === name))
           throw new KeeperError('E_NOT_FOUND', `${dir} has no config ${name}`)
         const wanted = configs.filter((config) => (name === undefined ? !config.schema : config.name === name))
-        for (const config of wanted) await initSchema(context, dir, config)
+        const drafts = wanted.map(draftFile)
+        await refuseChanges(tree, compiled, drafts)
+        for (const draft of drafts) await writeDraft(context, dir, draft)
         if (wanted.length === 0) context.output.line('every config has a schema')
         return ExitCode.done
       }),
     )
 }
 
-async function initSchema({ output }: Context, dir: string, { name, values, isText }: TypedConfig): Promise<void> {
-  const file = join(dir, `${name}.schema.json`)
+/** Compiles the directory with the drafts, and throws unless every value stays as it is. */
+async function refuseChanges(tree: SourceTree, before: CompileOutput, drafts: readonly DraftFile[]): Promise<void> {
+  if (drafts.length === 0) return
+  const worker = new CompileWorker()
+  const problem = draftProblem(before, await worker.compile(withDrafts(tree, drafts)).finally(() => worker.close()))
+  if (problem)
+    throw new KeeperError(
+      'E_INVALID_CONFIG',
+      `no schema is written, because ${problem}; name the other configs one by one, and write this schema by hand`,
+    )
+}
+
+async function writeDraft({ output }: Context, dir: string, { name, path, bytes }: DraftFile): Promise<void> {
+  const file = join(dir, path)
   try {
-    await writeFile(file, `${JSON.stringify(schemaToReview(name, values, isText), null, 2)}\n`, { flag: 'wx' })
+    await writeFile(file, bytes, { flag: 'wx' })
   } catch (cause) {
     if ((cause as NodeJS.ErrnoException).code === 'EEXIST')
       throw new KeeperError('E_DATA_EXISTS', `${file} exists`, { file }, { cause })

@@ -22,8 +22,8 @@ interface Options {
 
 const languages = {
   ts: (compiled: CompileOutput, tree: SourceTree) => typesOf(compiled, tree),
-  go: (compiled: CompileOutput, tree: SourceTree, options: Options) =>
-    goOf(compiled, tree, packageFor(options), options.sdk ? options.sdkModule : undefined),
+  go: (compiled: CompileOutput, tree: SourceTree, options: Options, existing?: string) =>
+    goOf(compiled, tree, packageFor(options), options.sdk ? options.sdkModule : undefined, existing),
 }
 
 /** `keeper types`: generates types for `keeper.config(name)` in the Node SDK, or structs and handles for Go. */
@@ -52,6 +52,8 @@ Examples:
 
 The handle of push/room is: var Room = keeper.Config[PushRoom]("push/room")
 If a type or another config has the same name, the handle is PushRoomConfig.
+Without a schema, Go types are drafted from the values: 1.0 is a float64, "5s" a time.Duration, and a table of
+regions or hosts a map. A field that --out already has keeps its type while the values fit it.
 Missing folders of --out are created.`,
     )
     .action(
@@ -67,9 +69,13 @@ Missing folders of --out are created.`,
           return ExitCode.invalidConfig
         }
         const { out } = options
-        const types = languages[options.lang](compiled, tree, options)
-        if (options.check) await refuseStale(out, types)
-        else await writeModule(out, types)
+        const existing = await readFile(out, 'utf8').catch(() => undefined)
+        const types = languages[options.lang](compiled, tree, options, existing)
+        if (options.check) refuseStale(out, existing, types)
+        else {
+          await writeModule(out, types)
+          for (const note of types.notes) output.error(`note · ${out}: ${note}`)
+        }
         if (output.json) output.value({ out, configs: compiled.configs.length })
         else output.line(`${out}: ${counted(compiled.configs.length, 'config')}`)
         return ExitCode.done
@@ -78,8 +84,7 @@ Missing folders of --out are created.`,
 }
 
 /** Throws E_STALE, with the differences, unless the file is up to date. */
-async function refuseStale(out: string, types: GeneratedTypes): Promise<void> {
-  const existing = await readFile(out, 'utf8').catch(() => undefined)
+function refuseStale(out: string, existing: string | undefined, types: GeneratedTypes): void {
   if (existing === undefined) throw new KeeperError('E_STALE', `${out} does not exist`)
   const stale = staleIn(existing, types)
   if (stale.length > 0) throw new KeeperError('E_STALE', `${out} is stale: ${stale.join('; ')}`, { out, stale })

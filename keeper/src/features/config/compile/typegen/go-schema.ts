@@ -1,4 +1,5 @@
 import { at, isArray, isObject, type Json, type JsonObject } from '../text/json.js'
+import { GO_DURATION } from '../text/units.js'
 import { any, type DurationUnit, type GoField, type GoType, plain } from './go-types.js'
 
 /** A named type that the module declares. */
@@ -75,6 +76,7 @@ class GoSchema {
   #typeNamed(type: string, schema: JsonObject, path: string, name?: string): GoType {
     const { unit } = schema
     if (isDuration(unit) && (type === 'integer' || type === 'number')) return { kind: 'duration', unit }
+    if (type === 'string' && schema.format === GO_DURATION) return { kind: 'duration', unit: 'text' }
     if (type === 'array') return { kind: 'slice', of: this.#items(schema, path) }
     return type === 'object' ? this.#object(schema, path, name) : (simple[type] ?? any)
   }

@@ -1,11 +1,14 @@
-/** Go types in two forms: the real one with time.Duration, and the wire form for JSON, where durations are numbers. */
+/** Go types in two forms: the real one with time.Duration, and the wire form for JSON, where durations are numbers or texts. */
 
 export type DurationUnit = 'ms' | 's' | 'min' | 'h'
+
+/** A number of a unit, or a text such as `1m30s`. */
+type DurationForm = DurationUnit | 'text'
 
 export type GoType =
   | { readonly kind: 'plain'; readonly text: string }
   | { readonly kind: 'struct'; readonly name: string }
-  | { readonly kind: 'duration'; readonly unit: DurationUnit }
+  | { readonly kind: 'duration'; readonly unit: DurationForm }
   | { readonly kind: 'slice' | 'map' | 'pointer'; readonly of: GoType }
 
 export interface GoField {
@@ -20,7 +23,9 @@ export const plain = (text: string): GoType => ({ kind: 'plain', text })
 export const any = plain('any')
 
 const prefixes = { slice: '[]', map: 'map[string]', pointer: '*' } as const
-const wireTypes: Readonly<Record<DurationUnit, string>> = {
+/** The Go SDK knows generated types by these names, and by the `shadow` struct of their UnmarshalJSON (generated.go). */
+const wireTypes: Readonly<Record<DurationForm, string>> = {
+  text: 'keeperDuration',
   ms: 'keeperMilliseconds',
   s: 'keeperSeconds',
   min: 'keeperMinutes',
@@ -39,7 +44,7 @@ export const realType = (type: GoType): string => written(type, () => 'time.Dura
 /** The type used for JSON encoding. */
 export const wireType = (type: GoType): string => written(type, (unit) => wireTypes[unit])
 
-function written(type: GoType, duration: (unit: DurationUnit) => string): string {
+function written(type: GoType, duration: (unit: DurationForm) => string): string {
   if (type.kind === 'plain') return type.text
   if (type.kind === 'struct') return type.name
   if (type.kind === 'duration') return duration(type.unit)
@@ -47,7 +52,7 @@ function written(type: GoType, duration: (unit: DurationUnit) => string): string
 }
 
 /** The unit of the durations within, not looking into structs, which convert themselves. */
-export function durationIn(type: GoType): DurationUnit | undefined {
+export function durationIn(type: GoType): DurationForm | undefined {
   if (type.kind === 'duration') return type.unit
   return 'of' in type ? durationIn(type.of) : undefined
 }
@@ -108,6 +113,18 @@ func (d ${wireTypes[unit]}) MarshalJSON() ([]byte, error) {
 
 func (d *${wireTypes[unit]}) UnmarshalJSON(data []byte) error {
 	return keeperUnmarshalDuration((*time.Duration)(d), data, ${goUnits[unit]})
+}`
+
+export const textWireDeclaration = `type ${wireTypes.text} time.Duration
+
+func (d ${wireTypes.text}) MarshalText() ([]byte, error) {
+	return []byte(time.Duration(d).String()), nil
+}
+
+func (d *${wireTypes.text}) UnmarshalText(text []byte) error {
+	parsed, err := time.ParseDuration(string(text))
+	*d = ${wireTypes.text}(parsed)
+	return err
 }`
 
 export const durationFunctions = `func keeperMarshalDuration(d, unit time.Duration) ([]byte, error) {

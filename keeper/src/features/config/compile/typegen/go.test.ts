@@ -68,7 +68,7 @@ test('what is stale in a file is told by config', () => {
 })
 
 test('names that are one in Go stay apart, and what Go cannot name is left out and said', () => {
-  const { text } = goFor({ 'push/a-b.yaml': 'x-y: 1\nxY: 2\n"a,b": 3\n"1st": 4\n', 'push/aB.yaml': '{}' })
+  const { text } = goFor({ 'push/a-b.yaml': 'x-y: 1\nxY: 2\n"a,b": 3\n"1st": 4\n', 'push/aB.yaml': 'a: 1' })
   for (const part of ['type PushAB struct', 'type PushAB_2 struct', 'XY  ', 'XY_2', 'X1st', '// "a,b" is left out'])
     expect(text).toContain(part)
 })

@@ -1,84 +1,192 @@
-import { isArray, isObject, type Json, type JsonObject, shown } from '../text/json.js'
-import { toUnit } from '../text/units.js'
+/** Drafts a schema from the values of a config. docs/reference/drafts.md has the rules. */
 
-/**
- * Proposes a draft-07 schema that fits the current values of a config. Set `isText` if the file format has only
- * strings. A member whose strings are all numbers, or all booleans, then gets that type.
- */
-export const schemaToReview = (name: string, values: readonly Json[], isText = false): JsonObject => ({
-  $schema: 'http://json-schema.org/draft-07/schema#',
-  title: name,
-  ...schemaOfValues(values, isText),
-})
+import { child, isArray, isObject, type Json, type JsonObject, shown } from '../text/json.js'
+import { GO_DURATION, isGoDuration, toUnit } from '../text/units.js'
+import { areAlike, type Keys, keysOf, type Position, wordsOf } from './data-keys.js'
+import type { TypedConfig } from './typed-configs.js'
+import { type WrittenValues, writtenFloat } from './written.js'
 
-/** A JSON Schema that fits all of `values`. Members that some values lack are not required. */
-export function schemaOfValues(given: readonly Json[], isText = false): JsonObject {
-  const values = isText ? readText(given) : given
-  const objects = values.filter(isObject)
-  const arrays = values.filter(isArray)
-  const types = [...new Set(values.map(typeName))].sort()
-  const isWide = types.includes('number') && types.includes('integer')
-  const named = isWide ? types.filter((type) => type !== 'integer') : types
-  return {
-    ...(named.length > 0 && { type: named.length === 1 ? (named[0] as string) : named }),
-    ...(objects.length > 0 && membersOf(objects, isText)),
-    ...(arrays.some((array) => array.length > 0) && { items: schemaOfValues(arrays.flat(), isText) }),
-    ...unitHint(values),
+/** The type that a file of generated code has for a value. */
+export interface EarlierType {
+  readonly kind: 'struct' | 'map' | 'list' | 'string' | 'duration' | 'integer' | 'number' | 'any' | 'other'
+  /** The type of a member. Lists and maps ignore the key. */
+  below(key: string): EarlierType | undefined
+}
+
+export interface Draft {
+  readonly schema: JsonObject
+  /** The pointers at which the earlier type was kept, although a new draft has a better one. `*` is any item. */
+  readonly kept: readonly string[]
+}
+
+/** Drafts the schema of a config. Where the values still fit `earlier`, that type stays. */
+export function draftOf({ name, values, isText, written }: TypedConfig, earlier?: EarlierType): Draft {
+  const drafter = new Drafter(written, isText)
+  const names = [name.slice(name.lastIndexOf('/') + 1)]
+  const top = {
+    values,
+    written: written.of(name),
+    earlier,
+    names,
+    pointer: '',
+    position: 'top',
+    isInItem: false,
+  } as const
+  // No sample shows that a key is required. Types still need to know which keys are there.
+  return { schema: { inferRequired: true, ...drafter.schemaOf(top) }, kept: drafter.kept }
+}
+
+/** All values at one place of a config. */
+interface Sample {
+  readonly values: readonly Json[]
+  /** The same place in the files. */
+  readonly written: readonly Json[]
+  readonly earlier: EarlierType | undefined
+  /** The config's name, and the keys that lead here. */
+  readonly names: readonly string[]
+  readonly pointer: string
+  readonly position: Position
+  /** True within a list or a map, whose next item may have keys that none has yet. */
+  readonly isInItem: boolean
+}
+
+class Drafter {
+  readonly kept: string[] = []
+  readonly #written: WrittenValues
+  readonly #isText: boolean
+
+  constructor(written: WrittenValues, isText: boolean) {
+    this.#written = written
+    this.#isText = isText
+  }
+
+  schemaOf(given: Sample): JsonObject {
+    const { values } = given
+    if (values.every((value) => value === null)) return {}
+    const sample = { ...given, written: this.#written.follow(given.written) }
+    const number = values.some((value) => typeof value === 'number') ? this.#numberType(sample) : ''
+    const types = [...new Set(values.map((value) => (typeof value === 'number' ? number : typeName(value))))].sort()
+    const items = values.filter(isArray).flat()
+    return {
+      type: types.length === 1 ? (types[0] as string) : types,
+      ...(types.includes('object') && this.#object(sample)),
+      ...(items.length > 0 && { items: this.schemaOf(itemsOf(sample, items, sample.written.filter(isArray).flat())) }),
+      ...(types.every((type) => type === 'string' || type === 'null') && this.#text(sample)),
+    }
+  }
+
+  #numberType({ values, written, earlier, pointer }: Sample): string {
+    const isFraction = (value: Json) => typeof value === 'number' && !Number.isInteger(value)
+    if (values.some(isFraction) || earlier?.kind === 'number') return 'number'
+    if (!written.includes(writtenFloat)) return 'integer'
+    return this.#keeps(earlier?.kind === 'integer', pointer) ? 'integer' : 'number'
+  }
+
+  #text({ values, names, earlier, pointer, position }: Sample): JsonObject {
+    const texts = values.filter((value) => typeof value === 'string')
+    const isQuantity = position !== 'top' && texts.some((text) => text !== '0') && !mayBeMilliOrMega(texts, names)
+    const isDuration = (isQuantity || earlier?.kind === 'duration') && texts.every(isGoDuration)
+    return {
+      ...(isDuration && !this.#keeps(earlier?.kind === 'string', pointer) && { format: GO_DURATION }),
+      ...(this.#isText && typeHint(texts)),
+      ...(isQuantity && unitHint(texts)),
+    }
+  }
+
+  #object(sample: Sample): JsonObject {
+    const members = byKey(sample.values)
+    const written = byKey(sample.written)
+    const keys = this.#keysOf(sample, members)
+    if (keys === 'data') {
+      const all = [...members.values()].flat()
+      const values = itemsOf(sample, all, [...written.values()].flat())
+      const isOneType = new Set(all.filter((value) => value !== null).map(typeName)).size === 1
+      if (values.earlier ? values.earlier.kind === 'any' : !isOneType) return {}
+      const isOpen = !areAlike(all.filter(isObject)) && values.earlier?.kind !== 'struct'
+      return { additionalProperties: isOpen ? { type: 'object' } : this.schemaOf(values) }
+    }
+    const properties = [...members].map(([key, values]) => [
+      key,
+      this.schemaOf({
+        values,
+        written: written.get(key) ?? [],
+        earlier: sample.earlier?.kind === 'struct' ? sample.earlier.below(key) : undefined,
+        names: [...sample.names, key],
+        pointer: child(sample.pointer, key),
+        position: 'member',
+        isInItem: sample.isInItem,
+      }),
+    ])
+    const isClosed = members.size === 0 || (keys === 'settings' && !sample.isInItem)
+    return { properties: Object.fromEntries(properties), ...(isClosed && { additionalProperties: false }) }
+  }
+
+  #keysOf({ values, names, position, earlier, pointer }: Sample, members: ReadonlyMap<string, Json[]>): Keys {
+    if (earlier?.kind === 'map') return 'data'
+    const keys = keysOf(names.at(-1) ?? '', position, values.filter(isObject), members)
+    return keys === 'data' && this.#keeps(earlier?.kind === 'struct', pointer) ? 'unsure' : keys
+  }
+
+  #keeps(isKept: boolean, pointer: string): boolean {
+    if (isKept) this.kept.push(pointer || '/')
+    return isKept
   }
 }
 
+const itemsOf = (container: Sample, values: readonly Json[], written: readonly Json[]): Sample => ({
+  values,
+  written,
+  earlier: container.earlier?.kind === 'struct' ? undefined : container.earlier?.below(''),
+  names: container.names,
+  pointer: child(container.pointer, '*'),
+  position: 'item',
+  isInItem: true,
+})
+
+/** The values of each key in those of `values` that are objects. */
+function byKey(values: readonly Json[]): Map<string, Json[]> {
+  const members = new Map<string, Json[]>()
+  for (const [key, value] of values.filter(isObject).flatMap((object) => Object.entries(object))) {
+    const known = members.get(key)
+    if (known) known.push(value)
+    else members.set(key, [value])
+  }
+  return members
+}
+
+const typeName = (value: Json): string => (value === null ? 'null' : isArray(value) ? 'array' : typeof value)
+
+/** `cpu: 500m` and `heap: 512m` are no minutes. */
+function mayBeMilliOrMega(texts: readonly string[], names: readonly string[]): boolean {
+  const words = wordsOf(names.at(-1) ?? '').join(' ')
+  return (
+    texts.every((text) => /^[\d.]+m?$/.test(text)) &&
+    /cpu|mem|heap|size|buf|byte|disk|storage|xm[sx]|limit|request|quota|capacity|distance|radius|length/.test(words) &&
+    !/time|interval|ttl|period|delay|duration|window/.test(words)
+  )
+}
+
 /** Suggests a `unit` in a comment where all texts are durations or sizes. */
-function unitHint(values: readonly Json[]): JsonObject {
-  const [first] = values
-  const fits = (unit: string) => values.every((value) => typeof value === 'string' && toUnit(value, unit) !== undefined)
-  const unit = ['s', 'ms', 'bytes'].find((one) => fits(one) && values.every((value) => isWhole(value, one)))
-  if (typeof first !== 'string' || unit === undefined) return {}
+function unitHint(texts: readonly string[]): JsonObject {
+  const [first = ''] = texts
+  const unit = ['s', 'ms', 'bytes'].find((one) => texts.every((text) => Number.isInteger(toUnit(text, one))))
+  if (unit === undefined) return {}
   return {
     $comment: `${shown(first)} looks like a quantity: with "type": "number", "unit": "${unit}" it is ${toUnit(first, unit)} to services`,
   }
 }
 
-const isWhole = (value: Json, unit: string): boolean =>
-  typeof value === 'string' && Number.isInteger(toUnit(value, unit))
+const textTypes: readonly (readonly [string, RegExp])[] = [
+  ['boolean', /^(?:true|false)$/],
+  ['integer', /^-?(?:0|[1-9]\d{0,14})$/],
+  ['number', /^-?(?:0|[1-9]\d{0,14})(?:\.\d+)?$/],
+]
 
-function membersOf(objects: readonly JsonObject[], isText: boolean): JsonObject {
-  const keys = [...new Set(objects.flatMap((object) => Object.keys(object)))]
-  const having = (key: string) => objects.filter((object) => Object.hasOwn(object, key))
-  const required = keys.filter((key) => having(key).length === objects.length)
-  return {
-    properties: Object.fromEntries(
-      keys.map((key) => [
-        key,
-        schemaOfValues(
-          having(key).map((object) => object[key] as Json),
-          isText,
-        ),
-      ]),
-    ),
-    ...(required.length > 0 && { required }),
-    additionalProperties: false,
-  }
+/**
+ * Suggests a type for text from a format without types. The draft does not set it, because services would get another value:
+ * the version 2.10 would be 2.1. The comment does not quote the text, which may be a password.
+ */
+function typeHint(texts: readonly string[]): JsonObject {
+  const [type] = textTypes.find(([, pattern]) => texts.every((text) => pattern.test(text))) ?? []
+  return type ? { $comment: `services get text; with "type": "${type}" Keeper checks and converts it` } : {}
 }
-
-function typeName(value: Json): string {
-  if (value === null) return 'null'
-  if (isArray(value)) return 'array'
-  if (typeof value === 'number') return Number.isInteger(value) ? 'integer' : 'number'
-  return typeof value
-}
-
-/** Turns texts into numbers or booleans, if all of them can be. */
-function readText(values: readonly Json[]): readonly Json[] {
-  const read = values.map((value) => (typeof value === 'string' ? (readings.get(value) ?? numberIn(value)) : undefined))
-  const isOneType = new Set(read.map((value) => typeof value)).size === 1
-  return isOneType && !read.includes(undefined) ? (read as Json[]) : values
-}
-
-const readings: ReadonlyMap<string, boolean> = new Map([
-  ['true', true],
-  ['false', false],
-])
-
-/** Parses a decimal number. Text with leading zeros does not count, because codes and phone numbers have them. */
-const numberIn = (text: string): number | undefined =>
-  /^-?(?:0|[1-9]\d{0,14})(?:\.\d{1,9})?$/.test(text) ? Number(text) : undefined

@@ -1,10 +1,11 @@
 import { decodeText } from '../../../../base/codec.js'
 import { KeeperError } from '../../../../base/errors.js'
 import { parseJson } from '../formats/json.js'
-import { formatOf, isTextFormat } from '../formats/parse.js'
+import { isTextFormat, storedFormatOf } from '../formats/parse.js'
 import { isObject, type Json, type JsonObject } from '../text/json.js'
 import { sourceText } from '../text/text.js'
 import type { CompiledConfig, CompileOutput, SourceTree } from '../types.js'
+import { WrittenValues } from './written.js'
 
 /** One config, as far as its type depends on it. */
 export interface TypedConfig {
@@ -15,6 +16,7 @@ export interface TypedConfig {
   readonly values: readonly Json[]
   /** True if the format of the base file has only strings, as INI does. */
   readonly isText: boolean
+  readonly written: WrittenValues
 }
 
 /** The part of a generated module that belongs to one config. */
@@ -28,10 +30,12 @@ export function typedConfigs(output: CompileOutput, tree: SourceTree): TypedConf
   if (!output.ok)
     throw new KeeperError('E_INVALID_CONFIG', 'no types for configs with errors', { diagnostics: output.diagnostics })
   const files = new Map(tree.files.map(({ path, bytes }) => [path, bytes]))
+  const written = new WrittenValues(output)
   return output.configs.filter(isData).map((config) => {
     const schema = schemaIn(files.get(`${config.name}.schema.json`))
-    const isText = isTextFormat(formatOf(config.files[0]?.path ?? '') ?? 'yaml')
-    return { name: config.name, ...(schema && { schema }), values: valuesOf(config, output), isText }
+    const [base] = config.files
+    const isText = isTextFormat((base && storedFormatOf(base)) ?? 'yaml')
+    return { name: config.name, ...(schema && { schema }), values: valuesOf(config, output), isText, written }
   })
 }
 
@@ -59,6 +63,8 @@ const valuesOf = (config: CompiledConfig, output: CompileOutput): Json[] =>
 export interface GeneratedTypes {
   readonly text: string
   readonly sections: readonly Section[]
+  /** What the user should know about the module. */
+  readonly notes: readonly string[]
   /** The names of the configs in an existing module of the same language. */
   namesIn(existing: string): readonly string[]
 }

@@ -1,5 +1,6 @@
 import { at, isArray, isObject, type Json, type JsonObject } from '../text/json.js'
 import type { CompileOutput, SourceTree } from '../types.js'
+import { withInferredRequired } from './infer-required.js'
 import { type GeneratedTypes, readConfigs, type Section } from './typed-configs.js'
 
 /**
@@ -8,7 +9,7 @@ import { type GeneratedTypes, readConfigs, type Section } from './typed-configs.
  */
 export function typesOf(output: CompileOutput, tree: SourceTree): GeneratedTypes {
   const sections = readConfigs(output, tree).map(({ name, schema, values }): Section => {
-    const type = schema ? schemaType(schema) : valuesType(values)
+    const type = schema ? schemaType(withInferredRequired(schema, values)) : valuesType(values)
     return { name, text: indent(`${propertyKey(name)}: ${type}`, 2) }
   })
   const lines = [
@@ -22,7 +23,7 @@ export function typesOf(output: CompileOutput, tree: SourceTree): GeneratedTypes
     '}',
     '',
   ]
-  return { text: lines.join('\n'), sections, namesIn }
+  return { text: lines.join('\n'), sections, notes: [], namesIn }
 }
 
 /** The names of the configs in a module: the members of `Configs`, by their indentation. */
@@ -132,6 +133,7 @@ class SchemaTypes {
   #typeNamed(type: string, schema: JsonObject): string {
     if (type === 'object') return this.#object(schema)
     if (type === 'array') return this.#array(schema)
+    if ((type === 'integer' || type === 'number') && mayExceedDouble(schema)) return 'number | bigint'
     return simple[type] ?? 'unknown'
   }
 
@@ -171,6 +173,11 @@ class SchemaTypes {
     return `readonly [${[...items, ...tail].join(', ')}]`
   }
 }
+
+/** With `format: int64`, an integer beyond ±(2^53 − 1) arrives as a bigint, unless the schema's bounds exclude it. */
+const mayExceedDouble = ({ format, minimum, maximum }: JsonObject): boolean =>
+  format === 'int64' &&
+  ![minimum, maximum].every((bound) => typeof bound === 'number' && Math.abs(bound) <= Number.MAX_SAFE_INTEGER)
 
 const list = (value: Json | undefined): readonly Json[] => (isArray(value) ? value : [])
 

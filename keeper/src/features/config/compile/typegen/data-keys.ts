@@ -1,0 +1,102 @@
+/**
+ * Tells a table whose keys are data (regions, hosts, ids) from one whose keys are the names of settings. One sample proves
+ * neither. A map that should be a struct still gets every key, while a struct drops new ones, so doubt speaks for a map.
+ */
+
+import { isArray, isObject, type Json, type JsonObject } from '../text/json.js'
+
+/** `unsure` is typed as `settings`, but its schema takes further keys. */
+export type Keys = 'data' | 'settings' | 'unsure'
+
+/** Where a table stands: it is the config itself, has a key, or is an item of a list or a value of a map. */
+export type Position = 'top' | 'member' | 'item'
+
+/** Decides by the keys, the values and the name of a table. `members` has the values of each key in all `tables`. */
+export function keysOf(
+  name: string,
+  position: Position,
+  tables: readonly JsonObject[],
+  members: ReadonlyMap<string, readonly Json[]>,
+): Keys {
+  const keys = [...members.keys()]
+  const values = [...members.values()].flat().filter((value) => value !== null)
+  const settings = keys.filter(namesASetting).length
+  // The keys of a flat .properties file have dots, as hosts do.
+  const ids = idsAmong(position === 'top' ? keys.filter((key) => !namesASetting(key)) : keys)
+  if (keys.length === 0 || ids > keys.length / 2) return 'data'
+  if (position === 'item' && areAlike(tables)) return 'unsure'
+  const isUniform = new Set(values.map(apparentType)).size <= 1 && areAlike(values.filter(isObject))
+  if (position === 'top') {
+    const isTable = namesMany(name) || values.every((value) => typeof value === 'object')
+    if (isTable && isUniform && keys.length > 1 && settings === 0) return 'data'
+    return ids > 0 ? 'unsure' : 'settings'
+  }
+  if (namesMany(name)) {
+    const hasData = isUniform ? settings < keys.length || tableNames.has(lastWord(name)) : settings === 0
+    return hasData ? 'data' : 'unsure'
+  }
+  if (isUniform && settings === 0) return keys.length > 1 ? 'data' : 'unsure'
+  return ids > 0 ? 'unsure' : 'settings'
+}
+
+/** Whether tables look like records of one kind: a key is in most of them. */
+export function areAlike(tables: readonly JsonObject[]): boolean {
+  const filled = tables.map((table) => Object.keys(table)).filter((keys) => keys.length > 0)
+  return filled.length < 2 || [...counts(filled.flat()).values()].some((count) => count > filled.length / 2)
+}
+
+/** Counts keys such as `42`, `db.example.org`, `/api`, `us-east-1`, or `node1` beside `node2`. */
+function idsAmong(keys: readonly string[]): number {
+  const stem = (key: string) => key.replace(/\d+/g, '0')
+  const stems = counts(keys.map(stem))
+  return keys.filter((key) => /^[^\p{L}_$]|[./:@*[]|[-_]\d+[a-z]?$/u.test(key) || (stems.get(stem(key)) ?? 0) > 1)
+    .length
+}
+
+function counts(texts: readonly string[]): Map<string, number> {
+  const found = new Map<string, number>()
+  for (const text of texts) found.set(text, (found.get(text) ?? 0) + 1)
+  return found
+}
+
+/** The JSON type, or what a text stands for in a format that has only texts. */
+function apparentType(value: Json): string {
+  if (typeof value !== 'string') return isArray(value) ? 'array' : typeof value
+  if (/^-?\d+(?:\.\d+)?$/.test(value)) return 'number'
+  return /^(?:true|false)$/i.test(value) ? 'boolean' : 'string'
+}
+
+/** The words of a key, in lower case: `maxIdle_conns` has three. */
+export const wordsOf = (key: string): string[] =>
+  key
+    .replace(/(\p{Ll})(\p{Lu})/gu, '$1 $2')
+    .toLowerCase()
+    .split(/[^\p{L}]+/u)
+    .filter(Boolean)
+
+const lastWord = (name: string): string => wordsOf(name).at(-1) ?? ''
+
+const namesASetting = (key: string): boolean =>
+  wordsOf(key).some((word) => settingWords.has(word) || settingWords.has(word.replace(/s$/, '')))
+
+/** True for `weights`, `quotaByTenant` and `env`, but not for `redis` or `tls`. */
+const namesMany = (name: string): boolean =>
+  tableNames.has(lastWord(name)) ||
+  /^.{2,}[^isu]s$/.test(lastWord(name)) ||
+  wordsOf(name).some((word) => word === 'by' || word === 'per')
+
+const words = (text: string): ReadonlySet<string> => new Set(text.split(/\s+/))
+
+/** Tables of these names hold data, even if each key could name a setting. */
+const tableNames = words(`aliases annotations env environment features flags headers hosts labels map mapping metadata
+  regions tags tenants users variables vars weights zones`)
+
+/** Words that the names of settings are made of. */
+const settingWords =
+  words(`addr address allow attempt auth backoff batch bind broker buf buffer burst byte ca cache capacity
+  cert client command config conn connect connection count database db deadline debug delay deny dial dir directory disable
+  disabled driver dsn duration enable enabled endpoint exclude expire file format group grpc heartbeat host hostname http
+  https id idle include interval keepalive key kind level lifetime limit listen log logging max method min mode name
+  namespace network num password path period policy pool port prefix protocol queue rate ratio read retries retry rpc scheme
+  secret server size ssl tcp threshold time timeout tls token topic ttl type uri url user username value version wait window
+  worker write`)
