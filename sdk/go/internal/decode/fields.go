@@ -101,6 +101,7 @@ type scope struct {
 	style     libraries
 	inJSON    bool // encoding/json lifts them
 	inTags    bool // the other libraries lift them
+	isImplied bool // an embedded struct has no tag that lifts them, so its map gets no keys of the outer struct
 	overruled bool // encoding/json lifts them against a tag
 }
 
@@ -152,7 +153,7 @@ func (c *collector) add(f *field, isEmbedded bool, in scope) {
 				c.claim(f, f.goName, byTypeName)
 			}
 		}
-		if f.inline && f.typ.Kind() == reflect.Map && c.rest == nil {
+		if f.inline && f.typ.Kind() == reflect.Map && c.rest == nil && !in.isImplied {
 			c.rest = f
 		}
 		if f.inline && !isEmbedded && inner.Kind() == reflect.Struct && methodsOf(inner).yaml.IsValid() {
@@ -163,6 +164,7 @@ func (c *collector) add(f *field, isEmbedded bool, in scope) {
 	in.inJSON, in.inTags = in.inJSON && liftsForJSON, in.inTags && liftsForTags
 	if f.hasParts = in.inJSON || in.inTags; f.hasParts {
 		in.index, in.prefix, in.style, in.overruled = f.index, f.name+".", f.style, overruled
+		in.isImplied = in.isImplied || !f.inline
 		c.walk(inner, in)
 	}
 }

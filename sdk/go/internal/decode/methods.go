@@ -99,8 +99,13 @@ func (d *decoder) byJSON(data raw, v reflect.Value, at place, own *methods) erro
 	if err == nil {
 		return nil
 	}
-	if data.isString() && v.Type() == reflect.TypeFor[time.Time]() && setLocalTime(data.text(), v, at) {
-		return nil
+	if data.isString() && v.Type() == reflect.TypeFor[time.Time]() {
+		if parsed, ok := localTime(data.text(), at); ok && at.style.has(libTOML) == at.style.has(libYAML) {
+			return d.misfit("the time has no offset, and no tag says which zone is meant: write it as 2006-01-02T15:04:05Z")
+		} else if ok {
+			v.Set(reflect.ValueOf(parsed))
+			return nil
+		}
 	}
 	// A big.Int, for one, reads a quoted number only as text.
 	if data.isString() && own.text && !at.isOnly(libJSON) && d.byText(data.text(), v) == nil {
@@ -111,21 +116,18 @@ func (d *decoder) byJSON(data raw, v reflect.Value, at place, own *methods) erro
 	return misfit
 }
 
-// setLocalTime reads a date or a time without an offset, in the zone that the field's library assumes.
-func setLocalTime(text string, v reflect.Value, at place) bool {
+// localTime reads a date or a time without an offset, in the zone that the field's library assumes.
+func localTime(text string, at place) (time.Time, bool) {
 	zone := time.UTC
-	if at.style.has(libTOML) == at.style.has(libYAML) {
-		return false
-	} else if at.style.has(libTOML) {
+	if at.style.has(libTOML) {
 		zone = time.Local
 	}
 	for _, layout := range []string{"2006-1-2", "2006-1-2T15:4:5", "2006-1-2 15:4:5"} {
 		if parsed, err := time.ParseInLocation(layout, text, zone); err == nil {
-			v.Set(reflect.ValueOf(parsed))
-			return true
+			return parsed, true
 		}
 	}
-	return false
+	return time.Time{}, false
 }
 
 // isForJSON reports whether a value was written for encoding/json, which knows neither UnmarshalYAML nor UnmarshalTOML.

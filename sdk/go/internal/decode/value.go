@@ -2,7 +2,9 @@ package decode
 
 import (
 	"encoding/json"
+	"math"
 	"reflect"
+	"regexp"
 	"slices"
 )
 
@@ -139,18 +141,42 @@ func (d *decoder) anything(data raw, v reflect.Value, at place) error {
 	if data.isNull() || v.NumMethod() > 0 {
 		return d.standard(data, v)
 	}
-	value, err := untyped(data, func(number raw) (any, error) {
-		value, err := exactNumber(number)
-		if _, isFloat := value.(float64); isFloat && number.isInteger() && at.isOnly(libTOML|libYAML|libMapstructure) {
-			d.warn("a whole number in an `any` is a float64, as in encoding/json: assert that type, or give the field one")
-		}
-		return value, err
-	})
+	isForeign := !at.style.has(libJSON) && slices.ContainsFunc(d.path, func(s step) bool { return s.isField })
+	value, err := untyped(data, exactNumber)
+	if isForeign {
+		d.warnOfOtherTypes(value)
+	}
 	if err != nil {
 		return d.misfit("the number does not fit float64")
 	}
 	v.Set(reflect.ValueOf(value))
 	return nil
+}
+
+var startsWithDate = regexp.MustCompile(`^\d{4}-\d\d?-\d\d?(?:$|[Tt ]\d)`)
+
+// warnOfOtherTypes names the values to which the TOML and YAML libraries give another type in an `any`.
+func (d *decoder) warnOfOtherTypes(value any) {
+	switch value := value.(type) {
+	case map[string]any:
+		for _, member := range value {
+			d.warnOfOtherTypes(member)
+		}
+	case []any:
+		for _, item := range value {
+			d.warnOfOtherTypes(item)
+		}
+	case float64:
+		if value == math.Trunc(value) {
+			d.warn("a whole number in an `any` is a float64, as in encoding/json: assert that type, or give the field one")
+		}
+	case int64:
+		d.warn("a large id in an `any` is an int64: assert that type, or give the field one")
+	case string:
+		if startsWithDate.MatchString(value) {
+			d.warn("a date in an `any` is a string, as in encoding/json: parse it, or make the field a time.Time")
+		}
+	}
 }
 
 // untyped builds what encoding/json puts into an `any`, with numbers of the caller's choice.
