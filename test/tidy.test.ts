@@ -37,6 +37,7 @@ const packageFolders: Record<string, readonly string[]> = {
   chokidar: ['features/config'],
   'smol-toml': ['features/config'],
   'dot-properties': ['features/config'],
+  'fastest-levenshtein': ['features/config'],
   '@grpc/grpc-js': ['session/grpc', 'cli'],
   pino: ['base/json-logger.ts'],
   'prom-client': ['http'],
@@ -283,4 +284,13 @@ test('no source file imports itself by way of others, not even for a type', () =
   }
   for (const file of imports.keys()) visit(file, [])
   expect(cycles, 'move the shared type to the file that owns it, or declare a narrow interface').toEqual([])
+})
+
+test('each Go module that users fetch has the licence, because Go copies only its own folder', () => {
+  const modules = readdirSync(join(root, 'sdk/go'), { recursive: true, withFileTypes: true })
+    .filter(({ name }) => name === 'go.mod')
+    .map(({ parentPath }) => parentPath)
+  expect(modules.length).toBeGreaterThan(0)
+  for (const folder of modules)
+    expect(readFileSync(join(folder, 'LICENSE'), 'utf8'), folder).toBe(readFileSync(join(root, 'LICENSE'), 'utf8'))
 })

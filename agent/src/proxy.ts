@@ -339,7 +339,8 @@ export class ProxySession {
         setTimeout(() => this.#confirming--, limits.failureShownMs)
       }
     }
-    const names = targetsOf(this.launch).map(({ name }) => name)
-    return keeper.program.feed(names, files.readerFor({ ...rules, confirm }))
+    const parts = targetsOf(this.launch)
+    const names = parts.map(({ name }) => name)
+    return keeper.program.feed(names, { ...files.readerFor({ ...rules, confirm }), parts })
   }
 }

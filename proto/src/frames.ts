@@ -85,10 +85,10 @@ export function partsOfChange({
   ...rest
 }: Omit<ConfigChange, 'value'> & { readonly value: Uint8Array | LoadedPart }): Parts {
   if (value.length === 0) return [configChange.encode(rest)]
-  // Fields are encoded in the order of their numbers, so these two come after the value.
-  const { committedUnixMs = 0, secret = false, ...head } = rest
+  // Fields are encoded in the order of their numbers, so these come after the value.
+  const { committedUnixMs = 0, secret = false, startOnly = [], ...head } = rest
   const begin = Buffer.from([CHANGE_VALUE, ...varint(value.length)])
-  return [configChange.encode(head), begin, value, configChange.encode({ committedUnixMs, secret })]
+  return [configChange.encode(head), begin, value, configChange.encode({ committedUnixMs, secret, startOnly })]
 }
 
 /** Builds a Push from changes that are already encoded, without the enclosing ServerFrame. */

@@ -2,6 +2,7 @@ package keeper
 
 import (
 	"context"
+	"sync"
 	"sync/atomic"
 
 	"example.com/keeper/internal/decode"
@@ -29,7 +30,7 @@ func (h ConfigHandle[T]) Name() string { return h.name }
 //
 // Each new value is decoded and passed to the validators. If one of them fails, panics or takes more than 10 s, the process
 // rejects the whole change set and keeps its old values. A value that does not fit T is rejected with its path.
-// Members that T does not have are ignored.
+// Keys that T has no field for are ignored, and `keeper ledger` lists them.
 //
 // The error is [ErrNotFound] for a config that does not exist, and [ErrRejected] if no value passes.
 func (h ConfigHandle[T]) Watch(ctx context.Context, k *Client, validators ...func(*T) error) (*Value[T], error) {
@@ -45,7 +46,9 @@ func (h ConfigHandle[T]) Watch(ctx context.Context, k *Client, validators ...fun
 		ready:  make(chan error, 1),
 		nodes:  decode.Describe[T](how.units),
 		decode: how.decoder(h.name, k.log),
-		validate: func(value any) error {
+	}
+	if len(validators) > 0 {
+		w.validate = func(value any) error {
 			for _, validate := range validators {
 				if validate == nil {
 					continue
@@ -55,7 +58,7 @@ func (h ConfigHandle[T]) Watch(ctx context.Context, k *Client, validators ...fun
 				}
 			}
 			return nil
-		},
+		}
 	}
 	bounded := k.session.BoundedOutsideQueue
 	if k.store.Found {
@@ -164,8 +167,9 @@ type watcher struct {
 	name     string
 	nodes    []decode.Node             // the keys that its type takes
 	decode   func([]byte) (any, error) // runs user code: the defaults, and the unmarshal methods of the type
-	validate func(any) error           // runs the validators on a result of decode
+	validate func(any) error           // runs the validators on a result of decode; nil if there are none
 	ready    chan error
+	warned   sync.Once              // of placeholders that stay text
 	last     atomic.Pointer[loaded] // the newest value, for snapshots that lack this watcher
 
 	// Under configs.mu:

@@ -64,9 +64,9 @@ func (c *configs) done(set *changeSet, failure string) {
 		if state == ackFailed && e.before != nil {
 			c.save(e, e.before)
 		}
-		// The ack lists each config that is not applied.
+		// The ack lists each config that is not applied, or needs a restart.
 		// After a reconnect it lists all configs, because the new stream did not send the push.
-		if (e.state != ackApplied || c.stream != set.stream) && !slices.Contains(named, e) {
+		if (e.state != ackApplied || len(e.restartFor) > 0 || c.stream != set.stream) && !slices.Contains(named, e) {
 			named = append(named, e)
 		}
 	}

@@ -7,6 +7,8 @@ import (
 	"slices"
 	"time"
 
+	"google.golang.org/protobuf/proto"
+
 	"example.com/keeper/internal/decode"
 	"example.com/keeper/internal/delta"
 	"example.com/keeper/internal/fault"
@@ -14,6 +16,7 @@ import (
 	"example.com/keeper/internal/limits"
 	"example.com/keeper/internal/pb"
 	"example.com/keeper/internal/session"
+	"example.com/keeper/internal/startonly"
 )
 
 const (
@@ -28,6 +31,8 @@ type change struct {
 	entry   *entry
 	value   *lastgood.Value
 	removed bool
+	// startOnly has the rules for start-only keys that came with the value.
+	startOnly []string
 }
 
 func (c *configs) chunk(chunk *pb.PushChunk) error {
@@ -122,7 +127,7 @@ func (c *configs) resolve(push *pb.Push) (changes []*change, stale []*entry, err
 			ClusterID: c.clusterID, StoreEpoch: push.StoreEpoch, Revision: whole.Revision,
 		}
 		if value.IsLater(e.held) {
-			changes = append(changes, &change{e, value, whole.Removed})
+			changes = append(changes, &change{e, value, whole.Removed, sent.StartOnly})
 		} else {
 			stale = append(stale, e)
 		}
@@ -220,6 +225,7 @@ func (c *configs) swap(set *changeSet, changes []*change, decoded map[*watcher]a
 			if e.state != ackReceived && (e.saved == nil || e.saved.Hash != one.value.Hash) {
 				e.before = e.saved
 			}
+			e.noteStartOnly(one)
 			e.held, e.fromDisk = one.value, false
 			c.save(e, e.held)
 		}
@@ -235,6 +241,17 @@ func (c *configs) swap(set *changeSet, changes []*change, decoded map[*watcher]a
 	}
 	c.publish(slices.Collect(maps.Keys(set.values))...)
 	c.notify(set)
+}
+
+// noteStartOnly updates restartFor for a value that is about to replace the current one.
+func (e *entry) noteStartOnly(next *change) {
+	e.restartFor = nil
+	if len(next.startOnly) == 0 {
+		return
+	}
+	if e.first = cmp.Or(e.first, e.held); e.first != nil {
+		e.restartFor = startonly.Changes(e.first.Bytes, next.value.Bytes, next.startOnly)
+	}
 }
 
 // release drops what the configs hold for an entry that is no longer subscribed. Its last good value stays in the file.
@@ -264,12 +281,15 @@ func (c *configs) ack(storeEpoch, revision uint64, state pb.AckState, reason str
 	c.stream.Send(&pb.ClientFrame{Kind: &pb.ClientFrame_Acks{Acks: &pb.AckBatch{Acks: []*pb.Ack{ack}}}})
 }
 
-// fitReasons drops the reasons that would make a frame too large. A thousand configs can share one long reason.
+// fitReasons drops the reasons and shortens the lists of keys that would make a frame too large. A thousand configs can share one long reason.
 func fitReasons(configs []*pb.HeldConfig) {
 	total := 0
 	for _, held := range configs {
-		if total += len(held.Reason); total > limits.FrameOut/2 {
+		if total += proto.Size(held); total > limits.FrameOut/2 {
 			held.Reason = ""
+			if len(held.RestartFor) > 0 {
+				held.RestartFor = []string{""} // The empty pointer stands for the whole value.
+			}
 		}
 	}
 }
@@ -285,7 +305,7 @@ func (e *entry) report(state pb.AckState, reason string) {
 
 // describe builds the HeldConfig of a config: the version of value, which may be nil, and the last ack state.
 func (e *entry) describe(value *lastgood.Value) *pb.HeldConfig {
-	held := &pb.HeldConfig{Name: e.name, State: e.state, Reason: e.reason, AtUnixMs: uint64(max(0, e.at.UnixMilli()))}
+	held := &pb.HeldConfig{Name: e.name, State: e.state, Reason: e.reason, RestartFor: e.restartFor, AtUnixMs: uint64(max(0, e.at.UnixMilli()))}
 	if value != nil {
 		held.StoreEpoch, held.Revision, held.Hash = value.StoreEpoch, value.Revision, value.Hash
 	}

@@ -56,6 +56,11 @@ type entry struct {
 	// callback fails.
 	saved, before *lastgood.Value
 
+	// first is the value from before the first change that came with start-only rules. restartFor has the start-only keys
+	// in which held differs from it.
+	first      *lastgood.Value
+	restartFor []string
+
 	// The config's last ack.
 	state  pb.AckState
 	reason string
@@ -65,6 +70,8 @@ type entry struct {
 	helloState  pb.AckState // the state that the hello reported
 	// inHello says that the newest hello subscribed to this config.
 	inHello bool
+	// typesDue says that the keeper lacks the types of the current watchers.
+	typesDue bool
 }
 
 func (c *configs) init(k *Client) {
@@ -99,12 +106,16 @@ func (c *configs) validate(w *watcher, value *lastgood.Value) (any, error) {
 	c.mu.Unlock()
 	defer c.mu.Lock()
 	var decoded any
-	err := work.Within(c.k.ctx, limits.Validation, func() (err error) {
-		if decoded, err = w.decode(value.Bytes); err == nil {
-			err = w.validate(decoded)
+	err := work.Within(c.k.ctx, limits.Decoding, func() error {
+		data, err := c.withProcessValues(w, value.Bytes)
+		if err == nil {
+			decoded, err = w.decode(data)
 		}
 		return err
 	})
+	if err == nil && w.validate != nil {
+		err = work.Within(c.k.ctx, limits.Validation, func() error { return w.validate(decoded) })
+	}
 	if err != nil {
 		return nil, err
 	}
@@ -178,6 +189,8 @@ func (c *configs) add(w *watcher) {
 		e.watchers = append(e.watchers, w)
 		if isNew {
 			c.subscribe(e)
+		} else {
+			c.sendTypes(e)
 		}
 		if e.held != nil {
 			c.publish(e)
@@ -190,7 +203,7 @@ func (c *configs) add(w *watcher) {
 
 func (c *configs) subscribe(e *entry) {
 	c.lastSubscribeID++
-	frame := &pb.Subscribe{Id: c.lastSubscribeID, Names: []string{e.name}}
+	frame := &pb.Subscribe{Id: c.lastSubscribeID, Names: []string{e.name}, Types: []*pb.ConfigTypes{e.types()}}
 	// The old entry has no watchers left. Cancelling its subscription makes the keeper start afresh.
 	if old := c.entries[e.name]; old != nil && old != e {
 		frame.Cancel = frame.Names
@@ -225,6 +238,8 @@ func (c *configs) remove(w *watcher) {
 	c.current.Store(&Snapshot{values})
 	if e.watchers = without(e.watchers, w); len(e.watchers) == 0 {
 		c.unsubscribe(e)
+	} else {
+		c.sendTypes(e)
 	}
 }
 
@@ -283,114 +298,5 @@ func (e *entry) fail(err error) {
 			w.ready <- err
 		}
 		e.watchers = nil
-	}
-}
-
-func (c *configs) hello(hello *pb.Hello) {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	for name, e := range c.entries {
-		if len(e.watchers) == 0 {
-			delete(c.entries, name)
-			continue
-		}
-		hello.Subscriptions = append(hello.Subscriptions, name)
-		if held := c.named(e); held != nil {
-			hello.Held = append(hello.Held, held)
-		}
-		e.inHello, e.subscribeID, e.helloState = true, 0, e.state
-	}
-	fitReasons(hello.Held)
-	c.helloNames = hello.Subscriptions
-}
-
-func (c *configs) welcome(stream *session.Stream, welcome *pb.Welcome) {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	c.stream, c.offline, c.clusterID, c.storeEpoch = stream, false, welcome.ClusterId, welcome.StoreEpoch
-	for _, name := range c.helloNames {
-		if e := c.entries[name]; e == nil || !e.inHello {
-			c.cancel(name) // It was closed since the hello.
-		}
-	}
-	for _, e := range c.entries {
-		if !e.inHello {
-			c.subscribe(e)
-		} else if e.held != nil && e.state != e.helloState {
-			c.ackValue(e) // Its callbacks ended between hello and welcome.
-		}
-	}
-	c.answer(&pb.SubscribeResult{Refused: welcome.Refused, Absent: welcome.Absent, Current: welcome.Current})
-}
-
-func (c *configs) subscribed(result *pb.SubscribeResult) {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	stream := c.stream
-	c.enqueue(func() {
-		if c.stream == stream {
-			c.answer(result)
-		}
-	})
-}
-
-// answer handles a subscribe result: the configs that are up to date, absent or refused, for which no push follows.
-func (c *configs) answer(result *pb.SubscribeResult) {
-	// asked returns the entry only if the result answers its newest subscribe.
-	asked := func(name string) *entry {
-		if e := c.entries[name]; e != nil && e.subscribeID == result.Id {
-			return e
-		}
-		return nil
-	}
-	var current []*entry
-	for _, name := range result.Current {
-		if e := asked(name); e != nil && cmp.Or(e.held, e.stored) != nil {
-			confirmed := *cmp.Or(e.held, e.stored)
-			confirmed.ClusterID = c.clusterID
-			e.held, e.stored, e.fromDisk, e.removed = &confirmed, nil, false, false
-			current = append(current, e)
-		}
-	}
-	for _, name := range result.Absent {
-		if e := asked(name); e != nil {
-			e.removed = true
-			c.takeStored(e)
-			current = append(current, e)
-		}
-	}
-	c.publish(current...)
-	for _, refusal := range result.Refused {
-		e, err := asked(refusal.Name), fault.Of(refusal.Status)
-		if e == nil {
-			continue
-		}
-		// The keeper cannot fill in the config's secrets, so the last good value is used.
-		if code := fault.Code(err); code == fault.SecretKey || code == fault.SecretUnknown {
-			c.takeStored(e)
-		}
-		e.fail(err)
-		if e.held != nil {
-			c.k.log.Warn("the keepers refuse a config; it keeps its value", "config", e.name, "error", err)
-		} else {
-			c.unsubscribe(e)
-		}
-	}
-}
-
-func (c *configs) lost() {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	c.stream, c.withheld, c.chunks = nil, nil, delta.Chunks{}
-}
-
-func (c *configs) unreachable() {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	c.offline = c.stream == nil
-	if c.offline {
-		for _, e := range c.entries {
-			c.takeStored(e)
-		}
 	}
 }

@@ -2,6 +2,7 @@ import { hostname } from 'node:os'
 import { Client } from './core/client.js'
 import type { Memory } from './core/client-deps.js'
 import type { Connection } from './core/connection.js'
+import { type Fill, processValues, withoutProcessValues } from './core/process-values.js'
 import { Saver } from './core/saver.js'
 import { waitWhileResponsive } from './core/timeouts.js'
 import { captureProfile } from './edge/capture-profile.js'
@@ -96,6 +97,7 @@ export async function join(options: ResolvedOptions, parts: JoinParts): Promise<
     transport,
     log,
     memory,
+    fill: fillOf(options),
     goodChanged,
     // The `+` suffixes announce capabilities. The keepers store this text, so they know them after the session ends.
     sdk: `${sdk}${options.program ? ' +program' : ''}${parts.offersStacks ? ' +stacks' : ''}`,
@@ -117,6 +119,12 @@ export async function join(options: ResolvedOptions, parts: JoinParts): Promise<
     await client.leave('could not join')
     throw error
   }
+}
+
+/** A supervisor fills in the values of its program itself, when it renders the files. */
+function fillOf(options: ResolvedOptions): Fill | undefined {
+  if (options.program) return undefined
+  return options.processValues ? processValues(options.instance, process.env) : withoutProcessValues(options.logger)
 }
 
 const emptyMemory: Memory = { clusterId: '', endpoint: undefined, good: new Map() }

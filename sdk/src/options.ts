@@ -42,6 +42,11 @@ export interface JoinOptions {
   readonly profiling?: boolean
   /** Lets `keeper profile --stack` show where this process hangs. Costs a thread. Default: false. KEEPER_STACKS=on. */
   readonly stacks?: boolean
+  /**
+   * Fills in `${ref:process#/…}` from the instance name, KEEPER_DATA_DIR and KEEPER_PORT_NAME. Default: false, and
+   * they stay text. KEEPER_PROCESS_VALUES=on.
+   */
+  readonly processValues?: boolean
   /** For a supervisor: the program that the keepers measure and profile in place of this process. */
   readonly program?: RunProgram
   /** Keepers as `host:port`. KEEPER_ENDPOINTS, separated by commas; 127.0.0.1:7400 by default. */
@@ -95,6 +100,7 @@ export interface ResolvedOptions {
   readonly version: string
   readonly profiling: boolean
   readonly stacks: boolean
+  readonly processValues: boolean
   readonly program: RunProgram | undefined
   readonly endpoints: readonly string[]
   readonly tls: TlsFiles | undefined
@@ -125,7 +131,8 @@ export function resolveOptions(options: JoinOptions, env: NodeJS.ProcessEnv): Re
     labels: mapOf('labels', options, env),
     addresses: mapOf('addresses', options, env),
     profiling: options.profiling ?? env.KEEPER_PROFILING !== 'off',
-    stacks: options.stacks ?? /^(?:on|true|1)$/i.test(env.KEEPER_STACKS ?? ''),
+    stacks: options.stacks ?? isOn(env.KEEPER_STACKS),
+    processValues: options.processValues ?? isOn(env.KEEPER_PROCESS_VALUES),
     program: options.program,
     version: String(options.version ?? env.KEEPER_VERSION ?? ''),
     endpoints: endpointsOf(options.endpoints ?? env.KEEPER_ENDPOINTS, logger),
@@ -142,6 +149,8 @@ export function resolveOptions(options: JoinOptions, env: NodeJS.ProcessEnv): Re
     handleSignals: options.handleSignals ?? false,
   }
 }
+
+const isOn = (variable = ''): boolean => /^(?:on|true|1)$/i.test(variable)
 
 const tokenOf = ({ token, tokenFile }: JoinOptions, env: NodeJS.ProcessEnv): TokenSource =>
   token === undefined && tokenFile === undefined

@@ -65,7 +65,8 @@ function keyOf(options: ResolvedOptions): string {
   const { labels, addresses, endpoints, tls, stateDir, lastGoodKey, lastGoodKeyFile, joinTimeoutMs, ttlMs } = options
   const sorted = [Object.entries(labels).sort(), Object.entries(addresses).sort(), [...endpoints].sort()]
   const seal = lastGoodKey ? Buffer.from(lastGoodKey).toString('base64') : lastGoodKeyFile
-  return JSON.stringify([nameOf(options), ...sorted, tls, options.token, stateDir, seal, `${joinTimeoutMs}`, ttlMs])
+  const rest = [tls, options.token, stateDir, seal, `${joinTimeoutMs}`, ttlMs, options.processValues]
+  return JSON.stringify([nameOf(options), ...sorted, ...rest])
 }
 
 /** Waits for `promise`. Rejects with the signal's reason if the signal aborts first. */

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto'
 import { readFileSync } from 'node:fs'
-import { serverFrame } from '@keeper/proto/wire'
+import { serverFrame, startOnlyChanges } from '@keeper/proto/wire'
 import { describe, expect, test } from 'vitest'
 import { Hold } from './control/hold.js'
 import { PeerList, peersOf } from './control/peer-list.js'
@@ -9,6 +9,7 @@ import { slotEndsAtMs, stopEndsAtMs } from './control/role-policy.js'
 import { isLater } from './core/config-version.js'
 import { ofBrief, ofDelta } from './core/delta.js'
 import { aliveMs } from './core/liveness.js'
+import { processValues } from './core/process-values.js'
 import { hashOf } from './core/values.js'
 
 const vectors = (name) => JSON.parse(readFileSync(new URL(`../../proto/vectors/${name}.json`, import.meta.url), 'utf8'))
@@ -111,4 +112,15 @@ test.each(vectors('deltas').cases)('delta: $name', ({ base, pushRevision, change
   if (result === null) return expect(resolve).toThrow(expect.objectContaining({ code: 'E_FRAME_GARBAGE' }))
   const { value, hash, revision } = resolve()
   expect({ value: value.toString(), hash, revision: Number(revision) }).toEqual(result)
+})
+
+test.each(vectors('start-only').cases)('start-only keys: $name', ({ rules, before, after, keys }) => {
+  expect(startOnlyChanges(JSON.parse(before), JSON.parse(after), rules)).toEqual(keys)
+})
+
+const { instance, env, cases: placeholders } = vectors('process-values')
+test.each(placeholders)('process values: $name', ({ value, filled }) => {
+  const fill = () => processValues(instance, env)({ name: 'push/room', bytes: Buffer.from(value) }).value
+  if (filled === null) expect(fill).toThrow(/KEEPER_PORT_ADMIN/)
+  else expect(fill()).toEqual(JSON.parse(filled))
 })

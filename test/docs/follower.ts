@@ -4,6 +4,7 @@ import { chmod, mkdir, mkdtemp, readFile, rm, symlink, writeFile } from 'node:fs
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
+import { pathToFileURL } from 'node:url'
 import { freePort } from '../../keeper/src/transport/testing/free-address.js'
 import { longElections, PATIENCE_MS, until } from '../harness/keeper-process.js'
 import type { Step } from './blocks.js'
@@ -16,6 +17,17 @@ const readOnly = /^keeper (?:ledger|status|instances|history|secret list|member 
 const readPauseMs = 200
 /** A shell may leave Ctrl-C to its child. */
 const endMsMax = 10_000
+
+/** A reader's copy of Keeper's repository. git takes this clone for it, so nothing asks the network. */
+const repository = {
+  KEEPER_REPO: 'git.example.com/ops/keeper.git',
+  KEEPER_COMMIT: 'HEAD',
+  GIT_CONFIG_COUNT: '2',
+  GIT_CONFIG_KEY_0: `url.${pathToFileURL(root)}.insteadOf`,
+  GIT_CONFIG_VALUE_0: 'https://git.example.com/ops/keeper',
+  GIT_CONFIG_KEY_1: `url.${pathToFileURL(root)}.insteadOf`,
+  GIT_CONFIG_VALUE_1: 'https://git.example.com/ops/keeper.git',
+}
 
 /** Signals a command and everything that it started. */
 function kill({ pid }: ChildProcess, signal: NodeJS.Signals): void {
@@ -158,6 +170,7 @@ export class Follower {
       KEEPER_ENDPOINTS: await this.#asHere('127.0.0.1:7400'),
       KEEPER_STATE_DIR: join(this.folder, '.state'),
       KEEPER_SRC: root,
+      ...repository,
       NO_COLOR: '1',
     }
   }

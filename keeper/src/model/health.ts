@@ -4,7 +4,7 @@ import type { Explained, ProcessCause } from '@keeper/agent'
 import { limits } from '../base/limits.js'
 import type { StoreReader } from '../store/types.js'
 import type { Process } from './process.js'
-import { currentRun, instanceOf, isUnmanaged, probeFaultOf, readProcess, roleOf } from './process.js'
+import { currentRun, instanceOf, isUnmanaged, probeFaultOf, readProcess, restartReasonOf, roleOf } from './process.js'
 import { everything, hasRecord, readPaths, readRecord } from './read.js'
 import type { HostRecord, PlacementRecord, RunRecord } from './records/deploy.js'
 import { DEPLOYED_LABEL, isFromBeforeRestore, isSilent, NOT_ADMITTED } from './records/deploy.js'
@@ -216,7 +216,7 @@ export function runsWantedProgram(process: Process, { deploy }: Pick<RoleSpec, '
   if (!deploy || isUnmanaged(process)) return true
   if (!placement) return live !== undefined
   const run = currentRun(process)
-  return run !== undefined && !run.restartFor && programOf(placement.program) === programOf(deploy.program)
+  return run !== undefined && !restartReasonOf(process) && programOf(placement.program) === programOf(deploy.program)
 }
 
 export function readHealth(store: StoreReader, process: Process, moment: Moment, role?: RoleSpec): Health {

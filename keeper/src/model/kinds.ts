@@ -119,6 +119,7 @@ export const kinds: { readonly [Kind in RecordKind]: KindPolicy<RecordTypes[Kind
   instance: { whenFull: 'allow', retention: LEASE },
   // The lifecycle state of a process.
   life: { whenFull: 'allow', retention: LEASE },
+  restart: { whenFull: 'allow', retention: LEASE },
   serves: { whenFull: 'allow', retention: LEASE },
   // The final state of an ended session.
   lastword: {

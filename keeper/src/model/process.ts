@@ -7,7 +7,13 @@ import type { Stored } from './read.js'
 import { readPaths, readRecord } from './read.js'
 import type { LifeRecord, LifeStateName, StoppedRecord } from './records/control.js'
 import { AGENT_ROLE, DEPLOYED_LABEL, type PlacementRecord, type RunRecord } from './records/deploy.js'
-import type { FinalStateRecord, InstanceRecord, ProcessIdentity, SessionRecord } from './records/process.js'
+import type {
+  FinalStateRecord,
+  InstanceRecord,
+  ProcessIdentity,
+  RestartRecord,
+  SessionRecord,
+} from './records/process.js'
 import { labelsOf } from './records/process.js'
 import type { RecordKind, RecordTypes } from './records.js'
 import { DEFAULT_NAMESPACE } from './records.js'
@@ -38,17 +44,20 @@ export interface Process {
   /** Where an agent should run the instance, and what the agent last reported. */
   readonly placement?: PlacementRecord | undefined
   readonly run?: RunRecord | undefined
+  /** Set if a start-only key has changed for this session. Read it with `restartReasonOf`. */
+  readonly restart?: RestartRecord | undefined
 }
 
 export type LiveProcess = Process & { readonly live: InstanceRecord }
 
 /** The kinds of records that `readProcess` joins. */
-export const processKinds = ['instance', 'life', 'stopped', 'placement', 'run'] as const
+export const processKinds = ['instance', 'life', 'stopped', 'placement', 'run', 'restart'] as const
 
 export function readProcess(store: StoreReader, path: string): Process {
   const read = <Kind extends RecordKind>(kind: Kind, at = path): RecordTypes[Kind] | undefined =>
     readRecord(store, DEFAULT_NAMESPACE, kind, at)?.record
   const [live, life, placement] = [read('instance'), read('life'), read('placement')]
+  const restart = live && placement && read('restart')
   return {
     path,
     live,
@@ -56,6 +65,7 @@ export function readProcess(store: StoreReader, path: string): Process {
     stopped: readStop(store, path),
     placement,
     run: read('run'),
+    ...(restart && restart.session === live?.session && { restart }),
   }
 }
 
@@ -78,6 +88,16 @@ export function readSession(store: StoreReader, path: string): Stored<SessionRec
 /** Returns the agent's report, unless it is from before the placement's latest start or stop (its generation). */
 export const currentRun = ({ placement, run }: Process): RunRecord | undefined =>
   run?.generation === placement?.generation ? run : undefined
+
+/**
+ * Why a deployed process needs a restart to take its configs: a rendered file or a start-only key has changed. A job
+ * takes a start-only key at its next run.
+ */
+export function restartReasonOf(process: Process): string | undefined {
+  const run = currentRun(process)
+  const isService = (run?.state === 'running' || run?.state === 'launching') && !process.placement?.job
+  return run?.restartFor ?? (isService ? process.restart?.reason : undefined)
+}
 
 /** Returns why the health check (`up`) fails. An agent reports that in the program's session or in its run report. */
 export const probeFaultOf = ({ life, run }: Pick<Process, 'life' | 'run'>): string | undefined =>

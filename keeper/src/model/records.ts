@@ -36,7 +36,7 @@ import type { FetchedRecord, HostRecord, PlacementRecord, RunRecord } from './re
 import type { JobRunRecord } from './records/jobs.js'
 import type { AbilityRecord, PinRecord, PreflightRecord } from './records/placing.js'
 import type { ProblemRecord } from './records/problem.js'
-import type { Ending, FinalStateRecord, InstanceRecord, SessionRecord } from './records/process.js'
+import type { Ending, FinalStateRecord, InstanceRecord, RestartRecord, SessionRecord } from './records/process.js'
 import type { RequestRecord } from './records/request.js'
 import type { RolloutRecord } from './records/rollout.js'
 import type { RetiredRecord, SecretRecord } from './records/secret.js'
@@ -143,6 +143,7 @@ export interface RecordTypes {
   pin: PinRecord
   /** The lifecycle state of a process. */
   life: LifeRecord
+  restart: RestartRecord
   slot: SlotRecord
   stopped: StoppedRecord
   command: CommandRecord

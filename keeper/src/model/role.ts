@@ -70,6 +70,8 @@ export interface RoleSpec {
   readonly steps: readonly RolloutStep[]
   readonly watchMs: number
   readonly expect: readonly Expectation[]
+  /** True if the program reads all keys of its configs only at its start. */
+  readonly isStartOnly: boolean
   readonly deploy: DeploySpec | undefined
 }
 
@@ -85,6 +87,7 @@ export const roleDefaults = {
 interface RoleFile {
   readonly slots?: unknown
   readonly whenCutOff?: unknown
+  readonly onChange?: unknown
   readonly start?: unknown
   readonly drain?: unknown
   readonly stop?: unknown
@@ -125,6 +128,7 @@ function specOf(file: RoleFile): RoleSpec {
     steps: rollout?.steps ?? [1],
     watchMs: rollout?.watch ?? roleDefaults.watchMs,
     expect: expectationsOf(file),
+    isStartOnly: file.onChange === 'restart' || deploy?.program.onChange === 'restart',
     deploy,
   }
 }
@@ -185,6 +189,13 @@ export const readRoleNames = (store: StoreReader): string[] =>
 /** True if the agent opens the session for the program. The keys `up`, `render` and `pprof` mean that it has no SDK. */
 export const isProxied = (program: Program | undefined): boolean =>
   (program?.up ?? program?.render ?? program?.pprof) !== undefined
+
+/**
+ * True if every change of a config is start-only for a session of the role. An agent's session is left out if the
+ * agent asks for the restarts itself, when a rendered file changes.
+ */
+export const isAllStartOnly = ({ isStartOnly, deploy }: RoleSpec, isAgentsSession: boolean): boolean =>
+  isStartOnly && !(isAgentsSession && deploy?.program.onChange === 'restart')
 
 const restartingKeys: ReadonlySet<string> = new Set(['command', 'artefact', 'env', 'ports', 'user', 'limits', 'data'])
 

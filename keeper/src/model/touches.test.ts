@@ -105,6 +105,41 @@ const lives = { 'app-0': { life: { state: 'active' } }, 'app-1': { life: { state
 const holding: Scene = { role: role({}, { slots: 1 }), records: lives }
 const reader = { name: 'shop/app', labels: labelsOfPath('shop/app/by-http') }
 
+describe('a changed start-only key', () => {
+  /** `/conf` is start-only. */
+  function marked(scene: Scene, value: object): Touches {
+    const view = viewOf(scene)
+    const drafts = [
+      { record: { ...recordOf('shop/app', value), startOnly: ['/conf'] }, before: view.config('shop/app') },
+    ]
+    return touchesOf(view, { drafts, blobs })
+  }
+  const [conf, other] = [newConf['shop/app'], { ...config, other: 2 }]
+
+  test.each<[string, Scene, object, string]>([
+    ['a program with the SDK', sdk, conf, 'restart app-0 app-1'],
+    ['the same, for another key', sdk, other, 'value app-0 app-1'],
+    ['a role that says so of all keys', { role: role({}, { onChange: 'restart' }) }, other, 'restart app-0 app-1'],
+    ['the same below `deploy`', { role: role({ onChange: 'restart', render }) }, other, 'restart app-0 app-1'],
+    ['a process without an agent', { sessions: ['a'] }, conf, 'needs-restart a'],
+    ['a job', { role: role({ at }), sessions: ['app-0'] }, conf, 'value app-0'],
+    ['a rendered file that has the key', rendering({ signal: 'HUP' }), conf, 'restart app-0 app-1'],
+    [
+      'a rendered file that lacks it',
+      rendering({ signal: 'HUP', render: { 'shop/app#/other': 'a.json' } }),
+      { conf: 'two', other: 2 },
+      'signal app-0 app-1',
+    ],
+    ['a reader by HTTP', { view: { readers: [reader] } }, conf, 'value by-http'],
+  ])('%s', (_name, scene, value, touches) => {
+    expect(textOf(marked(scene, value))).toBe(touches)
+  })
+
+  test('the group names the keys', () => {
+    expect(touchGroupsOf(marked(sdk, { conf: 'two', other: 2 }))).toMatchObject([{ startOnly: ['shop/app#/conf'] }])
+  })
+})
+
 describe('a changed config', () => {
   test.each<[string, Scene, Changes, string]>([
     ['sessions without a role file', { sessions: ['a', 'b'] }, newConf, 'value a b'],

@@ -25,6 +25,8 @@ export interface Touched {
   readonly byRoleFile?: Touch | undefined
   /** The strongest touch by the configs that it reads. */
   readonly byValues?: Touch | undefined
+  /** The changed start-only keys that it reads, by config. */
+  readonly startOnly?: ReadonlyMap<string, readonly string[]> | undefined
 }
 
 export interface Touches {
@@ -64,17 +66,29 @@ export function touchesOf(
     const known = touched.get(subject)
     const byRoleFile = by === 'role-file' ? how : known?.byRoleFile
     const byValues = by === 'value' ? stronger(how, known?.byValues) : known?.byValues
-    touched.set(subject, { subject, how: stronger(how, known?.how), byRoleFile, byValues })
+    touched.set(subject, { ...known, subject, how: stronger(how, known?.how), byRoleFile, byValues })
     return true
+  }
+  const noteStartOnly = (subject: Subject, name: string): void => {
+    // A reader by HTTP does not say when it has started.
+    if (subject.reads && !subject.hasSession) return
+    const { how, keys } = roles.get(subject.role)?.byStartOnly(subject, name) ?? {
+      how: 'needs-restart',
+      keys: values.startOnlyKeys(name, subject.labels, false),
+    }
+    const known = keys.length > 0 && note(subject, how, 'value') && touched.get(subject)
+    if (known) touched.set(subject, { ...known, startOnly: new Map(known.startOnly).set(name, keys) })
   }
   /** Notes the touches of one config, and returns the processes that it touches. */
   const touchedBy = ({ record: { name, audience }, before }: ConfigChange): Subject[] => {
     const role = roleOfFile.get(name)
     if (role !== undefined)
       return index.ofRole(role).filter((one) => note(one, roles.get(role)?.byFile(one), 'role-file'))
-    return index
+    const readers = index
       .of(before?.record.audience, audience, values.previous(name)?.audience)
       .filter((one) => note(one, byValue(one, name, values, roles.get(one.role)), 'value'))
+    for (const one of readers) noteStartOnly(one, name)
+    return readers
   }
   const byConfig = new Map(drafts.map((draft) => [draft.record.name, touchedBy(draft)]))
 
@@ -99,11 +113,20 @@ function byValue(subject: Subject, name: string, values: Values, role: RoleTouch
 export function touchGroupsOf({ touched }: Touches): TouchGroup[] {
   const groups = groupBy(touched, ({ how }) => how)
   return touchKinds.flatMap((how) => {
-    const subjects = groups.get(how)?.map(({ subject }) => subject) ?? []
-    return subjects.length === 0
-      ? []
-      : { how, count: subjects.length, processes: firstByName(subjects).map(({ path }) => path) }
+    const group = groups.get(how)
+    if (!group) return []
+    const processes = firstByName(group.map(({ subject }) => subject)).map(({ path }) => path)
+    const startOnly = startOnlyKeysOf(group)
+    return { how, count: group.length, processes, ...(startOnly.length > 0 && { startOnly }) }
   })
+}
+
+function startOnlyKeysOf(group: readonly Touched[]): string[] {
+  // Processes with the same values share one list.
+  const lists = new Map<readonly string[], string>()
+  for (const { startOnly } of group) for (const [name, keys] of startOnly ?? []) lists.set(keys, name)
+  const all = [...lists].flatMap(([keys, name]) => keys.map((key) => (key === '' ? name : `${name}#${key}`)))
+  return [...new Set(all)].slice(0, limits.touchedNamesMax)
 }
 
 /** The first subjects by name. Sorting thousands would delay each publish. */

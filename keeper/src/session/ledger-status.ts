@@ -4,7 +4,16 @@ import type { LedgerEntry } from './types.js'
  * A ledger status is a process's state with one config. The list is ordered from worst to best, so that a process with
  * several configs can show its worst.
  */
-export const statuses = ['rejected', 'failed', 'unknown', 'away', 'not yet', 'waiting', 'applied'] as const
+export const statuses = [
+  'rejected',
+  'failed',
+  'unknown',
+  'away',
+  'not yet',
+  'waiting',
+  'needs restart',
+  'applied',
+] as const
 export type LedgerStatus = (typeof statuses)[number]
 
 /**
@@ -22,6 +31,7 @@ export function ledgerStatusOf(
   if (!entry.lacking && (entry.state === 'rejected' || entry.state === 'failed')) return entry.state
   // `since` marks a row that was derived from the log alone, without a report from the process's member.
   if (!entry.connected) return entry.state === 'unknown' && entry.since !== undefined ? 'unknown' : 'away'
+  if (entry.restartBy && !entry.lacking) return 'needs restart'
   // `waiting` means that the push is staggered, and its time has not come.
   return entry.lacking && (entry.dueUnixMs ?? 0) > 0 ? 'waiting' : 'not yet'
 }

@@ -77,6 +77,8 @@ export interface LedgerEntry {
   readonly atUnixMs: number
   /** Set if an agent delivered the config to a program that reads files. The value says how. */
   readonly taken?: Taken
+  /** Set if the process has the live value, and needs a restart to use it: who can restart it. `reason` has the keys. */
+  readonly restartBy?: 'agent' | 'operator'
   /** True if the process has applied the live value. */
   readonly current: boolean
   readonly connected: boolean

@@ -1,5 +1,5 @@
 // Generated from the .proto files by `npm run generate`.
-import type { Ack, Ack__Output, AckBatch, AckBatch__Output, AgentAbility, AgentAbility__Output, AgentAnswer, AgentAnswer__Output, AgentArtefact, AgentArtefact__Output, AgentAsk, AgentAsk__Output, AgentBinding, AgentBinding__Output, AgentBindingList, AgentBindingList__Output, AgentDrain, AgentDrain__Output, AgentEndedSession, AgentEndedSession__Output, AgentExit, AgentExit__Output, AgentFetched, AgentFetched__Output, AgentFollow, AgentFollow__Output, AgentHighMemory, AgentHighMemory__Output, AgentHolder, AgentHolder__Output, AgentHolderSlot, AgentHolderSlot__Output, AgentInventory, AgentInventory__Output, AgentJobReport, AgentJobReport__Output, AgentJobRules, AgentJobRules__Output, AgentLogin, AgentLogin__Output, AgentLoginAnswer, AgentLoginAnswer__Output, AgentLogLimits, AgentLogLimits__Output, AgentLogPage, AgentLogPage__Output, AgentMessage, AgentMessage__Output, AgentOrder, AgentOrder__Output, AgentPathList, AgentPathList__Output, AgentProgram, AgentProgram__Output, AgentProgramLimits, AgentProgramLimits__Output, AgentQuestion, AgentQuestion__Output, AgentReport, AgentReport__Output, AgentRun, AgentRun__Output, AgentSecrets, AgentSecrets__Output, AgentSlotHeir, AgentSlotHeir__Output, AgentStack, AgentStack__Output, AgentTrial, AgentTrial__Output, AgentTrialList, AgentTrialList__Output, AgentTrialResult, AgentTrialResult__Output, AgentUsage, AgentUsage__Output, AgentUsageMap, AgentUsageMap__Output, AgentWantedArtefact, AgentWantedArtefact__Output, Assignment, Assignment__Output, Call, Call__Output, CallBatch, CallBatch__Output, ChosenInstance, ChosenInstance__Output, ClientFrame, ClientFrame__Output, Command, Command__Output, CommandAck, CommandAck__Output, CommandAckBatch, CommandAckBatch__Output, CommandAnswers, CommandAnswers__Output, CommandBatch, CommandBatch__Output, CommandInfo, CommandInfo__Output, CommandRun, CommandRun__Output, Compare, Compare__Output, ConfigChange, ConfigChange__Output, DeleteRequest, DeleteRequest__Output, DeleteResult, DeleteResult__Output, Discover, Discover__Output, EventFilter, EventFilter__Output, EventProblem, EventProblem__Output, Goodbye, Goodbye__Output, HandlerEvent, HandlerEvent__Output, HandlerFence, HandlerFence__Output, HandlersDone, HandlersDone__Output, HandlersServe, HandlersServe__Output, HandlersWork, HandlersWork__Output, HandlerTask, HandlerTask__Output, Heartbeat, Heartbeat__Output, HeartbeatReply, HeartbeatReply__Output, HeldConfig, HeldConfig__Output, HeldSlot, HeldSlot__Output, Hello, Hello__Output, Histogram, Histogram__Output, HistogramBucket, HistogramBucket__Output, InstanceAnswer, InstanceAnswer__Output, KeptExit, KeptExit__Output, KeptExitList, KeptExitList__Output, KeyValue, KeyValue__Output, KvEvent, KvEvent__Output, KvWatchRequest, KvWatchRequest__Output, KvWatchResponse, KvWatchResponse__Output, LeaseGrantRequest, LeaseGrantRequest__Output, LeaseGrantResponse, LeaseGrantResponse__Output, LeaseKeepAliveRequest, LeaseKeepAliveRequest__Output, LeaseKeepAliveResponse, LeaseKeepAliveResponse__Output, LeaseRevokeRequest, LeaseRevokeRequest__Output, LeaseRevokeResponse, LeaseRevokeResponse__Output, Leave, Leave__Output, Life, Life__Output, LifeHidden, LifeHidden__Output, LockAcquire, LockAcquire__Output, LockGrant, LockGrant__Output, LockRelease, LockRelease__Output, MetricReading, MetricReading__Output, Operation, Operation__Output, OperationResult, OperationResult__Output, Peer, Peer__Output, Presence, Presence__Output, ProcessCause, ProcessCause__Output, ProcessIdentity, ProcessIdentity__Output, ProcessStack, ProcessStack__Output, ProfileOrder, ProfileOrder__Output, ProfilePart, ProfilePart__Output, Push, Push__Output, PushChunk, PushChunk__Output, PutRequest, PutRequest__Output, PutResult, PutResult__Output, Queued, Queued__Output, RangeRequest, RangeRequest__Output, RangeResponse, RangeResponse__Output, Reply, Reply__Output, ReplyBatch, ReplyBatch__Output, Request, Request__Output, RequestBatch, RequestBatch__Output, Result, Result__Output, ResultBatch, ResultBatch__Output, Sample, Sample__Output, Scalar, Scalar__Output, ScalarList, ScalarList__Output, ScalarMap, ScalarMap__Output, Schedule, Schedule__Output, ServerFrame, ServerFrame__Output, StackFrame, StackFrame__Output, StackThread, StackThread__Output, Status, Status__Output, StrategyAnswer, StrategyAnswer__Output, StrategyAsk, StrategyAsk__Output, StrategyChoice, StrategyChoice__Output, StrategyQuestion, StrategyQuestion__Output, Subscribe, Subscribe__Output, SubscribeFailure, SubscribeFailure__Output, SubscribeResult, SubscribeResult__Output, TelemetryBatch, TelemetryBatch__Output, TextMap, TextMap__Output, TxnRequest, TxnRequest__Output, TxnResponse, TxnResponse__Output, Welcome, Welcome__Output } from './messages.js'
+import type { Ack, Ack__Output, AckBatch, AckBatch__Output, AgentAbility, AgentAbility__Output, AgentAnswer, AgentAnswer__Output, AgentArtefact, AgentArtefact__Output, AgentAsk, AgentAsk__Output, AgentBinding, AgentBinding__Output, AgentBindingList, AgentBindingList__Output, AgentDrain, AgentDrain__Output, AgentEndedSession, AgentEndedSession__Output, AgentExit, AgentExit__Output, AgentFetched, AgentFetched__Output, AgentFollow, AgentFollow__Output, AgentHighMemory, AgentHighMemory__Output, AgentHolder, AgentHolder__Output, AgentHolderSlot, AgentHolderSlot__Output, AgentInventory, AgentInventory__Output, AgentJobReport, AgentJobReport__Output, AgentJobRules, AgentJobRules__Output, AgentLogin, AgentLogin__Output, AgentLoginAnswer, AgentLoginAnswer__Output, AgentLogLimits, AgentLogLimits__Output, AgentLogPage, AgentLogPage__Output, AgentMessage, AgentMessage__Output, AgentOrder, AgentOrder__Output, AgentPathList, AgentPathList__Output, AgentProgram, AgentProgram__Output, AgentProgramLimits, AgentProgramLimits__Output, AgentQuestion, AgentQuestion__Output, AgentReport, AgentReport__Output, AgentRun, AgentRun__Output, AgentSecrets, AgentSecrets__Output, AgentSlotHeir, AgentSlotHeir__Output, AgentStack, AgentStack__Output, AgentTrial, AgentTrial__Output, AgentTrialList, AgentTrialList__Output, AgentTrialResult, AgentTrialResult__Output, AgentUsage, AgentUsage__Output, AgentUsageMap, AgentUsageMap__Output, AgentWantedArtefact, AgentWantedArtefact__Output, Assignment, Assignment__Output, Call, Call__Output, CallBatch, CallBatch__Output, ChosenInstance, ChosenInstance__Output, ClientFrame, ClientFrame__Output, Command, Command__Output, CommandAck, CommandAck__Output, CommandAckBatch, CommandAckBatch__Output, CommandAnswers, CommandAnswers__Output, CommandBatch, CommandBatch__Output, CommandInfo, CommandInfo__Output, CommandRun, CommandRun__Output, Compare, Compare__Output, ConfigChange, ConfigChange__Output, ConfigType, ConfigType__Output, ConfigTypes, ConfigTypes__Output, DeleteRequest, DeleteRequest__Output, DeleteResult, DeleteResult__Output, Discover, Discover__Output, EventFilter, EventFilter__Output, EventProblem, EventProblem__Output, Goodbye, Goodbye__Output, HandlerEvent, HandlerEvent__Output, HandlerFence, HandlerFence__Output, HandlersDone, HandlersDone__Output, HandlersServe, HandlersServe__Output, HandlersWork, HandlersWork__Output, HandlerTask, HandlerTask__Output, Heartbeat, Heartbeat__Output, HeartbeatReply, HeartbeatReply__Output, HeldConfig, HeldConfig__Output, HeldSlot, HeldSlot__Output, Hello, Hello__Output, Histogram, Histogram__Output, HistogramBucket, HistogramBucket__Output, InstanceAnswer, InstanceAnswer__Output, KeptExit, KeptExit__Output, KeptExitList, KeptExitList__Output, KeyValue, KeyValue__Output, KvEvent, KvEvent__Output, KvWatchRequest, KvWatchRequest__Output, KvWatchResponse, KvWatchResponse__Output, LeaseGrantRequest, LeaseGrantRequest__Output, LeaseGrantResponse, LeaseGrantResponse__Output, LeaseKeepAliveRequest, LeaseKeepAliveRequest__Output, LeaseKeepAliveResponse, LeaseKeepAliveResponse__Output, LeaseRevokeRequest, LeaseRevokeRequest__Output, LeaseRevokeResponse, LeaseRevokeResponse__Output, Leave, Leave__Output, Life, Life__Output, LifeHidden, LifeHidden__Output, LockAcquire, LockAcquire__Output, LockGrant, LockGrant__Output, LockRelease, LockRelease__Output, MetricReading, MetricReading__Output, Operation, Operation__Output, OperationResult, OperationResult__Output, Peer, Peer__Output, Presence, Presence__Output, ProcessCause, ProcessCause__Output, ProcessIdentity, ProcessIdentity__Output, ProcessStack, ProcessStack__Output, ProfileOrder, ProfileOrder__Output, ProfilePart, ProfilePart__Output, Push, Push__Output, PushChunk, PushChunk__Output, PutRequest, PutRequest__Output, PutResult, PutResult__Output, Queued, Queued__Output, RangeRequest, RangeRequest__Output, RangeResponse, RangeResponse__Output, Reply, Reply__Output, ReplyBatch, ReplyBatch__Output, Request, Request__Output, RequestBatch, RequestBatch__Output, Result, Result__Output, ResultBatch, ResultBatch__Output, Sample, Sample__Output, Scalar, Scalar__Output, ScalarList, ScalarList__Output, ScalarMap, ScalarMap__Output, Schedule, Schedule__Output, ServerFrame, ServerFrame__Output, StackFrame, StackFrame__Output, StackThread, StackThread__Output, Status, Status__Output, StrategyAnswer, StrategyAnswer__Output, StrategyAsk, StrategyAsk__Output, StrategyChoice, StrategyChoice__Output, StrategyQuestion, StrategyQuestion__Output, Subscribe, Subscribe__Output, SubscribeFailure, SubscribeFailure__Output, SubscribeResult, SubscribeResult__Output, TelemetryBatch, TelemetryBatch__Output, TextMap, TextMap__Output, TxnRequest, TxnRequest__Output, TxnResponse, TxnResponse__Output, TypeField, TypeField__Output, TypeNode, TypeNode__Output, Welcome, Welcome__Output } from './messages.js'
 import { decode, encode, type Mutable, noBytes, readEntry, readMessageEntry, readPacked } from '../wire-codec.js'
 import type { WireReader } from '../wire-reader.js'
 import type { WireWriter } from '../wire-writer.js'
@@ -63,6 +63,10 @@ const ProcessCause_KindOf = (number: number): string | number => ProcessCause_Ki
 const ProfileKindNumbers: Record<string, number> = { PROFILE_KIND_UNSPECIFIED: 0, PROFILE_KIND_CPU: 1, PROFILE_KIND_HEAP: 2, PROFILE_KIND_GOROUTINE: 3, PROFILE_KIND_MUTEX: 4 }
 const ProfileKindNames: Record<number, string> = { 0: 'PROFILE_KIND_UNSPECIFIED', 1: 'PROFILE_KIND_CPU', 2: 'PROFILE_KIND_HEAP', 3: 'PROFILE_KIND_GOROUTINE', 4: 'PROFILE_KIND_MUTEX' }
 const ProfileKindOf = (number: number): string | number => ProfileKindNames[number] ?? number
+
+const TypeKindNumbers: Record<string, number> = { TYPE_KIND_WHOLE: 0, TYPE_KIND_STRUCT: 1, TYPE_KIND_MAP: 2, TYPE_KIND_LIST: 3, TYPE_KIND_NANOSECONDS: 4 }
+const TypeKindNames: Record<number, string> = { 0: 'TYPE_KIND_WHOLE', 1: 'TYPE_KIND_STRUCT', 2: 'TYPE_KIND_MAP', 3: 'TYPE_KIND_LIST', 4: 'TYPE_KIND_NANOSECONDS' }
+const TypeKindOf = (number: number): string | number => TypeKindNames[number] ?? number
 
 function writeAck(writer: WireWriter, message: Ack): void {
   if (message.configs) for (let at = message.configs.length - 1; at >= 0; at--) {
@@ -2599,6 +2603,11 @@ function readCompare(reader: WireReader, end: number): Compare__Output {
 }
 
 function writeConfigChange(writer: WireWriter, message: ConfigChange): void {
+  if (message.startOnly) for (let at = message.startOnly.length - 1; at >= 0; at--) {
+    const item = message.startOnly[at] as NonNullable<(typeof message.startOnly)[number]>
+    writer.string(item)
+    writer.byte(90)
+  }
   if (message.check?.length) {
     writer.bytes(message.check)
     writer.byte(82)
@@ -2646,6 +2655,7 @@ function readConfigChange(reader: WireReader, end: number): ConfigChange__Output
   let baseHash = ''
   let delta: Buffer = noBytes
   let check: Buffer = noBytes
+  const startOnly: Mutable<ConfigChange__Output['startOnly']> = []
   while (reader.at < end) {
     const tag = reader.varint()
     switch (tag) {
@@ -2659,11 +2669,64 @@ function readConfigChange(reader: WireReader, end: number): ConfigChange__Output
       case 66: baseHash = reader.string(); break
       case 74: delta = reader.bytes(); break
       case 82: check = reader.bytes(); break
+      case 90: startOnly.push(reader.string()); break
       default: reader.skip(tag)
     }
   }
   reader.close(end)
-  return { name, revision, hash, value, removed, committedUnixMs, secret, baseHash, delta, check } as ConfigChange__Output
+  return { name, revision, hash, value, removed, committedUnixMs, secret, baseHash, delta, check, startOnly } as ConfigChange__Output
+}
+
+function writeConfigType(writer: WireWriter, message: ConfigType): void {
+  if (message.nodes) for (let at = message.nodes.length - 1; at >= 0; at--) {
+    const item = message.nodes[at] as NonNullable<(typeof message.nodes)[number]>
+    const before = writer.size
+    writeTypeNode(writer, item)
+    writer.varint(writer.size - before)
+    writer.byte(10)
+  }
+}
+
+function readConfigType(reader: WireReader, end: number): ConfigType__Output {
+  const nodes: Mutable<ConfigType__Output['nodes']> = []
+  while (reader.at < end) {
+    const tag = reader.varint()
+    switch (tag) {
+      case 10: nodes.push(readTypeNode(reader, reader.inner(end))); break
+      default: reader.skip(tag)
+    }
+  }
+  reader.close(end)
+  return { nodes } as ConfigType__Output
+}
+
+function writeConfigTypes(writer: WireWriter, message: ConfigTypes): void {
+  if (message.types) for (let at = message.types.length - 1; at >= 0; at--) {
+    const item = message.types[at] as NonNullable<(typeof message.types)[number]>
+    const before = writer.size
+    writeConfigType(writer, item)
+    writer.varint(writer.size - before)
+    writer.byte(18)
+  }
+  if (message.name?.length) {
+    writer.string(message.name)
+    writer.byte(10)
+  }
+}
+
+function readConfigTypes(reader: WireReader, end: number): ConfigTypes__Output {
+  let name = ''
+  const types: Mutable<ConfigTypes__Output['types']> = []
+  while (reader.at < end) {
+    const tag = reader.varint()
+    switch (tag) {
+      case 10: name = reader.string(); break
+      case 18: types.push(readConfigType(reader, reader.inner(end))); break
+      default: reader.skip(tag)
+    }
+  }
+  reader.close(end)
+  return { name, types } as ConfigTypes__Output
 }
 
 function writeDeleteRequest(writer: WireWriter, message: DeleteRequest): void {
@@ -3226,6 +3289,11 @@ function readHeartbeatReply(reader: WireReader, end: number): HeartbeatReply__Ou
 }
 
 function writeHeldConfig(writer: WireWriter, message: HeldConfig): void {
+  if (message.restartFor) for (let at = message.restartFor.length - 1; at >= 0; at--) {
+    const item = message.restartFor[at] as NonNullable<(typeof message.restartFor)[number]>
+    writer.string(item)
+    writer.byte(74)
+  }
   if (message.taken?.length) {
     writer.string(message.taken)
     writer.byte(66)
@@ -3263,6 +3331,7 @@ function readHeldConfig(reader: WireReader, end: number): HeldConfig__Output {
   let reason = ''
   let atUnixMs = '0'
   let taken = ''
+  const restartFor: Mutable<HeldConfig__Output['restartFor']> = []
   while (reader.at < end) {
     const tag = reader.varint()
     switch (tag) {
@@ -3274,11 +3343,12 @@ function readHeldConfig(reader: WireReader, end: number): HeldConfig__Output {
       case 50: reason = reader.string(); break
       case 56: atUnixMs = reader.uint64(); break
       case 66: taken = reader.string(); break
+      case 74: restartFor.push(reader.string()); break
       default: reader.skip(tag)
     }
   }
   reader.close(end)
-  return { name, storeEpoch, revision, hash, state, reason, atUnixMs, taken } as HeldConfig__Output
+  return { name, storeEpoch, revision, hash, state, reason, atUnixMs, taken, restartFor } as HeldConfig__Output
 }
 
 function writeHeldSlot(writer: WireWriter, message: HeldSlot): void {
@@ -3305,6 +3375,13 @@ function readHeldSlot(reader: WireReader, end: number): HeldSlot__Output {
 }
 
 function writeHello(writer: WireWriter, message: Hello): void {
+  if (message.types) for (let at = message.types.length - 1; at >= 0; at--) {
+    const item = message.types[at] as NonNullable<(typeof message.types)[number]>
+    const before = writer.size
+    writeConfigTypes(writer, item)
+    writer.varint(writer.size - before)
+    writer.byte(114)
+  }
   if (message.hadSession) {
     writer.byte(message.hadSession ? 1 : 0)
     writer.byte(104)
@@ -3370,6 +3447,7 @@ function readHello(reader: WireReader, end: number): Hello__Output {
   let requestedTtlMs = 0
   let attempt = '0'
   let hadSession = false
+  const types: Mutable<Hello__Output['types']> = []
   while (reader.at < end) {
     const tag = reader.varint()
     switch (tag) {
@@ -3386,11 +3464,12 @@ function readHello(reader: WireReader, end: number): Hello__Output {
       case 88: requestedTtlMs = reader.varint(); break
       case 96: attempt = reader.uint64(); break
       case 104: hadSession = reader.boolean(); break
+      case 114: types.push(readConfigTypes(reader, reader.inner(end))); break
       default: reader.skip(tag)
     }
   }
   reader.close(end)
-  return { protocol, features, sdk, identity, sessionId, sessionSecret, subscriptions, held, clusterId, namespace, requestedTtlMs, attempt, hadSession } as Hello__Output
+  return { protocol, features, sdk, identity, sessionId, sessionSecret, subscriptions, held, clusterId, namespace, requestedTtlMs, attempt, hadSession, types } as Hello__Output
 }
 
 function writeHistogram(writer: WireWriter, message: Histogram): void {
@@ -5652,6 +5731,13 @@ function readStrategyQuestion(reader: WireReader, end: number): StrategyQuestion
 }
 
 function writeSubscribe(writer: WireWriter, message: Subscribe): void {
+  if (message.types) for (let at = message.types.length - 1; at >= 0; at--) {
+    const item = message.types[at] as NonNullable<(typeof message.types)[number]>
+    const before = writer.size
+    writeConfigTypes(writer, item)
+    writer.varint(writer.size - before)
+    writer.byte(42)
+  }
   if (message.held) for (let at = message.held.length - 1; at >= 0; at--) {
     const item = message.held[at] as NonNullable<(typeof message.held)[number]>
     const before = writer.size
@@ -5677,6 +5763,7 @@ function readSubscribe(reader: WireReader, end: number): Subscribe__Output {
   const names: Mutable<Subscribe__Output['names']> = []
   const cancel: Mutable<Subscribe__Output['cancel']> = []
   const held: Mutable<Subscribe__Output['held']> = []
+  const types: Mutable<Subscribe__Output['types']> = []
   while (reader.at < end) {
     const tag = reader.varint()
     switch (tag) {
@@ -5684,11 +5771,12 @@ function readSubscribe(reader: WireReader, end: number): Subscribe__Output {
       case 18: names.push(reader.string()); break
       case 26: cancel.push(reader.string()); break
       case 34: held.push(readHeldConfig(reader, reader.inner(end))); break
+      case 42: types.push(readConfigTypes(reader, reader.inner(end))); break
       default: reader.skip(tag)
     }
   }
   reader.close(end)
-  return { id, names, cancel, held } as Subscribe__Output
+  return { id, names, cancel, held, types } as Subscribe__Output
 }
 
 function writeSubscribeFailure(writer: WireWriter, message: SubscribeFailure): void {
@@ -5887,6 +5975,77 @@ function readTxnResponse(reader: WireReader, end: number): TxnResponse__Output {
   }
   reader.close(end)
   return { succeeded, results } as TxnResponse__Output
+}
+
+function writeTypeField(writer: WireWriter, message: TypeField): void {
+  if (message.spare) {
+    writer.byte(message.spare ? 1 : 0)
+    writer.byte(24)
+  }
+  if (message.node) {
+    writer.varint(message.node >>> 0)
+    writer.byte(16)
+  }
+  if (message.keys) for (let at = message.keys.length - 1; at >= 0; at--) {
+    const item = message.keys[at] as NonNullable<(typeof message.keys)[number]>
+    writer.string(item)
+    writer.byte(10)
+  }
+}
+
+function readTypeField(reader: WireReader, end: number): TypeField__Output {
+  const keys: Mutable<TypeField__Output['keys']> = []
+  let node = 0
+  let spare = false
+  while (reader.at < end) {
+    const tag = reader.varint()
+    switch (tag) {
+      case 10: keys.push(reader.string()); break
+      case 16: node = reader.varint(); break
+      case 24: spare = reader.boolean(); break
+      default: reader.skip(tag)
+    }
+  }
+  reader.close(end)
+  return { keys, node, spare } as TypeField__Output
+}
+
+function writeTypeNode(writer: WireWriter, message: TypeNode): void {
+  if (message.element) {
+    writer.varint(message.element >>> 0)
+    writer.byte(24)
+  }
+  if (message.fields) for (let at = message.fields.length - 1; at >= 0; at--) {
+    const item = message.fields[at] as NonNullable<(typeof message.fields)[number]>
+    const before = writer.size
+    writeTypeField(writer, item)
+    writer.varint(writer.size - before)
+    writer.byte(18)
+  }
+  if (message.kind != null) {
+    const number = typeof message.kind === 'number' ? message.kind : (TypeKindNumbers[message.kind] ?? 0)
+    if (number !== 0) {
+      writer.varint(number)
+      writer.byte(8)
+    }
+  }
+}
+
+function readTypeNode(reader: WireReader, end: number): TypeNode__Output {
+  let kind: TypeNode__Output['kind'] | undefined = 'TYPE_KIND_WHOLE'
+  const fields: Mutable<TypeNode__Output['fields']> = []
+  let element = 0
+  while (reader.at < end) {
+    const tag = reader.varint()
+    switch (tag) {
+      case 8: kind = TypeKindOf(reader.varint()) as TypeNode__Output['kind']; break
+      case 18: fields.push(readTypeField(reader, reader.inner(end))); break
+      case 24: element = reader.varint(); break
+      default: reader.skip(tag)
+    }
+  }
+  reader.close(end)
+  return { kind, fields, element } as TypeNode__Output
 }
 
 function writeWelcome(writer: WireWriter, message: Welcome): void {

@@ -3332,6 +3332,11 @@ export const descriptor: object = {
         "hadSession": {
          "type": "bool",
          "id": 13
+        },
+        "types": {
+         "rule": "repeated",
+         "type": "ConfigTypes",
+         "id": 14
         }
        }
       },
@@ -3410,6 +3415,76 @@ export const descriptor: object = {
         "taken": {
          "type": "string",
          "id": 8
+        },
+        "restartFor": {
+         "rule": "repeated",
+         "type": "string",
+         "id": 9
+        }
+       }
+      },
+      "ConfigTypes": {
+       "fields": {
+        "name": {
+         "type": "string",
+         "id": 1
+        },
+        "types": {
+         "rule": "repeated",
+         "type": "ConfigType",
+         "id": 2
+        }
+       }
+      },
+      "ConfigType": {
+       "fields": {
+        "nodes": {
+         "rule": "repeated",
+         "type": "TypeNode",
+         "id": 1
+        }
+       }
+      },
+      "TypeNode": {
+       "fields": {
+        "kind": {
+         "type": "TypeKind",
+         "id": 1
+        },
+        "fields": {
+         "rule": "repeated",
+         "type": "TypeField",
+         "id": 2
+        },
+        "element": {
+         "type": "uint32",
+         "id": 3
+        }
+       }
+      },
+      "TypeKind": {
+       "values": {
+        "TYPE_KIND_WHOLE": 0,
+        "TYPE_KIND_STRUCT": 1,
+        "TYPE_KIND_MAP": 2,
+        "TYPE_KIND_LIST": 3,
+        "TYPE_KIND_NANOSECONDS": 4
+       }
+      },
+      "TypeField": {
+       "fields": {
+        "keys": {
+         "rule": "repeated",
+         "type": "string",
+         "id": 1
+        },
+        "node": {
+         "type": "uint32",
+         "id": 2
+        },
+        "spare": {
+         "type": "bool",
+         "id": 3
         }
        }
       },
@@ -3535,6 +3610,11 @@ export const descriptor: object = {
          "rule": "repeated",
          "type": "HeldConfig",
          "id": 4
+        },
+        "types": {
+         "rule": "repeated",
+         "type": "ConfigTypes",
+         "id": 5
         }
        }
       },
@@ -3635,6 +3715,11 @@ export const descriptor: object = {
         "check": {
          "type": "bytes",
          "id": 10
+        },
+        "startOnly": {
+         "rule": "repeated",
+         "type": "string",
+         "id": 11
         }
        }
       },
@@ -4628,6 +4713,11 @@ export const descriptor: object = {
          "rule": "repeated",
          "type": "string",
          "id": 3
+        },
+        "startOnly": {
+         "rule": "repeated",
+         "type": "string",
+         "id": 4
         }
        }
       },
@@ -5095,6 +5185,57 @@ export const descriptor: object = {
          "rule": "repeated",
          "type": "string",
          "id": 12
+        },
+        "keys": {
+         "rule": "repeated",
+         "type": "KeyReport",
+         "id": 13
+        }
+       }
+      },
+      "KeyReport": {
+       "fields": {
+        "name": {
+         "type": "string",
+         "id": 1
+        },
+        "role": {
+         "type": "string",
+         "id": 2
+        },
+        "processes": {
+         "type": "uint32",
+         "id": 3
+        },
+        "instances": {
+         "rule": "repeated",
+         "type": "string",
+         "id": 4
+        },
+        "ignored": {
+         "type": "KeyList",
+         "id": 5
+        },
+        "unset": {
+         "type": "KeyList",
+         "id": 6
+        },
+        "nanoseconds": {
+         "type": "KeyList",
+         "id": 7
+        }
+       }
+      },
+      "KeyList": {
+       "fields": {
+        "first": {
+         "rule": "repeated",
+         "type": "string",
+         "id": 1
+        },
+        "count": {
+         "type": "uint32",
+         "id": 2
         }
        }
       },
@@ -6511,6 +6652,10 @@ export const descriptor: object = {
          "rule": "repeated",
          "type": "UnbridgedNode",
          "id": 33
+        },
+        "needsRestart": {
+         "type": "uint32",
+         "id": 34
         }
        }
       },

@@ -78,6 +78,8 @@ import type { Compare as _keeper_v1_Compare, Compare__Output as _keeper_v1_Compa
 import type { ConfigChange as _keeper_v1_ConfigChange, ConfigChange__Output as _keeper_v1_ConfigChange__Output } from './keeper/v1/ConfigChange.js';
 import type { ConfigDelta as _keeper_v1_ConfigDelta, ConfigDelta__Output as _keeper_v1_ConfigDelta__Output } from './keeper/v1/ConfigDelta.js';
 import type { ConfigSummary as _keeper_v1_ConfigSummary, ConfigSummary__Output as _keeper_v1_ConfigSummary__Output } from './keeper/v1/ConfigSummary.js';
+import type { ConfigType as _keeper_v1_ConfigType, ConfigType__Output as _keeper_v1_ConfigType__Output } from './keeper/v1/ConfigType.js';
+import type { ConfigTypes as _keeper_v1_ConfigTypes, ConfigTypes__Output as _keeper_v1_ConfigTypes__Output } from './keeper/v1/ConfigTypes.js';
 import type { ConfigView as _keeper_v1_ConfigView, ConfigView__Output as _keeper_v1_ConfigView__Output } from './keeper/v1/ConfigView.js';
 import type { ConfigsClient as _keeper_v1_ConfigsClient, ConfigsDefinition as _keeper_v1_ConfigsDefinition } from './keeper/v1/Configs.js';
 import type { DataFolderView as _keeper_v1_DataFolderView, DataFolderView__Output as _keeper_v1_DataFolderView__Output } from './keeper/v1/DataFolderView.js';
@@ -127,6 +129,8 @@ import type { KeptProfileResponse as _keeper_v1_KeptProfileResponse, KeptProfile
 import type { KeptProfileView as _keeper_v1_KeptProfileView, KeptProfileView__Output as _keeper_v1_KeptProfileView__Output } from './keeper/v1/KeptProfileView.js';
 import type { KeptProfilesRequest as _keeper_v1_KeptProfilesRequest, KeptProfilesRequest__Output as _keeper_v1_KeptProfilesRequest__Output } from './keeper/v1/KeptProfilesRequest.js';
 import type { KeptProfilesResponse as _keeper_v1_KeptProfilesResponse, KeptProfilesResponse__Output as _keeper_v1_KeptProfilesResponse__Output } from './keeper/v1/KeptProfilesResponse.js';
+import type { KeyList as _keeper_v1_KeyList, KeyList__Output as _keeper_v1_KeyList__Output } from './keeper/v1/KeyList.js';
+import type { KeyReport as _keeper_v1_KeyReport, KeyReport__Output as _keeper_v1_KeyReport__Output } from './keeper/v1/KeyReport.js';
 import type { KeyValue as _keeper_v1_KeyValue, KeyValue__Output as _keeper_v1_KeyValue__Output } from './keeper/v1/KeyValue.js';
 import type { KvClient as _keeper_v1_KvClient, KvDefinition as _keeper_v1_KvDefinition } from './keeper/v1/Kv.js';
 import type { KvCompactRequest as _keeper_v1_KvCompactRequest, KvCompactRequest__Output as _keeper_v1_KvCompactRequest__Output } from './keeper/v1/KvCompactRequest.js';
@@ -269,6 +273,8 @@ import type { TransferLeadershipRequest as _keeper_v1_TransferLeadershipRequest,
 import type { TroubledProcess as _keeper_v1_TroubledProcess, TroubledProcess__Output as _keeper_v1_TroubledProcess__Output } from './keeper/v1/TroubledProcess.js';
 import type { TxnRequest as _keeper_v1_TxnRequest, TxnRequest__Output as _keeper_v1_TxnRequest__Output } from './keeper/v1/TxnRequest.js';
 import type { TxnResponse as _keeper_v1_TxnResponse, TxnResponse__Output as _keeper_v1_TxnResponse__Output } from './keeper/v1/TxnResponse.js';
+import type { TypeField as _keeper_v1_TypeField, TypeField__Output as _keeper_v1_TypeField__Output } from './keeper/v1/TypeField.js';
+import type { TypeNode as _keeper_v1_TypeNode, TypeNode__Output as _keeper_v1_TypeNode__Output } from './keeper/v1/TypeNode.js';
 import type { UsageRequest as _keeper_v1_UsageRequest, UsageRequest__Output as _keeper_v1_UsageRequest__Output } from './keeper/v1/UsageRequest.js';
 import type { UsageResponse as _keeper_v1_UsageResponse, UsageResponse__Output as _keeper_v1_UsageResponse__Output } from './keeper/v1/UsageResponse.js';
 import type { WaitingChangeSet as _keeper_v1_WaitingChangeSet, WaitingChangeSet__Output as _keeper_v1_WaitingChangeSet__Output } from './keeper/v1/WaitingChangeSet.js';
@@ -361,6 +367,8 @@ export interface ProtoGrpcType {
       ConfigChange: MessageTypeDefinition<_keeper_v1_ConfigChange, _keeper_v1_ConfigChange__Output>
       ConfigDelta: MessageTypeDefinition<_keeper_v1_ConfigDelta, _keeper_v1_ConfigDelta__Output>
       ConfigSummary: MessageTypeDefinition<_keeper_v1_ConfigSummary, _keeper_v1_ConfigSummary__Output>
+      ConfigType: MessageTypeDefinition<_keeper_v1_ConfigType, _keeper_v1_ConfigType__Output>
+      ConfigTypes: MessageTypeDefinition<_keeper_v1_ConfigTypes, _keeper_v1_ConfigTypes__Output>
       ConfigView: MessageTypeDefinition<_keeper_v1_ConfigView, _keeper_v1_ConfigView__Output>
       Configs: SubtypeConstructor<typeof grpc.Client, _keeper_v1_ConfigsClient> & { service: _keeper_v1_ConfigsDefinition }
       DataFolderView: MessageTypeDefinition<_keeper_v1_DataFolderView, _keeper_v1_DataFolderView__Output>
@@ -410,6 +418,8 @@ export interface ProtoGrpcType {
       KeptProfileView: MessageTypeDefinition<_keeper_v1_KeptProfileView, _keeper_v1_KeptProfileView__Output>
       KeptProfilesRequest: MessageTypeDefinition<_keeper_v1_KeptProfilesRequest, _keeper_v1_KeptProfilesRequest__Output>
       KeptProfilesResponse: MessageTypeDefinition<_keeper_v1_KeptProfilesResponse, _keeper_v1_KeptProfilesResponse__Output>
+      KeyList: MessageTypeDefinition<_keeper_v1_KeyList, _keeper_v1_KeyList__Output>
+      KeyReport: MessageTypeDefinition<_keeper_v1_KeyReport, _keeper_v1_KeyReport__Output>
       KeyValue: MessageTypeDefinition<_keeper_v1_KeyValue, _keeper_v1_KeyValue__Output>
       Kv: SubtypeConstructor<typeof grpc.Client, _keeper_v1_KvClient> & { service: _keeper_v1_KvDefinition }
       KvCompactRequest: MessageTypeDefinition<_keeper_v1_KvCompactRequest, _keeper_v1_KvCompactRequest__Output>
@@ -554,6 +564,9 @@ export interface ProtoGrpcType {
       TroubledProcess: MessageTypeDefinition<_keeper_v1_TroubledProcess, _keeper_v1_TroubledProcess__Output>
       TxnRequest: MessageTypeDefinition<_keeper_v1_TxnRequest, _keeper_v1_TxnRequest__Output>
       TxnResponse: MessageTypeDefinition<_keeper_v1_TxnResponse, _keeper_v1_TxnResponse__Output>
+      TypeField: MessageTypeDefinition<_keeper_v1_TypeField, _keeper_v1_TypeField__Output>
+      TypeKind: EnumTypeDefinition
+      TypeNode: MessageTypeDefinition<_keeper_v1_TypeNode, _keeper_v1_TypeNode__Output>
       UsageRequest: MessageTypeDefinition<_keeper_v1_UsageRequest, _keeper_v1_UsageRequest__Output>
       UsageResponse: MessageTypeDefinition<_keeper_v1_UsageResponse, _keeper_v1_UsageResponse__Output>
       WaitingChangeSet: MessageTypeDefinition<_keeper_v1_WaitingChangeSet, _keeper_v1_WaitingChangeSet__Output>

@@ -55,6 +55,8 @@ import type { CommandInfo as _keeper_v1_CommandInfo, CommandInfo__Output as _kee
 import type { CommandRun as _keeper_v1_CommandRun, CommandRun__Output as _keeper_v1_CommandRun__Output } from './keeper/v1/CommandRun.js';
 import type { Compare as _keeper_v1_Compare, Compare__Output as _keeper_v1_Compare__Output } from './keeper/v1/Compare.js';
 import type { ConfigChange as _keeper_v1_ConfigChange, ConfigChange__Output as _keeper_v1_ConfigChange__Output } from './keeper/v1/ConfigChange.js';
+import type { ConfigType as _keeper_v1_ConfigType, ConfigType__Output as _keeper_v1_ConfigType__Output } from './keeper/v1/ConfigType.js';
+import type { ConfigTypes as _keeper_v1_ConfigTypes, ConfigTypes__Output as _keeper_v1_ConfigTypes__Output } from './keeper/v1/ConfigTypes.js';
 import type { DeleteRequest as _keeper_v1_DeleteRequest, DeleteRequest__Output as _keeper_v1_DeleteRequest__Output } from './keeper/v1/DeleteRequest.js';
 import type { DeleteResult as _keeper_v1_DeleteResult, DeleteResult__Output as _keeper_v1_DeleteResult__Output } from './keeper/v1/DeleteResult.js';
 import type { Discover as _keeper_v1_Discover, Discover__Output as _keeper_v1_Discover__Output } from './keeper/v1/Discover.js';
@@ -137,6 +139,8 @@ import type { TelemetryBatch as _keeper_v1_TelemetryBatch, TelemetryBatch__Outpu
 import type { TextMap as _keeper_v1_TextMap, TextMap__Output as _keeper_v1_TextMap__Output } from './keeper/v1/TextMap.js';
 import type { TxnRequest as _keeper_v1_TxnRequest, TxnRequest__Output as _keeper_v1_TxnRequest__Output } from './keeper/v1/TxnRequest.js';
 import type { TxnResponse as _keeper_v1_TxnResponse, TxnResponse__Output as _keeper_v1_TxnResponse__Output } from './keeper/v1/TxnResponse.js';
+import type { TypeField as _keeper_v1_TypeField, TypeField__Output as _keeper_v1_TypeField__Output } from './keeper/v1/TypeField.js';
+import type { TypeNode as _keeper_v1_TypeNode, TypeNode__Output as _keeper_v1_TypeNode__Output } from './keeper/v1/TypeNode.js';
 import type { Welcome as _keeper_v1_Welcome, Welcome__Output as _keeper_v1_Welcome__Output } from './keeper/v1/Welcome.js';
 
 type SubtypeConstructor<Constructor extends new (...args: any) => any, Subtype> = {
@@ -202,6 +206,8 @@ export interface ProtoGrpcType {
       CommandRun: MessageTypeDefinition<_keeper_v1_CommandRun, _keeper_v1_CommandRun__Output>
       Compare: MessageTypeDefinition<_keeper_v1_Compare, _keeper_v1_Compare__Output>
       ConfigChange: MessageTypeDefinition<_keeper_v1_ConfigChange, _keeper_v1_ConfigChange__Output>
+      ConfigType: MessageTypeDefinition<_keeper_v1_ConfigType, _keeper_v1_ConfigType__Output>
+      ConfigTypes: MessageTypeDefinition<_keeper_v1_ConfigTypes, _keeper_v1_ConfigTypes__Output>
       DeleteRequest: MessageTypeDefinition<_keeper_v1_DeleteRequest, _keeper_v1_DeleteRequest__Output>
       DeleteResult: MessageTypeDefinition<_keeper_v1_DeleteResult, _keeper_v1_DeleteResult__Output>
       Discover: MessageTypeDefinition<_keeper_v1_Discover, _keeper_v1_Discover__Output>
@@ -286,6 +292,9 @@ export interface ProtoGrpcType {
       TextMap: MessageTypeDefinition<_keeper_v1_TextMap, _keeper_v1_TextMap__Output>
       TxnRequest: MessageTypeDefinition<_keeper_v1_TxnRequest, _keeper_v1_TxnRequest__Output>
       TxnResponse: MessageTypeDefinition<_keeper_v1_TxnResponse, _keeper_v1_TxnResponse__Output>
+      TypeField: MessageTypeDefinition<_keeper_v1_TypeField, _keeper_v1_TypeField__Output>
+      TypeKind: EnumTypeDefinition
+      TypeNode: MessageTypeDefinition<_keeper_v1_TypeNode, _keeper_v1_TypeNode__Output>
       Welcome: MessageTypeDefinition<_keeper_v1_Welcome, _keeper_v1_Welcome__Output>
     }
   }

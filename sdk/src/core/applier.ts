@@ -16,6 +16,8 @@ interface Prepared {
   readonly held: ConfigVersion | undefined
   /** The change came with an earlier push that was rejected, and was withheld until this one. */
   readonly late: boolean
+  /** The rules for start-only keys that came with the value. */
+  readonly startOnly?: readonly string[]
 }
 
 /**
@@ -133,9 +135,10 @@ export class Applier {
     if (!entry) return []
     if (change.removed) return [{ entry, held: undefined, late }]
     const value = readValue(change, this.#checked.has(change))
-    entry.validate(value)
-    const { name, hash, value: bytes, secret } = change
-    return [{ entry, late, held: { name, ...positionOf(change, position), hash, value, bytes, secret } }]
+    const { name, hash, value: bytes, secret, startOnly } = change
+    const held = this.#deps.configs.fill({ name, ...positionOf(change, position), hash, value, bytes, secret })
+    entry.validate(held.value)
+    return [{ entry, late, held, startOnly }]
   }
 
   #reject(position: Position, changes: readonly ConfigChange__Output[], reason: string): void {
@@ -157,7 +160,8 @@ export class Applier {
   #swap(position: Position, prepared: readonly Prepared[]): void {
     const nowMs = this.#deps.runtime.wallMs()
     const changes = new Map<string, Change>()
-    const swaps = prepared.map(({ entry, held, late }) => {
+    const swaps = prepared.map(({ entry, held, late, startOnly = [] }) => {
+      if (held) entry.noteStartOnly(held, startOnly)
       // A value that is replaced while its callbacks run has not proved good.
       if (!entry.held || entry.reported !== 'received') entry.goodBefore = entry.good
       const { goodBefore } = entry
@@ -205,10 +209,14 @@ export class Applier {
       entry.goodBefore = undefined
     }
     if (reported === 'failed') this.#warnFailed(position, reason)
-    // An ack lists a config only if its state differs from the push's: it was withheld, replaced since, or is being
-    // fed.
+    // An ack lists a config only if its state differs from the push's: it was withheld, replaced since, is being
+    // fed, or needs a restart.
     const differs = ({ entry, held, late }: Swap): boolean =>
-      late || entry.held !== held || entry.onFed !== undefined || entry.reported !== reported
+      late ||
+      entry.held !== held ||
+      entry.onFed !== undefined ||
+      entry.reported !== reported ||
+      entry.restartFor.length > 0
     const named = reported === 'failed' ? swaps : swaps.filter(differs)
     this.#report(
       position,

@@ -10,6 +10,7 @@ import type { CaptureProfile } from '../telemetry/profiler.js'
 import type { Usage } from '../telemetry/sampler.js'
 import type { Transport } from '../transport.js'
 import type { ConfigVersion } from './config-version.js'
+import type { Fill } from './process-values.js'
 
 /** The content of the last-good file. */
 export interface Memory {
@@ -32,6 +33,8 @@ export interface ClientDeps {
   readonly endpoints: readonly string[]
   readonly ttlMs: number
   readonly memory: Memory
+  /** Fills in the values of the process. Default: every value stays as it is. */
+  readonly fill?: Fill | undefined
   /** Samples the process's resource usage; absent in a simulation. */
   readonly takeUsage?: (() => Usage | undefined) | undefined
   /** Profiles the process; absent where that is forbidden. */

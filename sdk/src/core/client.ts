@@ -22,8 +22,8 @@ import { Requests } from './requests.js'
 import { Session } from './session.js'
 import { Subscriptions } from './subscriptions.js'
 
-/** `Hello.features`: this SDK accepts deltas (1), their brief form (2), `queued` frames (8) and int64 (16). */
-const FEATURES = 1 | 2 | 8 | 16
+/** `Hello.features`: deltas (1), their brief form (2), `queued` frames (8), int64 (16) and start-only keys (32). */
+const FEATURES = 1 | 2 | 8 | 16 | 32
 
 /**
  * The core of the SDK: connects one session to the configs, the requests and control, and passes its events to them. It
@@ -81,7 +81,14 @@ export class Client {
       this.#subscriptions.changed()
       this.#outbox.flushSoon()
     }
-    this.configs = new ConfigSet({ runtime, log, good: memory.good, goodChanged, subscriptionsChanged })
+    this.configs = new ConfigSet({
+      runtime,
+      log,
+      good: memory.good,
+      goodChanged,
+      subscriptionsChanged,
+      fill: deps.fill,
+    })
     this.applier = new Applier({
       runtime,
       log,

@@ -6,6 +6,7 @@ import type { Runtime } from '../runtime.js'
 import { type ConfigVersion, withinFrame } from './config-version.js'
 import { Entry } from './entry.js'
 import type { Done, Listener, Round } from './listener.js'
+import type { Fill } from './process-values.js'
 import { runValidate, type Validate } from './validators.js'
 
 /** The keeper's response to subscriptions, in a Welcome or a SubscribeResult. */
@@ -20,6 +21,7 @@ export interface ConfigSetDeps {
   /** The values from the last-good file, as read when the process started. */
   readonly good: ReadonlyMap<string, ConfigVersion>
   readonly log: Logger
+  readonly fill?: Fill | undefined
   subscriptionsChanged(): void
   goodChanged(): void
 }
@@ -35,6 +37,11 @@ export class ConfigSet {
   constructor(deps: ConfigSetDeps) {
     this.#deps = deps
     this.#good = new Map(deps.good)
+  }
+
+  /** A version as the program gets it. Throws E_REJECTED if it names a value that the process lacks. */
+  fill(version: ConfigVersion): ConfigVersion {
+    return this.#deps.fill?.(version) ?? version
   }
 
   entry(name: string): Entry | undefined {
@@ -182,9 +189,18 @@ export class ConfigSet {
     if (this.#entries.size >= limits.subscriptionsMax) {
       throw new KeeperClientError('E_TOO_MANY', `a process may want ${limits.subscriptionsMax} configs`)
     }
-    const entry = new Entry(name, this.#good.get(name))
+    const entry = new Entry(name, this.#filledGood(name))
     this.#entries.set(name, entry)
     return entry
+  }
+
+  #filledGood(name: string): ConfigVersion | undefined {
+    const good = this.#good.get(name)
+    try {
+      return good && this.fill(good)
+    } catch {
+      return undefined
+    }
   }
 
   #with(name: string, act: (entry: Entry) => void): void {

@@ -62,8 +62,17 @@ export function heldConfig(
   }
 }
 
-/** Truncates the reasons so that all fit in one frame, because a change set may fail for a thousand configs. */
+/** Truncates the reasons and lists of keys so that all fit in one frame, because a change set may fail for a thousand configs. */
 export function withinFrame(held: readonly HeldConfig[]): HeldConfig[] {
-  const reasonBytes = Math.floor(limits.sentFrameBytes / Math.max(1, held.length))
-  return held.map((one) => ({ ...one, reason: cutReason(one.reason ?? '', reasonBytes) }))
+  const eachBytes = Math.floor(limits.sentFrameBytes / Math.max(1, held.length))
+  return held.map(({ reason = '', restartFor, ...one }) => {
+    const keysBytes = restartFor ? Buffer.byteLength(restartFor.join()) : 0
+    const fits = keysBytes <= eachBytes / 2
+    return {
+      ...one,
+      reason: cutReason(reason, fits ? eachBytes - keysBytes : eachBytes),
+      // The empty pointer stands for the whole value.
+      ...(restartFor && { restartFor: fits ? restartFor : [''] }),
+    }
+  })
 }

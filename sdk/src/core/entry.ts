@@ -1,4 +1,4 @@
-import type { HeldConfig } from '@keeper/proto/wire'
+import { type HeldConfig, keysWithin, startOnlyChanges } from '@keeper/proto/wire'
 import type { KeeperClientError } from '../errors.js'
 import { type ConfigVersion, heldConfig, type Position, type Reported } from './config-version.js'
 import { Validators } from './validators.js'
@@ -40,6 +40,12 @@ export class Entry {
   taken = ''
   /** Set while a `Feed` delivers this config to another program and acks for it. Called for each new value. */
   onFed: ((push?: Position) => void) | undefined
+  /** The start-only keys whose value differs from the one that the program has read. */
+  restartFor: readonly string[] = []
+  /** The parts of the config that a `Feed` delivers, as JSON Pointers; undefined if the program gets all of it. */
+  parts: readonly string[] | undefined
+  /** The value from before the first change that came with start-only rules. */
+  #first: ConfigVersion | undefined
 
   constructor(name: string, good: ConfigVersion | undefined) {
     this.name = name
@@ -60,6 +66,13 @@ export class Entry {
     } catch {
       return undefined
     }
+  }
+
+  /** Updates `restartFor` for a value that is about to replace the current one. `rules` came with that value. */
+  noteStartOnly(next: ConfigVersion, rules: readonly string[]): void {
+    if (rules.length > 0) this.#first ??= this.held
+    const keys = this.#first ? startOnlyChanges(this.#first.value, next.value, rules) : []
+    this.restartFor = this.parts ? keysWithin(keys, this.parts) : keys
   }
 
   /** Clears a refusal, and makes the client subscribe again. */
@@ -89,7 +102,8 @@ export class Entry {
 
   asHeld(): HeldConfig {
     const held = heldConfig(this.name, this.held, this.reported, this.reason, this.reportedAtMs)
-    return this.taken === '' ? held : { ...held, taken: this.taken }
+    const { taken, restartFor } = this
+    return { ...held, ...(taken !== '' && { taken }), ...(restartFor.length > 0 && { restartFor: [...restartFor] }) }
   }
 
   /** Resolves the calls that wait for a first value. */

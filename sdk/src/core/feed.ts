@@ -21,6 +21,8 @@ export type Taken = 'applied' | 'written' | 'signalled'
 
 /** Both callbacks get all configs of the feed, and only when each has a value. */
 export interface ConfigReader {
+  /** The parts of the configs that the program gets. Default: the whole of each. */
+  readonly parts?: readonly { readonly name: string; readonly pointer: string }[]
   /** Rejects to refuse values before they become live. */
   readonly check?: (configs: FedConfigs, signal: AbortSignal) => Promise<void>
   /**
@@ -81,6 +83,7 @@ export class Feed {
       configs.unsubscribe(entry)
     }
     for (const entry of this.#entries) {
+      entry.parts = reader.parts?.filter(({ name }) => name === entry.name).map(({ pointer }) => pointer)
       entry.onFed = (push) => this.#changed(entry, push)
       if (entry.held && entry.reported !== 'rejected') this.#changed(entry)
     }

@@ -164,6 +164,14 @@ export const clientLimits = {
   planOutcomesMax: 64,
   planInstancesMax: 1_000, // processes that a plan names
   planTypeChangesMax: 20,
+  startOnlyRulesMax: 1_000, // marks of `onChange` in one schema; beyond that, a part with marks is start-only as a whole
+  typeFieldsMax: 50_000, // fields of the types that one process reports; beyond that, it counts as taking every key
+  reportedKeysMax: 20, // keys that the ledger and the warnings of a change name for one config
+  reportedKeyBytesMax: 256,
+  /** Distinct types whose comparisons with values a keeper keeps. */
+  typesCachedMax: 1_000,
+  /** Changed values of one config that are compared with the types of its processes. */
+  comparedValuesMax: 50,
   touchedNamesMax: 20, // processes that a plan or a publish names for each way in which it touches them
   publishAttemptsMax: 8,
   publishBackoffMs: 20,

@@ -217,7 +217,7 @@ function bar({ applied, processes, rejected, failed, settling }: FollowView__Out
 
 /** `187/200 applied, 1 rejected, 12 not yet`. */
 export function summary(view: Omit<FollowView__Output, 'missing' | 'unreachableMembers'>): string {
-  const notYet = view.pending - view.waiting
+  const notYet = view.pending - view.waiting - view.needsRestart
   const rest = [
     [view.rejected, 'rejected'],
     [view.failed, 'failed'],
@@ -226,6 +226,7 @@ export function summary(view: Omit<FollowView__Output, 'missing' | 'unreachableM
     [view.unknown, 'unknown'],
     [view.waiting, 'waiting for their turn'],
     [notYet, 'not yet'],
+    [view.needsRestart, view.needsRestart === 1 ? 'needs a restart' : 'need a restart'],
     [view.settling?.skippedCount ?? 0, 'skipped'],
   ] as const
   const otherCounts = rest.filter(([count]) => count > 0).map(([count, what]) => `, ${count} ${what}`)
@@ -255,7 +256,10 @@ function printResult(output: Output, view: FollowView__Output, all: FollowView__
   if (!output.json)
     for (const line of [...unsettledLines(output, view), ...missingLines(output, view)]) output.error(line)
   if (view.unbridged.some(({ failed }) => failed)) return ExitCode.rejected
-  return view.rejected + view.failed + (view.settling?.unhealthy ?? 0) > 0 ? ExitCode.rejected : ExitCode.timedOut
+  if (view.rejected + view.failed + (view.settling?.unhealthy ?? 0) > 0) return ExitCode.rejected
+  return view.needsRestart > 0 && view.applied + view.needsRestart === view.processes
+    ? ExitCode.failed
+    : ExitCode.timedOut
 }
 
 /** One line for each process, up to a screenful. */
@@ -316,10 +320,16 @@ function missingLines(output: Output, { settling, unreachableMembers, ...view }:
       const colour = row.standing === 'rejected' || row.standing === 'failed' ? 'red' : 'yellow'
       const state = paint(output, colour, row.standing)
       // Revision 0 means that the process has no value of this config.
-      const runs = row.revision === '0' ? '' : ` · ${isUnconfirmed(row) ? 'last reported' : 'runs'} r${row.revision}`
+      const runs =
+        row.revision === '0' || row.standing === 'needs restart'
+          ? ''
+          : ` · ${isUnconfirmed(row) ? 'last reported' : 'runs'} r${row.revision}`
       return `  ${row.instance}  ${row.name}  ${state}${why ? `: ${why}` : ''}${runs}`
     }),
     ...(more > 0 ? [`  and ${more} more: keeper ledger NAME`] : []),
+    ...(view.needsRestart > 0
+      ? ['  the change is published; restart these processes, because no agent runs them']
+      : []),
     ...view.unbridged.map(({ path, name, reason }) =>
       oneLine(`ZooKeeper's clients lack ${name} at ${path}: ${reason}`),
     ),

@@ -1,4 +1,4 @@
-import type { LedgerRow__Output, LedgerView__Output } from '@keeper/proto'
+import type { KeyList__Output, KeyReport__Output, LedgerRow__Output, LedgerView__Output } from '@keeper/proto'
 import { Command } from 'commander'
 import { briefList } from '../../base/brief-list.js'
 import { oneLine } from '../../base/one-line.js'
@@ -12,11 +12,14 @@ import { ago, type Output, paint, table } from '../output/output.js'
 import { plain } from '../output/plain.js'
 import { deliveryCounts, fencedIn, isUnconfirmed, ledgerSummary } from '../output/published.js'
 import { warnIfStale } from '../output/stale.js'
+import { someNames } from '../output/touches.js'
 
 /** `keeper ledger`: shows which process runs which revision, and why a process rejected one. */
 export function ledgerCommand(): Command {
   return new Command('ledger')
-    .description('Show which process runs which revision of a config and since when, and why a process rejected one')
+    .description(
+      'Show which process runs which revision of a config, why a process rejected one, and which keys it ignores',
+    )
     .argument('[name]', 'a config, such as push/room; default: all')
     .option('--follow', 'keep printing after every change')
     .addHelpText('after', '\nExamples:\n  keeper ledger push/room\n  keeper ledger push/room --follow')
@@ -82,6 +85,20 @@ function stateText(row: LedgerRow__Output, now: number): string {
   return connected || ['away', 'unknown', 'fenced'].includes(standing) ? state : `${state} (away)`
 }
 
+/** Says where a value and the type of some processes differ. */
+function keyLines({ name, role, processes, instances, ...report }: KeyReport__Output): string[] {
+  const line = (what: string, keys: KeyList__Output | null): string[] =>
+    keys?.count ? [`  ${what}: ${oneLine(someNames(keys.first, keys.count, keys.first.length))}`] : []
+  return [
+    `${name} in ${role} (${someNames(instances, processes, INSTANCES_SHOWN)})`,
+    ...line('ignored, because no field takes them', report.ignored),
+    ...line('fields without a key', report.unset),
+    ...line('bare numbers that are read as nanoseconds', report.nanoseconds),
+  ]
+}
+
+const INSTANCES_SHOWN = 3
+
 function printLedger(output: Output, view: LedgerView__Output): void {
   if (output.json) {
     output.value(plain(view))
@@ -103,7 +120,7 @@ function printLedger(output: Output, view: LedgerView__Output): void {
   output.line(paint(output, view.rejected + view.failed + fencedIn(view) > 0 ? 'red' : 'dim', ledgerSummary(view)))
   if (view.rows.some(isUnconfirmed))
     output.line('received: the process has not confirmed its newest value. RUNS is the last revision that it reported.')
-  for (const line of deliveryAdvice(deliveryCounts(view))) output.line(line)
+  for (const line of [...deliveryAdvice(deliveryCounts(view)), ...view.keys.flatMap(keyLines)]) output.line(line)
   if (view.joining > 0) output.line(`a crowd is joining: at least ${view.joining} more may run on old values`)
   for (const member of view.unreachableMembers) output.line(`${member} did not answer: its processes are unknown`)
 }

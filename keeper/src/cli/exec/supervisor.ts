@@ -150,7 +150,7 @@ export class Supervisor {
       })
     }
     const names = this.#options.targets.map(({ name }) => name)
-    const feed = program.feed(names, { ...reader, apply })
+    const feed = program.feed(names, { ...reader, apply, parts: this.#options.targets })
     this.#feedError = () => feed.trouble
     await this.#ready
   }

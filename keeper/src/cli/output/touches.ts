@@ -1,8 +1,10 @@
 /** Prints the processes that a change touches, and how. */
 
 import type { ProcessTouches__Output } from '@keeper/proto'
+import { oneLine } from '../../base/one-line.js'
 import { instanceOf } from '../../model/process.js'
 import { roleOfFile } from '../../model/role.js'
+import { startOnlyText } from '../../model/start-only.js'
 import type { Touch } from '../../model/touches/kinds.js'
 
 const NAMES_SHOWN = 5
@@ -16,6 +18,7 @@ const phrases: ReadonlyMap<string, string> = new Map(
     restart: 'restarts N',
     reslot: 'restarts N for the new slot count',
     undeploy: 'ends the deploy of N',
+    'needs-restart': 'needs a restart of N, which no agent runs',
     signal: 'signals N',
     file: 'rewrites a file of N',
     value: 'sends a new value to N',
@@ -32,10 +35,11 @@ const plainTouches: ReadonlySet<string> = new Set<Touch>(['value', 'removal'])
 export function touchLines(touches: ProcessTouches__Output | null): string[] {
   const groups = touches?.groups ?? []
   if (groups.every(({ how }) => plainTouches.has(how))) return []
-  return groups.map(({ how, count, processes }) => {
+  return groups.map(({ how, count, processes, startOnly }) => {
     // A newer keeper may know further kinds.
     const phrase = phrases.get(how)?.replace('N', String(count)) ?? `touches ${count} (${how})`
-    return processes.length === 0 ? phrase : `${phrase}: ${someNames(processes.map(instanceOf), count, NAMES_SHOWN)}`
+    const names = processes.length === 0 ? '' : `: ${someNames(processes.map(instanceOf), count, NAMES_SHOWN)}`
+    return `${phrase}${names}${startOnly.length > 0 ? ` · ${oneLine(startOnlyText(startOnly))}` : ''}`
   })
 }
 

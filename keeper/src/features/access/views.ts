@@ -21,6 +21,7 @@ export function ledger(view: Wire.LedgerView, requester: Requester): Wire.Ledger
   const rows = rowsBy('name', requester, view.rows)
   return {
     rows,
+    keys: rowsBy('name', requester, view.keys),
     processes: rows.filter(({ standing }) => standing !== 'fenced').length,
     current: rows.filter(({ current }) => current).length,
     rejected: rows.filter(({ state }) => state === 'ACK_STATE_REJECTED').length,

@@ -11,7 +11,7 @@ import type { SourceState } from './types.js'
 /** The dependencies of the config services and HTTP routes. */
 export interface ConfigContext extends Platform {
   readonly hub: Pick<SessionHub, 'clusterInstances' | 'nameOf'>
-  readonly push: Pick<ConfigPush, 'cluster' | 'readers' | 'maskOf'>
+  readonly push: Pick<ConfigPush, 'cluster' | 'keys' | 'readers' | 'maskOf'>
   readonly rows: Pick<Rows, 'gather'>
   readonly publisher: Publisher
   readonly checkChange?: CheckChange | undefined

@@ -23,6 +23,7 @@ import type { TreeCompiler } from './compile/types.js'
 import { CompileWorker } from './compile/worker/worker.js'
 import type { ConfigContext } from './context.js'
 import { ConfigsHttp } from './http/configs-http.js'
+import { keyWarnings } from './keys/key-warnings.js'
 import { undoCheck } from './plan/undo-check.js'
 import { Publisher } from './publish/publisher.js'
 import { ConfigPush } from './push/config-push.js'
@@ -97,6 +98,7 @@ export function configFeature(platform: Platform, options: ConfigFeatureOptions)
     collectChangeWarnings,
     onPublished: (one) => published.call(one),
     readers: () => push.cluster.readers(),
+    keyWarnings: (view, change) => keyWarnings(push.keys, view, change),
   })
   const source = watchedSource({ ...platform, publisher, compiler: watchedCompiler, outcomes }, options)
   const context: ConfigContext = {
@@ -159,7 +161,11 @@ export function configFeature(platform: Platform, options: ConfigFeatureOptions)
       revert: (id, reason, guardedBy) => publisher.revert(id, reason, guardedBy),
       resume: (id, guardedBy) => publisher.resume(id, guardedBy),
     },
-    controllers: [blobCollector(platform), new Sweeper({ ...platform, surplusEvents: options.surplusEvents })],
+    controllers: [
+      push.restartRequests,
+      blobCollector(platform),
+      new Sweeper({ ...platform, surplusEvents: options.surplusEvents }),
+    ],
     start: () => source?.start(),
     stop: () => source?.close(),
     async close() {

@@ -1,7 +1,7 @@
 /** The JSON types of the console's actions: the changes that a user makes from the web page. */
 
 import type { Problem } from '../../model/records/problem.js'
-import type { Touch } from '../../model/touches/kinds.js'
+import type { TouchGroup } from '../../model/touches/kinds.js'
 import type { StackTrace } from './evidence-types.js'
 
 export type ActionName =
@@ -86,7 +86,7 @@ export interface Plan {
     readonly reaches?: number
   }[]
   /** The touched processes, by their strongest touch. `processes` has the paths of the first few. */
-  readonly touches: readonly { readonly how: Touch; readonly count: number; readonly processes: readonly string[] }[]
+  readonly touches: readonly TouchGroup[]
   /** The messages of the guards that would park the change. */
   readonly guards: readonly string[]
 }

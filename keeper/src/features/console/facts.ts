@@ -2,6 +2,7 @@ import type {
   AutomationView__Output,
   ChangeSetView__Output,
   HostsResponse__Output,
+  KeyReport__Output,
   LedgerRow__Output,
   MemberStatus__Output,
   PendingSet__Output,
@@ -28,6 +29,7 @@ export interface Facts {
   readonly processes: readonly ProcessEntry__Output[]
   readonly roles: readonly RoleSummary__Output[]
   readonly ledger: readonly LedgerRow__Output[]
+  readonly keys: readonly KeyReport__Output[]
   readonly automation: AutomationView__Output | undefined
   readonly pending: readonly PendingSet__Output[]
   readonly fleet: HostsResponse__Output | undefined
@@ -78,6 +80,7 @@ export async function readFacts(client: Client, nowMs: number, depth: Depth): Pr
     processes: list?.processes ?? [],
     roles: list?.roles ?? [],
     ledger: ledger?.rows ?? [],
+    keys: ledger?.keys ?? [],
     automation,
     fleet,
     pending: pending?.sets ?? [],

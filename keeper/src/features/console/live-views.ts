@@ -272,6 +272,7 @@ function oneConfig({ facts, problems }: Overview, query: Query<'config'>): LiveV
   return {
     progress: progressOf(name, rows),
     exceptions: exceptions.slice(0, limits.consoleListedMax).map(ledgerRow),
+    keys: facts.keys.filter((report) => report.name === name).slice(0, limits.consoleListedMax),
     problems: problems
       .filter(({ before, config }) => !config && before?.name === name)
       .slice(0, limits.consoleListedMax),

@@ -75,6 +75,21 @@ export interface LedgerRow {
   readonly atUnixMs: number
 }
 
+/** Some keys of a config: the first few, and the number of all. */
+export interface KeyList {
+  readonly first: readonly string[]
+  readonly count: number
+}
+
+/** How the live value of a config fits the type of some processes of one role. As in `keeper ledger --output json`. */
+export interface KeyReport {
+  readonly role: string
+  readonly processes: number
+  readonly ignored: KeyList | null
+  readonly unset: KeyList | null
+  readonly nanoseconds: KeyList | null
+}
+
 /** Who did something, when and why. */
 export interface Authored {
   readonly author: string
@@ -251,6 +266,7 @@ export interface LiveViews {
     readonly progress: ConfigProgress
     /** Some of the processes that are known not to run the live value. */
     readonly exceptions: readonly LedgerRow[]
+    readonly keys: readonly KeyReport[]
     /** The problems that a change of this config most likely caused, except those in `exceptions`. */
     readonly problems: readonly Problem[]
     readonly hold: Halt | undefined

@@ -1,6 +1,6 @@
 import { delay } from '../../base/clock.js'
 import { limits } from '../../base/limits.js'
-import { instanceOf, processKinds, roleOf } from '../../model/process.js'
+import { instanceOf, processKinds, restartReasonOf, roleOf } from '../../model/process.js'
 import {
   agentsSince,
   type HostRecord,
@@ -147,7 +147,7 @@ function writeRestore(tx: Tx, { restore, instances }: Fleet): void {
   const isNeeded = (): boolean =>
     [...instances.values()]
       .flat()
-      .some(({ placement, run }) => placement && (isKept(placement) || (placement.isRestartHeld && run?.restartFor)))
+      .some((one) => one.placement && (isKept(one.placement) || (one.placement.isRestartHeld && restartReasonOf(one))))
   if (!restore || !tx.isEmpty || isNeeded()) return
   // This read makes the transaction conflict with any concurrent change of a placement.
   tx.list('placement')

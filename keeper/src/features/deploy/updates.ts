@@ -1,5 +1,5 @@
 import { limits } from '../../base/limits.js'
-import { currentRun, instanceOf } from '../../model/process.js'
+import { instanceOf, restartReasonOf } from '../../model/process.js'
 import { isFromBeforeRestore, isKept, type PlacementRecord } from '../../model/records/deploy.js'
 import { programOf } from '../../model/role.js'
 import type { Draft } from './draft.js'
@@ -37,7 +37,7 @@ export class Updates {
     const { path, placement } = instance
     const release = role.releaseFor(instanceOf(path))
     const needsNewProgram = !this.hasWantedProgram(instance)
-    const restartFor = currentRun(instance)?.restartFor
+    const restartFor = restartReasonOf(instance)
     const isJustClaimed =
       placement.claimedWallMs !== undefined && fleet.nowMs - placement.claimedWallMs < limits.restoredFilesMs
 

@@ -2,7 +2,7 @@
 
 import { isOutcomeFor } from '@keeper/agent/wanted'
 import type { HostsResponse, PlacementView } from '@keeper/proto'
-import { currentRun, instanceOf, isUnmanaged, keysCheckOf, roleOf } from '../../model/process.js'
+import { currentRun, instanceOf, isUnmanaged, keysCheckOf, restartReasonOf, roleOf } from '../../model/process.js'
 import { readRecord } from '../../model/read.js'
 import { isKept, isSilent } from '../../model/records/deploy.js'
 import type { AbilityRecord } from '../../model/records/placing.js'
@@ -148,7 +148,7 @@ function deployed(instance: DeployedInstance, context: HealthContext, wait: Wait
     health,
     up: isUp(instance, health),
     exits: run?.restarts ?? 0,
-    awaitsRestart: run?.restartFor !== undefined,
+    awaitsRestart: restartReasonOf(instance) !== undefined,
     keys: keysCheckOf(instance),
     ...(lastExit && { lastExit }),
     ...(wait && { wait }),

@@ -33,8 +33,9 @@ export function deliveryOf(revision: number, rows: readonly LedgerEntry[]): Deli
   }
   // A program that reads by HTTP (`reader`) sends no acknowledgement, so it has the value once it was sent.
   const open = changed.find(
-    (row) => !isSent(row) || (!row.reader && (row.state === 'sent' || row.state === 'received')),
+    (row) => !isSent(row) || (!row.reader && !row.restartBy && (row.state === 'sent' || row.state === 'received')),
   )
+  if (!open && changed.some(({ restartBy }) => restartBy)) return { state: 'restart' }
   if (!open) return { state: 'has', ...(changed.length === 0 && { isUnchanged: true }) }
   return { state: open.dueUnixMs ? 'spread' : 'due' }
 }

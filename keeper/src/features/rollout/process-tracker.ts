@@ -220,7 +220,7 @@ export class ProcessTracker {
 
 /** How far the change has come at a process that a step has reached, and that has the right program. */
 function arrivalOf(row: LiveRow | undefined, run: DeployedProcess | undefined): Arrival {
-  if (run?.awaitsRestart) return 'awaits-restart'
+  if (run?.awaitsRestart || row?.change?.state === 'restart') return 'awaits-restart'
   // A process without a row counts as applied only if its health is not checked at all.
   return (row ? row.change?.state === 'has' : run?.health.isUnchecked) ? 'applied' : 'due'
 }

@@ -243,6 +243,8 @@ function awaitedOf(
 function causeOf({ instance, run, unhealthy, isUnchanged }: ProcessState): WaitReason | undefined {
   if (isUnchanged && run?.wait)
     return { why: `${instance}: ${run.wait.cause ?? run.wait.why}`, isBlocked: run.wait.isBlocked === true }
+  // Only a start-only key leaves a process of the current step unchanged, if no agent runs it.
+  if (isUnchanged && !run) return { why: `${instance} needs a restart, and no agent runs it`, isBlocked: true }
   const health = unhealthy ?? run?.health
   if (health?.state !== 'unhealthy' && health?.state !== 'unknown') return undefined
   return { why: `${instance} is ${health.state}: ${health.reason}`, isBlocked: true }

@@ -221,9 +221,20 @@ export const processTexts = {
     command: ['keeper', 'host', 'list'],
   }),
   behind: (problem) => ({
-    title: configSentence('{0} of {1} processes did not apply {2}', problem),
-    detail: [['{0} neither confirmed nor refused it.', named(problem)]],
-    advice: [['Look for a callback that does not return, or a program that sends no ack:']],
+    ...(problem.config?.needsRestart
+      ? {
+          title: configSentence(
+            '{0} of {1} processes needs a restart for {2}|{0} of {1} processes need a restart for {2}',
+            problem,
+          ),
+          detail: [withReason(problem)],
+          advice: [['No agent restarts them. Restart those that the ledger lists, one after the other:']],
+        }
+      : {
+          title: configSentence('{0} of {1} processes did not apply {2}', problem),
+          detail: [['{0} neither confirmed nor refused it.', named(problem)]],
+          advice: [['Look for a callback that does not return, or a program that sends no ack:']],
+        }),
     command: ['keeper', 'ledger', problem.subject],
   }),
 } satisfies Partial<ProblemTexts>

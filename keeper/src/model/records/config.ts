@@ -63,6 +63,10 @@ export interface ConfigRecord {
   /** The secrets that the config references. Absent if there are none. */
   readonly secrets?: readonly SecretUse[]
   readonly schemaHash?: string
+  /** The schema's rules for start-only keys, as in `ConfigChange.start_only`. Absent if it marks none. */
+  readonly startOnly?: readonly string[]
+  /** The rules of the previous revision, if they differ. Read both with `startOnlyOf`. */
+  readonly startOnlyBefore?: readonly string[]
   /** Set on the record of a config that was removed; its variants are empty. */
   readonly removed?: true
   /** Staggers the delivery to processes over this time. */

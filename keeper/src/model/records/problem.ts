@@ -75,7 +75,13 @@ export interface Suspect extends Change {
 /** Fields that only some kinds of problem have. */
 export interface ProblemFacts {
   /** For a config: the wanted revision, the revision that the first process runs, and how many processes read it. */
-  readonly config?: { readonly wanted: number; readonly runs: number; readonly of: number }
+  readonly config?: {
+    readonly wanted: number
+    readonly runs: number
+    readonly of: number
+    /** Set if the processes have the value, and use it only after a restart. */
+    readonly needsRestart?: true
+  }
   /** For a keeper: its address, and how many more voters may fail. */
   readonly keeper?: { readonly peer: string; readonly spare: number }
   /** The number of slots or processes that the role should have. */

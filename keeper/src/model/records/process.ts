@@ -108,3 +108,10 @@ export const labelsOf = (
 
 /** Why a process is unhealthy. `hung`: it runs, but its session expired. `probe`: its health check fails. */
 export type HealthCause = 'unplaced' | 'cannot-start' | 'late' | 'crashing' | 'start-failed' | 'hung' | 'probe'
+
+/** `/<ns>/restart/<cluster>/<role>/<instance>`: a deployed process needs a restart; bound to its session's lease. */
+export interface RestartRecord {
+  readonly v: 1
+  readonly session: string
+  readonly reason: string
+}

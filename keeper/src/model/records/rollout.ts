@@ -27,6 +27,8 @@ export interface RoleRollout {
   readonly mustJoin?: true
   /** Set if a step also waits for samples of the role's metrics. */
   readonly hasExpect?: true
+  /** Set if processes restart for a start-only key. */
+  readonly hasStartOnly?: true
   readonly watchMs: number
   /** A process that takes longer to apply its configs is late. */
   readonly startMs: number

@@ -10,6 +10,7 @@ import type { RoleRollout } from '../records/rollout.js'
 import type { RoleSpec } from '../role.js'
 import { decodeRole, deployedPaths, isProxied, programOf, roleFileName } from '../role.js'
 import { labelsOfPath } from '../selector.js'
+import { startOnlySince } from '../start-only.js'
 import { type ConfigChange, concerns, type RoleSpecs, roleSpecsOf, type TouchView } from '../touches/subjects.js'
 import type { Touches } from '../touches.js'
 import type { Rollout } from './record.js'
@@ -84,6 +85,7 @@ export function planStaging(
     ...(approved ? rolloutConflicts(running, change.drafts) : []),
     ...(approved && !beside ? blocking.map(beganMeanwhile) : []),
     ...(roles.length > 0 && view.clusterVersion < rolloutsSince ? [tooOld()] : []),
+    ...(view.clusterVersion < startOnlySince && hasStartOnlyKeys(change) ? [tooOldForStartOnly()] : []),
   ]
   return { roles, isAtOnce, guards, problems }
 }
@@ -147,7 +149,11 @@ function lastLabelsOf(view: StagingView, path: string): Labels {
 function rolloutOf(view: StagingView, change: RoleChange, touches: Touches): RoleRollout | undefined {
   const { role, drafts, before, after } = change
   const count = restartsOf(change)
-  if ((!after.hasRollout && count === 0) || isFirstOfRole(change)) return undefined
+  const hasStartOnly = touches.touched.some(
+    ({ subject, byValues, startOnly }) => startOnly && byValues === 'restart' && subject.role === role,
+  )
+  const restarts = count > 0 || hasStartOnly
+  if ((!after.hasRollout && !restarts) || isFirstOfRole(change)) return undefined
   const unhealthy = view.unhealthy(role)
   const processes = pacedProcesses(view, change, touches)
   if (processes.length === 0) return undefined
@@ -163,7 +169,8 @@ function rolloutOf(view: StagingView, change: RoleChange, touches: Touches): Rol
     turns: byStep(after.steps, processes, view.slotHolders(role), unhealthy),
     processes: processes.length,
     step: 0,
-    ...(count > 0 &&
+    ...(hasStartOnly && { hasStartOnly }),
+    ...(restarts &&
       hasJoined &&
       !isProxied(before.deploy?.program) &&
       !isProxied(after.deploy?.program) && { mustJoin: true }),
@@ -245,3 +252,8 @@ const beganMeanwhile = (rollout: Rollout): KeeperError =>
 
 const tooOld = (): KeeperError =>
   new KeeperError('E_UNSUPPORTED', 'an older keeper would send this rollout to everybody at once: upgrade all keepers')
+
+const hasStartOnlyKeys = ({ touches }: Change): boolean => touches.touched.some(({ startOnly }) => startOnly)
+
+const tooOldForStartOnly = (): KeeperError =>
+  new KeeperError('E_UNSUPPORTED', 'an older keeper would restart nobody for a start-only key: upgrade all keepers')

@@ -53,6 +53,16 @@ function configFault(
 ): Fault | undefined {
   // The leader fills in `of`, the number of readers, from the reports of all members.
   const about = { subject: name, facts: { config: { wanted, runs, of: 0 } } }
+  if (status === 'needs restart')
+    return {
+      kind: 'behind',
+      reason,
+      text: `it needs a restart for ${name} r${wanted}: ${reason}`,
+      sinceMs: atUnixMs,
+      ...(nowMs - atUnixMs < limits.problemBehindMs && { weight: 'brief' }),
+      subject: name,
+      facts: { config: { ...about.facts.config, needsRestart: true } },
+    }
   if (status === 'not yet') {
     const isBrief = nowMs - atUnixMs < limits.problemBehindMs
     return {

@@ -31,9 +31,10 @@ export interface ChangeFilter {
 export interface Delivery {
   /**
    * `old`: no step has reached the process. `spread`: `--spread` delays its delivery. `due`: it has not acknowledged
-   * the change. `has`: it has applied the change. `refused`: it has rejected the change or failed on it.
+   * the change. `has`: it has applied the change. `refused`: it has rejected the change or failed on it. `restart`:
+   * it has the values, and uses them only after a restart.
    */
-  readonly state: 'old' | 'spread' | 'due' | 'has' | 'refused'
+  readonly state: 'old' | 'spread' | 'due' | 'has' | 'refused' | 'restart'
   /** What the process refused, and why. */
   readonly refusal?: string
   /** True if the process reads no value that the change set changes. */
@@ -44,7 +45,7 @@ export interface Delivery {
 export interface UnappliedConfig {
   readonly name: string
   /** As in `keeper ledger`. */
-  readonly status: 'rejected' | 'failed' | 'unknown' | 'away' | 'not yet' | 'waiting'
+  readonly status: 'rejected' | 'failed' | 'unknown' | 'away' | 'not yet' | 'waiting' | 'needs restart'
   readonly wanted: number
   readonly runs: number
   readonly reason: string

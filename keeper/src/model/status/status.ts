@@ -1,7 +1,7 @@
 /** How a process is. `keeper ps`, the console, the list of problems, rollouts and `--wait` all show this one status. */
 
 import type { Health } from '../health.js'
-import { lifeStateOf, type Process } from '../process.js'
+import { lifeStateOf, type Process, restartReasonOf } from '../process.js'
 import { isKept } from '../records/deploy.js'
 import { problemKinds } from '../records/problem.js'
 import type { ExpectedMetric } from './expect.js'
@@ -81,12 +81,13 @@ function faultsOf(evidence: Evidence, expected: readonly ExpectedMetric[]): Faul
 }
 
 /** False for a fault that the process's health or its placement already explains. */
-function isNews({ kind }: Fault, { placement, run }: Process, { state }: Health): boolean {
+function isNews({ kind }: Fault, process: Process, { state }: Health): boolean {
+  const { placement } = process
   if (state === 'stopped') return false
   if (kind === 'away') return state !== 'unhealthy' && state !== 'starting'
   if (kind !== 'behind') return true
   // A program applies its configs only when it has started, at its scheduled restart, or when a restore is resolved.
-  return state === 'healthy' && run?.restartFor === undefined && !(placement && isKept(placement))
+  return state === 'healthy' && restartReasonOf(process) === undefined && !(placement && isKept(placement))
 }
 
 type Condition = Pick<ProcessStatus, 'level' | 'condition' | 'reason'>

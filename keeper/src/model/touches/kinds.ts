@@ -8,6 +8,7 @@ export const touchKinds = [
   'restart',
   'reslot',
   'undeploy',
+  'needs-restart',
   'signal',
   'file',
   'value',
@@ -32,4 +33,6 @@ export interface TouchGroup {
   readonly count: number
   /** The first `limits.touchedNamesMax` of them, as `cluster/role/instance`. */
   readonly processes: readonly string[]
+  /** The first start-only keys that cause the restarts, as `NAME#/pointer`. */
+  readonly startOnly?: readonly string[]
 }

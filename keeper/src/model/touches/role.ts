@@ -5,10 +5,11 @@
 
 import { isDeepStrictEqual } from 'node:util'
 import type { Program } from '@keeper/agent'
+import { keysWithin } from '@keeper/proto'
 import { matches } from '../audience.js'
 import type { Placed } from '../placements.js'
 import { isAgentsSession, type Process } from '../process.js'
-import { type DeploySpec, isProxied, programOf } from '../role.js'
+import { type DeploySpec, isAllStartOnly, isProxied, programOf } from '../role.js'
 import { labelsOfPath } from '../selector.js'
 import { stronger, type Touch } from './kinds.js'
 import { type RoleSpecs, type Subject, subjectOf, type TouchView, wantedBy } from './subjects.js'
@@ -57,7 +58,7 @@ export class RoleTouches {
     const deploy = this.#specs.after.deploy
     if (!deploy || !this.#wantedBefore.has(path)) return hasSession ? plain : undefined
     const { program, schedule } = deploy
-    if (program.render) {
+    if (program.render && this.#getsFiles(subject)) {
       const values = this.#values
       const before = (one: string): string => values.before(one, labels)
       const after = (one: string): string => (one === name ? values.after(one, labels) : before(one))
@@ -68,6 +69,25 @@ export class RoleTouches {
     if (schedule) return this.#view.hasJoined(path) ? 'next-run' : undefined
     if (!this.#mayRead(subject)) return undefined
     return this.#isRunning(subject) ? plain : 'next-run'
+  }
+
+  /** The changed start-only keys of a config that a process reads, and what they do to it. */
+  byStartOnly(subject: Subject, name: string): { readonly how: Touch; readonly keys: readonly string[] } {
+    const { after } = this.#specs
+    const deploy = this.#wantedBefore.has(subject.path) ? after.deploy : undefined
+    const files = deploy?.program.render && this.#getsFiles(subject) ? Object.keys(deploy.program.render) : undefined
+    const isAll = [this.#specs.before, after].some((spec) => isAllStartOnly(spec, files !== undefined))
+    const parts = files?.filter(isOf(name)).map((what) => what.slice(name.length + 1))
+    const changed = this.#values.startOnlyKeys(name, subject.labels, isAll)
+    const keys = parts ? keysWithin(changed, parts) : changed
+    if (!deploy) return { how: 'needs-restart', keys }
+    return { how: deploy.schedule || !this.#isRunning(subject) ? 'next-run' : 'restart', keys }
+  }
+
+  /** False for a program that has joined by itself. Its agent renders files only for its start. */
+  #getsFiles(subject: Subject): boolean {
+    const isNew = !isProxied(this.#specs.before.deploy?.program)
+    return isNew || !subject.hasSession || !this.#readsItself(subject)
   }
 
   #byDeploy(subject: Subject): Touch | undefined {

@@ -1,12 +1,13 @@
 /** Compares the values of configs, and the files that agents render from them, before and after a change set. */
 
 import type { Program } from '@keeper/agent'
-import { exactJson, parseExact } from '@keeper/proto/wire'
+import { ALL_KEYS, exactJson, parseExact, startOnlyChanges } from '@keeper/proto/wire'
 import { decodeText } from '../../base/codec.js'
 import { atPointer } from '../../base/json-pointer.js'
 import { hashFor } from '../audience.js'
 import type { ConfigRecord } from '../records/config.js'
 import { rolloutIdOf } from '../rollout/record.js'
+import { earlierMarks, startOnlyOf } from '../start-only.js'
 import type { Touch } from './kinds.js'
 import type { ConfigChange, TouchView } from './subjects.js'
 
@@ -19,6 +20,8 @@ export type HashOf = (name: string) => string
 export const fileTouchOf = ({ onChange, signal }: Program): Touch =>
   onChange === 'restart' ? 'restart' : signal ? 'signal' : 'file'
 
+const parseValue = (bytes: Uint8Array): unknown => parseExact(decodeText(bytes))
+
 /** The values that processes have and get. It caches what it reads, so it serves one change set. */
 export class Values {
   readonly #view: TouchView
@@ -27,6 +30,8 @@ export class Values {
   readonly #current = new Map<string, (labels: Labels) => ConfigRecord | undefined>()
   /** The JSON text of a part of a value, by hash and pointer. */
   readonly #parts = new Map<string, string>()
+  /** The changed start-only keys, by config, hashes and rules. */
+  readonly #startOnly = new Map<string, readonly string[]>()
 
   constructor(view: TouchView, changes: readonly ConfigChange[], blob: TouchView['blob']) {
     this.#view = view
@@ -70,6 +75,25 @@ export class Values {
       const content = this.#contentOf(what, hash)
       return content !== '' && content !== this.#contentOf(old.get(file) ?? '', oldHash)
     })
+  }
+
+  /** The start-only keys of a config that change for a process. With `isAll`, every key is start-only. */
+  startOnlyKeys(name: string, labels: Labels, isAll: boolean): readonly string[] {
+    const change = this.#changes.get(name)
+    const marks = change && {
+      startOnly: change.record.startOnly,
+      ...earlierMarks(change.record, change.before?.record),
+    }
+    const rules = isAll ? ALL_KEYS : marks && startOnlyOf(marks)
+    if (!rules) return []
+    const hashes = [this.before(name, labels), this.after(name, labels)]
+    const id = [name, isAll, ...hashes].join()
+    const known = this.#startOnly.get(id)
+    if (known) return known
+    const [before, after] = hashes.map((hash) => (hash === '' ? undefined : this.#blob(hash)))
+    const keys = before && after ? startOnlyChanges(parseValue(before), parseValue(after), rules) : []
+    this.#startOnly.set(id, keys)
+    return keys
   }
 
   /** Identifies the content of a rendered file. `what` is `NAME` or `NAME#/pointer`. */

@@ -34,6 +34,7 @@ export const topicSince = {
   'telemetry.problem-find': 12,
   'telemetry.problem-take': 12,
   'processes.rows': 13,
+  'push.types': 13,
 } as const
 
 export type Topic = keyof typeof topicSince

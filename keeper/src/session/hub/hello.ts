@@ -1,12 +1,19 @@
 /** Validates the form of a hello, the first frame of a session stream. It does not verify the hello's claims. */
 
-import { type HeldConfig__Output, type Hello__Output, toBigInt, toSafe } from '@keeper/proto'
+import {
+  type ConfigTypes__Output,
+  type HeldConfig__Output,
+  type Hello__Output,
+  RESTART_KEYS_MAX,
+  toBigInt,
+  toSafe,
+} from '@keeper/proto'
 import { KeeperError } from '../../base/errors.js'
 import { DEPLOYED_LABEL } from '../../model/records/deploy.js'
 import type { ProcessIdentity } from '../../model/records/process.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import { type StateNumber, stateOfAck, type Taken, takenOf } from '../types.js'
-import { checkMap, checkNamespace, checkSegment, checkText, cutReason } from '../wire/names.js'
+import { checkMap, checkNamespace, checkSegment, checkText, cutReason, shortKey } from '../wire/names.js'
 import type { SessionLimits } from '../wire/options.js'
 
 export const PROTOCOL = 1
@@ -19,7 +26,9 @@ export const TAKES_QUEUED = 8n
 /** The Node SDK keeps integers beyond 2^53 exact. Its earlier releases round them. */
 const TAKES_INT64 = 16n
 const NODE_SDK = '@keeper/sdk '
-export const FEATURES = TAKES_DELTAS | TAKES_BRIEF | TAKES_QUEUED
+/** The process says which start-only keys have changed since it read them. */
+export const KNOWS_START_ONLY = 32n
+export const FEATURES = TAKES_DELTAS | TAKES_BRIEF | TAKES_QUEUED | KNOWS_START_ONLY
 /** Only the SDK of Keeper 0.1.0 sets this bit. That SDK reports the same version string as 0.2.0. */
 const LISTENS_FOR_BEACONS = 4n
 const SECRET_BYTES = 16
@@ -35,6 +44,8 @@ export interface ReportedVersion {
   readonly atUnixMs: number
   /** Set if an agent delivered the config to a program that reads files. */
   readonly taken: Taken | undefined
+  /** The start-only keys that have changed since the program read them. */
+  readonly restartFor: readonly string[]
 }
 
 export interface CheckedHello {
@@ -55,6 +66,7 @@ export interface CheckedHello {
   readonly clusterId: string
   readonly subscriptions: readonly string[]
   readonly held: ReadonlyMap<string, ReportedVersion>
+  readonly types: readonly ConfigTypes__Output[]
   readonly ttlSeconds: number
 }
 
@@ -77,6 +89,7 @@ export function checkHello(hello: Hello__Output, limits: SessionLimits): Checked
     clusterId: hello.clusterId,
     subscriptions: hello.subscriptions,
     held: readHeld(hello.held, limits),
+    types: hello.types,
     ttlSeconds: ttlSeconds(hello.requestedTtlMs, limits),
   }
 }
@@ -119,10 +132,17 @@ export function readHeld(list: readonly HeldConfig__Output[], limits: SessionLim
         reason: cutReason(held.reason, limits.reasonBytesMax),
         atUnixMs: toSafe(held.atUnixMs),
         taken: takenOf(held.taken),
+        restartFor: restartKeysOf(held),
       },
     ]),
   )
 }
+
+export const noKeys: readonly string[] = []
+
+/** The keys for which a process needs a restart, cut to what a keeper keeps. */
+export const restartKeysOf = ({ restartFor }: HeldConfig__Output): readonly string[] =>
+  restartFor.length === 0 ? noKeys : restartFor.slice(0, RESTART_KEYS_MAX).map(shortKey)
 
 function ttlSeconds(requestedMs: number, limits: SessionLimits): number {
   const wanted = requestedMs || limits.sessionTtlMs

@@ -15,7 +15,7 @@ const textFields: ReadonlySet<string> = new Set([
 
 /** Fields that hold data, such as keys, values and names. They are never masked. */
 const dataFields: ReadonlySet<string> = new Set([
-  ...['requests', 'calls', 'telemetry'],
+  ...['requests', 'calls', 'telemetry', 'types'],
   ...['labels', 'near', 'except', 'addresses', 'follows'],
 ])
 

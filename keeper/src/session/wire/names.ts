@@ -1,6 +1,7 @@
 /** Validates the names that clients send: their identities and config names. */
 
 import { KeeperError } from '../../base/errors.js'
+import { limits as allLimits } from '../../base/limits.js'
 import type { SessionLimits } from './options.js'
 
 /** Control characters, lone surrogates, and the Unicode line and paragraph separators. */
@@ -64,3 +65,6 @@ export function cutReason(reason: string, bytesMax: number): string {
     .toString('utf8')
     .replace(/\uFFFD$/, '')
 }
+
+/** Cuts the pointer of a config's key to the length that reports keep. */
+export const shortKey = (pointer: string): string => cutReason(pointer, allLimits.reportedKeyBytesMax)

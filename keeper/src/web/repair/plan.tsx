@@ -15,6 +15,7 @@ const touchPhrases: Readonly<Record<Plan['touches'][number]['how'], Phrase>> = {
   restart: 'Restarts {0}: {1}',
   reslot: 'Restarts {0} for the new slot count: {1}',
   undeploy: 'Ends the deploy of {0}: {1}',
+  'needs-restart': 'Needs a restart of {0}, which no agent runs: {1}',
   signal: 'Signals {0}: {1}',
   file: 'Rewrites a file of {0}: {1}',
   value: 'Sends a new value to {0}: {1}',
@@ -23,9 +24,14 @@ const touchPhrases: Readonly<Record<Plan['touches'][number]['how'], Phrase>> = {
   'next-run': 'Changes the next run of {0}: {1}',
 }
 
-function touchLine({ how, count, processes }: Plan['touches'][number]): VNode {
+function touchLine({ how, count, processes, startOnly = [] }: Plan['touches'][number]): VNode {
   const names = [...processes.map(instanceOf), ...(count > processes.length ? ['…'] : [])]
-  return <p>{t(touchPhrases[how], count, names.join(t(', ')))}</p>
+  return (
+    <p>
+      {t(touchPhrases[how], count, names.join(t(', ')))}{' '}
+      {startOnly.length > 0 && <span class="dim">{t('Read only at the start: {0}', startOnly.join(t(', ')))}</span>}
+    </p>
+  )
 }
 
 /**

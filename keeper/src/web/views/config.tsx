@@ -13,6 +13,7 @@ import { Action, EditButton } from '../repair/actions.js'
 import { pullInstructions } from '../repair/plan.js'
 import { person, quoted, sentence, stateWord, t } from '../words.js'
 import { Difference, History } from './config-history.js'
+import { keysTable } from './config-keys.js'
 
 type Props = ViewProps<'config'>
 
@@ -36,6 +37,7 @@ export function progressWords({ groups, processes }: ConfigProgress): ComponentC
       applied: sentence('{0} of {1} processes runs {2}|{0} of {1} processes run {2}', count, processes, runs),
       rejected: sentence('{0} refuses the new value and runs {1}|{0} refuse the new value and run {1}', count, runs),
       failed: t('{0} failed on the new value', count),
+      'needs restart': sentence('{0} needs a restart for {1}|{0} need a restart for {1}', count, runs),
       unknown: t('{0} is unknown|{0} are unknown', count),
     }
     return [
@@ -191,6 +193,7 @@ function OneConfig(props: Props): VNode {
       <Problems problems={data.problems} />
       {hold && [haltLine(hold), pullInstructions(name)]}
       {data.exceptions.length > 0 && exceptionTable(data)}
+      {data.keys.length > 0 && keysTable(data.keys)}
       {past.data && (
         <div class="two uneven">
           {!last?.removed && <LiveValue {...props} />}

@@ -75,7 +75,10 @@ const (
 	Subscriptions   = 1024
 	PushBytes       = 64 << 20
 	PushesQueued    = 1024
-	Validation      = 10 * time.Second       // to decode and validate one value
+	Validation      = 10 * time.Second       // for the validators of one value
+	Decoding        = time.Minute            // to decode one value, which runs the unmarshal methods of its type
+	RestartKeys     = 100                    // changed start-only keys that are reported for one config
+	TypesBytes      = FrameOut / 4           // of the types in one frame
 	ReceivedAfter   = 100 * time.Millisecond // callbacks that take longer cause an interim ack
 	PathDepth       = 64                     // of the path in a decoding error
 	WarningsOfAKind = 32                     // from decoding one value

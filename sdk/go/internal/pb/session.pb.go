@@ -20,6 +20,62 @@ const (
 	_ = protoimpl.EnforceVersion(protoimpl.MaxVersion - 20)
 )
 
+// What a `TypeNode` takes.
+type TypeKind int32
+
+const (
+	TypeKind_TYPE_KIND_WHOLE       TypeKind = 0 // a scalar, or a value with all that lies below it
+	TypeKind_TYPE_KIND_STRUCT      TypeKind = 1 // the keys of `fields`, and no others
+	TypeKind_TYPE_KIND_MAP         TypeKind = 2 // the keys of `fields`, and every other key as `element`
+	TypeKind_TYPE_KIND_LIST        TypeKind = 3
+	TypeKind_TYPE_KIND_NANOSECONDS TypeKind = 4 // a duration that reads a bare number as nanoseconds
+)
+
+// Enum value maps for TypeKind.
+var (
+	TypeKind_name = map[int32]string{
+		0: "TYPE_KIND_WHOLE",
+		1: "TYPE_KIND_STRUCT",
+		2: "TYPE_KIND_MAP",
+		3: "TYPE_KIND_LIST",
+		4: "TYPE_KIND_NANOSECONDS",
+	}
+	TypeKind_value = map[string]int32{
+		"TYPE_KIND_WHOLE":       0,
+		"TYPE_KIND_STRUCT":      1,
+		"TYPE_KIND_MAP":         2,
+		"TYPE_KIND_LIST":        3,
+		"TYPE_KIND_NANOSECONDS": 4,
+	}
+)
+
+func (x TypeKind) Enum() *TypeKind {
+	p := new(TypeKind)
+	*p = x
+	return p
+}
+
+func (x TypeKind) String() string {
+	return protoimpl.X.EnumStringOf(x.Descriptor(), protoreflect.EnumNumber(x))
+}
+
+func (TypeKind) Descriptor() protoreflect.EnumDescriptor {
+	return file_keeper_v1_session_proto_enumTypes[0].Descriptor()
+}
+
+func (TypeKind) Type() protoreflect.EnumType {
+	return &file_keeper_v1_session_proto_enumTypes[0]
+}
+
+func (x TypeKind) Number() protoreflect.EnumNumber {
+	return protoreflect.EnumNumber(x)
+}
+
+// Deprecated: Use TypeKind.Descriptor instead.
+func (TypeKind) EnumDescriptor() ([]byte, []int) {
+	return file_keeper_v1_session_proto_rawDescGZIP(), []int{0}
+}
+
 // What a process did with a push or a command.
 type AckState int32
 
@@ -60,11 +116,11 @@ func (x AckState) String() string {
 }
 
 func (AckState) Descriptor() protoreflect.EnumDescriptor {
-	return file_keeper_v1_session_proto_enumTypes[0].Descriptor()
+	return file_keeper_v1_session_proto_enumTypes[1].Descriptor()
 }
 
 func (AckState) Type() protoreflect.EnumType {
-	return &file_keeper_v1_session_proto_enumTypes[0]
+	return &file_keeper_v1_session_proto_enumTypes[1]
 }
 
 func (x AckState) Number() protoreflect.EnumNumber {
@@ -73,7 +129,7 @@ func (x AckState) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use AckState.Descriptor instead.
 func (AckState) EnumDescriptor() ([]byte, []int) {
-	return file_keeper_v1_session_proto_rawDescGZIP(), []int{0}
+	return file_keeper_v1_session_proto_rawDescGZIP(), []int{1}
 }
 
 // One message from a process to its keeper.
@@ -551,7 +607,8 @@ type Hello struct {
 	state    protoimpl.MessageState `protogen:"open.v1"`
 	Protocol uint32                 `protobuf:"varint,1,opt,name=protocol,proto3" json:"protocol,omitempty"` // 1
 	// Feature bits of the client. 1: it accepts deltas. 2: it accepts deltas in the brief form. 4: it is the SDK of
-	// 0.1.0. 8: it accepts `queued`.
+	// 0.1.0. 8: it accepts `queued`. 16: it is the Node SDK, and keeps integers beyond 2^53 exact. 32: it answers
+	// `ConfigChange.start_only` with `HeldConfig.restart_for`.
 	Features uint64           `protobuf:"varint,2,opt,name=features,proto3" json:"features,omitempty"`
 	Sdk      string           `protobuf:"bytes,3,opt,name=sdk,proto3" json:"sdk,omitempty"` // e.g. "@keeper/sdk 0.1.0 node 20.20.2"
 	Identity *ProcessIdentity `protobuf:"bytes,4,opt,name=identity,proto3" json:"identity,omitempty"`
@@ -568,7 +625,8 @@ type Hello struct {
 	Attempt uint64 `protobuf:"varint,12,opt,name=attempt,proto3" json:"attempt,omitempty"`
 	// The process has had a session before. If another process has joined as the same instance since, this hello does
 	// not replace that process.
-	HadSession    bool `protobuf:"varint,13,opt,name=had_session,json=hadSession,proto3" json:"had_session,omitempty"`
+	HadSession    bool           `protobuf:"varint,13,opt,name=had_session,json=hadSession,proto3" json:"had_session,omitempty"`
+	Types         []*ConfigTypes `protobuf:"bytes,14,rep,name=types,proto3" json:"types,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -694,6 +752,13 @@ func (x *Hello) GetHadSession() bool {
 	return false
 }
 
+func (x *Hello) GetTypes() []*ConfigTypes {
+	if x != nil {
+		return x.Types
+	}
+	return nil
+}
+
 // Identifies a process. `cluster/role/instance` is its name, which one live process holds at a time.
 type ProcessIdentity struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -811,10 +876,12 @@ type HeldConfig struct {
 	Revision   uint64                 `protobuf:"varint,3,opt,name=revision,proto3" json:"revision,omitempty"`
 	Hash       string                 `protobuf:"bytes,4,opt,name=hash,proto3" json:"hash,omitempty"` // SHA-256 of the canonical JSON, hex
 	// The process's last ack of it, so that a keeper can rebuild its ledger.
-	State         AckState `protobuf:"varint,5,opt,name=state,proto3,enum=keeper.v1.AckState" json:"state,omitempty"`
-	Reason        string   `protobuf:"bytes,6,opt,name=reason,proto3" json:"reason,omitempty"`
-	AtUnixMs      uint64   `protobuf:"varint,7,opt,name=at_unix_ms,json=atUnixMs,proto3" json:"at_unix_ms,omitempty"`
-	Taken         string   `protobuf:"bytes,8,opt,name=taken,proto3" json:"taken,omitempty"` // written | signalled, if an agent delivered a file and no ack is possible
+	State    AckState `protobuf:"varint,5,opt,name=state,proto3,enum=keeper.v1.AckState" json:"state,omitempty"`
+	Reason   string   `protobuf:"bytes,6,opt,name=reason,proto3" json:"reason,omitempty"`
+	AtUnixMs uint64   `protobuf:"varint,7,opt,name=at_unix_ms,json=atUnixMs,proto3" json:"at_unix_ms,omitempty"`
+	Taken    string   `protobuf:"bytes,8,opt,name=taken,proto3" json:"taken,omitempty"` // written | signalled, if an agent delivered a file and no ack is possible
+	// The start-only keys whose value differs from the one that the program has read, as JSON Pointers; at most 100.
+	RestartFor    []string `protobuf:"bytes,9,rep,name=restart_for,json=restartFor,proto3" json:"restart_for,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -905,6 +972,234 @@ func (x *HeldConfig) GetTaken() string {
 	return ""
 }
 
+func (x *HeldConfig) GetRestartFor() []string {
+	if x != nil {
+		return x.RestartFor
+	}
+	return nil
+}
+
+// The types into which a process decodes one config. It replaces an earlier report. A process that reports no type
+// takes every key.
+type ConfigTypes struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Name          string                 `protobuf:"bytes,1,opt,name=name,proto3" json:"name,omitempty"`
+	Types         []*ConfigType          `protobuf:"bytes,2,rep,name=types,proto3" json:"types,omitempty"` // a key is taken if one of them takes it
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ConfigTypes) Reset() {
+	*x = ConfigTypes{}
+	mi := &file_keeper_v1_session_proto_msgTypes[5]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ConfigTypes) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ConfigTypes) ProtoMessage() {}
+
+func (x *ConfigTypes) ProtoReflect() protoreflect.Message {
+	mi := &file_keeper_v1_session_proto_msgTypes[5]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ConfigTypes.ProtoReflect.Descriptor instead.
+func (*ConfigTypes) Descriptor() ([]byte, []int) {
+	return file_keeper_v1_session_proto_rawDescGZIP(), []int{5}
+}
+
+func (x *ConfigTypes) GetName() string {
+	if x != nil {
+		return x.Name
+	}
+	return ""
+}
+
+func (x *ConfigTypes) GetTypes() []*ConfigType {
+	if x != nil {
+		return x.Types
+	}
+	return nil
+}
+
+// The keys that one type takes. Nodes name each other by index, so that a type may contain itself.
+type ConfigType struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Nodes         []*TypeNode            `protobuf:"bytes,1,rep,name=nodes,proto3" json:"nodes,omitempty"` // the first is the type of the whole value
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ConfigType) Reset() {
+	*x = ConfigType{}
+	mi := &file_keeper_v1_session_proto_msgTypes[6]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ConfigType) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ConfigType) ProtoMessage() {}
+
+func (x *ConfigType) ProtoReflect() protoreflect.Message {
+	mi := &file_keeper_v1_session_proto_msgTypes[6]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ConfigType.ProtoReflect.Descriptor instead.
+func (*ConfigType) Descriptor() ([]byte, []int) {
+	return file_keeper_v1_session_proto_rawDescGZIP(), []int{6}
+}
+
+func (x *ConfigType) GetNodes() []*TypeNode {
+	if x != nil {
+		return x.Nodes
+	}
+	return nil
+}
+
+// One type in a `ConfigType`.
+type TypeNode struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Kind          TypeKind               `protobuf:"varint,1,opt,name=kind,proto3,enum=keeper.v1.TypeKind" json:"kind,omitempty"`
+	Fields        []*TypeField           `protobuf:"bytes,2,rep,name=fields,proto3" json:"fields,omitempty"`
+	Element       uint32                 `protobuf:"varint,3,opt,name=element,proto3" json:"element,omitempty"` // the node of a list's items, or of a map's values
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *TypeNode) Reset() {
+	*x = TypeNode{}
+	mi := &file_keeper_v1_session_proto_msgTypes[7]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *TypeNode) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*TypeNode) ProtoMessage() {}
+
+func (x *TypeNode) ProtoReflect() protoreflect.Message {
+	mi := &file_keeper_v1_session_proto_msgTypes[7]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use TypeNode.ProtoReflect.Descriptor instead.
+func (*TypeNode) Descriptor() ([]byte, []int) {
+	return file_keeper_v1_session_proto_rawDescGZIP(), []int{7}
+}
+
+func (x *TypeNode) GetKind() TypeKind {
+	if x != nil {
+		return x.Kind
+	}
+	return TypeKind_TYPE_KIND_WHOLE
+}
+
+func (x *TypeNode) GetFields() []*TypeField {
+	if x != nil {
+		return x.Fields
+	}
+	return nil
+}
+
+func (x *TypeNode) GetElement() uint32 {
+	if x != nil {
+		return x.Element
+	}
+	return 0
+}
+
+// One field of a struct.
+type TypeField struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Keys          []string               `protobuf:"bytes,1,rep,name=keys,proto3" json:"keys,omitempty"` // the keys that it takes, in any letter case; the usual one first
+	Node          uint32                 `protobuf:"varint,2,opt,name=node,proto3" json:"node,omitempty"`
+	Spare         bool                   `protobuf:"varint,3,opt,name=spare,proto3" json:"spare,omitempty"` // a second way to fields that are listed too, such as an embedded struct by its name
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *TypeField) Reset() {
+	*x = TypeField{}
+	mi := &file_keeper_v1_session_proto_msgTypes[8]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *TypeField) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*TypeField) ProtoMessage() {}
+
+func (x *TypeField) ProtoReflect() protoreflect.Message {
+	mi := &file_keeper_v1_session_proto_msgTypes[8]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use TypeField.ProtoReflect.Descriptor instead.
+func (*TypeField) Descriptor() ([]byte, []int) {
+	return file_keeper_v1_session_proto_rawDescGZIP(), []int{8}
+}
+
+func (x *TypeField) GetKeys() []string {
+	if x != nil {
+		return x.Keys
+	}
+	return nil
+}
+
+func (x *TypeField) GetNode() uint32 {
+	if x != nil {
+		return x.Node
+	}
+	return 0
+}
+
+func (x *TypeField) GetSpare() bool {
+	if x != nil {
+		return x.Spare
+	}
+	return false
+}
+
 // Reports that the hello waits in the admission queue, and that the queue moves. Only a client with feature bit 8 gets
 // it, and only before `welcome`.
 type Queued struct {
@@ -917,7 +1212,7 @@ type Queued struct {
 
 func (x *Queued) Reset() {
 	*x = Queued{}
-	mi := &file_keeper_v1_session_proto_msgTypes[5]
+	mi := &file_keeper_v1_session_proto_msgTypes[9]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -929,7 +1224,7 @@ func (x *Queued) String() string {
 func (*Queued) ProtoMessage() {}
 
 func (x *Queued) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_session_proto_msgTypes[5]
+	mi := &file_keeper_v1_session_proto_msgTypes[9]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -942,7 +1237,7 @@ func (x *Queued) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Queued.ProtoReflect.Descriptor instead.
 func (*Queued) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_session_proto_rawDescGZIP(), []int{5}
+	return file_keeper_v1_session_proto_rawDescGZIP(), []int{9}
 }
 
 func (x *Queued) GetAhead() uint32 {
@@ -994,7 +1289,7 @@ type Welcome struct {
 
 func (x *Welcome) Reset() {
 	*x = Welcome{}
-	mi := &file_keeper_v1_session_proto_msgTypes[6]
+	mi := &file_keeper_v1_session_proto_msgTypes[10]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1006,7 +1301,7 @@ func (x *Welcome) String() string {
 func (*Welcome) ProtoMessage() {}
 
 func (x *Welcome) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_session_proto_msgTypes[6]
+	mi := &file_keeper_v1_session_proto_msgTypes[10]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1019,7 +1314,7 @@ func (x *Welcome) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Welcome.ProtoReflect.Descriptor instead.
 func (*Welcome) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_session_proto_rawDescGZIP(), []int{6}
+	return file_keeper_v1_session_proto_rawDescGZIP(), []int{10}
 }
 
 func (x *Welcome) GetSessionId() uint64 {
@@ -1162,13 +1457,14 @@ type Subscribe struct {
 	Names         []string               `protobuf:"bytes,2,rep,name=names,proto3" json:"names,omitempty"`   // configs to subscribe to
 	Cancel        []string               `protobuf:"bytes,3,rep,name=cancel,proto3" json:"cancel,omitempty"` // configs to unsubscribe from
 	Held          []*HeldConfig          `protobuf:"bytes,4,rep,name=held,proto3" json:"held,omitempty"`
+	Types         []*ConfigTypes         `protobuf:"bytes,5,rep,name=types,proto3" json:"types,omitempty"` // for `names`, and for earlier subscriptions whose types have changed
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *Subscribe) Reset() {
 	*x = Subscribe{}
-	mi := &file_keeper_v1_session_proto_msgTypes[7]
+	mi := &file_keeper_v1_session_proto_msgTypes[11]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1180,7 +1476,7 @@ func (x *Subscribe) String() string {
 func (*Subscribe) ProtoMessage() {}
 
 func (x *Subscribe) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_session_proto_msgTypes[7]
+	mi := &file_keeper_v1_session_proto_msgTypes[11]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1193,7 +1489,7 @@ func (x *Subscribe) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Subscribe.ProtoReflect.Descriptor instead.
 func (*Subscribe) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_session_proto_rawDescGZIP(), []int{7}
+	return file_keeper_v1_session_proto_rawDescGZIP(), []int{11}
 }
 
 func (x *Subscribe) GetId() uint64 {
@@ -1224,6 +1520,13 @@ func (x *Subscribe) GetHeld() []*HeldConfig {
 	return nil
 }
 
+func (x *Subscribe) GetTypes() []*ConfigTypes {
+	if x != nil {
+		return x.Types
+	}
+	return nil
+}
+
 // The response to `Subscribe`. The fields mean the same as in `Welcome`.
 type SubscribeResult struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -1238,7 +1541,7 @@ type SubscribeResult struct {
 
 func (x *SubscribeResult) Reset() {
 	*x = SubscribeResult{}
-	mi := &file_keeper_v1_session_proto_msgTypes[8]
+	mi := &file_keeper_v1_session_proto_msgTypes[12]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1250,7 +1553,7 @@ func (x *SubscribeResult) String() string {
 func (*SubscribeResult) ProtoMessage() {}
 
 func (x *SubscribeResult) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_session_proto_msgTypes[8]
+	mi := &file_keeper_v1_session_proto_msgTypes[12]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1263,7 +1566,7 @@ func (x *SubscribeResult) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SubscribeResult.ProtoReflect.Descriptor instead.
 func (*SubscribeResult) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_session_proto_rawDescGZIP(), []int{8}
+	return file_keeper_v1_session_proto_rawDescGZIP(), []int{12}
 }
 
 func (x *SubscribeResult) GetId() uint64 {
@@ -1312,7 +1615,7 @@ type SubscribeFailure struct {
 
 func (x *SubscribeFailure) Reset() {
 	*x = SubscribeFailure{}
-	mi := &file_keeper_v1_session_proto_msgTypes[9]
+	mi := &file_keeper_v1_session_proto_msgTypes[13]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1324,7 +1627,7 @@ func (x *SubscribeFailure) String() string {
 func (*SubscribeFailure) ProtoMessage() {}
 
 func (x *SubscribeFailure) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_session_proto_msgTypes[9]
+	mi := &file_keeper_v1_session_proto_msgTypes[13]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1337,7 +1640,7 @@ func (x *SubscribeFailure) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SubscribeFailure.ProtoReflect.Descriptor instead.
 func (*SubscribeFailure) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_session_proto_rawDescGZIP(), []int{9}
+	return file_keeper_v1_session_proto_rawDescGZIP(), []int{13}
 }
 
 func (x *SubscribeFailure) GetName() string {
@@ -1366,7 +1669,7 @@ type Push struct {
 
 func (x *Push) Reset() {
 	*x = Push{}
-	mi := &file_keeper_v1_session_proto_msgTypes[10]
+	mi := &file_keeper_v1_session_proto_msgTypes[14]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1378,7 +1681,7 @@ func (x *Push) String() string {
 func (*Push) ProtoMessage() {}
 
 func (x *Push) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_session_proto_msgTypes[10]
+	mi := &file_keeper_v1_session_proto_msgTypes[14]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1391,7 +1694,7 @@ func (x *Push) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Push.ProtoReflect.Descriptor instead.
 func (*Push) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_session_proto_rawDescGZIP(), []int{10}
+	return file_keeper_v1_session_proto_rawDescGZIP(), []int{14}
 }
 
 func (x *Push) GetStoreEpoch() uint64 {
@@ -1433,14 +1736,16 @@ type ConfigChange struct {
 	// The brief form (feature bit 2): the first 8 bytes of the new value's hash. It replaces `hash`, `base_hash` and
 	// `committed_unix_ms`. The base of `delta` is the value that the process runs with. A `revision` of 0 means the
 	// revision of the Push.
-	Check         []byte `protobuf:"bytes,10,opt,name=check,proto3" json:"check,omitempty"`
+	Check []byte `protobuf:"bytes,10,opt,name=check,proto3" json:"check,omitempty"`
+	// Which keys a program reads only at its start. PROTOCOL.md has the form of these rules.
+	StartOnly     []string `protobuf:"bytes,11,rep,name=start_only,json=startOnly,proto3" json:"start_only,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *ConfigChange) Reset() {
 	*x = ConfigChange{}
-	mi := &file_keeper_v1_session_proto_msgTypes[11]
+	mi := &file_keeper_v1_session_proto_msgTypes[15]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1452,7 +1757,7 @@ func (x *ConfigChange) String() string {
 func (*ConfigChange) ProtoMessage() {}
 
 func (x *ConfigChange) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_session_proto_msgTypes[11]
+	mi := &file_keeper_v1_session_proto_msgTypes[15]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1465,7 +1770,7 @@ func (x *ConfigChange) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConfigChange.ProtoReflect.Descriptor instead.
 func (*ConfigChange) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_session_proto_rawDescGZIP(), []int{11}
+	return file_keeper_v1_session_proto_rawDescGZIP(), []int{15}
 }
 
 func (x *ConfigChange) GetName() string {
@@ -1538,6 +1843,13 @@ func (x *ConfigChange) GetCheck() []byte {
 	return nil
 }
 
+func (x *ConfigChange) GetStartOnly() []string {
+	if x != nil {
+		return x.StartOnly
+	}
+	return nil
+}
+
 // A push larger than one chunk: the serialized Push in pieces, in order, not interleaved with another push.
 type PushChunk struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -1550,7 +1862,7 @@ type PushChunk struct {
 
 func (x *PushChunk) Reset() {
 	*x = PushChunk{}
-	mi := &file_keeper_v1_session_proto_msgTypes[12]
+	mi := &file_keeper_v1_session_proto_msgTypes[16]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1562,7 +1874,7 @@ func (x *PushChunk) String() string {
 func (*PushChunk) ProtoMessage() {}
 
 func (x *PushChunk) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_session_proto_msgTypes[12]
+	mi := &file_keeper_v1_session_proto_msgTypes[16]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1575,7 +1887,7 @@ func (x *PushChunk) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PushChunk.ProtoReflect.Descriptor instead.
 func (*PushChunk) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_session_proto_rawDescGZIP(), []int{12}
+	return file_keeper_v1_session_proto_rawDescGZIP(), []int{16}
 }
 
 func (x *PushChunk) GetTotalBytes() uint64 {
@@ -1609,7 +1921,7 @@ type AckBatch struct {
 
 func (x *AckBatch) Reset() {
 	*x = AckBatch{}
-	mi := &file_keeper_v1_session_proto_msgTypes[13]
+	mi := &file_keeper_v1_session_proto_msgTypes[17]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1621,7 +1933,7 @@ func (x *AckBatch) String() string {
 func (*AckBatch) ProtoMessage() {}
 
 func (x *AckBatch) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_session_proto_msgTypes[13]
+	mi := &file_keeper_v1_session_proto_msgTypes[17]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1634,7 +1946,7 @@ func (x *AckBatch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AckBatch.ProtoReflect.Descriptor instead.
 func (*AckBatch) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_session_proto_rawDescGZIP(), []int{13}
+	return file_keeper_v1_session_proto_rawDescGZIP(), []int{17}
 }
 
 func (x *AckBatch) GetAcks() []*Ack {
@@ -1659,7 +1971,7 @@ type Ack struct {
 
 func (x *Ack) Reset() {
 	*x = Ack{}
-	mi := &file_keeper_v1_session_proto_msgTypes[14]
+	mi := &file_keeper_v1_session_proto_msgTypes[18]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1671,7 +1983,7 @@ func (x *Ack) String() string {
 func (*Ack) ProtoMessage() {}
 
 func (x *Ack) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_session_proto_msgTypes[14]
+	mi := &file_keeper_v1_session_proto_msgTypes[18]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1684,7 +1996,7 @@ func (x *Ack) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Ack.ProtoReflect.Descriptor instead.
 func (*Ack) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_session_proto_rawDescGZIP(), []int{14}
+	return file_keeper_v1_session_proto_rawDescGZIP(), []int{18}
 }
 
 func (x *Ack) GetStoreEpoch() uint64 {
@@ -1740,7 +2052,7 @@ type Heartbeat struct {
 
 func (x *Heartbeat) Reset() {
 	*x = Heartbeat{}
-	mi := &file_keeper_v1_session_proto_msgTypes[15]
+	mi := &file_keeper_v1_session_proto_msgTypes[19]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1752,7 +2064,7 @@ func (x *Heartbeat) String() string {
 func (*Heartbeat) ProtoMessage() {}
 
 func (x *Heartbeat) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_session_proto_msgTypes[15]
+	mi := &file_keeper_v1_session_proto_msgTypes[19]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1765,7 +2077,7 @@ func (x *Heartbeat) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Heartbeat.ProtoReflect.Descriptor instead.
 func (*Heartbeat) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_session_proto_rawDescGZIP(), []int{15}
+	return file_keeper_v1_session_proto_rawDescGZIP(), []int{19}
 }
 
 func (x *Heartbeat) GetSequence() uint64 {
@@ -1799,7 +2111,7 @@ type HeartbeatReply struct {
 
 func (x *HeartbeatReply) Reset() {
 	*x = HeartbeatReply{}
-	mi := &file_keeper_v1_session_proto_msgTypes[16]
+	mi := &file_keeper_v1_session_proto_msgTypes[20]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1811,7 +2123,7 @@ func (x *HeartbeatReply) String() string {
 func (*HeartbeatReply) ProtoMessage() {}
 
 func (x *HeartbeatReply) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_session_proto_msgTypes[16]
+	mi := &file_keeper_v1_session_proto_msgTypes[20]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1824,7 +2136,7 @@ func (x *HeartbeatReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HeartbeatReply.ProtoReflect.Descriptor instead.
 func (*HeartbeatReply) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_session_proto_rawDescGZIP(), []int{16}
+	return file_keeper_v1_session_proto_rawDescGZIP(), []int{20}
 }
 
 func (x *HeartbeatReply) GetSequence() uint64 {
@@ -1879,7 +2191,7 @@ type Leave struct {
 
 func (x *Leave) Reset() {
 	*x = Leave{}
-	mi := &file_keeper_v1_session_proto_msgTypes[17]
+	mi := &file_keeper_v1_session_proto_msgTypes[21]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1891,7 +2203,7 @@ func (x *Leave) String() string {
 func (*Leave) ProtoMessage() {}
 
 func (x *Leave) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_session_proto_msgTypes[17]
+	mi := &file_keeper_v1_session_proto_msgTypes[21]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1904,7 +2216,7 @@ func (x *Leave) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Leave.ProtoReflect.Descriptor instead.
 func (*Leave) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_session_proto_rawDescGZIP(), []int{17}
+	return file_keeper_v1_session_proto_rawDescGZIP(), []int{21}
 }
 
 func (x *Leave) GetReason() string {
@@ -1926,7 +2238,7 @@ type Goodbye struct {
 
 func (x *Goodbye) Reset() {
 	*x = Goodbye{}
-	mi := &file_keeper_v1_session_proto_msgTypes[18]
+	mi := &file_keeper_v1_session_proto_msgTypes[22]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1938,7 +2250,7 @@ func (x *Goodbye) String() string {
 func (*Goodbye) ProtoMessage() {}
 
 func (x *Goodbye) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_session_proto_msgTypes[18]
+	mi := &file_keeper_v1_session_proto_msgTypes[22]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1951,7 +2263,7 @@ func (x *Goodbye) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Goodbye.ProtoReflect.Descriptor instead.
 func (*Goodbye) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_session_proto_rawDescGZIP(), []int{18}
+	return file_keeper_v1_session_proto_rawDescGZIP(), []int{22}
 }
 
 func (x *Goodbye) GetStatus() *Status {
@@ -1992,7 +2304,7 @@ type Status struct {
 
 func (x *Status) Reset() {
 	*x = Status{}
-	mi := &file_keeper_v1_session_proto_msgTypes[19]
+	mi := &file_keeper_v1_session_proto_msgTypes[23]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2004,7 +2316,7 @@ func (x *Status) String() string {
 func (*Status) ProtoMessage() {}
 
 func (x *Status) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_session_proto_msgTypes[19]
+	mi := &file_keeper_v1_session_proto_msgTypes[23]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2017,7 +2329,7 @@ func (x *Status) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Status.ProtoReflect.Descriptor instead.
 func (*Status) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_session_proto_rawDescGZIP(), []int{19}
+	return file_keeper_v1_session_proto_rawDescGZIP(), []int{23}
 }
 
 func (x *Status) GetCode() string {
@@ -2066,7 +2378,7 @@ type RequestBatch struct {
 
 func (x *RequestBatch) Reset() {
 	*x = RequestBatch{}
-	mi := &file_keeper_v1_session_proto_msgTypes[20]
+	mi := &file_keeper_v1_session_proto_msgTypes[24]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2078,7 +2390,7 @@ func (x *RequestBatch) String() string {
 func (*RequestBatch) ProtoMessage() {}
 
 func (x *RequestBatch) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_session_proto_msgTypes[20]
+	mi := &file_keeper_v1_session_proto_msgTypes[24]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2091,7 +2403,7 @@ func (x *RequestBatch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RequestBatch.ProtoReflect.Descriptor instead.
 func (*RequestBatch) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_session_proto_rawDescGZIP(), []int{20}
+	return file_keeper_v1_session_proto_rawDescGZIP(), []int{24}
 }
 
 func (x *RequestBatch) GetRequests() []*Request {
@@ -2127,7 +2439,7 @@ type Request struct {
 
 func (x *Request) Reset() {
 	*x = Request{}
-	mi := &file_keeper_v1_session_proto_msgTypes[21]
+	mi := &file_keeper_v1_session_proto_msgTypes[25]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2139,7 +2451,7 @@ func (x *Request) String() string {
 func (*Request) ProtoMessage() {}
 
 func (x *Request) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_session_proto_msgTypes[21]
+	mi := &file_keeper_v1_session_proto_msgTypes[25]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2152,7 +2464,7 @@ func (x *Request) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Request.ProtoReflect.Descriptor instead.
 func (*Request) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_session_proto_rawDescGZIP(), []int{21}
+	return file_keeper_v1_session_proto_rawDescGZIP(), []int{25}
 }
 
 func (x *Request) GetSequence() uint64 {
@@ -2265,7 +2577,7 @@ type ReplyBatch struct {
 
 func (x *ReplyBatch) Reset() {
 	*x = ReplyBatch{}
-	mi := &file_keeper_v1_session_proto_msgTypes[22]
+	mi := &file_keeper_v1_session_proto_msgTypes[26]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2277,7 +2589,7 @@ func (x *ReplyBatch) String() string {
 func (*ReplyBatch) ProtoMessage() {}
 
 func (x *ReplyBatch) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_session_proto_msgTypes[22]
+	mi := &file_keeper_v1_session_proto_msgTypes[26]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2290,7 +2602,7 @@ func (x *ReplyBatch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReplyBatch.ProtoReflect.Descriptor instead.
 func (*ReplyBatch) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_session_proto_rawDescGZIP(), []int{22}
+	return file_keeper_v1_session_proto_rawDescGZIP(), []int{26}
 }
 
 func (x *ReplyBatch) GetReplies() []*Reply {
@@ -2320,7 +2632,7 @@ type Reply struct {
 
 func (x *Reply) Reset() {
 	*x = Reply{}
-	mi := &file_keeper_v1_session_proto_msgTypes[23]
+	mi := &file_keeper_v1_session_proto_msgTypes[27]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2332,7 +2644,7 @@ func (x *Reply) String() string {
 func (*Reply) ProtoMessage() {}
 
 func (x *Reply) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_session_proto_msgTypes[23]
+	mi := &file_keeper_v1_session_proto_msgTypes[27]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2345,7 +2657,7 @@ func (x *Reply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reply.ProtoReflect.Descriptor instead.
 func (*Reply) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_session_proto_rawDescGZIP(), []int{23}
+	return file_keeper_v1_session_proto_rawDescGZIP(), []int{27}
 }
 
 func (x *Reply) GetSequence() uint64 {
@@ -2465,7 +2777,7 @@ type CommandBatch struct {
 
 func (x *CommandBatch) Reset() {
 	*x = CommandBatch{}
-	mi := &file_keeper_v1_session_proto_msgTypes[24]
+	mi := &file_keeper_v1_session_proto_msgTypes[28]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2477,7 +2789,7 @@ func (x *CommandBatch) String() string {
 func (*CommandBatch) ProtoMessage() {}
 
 func (x *CommandBatch) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_session_proto_msgTypes[24]
+	mi := &file_keeper_v1_session_proto_msgTypes[28]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2490,7 +2802,7 @@ func (x *CommandBatch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CommandBatch.ProtoReflect.Descriptor instead.
 func (*CommandBatch) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_session_proto_rawDescGZIP(), []int{24}
+	return file_keeper_v1_session_proto_rawDescGZIP(), []int{28}
 }
 
 func (x *CommandBatch) GetCommands() []*Command {
@@ -2518,7 +2830,7 @@ type Command struct {
 
 func (x *Command) Reset() {
 	*x = Command{}
-	mi := &file_keeper_v1_session_proto_msgTypes[25]
+	mi := &file_keeper_v1_session_proto_msgTypes[29]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2530,7 +2842,7 @@ func (x *Command) String() string {
 func (*Command) ProtoMessage() {}
 
 func (x *Command) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_session_proto_msgTypes[25]
+	mi := &file_keeper_v1_session_proto_msgTypes[29]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2543,7 +2855,7 @@ func (x *Command) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Command.ProtoReflect.Descriptor instead.
 func (*Command) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_session_proto_rawDescGZIP(), []int{25}
+	return file_keeper_v1_session_proto_rawDescGZIP(), []int{29}
 }
 
 func (x *Command) GetId() string {
@@ -2605,7 +2917,7 @@ type CommandAckBatch struct {
 
 func (x *CommandAckBatch) Reset() {
 	*x = CommandAckBatch{}
-	mi := &file_keeper_v1_session_proto_msgTypes[26]
+	mi := &file_keeper_v1_session_proto_msgTypes[30]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2617,7 +2929,7 @@ func (x *CommandAckBatch) String() string {
 func (*CommandAckBatch) ProtoMessage() {}
 
 func (x *CommandAckBatch) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_session_proto_msgTypes[26]
+	mi := &file_keeper_v1_session_proto_msgTypes[30]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2630,7 +2942,7 @@ func (x *CommandAckBatch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CommandAckBatch.ProtoReflect.Descriptor instead.
 func (*CommandAckBatch) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_session_proto_rawDescGZIP(), []int{26}
+	return file_keeper_v1_session_proto_rawDescGZIP(), []int{30}
 }
 
 func (x *CommandAckBatch) GetAcks() []*CommandAck {
@@ -2655,7 +2967,7 @@ type CommandAck struct {
 
 func (x *CommandAck) Reset() {
 	*x = CommandAck{}
-	mi := &file_keeper_v1_session_proto_msgTypes[27]
+	mi := &file_keeper_v1_session_proto_msgTypes[31]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2667,7 +2979,7 @@ func (x *CommandAck) String() string {
 func (*CommandAck) ProtoMessage() {}
 
 func (x *CommandAck) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_session_proto_msgTypes[27]
+	mi := &file_keeper_v1_session_proto_msgTypes[31]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2680,7 +2992,7 @@ func (x *CommandAck) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CommandAck.ProtoReflect.Descriptor instead.
 func (*CommandAck) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_session_proto_rawDescGZIP(), []int{27}
+	return file_keeper_v1_session_proto_rawDescGZIP(), []int{31}
 }
 
 func (x *CommandAck) GetId() string {
@@ -2729,7 +3041,7 @@ type TelemetryBatch struct {
 
 func (x *TelemetryBatch) Reset() {
 	*x = TelemetryBatch{}
-	mi := &file_keeper_v1_session_proto_msgTypes[28]
+	mi := &file_keeper_v1_session_proto_msgTypes[32]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2741,7 +3053,7 @@ func (x *TelemetryBatch) String() string {
 func (*TelemetryBatch) ProtoMessage() {}
 
 func (x *TelemetryBatch) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_session_proto_msgTypes[28]
+	mi := &file_keeper_v1_session_proto_msgTypes[32]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2754,7 +3066,7 @@ func (x *TelemetryBatch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TelemetryBatch.ProtoReflect.Descriptor instead.
 func (*TelemetryBatch) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_session_proto_rawDescGZIP(), []int{28}
+	return file_keeper_v1_session_proto_rawDescGZIP(), []int{32}
 }
 
 func (x *TelemetryBatch) GetSamples() []byte {
@@ -2789,7 +3101,7 @@ type Sample struct {
 
 func (x *Sample) Reset() {
 	*x = Sample{}
-	mi := &file_keeper_v1_session_proto_msgTypes[29]
+	mi := &file_keeper_v1_session_proto_msgTypes[33]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2801,7 +3113,7 @@ func (x *Sample) String() string {
 func (*Sample) ProtoMessage() {}
 
 func (x *Sample) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_session_proto_msgTypes[29]
+	mi := &file_keeper_v1_session_proto_msgTypes[33]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2814,7 +3126,7 @@ func (x *Sample) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Sample.ProtoReflect.Descriptor instead.
 func (*Sample) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_session_proto_rawDescGZIP(), []int{29}
+	return file_keeper_v1_session_proto_rawDescGZIP(), []int{33}
 }
 
 func (x *Sample) GetCpu() uint32 {
@@ -2882,7 +3194,7 @@ type MetricReading struct {
 
 func (x *MetricReading) Reset() {
 	*x = MetricReading{}
-	mi := &file_keeper_v1_session_proto_msgTypes[30]
+	mi := &file_keeper_v1_session_proto_msgTypes[34]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2894,7 +3206,7 @@ func (x *MetricReading) String() string {
 func (*MetricReading) ProtoMessage() {}
 
 func (x *MetricReading) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_session_proto_msgTypes[30]
+	mi := &file_keeper_v1_session_proto_msgTypes[34]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2907,7 +3219,7 @@ func (x *MetricReading) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MetricReading.ProtoReflect.Descriptor instead.
 func (*MetricReading) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_session_proto_rawDescGZIP(), []int{30}
+	return file_keeper_v1_session_proto_rawDescGZIP(), []int{34}
 }
 
 func (x *MetricReading) GetName() string {
@@ -2983,7 +3295,7 @@ type Histogram struct {
 
 func (x *Histogram) Reset() {
 	*x = Histogram{}
-	mi := &file_keeper_v1_session_proto_msgTypes[31]
+	mi := &file_keeper_v1_session_proto_msgTypes[35]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2995,7 +3307,7 @@ func (x *Histogram) String() string {
 func (*Histogram) ProtoMessage() {}
 
 func (x *Histogram) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_session_proto_msgTypes[31]
+	mi := &file_keeper_v1_session_proto_msgTypes[35]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3008,7 +3320,7 @@ func (x *Histogram) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Histogram.ProtoReflect.Descriptor instead.
 func (*Histogram) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_session_proto_rawDescGZIP(), []int{31}
+	return file_keeper_v1_session_proto_rawDescGZIP(), []int{35}
 }
 
 func (x *Histogram) GetBuckets() []*HistogramBucket {
@@ -3029,7 +3341,7 @@ type HistogramBucket struct {
 
 func (x *HistogramBucket) Reset() {
 	*x = HistogramBucket{}
-	mi := &file_keeper_v1_session_proto_msgTypes[32]
+	mi := &file_keeper_v1_session_proto_msgTypes[36]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3041,7 +3353,7 @@ func (x *HistogramBucket) String() string {
 func (*HistogramBucket) ProtoMessage() {}
 
 func (x *HistogramBucket) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_session_proto_msgTypes[32]
+	mi := &file_keeper_v1_session_proto_msgTypes[36]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3054,7 +3366,7 @@ func (x *HistogramBucket) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HistogramBucket.ProtoReflect.Descriptor instead.
 func (*HistogramBucket) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_session_proto_rawDescGZIP(), []int{32}
+	return file_keeper_v1_session_proto_rawDescGZIP(), []int{36}
 }
 
 func (x *HistogramBucket) GetUpperBound() float64 {
@@ -3082,7 +3394,7 @@ type CallBatch struct {
 
 func (x *CallBatch) Reset() {
 	*x = CallBatch{}
-	mi := &file_keeper_v1_session_proto_msgTypes[33]
+	mi := &file_keeper_v1_session_proto_msgTypes[37]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3094,7 +3406,7 @@ func (x *CallBatch) String() string {
 func (*CallBatch) ProtoMessage() {}
 
 func (x *CallBatch) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_session_proto_msgTypes[33]
+	mi := &file_keeper_v1_session_proto_msgTypes[37]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3107,7 +3419,7 @@ func (x *CallBatch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CallBatch.ProtoReflect.Descriptor instead.
 func (*CallBatch) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_session_proto_rawDescGZIP(), []int{33}
+	return file_keeper_v1_session_proto_rawDescGZIP(), []int{37}
 }
 
 func (x *CallBatch) GetCalls() []*Call {
@@ -3151,7 +3463,7 @@ type Call struct {
 
 func (x *Call) Reset() {
 	*x = Call{}
-	mi := &file_keeper_v1_session_proto_msgTypes[34]
+	mi := &file_keeper_v1_session_proto_msgTypes[38]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3163,7 +3475,7 @@ func (x *Call) String() string {
 func (*Call) ProtoMessage() {}
 
 func (x *Call) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_session_proto_msgTypes[34]
+	mi := &file_keeper_v1_session_proto_msgTypes[38]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3176,7 +3488,7 @@ func (x *Call) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Call.ProtoReflect.Descriptor instead.
 func (*Call) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_session_proto_rawDescGZIP(), []int{34}
+	return file_keeper_v1_session_proto_rawDescGZIP(), []int{38}
 }
 
 func (x *Call) GetId() uint64 {
@@ -3468,7 +3780,7 @@ type ResultBatch struct {
 
 func (x *ResultBatch) Reset() {
 	*x = ResultBatch{}
-	mi := &file_keeper_v1_session_proto_msgTypes[35]
+	mi := &file_keeper_v1_session_proto_msgTypes[39]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3480,7 +3792,7 @@ func (x *ResultBatch) String() string {
 func (*ResultBatch) ProtoMessage() {}
 
 func (x *ResultBatch) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_session_proto_msgTypes[35]
+	mi := &file_keeper_v1_session_proto_msgTypes[39]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3493,7 +3805,7 @@ func (x *ResultBatch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ResultBatch.ProtoReflect.Descriptor instead.
 func (*ResultBatch) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_session_proto_rawDescGZIP(), []int{35}
+	return file_keeper_v1_session_proto_rawDescGZIP(), []int{39}
 }
 
 func (x *ResultBatch) GetResults() []*Result {
@@ -3530,7 +3842,7 @@ type Result struct {
 
 func (x *Result) Reset() {
 	*x = Result{}
-	mi := &file_keeper_v1_session_proto_msgTypes[36]
+	mi := &file_keeper_v1_session_proto_msgTypes[40]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3542,7 +3854,7 @@ func (x *Result) String() string {
 func (*Result) ProtoMessage() {}
 
 func (x *Result) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_session_proto_msgTypes[36]
+	mi := &file_keeper_v1_session_proto_msgTypes[40]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3555,7 +3867,7 @@ func (x *Result) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Result.ProtoReflect.Descriptor instead.
 func (*Result) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_session_proto_rawDescGZIP(), []int{36}
+	return file_keeper_v1_session_proto_rawDescGZIP(), []int{40}
 }
 
 func (x *Result) GetId() uint64 {
@@ -3754,7 +4066,7 @@ const file_keeper_v1_session_proto_rawDesc = "" +
 	"assignment\x122\n" +
 	"\aresults\x18\v \x01(\v2\x16.keeper.v1.ResultBatchH\x00R\aresults\x12+\n" +
 	"\x06queued\x18\f \x01(\v2\x11.keeper.v1.QueuedH\x00R\x06queuedB\x06\n" +
-	"\x04kind\"\xc2\x03\n" +
+	"\x04kind\"\xf0\x03\n" +
 	"\x05Hello\x12\x1a\n" +
 	"\bprotocol\x18\x01 \x01(\rR\bprotocol\x12\x1a\n" +
 	"\bfeatures\x18\x02 \x01(\x04R\bfeatures\x12\x10\n" +
@@ -3772,7 +4084,8 @@ const file_keeper_v1_session_proto_rawDesc = "" +
 	"\x10requested_ttl_ms\x18\v \x01(\rR\x0erequestedTtlMs\x12\x18\n" +
 	"\aattempt\x18\f \x01(\x04R\aattempt\x12\x1f\n" +
 	"\vhad_session\x18\r \x01(\bR\n" +
-	"hadSession\"\xbf\x03\n" +
+	"hadSession\x12,\n" +
+	"\x05types\x18\x0e \x03(\v2\x16.keeper.v1.ConfigTypesR\x05types\"\xbf\x03\n" +
 	"\x0fProcessIdentity\x12\x18\n" +
 	"\acluster\x18\x01 \x01(\tR\acluster\x12\x12\n" +
 	"\x04role\x18\x02 \x01(\tR\x04role\x12\x1a\n" +
@@ -3788,7 +4101,7 @@ const file_keeper_v1_session_proto_rawDesc = "" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\x1a<\n" +
 	"\x0eAddressesEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
-	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"\xe8\x01\n" +
+	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"\x89\x02\n" +
 	"\n" +
 	"HeldConfig\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x1f\n" +
@@ -3800,7 +4113,23 @@ const file_keeper_v1_session_proto_rawDesc = "" +
 	"\x06reason\x18\x06 \x01(\tR\x06reason\x12\x1c\n" +
 	"\n" +
 	"at_unix_ms\x18\a \x01(\x04R\batUnixMs\x12\x14\n" +
-	"\x05taken\x18\b \x01(\tR\x05taken\"D\n" +
+	"\x05taken\x18\b \x01(\tR\x05taken\x12\x1f\n" +
+	"\vrestart_for\x18\t \x03(\tR\n" +
+	"restartFor\"N\n" +
+	"\vConfigTypes\x12\x12\n" +
+	"\x04name\x18\x01 \x01(\tR\x04name\x12+\n" +
+	"\x05types\x18\x02 \x03(\v2\x15.keeper.v1.ConfigTypeR\x05types\"7\n" +
+	"\n" +
+	"ConfigType\x12)\n" +
+	"\x05nodes\x18\x01 \x03(\v2\x13.keeper.v1.TypeNodeR\x05nodes\"{\n" +
+	"\bTypeNode\x12'\n" +
+	"\x04kind\x18\x01 \x01(\x0e2\x13.keeper.v1.TypeKindR\x04kind\x12,\n" +
+	"\x06fields\x18\x02 \x03(\v2\x14.keeper.v1.TypeFieldR\x06fields\x12\x18\n" +
+	"\aelement\x18\x03 \x01(\rR\aelement\"I\n" +
+	"\tTypeField\x12\x12\n" +
+	"\x04keys\x18\x01 \x03(\tR\x04keys\x12\x12\n" +
+	"\x04node\x18\x02 \x01(\rR\x04node\x12\x14\n" +
+	"\x05spare\x18\x03 \x01(\bR\x05spare\"D\n" +
 	"\x06Queued\x12\x14\n" +
 	"\x05ahead\x18\x01 \x01(\rR\x05ahead\x12$\n" +
 	"\x0enext_within_ms\x18\x02 \x01(\rR\fnextWithinMs\"\xf9\x04\n" +
@@ -3831,12 +4160,13 @@ const file_keeper_v1_session_proto_rawDesc = "" +
 	"\x06absent\x18\x11 \x03(\tR\x06absent\x12\x1d\n" +
 	"\n" +
 	"silence_ms\x18\x12 \x01(\rR\tsilenceMs\x12\x16\n" +
-	"\x06serves\x18\x14 \x01(\x04R\x06servesJ\x04\b\x13\x10\x14\"t\n" +
+	"\x06serves\x18\x14 \x01(\x04R\x06servesJ\x04\b\x13\x10\x14\"\xa2\x01\n" +
 	"\tSubscribe\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\x04R\x02id\x12\x14\n" +
 	"\x05names\x18\x02 \x03(\tR\x05names\x12\x16\n" +
 	"\x06cancel\x18\x03 \x03(\tR\x06cancel\x12)\n" +
-	"\x04held\x18\x04 \x03(\v2\x15.keeper.v1.HeldConfigR\x04held\"\xa4\x01\n" +
+	"\x04held\x18\x04 \x03(\v2\x15.keeper.v1.HeldConfigR\x04held\x12,\n" +
+	"\x05types\x18\x05 \x03(\v2\x16.keeper.v1.ConfigTypesR\x05types\"\xa4\x01\n" +
 	"\x0fSubscribeResult\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\x04R\x02id\x125\n" +
 	"\arefused\x18\x02 \x03(\v2\x1b.keeper.v1.SubscribeFailureR\arefused\x12\x16\n" +
@@ -3850,7 +4180,7 @@ const file_keeper_v1_session_proto_rawDesc = "" +
 	"\vstore_epoch\x18\x01 \x01(\x04R\n" +
 	"storeEpoch\x12\x1a\n" +
 	"\brevision\x18\x02 \x01(\x04R\brevision\x121\n" +
-	"\achanges\x18\x03 \x03(\v2\x17.keeper.v1.ConfigChangeR\achanges\"\x8f\x02\n" +
+	"\achanges\x18\x03 \x03(\v2\x17.keeper.v1.ConfigChangeR\achanges\"\xae\x02\n" +
 	"\fConfigChange\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x1a\n" +
 	"\brevision\x18\x02 \x01(\x04R\brevision\x12\x12\n" +
@@ -3862,7 +4192,9 @@ const file_keeper_v1_session_proto_rawDesc = "" +
 	"\tbase_hash\x18\b \x01(\tR\bbaseHash\x12\x14\n" +
 	"\x05delta\x18\t \x01(\fR\x05delta\x12\x14\n" +
 	"\x05check\x18\n" +
-	" \x01(\fR\x05check\"Z\n" +
+	" \x01(\fR\x05check\x12\x1d\n" +
+	"\n" +
+	"start_only\x18\v \x03(\tR\tstartOnly\"Z\n" +
 	"\tPushChunk\x12\x1f\n" +
 	"\vtotal_bytes\x18\x01 \x01(\x04R\n" +
 	"totalBytes\x12\x16\n" +
@@ -4022,7 +4354,13 @@ const file_keeper_v1_session_proto_rawDesc = "" +
 	"\vagent_stack\x18\x19 \x01(\v2\x17.keeper.v1.ProcessStackH\x00R\n" +
 	"agentStackB\n" +
 	"\n" +
-	"\bresponse*\x82\x01\n" +
+	"\bresponse*w\n" +
+	"\bTypeKind\x12\x13\n" +
+	"\x0fTYPE_KIND_WHOLE\x10\x00\x12\x14\n" +
+	"\x10TYPE_KIND_STRUCT\x10\x01\x12\x11\n" +
+	"\rTYPE_KIND_MAP\x10\x02\x12\x12\n" +
+	"\x0eTYPE_KIND_LIST\x10\x03\x12\x19\n" +
+	"\x15TYPE_KIND_NANOSECONDS\x10\x04*\x82\x01\n" +
 	"\bAckState\x12\x19\n" +
 	"\x15ACK_STATE_UNSPECIFIED\x10\x00\x12\x16\n" +
 	"\x12ACK_STATE_RECEIVED\x10\x01\x12\x15\n" +
@@ -4044,182 +4382,193 @@ func file_keeper_v1_session_proto_rawDescGZIP() []byte {
 	return file_keeper_v1_session_proto_rawDescData
 }
 
-var file_keeper_v1_session_proto_enumTypes = make([]protoimpl.EnumInfo, 1)
-var file_keeper_v1_session_proto_msgTypes = make([]protoimpl.MessageInfo, 39)
+var file_keeper_v1_session_proto_enumTypes = make([]protoimpl.EnumInfo, 2)
+var file_keeper_v1_session_proto_msgTypes = make([]protoimpl.MessageInfo, 43)
 var file_keeper_v1_session_proto_goTypes = []any{
-	(AckState)(0),                  // 0: keeper.v1.AckState
-	(*ClientFrame)(nil),            // 1: keeper.v1.ClientFrame
-	(*ServerFrame)(nil),            // 2: keeper.v1.ServerFrame
-	(*Hello)(nil),                  // 3: keeper.v1.Hello
-	(*ProcessIdentity)(nil),        // 4: keeper.v1.ProcessIdentity
-	(*HeldConfig)(nil),             // 5: keeper.v1.HeldConfig
-	(*Queued)(nil),                 // 6: keeper.v1.Queued
-	(*Welcome)(nil),                // 7: keeper.v1.Welcome
-	(*Subscribe)(nil),              // 8: keeper.v1.Subscribe
-	(*SubscribeResult)(nil),        // 9: keeper.v1.SubscribeResult
-	(*SubscribeFailure)(nil),       // 10: keeper.v1.SubscribeFailure
-	(*Push)(nil),                   // 11: keeper.v1.Push
-	(*ConfigChange)(nil),           // 12: keeper.v1.ConfigChange
-	(*PushChunk)(nil),              // 13: keeper.v1.PushChunk
-	(*AckBatch)(nil),               // 14: keeper.v1.AckBatch
-	(*Ack)(nil),                    // 15: keeper.v1.Ack
-	(*Heartbeat)(nil),              // 16: keeper.v1.Heartbeat
-	(*HeartbeatReply)(nil),         // 17: keeper.v1.HeartbeatReply
-	(*Leave)(nil),                  // 18: keeper.v1.Leave
-	(*Goodbye)(nil),                // 19: keeper.v1.Goodbye
-	(*Status)(nil),                 // 20: keeper.v1.Status
-	(*RequestBatch)(nil),           // 21: keeper.v1.RequestBatch
-	(*Request)(nil),                // 22: keeper.v1.Request
-	(*ReplyBatch)(nil),             // 23: keeper.v1.ReplyBatch
-	(*Reply)(nil),                  // 24: keeper.v1.Reply
-	(*CommandBatch)(nil),           // 25: keeper.v1.CommandBatch
-	(*Command)(nil),                // 26: keeper.v1.Command
-	(*CommandAckBatch)(nil),        // 27: keeper.v1.CommandAckBatch
-	(*CommandAck)(nil),             // 28: keeper.v1.CommandAck
-	(*TelemetryBatch)(nil),         // 29: keeper.v1.TelemetryBatch
-	(*Sample)(nil),                 // 30: keeper.v1.Sample
-	(*MetricReading)(nil),          // 31: keeper.v1.MetricReading
-	(*Histogram)(nil),              // 32: keeper.v1.Histogram
-	(*HistogramBucket)(nil),        // 33: keeper.v1.HistogramBucket
-	(*CallBatch)(nil),              // 34: keeper.v1.CallBatch
-	(*Call)(nil),                   // 35: keeper.v1.Call
-	(*ResultBatch)(nil),            // 36: keeper.v1.ResultBatch
-	(*Result)(nil),                 // 37: keeper.v1.Result
-	nil,                            // 38: keeper.v1.ProcessIdentity.LabelsEntry
-	nil,                            // 39: keeper.v1.ProcessIdentity.AddressesEntry
-	(*Discover)(nil),               // 40: keeper.v1.Discover
-	(*Life)(nil),                   // 41: keeper.v1.Life
-	(*Presence)(nil),               // 42: keeper.v1.Presence
-	(*Assignment)(nil),             // 43: keeper.v1.Assignment
-	(*TxnRequest)(nil),             // 44: keeper.v1.TxnRequest
-	(*RangeRequest)(nil),           // 45: keeper.v1.RangeRequest
-	(*LeaseGrantRequest)(nil),      // 46: keeper.v1.LeaseGrantRequest
-	(*LeaseRevokeRequest)(nil),     // 47: keeper.v1.LeaseRevokeRequest
-	(*LeaseKeepAliveRequest)(nil),  // 48: keeper.v1.LeaseKeepAliveRequest
-	(*TxnResponse)(nil),            // 49: keeper.v1.TxnResponse
-	(*RangeResponse)(nil),          // 50: keeper.v1.RangeResponse
-	(*LeaseGrantResponse)(nil),     // 51: keeper.v1.LeaseGrantResponse
-	(*LeaseRevokeResponse)(nil),    // 52: keeper.v1.LeaseRevokeResponse
-	(*LeaseKeepAliveResponse)(nil), // 53: keeper.v1.LeaseKeepAliveResponse
-	(*ProfileOrder)(nil),           // 54: keeper.v1.ProfileOrder
-	(*KvWatchRequest)(nil),         // 55: keeper.v1.KvWatchRequest
-	(*LockAcquire)(nil),            // 56: keeper.v1.LockAcquire
-	(*LockRelease)(nil),            // 57: keeper.v1.LockRelease
-	(*LifeHidden)(nil),             // 58: keeper.v1.LifeHidden
-	(*ProfilePart)(nil),            // 59: keeper.v1.ProfilePart
-	(*StrategyQuestion)(nil),       // 60: keeper.v1.StrategyQuestion
-	(*CommandRun)(nil),             // 61: keeper.v1.CommandRun
-	(*HandlersServe)(nil),          // 62: keeper.v1.HandlersServe
-	(*HandlersDone)(nil),           // 63: keeper.v1.HandlersDone
-	(*StrategyAnswer)(nil),         // 64: keeper.v1.StrategyAnswer
-	(*AgentFollow)(nil),            // 65: keeper.v1.AgentFollow
-	(*AgentReport)(nil),            // 66: keeper.v1.AgentReport
-	(*AgentDrain)(nil),             // 67: keeper.v1.AgentDrain
-	(*AgentLogin)(nil),             // 68: keeper.v1.AgentLogin
-	(*AgentAnswer)(nil),            // 69: keeper.v1.AgentAnswer
-	(*AgentStack)(nil),             // 70: keeper.v1.AgentStack
-	(*KvWatchResponse)(nil),        // 71: keeper.v1.KvWatchResponse
-	(*LockGrant)(nil),              // 72: keeper.v1.LockGrant
-	(*StrategyChoice)(nil),         // 73: keeper.v1.StrategyChoice
-	(*CommandAnswers)(nil),         // 74: keeper.v1.CommandAnswers
-	(*HandlersWork)(nil),           // 75: keeper.v1.HandlersWork
-	(*AgentMessage)(nil),           // 76: keeper.v1.AgentMessage
-	(*AgentLoginAnswer)(nil),       // 77: keeper.v1.AgentLoginAnswer
-	(*ProcessStack)(nil),           // 78: keeper.v1.ProcessStack
+	(TypeKind)(0),                  // 0: keeper.v1.TypeKind
+	(AckState)(0),                  // 1: keeper.v1.AckState
+	(*ClientFrame)(nil),            // 2: keeper.v1.ClientFrame
+	(*ServerFrame)(nil),            // 3: keeper.v1.ServerFrame
+	(*Hello)(nil),                  // 4: keeper.v1.Hello
+	(*ProcessIdentity)(nil),        // 5: keeper.v1.ProcessIdentity
+	(*HeldConfig)(nil),             // 6: keeper.v1.HeldConfig
+	(*ConfigTypes)(nil),            // 7: keeper.v1.ConfigTypes
+	(*ConfigType)(nil),             // 8: keeper.v1.ConfigType
+	(*TypeNode)(nil),               // 9: keeper.v1.TypeNode
+	(*TypeField)(nil),              // 10: keeper.v1.TypeField
+	(*Queued)(nil),                 // 11: keeper.v1.Queued
+	(*Welcome)(nil),                // 12: keeper.v1.Welcome
+	(*Subscribe)(nil),              // 13: keeper.v1.Subscribe
+	(*SubscribeResult)(nil),        // 14: keeper.v1.SubscribeResult
+	(*SubscribeFailure)(nil),       // 15: keeper.v1.SubscribeFailure
+	(*Push)(nil),                   // 16: keeper.v1.Push
+	(*ConfigChange)(nil),           // 17: keeper.v1.ConfigChange
+	(*PushChunk)(nil),              // 18: keeper.v1.PushChunk
+	(*AckBatch)(nil),               // 19: keeper.v1.AckBatch
+	(*Ack)(nil),                    // 20: keeper.v1.Ack
+	(*Heartbeat)(nil),              // 21: keeper.v1.Heartbeat
+	(*HeartbeatReply)(nil),         // 22: keeper.v1.HeartbeatReply
+	(*Leave)(nil),                  // 23: keeper.v1.Leave
+	(*Goodbye)(nil),                // 24: keeper.v1.Goodbye
+	(*Status)(nil),                 // 25: keeper.v1.Status
+	(*RequestBatch)(nil),           // 26: keeper.v1.RequestBatch
+	(*Request)(nil),                // 27: keeper.v1.Request
+	(*ReplyBatch)(nil),             // 28: keeper.v1.ReplyBatch
+	(*Reply)(nil),                  // 29: keeper.v1.Reply
+	(*CommandBatch)(nil),           // 30: keeper.v1.CommandBatch
+	(*Command)(nil),                // 31: keeper.v1.Command
+	(*CommandAckBatch)(nil),        // 32: keeper.v1.CommandAckBatch
+	(*CommandAck)(nil),             // 33: keeper.v1.CommandAck
+	(*TelemetryBatch)(nil),         // 34: keeper.v1.TelemetryBatch
+	(*Sample)(nil),                 // 35: keeper.v1.Sample
+	(*MetricReading)(nil),          // 36: keeper.v1.MetricReading
+	(*Histogram)(nil),              // 37: keeper.v1.Histogram
+	(*HistogramBucket)(nil),        // 38: keeper.v1.HistogramBucket
+	(*CallBatch)(nil),              // 39: keeper.v1.CallBatch
+	(*Call)(nil),                   // 40: keeper.v1.Call
+	(*ResultBatch)(nil),            // 41: keeper.v1.ResultBatch
+	(*Result)(nil),                 // 42: keeper.v1.Result
+	nil,                            // 43: keeper.v1.ProcessIdentity.LabelsEntry
+	nil,                            // 44: keeper.v1.ProcessIdentity.AddressesEntry
+	(*Discover)(nil),               // 45: keeper.v1.Discover
+	(*Life)(nil),                   // 46: keeper.v1.Life
+	(*Presence)(nil),               // 47: keeper.v1.Presence
+	(*Assignment)(nil),             // 48: keeper.v1.Assignment
+	(*TxnRequest)(nil),             // 49: keeper.v1.TxnRequest
+	(*RangeRequest)(nil),           // 50: keeper.v1.RangeRequest
+	(*LeaseGrantRequest)(nil),      // 51: keeper.v1.LeaseGrantRequest
+	(*LeaseRevokeRequest)(nil),     // 52: keeper.v1.LeaseRevokeRequest
+	(*LeaseKeepAliveRequest)(nil),  // 53: keeper.v1.LeaseKeepAliveRequest
+	(*TxnResponse)(nil),            // 54: keeper.v1.TxnResponse
+	(*RangeResponse)(nil),          // 55: keeper.v1.RangeResponse
+	(*LeaseGrantResponse)(nil),     // 56: keeper.v1.LeaseGrantResponse
+	(*LeaseRevokeResponse)(nil),    // 57: keeper.v1.LeaseRevokeResponse
+	(*LeaseKeepAliveResponse)(nil), // 58: keeper.v1.LeaseKeepAliveResponse
+	(*ProfileOrder)(nil),           // 59: keeper.v1.ProfileOrder
+	(*KvWatchRequest)(nil),         // 60: keeper.v1.KvWatchRequest
+	(*LockAcquire)(nil),            // 61: keeper.v1.LockAcquire
+	(*LockRelease)(nil),            // 62: keeper.v1.LockRelease
+	(*LifeHidden)(nil),             // 63: keeper.v1.LifeHidden
+	(*ProfilePart)(nil),            // 64: keeper.v1.ProfilePart
+	(*StrategyQuestion)(nil),       // 65: keeper.v1.StrategyQuestion
+	(*CommandRun)(nil),             // 66: keeper.v1.CommandRun
+	(*HandlersServe)(nil),          // 67: keeper.v1.HandlersServe
+	(*HandlersDone)(nil),           // 68: keeper.v1.HandlersDone
+	(*StrategyAnswer)(nil),         // 69: keeper.v1.StrategyAnswer
+	(*AgentFollow)(nil),            // 70: keeper.v1.AgentFollow
+	(*AgentReport)(nil),            // 71: keeper.v1.AgentReport
+	(*AgentDrain)(nil),             // 72: keeper.v1.AgentDrain
+	(*AgentLogin)(nil),             // 73: keeper.v1.AgentLogin
+	(*AgentAnswer)(nil),            // 74: keeper.v1.AgentAnswer
+	(*AgentStack)(nil),             // 75: keeper.v1.AgentStack
+	(*KvWatchResponse)(nil),        // 76: keeper.v1.KvWatchResponse
+	(*LockGrant)(nil),              // 77: keeper.v1.LockGrant
+	(*StrategyChoice)(nil),         // 78: keeper.v1.StrategyChoice
+	(*CommandAnswers)(nil),         // 79: keeper.v1.CommandAnswers
+	(*HandlersWork)(nil),           // 80: keeper.v1.HandlersWork
+	(*AgentMessage)(nil),           // 81: keeper.v1.AgentMessage
+	(*AgentLoginAnswer)(nil),       // 82: keeper.v1.AgentLoginAnswer
+	(*ProcessStack)(nil),           // 83: keeper.v1.ProcessStack
 }
 var file_keeper_v1_session_proto_depIdxs = []int32{
-	3,  // 0: keeper.v1.ClientFrame.hello:type_name -> keeper.v1.Hello
-	8,  // 1: keeper.v1.ClientFrame.subscribe:type_name -> keeper.v1.Subscribe
-	14, // 2: keeper.v1.ClientFrame.acks:type_name -> keeper.v1.AckBatch
-	16, // 3: keeper.v1.ClientFrame.heartbeat:type_name -> keeper.v1.Heartbeat
-	21, // 4: keeper.v1.ClientFrame.requests:type_name -> keeper.v1.RequestBatch
-	18, // 5: keeper.v1.ClientFrame.leave:type_name -> keeper.v1.Leave
-	27, // 6: keeper.v1.ClientFrame.command_acks:type_name -> keeper.v1.CommandAckBatch
-	29, // 7: keeper.v1.ClientFrame.telemetry:type_name -> keeper.v1.TelemetryBatch
-	40, // 8: keeper.v1.ClientFrame.discover:type_name -> keeper.v1.Discover
-	41, // 9: keeper.v1.ClientFrame.life:type_name -> keeper.v1.Life
-	34, // 10: keeper.v1.ClientFrame.calls:type_name -> keeper.v1.CallBatch
-	7,  // 11: keeper.v1.ServerFrame.welcome:type_name -> keeper.v1.Welcome
-	11, // 12: keeper.v1.ServerFrame.push:type_name -> keeper.v1.Push
-	13, // 13: keeper.v1.ServerFrame.chunk:type_name -> keeper.v1.PushChunk
-	23, // 14: keeper.v1.ServerFrame.replies:type_name -> keeper.v1.ReplyBatch
-	17, // 15: keeper.v1.ServerFrame.heartbeat:type_name -> keeper.v1.HeartbeatReply
-	19, // 16: keeper.v1.ServerFrame.goodbye:type_name -> keeper.v1.Goodbye
-	9,  // 17: keeper.v1.ServerFrame.subscribed:type_name -> keeper.v1.SubscribeResult
-	25, // 18: keeper.v1.ServerFrame.commands:type_name -> keeper.v1.CommandBatch
-	42, // 19: keeper.v1.ServerFrame.presence:type_name -> keeper.v1.Presence
-	43, // 20: keeper.v1.ServerFrame.assignment:type_name -> keeper.v1.Assignment
-	36, // 21: keeper.v1.ServerFrame.results:type_name -> keeper.v1.ResultBatch
-	6,  // 22: keeper.v1.ServerFrame.queued:type_name -> keeper.v1.Queued
-	4,  // 23: keeper.v1.Hello.identity:type_name -> keeper.v1.ProcessIdentity
-	5,  // 24: keeper.v1.Hello.held:type_name -> keeper.v1.HeldConfig
-	38, // 25: keeper.v1.ProcessIdentity.labels:type_name -> keeper.v1.ProcessIdentity.LabelsEntry
-	39, // 26: keeper.v1.ProcessIdentity.addresses:type_name -> keeper.v1.ProcessIdentity.AddressesEntry
-	0,  // 27: keeper.v1.HeldConfig.state:type_name -> keeper.v1.AckState
-	10, // 28: keeper.v1.Welcome.refused:type_name -> keeper.v1.SubscribeFailure
-	5,  // 29: keeper.v1.Subscribe.held:type_name -> keeper.v1.HeldConfig
-	10, // 30: keeper.v1.SubscribeResult.refused:type_name -> keeper.v1.SubscribeFailure
-	20, // 31: keeper.v1.SubscribeFailure.status:type_name -> keeper.v1.Status
-	12, // 32: keeper.v1.Push.changes:type_name -> keeper.v1.ConfigChange
-	15, // 33: keeper.v1.AckBatch.acks:type_name -> keeper.v1.Ack
-	0,  // 34: keeper.v1.Ack.state:type_name -> keeper.v1.AckState
-	5,  // 35: keeper.v1.Ack.configs:type_name -> keeper.v1.HeldConfig
-	20, // 36: keeper.v1.Goodbye.status:type_name -> keeper.v1.Status
-	22, // 37: keeper.v1.RequestBatch.requests:type_name -> keeper.v1.Request
-	44, // 38: keeper.v1.Request.txn:type_name -> keeper.v1.TxnRequest
-	45, // 39: keeper.v1.Request.range:type_name -> keeper.v1.RangeRequest
-	46, // 40: keeper.v1.Request.lease_grant:type_name -> keeper.v1.LeaseGrantRequest
-	47, // 41: keeper.v1.Request.lease_revoke:type_name -> keeper.v1.LeaseRevokeRequest
-	48, // 42: keeper.v1.Request.lease_keep_alive:type_name -> keeper.v1.LeaseKeepAliveRequest
-	24, // 43: keeper.v1.ReplyBatch.replies:type_name -> keeper.v1.Reply
-	20, // 44: keeper.v1.Reply.error:type_name -> keeper.v1.Status
-	49, // 45: keeper.v1.Reply.txn:type_name -> keeper.v1.TxnResponse
-	50, // 46: keeper.v1.Reply.range:type_name -> keeper.v1.RangeResponse
-	51, // 47: keeper.v1.Reply.lease_grant:type_name -> keeper.v1.LeaseGrantResponse
-	52, // 48: keeper.v1.Reply.lease_revoke:type_name -> keeper.v1.LeaseRevokeResponse
-	53, // 49: keeper.v1.Reply.lease_keep_alive:type_name -> keeper.v1.LeaseKeepAliveResponse
-	26, // 50: keeper.v1.CommandBatch.commands:type_name -> keeper.v1.Command
-	54, // 51: keeper.v1.Command.profile:type_name -> keeper.v1.ProfileOrder
-	28, // 52: keeper.v1.CommandAckBatch.acks:type_name -> keeper.v1.CommandAck
-	0,  // 53: keeper.v1.CommandAck.state:type_name -> keeper.v1.AckState
-	30, // 54: keeper.v1.TelemetryBatch.list:type_name -> keeper.v1.Sample
-	31, // 55: keeper.v1.Sample.readings:type_name -> keeper.v1.MetricReading
-	32, // 56: keeper.v1.MetricReading.histogram:type_name -> keeper.v1.Histogram
-	33, // 57: keeper.v1.Histogram.buckets:type_name -> keeper.v1.HistogramBucket
-	35, // 58: keeper.v1.CallBatch.calls:type_name -> keeper.v1.Call
-	55, // 59: keeper.v1.Call.kv_watch:type_name -> keeper.v1.KvWatchRequest
-	56, // 60: keeper.v1.Call.lock_acquire:type_name -> keeper.v1.LockAcquire
-	57, // 61: keeper.v1.Call.lock_release:type_name -> keeper.v1.LockRelease
-	58, // 62: keeper.v1.Call.life_hidden:type_name -> keeper.v1.LifeHidden
-	59, // 63: keeper.v1.Call.profile_part:type_name -> keeper.v1.ProfilePart
-	60, // 64: keeper.v1.Call.discover_ask:type_name -> keeper.v1.StrategyQuestion
-	61, // 65: keeper.v1.Call.command_run:type_name -> keeper.v1.CommandRun
-	62, // 66: keeper.v1.Call.handlers_serve:type_name -> keeper.v1.HandlersServe
-	63, // 67: keeper.v1.Call.handlers_done:type_name -> keeper.v1.HandlersDone
-	64, // 68: keeper.v1.Call.strategy_answer:type_name -> keeper.v1.StrategyAnswer
-	65, // 69: keeper.v1.Call.agent_follow:type_name -> keeper.v1.AgentFollow
-	66, // 70: keeper.v1.Call.agent_report:type_name -> keeper.v1.AgentReport
-	67, // 71: keeper.v1.Call.agent_drain:type_name -> keeper.v1.AgentDrain
-	68, // 72: keeper.v1.Call.agent_login:type_name -> keeper.v1.AgentLogin
-	69, // 73: keeper.v1.Call.agent_answer:type_name -> keeper.v1.AgentAnswer
-	70, // 74: keeper.v1.Call.agent_stack:type_name -> keeper.v1.AgentStack
-	37, // 75: keeper.v1.ResultBatch.results:type_name -> keeper.v1.Result
-	20, // 76: keeper.v1.Result.error:type_name -> keeper.v1.Status
-	71, // 77: keeper.v1.Result.kv_watch:type_name -> keeper.v1.KvWatchResponse
-	72, // 78: keeper.v1.Result.lock_acquire:type_name -> keeper.v1.LockGrant
-	73, // 79: keeper.v1.Result.discover_ask:type_name -> keeper.v1.StrategyChoice
-	74, // 80: keeper.v1.Result.command_run:type_name -> keeper.v1.CommandAnswers
-	75, // 81: keeper.v1.Result.handlers_serve:type_name -> keeper.v1.HandlersWork
-	76, // 82: keeper.v1.Result.agent_follow:type_name -> keeper.v1.AgentMessage
-	77, // 83: keeper.v1.Result.agent_login:type_name -> keeper.v1.AgentLoginAnswer
-	78, // 84: keeper.v1.Result.agent_stack:type_name -> keeper.v1.ProcessStack
-	1,  // 85: keeper.v1.Sessions.Attach:input_type -> keeper.v1.ClientFrame
-	2,  // 86: keeper.v1.Sessions.Attach:output_type -> keeper.v1.ServerFrame
-	86, // [86:87] is the sub-list for method output_type
-	85, // [85:86] is the sub-list for method input_type
-	85, // [85:85] is the sub-list for extension type_name
-	85, // [85:85] is the sub-list for extension extendee
-	0,  // [0:85] is the sub-list for field type_name
+	4,  // 0: keeper.v1.ClientFrame.hello:type_name -> keeper.v1.Hello
+	13, // 1: keeper.v1.ClientFrame.subscribe:type_name -> keeper.v1.Subscribe
+	19, // 2: keeper.v1.ClientFrame.acks:type_name -> keeper.v1.AckBatch
+	21, // 3: keeper.v1.ClientFrame.heartbeat:type_name -> keeper.v1.Heartbeat
+	26, // 4: keeper.v1.ClientFrame.requests:type_name -> keeper.v1.RequestBatch
+	23, // 5: keeper.v1.ClientFrame.leave:type_name -> keeper.v1.Leave
+	32, // 6: keeper.v1.ClientFrame.command_acks:type_name -> keeper.v1.CommandAckBatch
+	34, // 7: keeper.v1.ClientFrame.telemetry:type_name -> keeper.v1.TelemetryBatch
+	45, // 8: keeper.v1.ClientFrame.discover:type_name -> keeper.v1.Discover
+	46, // 9: keeper.v1.ClientFrame.life:type_name -> keeper.v1.Life
+	39, // 10: keeper.v1.ClientFrame.calls:type_name -> keeper.v1.CallBatch
+	12, // 11: keeper.v1.ServerFrame.welcome:type_name -> keeper.v1.Welcome
+	16, // 12: keeper.v1.ServerFrame.push:type_name -> keeper.v1.Push
+	18, // 13: keeper.v1.ServerFrame.chunk:type_name -> keeper.v1.PushChunk
+	28, // 14: keeper.v1.ServerFrame.replies:type_name -> keeper.v1.ReplyBatch
+	22, // 15: keeper.v1.ServerFrame.heartbeat:type_name -> keeper.v1.HeartbeatReply
+	24, // 16: keeper.v1.ServerFrame.goodbye:type_name -> keeper.v1.Goodbye
+	14, // 17: keeper.v1.ServerFrame.subscribed:type_name -> keeper.v1.SubscribeResult
+	30, // 18: keeper.v1.ServerFrame.commands:type_name -> keeper.v1.CommandBatch
+	47, // 19: keeper.v1.ServerFrame.presence:type_name -> keeper.v1.Presence
+	48, // 20: keeper.v1.ServerFrame.assignment:type_name -> keeper.v1.Assignment
+	41, // 21: keeper.v1.ServerFrame.results:type_name -> keeper.v1.ResultBatch
+	11, // 22: keeper.v1.ServerFrame.queued:type_name -> keeper.v1.Queued
+	5,  // 23: keeper.v1.Hello.identity:type_name -> keeper.v1.ProcessIdentity
+	6,  // 24: keeper.v1.Hello.held:type_name -> keeper.v1.HeldConfig
+	7,  // 25: keeper.v1.Hello.types:type_name -> keeper.v1.ConfigTypes
+	43, // 26: keeper.v1.ProcessIdentity.labels:type_name -> keeper.v1.ProcessIdentity.LabelsEntry
+	44, // 27: keeper.v1.ProcessIdentity.addresses:type_name -> keeper.v1.ProcessIdentity.AddressesEntry
+	1,  // 28: keeper.v1.HeldConfig.state:type_name -> keeper.v1.AckState
+	8,  // 29: keeper.v1.ConfigTypes.types:type_name -> keeper.v1.ConfigType
+	9,  // 30: keeper.v1.ConfigType.nodes:type_name -> keeper.v1.TypeNode
+	0,  // 31: keeper.v1.TypeNode.kind:type_name -> keeper.v1.TypeKind
+	10, // 32: keeper.v1.TypeNode.fields:type_name -> keeper.v1.TypeField
+	15, // 33: keeper.v1.Welcome.refused:type_name -> keeper.v1.SubscribeFailure
+	6,  // 34: keeper.v1.Subscribe.held:type_name -> keeper.v1.HeldConfig
+	7,  // 35: keeper.v1.Subscribe.types:type_name -> keeper.v1.ConfigTypes
+	15, // 36: keeper.v1.SubscribeResult.refused:type_name -> keeper.v1.SubscribeFailure
+	25, // 37: keeper.v1.SubscribeFailure.status:type_name -> keeper.v1.Status
+	17, // 38: keeper.v1.Push.changes:type_name -> keeper.v1.ConfigChange
+	20, // 39: keeper.v1.AckBatch.acks:type_name -> keeper.v1.Ack
+	1,  // 40: keeper.v1.Ack.state:type_name -> keeper.v1.AckState
+	6,  // 41: keeper.v1.Ack.configs:type_name -> keeper.v1.HeldConfig
+	25, // 42: keeper.v1.Goodbye.status:type_name -> keeper.v1.Status
+	27, // 43: keeper.v1.RequestBatch.requests:type_name -> keeper.v1.Request
+	49, // 44: keeper.v1.Request.txn:type_name -> keeper.v1.TxnRequest
+	50, // 45: keeper.v1.Request.range:type_name -> keeper.v1.RangeRequest
+	51, // 46: keeper.v1.Request.lease_grant:type_name -> keeper.v1.LeaseGrantRequest
+	52, // 47: keeper.v1.Request.lease_revoke:type_name -> keeper.v1.LeaseRevokeRequest
+	53, // 48: keeper.v1.Request.lease_keep_alive:type_name -> keeper.v1.LeaseKeepAliveRequest
+	29, // 49: keeper.v1.ReplyBatch.replies:type_name -> keeper.v1.Reply
+	25, // 50: keeper.v1.Reply.error:type_name -> keeper.v1.Status
+	54, // 51: keeper.v1.Reply.txn:type_name -> keeper.v1.TxnResponse
+	55, // 52: keeper.v1.Reply.range:type_name -> keeper.v1.RangeResponse
+	56, // 53: keeper.v1.Reply.lease_grant:type_name -> keeper.v1.LeaseGrantResponse
+	57, // 54: keeper.v1.Reply.lease_revoke:type_name -> keeper.v1.LeaseRevokeResponse
+	58, // 55: keeper.v1.Reply.lease_keep_alive:type_name -> keeper.v1.LeaseKeepAliveResponse
+	31, // 56: keeper.v1.CommandBatch.commands:type_name -> keeper.v1.Command
+	59, // 57: keeper.v1.Command.profile:type_name -> keeper.v1.ProfileOrder
+	33, // 58: keeper.v1.CommandAckBatch.acks:type_name -> keeper.v1.CommandAck
+	1,  // 59: keeper.v1.CommandAck.state:type_name -> keeper.v1.AckState
+	35, // 60: keeper.v1.TelemetryBatch.list:type_name -> keeper.v1.Sample
+	36, // 61: keeper.v1.Sample.readings:type_name -> keeper.v1.MetricReading
+	37, // 62: keeper.v1.MetricReading.histogram:type_name -> keeper.v1.Histogram
+	38, // 63: keeper.v1.Histogram.buckets:type_name -> keeper.v1.HistogramBucket
+	40, // 64: keeper.v1.CallBatch.calls:type_name -> keeper.v1.Call
+	60, // 65: keeper.v1.Call.kv_watch:type_name -> keeper.v1.KvWatchRequest
+	61, // 66: keeper.v1.Call.lock_acquire:type_name -> keeper.v1.LockAcquire
+	62, // 67: keeper.v1.Call.lock_release:type_name -> keeper.v1.LockRelease
+	63, // 68: keeper.v1.Call.life_hidden:type_name -> keeper.v1.LifeHidden
+	64, // 69: keeper.v1.Call.profile_part:type_name -> keeper.v1.ProfilePart
+	65, // 70: keeper.v1.Call.discover_ask:type_name -> keeper.v1.StrategyQuestion
+	66, // 71: keeper.v1.Call.command_run:type_name -> keeper.v1.CommandRun
+	67, // 72: keeper.v1.Call.handlers_serve:type_name -> keeper.v1.HandlersServe
+	68, // 73: keeper.v1.Call.handlers_done:type_name -> keeper.v1.HandlersDone
+	69, // 74: keeper.v1.Call.strategy_answer:type_name -> keeper.v1.StrategyAnswer
+	70, // 75: keeper.v1.Call.agent_follow:type_name -> keeper.v1.AgentFollow
+	71, // 76: keeper.v1.Call.agent_report:type_name -> keeper.v1.AgentReport
+	72, // 77: keeper.v1.Call.agent_drain:type_name -> keeper.v1.AgentDrain
+	73, // 78: keeper.v1.Call.agent_login:type_name -> keeper.v1.AgentLogin
+	74, // 79: keeper.v1.Call.agent_answer:type_name -> keeper.v1.AgentAnswer
+	75, // 80: keeper.v1.Call.agent_stack:type_name -> keeper.v1.AgentStack
+	42, // 81: keeper.v1.ResultBatch.results:type_name -> keeper.v1.Result
+	25, // 82: keeper.v1.Result.error:type_name -> keeper.v1.Status
+	76, // 83: keeper.v1.Result.kv_watch:type_name -> keeper.v1.KvWatchResponse
+	77, // 84: keeper.v1.Result.lock_acquire:type_name -> keeper.v1.LockGrant
+	78, // 85: keeper.v1.Result.discover_ask:type_name -> keeper.v1.StrategyChoice
+	79, // 86: keeper.v1.Result.command_run:type_name -> keeper.v1.CommandAnswers
+	80, // 87: keeper.v1.Result.handlers_serve:type_name -> keeper.v1.HandlersWork
+	81, // 88: keeper.v1.Result.agent_follow:type_name -> keeper.v1.AgentMessage
+	82, // 89: keeper.v1.Result.agent_login:type_name -> keeper.v1.AgentLoginAnswer
+	83, // 90: keeper.v1.Result.agent_stack:type_name -> keeper.v1.ProcessStack
+	2,  // 91: keeper.v1.Sessions.Attach:input_type -> keeper.v1.ClientFrame
+	3,  // 92: keeper.v1.Sessions.Attach:output_type -> keeper.v1.ServerFrame
+	92, // [92:93] is the sub-list for method output_type
+	91, // [91:92] is the sub-list for method input_type
+	91, // [91:91] is the sub-list for extension type_name
+	91, // [91:91] is the sub-list for extension extendee
+	0,  // [0:91] is the sub-list for field type_name
 }
 
 func init() { file_keeper_v1_session_proto_init() }
@@ -4258,26 +4607,26 @@ func file_keeper_v1_session_proto_init() {
 		(*ServerFrame_Results)(nil),
 		(*ServerFrame_Queued)(nil),
 	}
-	file_keeper_v1_session_proto_msgTypes[21].OneofWrappers = []any{
+	file_keeper_v1_session_proto_msgTypes[25].OneofWrappers = []any{
 		(*Request_Txn)(nil),
 		(*Request_Range)(nil),
 		(*Request_LeaseGrant)(nil),
 		(*Request_LeaseRevoke)(nil),
 		(*Request_LeaseKeepAlive)(nil),
 	}
-	file_keeper_v1_session_proto_msgTypes[23].OneofWrappers = []any{
+	file_keeper_v1_session_proto_msgTypes[27].OneofWrappers = []any{
 		(*Reply_Txn)(nil),
 		(*Reply_Range)(nil),
 		(*Reply_LeaseGrant)(nil),
 		(*Reply_LeaseRevoke)(nil),
 		(*Reply_LeaseKeepAlive)(nil),
 	}
-	file_keeper_v1_session_proto_msgTypes[30].OneofWrappers = []any{
+	file_keeper_v1_session_proto_msgTypes[34].OneofWrappers = []any{
 		(*MetricReading_Value)(nil),
 		(*MetricReading_Rate)(nil),
 		(*MetricReading_Histogram)(nil),
 	}
-	file_keeper_v1_session_proto_msgTypes[34].OneofWrappers = []any{
+	file_keeper_v1_session_proto_msgTypes[38].OneofWrappers = []any{
 		(*Call_KvWatch)(nil),
 		(*Call_LockAcquire)(nil),
 		(*Call_LockRelease)(nil),
@@ -4295,7 +4644,7 @@ func file_keeper_v1_session_proto_init() {
 		(*Call_AgentAnswer)(nil),
 		(*Call_AgentStack)(nil),
 	}
-	file_keeper_v1_session_proto_msgTypes[36].OneofWrappers = []any{
+	file_keeper_v1_session_proto_msgTypes[40].OneofWrappers = []any{
 		(*Result_KvWatch)(nil),
 		(*Result_LockAcquire)(nil),
 		(*Result_DiscoverAsk)(nil),
@@ -4310,8 +4659,8 @@ func file_keeper_v1_session_proto_init() {
 		File: protoimpl.DescBuilder{FileRegistry: files,
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_keeper_v1_session_proto_rawDesc), len(file_keeper_v1_session_proto_rawDesc)),
-			NumEnums:      1,
-			NumMessages:   39,
+			NumEnums:      2,
+			NumMessages:   43,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

@@ -16,7 +16,7 @@ func (s *Session) handshake(st *Stream, limit time.Duration) error {
 	known, _ := s.Status()
 	hello := &pb.Hello{
 		Protocol:       protocol,
-		Features:       briefDeltas | takesQueued,
+		Features:       briefDeltas | takesQueued | knowsStartOnly,
 		Sdk:            s.options.SDK,
 		Identity:       s.options.Identity,
 		SessionId:      s.id,

@@ -25,11 +25,12 @@ import (
 )
 
 const (
-	protocol    = 1
-	briefDeltas = 1 | 2    // bits of Hello.features
-	takesQueued = 8        // a bit of Hello.features
-	typedCalls  = 8        // a bit of Welcome.serves
-	typedSince  = "0.12.0" // the first release with typedCalls
+	protocol       = 1
+	briefDeltas    = 1 | 2    // bits of Hello.features
+	takesQueued    = 8        // a bit of Hello.features
+	knowsStartOnly = 32       // a bit of Hello.features
+	typedCalls     = 8        // a bit of Welcome.serves
+	typedSince     = "0.12.0" // the first release with typedCalls
 )
 
 // Handler is the rest of the SDK. Its methods must not block.

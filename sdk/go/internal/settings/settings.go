@@ -22,6 +22,7 @@ import (
 	"example.com/keeper/internal/fault"
 	"example.com/keeper/internal/limits"
 	"example.com/keeper/internal/pb"
+	"example.com/keeper/internal/processvalues"
 )
 
 // Given holds the options that a program passed. For a zero value, the matching KEEPER_* variable decides.
@@ -37,6 +38,7 @@ type Given struct {
 	Token, TokenFile, StateDir                  string
 	LastGoodKey                                 []byte
 	NoState, NoProfiles, NoEnvironment          bool
+	ProcessValues                               bool
 	Log                                         *slog.Logger
 }
 
@@ -52,7 +54,9 @@ type Settings struct {
 	StateDir    string // empty: keep nothing
 	LastGoodKey []byte
 	Profiles    bool
-	Log         *slog.Logger
+	// ProcessValues is nil if ${ref:process#/…} stays text.
+	ProcessValues *processvalues.Values
+	Log           *slog.Logger
 	// Release frees the instance name for another process, if Resolve picked that name. Otherwise it does nothing.
 	Release func()
 }
@@ -82,9 +86,16 @@ func Resolve(given Given) (*Settings, error) {
 	if err != nil {
 		return nil, err
 	}
+	fills, err := env.flag("KEEPER_PROCESS_VALUES", false)
+	if err != nil {
+		return nil, err
+	}
 	s.Profiles = profiles && !given.NoProfiles
 	if s.Identity.Instance == "" {
 		s.Identity.Instance, s.Release = defaultName(s.Namespace, s.Identity)
+	}
+	if fills || given.ProcessValues {
+		s.ProcessValues = &processvalues.Values{Instance: s.Identity.Instance, Env: env}
 	}
 	return s, nil
 }

@@ -64,6 +64,8 @@ export interface CompiledConfig {
   readonly secrets?: readonly SecretUse[]
   /** SHA-256 of the schema file's bytes, if there is one. */
   readonly schemaHash?: string
+  /** The schema's rules for start-only keys; absent when it marks none. */
+  readonly startOnly?: readonly string[]
 }
 
 /**

@@ -2,6 +2,7 @@
 
 import type { AckBatch__Output, HeldConfig__Output } from '@keeper/proto'
 import { toSafe } from '@keeper/proto'
+import { noKeys, restartKeysOf } from '../../../session/hub/hello.js'
 import { State, type StateNumber, stateOfAck, takenOf } from '../../../session/types.js'
 import { cutReason } from '../../../session/wire/names.js'
 import type { Outbox, Subscription } from '../push/outbox.js'
@@ -60,6 +61,8 @@ function recordAck(subscription: Subscription, ack: PushAck): void {
   if (ack.state !== State.applied && ack.state !== State.failed) return
   subscription.runHash = subscription.hash
   subscription.runRevision = subscription.revision
+  // An ack lists each config that needs a restart, and `applyConfigReport` reads that next.
+  subscription.restartFor = noKeys
 }
 
 /** Records a batch of acks, and returns how many were ignored. Throws RangeError for numbers past 2^53. */
@@ -110,6 +113,7 @@ function applyConfigReport(
   if (!isOfThisPush && !isLastSent(subscription, held)) return false
   subscription.runHash = held.hash
   subscription.taken = takenOf(held.taken)
+  subscription.restartFor = restartKeysOf(held)
   subscription.runRevision = toSafe(held.revision)
   const state = stateOfAck(held.state)
   if (state !== State.unknown) subscription.state = state

@@ -81,6 +81,7 @@ const disturbs: Readonly<Record<Touch, 'never' | 'unless-staged' | 'always'>> = 
   restart: 'unless-staged',
   reslot: 'always',
   undeploy: 'never',
+  'needs-restart': 'unless-staged',
   signal: 'unless-staged',
   file: 'unless-staged',
   value: 'unless-staged',

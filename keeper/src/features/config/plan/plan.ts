@@ -184,7 +184,7 @@ function heldName(view: PublishView, name: string, { release }: PublishOptions):
 export function draftOf(view: PublishView, config: CompiledConfig, digest: string, options: PublishOptions): Draft[] {
   const before = view.config(config.name)
   if (before && !before.record.removed && digestOf(before.record) === digest) return []
-  const { name, audience, overlays, files, schemaHash, refs, secrets } = config
+  const { name, audience, overlays, files, schemaHash, refs, secrets, startOnly } = config
   const record: ConfigRecord = {
     v: 1,
     name,
@@ -195,6 +195,7 @@ export function draftOf(view: PublishView, config: CompiledConfig, digest: strin
     ...(schemaHash !== undefined && { schemaHash }),
     ...(refs && { refs }),
     ...(secrets && { secrets }),
+    ...(startOnly && { startOnly }),
     changeSet: options.changeSet,
   }
   return [{ record, before }]

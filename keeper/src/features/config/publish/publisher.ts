@@ -12,7 +12,8 @@ import { transact } from '../../../runtime/transact.js'
 import type { Rights } from '../../../session/rights.js'
 import type { Compare } from '../../../store/types.js'
 import type { CheckChange, CollectChangeWarnings } from '../../access/types.js'
-import type { Diagnostic } from '../compile/types.js'
+import type { CompileOutput, Diagnostic } from '../compile/types.js'
+import type { KeysChange } from '../keys/key-warnings.js'
 import { planEdit, requireBase } from '../plan/edit.js'
 import { compileEdit } from '../plan/edit-scope.js'
 import { parkedContent, planLastStep } from '../plan/intervention.js'
@@ -66,6 +67,8 @@ export interface PublisherOptions {
   readonly refusedHere?: () => KeeperError | undefined
   /** The programs that read by HTTP, at any member. */
   readonly readers?: () => Promise<PublishView['readers']>
+  /** Warnings about changed keys that no running process takes. */
+  readonly keyWarnings?: (view: PublishView, change: KeysChange) => Promise<Diagnostic[]>
 }
 
 /** Fields that all requests have. */
@@ -89,6 +92,7 @@ export class Publisher {
   readonly #clock: Clock
   readonly #random: Random
   readonly #writer: ChangeSetWriter
+  readonly #keyWarnings: PublisherOptions['keyWarnings']
   /** Why this member must not publish (E_SETTINGS_DIFFER); undefined when it may. */
   readonly refusedHere: () => KeeperError | undefined
   /** Change sets refused through this member since it started. */
@@ -100,6 +104,7 @@ export class Publisher {
     this.#member = member
     this.#clock = clock
     this.#random = random
+    this.#keyWarnings = options.keyWarnings
     this.refusedHere = refusedHere
     this.#writer = new ChangeSetWriter({
       member,
@@ -123,13 +128,13 @@ export class Publisher {
     const { recompile, guardedBy } = request
     let compiled = request.output
     let stored = { output: compiled, release: options.release }
-    let warnings = compiled.diagnostics
+    let warnings = Promise.resolve(compiled.diagnostics)
     const plan = (view: PublishView) => {
       this.#requireAllowed()
       stored = asStored(view, { ...request, output: compiled })
       const { output, release } = stored
       const planned = planChangeSet(view, output, view.source(request.source), { ...options, release })
-      warnings = [...output.diagnostics, ...idleReleases(view, release), ...lostAudiences(view, recordsOf(planned))]
+      warnings = this.#warnings(view, planned, output, idleReleases(view, release))
       return reviewed(view, planned, { ...request, output })
     }
     const result = await this.#writer.write({
@@ -142,7 +147,7 @@ export class Publisher {
       },
       ...(guardedBy !== undefined && { guardedBy }),
     })
-    return withWarnings(result, warnings)
+    return withWarnings(result, await warnings)
   }
 
   /**
@@ -190,17 +195,18 @@ export class Publisher {
   async edit(request: EditRequest): Promise<PublishResult> {
     checkRollback(request)
     const options = this.#options(request, { source: 'edit', action: 'edit' })
-    let warnings: readonly Diagnostic[] = []
+    let warnings: Promise<readonly Diagnostic[]> = Promise.resolve([])
     const plan = async (view: PublishView) => {
       this.#requireAllowed()
       requireBase(view, request)
       const output = await compileEdit(view, request)
       request.onCompiled?.(output)
       const planned = planEdit(view, output, request, options)
-      warnings = [...output.diagnostics, ...lostAudiences(view, recordsOf(planned))]
+      warnings = this.#warnings(view, planned, output)
       return { ...planned, blobs: output.blobs }
     }
-    return withWarnings(await this.#writer.write({ ...this.#interventionRequest(request, options), plan }), warnings)
+    const result = await this.#writer.write({ ...this.#interventionRequest(request, options), plan })
+    return withWarnings(result, await warnings)
   }
 
   /** Releases the hold on a config. Resolves with false if there was none. */
@@ -303,6 +309,19 @@ export class Publisher {
     const refused = { code, message, details }
     if (request.request) writes.answer(namespace, wallMs, request.request, { answer: null, refused })
     await this.#writer.propose('system', writes).catch(() => {})
+  }
+
+  /** The warnings about a plan. The members are asked for their processes' types while the change set is written. */
+  #warnings(
+    view: PublishView,
+    plan: ChangeSetPlan,
+    output: CompileOutput,
+    more: Diagnostic[] = [],
+  ): Promise<Diagnostic[]> {
+    const known = [...output.diagnostics, ...more, ...lostAudiences(view, recordsOf(plan))]
+    const ofKeys = this.#keyWarnings?.(view, { drafts: plan.drafts, blobs: output.blobs }) ?? Promise.resolve([])
+    // A change set that is published must not fail for a warning.
+    return ofKeys.catch(() => []).then((found) => [...known, ...found])
   }
 
   #lastStep(request: VerdictRequest): Promise<PublishResult> {

@@ -6,6 +6,8 @@ import { DEFAULT_NAMESPACE } from '../../../model/records.js'
 import type { SessionFeature } from '../../../session/feature.js'
 import {
   type CheckedHello,
+  KNOWS_START_ONLY,
+  noKeys,
   type ReportedVersion,
   readHeld,
   TAKES_BRIEF,
@@ -20,10 +22,13 @@ import {
   type Subscribed,
 } from '../../../session/types.js'
 import type { Masking } from '../../../session/wire/free-text.js'
+import { TakenKeys } from '../keys/taken-keys.js'
 import { applyAckBatch } from '../ledger/acks.js'
 import { ClusterLedger } from '../ledger/cluster-ledger.js'
 import type { Readers } from '../ledger/http-readers.js'
+import { RestartRequests } from '../ledger/restart-requests.js'
 import type { Masks } from './masks.js'
+import { startOnlyFinder } from './older-sdks.js'
 import type { Subscription } from './outbox.js'
 import { Outbox, outboxOf } from './outbox.js'
 import { type ConfigPushOptions, makeParts, type PushParts } from './parts.js'
@@ -50,6 +55,7 @@ const unnamedValue: ReportedVersion = {
   reason: '',
   atUnixMs: 0,
   taken: undefined,
+  restartFor: noKeys,
 }
 
 export class ConfigPush implements SessionFeature {
@@ -79,6 +85,10 @@ export class ConfigPush implements SessionFeature {
   ]
   /** What the processes of all members run. */
   readonly cluster: ClusterLedger
+  /** Which keys the processes of all members take. */
+  readonly keys: TakenKeys
+  readonly restartRequests: RestartRequests
+  readonly #findStartOnly: ReturnType<typeof startOnlyFinder>
   readonly #parts: PushParts
   readonly #changes: ValueChanges
   #acksIgnored = 0
@@ -88,6 +98,9 @@ export class ConfigPush implements SessionFeature {
     this.#parts = parts
     this.#changes = new ValueChanges(parts, () => this.#outboxes())
     this.cluster = new ClusterLedger(parts)
+    this.keys = new TakenKeys(parts)
+    this.restartRequests = new RestartRequests(parts.member.store, parts.hub.sessions)
+    this.#findStartOnly = startOnlyFinder(parts.member.store)
   }
 
   /** Processes that read by HTTP. */
@@ -153,9 +166,11 @@ export class ConfigPush implements SessionFeature {
       takesDeltas: takes(TAKES_DELTAS),
       takesBrief: takes(TAKES_BRIEF),
       roundsIntegers: hello.roundsIntegers,
+      findStartOnly: takes(KNOWS_START_ONLY) ? undefined : this.#findStartOnly,
     })
     session.configs = outbox
     this.#changes.updateKeepsConfigs(outbox)
+    this.#changes.updateStartOnly(outbox)
     const { clusterId } = this.#parts.member.status().identity
     // Revisions from another keeper cluster's history are meaningless here, even if the bytes are equal.
     const isKnown = hello.clusterId === '' || hello.clusterId === clusterId || outbox.keepsConfigs
@@ -165,6 +180,8 @@ export class ConfigPush implements SessionFeature {
     if (outbox.keepsConfigs && session.attachment > 1)
       for (const name of hello.subscriptions) if (!held.has(name)) held.set(name, unnamedValue)
     const subscribed = subscribe(this.#parts, outbox, hello.subscriptions, held)
+    this.keys.record(outbox, hello.types)
+    this.restartRequests.check(session)
     this.#parts.ledger.changedAll()
     return subscribed
   }
@@ -196,6 +213,7 @@ export class ConfigPush implements SessionFeature {
   close(): void {
     this.#changes.stop()
     this.cluster.close()
+    this.keys.close()
     this.masks.close()
   }
 
@@ -216,6 +234,7 @@ export class ConfigPush implements SessionFeature {
     const { storeEpoch, clock, limits, ledger, onRefused } = this.#parts
     const refused = (row: Subscription) => onRefused(row.entry(), session.namespace)
     this.#acksIgnored += applyAckBatch(outbox, batch, storeEpoch, clock.wall(), limits.reasonBytesMax, refused)
+    this.restartRequests.check(session)
     ledger.changed()
   }
 
@@ -231,6 +250,8 @@ export class ConfigPush implements SessionFeature {
       ledger.changed(name)
     }
     const subscribed = subscribe(this.#parts, outbox, frame.names, readHeld(frame.held, limits))
+    this.keys.record(outbox, frame.types)
+    this.restartRequests.check(session)
     session.stream?.control({ subscribed: { id: frame.id, ...subscribed } })
     this.#changes.pump(outbox)
     ledger.changed()

@@ -3,6 +3,7 @@
  * belongs to is computed once per process and config, and again only when the config's audience or overlays change.
  */
 
+import { isDeepStrictEqual } from 'node:util'
 import { hasExactIntegers } from '@keeper/proto/wire'
 import type { MonotonicMs } from '../../../base/clock.js'
 import type { Logger } from '../../../base/logger.js'
@@ -276,7 +277,11 @@ export class InterestIndex<S extends Subscriber> {
 }
 
 const isSame = (a: Target, b: Target): boolean =>
-  a.hash === b.hash && a.kind === b.kind && a.revision === b.revision && a.late?.revision === b.late?.revision
+  a.hash === b.hash &&
+  a.kind === b.kind &&
+  a.revision === b.revision &&
+  a.late?.revision === b.late?.revision &&
+  isDeepStrictEqual(a.startOnly, b.startOnly)
 
 const configKey = (namespace: string, name: string): string => `/${namespace}/config/${name}`
 

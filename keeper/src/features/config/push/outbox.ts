@@ -3,16 +3,21 @@
  * a slow stream needs no queue.
  */
 
+import { RESTART_KEYS_MAX } from '@keeper/proto'
 import type { MonotonicMs } from '../../../base/clock.js'
 import { limits } from '../../../base/limits.js'
+import { DEPLOYED_LABEL } from '../../../model/records/deploy.js'
+import { startOnlyText } from '../../../model/start-only.js'
+import { noKeys } from '../../../session/hub/hello.js'
 import type { RowConfigs } from '../../../session/stream/row.js'
 import type { Session } from '../../../session/stream/session.js'
 import { type LedgerEntry, State, type StateNumber, stateNames, type Taken } from '../../../session/types.js'
+import type { ConfigTypes } from '../keys/config-types.js'
 import type { Frames } from './chunk-frames.js'
 import type { Group, Interest, Subscriber } from './interest.js'
 import type { PushCache, PushNode } from './push-cache.js'
 import { shareOf } from './staggering.js'
-import { dueTarget, lacks } from './target.js'
+import { dueTarget, lacks, type Target, withAllStartOnly } from './target.js'
 
 /** Which values and delta encodings a process supports. */
 export interface PushSupport {
@@ -22,6 +27,8 @@ export interface PushSupport {
   readonly takesBrief: boolean
   /** It would round an integer beyond 2^53, so it gets no value that has one. */
   readonly roundsIntegers?: boolean
+  /** For an SDK that does not know start-only keys: finds those that differ between a value and a target. */
+  readonly findStartOnly?: ((hash: string, target: Target) => readonly string[]) | undefined
 }
 
 export const wouldRoundReason =
@@ -43,6 +50,8 @@ export class Outbox implements RowConfigs {
   paused = false
   /** Set after a restore: the process keeps the values that it has. */
   keepsConfigs = false
+  /** True if the process's role says that every key is start-only. */
+  isAllStartOnly = false
   readonly #support: PushSupport
   /** The rest of a chunked push; no other push may start before it is through. */
   #chunks: { readonly frames: Frames; next: number } | undefined
@@ -138,8 +147,8 @@ export class Outbox implements RowConfigs {
     let node: PushNode | undefined = cache.root
     for (const subscription of this.subscriptions) {
       if (!this.isDue(subscription)) continue
-      const { hash, revision, group, state, runHash } = subscription
-      const target = dueTarget(group.target, revision)
+      const { hash, state, runHash } = subscription
+      const target = this.#dueTarget(subscription)
       // Only an applied value can be the base of a delta, because one in flight may still be refused.
       const hasBase = takesDeltas && mayWaitForDelta && state === State.applied && runHash === hash
 
@@ -154,7 +163,8 @@ export class Outbox implements RowConfigs {
     const push = ++this.#pushes
     for (const subscription of this.subscriptions) {
       if (!this.isDue(subscription)) continue
-      const target = dueTarget(subscription.group.target, subscription.revision)
+      const target = this.#dueTarget(subscription)
+      this.#findStartOnly(subscription, target)
       subscription.hash = target.hash
       subscription.revision = target.revision
       subscription.push = push
@@ -164,6 +174,21 @@ export class Outbox implements RowConfigs {
       subscription.atUnixMs = nowUnixMs
       subscription.interest.ledgerDirty = true
     }
+  }
+
+  #dueTarget({ group, revision }: Subscription): Target {
+    const target = dueTarget(group.target, revision)
+    return this.isAllStartOnly ? withAllStartOnly(target) : target
+  }
+
+  /** Compares the values on behalf of an older SDK. The result lasts as long as this stream. */
+  #findStartOnly(subscription: Subscription, target: Target): void {
+    const find = this.#support.findStartOnly
+    if (!find || target.kind !== 'value') return
+    // A value that a new process has only named may be one from its disk, which the program has never read.
+    const isInUse = subscription.hash !== '' && (subscription.push > 0 || subscription.isHeldInUse)
+    const first = target.startOnly && isInUse ? (subscription.found?.first ?? subscription.hash) : undefined
+    subscription.found = first === undefined ? undefined : { first, keys: find(first, target) }
   }
 
   /** Sends the next chunks of a large push. Returns true if the last one is out and the stream can take more. */
@@ -213,6 +238,14 @@ export class Subscription implements Subscriber {
   atUnixMs = 0
   /** For a program without the SDK: whether its file was only `written`, or the program was also `signalled`. */
   taken: Taken | undefined
+  /** The changed start-only keys that the process has reported. */
+  restartFor = noKeys
+  /** For an older SDK: the hash of the value before the first change, and the start-only keys that differ from it. */
+  found: { readonly first: string; readonly keys: readonly string[] } | undefined
+  /** True if the program has certainly read the value that the process named when it subscribed. */
+  isHeldInUse = false
+  /** The types into which the process decodes the config; undefined if it takes every key. */
+  types: ConfigTypes | undefined
 
   constructor(outbox: Outbox, interest: Interest<Subscription>) {
     this.outbox = outbox
@@ -225,7 +258,24 @@ export class Subscription implements Subscriber {
 
   /** Has the process applied the live value? Equal bytes count, whatever their revision. */
   get current(): boolean {
+    return this.#hasLiveValue && this.#changedAtStart.length === 0
+  }
+
+  /** Why the process, which has the live value, needs a restart to use it; undefined if it needs none. */
+  get restartReason(): string | undefined {
+    const keys = this.#hasLiveValue ? this.#changedAtStart : noKeys
+    return keys.length > 0 ? startOnlyText(keys) : undefined
+  }
+
+  get #hasLiveValue(): boolean {
     return this.state === State.applied && this.runHash === this.group.target.hash
+  }
+
+  /** The changed start-only keys that the process takes. Of a list that was cut, all count. */
+  get #changedAtStart(): readonly string[] {
+    const { types, found } = this
+    const keys = found?.keys ?? this.restartFor
+    return types && keys.length > 0 && keys.length < RESTART_KEYS_MAX ? keys.filter((key) => types.takes(key)) : keys
   }
 
   /** Does it have a row in the ledger? A process that waits for a missing config has none. */
@@ -238,6 +288,7 @@ export class Subscription implements Subscriber {
     const { identity, connected, member } = this.outbox.session
     const { target } = this.group
     const wouldRound = this.outbox.wouldRound(this)
+    const { restartReason } = this
     return {
       name: this.interest.name,
       cluster: identity.cluster,
@@ -253,6 +304,12 @@ export class Subscription implements Subscriber {
       atUnixMs: this.atUnixMs,
       current: this.current,
       ...(this.taken && this.current && { taken: this.taken }),
+      // `received` is what a client or a member of an older release understands.
+      ...(restartReason !== undefined && {
+        state: 'received',
+        reason: restartReason,
+        restartBy: DEPLOYED_LABEL in this.labels ? 'agent' : 'operator',
+      }),
       connected,
       member,
       ...(lacks(this.hash, target) && !wouldRound && { lacking: true, dueUnixMs: this.outbox.dueUnixMs }),

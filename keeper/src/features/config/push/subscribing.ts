@@ -93,6 +93,8 @@ function recordHeld(subscription: Subscription, held: ReportedVersion, storeEpoc
   subscription.runRevision = subscription.revision
   subscription.state = held.state
   subscription.taken = held.taken
+  subscription.restartFor = held.restartFor
+  subscription.isHeldInUse = hash === target.hash || subscription.outbox.session.attachment > 1
   subscription.reason = held.reason
   subscription.atUnixMs = held.atUnixMs
   subscription.interest.ledgerDirty = true

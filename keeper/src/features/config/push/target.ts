@@ -1,7 +1,9 @@
 /** What a group of processes should run with: the effective value of one config for one variant. */
 
+import { ALL_KEYS } from '@keeper/proto'
 import type { KeeperError } from '../../../base/errors.js'
 import type { ConfigRecord, ConfigVariant } from '../../../model/records/config.js'
+import { startOnlyOf } from '../../../model/start-only.js'
 import type { Filled } from './secret-values.js'
 
 export interface Target {
@@ -24,6 +26,10 @@ export interface Target {
   readonly late?: Target
   /** The JSON with its secrets filled in, sent instead of the blob of `hash`. */
   readonly opened?: Uint8Array
+  /** The hash of the stored value, if `opened` is set. */
+  readonly storedHash?: string
+  /** The rules for start-only keys; absent if there are none. */
+  readonly startOnly?: readonly string[]
   /** A delta from another value, sent instead of the value. */
   readonly delta?: Delta
   /** Why the value is missing: a secret cannot be decrypted. */
@@ -50,6 +56,16 @@ export function lacks(hash: string, target: Target): boolean {
 /** Chooses the target to send to a process that has `revision` of the config. */
 export const dueTarget = (target: Target, revision: number): Target =>
   revision >= target.revision && target.late ? target.late : target
+
+/** Each target has one twin, so that the processes of a role share its encoded bytes. */
+const allStartOnly = new WeakMap<Target, Target>()
+
+/** The target for a process that reads every key only at its start. */
+export function withAllStartOnly(target: Target): Target {
+  const twin = allStartOnly.get(target) ?? { ...target, startOnly: ALL_KEYS }
+  allStartOnly.set(target, twin)
+  return twin
+}
 
 /** The variant with exactly the overlays of a group key (`0,2`); the base if the record has none. */
 export function variantOf(record: ConfigRecord, groupKey: string): ConfigVariant | undefined {
@@ -78,7 +94,8 @@ export function targetOf(
   if (!variant) return bare('removed')
   // A variant's revision is 0 if the variant got its value in this very record.
   const revision = variant.revision || modRevision
-  const value = { name, kind: 'value', hash: variant.hash } as const
+  const startOnly = startOnlyOf(record)
+  const value = { name, kind: 'value', hash: variant.hash, ...(startOnly && { startOnly }) } as const
   const at = (revision: number): Target => ({ ...value, revision, committedUnixMs: committedMs(revision) })
   return revision < modRevision ? { ...at(revision), late: at(modRevision) } : at(revision)
 }
@@ -90,7 +107,7 @@ export function targetOf(
 export function withSecrets(target: Target, filled: Filled | undefined, secretsRevision: number): Target {
   if (target.kind !== 'value') return target
   if (filled?.error) return { ...target, kind: 'absent', hash: '', refusal: filled.error }
-  const value = filled ? { ...target, hash: filled.hash, opened: filled.bytes } : target
+  const value = filled ? { ...target, hash: filled.hash, opened: filled.bytes, storedHash: target.hash } : target
   const newest = Math.max(target.late?.revision ?? target.revision, secretsRevision)
   const revision = Math.max(target.revision, filled?.revision ?? 0)
   const { late: _, ...own } = {

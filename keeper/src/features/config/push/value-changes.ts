@@ -2,8 +2,9 @@
 
 import type { CancelTimer } from '../../../base/clock.js'
 import { keepsConfigs } from '../../../model/placements.js'
-import { pathOf } from '../../../model/process.js'
-import { recordPath } from '../../../model/records.js'
+import { isAgentsSession, pathOf, roleOf } from '../../../model/process.js'
+import { DEFAULT_NAMESPACE, recordPath } from '../../../model/records.js'
+import { isAllStartOnly, readRole, roleOfFile } from '../../../model/role.js'
 import type { AppliedEntry, Event } from '../../../store/types.js'
 import type { Interest } from './interest.js'
 import type { Outbox, Subscription } from './outbox.js'
@@ -64,6 +65,15 @@ export class ValueChanges {
     else this.#kept.delete(path)
   }
 
+  updateStartOnly(outbox: Outbox): void {
+    outbox.isAllStartOnly = this.#isAllStartOnly(outbox)
+  }
+
+  #isAllStartOnly({ session: { namespace, path, identity } }: Outbox): boolean {
+    const role = readRole(this.#parts.member.store, roleOf(path))
+    return namespace === DEFAULT_NAMESPACE && isAllStartOnly(role, isAgentsSession(identity))
+  }
+
   ended(outbox: Outbox): void {
     const path = pathOf(outbox.session.identity)
     if (this.#kept.get(path) === outbox) this.#kept.delete(path)
@@ -110,22 +120,34 @@ export class ValueChanges {
     cache.clear()
     for (const interest of index.all()) interest.refresh()
     for (const outbox of [...this.#kept.values()]) this.updateKeepsConfigs(outbox)
-    for (const outbox of this.#outboxes()) this.pump(outbox)
+    for (const outbox of this.#outboxes()) {
+      this.updateStartOnly(outbox)
+      this.pump(outbox)
+    }
     ledger.changedAll()
   }
 
   #onApplied(applied: AppliedEntry): void {
     const changed: Changed = new Map()
-    for (const event of applied.events) if (event.keyspace === 'system') this.#collectChange(event, changed)
+    const roles = new Set<string>()
+    for (const event of applied.events) if (event.keyspace === 'system') this.#collectChange(event, changed, roles)
+    const ofRoles =
+      roles.size === 0 ? [] : [...this.#outboxes()].filter(({ session }) => roles.has(roleOf(session.path)))
+    // A role's `onChange: restart` counts for the change set that adds it, and for the one that removes it.
+    for (const outbox of ofRoles) outbox.isAllStartOnly ||= this.#isAllStartOnly(outbox)
     if (changed.size > 0) this.#fanOut(changed, applied.wallMs)
+    for (const outbox of ofRoles) if (outbox.isAllStartOnly) this.updateStartOnly(outbox)
   }
 
-  #collectChange(event: Event, changed: Changed): void {
+  /** `roles` gets the roles whose file the event changes. */
+  #collectChange(event: Event, changed: Changed, roles: Set<string>): void {
     const { index, ledger } = this.#parts
     const { namespace, kind, path } = recordPath(event.kv.key)
     if (kind === 'config') {
       const interest = index.find(namespace, path)
       if (interest) changed.set(interest, 'record')
+      const role = roleOfFile(path)
+      if (role !== undefined) roles.add(role)
     } else if (kind === 'rollout') {
       for (const interest of index.all()) if (interest.rollout === path) changed.set(interest, 'record')
     } else if (kind === 'secret') {

@@ -7,6 +7,7 @@ import type { ConfigRecord, HoldRecord } from '../../../model/records/config.js'
 import { recordKey, recordRange, type TimelineEntry } from '../../../model/records.js'
 import { revisionsNeededBy } from '../../../model/rollout/operating.js'
 import type { Draft } from '../../../model/rollout/staging.js'
+import { earlierMarks } from '../../../model/start-only.js'
 import type { Writes } from '../../../model/writes.js'
 import { revisionSuffix } from '../../../store/keys/key-range.js'
 import type { PublishOptions, PublishView } from '../types.js'
@@ -114,9 +115,9 @@ function writeDraft(writes: Writes, view: PublishView, draft: Draft, options: Pu
 function withDelivery({ record, before, operating }: Draft, { spreadMs = 0 }: PublishOptions, staged: boolean): Draft {
   // `stagedFrom` is the revision that processes keep until the rollout reaches them; 0 for a new config.
   // `operating` is set for a change of a role file that needs no rollout, such as a new `count`.
-  const { spreadMs: _spread, stagedFrom: _staged, stagedBy: _by, ...content } = record
+  const { spreadMs: _spread, stagedFrom: _staged, stagedBy: _by, startOnlyBefore: _marks, ...content } = record
   const staging = operating ?? (staged && { stagedFrom: before?.modRevision ?? 0 })
-  const delivery = { ...(spreadMs > 0 && { spreadMs }), ...staging }
+  const delivery = { ...(spreadMs > 0 && { spreadMs }), ...staging, ...earlierMarks(record, before?.record) }
   return { record: { ...content, ...delivery }, before }
 }
 

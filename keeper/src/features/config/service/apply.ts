@@ -160,7 +160,9 @@ export const wireDiagnostics = (diagnostics: readonly Diagnostic[]): WireDiagnos
 
 /** Whether a rollout is still running and restarts the processes of some role. */
 const bringsProgram = (rollout: Rollout | undefined): boolean =>
-  rollout !== undefined && !rollout.record.ended && rollout.record.roles.some(({ restarts }) => restarts)
+  rollout !== undefined &&
+  !rollout.record.ended &&
+  rollout.record.roles.some(({ restarts, hasStartOnly }) => restarts ?? hasStartOnly)
 
 async function follow(
   context: ConfigContext,

@@ -166,11 +166,15 @@ function historyEntry(revision: number, record: HistoryRecord, delta: ConfigDelt
 /** The ledger of one config, or of all configs if `name` is empty. Throws E_NOT_FOUND. */
 async function ledger(context: ConfigContext, request: { name: string; namespace: string }) {
   const { name, namespace } = { ...request, namespace: request.namespace || DEFAULT_NAMESPACE }
-  const entries = await ledgerEntries(context, namespace, name === '' ? undefined : [name])
+  const names = name === '' ? undefined : [name]
+  const [entries, keys] = await Promise.all([
+    ledgerEntries(context, namespace, names),
+    context.push.keys.reports({ namespace, names }),
+  ])
   if (name !== '' && entries.rows.length === 0 && !readRecord(context.member.store, namespace, 'config', name))
     throw new KeeperError('E_NOT_FOUND', `no config ${name}, and no process asks for it`, { name })
   const view = ledgerView(context, entries)
-  return { ...view, rows: [...(view.rows ?? []), ...fencedRows(context, namespace, name)] }
+  return { ...view, keys, rows: [...(view.rows ?? []), ...fencedRows(context, namespace, name)] }
 }
 
 async function watchLedger(

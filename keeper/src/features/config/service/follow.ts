@@ -151,7 +151,9 @@ async function readLedger(context: ConfigContext, wanted: Goal, known: ProcessLa
     const own = labels.get(key)
     if (!matches(wanted.selector, own ?? ownLabels(entry))) continue
     const status = currentStatus(entry, silent, records.get(entry.name)?.(own ?? ownLabels(entry)), own)
-    worst.set(key, worse(status, worst.get(key) ?? status))
+    // The wait goes on for a process that its agent restarts.
+    const awaited = status === 'needs restart' && entry.restartBy === 'agent' ? 'not yet' : status
+    worst.set(key, worse(awaited, worst.get(key) ?? awaited))
     if (entry.taken && weakest.get(key) !== 'written') weakest.set(key, entry.taken)
     if (status !== 'applied') missing.push({ entry, status })
     const appliedAtMs = status === 'applied' ? entry.atUnixMs : Number.POSITIVE_INFINITY
@@ -172,8 +174,8 @@ function progressOf(
   const unsettled: [string, AssessedProcess][] = []
   for (const [path, one] of assessed) {
     const status = all.get(path) ?? 'applied'
-    // A process that refused the change keeps that state, whatever its health, unless it is skipped.
-    if (isHealthyWith(one) || (one.is !== 'skipped' && isRefusal(status))) {
+    // A process that refused the change or needs a restart keeps that state, whatever its health, unless it is skipped.
+    if (isHealthyWith(one) || (one.is !== 'skipped' && (isRefusal(status) || status === 'needs restart'))) {
       all.set(path, status)
       continue
     }
@@ -236,11 +238,13 @@ function verdict(
 ): Pick<Progress, 'enough' | 'cannotSucceed'> {
   const applied = processes.filter((status) => status === 'applied').length
   const refused = processes.filter((status) => isRefusal(status) || status === 'unhealthy').length
+  const isLeftToOperator =
+    processes.includes('needs restart') && processes.every((one) => one === 'applied' || one === 'needs restart')
   // Rounds 7.000000000000001, which is 0.07 × 100 in floating point, to 7.
   const needed = count > 0 ? count : Math.ceil(processes.length * share - 1e-9)
   return {
     enough: applied >= needed && (count > 0 || joining === 0),
-    cannotSucceed: refused > 0 && processes.length - refused < needed,
+    cannotSucceed: (refused > 0 && processes.length - refused < needed) || (isLeftToOperator && applied < needed),
   }
 }
 
@@ -301,7 +305,8 @@ function wireView(
     failed: count('failed'),
     away: count('away'),
     unknown: count('unknown'),
-    pending: count('not yet') + waiting,
+    pending: count('not yet') + waiting + count('needs restart'),
+    needsRestart: count('needs restart'),
     waiting,
     joining,
     ended,

@@ -11,6 +11,7 @@ import { wireStatus } from '../../../session/grpc/wire-status.js'
 import type { Rights } from '../../../session/rights.js'
 import type { CompileOutput } from '../compile/types.js'
 import type { ConfigContext } from '../context.js'
+import { keyWarnings } from '../keys/key-warnings.js'
 import { driftDiagnostics } from '../plan/drift.js'
 import { lostAudiences } from '../plan/lost-audiences.js'
 import { asStored } from '../plan/own-files.js'
@@ -69,6 +70,7 @@ export async function plan(
   const permission = header.againstLive ? 'read' : 'publish'
   const warnings = context.checkChange?.({ rights, namespace, permission, isPlan: true, records, operations, blob })
   const refusals = [context.publisher.refusedHere() ?? [], review.refusals].flat()
+  const drafts = records.map((record) => ({ record, before: view.config(record.name) }))
   const diagnostics = [
     ...output.diagnostics,
     ...idleReleases(view, options.release),
@@ -81,6 +83,7 @@ export async function plan(
       ({ severity }) => header.reportDrift || severity === 'note',
     ),
     ...(await keyOrderNotes(view, output)),
+    ...(await keyWarnings(context.push.keys, view, { drafts, blobs: output.blobs })),
   ]
   const summary = summaryOf({ ...output, diagnostics }, { ...review, refusals })
   const touches = wireTouches(review.touches, rights)

@@ -4,7 +4,7 @@ import { limits } from '../../../base/limits.js'
 import { inAudience, matches } from '../../../model/audience.js'
 import { type Moment, readPossiblyUnhealthy, runsWantedProgram } from '../../../model/health.js'
 import { readPlaced } from '../../../model/placements.js'
-import { currentRun, keysCheckOf, readProcess, roleOf } from '../../../model/process.js'
+import { keysCheckOf, readProcess, restartReasonOf, roleOf } from '../../../model/process.js'
 import { readPaths, readRecord } from '../../../model/read.js'
 import { configsRead, labelsOf } from '../../../model/records/process.js'
 import { DEFAULT_NAMESPACE } from '../../../model/records.js'
@@ -200,7 +200,7 @@ function assessorOf(
     const hasProgram = !deployedNow.has(name) || runsWantedProgram(process, role)
     const delivered = Number.isFinite(appliedAtMs) ? 'applied' : 'due'
     const outcome = outcomeOf(status, {
-      arrival: currentRun(process)?.restartFor ? 'awaits-restart' : hasProgram ? delivered : 'old-program',
+      arrival: restartReasonOf(process) ? 'awaits-restart' : hasProgram ? delivered : 'old-program',
       isJob: placement?.job !== undefined && !process.stopped,
       keys: program && keysCheckOf(process, program),
       evidence: {

@@ -9,9 +9,10 @@ export const maySee = (rights: Rights, path: string): boolean =>
   (['read', 'publish', 'deploy'] as const).some((permission) => rights.may(permission, path))
 
 export const wireTouches = (groups: readonly TouchGroup[], rights: Rights): ProcessTouches => ({
-  groups: groups.map(({ how, count, processes }) => ({
+  groups: groups.map(({ how, count, processes, startOnly }) => ({
     how,
     count,
+    ...(startOnly && { startOnly: [...startOnly] }),
     processes: processes.filter((path) => maySee(rights, path)),
   })),
 })

@@ -10,6 +10,7 @@ import { compileTree } from '../../../features/config/compile/config/compiler.js
 import { tree } from '../../../features/config/compile/testing/tree.js'
 import type { ConfigContext } from '../../../features/config/context.js'
 import { ConfigsHttp, type HttpBounds } from '../../../features/config/http/configs-http.js'
+import { keyWarnings } from '../../../features/config/keys/key-warnings.js'
 import { Publisher } from '../../../features/config/publish/publisher.js'
 import { changesService } from '../../../features/config/service/changes-service.js'
 import { configsService } from '../../../features/config/service/configs-service.js'
@@ -83,7 +84,10 @@ export async function openApi(options: ApiFixtureOptions = {}): Promise<ApiFixtu
   }
   const sealing = keys && { sealingKeys: keys }
   const hub = new TestHub({ ...platform, executeRequests: createRequestExecutor(member, logger), ...sealing })
-  const publisher = new Publisher(platform)
+  const publisher = new Publisher({
+    ...platform,
+    keyWarnings: (view, change) => keyWarnings(hub.configs.keys, view, change),
+  })
   const compiler = { compile: async (files: Parameters<typeof compileTree>[0]) => compileTree(files) }
   const readerRows: RowsOptions['readerRows'] = (names) => hub.configs.readerRows(names)
   const rows = new ProcessRows({ ...platform, hub, readerRows, usageOf: () => undefined })

@@ -13,6 +13,7 @@ export interface ConfigChange {
   'baseHash'?: (string);
   'delta'?: (Buffer | Uint8Array | string);
   'check'?: (Buffer | Uint8Array | string);
+  'startOnly'?: (string)[];
 }
 
 export interface ConfigChange__Output {
@@ -26,4 +27,5 @@ export interface ConfigChange__Output {
   'baseHash': (string);
   'delta': (Buffer);
   'check': (Buffer);
+  'startOnly': (string)[];
 }

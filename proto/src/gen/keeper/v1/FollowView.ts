@@ -24,6 +24,7 @@ export interface FollowView {
   'signalled'?: (number);
   'joining'?: (number);
   'unbridged'?: (_keeper_v1_UnbridgedNode)[];
+  'needsRestart'?: (number);
 }
 
 export interface FollowView__Output {
@@ -45,4 +46,5 @@ export interface FollowView__Output {
   'signalled': (number);
   'joining': (number);
   'unbridged': (_keeper_v1_UnbridgedNode__Output)[];
+  'needsRestart': (number);
 }

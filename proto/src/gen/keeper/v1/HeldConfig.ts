@@ -12,6 +12,7 @@ export interface HeldConfig {
   'reason'?: (string);
   'atUnixMs'?: (number | string | Long);
   'taken'?: (string);
+  'restartFor'?: (string)[];
 }
 
 export interface HeldConfig__Output {
@@ -23,4 +24,5 @@ export interface HeldConfig__Output {
   'reason': (string);
   'atUnixMs': (string);
   'taken': (string);
+  'restartFor': (string)[];
 }

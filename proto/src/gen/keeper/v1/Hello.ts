@@ -2,6 +2,7 @@
 
 import type { ProcessIdentity as _keeper_v1_ProcessIdentity, ProcessIdentity__Output as _keeper_v1_ProcessIdentity__Output } from '../../keeper/v1/ProcessIdentity.js';
 import type { HeldConfig as _keeper_v1_HeldConfig, HeldConfig__Output as _keeper_v1_HeldConfig__Output } from '../../keeper/v1/HeldConfig.js';
+import type { ConfigTypes as _keeper_v1_ConfigTypes, ConfigTypes__Output as _keeper_v1_ConfigTypes__Output } from '../../keeper/v1/ConfigTypes.js';
 import type { Long } from '@grpc/proto-loader';
 
 export interface Hello {
@@ -18,6 +19,7 @@ export interface Hello {
   'requestedTtlMs'?: (number);
   'attempt'?: (number | string | Long);
   'hadSession'?: (boolean);
+  'types'?: (_keeper_v1_ConfigTypes)[];
 }
 
 export interface Hello__Output {
@@ -34,4 +36,5 @@ export interface Hello__Output {
   'requestedTtlMs': (number);
   'attempt': (string);
   'hadSession': (boolean);
+  'types': (_keeper_v1_ConfigTypes__Output)[];
 }

@@ -1,6 +1,7 @@
 // Original file: proto/keeper/v1/admin.proto
 
 import type { LedgerRow as _keeper_v1_LedgerRow, LedgerRow__Output as _keeper_v1_LedgerRow__Output } from '../../keeper/v1/LedgerRow.js';
+import type { KeyReport as _keeper_v1_KeyReport, KeyReport__Output as _keeper_v1_KeyReport__Output } from '../../keeper/v1/KeyReport.js';
 import type { Long } from '@grpc/proto-loader';
 
 export interface LedgerView {
@@ -14,6 +15,7 @@ export interface LedgerView {
   'oldSinceMs'?: (number | string | Long);
   'joining'?: (number);
   'unbridged'?: (string)[];
+  'keys'?: (_keeper_v1_KeyReport)[];
 }
 
 export interface LedgerView__Output {
@@ -27,4 +29,5 @@ export interface LedgerView__Output {
   'oldSinceMs': (string);
   'joining': (number);
   'unbridged': (string)[];
+  'keys': (_keeper_v1_KeyReport__Output)[];
 }

@@ -1,6 +1,7 @@
 // Original file: proto/keeper/v1/session.proto
 
 import type { HeldConfig as _keeper_v1_HeldConfig, HeldConfig__Output as _keeper_v1_HeldConfig__Output } from '../../keeper/v1/HeldConfig.js';
+import type { ConfigTypes as _keeper_v1_ConfigTypes, ConfigTypes__Output as _keeper_v1_ConfigTypes__Output } from '../../keeper/v1/ConfigTypes.js';
 import type { Long } from '@grpc/proto-loader';
 
 export interface Subscribe {
@@ -8,6 +9,7 @@ export interface Subscribe {
   'names'?: (string)[];
   'cancel'?: (string)[];
   'held'?: (_keeper_v1_HeldConfig)[];
+  'types'?: (_keeper_v1_ConfigTypes)[];
 }
 
 export interface Subscribe__Output {
@@ -15,4 +17,5 @@ export interface Subscribe__Output {
   'names': (string)[];
   'cancel': (string)[];
   'held': (_keeper_v1_HeldConfig__Output)[];
+  'types': (_keeper_v1_ConfigTypes__Output)[];
 }

@@ -5,10 +5,12 @@ export interface TouchGroup {
   'how'?: (string);
   'count'?: (number);
   'processes'?: (string)[];
+  'startOnly'?: (string)[];
 }
 
 export interface TouchGroup__Output {
   'how': (string);
   'count': (number);
   'processes': (string)[];
+  'startOnly': (string)[];
 }

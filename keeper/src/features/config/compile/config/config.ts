@@ -13,6 +13,7 @@ import type { BoundRefs, Resolved } from '../refs/resolve.js'
 import { int64Faults } from '../schema/int64.js'
 import type { SchemaFault } from '../schema/messages.js'
 import type { ConfigSchema } from '../schema/schema.js'
+import { startOnlyRules } from '../schema/start-only.js'
 import { isForeignToBridge } from '../source/bridge-file.js'
 import { deployFaults } from '../source/deploy-schema.js'
 import { expectFaults, withExpectHint } from '../source/expect-schema.js'
@@ -197,7 +198,7 @@ const faultOfRef = (fault: Resolved['faults'][number]): SchemaFault => ({
 })
 
 function assemble(
-  { group, refs }: ConfigReader,
+  { group, refs, schema: compiled }: ConfigReader,
   { audience, overlays }: Variants,
   values: readonly VariantValue[],
 ): ConfigWithBlobs {
@@ -222,6 +223,7 @@ function assemble(
   const [schema] = group.schemas
   const refNames = [...new Set(refs.map(({ ref }) => ref.name))].sort()
   const secrets = secretsOf(values.map(({ value }) => value))
+  const startOnly = schema && compiled ? startOnlyRules(compiled.source) : []
   const config: CompiledConfig = {
     name: group.name,
     audience,
@@ -231,6 +233,7 @@ function assemble(
     variants,
     ...(refNames.length > 0 && { refs: refNames }),
     ...(secrets.length > 0 && { secrets }),
+    ...(startOnly.length > 0 && { startOnly }),
   }
   return { config, blobs }
 }

@@ -63,7 +63,7 @@ function ofMember(
 }
 
 /** The schemas with the targets of their `$ref` and all their branches, each once. */
-function withBranches(root: Json, schemas: readonly (Json | undefined)[]): Schemas {
+export function withBranches(root: Json, schemas: readonly (Json | undefined)[]): Schemas {
   const all: JsonObject[] = []
   const add = (schema: Json | undefined): void => {
     if (!isObject(schema) || all.includes(schema)) return

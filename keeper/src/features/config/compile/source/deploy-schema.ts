@@ -149,7 +149,7 @@ export const deployProperties = {
         enum: ['restart', 'signal', 'reread'],
         description:
           'How the program takes a changed file. `reread` says that it watches the file itself. Default: ' +
-          '`signal`, if that key is set.',
+          '`signal`, if that key is set. For a program with the SDK, `restart` means the same as at the top level.',
       },
       check: {
         type: 'array',
@@ -324,7 +324,7 @@ function* fileFaults({
   ports = {},
 }: Partial<Program>): Iterable<[string, string]> {
   const files = Object.values(render)
-  for (const [key, given] of Object.entries({ onChange, check }))
+  for (const [key, given] of Object.entries({ onChange: onChange !== 'restart' && onChange, check }))
     if (given && files.length === 0) yield [`/${key}`, `${key} is about rendered files: add deploy.render`]
   if (onChange === 'signal' && !signal) yield ['/onChange', 'name the signal: add deploy.signal, such as HUP']
   if (onChange && onChange !== 'signal' && signal)

@@ -36,6 +36,12 @@ export const roleSchema = {
         'are active.',
     },
     ...deployProperties,
+    onChange: {
+      enum: ['restart'],
+      description:
+        'The program reads its configs only at its start, so every change needs a restart. For single keys, mark them ' +
+        'in the config’s schema.',
+    },
     rollout: rolloutSchema,
     expect: expectSchema,
     whenCutOff: {

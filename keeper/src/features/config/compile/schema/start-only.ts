@@ -1,0 +1,80 @@
+/** Finds the keys that a schema marks with `"onChange": "restart"`, and the exceptions with `"reload"`. */
+
+import { sortedRules } from '@keeper/proto'
+import { limits } from '../../../../base/limits.js'
+import { child, isArray, isObject, type Json, type JsonObject } from '../text/json.js'
+import { withBranches } from './walk.js'
+
+/** The schemas of an object's members and of an array's items, by key. `*` stands for any other. */
+function partsOf(schema: JsonObject): [string, Json | undefined][] {
+  const { properties, patternProperties, additionalProperties, items, prefixItems, additionalItems } = schema
+  const tuple = [items, prefixItems].find(isArray) ?? []
+  const others = [additionalProperties, items, additionalItems]
+  return [
+    ...Object.entries(isObject(properties) ? properties : {}),
+    ...Object.entries(tuple),
+    ...[...others, ...Object.values(isObject(patternProperties) ? patternProperties : {})].map(
+      (part): [string, Json | undefined] => ['*', part],
+    ),
+  ]
+}
+
+const childrenOf = (root: Json, schema: JsonObject): (readonly JsonObject[])[] =>
+  partsOf(schema).map(([, part]) => withBranches(root, [part]))
+
+/** The schemas that have a mark, or lead to one. */
+function schemasWithMarks(root: Json): Set<JsonObject> {
+  const parents = new Map<JsonObject, JsonObject[]>(withBranches(root, [root]).map((schema) => [schema, []]))
+  // Both loops also visit what they add.
+  for (const schema of parents.keys())
+    for (const one of childrenOf(root, schema).flat()) parents.set(one, [...(parents.get(one) ?? []), schema])
+  const marked = new Set([...parents.keys()].filter(({ onChange }) => onChange === 'restart' || onChange === 'reload'))
+  for (const schema of marked) for (const parent of parents.get(schema) ?? []) marked.add(parent)
+  return marked
+}
+
+interface Place {
+  readonly pointer: string
+  /** The schemas of its containers. */
+  readonly above: readonly JsonObject[]
+  /** What it inherits from them. */
+  readonly isStartOnly: boolean
+  /** True for a named key whose unnamed neighbours have a rule with `*`, which would cover it too. */
+  readonly isShadowed: boolean
+}
+
+/**
+ * The rules for `ConfigChange.start_only`; empty if no key is start-only. A part that cannot be spelled out counts as
+ * start-only as a whole: one that contains itself, or one beyond the limit of rules.
+ */
+export function startOnlyRules(root: Json): string[] {
+  const marked = schemasWithMarks(root)
+  const markedOf = (part: Json | undefined): JsonObject[] => withBranches(root, [part]).filter((one) => marked.has(one))
+  const rules: string[] = []
+  const visit = (part: Json | undefined, { pointer, above, isStartOnly, isShadowed }: Place): void => {
+    const schemas = markedOf(part)
+    if (
+      schemas.length > 0 &&
+      (rules.length >= limits.startOnlyRulesMax || schemas.some((one) => above.includes(one)))
+    ) {
+      rules.push(pointer)
+      return
+    }
+    const marks = schemas.map(({ onChange }) => onChange)
+    const isOwn = marks.includes('restart') || (isStartOnly && !marks.includes('reload'))
+    if (isOwn !== isStartOnly || isShadowed) rules.push(isOwn ? pointer : `!${pointer}`)
+    const containers = schemas.filter((schema) => childrenOf(root, schema).some((some) => some.length > 0))
+    const parts = containers.flatMap(partsOf)
+    const hasMarkedOthers = parts.some(([key, one]) => key === '*' && markedOf(one).length > 0)
+    for (const [key, below] of parts)
+      visit(below, {
+        pointer: child(pointer, key),
+        above: [...above, ...containers],
+        isStartOnly: isOwn,
+        isShadowed: hasMarkedOthers && key !== '*',
+      })
+  }
+  if ([...marked].some(({ onChange }) => onChange === 'restart'))
+    visit(root, { pointer: '', above: [], isStartOnly: false, isShadowed: false })
+  return sortedRules(rules)
+}

@@ -1,0 +1,80 @@
+/** The types into which a process decodes a config, and how a value fits them. Pure. */
+
+import type { ConfigType__Output, TypeNode__Output } from '@keeper/proto'
+import { steps } from '../compile/text/json.js'
+
+/** One node of a type, with the nodes below it. */
+export interface Shape {
+  readonly kind: TypeNode__Output['kind']
+  readonly fields: Field[]
+  /** By key in lower case. */
+  readonly byKey: Map<string, Field>
+  element?: Shape
+}
+
+interface Field {
+  /** The key that people would write. */
+  readonly name: string
+  readonly shape: Shape
+  /** True for a second way to other fields, such as an embedded struct by its name. */
+  readonly isSpare: boolean
+}
+
+const shapeOf = (kind: Shape['kind']): Shape => ({ kind, fields: [], byKey: new Map() })
+const whole = shapeOf('TYPE_KIND_WHOLE')
+
+/** Links the nodes of a type, and returns its root. What this keeper does not understand takes every key. */
+function linked({ nodes }: ConfigType__Output): Shape {
+  const shapes = nodes.map(({ kind }) => shapeOf(kind))
+  for (const [at, shape] of shapes.entries()) {
+    const { fields, element } = nodes[at] as TypeNode__Output
+    if (shape.kind === 'TYPE_KIND_MAP' || shape.kind === 'TYPE_KIND_LIST') shape.element = shapes[element] ?? whole
+    for (const { keys, node, spare } of fields) {
+      const field = { name: keys[0] ?? '', shape: shapes[node] ?? whole, isSpare: spare }
+      shape.fields.push(field)
+      for (const key of keys) shape.byKey.set(key.toLowerCase(), field)
+    }
+  }
+  return shapes[0] ?? whole
+}
+
+/** True if one of the shapes takes all that lies below it. */
+export const takesAll = (shapes: readonly Shape[]): boolean =>
+  shapes.some(({ kind, element }) => kind !== 'TYPE_KIND_STRUCT' && !element)
+
+/** The shapes of one member or item; none if no shape takes it. */
+export const shapesBelow = (shapes: readonly Shape[], key: string): Shape[] => [
+  ...new Set(shapes.flatMap(({ byKey, element }) => byKey.get(key.toLowerCase())?.shape ?? element ?? [])),
+]
+
+export class ConfigTypes {
+  /** Equal for equal types. */
+  readonly id: string
+  /** As the process sent them. */
+  readonly types: readonly ConfigType__Output[]
+  readonly roots: readonly Shape[]
+  /** The number of its nodes and keys. */
+  readonly size: number
+
+  constructor(id: string, types: readonly ConfigType__Output[]) {
+    this.id = id
+    this.types = types
+    this.roots = types.map(linked)
+    this.size = sizeOf(types)
+  }
+
+  /** True if the process reads the value at a JSON Pointer. */
+  takes(pointer: string): boolean {
+    let shapes = this.roots
+    for (const step of steps(pointer)) if (!takesAll(shapes)) shapes = shapesBelow(shapes, step)
+    return shapes.length > 0
+  }
+}
+
+/** The number of nodes and keys, which the limit `typeFieldsMax` counts. */
+export function sizeOf(types: readonly ConfigType__Output[]): number {
+  let size = 0
+  for (const { nodes } of types)
+    for (const { fields } of nodes) size += fields.reduce((sum, { keys }) => sum + Math.max(1, keys.length), 1)
+  return size
+}
