@@ -18,7 +18,7 @@ for file in $(git ls-files '*go.mod' ':!test/go'); do
   (cd "$(dirname "$file")" && go vet ./... && "$staticcheck" ./...)
 done
 
-CGO_ENABLED=1 go -C sdk/go test -race -count=1 -v ./... | awk '
+for module in sdk/go sdk/go/keeperprom; do CGO_ENABLED=1 go -C "$module" test -race -count=1 -v ./... || exit; done | awk '
   { lines = lines $0 "\n" }
   /^--- PASS/ { passed++ }
   /^--- (FAIL|SKIP)/ { failed++ }

@@ -52,7 +52,7 @@ const responses = [
   ['agent.follow', { inventory: { paths: [], roles: [], fetch: [], trials: [] } }],
   ['agent.follow', { inventory: { paths: [], roles: [], fetch: [] } }],
   ['agent.follow', { ask: { id: 'q', question: { kind: 'delete-data', path: 'a/b/c' } } }],
-  ['discover.ask', [instance], { instances: [instance] }],
+  ['discover.ask', [instance], { instances: [{ ...instance, metadata: {} }] }],
   ['handlers.serve', { fault: 'why' }],
   ['handlers.serve', { ask: 3, question }, { ask: { id: 3, question: { ...question, near: {}, except: {} } } }],
   [

@@ -61,7 +61,10 @@ const requests: JsonAdapters<Requests> = {
 }
 
 const responses: JsonAdapters<Responses> = {
-  'discover.ask': { write: ({ instances }) => instances, read: (instances) => ({ instances }) },
+  'discover.ask': {
+    write: ({ instances }) => instances.map(({ metadata: _, weight: __, ...rest }) => rest),
+    read: (instances) => ({ instances }),
+  },
   'command.run': {
     write: ({ part, answers }) => ({
       part,

@@ -67,6 +67,7 @@ func Join(ctx context.Context, with ...Option) (*Client, error) {
 		return nil, err
 	}
 	k := newClient(resolved)
+	k.warnOfUndialable()
 	if err := k.join(ctx); err != nil {
 		_ = k.Close()
 		return nil, err
@@ -82,7 +83,7 @@ func newClient(resolved *settings.Settings) *Client {
 		options.ClusterID, options.LastEndpoint, k.life.policy = state.ClusterID, state.Endpoint, state.Policy
 	})
 	k.session = session.New(options, &link{k: k})
-	k.profiler = profile.Profiler{Session: k.session, Group: &k.group, Allowed: resolved.Profiles}
+	k.profiler = profile.Profiler{Session: k.session, Group: &k.group, Allowed: resolved.Profiles, Log: k.log}
 	k.configs.init(k)
 	k.life.state, k.life.health = joined{}, new(healthCheck)
 	k.life.k, k.locks.k, k.discovery.k, k.commands.k, k.handlers.k, k.telemetry.k = k, k, k, k, k, k
@@ -143,7 +144,8 @@ func (k *Client) notJoined(last error) error {
 
 // Main joins, calls service, closes the client, and ends the program.
 //
-// SIGTERM and SIGINT cancel the context of service, which makes [Client.Run] drain. A second signal ends the program at once.
+// SIGTERM and SIGINT cancel the context of service, which makes [Client.Run] drain. A second signal ends the program at once,
+// unless it comes within 500 ms: a wrapper may forward a signal that its whole group got.
 // The exit code is 0 if service returns nil, or the context's error after a signal. It is 2 for a wrong option or variable,
 // and 1 for any other error.
 //
@@ -151,7 +153,7 @@ func (k *Client) notJoined(last error) error {
 // process would fence the newer one.
 func Main(service func(ctx context.Context, k *Client) error, with ...Option) {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
-	context.AfterFunc(ctx, stop)
+	context.AfterFunc(ctx, func() { time.AfterFunc(limits.SignalRepeat, stop) })
 	os.Exit(serve(ctx, service, with))
 }
 
@@ -243,6 +245,9 @@ func (k *Client) Self() Self {
 	return Self{Name: id.Instance, Role: id.Cluster + "/" + id.Role, Labels: maps.Clone(id.Labels), Addresses: maps.Clone(id.Addresses)}
 }
 
+// Logger returns the logger of the SDK, for packages that extend it.
+func (k *Client) Logger() *slog.Logger { return k.log }
+
 // ConnState is the state of the connection to the keepers.
 type ConnState string
 
@@ -307,7 +312,7 @@ func (l *link) Welcome(stream *session.Stream, welcome *pb.Welcome) {
 	k.store.Change(limits.SaveDelay, func(state *lastgood.State) {
 		state.ClusterID, state.Endpoint = welcome.ClusterId, status.Endpoint
 	})
-	k.life.welcome(stream, welcome.Resumed)
+	k.life.welcome(stream, welcome)
 	k.configs.welcome(stream, welcome)
 	k.commands.attach(stream)
 	k.discovery.attach(stream)

@@ -262,6 +262,9 @@ func (c *configs) release(e *entry) {
 	}
 	c.withheld = slices.DeleteFunc(c.withheld, func(set []*change) bool { return len(set) == 0 })
 	c.k.store.Change(limits.SaveDelay, func(state *lastgood.State) {
+		if !c.k.store.HasFile() {
+			delete(state.Configs, e.name)
+		}
 		state.TrimConfigs(limits.Subscriptions, func(name string) bool { return c.entries[name] != nil })
 	})
 }

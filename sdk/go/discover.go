@@ -62,7 +62,7 @@ func checkRole(role string) error {
 // The list stays as it is while the keepers are unreachable.
 //
 // Only active instances are picked. Disconnected ones ([Instance.Away]) are skipped, unless more than half of the
-// active instances are disconnected.
+// active instances are disconnected. Picks follow [Instance.Weight].
 type Peers struct {
 	discovery *discovery
 	role      *followed
@@ -107,7 +107,8 @@ func (p *Peers) Holder(slot int) (Instance, bool) {
 	return holder, err == nil
 }
 
-// All returns the instances in every state, by name.
+// All returns the instances in every state, by name. A caller that must reach draining instances needs it, because no
+// other method gives them.
 func (p *Peers) All() []Instance {
 	all := p.view().all
 	instances := make([]Instance, len(all))
@@ -237,8 +238,8 @@ func (d *discovery) unfollow(p *Peers) {
 	if p.role.users == 0 {
 		delete(d.roles, p.role.name)
 		d.k.store.Change(limits.SavePeers, func(state *lastgood.State) {
-			// The saved list is kept for the program's next run, unless too many lists are saved.
-			if len(state.Roles) > limits.Roles {
+			// The saved list is kept for the program's next run, unless too many lists are saved, or none is.
+			if len(state.Roles) > limits.Roles || !d.k.store.HasFile() {
 				delete(state.Roles, p.role.name)
 			}
 		})

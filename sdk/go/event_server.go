@@ -79,8 +79,18 @@ func (h *handlers) add(handler *eventHandler) (remove func(), err error) {
 		h.mu.Lock()
 		defer h.mu.Unlock()
 		h.all = without(h.all, handler)
+		if !h.hasStrategy() {
+			for _, peers := range h.lists {
+				peers.Close()
+			}
+			clear(h.lists)
+		}
 		h.changed.Fire()
 	}, nil
+}
+
+func (h *handlers) hasStrategy() bool {
+	return slices.ContainsFunc(h.all, func(one *eventHandler) bool { return one.strategy != "" })
 }
 
 func (h *handlers) strategy(name string) *eventHandler {
@@ -228,7 +238,7 @@ func (h *handlers) choosable(ctx context.Context, role string) ([]Instance, erro
 	}
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	if h.lists[role] == nil && len(h.lists) < limits.Roles/2 {
+	if h.hasStrategy() && h.lists[role] == nil && len(h.lists) < limits.Roles/2 {
 		h.lists[role] = peers
 	} else {
 		defer peers.Close()

@@ -36,6 +36,7 @@ type life struct {
 
 	lost         uint64 // the greatest epoch that this process has lost or released
 	load, errors uint32
+	advert       advert
 	commands     []*pb.CommandInfo
 	commandsSent bool
 }
@@ -103,7 +104,9 @@ func (l *life) report() {
 	report := &pb.Life{
 		State: l.state.wire(), Epoch: l.lost, NeedsSlot: l.needsSlot(),
 		Load: l.load, Errors: l.errors, SameCommands: l.commandsSent,
+		Metadata: l.advert.metadata, Weight: l.advert.weight,
 	}
+	l.advert.isUnreported = false
 	if r := l.current(); r != nil {
 		report.Epoch = r.slot.Epoch
 	}
@@ -173,15 +176,16 @@ func (l *life) loseSlot(why string, cause error, stopToo bool) {
 	}
 }
 
-func (l *life) welcome(stream *session.Stream, resumed bool) {
+func (l *life) welcome(stream *session.Stream, welcome *pb.Welcome) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	// A new session does not have the old session's slot. With `whenCutOff: keep`, the next assignment decides.
-	if !resumed && !l.policy.KeepWhenCutOff {
+	if !welcome.Resumed && !l.policy.KeepWhenCutOff {
 		l.lost = max(l.lost, l.assignment.GetEpoch())
 		l.loseSlot("its session has ended", nil, true)
 	}
 	l.stream, l.commandsSent = stream, false
+	l.welcomeAdvert(welcome.Serves)
 	l.report()
 	l.update()
 }
@@ -251,6 +255,9 @@ func (l *life) end(fenced error) {
 		l.loseSlot("a newer process has this name", fenced, false)
 	} else {
 		l.closing = true
+	}
+	if l.advert.pause != nil {
+		l.advert.pause.Stop()
 	}
 	l.changed.Fire()
 }

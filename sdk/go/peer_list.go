@@ -24,7 +24,7 @@ func newListed(role string, number uint32, peer lastgood.Peer) *listed {
 	one := Instance{
 		Name: peer.Name, Role: role, State: stateOf(pb.LifeState(peer.State)), Away: peer.Away,
 		Labels: peer.Labels, Addresses: peer.Addresses, Load: float64(max(peer.Load, 1)-1) / loadSteps,
-		firstAddress: peer.FirstAddress,
+		Metadata: peer.Metadata, Weight: weightOf(peer.Weight), firstAddress: peer.FirstAddress,
 	}
 	if peer.Epoch != 0 {
 		one.Slot = Token{int(peer.Slot), peer.Epoch}
@@ -69,7 +69,10 @@ func (l *peerList) apply(slots uint32, peers []*pb.Peer) int {
 			l.reorder(old, nil)
 			continue
 		}
-		peer := lastgood.Peer{Name: sent.Name, Labels: sent.Labels, Addresses: sent.Addresses, FirstAddress: sent.FirstAddress}
+		peer := lastgood.Peer{
+			Name: sent.Name, Labels: sent.Labels, Addresses: sent.Addresses, FirstAddress: sent.FirstAddress,
+			Metadata: sent.Metadata, Weight: sent.Weight,
+		}
 		if sent.Fields&all == 0 {
 			peer = old.wire
 		}

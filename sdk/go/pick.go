@@ -45,6 +45,9 @@ type Instance struct {
 	Labels, Addresses map[string]string
 	// Load runs from 0 to 1, in steps of 0.05.
 	Load float64
+	// Metadata and Weight are what the process has set by [Client.SetMetadata] and [Client.SetWeight].
+	Metadata map[string]string
+	Weight   int
 	// Slot is the token of its slot. Its Epoch is 0 if it has none.
 	Slot Token
 
@@ -121,11 +124,23 @@ type view struct {
 
 type candidate struct {
 	*Instance
-	hash uint32
+	hash       uint32
+	weightsSum int // of the candidates up to and including this one
 }
 
-// score is the weight for rendezvous hashing: the candidate with the highest score gets the key.
+// score is that of rendezvous hashing: among equal weights, the candidate with the highest score gets the key.
 func (c candidate) score(key uint32) uint32 { return hash.Mix(key ^ c.hash) }
+
+// compareScored is negative if a ranks before b for a key, given their scores.
+func compareScored(a *Instance, aScore uint32, b *Instance, bScore uint32) int {
+	if a.Weight == b.Weight {
+		return cmp.Compare(bScore, aScore)
+	}
+	weighted := func(one *Instance, score uint32) float64 {
+		return float64(one.Weight) / -math.Log((float64(score)+0.5)/(1<<32))
+	}
+	return cmp.Compare(weighted(b, bScore), weighted(a, aScore))
+}
 
 func newView(all []*listed, slots int) *view {
 	v := &view{all: all, slots: slots}
@@ -142,11 +157,16 @@ func newView(all []*listed, slots int) *view {
 	takesAway := 2*present < active
 	v.holders = map[int]*Instance{}
 	v.choosable = make([]candidate, 0, active)
+	isUsable := func(one *listed) bool { return one.State == Active && (!one.Away || takesAway) }
+	// The weight 0 leaves out an instance without a slot, unless all have that weight.
+	hasWeights := slices.ContainsFunc(all, func(one *listed) bool { return isUsable(one) && one.Weight > 0 })
+	weightsSum := 0
 	for _, one := range all {
-		if one.State != Active || one.Away && !takesAway {
+		if !isUsable(one) || hasWeights && one.Weight == 0 && one.Slot.Epoch == 0 {
 			continue
 		}
-		v.choosable = append(v.choosable, candidate{&one.Instance, one.hash})
+		weightsSum += one.Weight
+		v.choosable = append(v.choosable, candidate{&one.Instance, one.hash, weightsSum})
 		// If two instances claim one slot, the greater epoch wins.
 		if other := v.holders[one.Slot.Number]; one.Slot.Epoch != 0 && (other == nil || one.Slot.Epoch > other.Slot.Epoch) {
 			v.holders[one.Slot.Number] = &one.Instance
@@ -161,19 +181,28 @@ func (v *view) pick(key string) (best *Instance) {
 	}
 	hashed, highest := hash.Text(key), uint32(0)
 	for _, one := range v.choosable {
-		if score := one.score(hashed); best == nil || score > highest {
+		if score := one.score(hashed); best == nil || compareScored(one.Instance, score, best, highest) < 0 {
 			best, highest = one.Instance, score
 		}
 	}
 	return best
 }
 
+// draw returns a random candidate, with a chance in proportion to its weight.
+func (v *view) draw() candidate {
+	total := v.choosable[len(v.choosable)-1].weightsSum
+	if total == 0 {
+		return v.choosable[rand.IntN(len(v.choosable))]
+	}
+	at, _ := slices.BinarySearchFunc(v.choosable, 1+rand.IntN(total), func(c candidate, sum int) int { return c.weightsSum - sum })
+	return v.choosable[at]
+}
+
 func (v *view) pickAny() *Instance {
-	n := len(v.choosable)
-	if n == 0 {
+	if len(v.choosable) == 0 {
 		return nil
 	}
-	first, second := v.choosable[rand.IntN(n)], v.choosable[rand.IntN(n)]
+	first, second := v.draw(), v.draw()
 	if second.Load < first.Load {
 		return second.Instance
 	}
@@ -195,9 +224,9 @@ func (v *view) pickMany(q Question) []Instance {
 	ranked, hashed := slices.Clone(v.choosable), hash.Text(q.Key)
 	slices.SortStableFunc(ranked, func(a, b candidate) int {
 		if q.HasKey {
-			return cmp.Compare(b.score(hashed), a.score(hashed))
+			return compareScored(a.Instance, a.score(hashed), b.Instance, b.score(hashed))
 		}
-		return cmp.Compare(a.Load, b.Load)
+		return cmp.Or(cmp.Compare(a.Load, b.Load), cmp.Compare(b.Weight, a.Weight))
 	})
 	var near, far []*Instance
 	for _, one := range ranked {

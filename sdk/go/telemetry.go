@@ -226,12 +226,23 @@ func (t *telemetry) followShares() {
 		t.mu.Unlock()
 		l.setShare(&l.load, steps(load, loadSteps))
 		l.setShare(&l.errors, steps(failing, errorSteps))
+		if t.endsFollowing() {
+			return
+		}
 		select {
 		case <-ticker.C:
 		case <-changed:
 		case <-t.k.ctx.Done():
 		}
 	}
+}
+
+// endsFollowing reports whether both readers are gone, and their last readings too.
+func (t *telemetry) endsFollowing() bool {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	t.following = t.shares != [2]*metric{} || t.last != [2]*pb.MetricReading{}
+	return !t.following
 }
 
 // sample sends samples until the stream ends.

@@ -3,23 +3,35 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import { isPosix } from '../../test/harness/system.js'
-import { defaultStateDir, refuseForeign } from './edge/last-good-store.js'
+import { grpcTransport } from './edge/grpc-transport.js'
+import { defaultStateDir, noStore, refuseForeign } from './edge/last-good-store.js'
 import { type JoinOptions, Keeper, silentLogger } from './index.js'
+import { join as joinWith } from './join.js'
 import { limits } from './limits.js'
 import type { Logger } from './logger.js'
 import { resolveOptions } from './options.js'
 import { MemoryKeeper } from './testing/memory-keeper.js'
+import { VirtualRuntime } from './testing/virtual-runtime.js'
 import { type WireServer, wireServer } from './testing/wire-server.js'
 
 let stateDir: string
 let keeper: MemoryKeeper
 let server: WireServer
+/** While it is set, the server ends each stream at once. It keeps its port, because another test could take a free one. */
+let isDown: boolean
+let refusals: number
 const leaving: Keeper[] = []
 
 beforeEach(async () => {
   stateDir = await mkdtemp(join(tmpdir(), 'keeper-sdk-'))
   keeper = new MemoryKeeper()
-  server = await wireServer((peer) => keeper.attach(peer))
+  isDown = false
+  refusals = 0
+  server = await wireServer((peer) => {
+    if (!isDown) return keeper.attach(peer)
+    refusals++
+    return { onFrame: () => peer.end(new Error('it is down')), onClosed() {} }
+  })
 })
 
 afterEach(async () => {
@@ -55,7 +67,7 @@ describe('with every keeper down', () => {
     const joined = await joinHere()
     await Promise.all([joined.config('push/room'), joined.config('push/common')])
     await joined.leave()
-    server.close()
+    isDown = true
   }
 
   const fileHere = async () =>
@@ -71,17 +83,24 @@ describe('with every keeper down', () => {
     const room = await joined.config('push/room')
     expect([room.value, room.status.from]).toEqual([{ maxConnections: 1000 }, 'last-good'])
     const back = new Promise<void>((resolve) => joined.onConnection(({ state }) => state === 'live' && resolve()))
-    server = await wireServer((peer) => keeper.attach(peer), Number(server.endpoint.split(':')[1]))
+    isDown = false
     await back
     expect(room.status.from).toBe('live')
     expect(lines).toEqual(['keeper away, running on r1', 'keeper back, running on r1'])
   })
 
   test('and no last good values it does not start, and says what it tried', async () => {
-    server.close()
-    const joining = joinHere({ joinTimeoutMs: 300 })
-    await expect(joining).rejects.toMatchObject({ code: 'E_CONNECTION' })
-    await expect(joining).rejects.toThrow(/no keeper answered within 300 ms, and there are no last good values.*ECONN/)
+    const runtime = new VirtualRuntime()
+    const options = resolveOptions({ ...who, endpoints: ['127.0.0.1:1'], joinTimeoutMs: 300 }, {})
+    const transport = grpcTransport(options.tls, options.token, options.endpoints)
+    const failure = joinWith(options, { runtime, transport, store: noStore }).catch((error) => error)
+    // The clock stands until the refusal has arrived, which starts a backoff shorter than the timeout.
+    await expect.poll(() => runtime.settle().then(() => runtime.nextTimerMs)).toBeLessThan(300)
+    await runtime.advance(300)
+    expect(await failure).toMatchObject({
+      code: 'E_CONNECTION',
+      message: expect.stringMatching(/no keeper answered within 300 ms, and there are no last good values.*ECONN/),
+    })
   })
 
   test.each<[string, (text: string) => string]>([
@@ -214,11 +233,10 @@ describe('joining', () => {
   })
 
   test('without a limit of time waits for a keeper that comes late', async () => {
-    const port = Number(server.endpoint.split(':')[1])
-    server.close()
+    isDown = true
     const joining = joinHere({ joinTimeoutMs: Number.POSITIVE_INFINITY })
-    await new Promise((resolve) => setTimeout(resolve, 200))
-    server = await wireServer((peer) => keeper.attach(peer), port)
+    await expect.poll(() => refusals).toBeGreaterThan(1)
+    isDown = false
     expect((await joining).status.state).toBe('live')
   })
 

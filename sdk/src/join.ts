@@ -23,6 +23,7 @@ import { isNamedTwice, shareClient } from './sharing.js'
 import type { CaptureProfile } from './telemetry/profiler.js'
 import type { Usage } from './telemetry/sampler.js'
 import type { Transport } from './transport.js'
+import { warnOfUndialable } from './undialable.js'
 import { version as sdkVersion } from './version.js'
 
 /** The dependencies of `join`, which tests and the simulator replace. */
@@ -83,6 +84,7 @@ async function joinAlone(options: ResolvedOptions): Promise<KeeperParts> {
 export async function join(options: ResolvedOptions, parts: JoinParts): Promise<KeeperParts> {
   const { runtime, transport, store, takeUsage, captureProfile } = parts
   const { logger: log } = options
+  warnOfUndialable(options.addresses, log)
   const memory = (await store.load()) ?? emptyMemory
   const saver = new Saver({
     runtime,

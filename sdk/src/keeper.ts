@@ -5,6 +5,7 @@ import { type ChangeCallback, onChange } from './change-set.js'
 import type { Config, ConfigOptions, ConfigValue, KnownName } from './config.js'
 import { ConfigOpener } from './config-opener.js'
 import type { CommandHandler, CommandOptions } from './control/commands.js'
+import type { ShareName } from './control/shares.js'
 import type {
   Answer,
   AskedPeers,
@@ -44,6 +45,8 @@ export class Keeper {
   readonly #parts: KeeperParts
   readonly #use: ClientUse
   readonly #configs: ConfigOpener
+  /** Each ends this `Keeper`'s reports of a share. */
+  readonly #endShare: Partial<Record<ShareName, () => void>> = {}
   #left: Promise<void> | undefined
   /** True if `run` was called on this `Keeper`, and not on another one that shares the connection. */
   #runs = false
@@ -53,7 +56,7 @@ export class Keeper {
     this.#parts = parts
     this.#use = new ClientUse(parts.client)
     this.#configs = new ConfigOpener(this.#use, parts.runtime)
-    this.kv = new Kv(this.#use, parts.client.control)
+    this.kv = new Kv(this.#use, this.#use)
   }
 
   /**
@@ -164,14 +167,33 @@ export class Keeper {
   load(share: () => number): void {
     checkFunction('share', share)
     this.#use.check()
-    this.#parts.client.control.shares.measure('load', share)
+    this.#measure('load', share)
+  }
+
+  /**
+   * Replaces the metadata that callers see in this process's `Instance`. It lasts across connections and sessions.
+   * Changes within a second merge. Throws E_INVALID_ARGUMENT, E_TOO_MANY above 32 keys, E_TOO_LARGE above 4 KiB, and
+   * E_UNSUPPORTED if the keeper is too old.
+   */
+  setMetadata(metadata: Labels): void {
+    this.#use.check()
+    this.#parts.client.control.advert.setMetadata(metadata)
+  }
+
+  /**
+   * Sets this process's share of the picks, a whole number from 0 to 10,000. The default is 100. With 0 it is not
+   * picked, unless it holds a slot or all others have 0 too. Lasts, merges and throws as `setMetadata`.
+   */
+  setWeight(weight: number): void {
+    this.#use.check()
+    this.#parts.client.control.advert.setWeight(weight)
   }
 
   /** Reports the share of work that fails, from 0 to 1. `share` is read once a second; NaN means no value. */
   errors(share: () => number): void {
     checkFunction('share', share)
     this.#use.check()
-    this.#parts.client.control.shares.measure('errors', share)
+    this.#measure('errors', share)
   }
 
   /**
@@ -185,12 +207,12 @@ export class Keeper {
     const { metrics } = this.#parts.client.control
     if (typeof given === 'string') {
       checkFunction('read', read)
-      return metrics.add(given, read as () => number)
+      return this.#use.untilEnd(metrics.add(given, read as () => number))
     }
     checkObject('metric', given)
     checkFunction('metric.get', given.get)
     const { name } = given as { name?: unknown }
-    return metrics.add(String(name), () => given.get())
+    return this.#use.untilEnd(metrics.add(String(name), () => given.get()))
   }
 
   /**
@@ -243,9 +265,13 @@ export class Keeper {
     checkObject('options', options)
     const { strategy } = options
     const { discovery } = this.#parts.client.control
-    if (typeof strategy === 'string') return await discovery.discoverBy(role, strategy)
-    if (strategy !== undefined) checkFunction('strategy', strategy)
-    return await discovery.discover(role, strategy)
+    if (strategy !== undefined && typeof strategy !== 'string') checkFunction('strategy', strategy)
+    const peers = await (typeof strategy === 'string'
+      ? discovery.discoverBy(role, strategy)
+      : discovery.discover(role, strategy))
+    const { onChange } = peers
+    peers.onChange = (callback) => this.#use.untilEnd(onChange(callback))
+    return peers
   }
 
   /**
@@ -294,6 +320,11 @@ export class Keeper {
 
   async [Symbol.asyncDispose](): Promise<void> {
     await this.leave()
+  }
+
+  #measure(name: ShareName, read: () => number): void {
+    this.#endShare[name]?.()
+    this.#endShare[name] = this.#use.untilEnd(this.#parts.client.control.shares.measure(name, read))
   }
 
   /** Ends this `Keeper`'s share of the connection, and the connection itself if no other one shares it. */

@@ -120,6 +120,14 @@ export const limits = {
   listsSaveEveryMs: 10_000,
   /** The interval at which `keeper.load` and `keeper.errors` are read. */
   loadEveryMs: 1_000,
+  /** The limits of `setMetadata` and `setWeight`. They equal the keepers'. */
+  metadataKeysMax: 32,
+  metadataTextBytesMax: 256,
+  metadataBytesMax: 4 * 1024,
+  weightMax: 10_000,
+  advertEveryMs: 1_000,
+  /** A further SIGTERM or SIGINT within this time is a wrapper's copy of the first one. */
+  signalRepeatMs: 500,
   /** How long `drain` waits for the keepers to confirm that no process picks this one any more. */
   hiddenTimeoutMs: 1_000,
   /** The changes that a watch buffers for its reader before it pauses. */

@@ -128,7 +128,7 @@ describe.skipIf(!existsSync(`${folder}/dist/cjs/index.cjs`))('the built package,
   })
 
   /** A service that is told to end by SIGTERM: how it ended, what it printed, and what its keeper was told. */
-  async function ended(service: string) {
+  async function ended(service: string, then = async (_child) => {}) {
     const keeper = new MemoryKeeper()
     const left: string[] = []
     const server = await wireServer((peer) => {
@@ -153,13 +153,37 @@ describe.skipIf(!existsSync(`${folder}/dist/cjs/index.cjs`))('the built package,
     })
     await once(child.stdout, 'data')
     child.kill('SIGTERM')
-    const [code, signal] = await once(child, 'close')
+    const [[code, signal]] = await Promise.all([once(child, 'close'), then(child)])
     server.close()
     return { code, signal, left, output }
   }
 
   test('with handleSignals leaves on SIGTERM, then dies of it', async () => {
     expect(await ended(`await join('a')`)).toMatchObject({ signal: 'SIGTERM', left: ['SIGTERM'] })
+  })
+
+  /** A service whose drain ends at a line of input. */
+  const draining = `
+    const drain = () => (console.log('drains'), new Promise((resolve) => process.stdin.once('data', resolve)))
+    const keeper = await join('a')
+    await new Promise((start) => keeper.run({ start: () => void setImmediate(start), drain }))`
+
+  test('with handleSignals takes a signal that a wrapper repeats as one, and a later one as the end', async () => {
+    const repeated = `${draining}
+      const write = console.log
+      console.log = (line) => (line === 'drains' && process.kill(process.pid, 'SIGTERM'), write(line))`
+    const [twice, later] = await Promise.all([
+      ended(repeated, async (child) => {
+        await once(child.stdout, 'data')
+        child.stdin.write('\n')
+      }),
+      ended(draining, async (child) => {
+        await once(child.stdout, 'data')
+        await expect.poll(() => child.kill('SIGINT'), { timeout: 10_000 }).toBe(false)
+      }),
+    ])
+    expect(twice).toMatchObject({ signal: 'SIGTERM', left: ['SIGTERM'] })
+    expect(later).toMatchObject({ signal: 'SIGINT', left: [] })
   })
 
   test('with handleSignals leaves as every instance before it dies', async () => {

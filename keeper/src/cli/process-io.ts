@@ -5,7 +5,7 @@ export interface ProcessIo {
   readonly env: NodeJS.ProcessEnv
   readonly stdout: NodeJS.WritableStream
   readonly stderr: NodeJS.WritableStream
-  once(signal: NodeJS.Signals, listener: () => void): unknown
+  on(signal: NodeJS.Signals, listener: () => void): unknown
   off(signal: NodeJS.Signals, listener: () => void): unknown
 }
 

@@ -4,10 +4,10 @@ import type { StoreReader } from '../store/types.js'
 import { type Moment, readHealth } from './health.js'
 import { heldSlotOf, type LiveProcess, lifeStateOf, probeFaultOf, readProcess } from './process.js'
 import { readPaths } from './read.js'
-import type { LifeStateName } from './records/control.js'
+import type { Advert, LifeStateName } from './records/control.js'
 import { DEFAULT_NAMESPACE } from './records.js'
 
-export interface Presence {
+export interface Presence extends Advert {
   readonly name: string
   readonly labels: Readonly<Record<string, string>>
   readonly addresses: Readonly<Record<string, string>>
@@ -59,6 +59,12 @@ export function plainAddress(text: string): string | undefined {
   return host && Number(port) > 0 && Number(port) <= 65_535 ? `${host.toLowerCase()}:${Number(port)}` : undefined
 }
 
+/** The metadata and the weight alone, of a record or an instance. */
+export const advertOf = ({ metadata, weight }: Advert = {}): Advert => ({
+  ...(metadata && { metadata }),
+  ...(weight !== undefined && { weight }),
+})
+
 export function presenceOf(store: StoreReader, process: LiveProcess, moment: () => Moment): Presence {
   const { live, life, run } = process
   const { instance: name, labels, addresses } = live.identity
@@ -68,7 +74,7 @@ export function presenceOf(store: StoreReader, process: LiveProcess, moment: () 
   const mayBeUnhealthy = epoch === 0 && (probeFaultOf(process) !== undefined || (run?.restarts ?? 0) > 0)
   const isUnhealthy = mayBeUnhealthy && readHealth(store, process, { ...moment(), ledSinceMs: 0 }).state === 'unhealthy'
   const away = life?.away === true || isUnhealthy
-  return { name, labels, addresses, state: lifeStateOf(process), away, load: 0, slot, epoch }
+  return { name, labels, addresses, state: lifeStateOf(process), away, load: 0, slot, epoch, ...advertOf(life) }
 }
 
 /**

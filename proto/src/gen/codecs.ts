@@ -2098,6 +2098,19 @@ function readCallBatch(reader: WireReader, end: number): CallBatch__Output {
 }
 
 function writeChosenInstance(writer: WireWriter, message: ChosenInstance): void {
+  if (message.weight != null) {
+    writer.varint(message.weight >>> 0)
+    writer.byte(72)
+  }
+  if (message.metadata) for (const [key, item] of Object.entries(message.metadata).reverse()) {
+    const before = writer.size
+    writer.string(item)
+    writer.byte(18)
+    writer.string(key)
+    writer.byte(10)
+    writer.varint(writer.size - before)
+    writer.byte(66)
+  }
   if (message.slot != null) {
     const before = writer.size
     writeHeldSlot(writer, message.slot)
@@ -2151,7 +2164,10 @@ function readChosenInstance(reader: WireReader, end: number): ChosenInstance__Ou
   const addresses: Mutable<ChosenInstance__Output['addresses']> = {}
   let load = 0
   let slot: ChosenInstance__Output['slot'] | undefined = undefined
+  const metadata: Mutable<ChosenInstance__Output['metadata']> = {}
+  let weight: ChosenInstance__Output['weight'] | undefined = undefined
   let _slot: ChosenInstance__Output['_slot'] | undefined
+  let _weight: ChosenInstance__Output['_weight'] | undefined
   while (reader.at < end) {
     const tag = reader.varint()
     switch (tag) {
@@ -2162,11 +2178,13 @@ function readChosenInstance(reader: WireReader, end: number): ChosenInstance__Ou
       case 42: readEntry(reader, reader.inner(end), addresses); break
       case 49: load = reader.double(); break
       case 58: slot = readHeldSlot(reader, reader.inner(end)) as ChosenInstance__Output['slot']; _slot = 'slot'; break
+      case 66: readEntry(reader, reader.inner(end), metadata); break
+      case 72: weight = reader.varint(); _weight = 'weight'; break
       default: reader.skip(tag)
     }
   }
   reader.close(end)
-  return { name, role, state, labels, addresses, load, slot, _slot } as ChosenInstance__Output
+  return { name, role, state, labels, addresses, load, slot, metadata, weight, _slot, _weight } as ChosenInstance__Output
 }
 
 function writeClientFrame(writer: WireWriter, message: ClientFrame): void {
@@ -3954,6 +3972,19 @@ function readLeave(reader: WireReader, end: number): Leave__Output {
 }
 
 function writeLife(writer: WireWriter, message: Life): void {
+  if (message.weight != null) {
+    writer.varint(message.weight >>> 0)
+    writer.varint(272)
+  }
+  if (message.metadata) for (const [key, item] of Object.entries(message.metadata).reverse()) {
+    const before = writer.size
+    writer.string(item)
+    writer.byte(18)
+    writer.string(key)
+    writer.byte(10)
+    writer.varint(writer.size - before)
+    writer.varint(266)
+  }
   if (message.probes) {
     writer.varint(message.probes >>> 0)
     writer.varint(256)
@@ -4010,6 +4041,9 @@ function readLife(reader: WireReader, end: number): Life__Output {
   let errors = 0
   let probeFault = ''
   let probes = 0
+  const metadata: Mutable<Life__Output['metadata']> = {}
+  let weight: Life__Output['weight'] | undefined = undefined
+  let _weight: Life__Output['_weight'] | undefined
   while (reader.at < end) {
     const tag = reader.varint()
     switch (tag) {
@@ -4023,11 +4057,13 @@ function readLife(reader: WireReader, end: number): Life__Output {
       case 240: errors = reader.varint(); break
       case 250: probeFault = reader.string(); break
       case 256: probes = reader.varint(); break
+      case 266: readEntry(reader, reader.inner(end), metadata); break
+      case 272: weight = reader.varint(); _weight = 'weight'; break
       default: reader.skip(tag)
     }
   }
   reader.close(end)
-  return { state, epoch, load, reason, needsSlot, commands, sameCommands, errors, probeFault, probes } as Life__Output
+  return { state, epoch, load, reason, needsSlot, commands, sameCommands, errors, probeFault, probes, metadata, weight, _weight } as Life__Output
 }
 
 function writeLifeHidden(_writer: WireWriter, _message: LifeHidden): void {
@@ -4227,6 +4263,19 @@ function readOperationResult(reader: WireReader, end: number): OperationResult__
 }
 
 function writePeer(writer: WireWriter, message: Peer): void {
+  if (message.weight != null) {
+    writer.varint(message.weight >>> 0)
+    writer.byte(104)
+  }
+  if (message.metadata) for (const [key, item] of Object.entries(message.metadata).reverse()) {
+    const before = writer.size
+    writer.string(item)
+    writer.byte(18)
+    writer.string(key)
+    writer.byte(10)
+    writer.varint(writer.size - before)
+    writer.byte(98)
+  }
   if (message.firstAddress?.length) {
     writer.string(message.firstAddress)
     writer.byte(90)
@@ -4295,6 +4344,9 @@ function readPeer(reader: WireReader, end: number): Peer__Output {
   let epoch = '0'
   let fields = 0
   let firstAddress = ''
+  const metadata: Mutable<Peer__Output['metadata']> = {}
+  let weight: Peer__Output['weight'] | undefined = undefined
+  let _weight: Peer__Output['_weight'] | undefined
   while (reader.at < end) {
     const tag = reader.varint()
     switch (tag) {
@@ -4309,11 +4361,13 @@ function readPeer(reader: WireReader, end: number): Peer__Output {
       case 72: epoch = reader.uint64(); break
       case 80: fields = reader.varint(); break
       case 90: firstAddress = reader.string(); break
+      case 98: readEntry(reader, reader.inner(end), metadata); break
+      case 104: weight = reader.varint(); _weight = 'weight'; break
       default: reader.skip(tag)
     }
   }
   reader.close(end)
-  return { number, name, labels, addresses, state, away, load, slot, epoch, fields, firstAddress } as Peer__Output
+  return { number, name, labels, addresses, state, away, load, slot, epoch, fields, firstAddress, metadata, weight, _weight } as Peer__Output
 }
 
 function writePresence(writer: WireWriter, message: Presence): void {
@@ -4580,6 +4634,10 @@ function readProcessStack(reader: WireReader, end: number): ProcessStack__Output
 }
 
 function writeProfileOrder(writer: WireWriter, message: ProfileOrder): void {
+  if (message.routine) {
+    writer.byte(message.routine ? 1 : 0)
+    writer.byte(32)
+  }
   if (message.allowLongPause) {
     writer.byte(message.allowLongPause ? 1 : 0)
     writer.byte(24)
@@ -4601,17 +4659,19 @@ function readProfileOrder(reader: WireReader, end: number): ProfileOrder__Output
   let kind: ProfileOrder__Output['kind'] | undefined = 'PROFILE_KIND_UNSPECIFIED'
   let seconds = 0
   let allowLongPause = false
+  let routine = false
   while (reader.at < end) {
     const tag = reader.varint()
     switch (tag) {
       case 8: kind = ProfileKindOf(reader.varint()) as ProfileOrder__Output['kind']; break
       case 16: seconds = reader.varint(); break
       case 24: allowLongPause = reader.boolean(); break
+      case 32: routine = reader.boolean(); break
       default: reader.skip(tag)
     }
   }
   reader.close(end)
-  return { kind, seconds, allowLongPause } as ProfileOrder__Output
+  return { kind, seconds, allowLongPause, routine } as ProfileOrder__Output
 }
 
 function writeProfilePart(writer: WireWriter, message: ProfilePart): void {

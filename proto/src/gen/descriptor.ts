@@ -396,6 +396,13 @@ export const descriptor: object = {
        }
       },
       "Life": {
+       "oneofs": {
+        "_weight": {
+         "oneof": [
+          "weight"
+         ]
+        }
+       },
        "fields": {
         "state": {
          "type": "LifeState",
@@ -437,6 +444,18 @@ export const descriptor: object = {
         "probes": {
          "type": "uint32",
          "id": 32
+        },
+        "metadata": {
+         "keyType": "string",
+         "type": "string",
+         "id": 33
+        },
+        "weight": {
+         "type": "uint32",
+         "id": 34,
+         "options": {
+          "proto3_optional": true
+         }
         }
        }
       },
@@ -576,6 +595,13 @@ export const descriptor: object = {
        }
       },
       "Peer": {
+       "oneofs": {
+        "_weight": {
+         "oneof": [
+          "weight"
+         ]
+        }
+       },
        "fields": {
         "number": {
          "type": "uint32",
@@ -622,6 +648,18 @@ export const descriptor: object = {
         "firstAddress": {
          "type": "string",
          "id": 11
+        },
+        "metadata": {
+         "keyType": "string",
+         "type": "string",
+         "id": 12
+        },
+        "weight": {
+         "type": "uint32",
+         "id": 13,
+         "options": {
+          "proto3_optional": true
+         }
         }
        }
       },
@@ -678,6 +716,10 @@ export const descriptor: object = {
         "allowLongPause": {
          "type": "bool",
          "id": 3
+        },
+        "routine": {
+         "type": "bool",
+         "id": 4
         }
        }
       },
@@ -774,6 +816,11 @@ export const descriptor: object = {
          "oneof": [
           "slot"
          ]
+        },
+        "_weight": {
+         "oneof": [
+          "weight"
+         ]
         }
        },
        "fields": {
@@ -806,6 +853,18 @@ export const descriptor: object = {
         "slot": {
          "type": "HeldSlot",
          "id": 7,
+         "options": {
+          "proto3_optional": true
+         }
+        },
+        "metadata": {
+         "keyType": "string",
+         "type": "string",
+         "id": 8
+        },
+        "weight": {
+         "type": "uint32",
+         "id": 9,
          "options": {
           "proto3_optional": true
          }
@@ -8563,6 +8622,13 @@ export const descriptor: object = {
        }
       },
       "ProcessView": {
+       "oneofs": {
+        "_weight": {
+         "oneof": [
+          "weight"
+         ]
+        }
+       },
        "fields": {
         "role": {
          "type": "string",
@@ -8625,6 +8691,18 @@ export const descriptor: object = {
          "keyType": "string",
          "type": "string",
          "id": 15
+        },
+        "metadata": {
+         "keyType": "string",
+         "type": "string",
+         "id": 16
+        },
+        "weight": {
+         "type": "uint32",
+         "id": 17,
+         "options": {
+          "proto3_optional": true
+         }
         }
        }
       },

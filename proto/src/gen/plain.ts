@@ -468,6 +468,9 @@ export interface ChosenInstance {
   /** 0 to 1, in steps of 0.05 */
   readonly load: number
   readonly slot?: HeldSlot | undefined
+  readonly metadata: Readonly<Record<string, string>>
+  /** if absent, 100 */
+  readonly weight?: number | undefined
 }
 
 /** The results of `CommandRun`. The first message is a receipt: part 0 without answers. When all processes have answered, the answers follow, again from part 0. A repeated call sends the parts again. So on receiving part N, discard the earlier copies of part N and of all later parts. */
@@ -840,7 +843,7 @@ export const messages: Readonly<Record<string, readonly Field[]>> = {
   AgentUsage: [["cores","double","one"],["descriptors","uint32","one"],["isSuspended","bool","optional"],["rssBytes","uint64","one"]],
   AgentUsageMap: [["items","AgentUsage","map"]],
   AgentWantedArtefact: [["from","string","one"],["login","string","optional"],["role","string","optional"],["sha256","string","optional"],["staysFile","bool","optional"],["user","string","optional"]],
-  ChosenInstance: [["addresses","string","map"],["labels","string","map"],["load","double","one"],["name","string","one"],["role","string","one"],["slot","HeldSlot","optional"],["state","LifeState","one"]],
+  ChosenInstance: [["addresses","string","map"],["labels","string","map"],["load","double","one"],["metadata","string","map"],["name","string","one"],["role","string","one"],["slot","HeldSlot","optional"],["state","LifeState","one"],["weight","uint32","optional"]],
   CommandAnswers: [["answers","InstanceAnswer","list"],["part","uint32","one"]],
   CommandRun: [["argsJson","string","one"],["atOnce","uint64","one"],["call","string","one"],["handler","HandlerFence","optional"],["id","string","one"],["labels","string","map"],["name","string","one"],["target","string","optional"],["timeoutMs","uint64","one"]],
   EventFilter: [["kind","string","one"],["role","string","optional"]],

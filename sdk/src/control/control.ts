@@ -10,6 +10,7 @@ import { Metrics } from '../telemetry/metrics.js'
 import { type CaptureProfile, Profiler } from '../telemetry/profiler.js'
 import { Sampler, type Usage } from '../telemetry/sampler.js'
 import type { SlotAssignment } from './activation.js'
+import { OwnAdvert } from './advert.js'
 import { Commands } from './commands.js'
 import { Discovery } from './discovery.js'
 import type { HandlerScope } from './handler-scope.js'
@@ -56,6 +57,7 @@ export class Control {
   readonly locks: Locks
   readonly metrics: Metrics
   readonly shares: Shares
+  readonly advert: OwnAdvert
   readonly #sampler: Sampler
   readonly #profiler: Profiler
   readonly handlers: Handlers
@@ -78,6 +80,7 @@ export class Control {
     const { runtime, log, lease, scope, rememberedPolicy } = deps
     this.metrics = new Metrics(runtime, log)
     this.shares = new Shares(runtime, () => this.#reportLifecycleSoon())
+    this.advert = new OwnAdvert({ runtime, log, report: () => this.#reportLifecycleSoon() })
     this.#sampler = new Sampler({
       runtime,
       metrics: { read: async () => ({ ...(await this.metrics.read()), ...this.shares.readings }) },
@@ -190,6 +193,7 @@ export class Control {
     if (serves & Serves.telemetry) this.#sampler.start(this.#isTyped)
     this.#keeperServesControl = (serves & Serves.control) !== 0
     this.#reportedCommands = ''
+    this.advert.welcomed((serves & Serves.adverts) !== 0)
     this.#reportLifecycle()
     if (this.#keeperServesControl) this.discovery.welcomed()
     // An older keeper never sends an assignment, so the process starts as it would without keepers.
@@ -201,6 +205,7 @@ export class Control {
   disconnected(): void {
     this.#deps.calls.disconnected()
     this.#live = false
+    this.advert.disconnected()
     this.discovery.disconnected()
     this.#profiler.stop()
     this.#sampler.stop()
@@ -275,9 +280,10 @@ export class Control {
   close(error: KeeperClientError): void {
     this.#deps.scope.disable()
     this.shares.stop()
+    this.advert.disconnected()
     this.#health?.stop()
     this.#health = undefined
-    this.discovery.close()
+    this.discovery.close(error)
     this.#sampler.stop()
     this.#profiler.stop()
     this.#live = false
@@ -313,6 +319,7 @@ export class Control {
         errors: this.shares.stepOf('errors'),
         ...(probes > 0 && { probes }),
         ...(probeFault !== '' && { probeFault }),
+        ...this.advert.value,
         ...(sameCommands ? { sameCommands } : { commands: served }),
       },
     })

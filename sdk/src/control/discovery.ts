@@ -5,6 +5,7 @@ import { KeeperClientError, messageOf } from '../errors.js'
 import { limits } from '../limits.js'
 import type { Logger } from '../logger.js'
 import type { CancelTimer, Runtime } from '../runtime.js'
+import { advertOf } from './advert.js'
 import { askedPeersOf, PeerList, peersOf, type RememberedPeers } from './peer-list.js'
 import type { AskedPeers, Instance, Peers, Strategy } from './types.js'
 
@@ -33,6 +34,8 @@ interface RoleSubscription {
 export class Discovery {
   readonly #deps: DiscoveryDeps
   readonly #followed = new Map<string, RoleSubscription>()
+  /** Each ends a wait for a first list, with an error or without. */
+  readonly #waits = new Set<(error?: KeeperClientError) => void>()
   #ids = 0
   #live = false
   #fenced: KeeperClientError | undefined
@@ -82,8 +85,9 @@ export class Discovery {
     }
   }
 
-  /** Saves a list at once if its throttled save is still pending. */
-  close(): void {
+  /** Rejects the waits for a first list, and saves a list at once if its throttled save is still pending. */
+  close(error: KeeperClientError): void {
+    for (const end of [...this.#waits]) end(error)
     if (!this.#cancelSave) return
     this.#cancelSave()
     this.#deps.listChanged()
@@ -120,18 +124,16 @@ export class Discovery {
     const { runtime, remembered } = this.#deps
     if (!this.#live && remembered.has(role)) return list
     await new Promise<void>((resolve, reject) => {
-      const cancel = runtime.setDeadline(limits.configTimeoutMs, () =>
-        reject(
-          new KeeperClientError(
-            'E_TIMEOUT',
-            `no keeper listed the instances of ${role} within ${limits.configTimeoutMs} ms`,
-          ),
-        ),
-      )
-      void first.then(() => {
+      const end = (error?: KeeperClientError): void => {
         cancel()
-        resolve()
-      })
+        this.#waits.delete(end)
+        if (error) reject(error)
+        else resolve()
+      }
+      const late = `no keeper listed the instances of ${role} within ${limits.configTimeoutMs} ms`
+      const cancel = runtime.setDeadline(limits.configTimeoutMs, () => end(new KeeperClientError('E_TIMEOUT', late)))
+      this.#waits.add(end)
+      void first.then(() => end())
     })
     if (this.#fenced) throw this.#fenced
     return list
@@ -166,7 +168,11 @@ export class Discovery {
     try {
       const { near = {}, except = {} } = question
       const choice = await call('discover.ask', { ...question, near, except }, { signal: controller.signal })
-      return choice?.instances.map(({ slot, ...rest }) => ({ ...rest, ...(slot && { slot }) })) ?? []
+      return (choice?.instances ?? []).map(({ slot, metadata, weight, ...rest }) => ({
+        ...rest,
+        ...(slot && { slot }),
+        ...advertOf({ metadata, weight }),
+      }))
     } finally {
       cancel()
     }

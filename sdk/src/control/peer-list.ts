@@ -1,7 +1,8 @@
 import { type Peer__Output, type Presence__Output, toSafe } from '@keeper/proto/wire'
 import { checkFunction, invalidArgument } from '../arguments.js'
 import type { Runtime } from '../runtime.js'
-import { choosable, chooseAmong, firstByKey, holderOf, namesOf, slotOf } from './pick.js'
+import { advertOf } from './advert.js'
+import { choosable, chooseAmong, drawByWeight, firstByKey, holderOf, namesOf, slotOf } from './pick.js'
 import type { Ask, AskedPeers, Instance, Known, LifeState, Peers, Strategy } from './types.js'
 
 /** The bits of `Peer.fields`, which name the fields that an update sets. */
@@ -128,12 +129,20 @@ export class PeerList {
     const before = known.get(number)
     if (fields & Fields.all) {
       const { name, labels, addresses } = peer
-      const instance = { name, role: this.role, labels, addresses, ...stateOf(peer), load: loadOf(peer) }
+      const instance = {
+        name,
+        role: this.role,
+        labels,
+        addresses,
+        ...stateOf(peer),
+        load: loadOf(peer),
+        ...advertOf(peer),
+      }
       known.set(number, { instance, away: peer.away })
     } else if (before) {
-      const { name, role, labels, addresses, load, state, slot } = before.instance
+      const { load, state, slot, ...rest } = before.instance
       const status = fields & Fields.state ? stateOf(peer) : { state, ...(slot && { slot }) }
-      const instance = { name, role, labels, addresses, ...status, load: fields & Fields.load ? loadOf(peer) : load }
+      const instance = { ...rest, ...status, load: fields & Fields.load ? loadOf(peer) : load }
       known.set(number, { instance, away: fields & Fields.state ? peer.away : before.away })
     }
   }
@@ -160,7 +169,7 @@ export function peersOf(list: PeerList, runtime: Pick<Runtime, 'unit'>, strategy
   }
   const lessLoadedOfTwo = () => {
     const { choosable } = list
-    const any = () => choosable[Math.floor(runtime.unit() * choosable.length)]
+    const any = () => drawByWeight(choosable, runtime.unit())
     const [one, other] = [any(), any()]
     return one && other && other.load < one.load ? other : one
   }

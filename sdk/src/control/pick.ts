@@ -5,7 +5,7 @@ import { KeeperClientError } from '../errors.js'
 import type { Ask, Instance, Known, Labels, Strategy } from './types.js'
 
 /**
- * Picks instances, best first. With a key, the order depends only on the key and the instance names (rendezvous
+ * Picks instances, best first. With a key, the order depends only on the key, the names and the weights (rendezvous
  * hashing), so an instance that joins or leaves moves only its own share of the keys. Without a key the less loaded
  * come first. Several picks are spread over zones, hosts and ports.
  */
@@ -39,12 +39,49 @@ function scatteredAfter(
 
 /**
  * The instances that may be picked: active and connected ones. If fewer than half of the active ones are connected, it
- * returns all active ones, because the network is then the likelier cause.
+ * returns all active ones, because the network is then the likelier cause. Of those it leaves out the ones with the
+ * weight 0 and no slot, unless all have the weight 0.
  */
 export function choosable(known: readonly Known[]): readonly Instance[] {
   const active = known.filter(({ instance }) => instance.state === 'active')
   const connected = active.filter(({ away }) => !away)
-  return (connected.length * 2 < active.length ? active : connected).map(({ instance }) => instance)
+  const usable = (connected.length * 2 < active.length ? active : connected).map(({ instance }) => instance)
+  if (usable.every(({ weight }) => weight === 0)) return usable
+  return usable.filter(({ weight, slot }) => weight !== 0 || slot !== undefined)
+}
+
+const DEFAULT_WEIGHT = 100
+const weightOf = ({ weight = DEFAULT_WEIGHT }: Instance): number => weight
+
+/** For a list of instances: the sum of the weights up to and including each one. */
+const weightSums = new WeakMap<readonly Instance[], readonly number[]>()
+
+/** Draws an instance with a chance in proportion to its weight. `unit` is a random number from 0 to below 1. */
+export function drawByWeight(instances: readonly Instance[], unit: number): Instance | undefined {
+  let sums = weightSums.get(instances)
+  if (!sums) {
+    let sum = 0
+    sums = instances.map((instance) => (sum += weightOf(instance)))
+    weightSums.set(instances, sums)
+  }
+  const total = sums.at(-1) ?? 0
+  if (total === 0) return instances[Math.floor(unit * instances.length)]
+  let [low, high] = [0, sums.length - 1]
+  while (low < high) {
+    const middle = (low + high) >>> 1
+    if ((sums[middle] ?? 0) > unit * total) high = middle
+    else low = middle + 1
+  }
+  return instances[low]
+}
+
+/** The score of weighted rendezvous hashing. Among equal weights it has the order of `score`. */
+const weighted = (instance: Instance, score: number): number => weightOf(instance) / -Math.log((score + 0.5) / 2 ** 32)
+
+/** Negative if `a` ranks before `b` for a key, given their scores. */
+function compareScored(a: Instance, aScore: number, b: Instance, bScore: number): number {
+  const lead = weightOf(a) === weightOf(b) ? bScore - aScore : weighted(b, bScore) - weighted(a, aScore)
+  return lead || (a.name < b.name ? -1 : 1)
 }
 
 /** The holder of a slot. If two instances claim it, the higher epoch wins. */
@@ -64,7 +101,7 @@ export function firstByKey(instances: readonly Instance[], key: string): Instanc
   let bestScore = -1
   for (const instance of instances) {
     const score = mix(keyHash ^ hashOf(instance))
-    if (score > bestScore || (score === bestScore && best && instance.name < best.name)) {
+    if (!best || compareScored(instance, score, best, bestScore) < 0) {
       best = instance
       bestScore = score
     }
@@ -76,12 +113,12 @@ function byKey(instances: readonly Instance[], key: string): readonly Instance[]
   const keyHash = hash(key)
   return instances
     .map((instance) => ({ instance, score: mix(keyHash ^ hashOf(instance)) }))
-    .sort((a, b) => b.score - a.score || (a.instance.name < b.instance.name ? -1 : 1))
+    .sort((a, b) => compareScored(a.instance, a.score, b.instance, b.score))
     .map(({ instance }) => instance)
 }
 
 const byLoad = (instances: readonly Instance[]): readonly Instance[] =>
-  [...instances].sort((a, b) => a.load - b.load || (a.name < b.name ? -1 : 1))
+  [...instances].sort((a, b) => a.load - b.load || weightOf(b) - weightOf(a) || (a.name < b.name ? -1 : 1))
 
 /**
  * Extends `chosen` to `count` instances. Each step adds the one that shares the fewest failure domains with those

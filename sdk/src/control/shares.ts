@@ -31,10 +31,17 @@ export class Shares {
     return value === undefined ? 0 : 1 + Math.round(value * steps[name])
   }
 
-  measure(name: ShareName, read: () => number): void {
+  /** Polls `read` from now on. Returns a function that ends this, unless another reader has replaced it. */
+  measure(name: ShareName, read: () => number): () => void {
     this.#readers.set(name, read)
     this.stop()
     this.#readAll()
+    return () => {
+      if (this.#readers.get(name) !== read) return
+      this.#readers.delete(name)
+      if (this.#values.delete(name)) this.#changed()
+      if (this.#readers.size === 0) this.stop()
+    }
   }
 
   stop(): void {

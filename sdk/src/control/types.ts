@@ -92,6 +92,10 @@ export interface Instance {
   readonly addresses: Labels
   /** 0 to 1, in steps of 0.05. */
   readonly load: number
+  /** What it has set by `setMetadata`. Absent if that is nothing. */
+  readonly metadata?: Labels
+  /** What it has set by `setWeight`. Without one it counts as 100. */
+  readonly weight?: number
   readonly slot?: { readonly number: number; readonly epoch: number }
 }
 
@@ -121,7 +125,8 @@ export interface Peers {
   readonly all: readonly Instance[]
   /**
    * Picks an active instance; undefined if there is none. The same key gives the same instance; in a role with slots
-   * that is the holder of the key's slot. Without a key it is the less loaded of two random instances.
+   * that is the holder of the key's slot. Without a key it is the less loaded of two random instances. Both ways
+   * follow the weights.
    */
   pick(key?: string): Instance | undefined
   /** Picks up to `count`, spread over zones, hosts and ports, stable for a key. The key's slot holder comes first. */

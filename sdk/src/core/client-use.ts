@@ -1,5 +1,6 @@
 import type { Reply__Output } from '@keeper/proto/wire'
 import { KeeperClientError } from '../errors.js'
+import type { Caller } from './calls.js'
 import type { Client } from './client.js'
 import type { Connection } from './connection.js'
 import type { Entry } from './entry.js'
@@ -37,6 +38,23 @@ export class ClientUse {
     options?: RequestOptions,
   ): Promise<Result> {
     return this.#ended ? Promise.reject(stopped()) : this.client.requests.ask(body, read, options)
+  }
+
+  /** As `Control.call`. The call also ends with `end`. */
+  readonly call: Caller = async (method, request, options) => {
+    this.check()
+    const over = new AbortController()
+    const given = options?.signal
+    given?.throwIfAborted()
+    const onAbort = (): void => over.abort(given?.reason)
+    given?.addEventListener('abort', onAbort, { once: true })
+    const forget = this.untilEnd((reason) => reason && over.abort(reason))
+    try {
+      return await this.client.control.call(method, request, { ...options, signal: over.signal })
+    } finally {
+      given?.removeEventListener('abort', onAbort)
+      forget()
+    }
   }
 
   /** Takes over the caller's reference to `entry`, and keeps the config subscribed until `end`. */

@@ -1,5 +1,6 @@
 import { constants } from 'node:os'
 import type { Connection } from '../core/connection.js'
+import { limits } from '../limits.js'
 
 /** The part of a `Keeper` that signal handling uses. */
 interface Leavable {
@@ -33,14 +34,31 @@ const onSignal = Object.assign(
   (signal: NodeJS.Signals): void => {
     // If the service has its own listener, the service decides when to exit.
     const isOnlyListener = !othersListen(signal)
+    const stopIgnoring = isOnlyListener ? ignoreRepeats() : undefined
     const leaving = [...keepers].map((keeper) => keeper.leave(signal))
     stopListening()
     void Promise.allSettled(leaving).then(() => {
+      stopIgnoring?.()
       if (isOnlyListener && !othersListen(signal)) end(signal)
     })
   },
   { [sdkListenerTag]: true },
 )
+
+/**
+ * Ignores the signals for a moment, because a wrapper such as npm forwards one that its whole group got. A later signal
+ * has its normal effect. Returns a function that ends this early.
+ */
+function ignoreRepeats(): () => void {
+  const ignore = Object.assign(() => {}, { [sdkListenerTag]: true })
+  const stop = (): void => {
+    clearTimeout(timer)
+    for (const signal of signals) process.off(signal, ignore)
+  }
+  const timer = setTimeout(stop, limits.signalRepeatMs).unref()
+  for (const signal of signals) process.on(signal, ignore)
+  return stop
+}
 
 function stopListening(): void {
   for (const signal of signals) process.off(signal, onSignal)

@@ -51,7 +51,9 @@ export class MemoryKeeper {
     },
     'handlers.done': ({ process, body }) => this.events.done(process, body),
     'strategy.answer': ({ body }) => this.#strategies.answered(body),
-    'discover.ask': async ({ body }) => ({ instances: await this.#strategies.choose(body) }),
+    'discover.ask': async ({ body }) => ({
+      instances: (await this.#strategies.choose(body)).map((one) => ({ metadata: {}, ...one })),
+    }),
   }
 
   /** As `MemoryConfigs.publish`. */
@@ -129,7 +131,7 @@ export class MemoryKeeper {
     const session = { sessionId, attachment: 1, resumed: given === sessionId, ttlMs }
     const heartbeatIntervalMs = Math.floor(Math.min(keeperLimits.heartbeatIntervalMs, ttlMs / 3))
     const place = { clusterId: 'test', memberName: 'test', storeEpoch: 1, revision: this.configs.revision }
-    const serves = String(Serves.control | Serves.receipts | Serves.typed)
+    const serves = String(Serves.control | Serves.receipts | Serves.typed | Serves.adverts)
     this.configs.attach(process, peer)
     this.configs.subscribe(process, { names, held, cancel: [] }, (answer) =>
       peer.send({ welcome: { ...session, ...place, ...answer, serves, heartbeatIntervalMs, reconnectDelayMs: 100 } }),

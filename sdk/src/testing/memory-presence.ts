@@ -1,4 +1,5 @@
 import type { Peer as PeerView } from '@keeper/proto/wire'
+import { advertOf } from '../control/advert.js'
 import type { Instance, Known, LifeState } from '../control/types.js'
 import { keeperLimits } from './keeper-limits.js'
 import type { MemorySlots } from './memory-slots.js'
@@ -60,7 +61,16 @@ export class MemoryPresence {
     const held = this.#slots.heldBy(process)
     // A slot is listed only after the process has reported its epoch. `process.load` is in its wire encoding.
     const slot = held?.epoch === process.epoch && { slot: { number: held.number, epoch: held.epoch } }
-    return { name, role, state, labels, addresses, load: Math.max(0, process.load - 1) / 20, ...slot }
+    return {
+      name,
+      role,
+      state,
+      labels,
+      addresses,
+      load: Math.max(0, process.load - 1) / 20,
+      ...slot,
+      ...process.advert,
+    }
   }
 
   #sendAll(): void {
@@ -84,7 +94,10 @@ export class MemoryPresence {
   }
 }
 
-function peerView({ instance: { name, state, labels, addresses, load, slot }, away }: Known, at: number): PeerView {
+function peerView(
+  { instance: { name, state, labels, addresses, load, slot, ...rest }, away }: Known,
+  at: number,
+): PeerView {
   return {
     number: at + 1,
     name,
@@ -95,6 +108,7 @@ function peerView({ instance: { name, state, labels, addresses, load, slot }, aw
     load: 1 + Math.round(load * 20),
     slot: slot?.number ?? 0,
     epoch: slot?.epoch ?? 0,
+    ...advertOf(rest),
     fields: ALL_FIELDS,
   }
 }

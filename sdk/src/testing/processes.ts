@@ -5,6 +5,7 @@ import {
   type ProcessIdentity__Output,
   toSafe,
 } from '@keeper/proto/wire'
+import { type Advert, advertOf } from '../control/advert.js'
 import type { Event, LifeState } from '../control/types.js'
 import { KeeperClientError } from '../errors.js'
 import type { CancelTimer } from '../runtime.js'
@@ -39,6 +40,7 @@ export class Process {
   probeFault = ''
   /** The wire encoding: 1 + load × 20, or 0 if not reported. */
   load = 0
+  advert: Advert = {}
   commands: readonly CommandInfo__Output[] = []
   /** It was told to stop, as by `keeper stop`. */
   isStopped = false
@@ -130,6 +132,7 @@ export class Processes {
     process.probeFault = life.probeFault
     process.needsSlot = life.needsSlot
     process.load = life.load
+    process.advert = advertOf(life)
     process.hasReported = true
     if (!life.sameCommands) process.commands = life.commands
     if (process.state !== before && ['active', 'draining'].includes(process.state))

@@ -31,6 +31,29 @@ pairs('a list follows the instances of a role', async ({ scene, sdk, other, expe
   })
 })
 
+pairs('callers follow the metadata and the weight of a process', async ({ scene, sdk, other, expect }) => {
+  const [role, link] = [scene.name('room'), await scene.link()]
+  const [gate, room] = await Promise.all([scene.run(sdk, 'room/a'), scene.run(other, 'room/b', { env: link.env })])
+  const seen = async () => (await gate.ask('list', { role })).find(({ name }) => name === 'b')
+  const shareOf = async (keys) =>
+    (await gate.ask('pick', { role, keys })).filter((name) => name === 'b').length / keys.length
+  const metadata = { shard: '用户', empty: '' }
+  await room.ask('setMetadata', { metadata })
+  await room.ask('setWeight', { weight: 900 })
+  await expect.poll(seen, eventually).toMatchObject({ metadata, weight: 900 })
+  for (const some of [keys, keys.map(() => null)]) expect(Math.abs((await shareOf(some)) - 0.9)).toBeLessThan(0.07)
+  for (const key of keys.slice(1, 6))
+    expect(await gate.ask('pick', { role, keys: [key] })).toEqual(await chosenByKeepers(scene, { role, key, count: 1 }))
+
+  link.cut()
+  link.reset()
+  await room.ask('setWeight', { weight: 0 })
+  link.heal()
+  await expect.poll(seen, eventually).toMatchObject({ metadata, weight: 0 })
+  expect(await shareOf([...keys, null, null])).toBe(0)
+  await expect(room.ask('setWeight', { weight: 10_001 })).rejects.toMatchObject({ code: 'E_INVALID_ARGUMENT' })
+})
+
 each('addresses have the same order at each start', async ({ scene, sdk, expect }) => {
   const names = [...'abcdefghijkl']
   await scene.run(sdk, 'room/a', { env: { KEEPER_ADDRESSES: names.map((name) => `${name}=h:1`).join() } })

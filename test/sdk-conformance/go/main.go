@@ -23,10 +23,10 @@ type request struct {
 	Error, Panic                                   string
 	Key                                            *string
 	Keys                                           []*string
-	Near, Except                                   map[string]string
+	Near, Except, Metadata                         map[string]string
 	To, Value                                      any
 	Args, Schema, Result                           json.RawMessage
-	TimeoutMs, Ms, Seconds, Count, AtOnce          int
+	TimeoutMs, Ms, Seconds, Count, AtOnce, Weight  int
 	Epoch, Version, FromRevision                   uint64
 	Share, Load, Errors                            float64
 	NeedsSlot                                      bool

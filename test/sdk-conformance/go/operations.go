@@ -63,6 +63,10 @@ func (d *driver) do(ctx context.Context, r request) (result any, err error) {
 		_, err = d.k.Strategy(r.Name, byCarrier)
 	case "list", "pick", "pickMany", "slotOf":
 		return d.discover(ctx, r)
+	case "setMetadata":
+		err = d.k.SetMetadata(r.Metadata)
+	case "setWeight":
+		err = d.k.SetWeight(r.Weight)
 	case "shares":
 		d.k.ReportLoad(func() float64 { return r.Load })
 		d.k.ReportErrors(func() float64 { return r.Errors })
@@ -281,6 +285,7 @@ func pick(peers *keeper.Peers, key *string) any {
 
 func instanceOf(i keeper.Instance) any {
 	line := object{"name": i.Name, "role": i.Role, "state": i.State, "labels": i.Labels, "addresses": i.Addresses, "load": i.Load}
+	line["metadata"], line["weight"] = i.Metadata, i.Weight
 	if i.Slot.Epoch > 0 {
 		line["slot"] = object{"number": i.Slot.Number, "epoch": i.Slot.Epoch}
 	}

@@ -101,6 +101,8 @@ const operations = {
   },
   strategy: ({ name }) => void keeper.strategy(name, byCarrier),
 
+  setMetadata: ({ metadata }) => keeper.setMetadata(metadata),
+  setWeight: ({ weight }) => keeper.setWeight(weight),
   list: async ({ role }) => (await keeper.discover(role)).all,
   async pick({ role, keys }) {
     const peers = await keeper.discover(role)

@@ -73,6 +73,9 @@ export const clientLimits = {
   watchersMax: 10_000, // open watches at one keeper
   /** Changes to the lifecycle states of processes are collected for this time and written together. */
   lifeBatchMs: 5,
+  metadataBytesMax: 4 * 1024, // all names and values of a process's metadata; each is limited as a label is
+  weightMax: 10_000, // weight of a process
+  advertEveryMs: 1_000, // between two changes of a process's metadata or weight; those in between merge
   /** States of processes, slots or locks in one transaction. */
   holdersPerTxnMax: 200,
   /** Highest number of slots in a role file. */

@@ -9,6 +9,7 @@ import { exitWith } from '../output/exit-codes.js'
 import { createOutput, type Output } from '../output/output.js'
 import { ioOf } from '../process-io.js'
 import { type Client, LazyClient } from './lazy-client.js'
+import { stopOnSignals } from './stop-signals.js'
 
 /** The client and output of one run of a command. */
 export interface Context {
@@ -55,8 +56,7 @@ export function withContext<Options, Args extends unknown[]>(
     const io = ioOf(command)
     const abort = new AbortController()
     const stop = () => abort.abort()
-    io.once('SIGINT', stop)
-    io.once('SIGTERM', stop)
+    const unlisten = stopOnSignals(io, stop)
     // Under `npx`, also stop when the parent shell ends, because `npx` kills only that shell.
     const unfollow = followShell(stop)
     if (!outlivesReader) io.stdout.once('error', stop)
@@ -77,8 +77,7 @@ export function withContext<Options, Args extends unknown[]>(
       exitWith(command, (await body(context, received.slice(0, -2) as Args, options)) ?? 0)
     } finally {
       await client.close()
-      io.off('SIGINT', stop)
-      io.off('SIGTERM', stop)
+      unlisten()
       unfollow()
       io.stdout.off('error', stop)
     }

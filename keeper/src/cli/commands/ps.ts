@@ -38,6 +38,8 @@ const jsonOf = (one: ProcessView__Output) => ({
   startedUnixMs: Number(one.startedMs),
   labels: one.labels,
   addresses: one.addresses,
+  ...(Object.keys(one.metadata).length > 0 && { metadata: one.metadata }),
+  ...(one.weight !== undefined && { weight: one.weight }),
 })
 
 /** Decodes the load as a fraction. On the wire 0 means unknown, 1 means no load, and each further step adds 5 %. */

@@ -12,8 +12,8 @@ afterEach(() => {
   server?.close()
 })
 
-async function served(status, body) {
-  server = createServer((_, response) => response.writeHead(status).end(body)).listen(0, '127.0.0.1')
+async function served(status, body, headers = {}) {
+  server = createServer((_, response) => response.writeHead(status, headers).end(body)).listen(0, '127.0.0.1')
   await once(server, 'listening')
   return goProfile(parsePprof(`http://127.0.0.1:${server.address().port}`), 1, new AbortController().signal)
 }
@@ -36,6 +36,11 @@ test.each([
   ['another page', 404, ''],
 ])('a program that gives %s is refused with its address', async (_, status, body) => {
   await expect(served(status, body)).rejects.toThrow(/^http:\/\/127\.0\.0\.1:\d+\/debug\/pprof\/profile/)
+})
+
+test('the answer of a busy profiler is shown', async () => {
+  const busy = served(500, 'Could not enable CPU profiling: cpu profiling already in use\n', { 'X-Go-Pprof': '1' })
+  await expect(busy).rejects.toThrow(/answers 500: Could not enable CPU profiling: cpu profiling already in use$/)
 })
 
 test('--pprof takes URLs of HTTP only', () => {

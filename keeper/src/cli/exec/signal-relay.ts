@@ -41,6 +41,8 @@ export class SignalRelay {
   readonly #probedAt = new Map<string, number>()
   /** Signals that were caught and are not passed on yet. A repeat of one of them is dropped. */
   readonly #pending = new Set<NodeJS.Signals>()
+  /** SIGTERM and SIGINT → when it was last caught and passed on. */
+  readonly #stopCaughtAt = new Map<NodeJS.Signals, number>()
   readonly #waiters: (() => void)[] = []
   #hasSignalProbe = true
   #onSignal: OnSignal = () => {}
@@ -81,7 +83,7 @@ export class SignalRelay {
   }
 
   readonly #caught = async (signal: NodeJS.Signals): Promise<void> => {
-    if (this.#pending.has(signal)) return
+    if (this.#pending.has(signal) || this.#isRepeatedStop(signal)) return
     this.#pending.add(signal)
     const earliest = performance.now() - limits.childSignalAgeMs
     // systemd signals the processes of a service one after the other.
@@ -94,6 +96,15 @@ export class SignalRelay {
     this.#probedAt.delete(signal)
     this.#pending.delete(signal)
     this.#onSignal(signal, toAll)
+  }
+
+  /** A wrapper such as npm forwards a signal that its whole group got. Many programs skip their drain at a second one. */
+  #isRepeatedStop(signal: NodeJS.Signals): boolean {
+    if (signal !== 'SIGTERM' && signal !== 'SIGINT') return false
+    const now = performance.now()
+    if (now - (this.#stopCaughtAt.get(signal) ?? Number.NEGATIVE_INFINITY) < limits.signalRepeatMs) return true
+    this.#stopCaughtAt.set(signal, now)
+    return false
   }
 
   /** Resolves when the probe has reported all signals that it got so far. */

@@ -1,7 +1,7 @@
 import { choosable, chooseAmong, type Instance } from '@keeper/sdk'
 import type { Clock } from '../../base/clock.js'
 import { limits } from '../../base/limits.js'
-import type { Presence } from '../../model/presence.js'
+import { advertOf, type Presence } from '../../model/presence.js'
 import type { PresenceFeed } from './presence.js'
 import type { DiscoverQuery } from './service.js'
 
@@ -59,7 +59,11 @@ export class Discovery {
   }
 }
 
-const peerOf = (role: string, { name, state, labels, addresses, slot, epoch }: Presence, loads: Loads): Instance => ({
+const peerOf = (
+  role: string,
+  { name, state, labels, addresses, slot, epoch, ...rest }: Presence,
+  loads: Loads,
+): Instance => ({
   name,
   role,
   state,
@@ -68,4 +72,5 @@ const peerOf = (role: string, { name, state, labels, addresses, slot, epoch }: P
   // A reported load is 1 plus the load in steps of 1/20. 0 means that none was reported.
   load: Math.max(0, (loads[name] ?? 0) - 1) / 20,
   ...(epoch > 0 && { slot: { number: slot, epoch } }),
+  ...advertOf(rest),
 })

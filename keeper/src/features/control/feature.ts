@@ -112,10 +112,10 @@ export function controlFeature(
         'strategy.answer': (session, body) => strategies.answered(String(session.id), body),
         'discover.ask': async (session, question) => {
           noteDiscovery(session, question.role)
-          return { instances: await find(sparseQuestion(question)) }
+          return { instances: (await find(sparseQuestion(question))).map((one) => ({ metadata: {}, ...one })) }
         },
       },
-      opened: () => ({ serves: Serves.control | Serves.receipts }),
+      opened: () => ({ serves: Serves.control | Serves.receipts | Serves.adverts }),
       writable: (session) => presence.writable(session),
       detached: (session) => lifecycles.detached(session),
       ended(session) {

@@ -1,7 +1,7 @@
 import type { Peer as PeerView } from '@keeper/proto'
 import { limits } from '../../base/limits.js'
 import { batchesOf } from '../../base/lists.js'
-import type { Presence } from '../../model/presence.js'
+import { advertOf, type Presence } from '../../model/presence.js'
 import type { Session } from '../../session/stream/session.js'
 import type { EncodedFrame } from '../../session/types.js'
 import { encodeFrame } from '../../session/wire/frames.js'
@@ -191,11 +191,12 @@ const wholePeer = ({ number, presence }: Row): PeerView => ({
   firstAddress: firstOfSeveral(Object.keys(presence.addresses)),
   ...stateFields(presence),
   load: presence.load,
+  ...advertOf(presence),
   fields: Fields.all,
 })
 
 const sameIdentity = (a: Presence, b: Presence): boolean =>
-  JSON.stringify([a.labels, a.addresses]) === JSON.stringify([b.labels, b.addresses])
+  JSON.stringify([a.labels, a.addresses, advertOf(a)]) === JSON.stringify([b.labels, b.addresses, advertOf(b)])
 
 const sameState = (a: Presence, b: Presence): boolean =>
   a.state === b.state && a.away === b.away && a.slot === b.slot && a.epoch === b.epoch

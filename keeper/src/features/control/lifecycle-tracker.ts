@@ -16,6 +16,7 @@ import type { RecordChange } from '../../runtime/record-watch.js'
 import type { Actor, Tx } from '../../runtime/transact.js'
 import type { RowLife } from '../../session/stream/row.js'
 import type { LocalSessions, Session } from '../../session/stream/session.js'
+import { acceptAdvert, advertWaitMs, checkAdvert, hasNewAdvert } from './adverts.js'
 import { hasGivenBack, isAbout, isResized } from './slots.js'
 
 /** A session whose process has reported its lifecycle state. */
@@ -40,6 +41,8 @@ export class LifecycleTracker implements Controller {
   readonly #sessions: LocalSessions
   /** The processes whose record may differ from their report. */
   readonly #due = new Set<Reporting>()
+  /** The processes whose new metadata or weight waits for its turn. */
+  readonly #advertising = new Set<Reporting>()
   /** Path of a process → the slots whose records name it, by number. */
   readonly #slots = new Map<string, Map<number, SlotRecord>>()
   readonly #waiting: (() => void)[] = []
@@ -60,8 +63,9 @@ export class LifecycleTracker implements Controller {
     return { changed: (change) => this.#changed(change), reconcile: () => this.#write(scope) }
   }
 
-  /** Handles a lifecycle report from a process. */
+  /** Handles a lifecycle report from a process. Throws if its metadata or weight is beyond the limits. */
   onReport(session: Session, report: Life__Output): void {
+    checkAdvert(report)
     const now = this.#clock.monotonic()
     const before = session.life?.report
     session.life ??= { report, commands: [], assigned: '', stateAt: now }
@@ -72,6 +76,10 @@ export class LifecycleTracker implements Controller {
     if (!report.sameCommands) life.commands = report.commands
     life.report = report
     if (recordedKeys.some((key) => before?.[key] !== report[key])) this.#refresh(session as Reporting)
+    else if (hasNewAdvert(life) && !this.#advertising.has(session as Reporting)) {
+      this.#advertising.add(session as Reporting)
+      this.#wake()
+    }
   }
 
   detached(session: Session): void {
@@ -79,7 +87,9 @@ export class LifecycleTracker implements Controller {
   }
 
   ended(session: Session): void {
-    if (isReporting(session)) this.#due.delete(session)
+    if (!isReporting(session)) return
+    this.#due.delete(session)
+    this.#advertising.delete(session)
   }
 
   /** Resolves when all earlier reports are in the log, or their write has failed. */
@@ -89,6 +99,8 @@ export class LifecycleTracker implements Controller {
   }
 
   #refresh(local: Reporting): void {
+    // A new state brings the advert along, so that a process is never picked by a weight that it has replaced before.
+    acceptAdvert(local.life, this.#clock.monotonic())
     this.#due.add(local)
     this.#wake()
     this.#assign(local)
@@ -187,10 +199,28 @@ export class LifecycleTracker implements Controller {
       ...(reason !== '' && { reason: reason.slice(0, limits.reasonBytesMax) }),
       ...(probeFault !== '' && { probeFault: probeFault.slice(0, limits.reasonBytesMax) }),
       ...(!local.connected && !local.leaving && { away: true }),
+      ...local.life.advert?.value,
     }
   }
 
-  async #write({ transact }: Scope): Promise<undefined> {
+  /** Accepts the new adverts whose turn has come. Returns the monotonic time of the next turn. */
+  #acceptAdverts(): number {
+    const now = this.#clock.monotonic()
+    let nextAt = Number.POSITIVE_INFINITY
+    for (const local of this.#advertising) {
+      const waitMs = advertWaitMs(local.life, now)
+      if (waitMs > 0) nextAt = Math.min(nextAt, now + waitMs)
+      else {
+        acceptAdvert(local.life, now)
+        this.#advertising.delete(local)
+        this.#due.add(local)
+      }
+    }
+    return nextAt
+  }
+
+  async #write({ transact }: Scope): Promise<number> {
+    const nextAt = this.#acceptAdverts()
     const [due, waiting] = [[...this.#due], this.#waiting.splice(0)]
     this.#due.clear()
     const write = (batch: readonly Reporting[]): Promise<void> =>
@@ -205,6 +235,7 @@ export class LifecycleTracker implements Controller {
     } finally {
       for (const resolve of waiting) resolve()
     }
+    return Math.max(0, nextAt - this.#clock.monotonic())
   }
 
   /**

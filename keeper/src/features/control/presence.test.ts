@@ -173,3 +173,36 @@ describe('a storm', () => {
     expect(listAtAnswer).toContain('room-1 draining')
   })
 })
+
+describe('metadata and weight', () => {
+  const weightsOf = (client) =>
+    client.got('presence').flatMap(({ peers }) => peers.flatMap(({ weight }) => weight ?? []))
+
+  test('reach callers at most once a second, and at once with a new state', async () => {
+    const { join, follower, pass } = keeper()
+    const [gate, one] = [await follower(), await join('room-1')]
+    const say = async (weight, state = 'LIFE_STATE_ACTIVE') => {
+      one.say({ life: { state, weight, metadata: { reason: `w${weight}` } } })
+      await pass(limits.lifeBatchMs)
+    }
+    for (let weight = 0; weight < 50; weight++) await say(weight)
+    expect(weightsOf(gate)).toEqual([0])
+    await pass(limits.advertEveryMs)
+    await pass(limits.lifeBatchMs)
+    expect(weightsOf(gate)).toEqual([0, 49])
+    await say(7, 'LIFE_STATE_DRAINING')
+    expect(gate.got('presence').at(-1).peers).toMatchObject([{ weight: 7, metadata: { reason: 'w7' } }])
+  })
+
+  test.each([
+    [{ weight: limits.weightMax + 1 }, 'E_TOO_LARGE'],
+    [{ metadata: Object.fromEntries(Array.from({ length: 17 }, (_, at) => [at, 'x'.repeat(256)])) }, 'E_TOO_LARGE'],
+    [{ metadata: { a: '\n' } }, 'E_BAD_NAME'],
+  ])('beyond the limits end the stream', async (life, code) => {
+    const { join, pass } = keeper()
+    const one = await join('room-1')
+    one.say({ life })
+    await pass(limits.lifeBatchMs)
+    expect(one.got('goodbye')).toMatchObject([{ status: { code } }])
+  })
+})

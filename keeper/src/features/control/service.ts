@@ -2,6 +2,7 @@ import type { CommandAnswer, CommandView, OperationsHandlers, ProcessView, Serve
 import type { Instance } from '@keeper/sdk'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
+import { advertOf } from '../../model/presence.js'
 import type { LiveProcess } from '../../model/process.js'
 import { heldSlotOf, lifeStateOf, readLive, readProcess, readProgramPid, roleOf } from '../../model/process.js'
 import { readPaths, readRecords } from '../../model/read.js'
@@ -192,6 +193,7 @@ export function lifecycleViews(
       startedMs: live.startedWallMs,
       labels,
       addresses,
+      ...advertOf(life),
     }
   })
   return [...processes, ...registeredViews(presence, target)]

@@ -49,8 +49,10 @@ export interface CaptureRequest {
   readonly background?: { readonly problem?: string }
 }
 
+const ROUTINE = 0
+
 /** Returns a capture's priority: 2 if a client requested it, 1 if it is for a problem, 0 if it is routine. */
-const rankOf = ({ background }: CaptureRequest): number => (background ? (background.problem ? 1 : 0) : 2)
+const rankOf = ({ background }: CaptureRequest): number => (background ? (background.problem ? 1 : ROUTINE) : 2)
 
 const busyError = (): KeeperError => new KeeperError('E_REJECTED', 'another profile is running')
 
@@ -99,7 +101,12 @@ export class Captures {
     try {
       return await new Promise<Captured>((resolve, reject) => {
         this.#captures.set(id, { session, rank, parts: [], bytes: 0, resolve, reject })
-        const profile = { kind: orderKinds[kind ?? (heap ? 'heap' : 'cpu')], seconds, ...heap }
+        const profile = {
+          kind: orderKinds[kind ?? (heap ? 'heap' : 'cpu')],
+          seconds,
+          ...heap,
+          routine: rank === ROUTINE,
+        }
         // SDKs before 0.12.0 read this in place of `profile`.
         const payload = Buffer.from(JSON.stringify({ seconds, heap }))
         session.stream?.control({ commands: { commands: [{ id, kind: COMMAND, profile, payload, timeoutMs }] } })

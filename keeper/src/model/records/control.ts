@@ -5,7 +5,7 @@ import type { Problem } from './problem.js'
 export type LifeStateName = 'joined' | 'standby' | 'starting' | 'active' | 'draining' | 'stopping'
 
 /** `/<ns>/life/<cluster>/<role>/<instance>`: the lifecycle state of a process. Bound to its session's lease. */
-export interface LifeRecord {
+export interface LifeRecord extends Advert {
   readonly v: 1
   readonly session: string
   readonly state: LifeStateName
@@ -26,6 +26,13 @@ export interface LifeRecord {
   readonly probeFault?: string
   /** When `away`, a failed start or a probe fault last began or ended. */
   readonly sinceWallMs?: number
+}
+
+/** What a process tells its callers, and may change while it runs. A part that it has not set is absent. */
+export interface Advert {
+  readonly metadata?: Readonly<Record<string, string>>
+  /** Its share of the picks. */
+  readonly weight?: number
 }
 
 /** `/<ns>/slot/<cluster>/<role>/<number>`: the holder of a slot. It outlives the holder's session. */

@@ -1,6 +1,7 @@
 /** The parts of a process's row that features write. `Session` is the row, and ends them all with itself. */
 
 import type { CommandInfo__Output, Life__Output } from '@keeper/proto'
+import type { Advert } from '../../model/records/control.js'
 import type { Measure, Sample } from '../../model/samples.js'
 import type { LedgerEntry } from '../types.js'
 
@@ -11,6 +12,8 @@ export interface RowLife {
   commands: readonly CommandInfo__Output[]
   /** The last assignment (its slot, stop flag and timeouts) that the process was sent, as JSON. */
   assigned: string
+  /** The metadata and weight that its record has or will get, and when they last changed. `report` may have newer ones. */
+  advert?: { readonly value: Advert; readonly at: number }
   /** When it entered its state. */
   stateAt: number
   /** When its health check last passed. */

@@ -16,7 +16,7 @@ const textFields: ReadonlySet<string> = new Set([
 /** Fields that hold data, such as keys, values and names. They are never masked. */
 const dataFields: ReadonlySet<string> = new Set([
   ...['requests', 'calls', 'telemetry', 'types'],
-  ...['labels', 'near', 'except', 'addresses', 'follows'],
+  ...['labels', 'near', 'except', 'addresses', 'metadata', 'follows'],
 ])
 
 /** Whether the sender may have truncated the text. SDKs truncate by bytes, between characters; agents by characters. */

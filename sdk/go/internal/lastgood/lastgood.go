@@ -103,6 +103,8 @@ type Peer struct {
 	Load         uint32            `json:"load"`
 	Slot         uint32            `json:"slot"`
 	Epoch        uint64            `json:"epoch"`
+	Metadata     map[string]string `json:"metadata,omitempty"`
+	Weight       *uint32           `json:"weight,omitempty"`
 }
 
 // Store holds the State and writes it soon after each change. Without a folder it holds it in memory only.
@@ -190,6 +192,9 @@ func (s *Store) read() error {
 	}
 	return json.Unmarshal(body[sha256.Size:], &s.state)
 }
+
+// HasFile reports whether the state is written to a file, and so serves a later run.
+func (s *Store) HasFile() bool { return s.path != "" }
 
 // Read calls visit with the state. visit must not keep the state's maps.
 func (s *Store) Read(visit func(*State)) {

@@ -101,6 +101,18 @@ const (
 	Roles        = 256             // that a process follows
 )
 
+// Metadata and weight. The values are the keepers'.
+const (
+	MetadataKeys      = 32
+	MetadataTextBytes = 256     // of a key or a value
+	MetadataBytes     = 4 << 10 // of all keys and values
+	Weight            = 10_000
+	AdvertEvery       = time.Second // between two reports of a change
+)
+
+// SignalRepeat is the time within which a further SIGTERM or SIGINT is a wrapper's copy of the first one.
+const SignalRepeat = 500 * time.Millisecond
+
 // The health function. The values are those of an agent's probes.
 const (
 	HealthEvery    = 5 * time.Second

@@ -318,6 +318,7 @@ type ProfileOrder struct {
 	Kind           ProfileKind            `protobuf:"varint,1,opt,name=kind,proto3,enum=keeper.v1.ProfileKind" json:"kind,omitempty"`
 	Seconds        uint32                 `protobuf:"varint,2,opt,name=seconds,proto3" json:"seconds,omitempty"`                                       // for how long to sample CPU time or mutex contention
 	AllowLongPause bool                   `protobuf:"varint,3,opt,name=allow_long_pause,json=allowLongPause,proto3" json:"allow_long_pause,omitempty"` // take a heap profile even if it pauses the process for more than 100 ms
+	Routine        bool                   `protobuf:"varint,4,opt,name=routine,proto3" json:"routine,omitempty"`                                       // no person and no problem asked for it, so the process may refuse it freely
 	unknownFields  protoimpl.UnknownFields
 	sizeCache      protoimpl.SizeCache
 }
@@ -369,6 +370,13 @@ func (x *ProfileOrder) GetSeconds() uint32 {
 func (x *ProfileOrder) GetAllowLongPause() bool {
 	if x != nil {
 		return x.AllowLongPause
+	}
+	return false
+}
+
+func (x *ProfileOrder) GetRoutine() bool {
+	if x != nil {
+		return x.Routine
 	}
 	return false
 }
@@ -599,6 +607,8 @@ type ChosenInstance struct {
 	Addresses     map[string]string      `protobuf:"bytes,5,rep,name=addresses,proto3" json:"addresses,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`
 	Load          float64                `protobuf:"fixed64,6,opt,name=load,proto3" json:"load,omitempty"` // 0 to 1, in steps of 0.05
 	Slot          *HeldSlot              `protobuf:"bytes,7,opt,name=slot,proto3,oneof" json:"slot,omitempty"`
+	Metadata      map[string]string      `protobuf:"bytes,8,rep,name=metadata,proto3" json:"metadata,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`
+	Weight        *uint32                `protobuf:"varint,9,opt,name=weight,proto3,oneof" json:"weight,omitempty"` // if absent, 100
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -680,6 +690,20 @@ func (x *ChosenInstance) GetSlot() *HeldSlot {
 		return x.Slot
 	}
 	return nil
+}
+
+func (x *ChosenInstance) GetMetadata() map[string]string {
+	if x != nil {
+		return x.Metadata
+	}
+	return nil
+}
+
+func (x *ChosenInstance) GetWeight() uint32 {
+	if x != nil && x.Weight != nil {
+		return *x.Weight
+	}
+	return 0
 }
 
 // A slot that an instance holds.
@@ -1772,11 +1796,12 @@ const file_keeper_v1_calls_proto_rawDesc = "" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x14\n" +
 	"\x05epoch\x18\x02 \x01(\x04R\x05epoch\"\f\n" +
 	"\n" +
-	"LifeHidden\"~\n" +
+	"LifeHidden\"\x98\x01\n" +
 	"\fProfileOrder\x12*\n" +
 	"\x04kind\x18\x01 \x01(\x0e2\x16.keeper.v1.ProfileKindR\x04kind\x12\x18\n" +
 	"\aseconds\x18\x02 \x01(\rR\aseconds\x12(\n" +
-	"\x10allow_long_pause\x18\x03 \x01(\bR\x0eallowLongPause\"\xa4\x01\n" +
+	"\x10allow_long_pause\x18\x03 \x01(\bR\x0eallowLongPause\x12\x18\n" +
+	"\aroutine\x18\x04 \x01(\bR\aroutine\"\xa4\x01\n" +
 	"\vProfilePart\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x12\n" +
 	"\x04data\x18\x02 \x01(\fR\x04data\x12\x12\n" +
@@ -1801,7 +1826,7 @@ const file_keeper_v1_calls_proto_rawDesc = "" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01B\x06\n" +
 	"\x04_key\"I\n" +
 	"\x0eStrategyChoice\x127\n" +
-	"\tinstances\x18\x01 \x03(\v2\x19.keeper.v1.ChosenInstanceR\tinstances\"\xaf\x03\n" +
+	"\tinstances\x18\x01 \x03(\v2\x19.keeper.v1.ChosenInstanceR\tinstances\"\xd9\x04\n" +
 	"\x0eChosenInstance\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x12\n" +
 	"\x04role\x18\x02 \x01(\tR\x04role\x12*\n" +
@@ -1809,14 +1834,20 @@ const file_keeper_v1_calls_proto_rawDesc = "" +
 	"\x06labels\x18\x04 \x03(\v2%.keeper.v1.ChosenInstance.LabelsEntryR\x06labels\x12F\n" +
 	"\taddresses\x18\x05 \x03(\v2(.keeper.v1.ChosenInstance.AddressesEntryR\taddresses\x12\x12\n" +
 	"\x04load\x18\x06 \x01(\x01R\x04load\x12,\n" +
-	"\x04slot\x18\a \x01(\v2\x13.keeper.v1.HeldSlotH\x00R\x04slot\x88\x01\x01\x1a9\n" +
+	"\x04slot\x18\a \x01(\v2\x13.keeper.v1.HeldSlotH\x00R\x04slot\x88\x01\x01\x12C\n" +
+	"\bmetadata\x18\b \x03(\v2'.keeper.v1.ChosenInstance.MetadataEntryR\bmetadata\x12\x1b\n" +
+	"\x06weight\x18\t \x01(\rH\x01R\x06weight\x88\x01\x01\x1a9\n" +
 	"\vLabelsEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\x1a<\n" +
 	"\x0eAddressesEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
+	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\x1a;\n" +
+	"\rMetadataEntry\x12\x10\n" +
+	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01B\a\n" +
-	"\x05_slot\"8\n" +
+	"\x05_slotB\t\n" +
+	"\a_weight\"8\n" +
 	"\bHeldSlot\x12\x16\n" +
 	"\x06number\x18\x01 \x01(\rR\x06number\x12\x14\n" +
 	"\x05epoch\x18\x02 \x01(\x04R\x05epoch\"\xfb\x02\n" +
@@ -1949,7 +1980,7 @@ func file_keeper_v1_calls_proto_rawDescGZIP() []byte {
 }
 
 var file_keeper_v1_calls_proto_enumTypes = make([]protoimpl.EnumInfo, 2)
-var file_keeper_v1_calls_proto_msgTypes = make([]protoimpl.MessageInfo, 30)
+var file_keeper_v1_calls_proto_msgTypes = make([]protoimpl.MessageInfo, 31)
 var file_keeper_v1_calls_proto_goTypes = []any{
 	(ProfileKind)(0),         // 0: keeper.v1.ProfileKind
 	(AnswerState)(0),         // 1: keeper.v1.AnswerState
@@ -1981,37 +2012,39 @@ var file_keeper_v1_calls_proto_goTypes = []any{
 	nil,                      // 27: keeper.v1.StrategyQuestion.ExceptEntry
 	nil,                      // 28: keeper.v1.ChosenInstance.LabelsEntry
 	nil,                      // 29: keeper.v1.ChosenInstance.AddressesEntry
-	nil,                      // 30: keeper.v1.CommandRun.LabelsEntry
-	nil,                      // 31: keeper.v1.HandlerEvent.LabelsEntry
-	(LifeState)(0),           // 32: keeper.v1.LifeState
+	nil,                      // 30: keeper.v1.ChosenInstance.MetadataEntry
+	nil,                      // 31: keeper.v1.CommandRun.LabelsEntry
+	nil,                      // 32: keeper.v1.HandlerEvent.LabelsEntry
+	(LifeState)(0),           // 33: keeper.v1.LifeState
 }
 var file_keeper_v1_calls_proto_depIdxs = []int32{
 	0,  // 0: keeper.v1.ProfileOrder.kind:type_name -> keeper.v1.ProfileKind
 	26, // 1: keeper.v1.StrategyQuestion.near:type_name -> keeper.v1.StrategyQuestion.NearEntry
 	27, // 2: keeper.v1.StrategyQuestion.except:type_name -> keeper.v1.StrategyQuestion.ExceptEntry
 	10, // 3: keeper.v1.StrategyChoice.instances:type_name -> keeper.v1.ChosenInstance
-	32, // 4: keeper.v1.ChosenInstance.state:type_name -> keeper.v1.LifeState
+	33, // 4: keeper.v1.ChosenInstance.state:type_name -> keeper.v1.LifeState
 	28, // 5: keeper.v1.ChosenInstance.labels:type_name -> keeper.v1.ChosenInstance.LabelsEntry
 	29, // 6: keeper.v1.ChosenInstance.addresses:type_name -> keeper.v1.ChosenInstance.AddressesEntry
 	11, // 7: keeper.v1.ChosenInstance.slot:type_name -> keeper.v1.HeldSlot
-	30, // 8: keeper.v1.CommandRun.labels:type_name -> keeper.v1.CommandRun.LabelsEntry
-	13, // 9: keeper.v1.CommandRun.handler:type_name -> keeper.v1.HandlerFence
-	15, // 10: keeper.v1.CommandAnswers.answers:type_name -> keeper.v1.InstanceAnswer
-	1,  // 11: keeper.v1.InstanceAnswer.state:type_name -> keeper.v1.AnswerState
-	17, // 12: keeper.v1.HandlersServe.events:type_name -> keeper.v1.EventFilter
-	18, // 13: keeper.v1.HandlersServe.schedules:type_name -> keeper.v1.Schedule
-	20, // 14: keeper.v1.HandlersWork.ask:type_name -> keeper.v1.StrategyAsk
-	22, // 15: keeper.v1.HandlersWork.task:type_name -> keeper.v1.HandlerTask
-	8,  // 16: keeper.v1.StrategyAsk.question:type_name -> keeper.v1.StrategyQuestion
-	23, // 17: keeper.v1.HandlerTask.event:type_name -> keeper.v1.HandlerEvent
-	24, // 18: keeper.v1.HandlerEvent.problem:type_name -> keeper.v1.EventProblem
-	31, // 19: keeper.v1.HandlerEvent.labels:type_name -> keeper.v1.HandlerEvent.LabelsEntry
-	11, // 20: keeper.v1.HandlerEvent.slot:type_name -> keeper.v1.HeldSlot
-	21, // [21:21] is the sub-list for method output_type
-	21, // [21:21] is the sub-list for method input_type
-	21, // [21:21] is the sub-list for extension type_name
-	21, // [21:21] is the sub-list for extension extendee
-	0,  // [0:21] is the sub-list for field type_name
+	30, // 8: keeper.v1.ChosenInstance.metadata:type_name -> keeper.v1.ChosenInstance.MetadataEntry
+	31, // 9: keeper.v1.CommandRun.labels:type_name -> keeper.v1.CommandRun.LabelsEntry
+	13, // 10: keeper.v1.CommandRun.handler:type_name -> keeper.v1.HandlerFence
+	15, // 11: keeper.v1.CommandAnswers.answers:type_name -> keeper.v1.InstanceAnswer
+	1,  // 12: keeper.v1.InstanceAnswer.state:type_name -> keeper.v1.AnswerState
+	17, // 13: keeper.v1.HandlersServe.events:type_name -> keeper.v1.EventFilter
+	18, // 14: keeper.v1.HandlersServe.schedules:type_name -> keeper.v1.Schedule
+	20, // 15: keeper.v1.HandlersWork.ask:type_name -> keeper.v1.StrategyAsk
+	22, // 16: keeper.v1.HandlersWork.task:type_name -> keeper.v1.HandlerTask
+	8,  // 17: keeper.v1.StrategyAsk.question:type_name -> keeper.v1.StrategyQuestion
+	23, // 18: keeper.v1.HandlerTask.event:type_name -> keeper.v1.HandlerEvent
+	24, // 19: keeper.v1.HandlerEvent.problem:type_name -> keeper.v1.EventProblem
+	32, // 20: keeper.v1.HandlerEvent.labels:type_name -> keeper.v1.HandlerEvent.LabelsEntry
+	11, // 21: keeper.v1.HandlerEvent.slot:type_name -> keeper.v1.HeldSlot
+	22, // [22:22] is the sub-list for method output_type
+	22, // [22:22] is the sub-list for method input_type
+	22, // [22:22] is the sub-list for extension type_name
+	22, // [22:22] is the sub-list for extension extendee
+	0,  // [0:22] is the sub-list for field type_name
 }
 
 func init() { file_keeper_v1_calls_proto_init() }
@@ -2041,7 +2074,7 @@ func file_keeper_v1_calls_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_keeper_v1_calls_proto_rawDesc), len(file_keeper_v1_calls_proto_rawDesc)),
 			NumEnums:      2,
-			NumMessages:   30,
+			NumMessages:   31,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

@@ -94,8 +94,11 @@ type Life struct {
 	Errors uint32 `protobuf:"varint,30,opt,name=errors,proto3" json:"errors,omitempty"`
 	// Why the process is unhealthy; empty: it is not. Its health function or a probe such as `deploy.up` has failed three
 	// times in a row, or it stands by while a callback hangs.
-	ProbeFault    string `protobuf:"bytes,31,opt,name=probe_fault,json=probeFault,proto3" json:"probe_fault,omitempty"`
-	Probes        uint32 `protobuf:"varint,32,opt,name=probes,proto3" json:"probes,omitempty"` // grows with each health check that passes; 0: the process is not checked
+	ProbeFault string `protobuf:"bytes,31,opt,name=probe_fault,json=probeFault,proto3" json:"probe_fault,omitempty"`
+	Probes     uint32 `protobuf:"varint,32,opt,name=probes,proto3" json:"probes,omitempty"` // grows with each health check that passes; 0: the process is not checked
+	// What the process tells its callers. Both may change while it runs. They need bit 16 of `Welcome.serves`.
+	Metadata      map[string]string `protobuf:"bytes,33,rep,name=metadata,proto3" json:"metadata,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`
+	Weight        *uint32           `protobuf:"varint,34,opt,name=weight,proto3,oneof" json:"weight,omitempty"` // its share of the picks, from 0 to 10,000; if absent, 100
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -196,6 +199,20 @@ func (x *Life) GetProbeFault() string {
 func (x *Life) GetProbes() uint32 {
 	if x != nil {
 		return x.Probes
+	}
+	return 0
+}
+
+func (x *Life) GetMetadata() map[string]string {
+	if x != nil {
+		return x.Metadata
+	}
+	return nil
+}
+
+func (x *Life) GetWeight() uint32 {
+	if x != nil && x.Weight != nil {
+		return *x.Weight
 	}
 	return 0
 }
@@ -580,8 +597,10 @@ type Peer struct {
 	Slot      uint32                 `protobuf:"varint,8,opt,name=slot,proto3" json:"slot,omitempty"`
 	Epoch     uint64                 `protobuf:"varint,9,opt,name=epoch,proto3" json:"epoch,omitempty"` // 0: no slot
 	// A bit mask of what is set. 1: state, away, slot and epoch. 2: load. 4: all fields. 8: the instance is gone.
-	Fields        uint32 `protobuf:"varint,10,opt,name=fields,proto3" json:"fields,omitempty"`
-	FirstAddress  string `protobuf:"bytes,11,opt,name=first_address,json=firstAddress,proto3" json:"first_address,omitempty"` // with bit 4 and several addresses: the name of the process's first address
+	Fields        uint32            `protobuf:"varint,10,opt,name=fields,proto3" json:"fields,omitempty"`
+	FirstAddress  string            `protobuf:"bytes,11,opt,name=first_address,json=firstAddress,proto3" json:"first_address,omitempty"`                                               // with bit 4 and several addresses: the name of the process's first address
+	Metadata      map[string]string `protobuf:"bytes,12,rep,name=metadata,proto3" json:"metadata,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"` // with bit 4
+	Weight        *uint32           `protobuf:"varint,13,opt,name=weight,proto3,oneof" json:"weight,omitempty"`                                                                        // with bit 4; if absent, 100
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -693,11 +712,25 @@ func (x *Peer) GetFirstAddress() string {
 	return ""
 }
 
+func (x *Peer) GetMetadata() map[string]string {
+	if x != nil {
+		return x.Metadata
+	}
+	return nil
+}
+
+func (x *Peer) GetWeight() uint32 {
+	if x != nil && x.Weight != nil {
+		return *x.Weight
+	}
+	return 0
+}
+
 var File_keeper_v1_life_proto protoreflect.FileDescriptor
 
 const file_keeper_v1_life_proto_rawDesc = "" +
 	"\n" +
-	"\x14keeper/v1/life.proto\x12\tkeeper.v1\"\xbd\x02\n" +
+	"\x14keeper/v1/life.proto\x12\tkeeper.v1\"\xdd\x03\n" +
 	"\x04Life\x12*\n" +
 	"\x05state\x18\x01 \x01(\x0e2\x14.keeper.v1.LifeStateR\x05state\x12\x14\n" +
 	"\x05epoch\x18\x02 \x01(\x04R\x05epoch\x12\x12\n" +
@@ -710,7 +743,13 @@ const file_keeper_v1_life_proto_rawDesc = "" +
 	"\x06errors\x18\x1e \x01(\rR\x06errors\x12\x1f\n" +
 	"\vprobe_fault\x18\x1f \x01(\tR\n" +
 	"probeFault\x12\x16\n" +
-	"\x06probes\x18  \x01(\rR\x06probes\"d\n" +
+	"\x06probes\x18  \x01(\rR\x06probes\x129\n" +
+	"\bmetadata\x18! \x03(\v2\x1d.keeper.v1.Life.MetadataEntryR\bmetadata\x12\x1b\n" +
+	"\x06weight\x18\" \x01(\rH\x00R\x06weight\x88\x01\x01\x1a;\n" +
+	"\rMetadataEntry\x12\x10\n" +
+	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
+	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01B\t\n" +
+	"\a_weight\"d\n" +
 	"\vCommandInfo\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12 \n" +
 	"\vdescription\x18\x02 \x01(\tR\vdescription\x12\x1f\n" +
@@ -744,7 +783,7 @@ const file_keeper_v1_life_proto_rawDesc = "" +
 	"\x05whole\x18\x03 \x01(\bR\x05whole\x12%\n" +
 	"\x05peers\x18\x04 \x03(\v2\x0f.keeper.v1.PeerR\x05peers\x12\x12\n" +
 	"\x04more\x18\a \x01(\bR\x04more\x12\x14\n" +
-	"\x05slots\x18\x06 \x01(\rR\x05slots\"\xd9\x03\n" +
+	"\x05slots\x18\x06 \x01(\rR\x05slots\"\xf9\x04\n" +
 	"\x04Peer\x12\x16\n" +
 	"\x06number\x18\x01 \x01(\rR\x06number\x12\x12\n" +
 	"\x04name\x18\x02 \x01(\tR\x04name\x123\n" +
@@ -757,13 +796,19 @@ const file_keeper_v1_life_proto_rawDesc = "" +
 	"\x05epoch\x18\t \x01(\x04R\x05epoch\x12\x16\n" +
 	"\x06fields\x18\n" +
 	" \x01(\rR\x06fields\x12#\n" +
-	"\rfirst_address\x18\v \x01(\tR\ffirstAddress\x1a9\n" +
+	"\rfirst_address\x18\v \x01(\tR\ffirstAddress\x129\n" +
+	"\bmetadata\x18\f \x03(\v2\x1d.keeper.v1.Peer.MetadataEntryR\bmetadata\x12\x1b\n" +
+	"\x06weight\x18\r \x01(\rH\x00R\x06weight\x88\x01\x01\x1a9\n" +
 	"\vLabelsEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\x1a<\n" +
 	"\x0eAddressesEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
-	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01*\x9c\x01\n" +
+	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\x1a;\n" +
+	"\rMetadataEntry\x12\x10\n" +
+	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
+	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01B\t\n" +
+	"\a_weight*\x9c\x01\n" +
 	"\tLifeState\x12\x15\n" +
 	"\x11LIFE_STATE_JOINED\x10\x00\x12\x16\n" +
 	"\x12LIFE_STATE_STANDBY\x10\x01\x12\x17\n" +
@@ -785,7 +830,7 @@ func file_keeper_v1_life_proto_rawDescGZIP() []byte {
 }
 
 var file_keeper_v1_life_proto_enumTypes = make([]protoimpl.EnumInfo, 1)
-var file_keeper_v1_life_proto_msgTypes = make([]protoimpl.MessageInfo, 8)
+var file_keeper_v1_life_proto_msgTypes = make([]protoimpl.MessageInfo, 10)
 var file_keeper_v1_life_proto_goTypes = []any{
 	(LifeState)(0),      // 0: keeper.v1.LifeState
 	(*Life)(nil),        // 1: keeper.v1.Life
@@ -794,21 +839,25 @@ var file_keeper_v1_life_proto_goTypes = []any{
 	(*Discover)(nil),    // 4: keeper.v1.Discover
 	(*Presence)(nil),    // 5: keeper.v1.Presence
 	(*Peer)(nil),        // 6: keeper.v1.Peer
-	nil,                 // 7: keeper.v1.Peer.LabelsEntry
-	nil,                 // 8: keeper.v1.Peer.AddressesEntry
+	nil,                 // 7: keeper.v1.Life.MetadataEntry
+	nil,                 // 8: keeper.v1.Peer.LabelsEntry
+	nil,                 // 9: keeper.v1.Peer.AddressesEntry
+	nil,                 // 10: keeper.v1.Peer.MetadataEntry
 }
 var file_keeper_v1_life_proto_depIdxs = []int32{
-	0, // 0: keeper.v1.Life.state:type_name -> keeper.v1.LifeState
-	2, // 1: keeper.v1.Life.commands:type_name -> keeper.v1.CommandInfo
-	6, // 2: keeper.v1.Presence.peers:type_name -> keeper.v1.Peer
-	7, // 3: keeper.v1.Peer.labels:type_name -> keeper.v1.Peer.LabelsEntry
-	8, // 4: keeper.v1.Peer.addresses:type_name -> keeper.v1.Peer.AddressesEntry
-	0, // 5: keeper.v1.Peer.state:type_name -> keeper.v1.LifeState
-	6, // [6:6] is the sub-list for method output_type
-	6, // [6:6] is the sub-list for method input_type
-	6, // [6:6] is the sub-list for extension type_name
-	6, // [6:6] is the sub-list for extension extendee
-	0, // [0:6] is the sub-list for field type_name
+	0,  // 0: keeper.v1.Life.state:type_name -> keeper.v1.LifeState
+	2,  // 1: keeper.v1.Life.commands:type_name -> keeper.v1.CommandInfo
+	7,  // 2: keeper.v1.Life.metadata:type_name -> keeper.v1.Life.MetadataEntry
+	6,  // 3: keeper.v1.Presence.peers:type_name -> keeper.v1.Peer
+	8,  // 4: keeper.v1.Peer.labels:type_name -> keeper.v1.Peer.LabelsEntry
+	9,  // 5: keeper.v1.Peer.addresses:type_name -> keeper.v1.Peer.AddressesEntry
+	0,  // 6: keeper.v1.Peer.state:type_name -> keeper.v1.LifeState
+	10, // 7: keeper.v1.Peer.metadata:type_name -> keeper.v1.Peer.MetadataEntry
+	8,  // [8:8] is the sub-list for method output_type
+	8,  // [8:8] is the sub-list for method input_type
+	8,  // [8:8] is the sub-list for extension type_name
+	8,  // [8:8] is the sub-list for extension extendee
+	0,  // [0:8] is the sub-list for field type_name
 }
 
 func init() { file_keeper_v1_life_proto_init() }
@@ -816,13 +865,15 @@ func file_keeper_v1_life_proto_init() {
 	if File_keeper_v1_life_proto != nil {
 		return
 	}
+	file_keeper_v1_life_proto_msgTypes[0].OneofWrappers = []any{}
+	file_keeper_v1_life_proto_msgTypes[5].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{TypeRegistry: types,
 		File: protoimpl.DescBuilder{FileRegistry: files,
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_keeper_v1_life_proto_rawDesc), len(file_keeper_v1_life_proto_rawDesc)),
 			NumEnums:      1,
-			NumMessages:   8,
+			NumMessages:   10,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

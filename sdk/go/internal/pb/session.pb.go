@@ -1282,6 +1282,7 @@ type Welcome struct {
 	// 4: it answers `command_run` with an empty first part as soon as the command is in the log.
 	// 8: it accepts `Call.request`, `Sample.readings` and pprof, and sets `Command.profile`, the flags of `Status` and
 	// all time limits of `Assignment`. Keepers have bit 8 from version 0.12.0 on.
+	// 16: it accepts `Life.metadata` and `Life.weight`.
 	Serves        uint64 `protobuf:"varint,20,opt,name=serves,proto3" json:"serves,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache

@@ -6,9 +6,11 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"log/slog"
 	"runtime"
 	"runtime/pprof"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"google.golang.org/protobuf/proto"
@@ -28,6 +30,10 @@ type Profiler struct {
 	Session *session.Session
 	Group   *work.Group
 	Allowed bool
+	Log     *slog.Logger
+
+	// isCPUShared says that the program has used the runtime's only CPU profiler.
+	isCPUShared atomic.Bool
 
 	mu      sync.Mutex
 	orders  map[string]context.CancelFunc
@@ -102,6 +108,9 @@ func (p *Profiler) share(ctx context.Context, order *pb.ProfileOrder) (*capture,
 	if !p.Allowed {
 		return nil, errors.New("this process forbids profiles (keeper.WithoutProfiles or KEEPER_PROFILING=off)")
 	}
+	if order.GetRoutine() && order.GetKind() == pb.ProfileKind_PROFILE_KIND_CPU && p.isCPUShared.Load() {
+		return nil, errors.New("the program uses Go's only CPU profiler itself, so it gives no routine profiles")
+	}
 	p.mu.Lock()
 	// A capture without users has been cancelled. Wait until it has ended.
 	for p.running != nil && p.running.users == 0 {
@@ -141,6 +150,9 @@ func (p *Profiler) begin(order *pb.ProfileOrder) *capture {
 		defer cancel()
 		var out bytes.Buffer
 		c.err = take(ctx, c.kind, time.Duration(seconds)*time.Second, &out)
+		if errors.Is(c.err, errCPUShared) && !p.isCPUShared.Swap(true) {
+			p.Log.Warn("this process gives no more routine profiles, because the program uses Go's only CPU profiler too")
+		}
 		if c.data = out.Bytes(); c.err == nil && len(c.data) > limits.ProfileBytes {
 			c.err = fmt.Errorf("the profile has %d bytes; the limit is %d", len(c.data), limits.ProfileBytes)
 		}
@@ -155,12 +167,7 @@ func (p *Profiler) begin(order *pb.ProfileOrder) *capture {
 func take(ctx context.Context, kind pb.ProfileKind, length time.Duration, out *bytes.Buffer) error {
 	switch kind {
 	case pb.ProfileKind_PROFILE_KIND_CPU:
-		if err := pprof.StartCPUProfile(out); err != nil {
-			return errors.New("the program is taking a CPU profile of its own: try again when that has ended")
-		}
-		work.Sleep(ctx, length)
-		pprof.StopCPUProfile()
-		return nil
+		return takeCPU(ctx, length, out)
 	case pb.ProfileKind_PROFILE_KIND_HEAP:
 		runtime.GC() // The profile shows the heap at the last collection.
 		return pprof.Lookup("heap").WriteTo(out, 0)

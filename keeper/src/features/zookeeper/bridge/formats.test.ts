@@ -48,3 +48,12 @@ test.each(instanceFormats)('%s reads what it writes, and gives a valid address o
     }
   }
 })
+
+test('a payload of Curator gets the metadata only if it has a member for it', () => {
+  const process = { startedMs: 1, presence: { metadata: { shard: 'a' }, weight: 7 } } as unknown as RosterProcess
+  const printed = (payload) =>
+    JSON.parse(childFormats.curator.print('h:1', process, { role: 'a/b', to: '/a', format: 'curator', payload }).data)
+      .payload
+  expect(printed({ id: 'x', metadata: { b: 'c' } })).toEqual({ id: 'x', metadata: { b: 'c', shard: 'a', weight: '7' } })
+  expect([printed({ id: 'x' }), printed(undefined)]).toEqual([{ id: 'x' }, null])
+})

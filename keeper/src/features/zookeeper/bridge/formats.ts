@@ -5,7 +5,7 @@ import { unescape as percentDecoded } from 'node:querystring'
 import { type HostPort, hostPortOf, parseHostPort } from '../../../base/address.js'
 import { limits } from '../../../base/limits.js'
 import type { InstanceFormat, RoleLine } from '../../../model/bridge.js'
-import { plainAddress, type RosterProcess } from '../../../model/presence.js'
+import { type Presence, plainAddress, type RosterProcess } from '../../../model/presence.js'
 
 /** The key of a child's address in an instance's `addresses`, unless its line in the bridge file names another. */
 export const DEFAULT_ADDRESS = 'tcp'
@@ -48,6 +48,19 @@ function addressOf(endpoint: unknown): string | undefined {
 /** Strips the prefix of Curator's protected mode and the counter of a sequential node from a name. */
 const bareName = (name: string): string => percentDecoded(name).replace(/^_c_[\da-f-]{36}-|[-_#]?\d{10}$/g, '')
 
+/** The metadata of a process, with its weight as text under `weight`. */
+const metadataOf = ({ metadata, weight }: Presence): Fields => ({
+  ...metadata,
+  ...(weight !== undefined && { weight: String(weight) }),
+})
+
+/** Adds a process's metadata to a payload that has a member `metadata`. Java refuses a member that its class lacks. */
+function payloadOf(payload: unknown, presence: Presence): unknown {
+  const { metadata } = fieldsOf(payload)
+  if (typeof metadata !== 'object' || metadata === null || Array.isArray(metadata)) return payload
+  return { ...fieldsOf(payload), metadata: { ...metadata, ...metadataOf(presence) } }
+}
+
 const address: ChildFormat = {
   expected: 'host:port in its data or in its name',
   sequential: false,
@@ -72,7 +85,8 @@ const curator: ChildFormat = {
     return address === undefined ? undefined : { address, isDisabled: enabled === false, others: ssl ? { ssl } : {} }
   },
   // Omits `enabled`, because older Curator clients refuse unknown fields.
-  print(address, { startedMs }, { to, payload = null }) {
+  print(address, { startedMs, presence }, { to, payload: given = null }) {
+    const payload = payloadOf(given, presence)
     const { host, port } = parseHostPort(address)
     // The id has the form of a UUID. It is a hash, so every leader gives an address the same node name.
     const hash = createHash('sha256').update(`${to}/${address}`).digest('hex')
@@ -96,14 +110,17 @@ const serverset: ChildFormat = {
     })
     return { address, isDisabled: status !== 'ALIVE', others: Object.fromEntries(others.slice(0, limits.labelsMax)) }
   },
-  print(address, { presence: { addresses, slot, epoch } }) {
+  print(address, { presence }) {
+    const { addresses, slot, epoch } = presence
     const endpoints = Object.entries(addresses).flatMap(([name, text]): [string, HostPort][] => {
       const plain = plainAddress(text)
       return plain ? [[name, parseHostPort(plain)]] : []
     })
     const member = { serviceEndpoint: parseHostPort(address), additionalEndpoints: Object.fromEntries(endpoints) }
+    const metadata = metadataOf(presence)
     // Only the holder of a slot has an epoch above 0.
-    return { name: 'member_', data: JSON.stringify({ ...member, status: 'ALIVE', ...(epoch > 0 && { shard: slot }) }) }
+    const optional = { ...(epoch > 0 && { shard: slot }), ...(Object.keys(metadata).length > 0 && { metadata }) }
+    return { name: 'member_', data: JSON.stringify({ ...member, status: 'ALIVE', ...optional }) }
   },
 }
 

@@ -21,12 +21,12 @@ export class RoleNodes {
   readonly #staleAddresses = new Set<string>()
   /** Addresses to plan again at the next recheck, each with any fault. The edit may have failed, or be blocked. */
   readonly #unsettled = new Map<string, string | undefined>()
-  /** The active processes that are disconnected or unhealthy. */
+  /** The active processes that are disconnected or unhealthy, or have the weight 0. */
   readonly #excluded = new Set<string>()
   /** The active processes without a usable address. */
   readonly #unreachable = new Set<string>()
-  /** True if most of the role is disconnected or unhealthy, so that discovery returns the excluded ones too. */
-  #picksExcluded = false
+  /** The excluded processes that discovery returns nevertheless, as when most of the role is disconnected. */
+  #pickedAnyway = new Set<string>()
   #acl: Acl | undefined
 
   constructor(sources: RosterSources, line: RoleLine) {
@@ -84,11 +84,14 @@ export class RoleNodes {
     }
     this.#staleInstances.clear()
     const listed = this.#excluded.size > 0 ? this.#roster.list() : []
-    const known = listed.map(({ slot: _, away, ...one }) => ({ instance: { ...one, role: this.line.role }, away }))
+    const known = listed.map(({ slot: number, epoch, away, ...one }) => ({
+      instance: { ...one, role: this.line.role, ...(epoch > 0 && { slot: { number, epoch } }) },
+      away,
+    }))
     // `choosable` is the rule of service discovery, so ZooKeeper's clients find the same processes as SDK clients.
-    const picksExcluded = choosable(known).some(({ name }) => this.#excluded.has(name))
-    if (picksExcluded !== this.#picksExcluded) this.#mark(this.#excluded)
-    this.#picksExcluded = picksExcluded
+    const picked = new Set(choosable(known).flatMap(({ name }) => (this.#excluded.has(name) ? [name] : [])))
+    this.#mark([...this.#excluded].filter((name) => picked.has(name) !== this.#pickedAnyway.has(name)))
+    this.#pickedAnyway = picked
   }
 
   #mark(names: Iterable<string>): void {
@@ -101,7 +104,7 @@ export class RoleNodes {
     this.#excluded.delete(name)
     this.#unreachable.delete(name)
     if (presence?.state !== 'active') return
-    if (presence.away) this.#excluded.add(name)
+    if (presence.away || presence.weight === 0) this.#excluded.add(name)
     if (this.#addressOf(presence) === undefined) this.#unreachable.add(name)
   }
 
@@ -115,7 +118,9 @@ export class RoleNodes {
   /** Returns the newest process at the address that service discovery may return. */
   #pickedAt(address: string): RosterProcess | undefined {
     const isPicked = ({ presence }: RosterProcess): boolean =>
-      presence.state === 'active' && (!presence.away || this.#picksExcluded) && this.#addressOf(presence) === address
+      presence.state === 'active' &&
+      (!this.#excluded.has(presence.name) || this.#pickedAnyway.has(presence.name)) &&
+      this.#addressOf(presence) === address
     return this.#roster
       .processesAt(address)
       .filter(isPicked)

@@ -61,6 +61,23 @@ test('one change among 3,000 processes reads a few records, and a new leader wri
   expect(proposals).not.toHaveBeenCalled()
 }, 30_000)
 
+test('a child follows the metadata and the weight, and the weight 0 removes it unless all have it', async () => {
+  const { tree, publish, start, report, settle } = lead()
+  await publish('serverset')
+  for (const at of [1, 2]) start(at)
+  const [first] = await settle()
+  report(1, { weight: 7, metadata: { shard: 'a' } })
+  await settle()
+  expect(JSON.parse(Buffer.from(tree.data(first, tree.node(first))).toString()).metadata).toEqual({
+    shard: 'a',
+    weight: '7',
+  })
+  report(2, { weight: 0 })
+  expect(await settle()).toEqual([first])
+  report(1, { weight: 0 })
+  expect(await settle()).toHaveLength(2)
+})
+
 test('a process that seems bad has no child, unless most of the role seems so', async () => {
   const { publish, start, report, settle } = lead()
   await publish('address')

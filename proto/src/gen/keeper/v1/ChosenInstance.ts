@@ -11,7 +11,10 @@ export interface ChosenInstance {
   'addresses'?: ({[key: string]: string});
   'load'?: (number | string);
   'slot'?: (_keeper_v1_HeldSlot | null);
+  'metadata'?: ({[key: string]: string});
+  'weight'?: (number);
   '_slot'?: "slot";
+  '_weight'?: "weight";
 }
 
 export interface ChosenInstance__Output {
@@ -22,5 +25,8 @@ export interface ChosenInstance__Output {
   'addresses': ({[key: string]: string});
   'load': (number);
   'slot'?: (_keeper_v1_HeldSlot__Output | null);
+  'metadata': ({[key: string]: string});
+  'weight'?: (number);
   '_slot'?: "slot";
+  '_weight'?: "weight";
 }

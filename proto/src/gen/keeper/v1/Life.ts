@@ -15,6 +15,9 @@ export interface Life {
   'errors'?: (number);
   'probeFault'?: (string);
   'probes'?: (number);
+  'metadata'?: ({[key: string]: string});
+  'weight'?: (number);
+  '_weight'?: "weight";
 }
 
 export interface Life__Output {
@@ -28,4 +31,7 @@ export interface Life__Output {
   'errors': (number);
   'probeFault': (string);
   'probes': (number);
+  'metadata': ({[key: string]: string});
+  'weight'?: (number);
+  '_weight'?: "weight";
 }

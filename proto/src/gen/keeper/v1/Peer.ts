@@ -15,6 +15,9 @@ export interface Peer {
   'epoch'?: (number | string | Long);
   'fields'?: (number);
   'firstAddress'?: (string);
+  'metadata'?: ({[key: string]: string});
+  'weight'?: (number);
+  '_weight'?: "weight";
 }
 
 export interface Peer__Output {
@@ -29,4 +32,7 @@ export interface Peer__Output {
   'epoch': (string);
   'fields': (number);
   'firstAddress': (string);
+  'metadata': ({[key: string]: string});
+  'weight'?: (number);
+  '_weight'?: "weight";
 }

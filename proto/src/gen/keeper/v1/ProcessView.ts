@@ -19,6 +19,9 @@ export interface ProcessView {
   'startedMs'?: (number | string | Long);
   'labels'?: ({[key: string]: string});
   'addresses'?: ({[key: string]: string});
+  'metadata'?: ({[key: string]: string});
+  'weight'?: (number);
+  '_weight'?: "weight";
 }
 
 export interface ProcessView__Output {
@@ -37,4 +40,7 @@ export interface ProcessView__Output {
   'startedMs': (string);
   'labels': ({[key: string]: string});
   'addresses': ({[key: string]: string});
+  'metadata': ({[key: string]: string});
+  'weight'?: (number);
+  '_weight'?: "weight";
 }

@@ -6,10 +6,12 @@ export interface ProfileOrder {
   'kind'?: (_keeper_v1_ProfileKind);
   'seconds'?: (number);
   'allowLongPause'?: (boolean);
+  'routine'?: (boolean);
 }
 
 export interface ProfileOrder__Output {
   'kind': (_keeper_v1_ProfileKind__Output);
   'seconds': (number);
   'allowLongPause': (boolean);
+  'routine': (boolean);
 }
