@@ -3,7 +3,9 @@ import { once } from 'node:events'
 import { mkdir, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
+import { setTimeout } from 'node:timers/promises'
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest'
+import { limits } from '../../keeper/src/base/limits.js'
 import { keeperCommand } from '../harness/command-line.js'
 import { KeeperProcess, until } from '../harness/keeper-process.js'
 import { RunningCommand } from '../harness/running-command.js'
@@ -122,6 +124,8 @@ test('each signal reaches a command once, whether it is sent to keeper exec or t
       [pid, 'SIGUSR2'],
       [pid, signal],
     ] as const) {
+      // Sooner, it would be a wrapper's copy of the group's signal.
+      if (to === pid && ['SIGINT', 'SIGTERM'].includes(name)) await setTimeout(limits.signalRepeatMs)
       process.kill(to, name)
       await prints(name)
     }

@@ -52,7 +52,8 @@ export const fileLimits = {
   childSignalWaitMs: 30,
   /** A signal that the process group got longer ago than this counts as a separate signal. */
   childSignalAgeMs: 1_000,
-  signalRepeatMs: 500, // a further SIGTERM or SIGINT within this time counts as a wrapper's copy of the first
+  /** A further SIGTERM or SIGINT within this time counts as a wrapper's copy of the first. */
+  signalRepeatMs: 500,
   childFinalStateMs: 500,
   /** Between two reports of progress while `keeper exec` waits for the end of its program. */
   childProgressMs: 50,

@@ -132,4 +132,5 @@ test('a background capture gives way to that of a client, which begins once the 
   await expect(take({ background: { problem: 'slow' } })).rejects.toThrow('another profile is running')
   captures.receive(session, { id: sent[2].id, data: Buffer.from('heap'), last: true })
   expect(String((await asked).bytes)).toBe('heap')
+  expect([sent[0].profile.routine, sent[2].profile.routine]).toEqual([true, false])
 })
