@@ -107,8 +107,10 @@ function typeHint(types: string, value: unknown): string {
   if (typeof value !== 'string') return ''
   if (/integer|number/.test(types) && /^-?\d[\d.]*[,'\s]\d[\d.,'\s]*$/.test(value))
     return ': write a decimal point, and no separator of thousands'
-  if (/integer|number/.test(types) && /^[-+]?\d{19,}$/.test(value) && int64Of(value, Number(value)) === undefined)
-    return ': it is beyond the range of int64'
+  if (/integer|number/.test(types) && /^[-+]?\d{19,}$/.test(value))
+    return int64Of(value, Number(value)) === undefined
+      ? ': it is beyond the range of int64'
+      : ': write it without quotes'
   if (/array|object/.test(types) && /^\s*[[{]/.test(value))
     return ': a text with brackets must be JSON, with double quotes'
   return ''

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { isGoDuration, toUnit } from './units.js'
+import { isGoDuration, quantityPattern, toUnit, units } from './units.js'
 
 test.each([
   ['300ms', 'ms', 300],
@@ -32,6 +32,7 @@ test.each([
   ['7B', 'bytes', 7],
 ])('%s in %s is %d', (text, unit, expected) => {
   expect(toUnit(text, unit)).toBe(expected)
+  expect(text.trim()).toMatch(new RegExp(quantityPattern(units[unit] as never)))
 })
 
 test.each([

@@ -54,6 +54,12 @@ export const units: Readonly<Record<string, Unit>> = {
   bytes: { suffixes: sizes, scale: 1n, examples: '"512B", "64KiB", "10MB"' },
 }
 
+/** A pattern for the quantities of a unit, for editors. */
+export function quantityPattern({ suffixes }: Unit): string {
+  const one = `(?:\\d+(?:\\.\\d*)?|\\.\\d+) ?(?:${Object.keys(suffixes).join('|')})`
+  return `^[-+]?(?:0|${suffixes === sizes ? one : `(?:${one} ?)+`})$`
+}
+
 /** The schema's `format` for a text that Go's time.ParseDuration reads. */
 export const GO_DURATION = 'go-duration'
 

@@ -1,5 +1,5 @@
 import { isArray, isObject, type Json, type JsonObject } from '../text/json.js'
-import { units } from '../text/units.js'
+import { quantityPattern, units } from '../text/units.js'
 import { type Dialect, toDraft07 } from './draft-07.js'
 
 /** The schemas of one config for editors, in draft-07. Each is a file of its own in the same folder. */
@@ -114,7 +114,7 @@ const withPattern = (schema: JsonObject): JsonObject =>
 function withText(schema: JsonObject, types: readonly string[]): JsonObject {
   const { unit } = schema
   const known = typeof unit === 'string' ? units[unit] : undefined
-  const quantity = known ? `^-?\\d+(?:\\.\\d+)? ?(?:${Object.keys(known.suffixes).join('|')})$|` : ''
+  const quantity = known ? `${quantityPattern(known)}|` : ''
   const expected = `expected ${types.join(' or ')}${known ? `, or text such as ${known.examples}` : ''}, or \${ref:…}`
   return { ...schema, type: [...types, 'string'], pattern: quantity + reference, patternErrorMessage: expected }
 }

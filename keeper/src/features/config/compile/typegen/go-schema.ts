@@ -1,3 +1,4 @@
+import { plainJson } from '@keeper/proto/wire'
 import { at, isArray, isObject, type Json, type JsonObject } from '../text/json.js'
 import { GO_DURATION } from '../text/units.js'
 import { any, type DurationUnit, type GoField, type GoType, plain } from './go-types.js'
@@ -231,7 +232,7 @@ function comment(schema: Json | undefined): string {
   const { description, unit } = schema
   const parts = [
     typeof description === 'string' ? description.trim() : '',
-    isArray(schema.enum) ? `One of ${schema.enum.map((value) => JSON.stringify(value)).join(', ')}.` : '',
+    isArray(schema.enum) ? `One of ${schema.enum.map((value) => plainJson(value)).join(', ')}.` : '',
     typeof unit === 'string' && !isDuration(unit) ? `Unit: ${unit}.` : '',
   ]
   return parts.filter(Boolean).join(' ').replace(/\s+/g, ' ')

@@ -194,7 +194,7 @@ function union(types: readonly string[]): string {
 
 function literal(value: Json): string {
   if (isArray(value)) return `readonly [${value.map(literal).join(', ')}]`
-  if (!isObject(value)) return JSON.stringify(value)
+  if (!isObject(value)) return typeof value === 'bigint' ? `${value}n` : JSON.stringify(value)
   return membersType(Object.keys(value).map((key) => `${memberStart(key, true)}${literal(value[key] as Json)}`))
 }
 
