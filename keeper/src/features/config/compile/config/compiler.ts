@@ -3,8 +3,8 @@ import { SETTINGS_CONFIG } from '../../../../model/sources.js'
 import { locate } from '../formats/locate.js'
 import { SchemaCompiler } from '../schema/schema.js'
 import { bridgedSecrets } from '../source/bridge-file.js'
-import type { ConfigGroup } from '../source/group.js'
-import { settingsPath } from '../source/naming.js'
+import { type ConfigGroup, ignoredRule } from '../source/group.js'
+import { nameOf, settingsPath } from '../source/naming.js'
 import { defaultSettings, readSettings, type Settings } from '../source/settings.js'
 import { TreeGroups } from '../source/tree-groups.js'
 import { canonicalJson, hashOf, sha256 } from '../text/canonical.js'
@@ -74,7 +74,7 @@ export class IncrementalCompiler {
     schemas.evictUnused()
     const results = names.map((name) => this.#units.get(name)?.result as ConfigResult)
     return treeResult(config ? [config, ...results] : results, [
-      ...problems,
+      ...problems.map((problem) => withLeftOutError(problem, context.settings)),
       ...locate(findings, () => undefined),
       ...diagnostics,
       ...context.settings.problemsWith(names),
@@ -116,6 +116,16 @@ export class IncrementalCompiler {
       config: file && settingsConfig(settings, file),
     }
   }
+}
+
+/**
+ * A command line that does not know `formats` ignores the files that it names, and sends only a note for each. That
+ * note becomes an error, because the publish would remove their configs.
+ */
+function withLeftOutError(problem: Diagnostic, { formats }: Settings): Diagnostic {
+  if (problem.rule !== ignoredRule || !('name' in nameOf(problem.file, formats))) return problem
+  const message = 'the settings name its format, but this command line is too old to send it: upgrade keeper'
+  return { ...problem, severity: 'error', message }
 }
 
 interface ReadSettings {

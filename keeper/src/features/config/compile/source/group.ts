@@ -73,9 +73,11 @@ function add(
   else group.overlays.push({ file, format, when: { [naming.label]: naming.value } })
 }
 
+export const ignoredRule = 'name/ignored'
+
 export const ignoredNote = (file: string, why: string): Finding => ({
   severity: likeRoleFiles.test(file) || likeBridgeFile.test(file) ? 'warning' : 'note',
-  rule: 'name/ignored',
+  rule: ignoredRule,
   file,
   message: `no config: ${why}`,
 })

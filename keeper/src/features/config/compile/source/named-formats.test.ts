@@ -3,12 +3,13 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import { limits } from '../../../../base/limits.js'
-import { IncrementalCompiler } from '../config/compiler.js'
+import { compileTree, IncrementalCompiler } from '../config/compiler.js'
 import { outputOf } from '../config/result.js'
 import { explainValue } from '../refs/explain.js'
 import { compiled, diagnosticsOf, effective } from '../testing/effective.js'
 import { tree } from '../testing/tree.js'
 import type { SourceTree } from '../types.js'
+import { ignoredNote } from './group.js'
 import { NamedFormats } from './named-formats.js'
 import { watchTree } from './watcher.js'
 
@@ -82,6 +83,12 @@ test.each([
   [patterns(limits.formatPatternsMax + 1), /^error .*more than 200 patterns/],
 ])('a wrong setting gets its cause: %#', (formats, message) => {
   expect(diagnosticsOf(settings(formats))[0]).toMatch(message)
+})
+
+test('a named file that an older command line left out is an error, so that its config stays', () => {
+  const { files } = tree(settings({ '*.conf': 'text' }))
+  const isOk = (path: string) => compileTree({ files, problems: [ignoredNote(path, 'unknown')] }).ok
+  expect(['push/a.conf', 'push/README.md', 'push/.a.conf'].map(isOk)).toEqual([false, true, true])
 })
 
 test('a changed setting compiles the unchanged files again', () => {
