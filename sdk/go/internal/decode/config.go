@@ -38,7 +38,7 @@ func Into(data []byte, target any, units Units) ([]Warning, error) {
 	if !json.Valid(data) {
 		return nil, &Misfit{Path: "/", Problem: "it is not valid JSON"}
 	}
-	d := decoder{}
+	d := decoder{document: data}
 	at := place{isPointee: true}.under(units.tree())
 	err := d.value(bytes.TrimSpace(data), reflect.ValueOf(target).Elem(), at)
 	return d.warnings, err
@@ -46,7 +46,11 @@ func Into(data []byte, target any, units Units) ([]Warning, error) {
 
 // decoder is the state of one decoding.
 type decoder struct {
+	document []byte
 	path     []step
+	// items and members are stacks: each list or struct that is being decoded has its own at the end. That saves an allocation for each.
+	items    []raw
+	members  []taken
 	warnings []Warning
 	warned   map[string]map[string]bool // format → paths
 	// inPlace is set within an UnmarshalYAML, which may hand over pointers to its own fields. Otherwise maps and pointees
@@ -107,14 +111,13 @@ func (p place) field(f *field) place {
 
 // below decodes a member or an item.
 func (d *decoder) below(s step, data raw, v reflect.Value, at place) error {
-	defer d.enter(s)()
+	d.enter(s)
+	defer d.leave()
 	return d.value(data, v, at)
 }
 
-func (d *decoder) enter(s step) (leave func()) {
-	d.path = append(d.path, s)
-	return func() { d.path = d.path[:len(d.path)-1] }
-}
+func (d *decoder) enter(s step) { d.path = append(d.path, s) }
+func (d *decoder) leave()       { d.path = d.path[:len(d.path)-1] }
 
 // pointer returns the current path, which is "" for the whole value.
 func (d *decoder) pointer(isPattern bool) string {
@@ -141,6 +144,12 @@ func orRoot(path string) string {
 
 func (d *decoder) misfit(format string, args ...any) error {
 	return &Misfit{Path: orRoot(d.pointer(false)), Problem: fmt.Sprintf(format, args...)}
+}
+
+func (d *decoder) misfitAt(key, format string, args ...any) error {
+	d.enter(step{key: key, isField: true})
+	defer d.leave()
+	return d.misfit(format, args...)
 }
 
 // placed turns an error of a type's own method or of encoding/json into a misfit at the current path.

@@ -166,13 +166,14 @@ func TestDurations(t *testing.T) {
 }
 
 func TestLargeIDs(t *testing.T) {
+	expect[[]float64](t, map[string]string{"[\t9007199254740993]": "[9.007199254740992e+15] ! /*: a float64 rounds this 64-bit integer…"})
 	expect[struct {
 		IDs  []int64
 		ByID map[uint64]int64
 		Any  []any `json:"any"`
 	}](t, map[string]string{
-		`{"ids":[9007199254740993,"-9223372036854775808"],"byId":{"18446744073709551615":"9007199254740993"}}`:          "{[9007199254740993 -9223372036854775808] map[18446744073709551615:9007199254740993] []}",
-		`{"any":[9007199254740993,1152921504606846976,1152921504606847000,18446744073709551615,1000000000000000000,7]}`: "{[] map[] [9007199254740993 1152921504606846976 1152921504606847000 18446744073709551615 1e+18 7]}",
+		`{"ids":[9007199254740993,"-9223372036854775808"],"byId":{"18446744073709551615":"9007199254740993"}}`:                      "{[9007199254740993 -9223372036854775808] map[18446744073709551615:9007199254740993] []}",
+		`{"any":[9007199254740993,1152921504606846976,` + "\t" + `1152921504606847000,18446744073709551615,1000000000000000000,7]}`: "{[] map[] [9007199254740993 1152921504606846976 1152921504606847000 18446744073709551615 1e+18 7]}",
 		`{"ids":["9223372036854775808"]}`: "/ids/0: the number does not fit int64",
 	})
 }
@@ -247,6 +248,9 @@ func TestTypesThatUnmarshalThemselves(t *testing.T) {
 		IP  net.IP
 		Big *big.Int
 	}](t, map[string]string{`{"ip":"10.0.0.1","big":"123456789012345678901"}`: "{10.0.0.1 123456789012345678901}"})
+	expect[struct {
+		Both strange `json:"both" yaml:"both"`
+	}](t, map[string]string{`{"both":2}`: "{2} ! /both: the unmarshal method of decode.strange refuses the value…"})
 	expect[room](t, map[string]string{`{"zones":{"a":[{},{"idle":[]}]}}`: "/zones/a/1/idle: expected int64, got array"})
 	expect[zone](t, map[string]string{`{"max":1,"next":{}}`: "/next/max: it is missing", `{"max":""}`: "/max: it is missing"})
 }

@@ -75,7 +75,7 @@ func TestDescribe(t *testing.T) {
 			t.Errorf("%s\n got %s\nwant %s", path, got, want)
 		}
 	}
-	if &Describe[tree](nil)[0] != &Describe[tree](nil)[0] {
+	if first, second := Describe[tree](nil), Describe[tree](nil); &first[0] != &second[0] {
 		t.Error("the description is not cached")
 	}
 	expect[released](t, map[string]string{`{"idle":1.5,"inner":{"port":"80"}}`: "{1.5s {80}} ! …", `{}`: "/idle: it is missing"})

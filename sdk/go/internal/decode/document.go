@@ -20,6 +20,12 @@ func (r raw) isNumber() bool { return r[0] == '-' || '0' <= r[0] && r[0] <= '9' 
 func (r raw) isInteger() bool     { return r.isNumber() && !bytes.ContainsAny(r, ".eE") }
 func (r raw) isEmptyString() bool { return string(r) == `""` }
 
+// followsTab reports whether a tab comes before r, which is a part of document.
+func (r raw) followsTab(document []byte) bool {
+	at := cap(document) - cap(r)
+	return at > 0 && at <= len(document) && document[at-1] == '\t'
+}
+
 // kind names the JSON type as encoding/json does.
 func (r raw) kind() string {
 	switch {
@@ -69,7 +75,9 @@ func (r raw) members() iter.Seq2[raw, raw] {
 
 // next cuts the first value from the inside of a valid array or object. At the closing bracket it returns nil.
 func next(inside []byte) (value raw, rest []byte) {
-	inside = bytes.TrimLeft(inside, " \t\r\n,:")
+	for inside[0] <= ' ' || inside[0] == ',' || inside[0] == ':' {
+		inside = inside[1:]
+	}
 	depth := 0
 	for at := 0; ; at++ {
 		switch inside[at] {

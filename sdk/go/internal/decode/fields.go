@@ -53,11 +53,17 @@ type table struct {
 	readers []*field // inlined structs whose UnmarshalYAML reads the whole object
 }
 
-func (t *table) find(key string) match {
-	if found, ok := t.exact[key]; ok {
-		return found
+// find returns the match for a key, and the key's text.
+func (t *table) find(key raw) (match, string) {
+	// Most keys are written as their tag has them, and need no copy.
+	if found := t.exact[string(key[1:len(key)-1])]; found.claim != nil && found.key == string(key[1:len(key)-1]) && !slices.Contains(key, '\\') {
+		return found, found.key
 	}
-	return t.folded[fold(key)]
+	name := key.text()
+	if found, ok := t.exact[name]; ok {
+		return found, name
+	}
+	return t.folded[fold(name)], name
 }
 
 var tables sync.Map // reflect.Type → *table

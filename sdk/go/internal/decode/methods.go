@@ -73,7 +73,13 @@ func (d *decoder) byMethod(data raw, v reflect.Value, at place, own *methods) er
 	case method.IsValid() && (d.trial != 0 || !own.text && d.isForJSON(data, v, at, library)):
 		return d.byKind(data, v, at)
 	case method.IsValid():
-		return d.byForeign(data, v, at, library, method)
+		err := d.byForeign(data, v, at, library, method)
+		// A program with both tags may have run on such a value through encoding/json.
+		if err != nil && at.style.has(libJSON) && !data.isObject() && !data.isArray() && d.standard(data, v) == nil {
+			d.warn("the unmarshal method of %s refuses the value, so it is read as encoding/json reads it: write a value that the method takes", v.Type())
+			return nil
+		}
+		return err
 	case data.isObject() || data.isArray() || at.isOnly(libJSON):
 		return d.misfit("expected string, got %s", data.kind())
 	}

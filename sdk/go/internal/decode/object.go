@@ -19,7 +19,10 @@ type taken struct {
 // object decodes into a struct. units has those of a generated struct, by the names of its fields.
 func (d *decoder) object(data raw, v reflect.Value, at place, units map[string]time.Duration) error {
 	t := tableOf(v.Type())
-	members, others := t.sort(data)
+	start := len(d.members)
+	others := d.sort(t, data)
+	defer func() { d.members = d.members[:start] }()
+	members := d.members[start:]
 	if err := d.settleAll(t, members); err != nil {
 		return err
 	}
@@ -40,8 +43,7 @@ func (d *decoder) object(data raw, v reflect.Value, at place, units map[string]t
 	}
 	for _, f := range t.fields {
 		if f.required && len(f.claims) > 0 && !slices.ContainsFunc(members, f.isGivenBy) {
-			defer d.enter(step{key: f.claims[0].key, isField: true})()
-			return d.misfit("it is missing")
+			return d.misfitAt(f.claims[0].key, "it is missing")
 		}
 	}
 	return nil
@@ -51,18 +53,16 @@ func (f *field) isGivenBy(one taken) bool {
 	return one.field.contains(f) && !(one.data.isEmptyString() && isNumberOrBool(pointee(f.typ)))
 }
 
-// sort returns the members that fit a field, and the keys and values of those that go into the map for all others.
-func (t *table) sort(data raw) (members []taken, others [][2]raw) {
-	members = make([]taken, 0, len(t.fields))
+// sort pushes the members that fit a field. It returns the keys and values of those that go into the map for all others.
+func (d *decoder) sort(t *table, data raw) (others [][2]raw) {
 	for key, value := range data.members() {
-		name := key.text()
-		if found := t.find(name); found.claim != nil && (found.rank != byTypeName || value.isObject()) {
-			members = append(members, taken{match: found, name: name, data: value})
+		if found, name := t.find(key); found.claim != nil && (found.rank != byTypeName || value.isObject()) {
+			d.members = append(d.members, taken{match: found, name: name, data: value})
 		} else if t.rest != nil {
 			others = append(others, [2]raw{key, value})
 		}
 	}
-	return members, others
+	return others
 }
 
 // settleAll decides wherever two keys would write to the same field.
@@ -71,8 +71,7 @@ func (d *decoder) settleAll(t *table, members []taken) error {
 	for at := range members {
 		one := &members[at]
 		if one.isAmbiguous {
-			defer d.enter(step{key: one.name, isField: true})()
-			return d.misfit("the key fits the fields %s and %s: give one of them another key in its tag", one.field.name, one.rival.name)
+			return d.misfitAt(one.name, "the key fits the fields %s and %s: give one of them another key in its tag", one.field.name, one.rival.name)
 		}
 		if holder := holders[one.field.id]; holder != nil {
 			if err := d.settle(holder, one); err != nil {
@@ -100,7 +99,8 @@ func (d *decoder) settleAll(t *table, members []taken) error {
 
 // settle drops the weaker of two keys for one field, or fails if neither is weaker.
 func (d *decoder) settle(first, second *taken) error {
-	defer d.enter(step{key: second.name, isField: true})()
+	d.enter(step{key: second.name, isField: true})
+	defer d.leave()
 	isRespelled := strings.EqualFold(first.name, second.name)
 	winner, loser := first, second
 	switch {
@@ -124,7 +124,8 @@ func (d *decoder) settle(first, second *taken) error {
 }
 
 func (d *decoder) member(one taken, v reflect.Value, at place) error {
-	defer d.enter(step{key: one.name, isField: true})()
+	d.enter(step{key: one.name, isField: true})
+	defer d.leave()
 	f := one.field
 	switch {
 	case one.rival != nil:

@@ -4,7 +4,6 @@ import (
 	"encoding/json"
 	"errors"
 	"math"
-	"math/big"
 	"reflect"
 	"regexp"
 	"strconv"
@@ -39,6 +38,9 @@ func (d *decoder) scalar(data raw, v reflect.Value, at place) error {
 	case data.isString():
 		return d.fromText(data.text(), v)
 	case kind != reflect.Bool && data.isNumber():
+		if v.CanFloat() && data.followsTab(d.document) {
+			d.warn("a %s rounds this 64-bit integer: make the field an int64", kind)
+		}
 		if setNumber(v, string(data), 10) != nil {
 			return d.misfit("the number does not fit %s", kind)
 		}
@@ -132,15 +134,15 @@ func (d *decoder) mapKey(key raw, name string, v reflect.Value) error {
 }
 
 // exactNumber returns a float64, as encoding/json does, or an int64 or a uint64 for an id that a float64 would change.
-func exactNumber(data raw) (any, error) {
+func (d *decoder) exactNumber(data raw) (any, error) {
 	const exactUpTo = 1 << 53
 	text := string(data)
 	number, err := strconv.ParseFloat(text, 64)
 	if math.Abs(number) < exactUpTo || err != nil || !data.isInteger() {
 		return number, err
 	}
-	// A round float such as 1e18 is published in these digits, too.
-	if strconv.FormatFloat(number, 'f', -1, 64) == text && big.NewFloat(number).Text('f', 0) == text {
+	// A float such as 1e18 is published in plain digits, too. The keepers write a tab before an exact integer.
+	if !data.followsTab(d.document) && strconv.FormatFloat(number, 'f', -1, 64) == text {
 		return number, nil
 	}
 	if id, err := strconv.ParseInt(text, 10, 64); err == nil {

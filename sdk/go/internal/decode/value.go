@@ -94,7 +94,8 @@ func (d *decoder) own(v reflect.Value) {
 
 func (d *decoder) entry(key, data raw, into reflect.Value, at place) error {
 	name := key.text()
-	defer d.enter(step{key: name})()
+	d.enter(step{key: name})
+	defer d.leave()
 	k, v := reflect.New(into.Type().Key()).Elem(), reflect.New(into.Type().Elem()).Elem()
 	if err := d.mapKey(key, name, k); err != nil {
 		return err
@@ -108,7 +109,10 @@ func (d *decoder) entry(key, data raw, into reflect.Value, at place) error {
 
 // list replaces a slice or an array. No item inherits from the default's item at its index.
 func (d *decoder) list(data raw, v reflect.Value, at place) error {
-	items := slices.Collect(data.items())
+	start := len(d.items)
+	d.items = slices.AppendSeq(d.items, data.items())
+	defer func() { d.items = d.items[:start] }()
+	items := d.items[start:]
 	if v.Kind() == reflect.Slice {
 		v.Set(reflect.MakeSlice(v.Type(), len(items), len(items)))
 	} else if v.SetZero(); len(items) > v.Len() {
@@ -141,9 +145,9 @@ func (d *decoder) anything(data raw, v reflect.Value, at place) error {
 	if data.isNull() || v.NumMethod() > 0 {
 		return d.standard(data, v)
 	}
-	isForeign := !at.style.has(libJSON) && slices.ContainsFunc(d.path, func(s step) bool { return s.isField })
-	value, err := untyped(data, exactNumber)
-	if isForeign {
+	isInStruct := at.style != 0 || slices.ContainsFunc(d.path, func(s step) bool { return s.isField })
+	value, err := untyped(data, d.exactNumber)
+	if isInStruct && !at.style.has(libJSON) {
 		d.warnOfOtherTypes(value)
 	}
 	if err != nil {
@@ -159,7 +163,10 @@ var startsWithDate = regexp.MustCompile(`^\d{4}-\d\d?-\d\d?(?:$|[Tt ]\d)`)
 func (d *decoder) warnOfOtherTypes(value any) {
 	switch value := value.(type) {
 	case map[string]any:
-		for _, member := range value {
+		for key, member := range value {
+			if isInt64(key) {
+				d.warn("a table in an `any` is a map[string]any, even if its keys are numbers: assert that type, or give the field one")
+			}
 			d.warnOfOtherTypes(member)
 		}
 	case []any:
