@@ -189,6 +189,7 @@ function typesOf(schema: JsonObject): readonly string[] {
 
 function valueType(value: Json): string {
   if (value === null) return 'null'
+  if (typeof value === 'bigint') return 'integer'
   if (typeof value === 'number') return Number.isInteger(value) ? 'integer' : 'number'
   return isArray(value) ? 'array' : typeof value
 }

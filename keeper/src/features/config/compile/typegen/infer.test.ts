@@ -163,6 +163,13 @@ test('a file of a release is not stale, and its fields keep their types while ne
   })
 })
 
+test('an enum may list large ids', () => {
+  const schema = '{"required": ["id"], "properties": {"id": {"format": "int64", "enum": [1, 9007199254740993]}}}'
+  const files = { 'push/room.yaml': 'id: 1', 'push/room.schema.json': schema }
+  expect(goFor(files).text).toContain('// One of 1, 9007199254740993.\n\tId int64')
+  expect(typesOf(compiled(files), tree(files)).text).toContain('id: 1 | 9007199254740993n')
+})
+
 test('TypeScript takes a bigint where format int64 lets one pass', () => {
   const id = { type: 'integer', format: 'int64' }
   const schema = { properties: { id, small: { ...id, minimum: 0, maximum: 9 } } }

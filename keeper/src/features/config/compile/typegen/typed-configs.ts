@@ -1,3 +1,4 @@
+import { parseExact } from '@keeper/proto/wire'
 import { decodeText } from '../../../../base/codec.js'
 import { KeeperError } from '../../../../base/errors.js'
 import { parseJson } from '../formats/json.js'
@@ -56,7 +57,7 @@ function schemaIn(bytes: Uint8Array | undefined): JsonObject | undefined {
 const valuesOf = (config: CompiledConfig, output: CompileOutput): Json[] =>
   config.variants.flatMap(({ hash }): Json[] => {
     const bytes = output.blobs.get(hash)
-    return bytes ? [JSON.parse(decodeText(bytes))] : []
+    return bytes ? [parseExact(decodeText(bytes))] : []
   })
 
 /** A generated module. */
