@@ -121,3 +121,19 @@ test.each([
 ])('whether a process has the wanted program when it runs %s', (_, process, expected) => {
   expect(runsWantedProgram(process, { deploy: placement })).toBe(expected)
 })
+
+test('a program with `render` is checked once it has joined by itself', () => {
+  const around = { nowMs: NOW, ledSinceMs: 0, role: {}, ...host('up') }
+  const rendering = { ...placement, program: { command: ['a'], render: { 'a/b': 'b.json' } } }
+  const healthWith = (pid) =>
+    healthOf(
+      {
+        placement: rendering,
+        run: run('running', 5),
+        live: { ...live, identity: { pid, labels: {} } },
+        life: { state: 'active' },
+      },
+      around,
+    )
+  expect([healthWith(1).isUnchecked, healthWith(7).isUnchecked]).toEqual([true, undefined])
+})

@@ -185,7 +185,9 @@ function runningHealth(
     // A holder that gives its slot back is not stopped, but about to start again.
     if (own.state === 'stopped') return { ...own, state: 'starting' }
     if (own.state !== 'healthy') return own
-    if (isProxied(program) && !program.up && life?.state === 'active') return unchecked
+    // A program that has joined by itself is checked by its own heartbeats.
+    const isOwnSession = live.identity.pid === run.pid
+    if (isProxied(program) && !program.up && life?.state === 'active' && !isOwnSession) return unchecked
     return { ...own, sinceMs: Math.max(own.sinceMs, run.sinceWallMs) }
   }
   // `stray` means that the restored snapshot does not have this role on this host.
