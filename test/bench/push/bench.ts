@@ -1,4 +1,5 @@
 import { cpus } from 'node:os'
+import { join } from 'node:path'
 import { parseArgs } from 'node:util'
 import { withFolder } from '../../harness/keeper-process.js'
 import { type ServerTls, serverTls } from '../subjects/cluster.js'
@@ -7,7 +8,7 @@ import { type IdleReport, renderIdle, runIdle } from './idle.js'
 import { type PushReport, runPush, type Subject } from './run.js'
 import { etcdSubject, etcdVersion, keeperSubject } from './subjects.js'
 
-const help = `npm run bench -- push [--sessions 3000] [--updates 40] [--warmup 20] [--bytes 1000] [--processes 2] [--pace 500] [--busy N] [--idle] [--tls] [--json] [--pin] [--only keeper|etcd|etcd-ack]
+const help = `npm run bench -- push [--sessions 3000] [--updates 40] [--warmup 20] [--bytes 1000] [--processes 2] [--pace 500] [--busy N] [--idle] [--tls] [--types] [--json] [--pin] [--only keeper|etcd|etcd-ack]
 
 Fans updates out to sessions on real sockets in other processes and reports latency, the server's CPU per delivery
 (from /proc, acks included) and its memory per idle session. With etcd on the PATH the same through etcd's watch,
@@ -17,7 +18,8 @@ ledger needs. --pin keeps the server on one core and the sessions on another.
 --busy N  N programs that only use a processor run beside it. LOST counts how often a session lost its server, CURRENT
           the sessions that heard of the last update.
 --idle    no updates: the server's CPU without a session, and with all of them at rest, in % of a core.
---tls     over TLS.`
+--tls     over TLS.
+--types   compares with sessions that report their type as the Go SDK does, in place of etcd.`
 
 /** The push bench: a table, then one JSON line with the same figures. */
 export async function pushBench(argv: readonly string[]): Promise<void> {
@@ -36,6 +38,7 @@ export async function pushBench(argv: readonly string[]): Promise<void> {
       busy: { type: 'string', default: '0' },
       idle: { type: 'boolean', default: false },
       tls: { type: 'boolean', default: false },
+      types: { type: 'boolean', default: false },
       'node-flags': { type: 'string', default: '' },
       help: { type: 'boolean', short: 'h' },
     },
@@ -55,7 +58,8 @@ export async function pushBench(argv: readonly string[]): Promise<void> {
   const atRest: IdleReport[] = []
   await withFolder(async (folder) => {
     const tls = values.tls ? serverTls(folder) : undefined
-    for (const [kind, make] of subjects(folder, values['node-flags'].split(' ').filter(Boolean), tls)) {
+    const nodeFlags = values['node-flags'].split(' ').filter(Boolean)
+    for (const [kind, make] of subjects(folder, nodeFlags, tls, values.types)) {
       if (values.only !== undefined && values.only !== kind) continue
       const subject = await make()
       try {
@@ -82,8 +86,15 @@ function subjects(
   folder: string,
   nodeFlags: readonly string[],
   tls: ServerTls | undefined,
+  withTypes: boolean,
 ): [string, () => Promise<Subject>][] {
   const keeper: [string, () => Promise<Subject>] = ['keeper', () => keeperSubject(folder, nodeFlags, tls)]
+  const typed = async (): Promise<Subject> => ({
+    ...(await keeperSubject(join(folder, 'typed'), nodeFlags, tls)),
+    name: 'keeper, sessions report their type',
+    kind: 'keeper-types',
+  })
+  if (withTypes) return [keeper, ['keeper-types', typed]]
   if (etcdVersion() === undefined) {
     console.error('no etcd on the PATH: keeper alone (Debian: apt-get install etcd-server)')
     return [keeper]

@@ -4,8 +4,9 @@ import { join } from 'node:path'
 import * as grpc from '@grpc/grpc-js'
 import { loadSync } from '@grpc/proto-loader'
 import { Keeper } from '@keeper/sdk'
+import { joinOverGrpc } from '../../../sdk/dist/join.js'
 
-export type LoadKind = 'keeper' | 'etcd' | 'etcd-ack'
+export type LoadKind = 'keeper' | 'keeper-types' | 'etcd' | 'etcd-ack'
 
 export type FromLoad =
   | { kind: 'joined' }
@@ -14,6 +15,7 @@ export type FromLoad =
   | { kind: 'heard'; times: Record<number, number[]>; lost: number; away: number }
 
 const [kind, endpoint = '', first = '0', count = '0', ca = ''] = process.argv.slice(2) as [LoadKind, ...string[]]
+const isKeeper = kind === 'keeper' || kind === 'keeper-types'
 const credentials = () => (ca ? grpc.credentials.createSsl(readFileSync(ca)) : grpc.credentials.createInsecure())
 const times: Record<number, number[]> = {}
 const away = new Set<number>()
@@ -31,8 +33,15 @@ function lose(index: number): void {
   away.add(index)
 }
 
+/** What the Go SDK reports of a struct that has the two keys of the config, and 48 more fields. */
+const fields = ['payload', 'seq', ...Array.from({ length: 48 }, (_, at) => `field_${at}`)].map((key) => ({
+  keys: [key],
+  node: 1,
+}))
+const types = [{ name: 'push/room', types: [{ nodes: [{ kind: 'TYPE_KIND_STRUCT' as const, fields }, {}] }] }]
+
 async function joinKeeper(index: number): Promise<void> {
-  const keeper = await Keeper.join({
+  const parts = await joinOverGrpc({
     cluster: 'push',
     role: 'room',
     instance: `room-${index}`,
@@ -41,11 +50,13 @@ async function joinKeeper(index: number): Promise<void> {
     logger: { info() {}, warn() {} },
     ...(ca && { tls: { ca } }),
   })
+  const keeper = new Keeper(parts)
   keeper.onConnection(({ state }) => {
     if (state === 'live') away.delete(index)
     else if (!away.has(index)) lose(index)
   })
   const config = await keeper.config('push/room')
+  if (kind === 'keeper-types') parts.client.session.send({ subscribe: { types } })
   config.onUpdate((value) => heard((value as { seq: number }).seq))
 }
 
@@ -89,7 +100,7 @@ function joinEtcd(index: number, ack: boolean): Promise<void> {
   })
 }
 
-const etcdServices_ = kind === 'keeper' ? ({} as ReturnType<typeof etcdServices>) : etcdServices()
+const etcdServices_ = isKeeper ? ({} as ReturnType<typeof etcdServices>) : etcdServices()
 
 process.on('message', (message) => {
   if (message === 'report') process.send?.({ kind: 'heard', times, lost, away: away.size } satisfies FromLoad)
@@ -101,9 +112,7 @@ const batch = 50
 for (let at = Number(first); at < Number(first) + Number(count); at += batch) {
   const end = Math.min(at + batch, Number(first) + Number(count))
   await Promise.all(
-    Array.from({ length: end - at }, (_, i) =>
-      kind === 'keeper' ? joinKeeper(at + i) : joinEtcd(at + i, kind === 'etcd-ack'),
-    ),
+    Array.from({ length: end - at }, (_, i) => (isKeeper ? joinKeeper(at + i) : joinEtcd(at + i, kind === 'etcd-ack'))),
   )
 }
 process.send?.({ kind: 'joined' } satisfies FromLoad)
