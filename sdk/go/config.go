@@ -101,6 +101,7 @@ func (v *Value[T]) Status() ConfigStatus { return v.configs.snapshot().of(v.watc
 // OnUpdate calls fn after each change, when all values of the change set are swapped. If fn fails, the process reports
 // the set as failed, and the new values stay.
 //
+// previous is the last value whose call returned nil.
 // fn never runs concurrently. Changes that arrive meanwhile cancel its context, and merge into one further call.
 func (v *Value[T]) OnUpdate(fn func(ctx context.Context, next, previous *T) error) (remove func()) {
 	return v.listen(fn, false)

@@ -75,7 +75,12 @@ func namesOf(instances []Instance) (names []string) {
 }
 
 func TestEveryVectorFileHasATest(t *testing.T) {
-	source, _ := os.ReadFile("vectors_test.go")
+	var source []byte
+	tests, _ := filepath.Glob("*vectors_test.go")
+	for _, file := range tests {
+		text, _ := os.ReadFile(file)
+		source = append(source, text...)
+	}
 	files, _ := filepath.Glob(filepath.Join(vectorFolder, "*.json"))
 	for _, file := range some(t, files) {
 		if !strings.Contains(string(source), `"`+filepath.Base(file)+`"`) {
