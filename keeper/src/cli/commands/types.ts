@@ -21,7 +21,8 @@ interface Options {
 }
 
 const languages = {
-  ts: (compiled: CompileOutput, tree: SourceTree) => typesOf(compiled, tree),
+  ts: (compiled: CompileOutput, tree: SourceTree, _options: Options, existing?: string) =>
+    typesOf(compiled, tree, existing),
   go: (compiled: CompileOutput, tree: SourceTree, options: Options, existing?: string) =>
     goOf(compiled, tree, packageFor(options), options.sdk ? options.sdkModule : undefined, existing),
 }

@@ -176,3 +176,14 @@ test('TypeScript takes a bigint where format int64 lets one pass', () => {
   const files = { 'push/room.yaml': '{}', 'push/room.schema.json': JSON.stringify(schema) }
   expect(typesOf(compiled(files), tree(files)).text).toMatch(/id\?: number \| bigint\s+readonly small\?: number\n/)
 })
+
+test('a TypeScript file of a release keeps number for format int64, until a value needs a bigint', () => {
+  const filesWith = (id) => ({
+    'push/room.yaml': `id: ${id}`,
+    'push/room.schema.json': '{ "properties": { "id": { "type": "integer", "format": "int64" } } }',
+  })
+  const textFor = (id, existing) => typesOf(compiled(filesWith(id)), tree(filesWith(id)), existing).text
+  const earlier = textFor('7').replace('number | bigint', 'number')
+  expect(textFor('7', earlier)).toBe(earlier)
+  expect(textFor('1823456789012345678', earlier)).toContain('id?: number | bigint')
+})

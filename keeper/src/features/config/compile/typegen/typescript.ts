@@ -1,4 +1,4 @@
-import { at, isArray, isObject, type Json, type JsonObject } from '../text/json.js'
+import { at, hasBigInt, isArray, isObject, type Json, type JsonObject } from '../text/json.js'
 import type { CompileOutput, SourceTree } from '../types.js'
 import { withInferredRequired } from './infer-required.js'
 import { type GeneratedTypes, readConfigs, type Section } from './typed-configs.js'
@@ -7,10 +7,20 @@ import { type GeneratedTypes, readConfigs, type Section } from './typed-configs.
  * A TypeScript module that tells @keeper/sdk the type of every config: from its schema, or, without one, from the
  * values of all its variants. The same configs give the same text. Throws E_INVALID_CONFIG when the output has errors.
  */
-export function typesOf(output: CompileOutput, tree: SourceTree): GeneratedTypes {
+export function typesOf(output: CompileOutput, tree: SourceTree, existing = ''): GeneratedTypes {
+  const notes: string[] = []
   const sections = readConfigs(output, tree).map(({ name, schema, values }): Section => {
-    const type = schema ? schemaType(withInferredRequired(schema, values)) : valuesType(values)
-    return { name, text: indent(`${propertyKey(name)}: ${type}`, 2) }
+    const textWith = (int64: string): string => {
+      const type = schema ? schemaType(withInferredRequired(schema, values), int64) : valuesType(values)
+      return indent(`${propertyKey(name)}: ${type}`, 2)
+    }
+    const [text, earlier] = [textWith('number | bigint'), textWith('number')]
+    // Code that was written against `number` compiles for as long as that type is true.
+    if (text === earlier || !existing.includes(`${earlier}\n`) || values.some(hasBigInt)) return { name, text }
+    notes.push(
+      `${name} keeps number for format int64, until a value is beyond 2^53. Delete the file to get number | bigint`,
+    )
+    return { name, text: earlier }
   })
   const lines = [
     '// Made by `keeper types`: do not edit, make it again.',
@@ -23,7 +33,7 @@ export function typesOf(output: CompileOutput, tree: SourceTree): GeneratedTypes
     '}',
     '',
   ]
-  return { text: lines.join('\n'), sections, notes: [], namesIn }
+  return { text: lines.join('\n'), sections, notes, namesIn }
 }
 
 /** The names of the configs in a module: the members of `Configs`, by their indentation. */
@@ -80,7 +90,8 @@ const propertyKey = (key: string): string =>
     : `'${JSON.stringify(key).slice(1, -1).replaceAll('\\"', '"').replaceAll("'", "\\'")}'`
 
 /** The type of values that passed the schema (with defaults filled in), written in TypeScript. */
-const schemaType = (root: JsonObject): string => new SchemaTypes(root).typeOf(root)
+/** `int64` is the type of an integer that may be beyond 2^53. */
+const schemaType = (root: JsonObject, int64: string): string => new SchemaTypes(root, int64).typeOf(root)
 
 const simple: Readonly<Record<string, string>> = {
   string: 'string',
@@ -92,11 +103,13 @@ const simple: Readonly<Record<string, string>> = {
 
 class SchemaTypes {
   readonly #root: JsonObject
+  readonly #int64: string
   /** The references being resolved. A recursive one gets the type `unknown`. */
   readonly #open = new Set<string>()
 
-  constructor(root: JsonObject) {
+  constructor(root: JsonObject, int64: string) {
     this.#root = root
+    this.#int64 = int64
   }
 
   typeOf(schema: Json | undefined): string {
@@ -133,7 +146,7 @@ class SchemaTypes {
   #typeNamed(type: string, schema: JsonObject): string {
     if (type === 'object') return this.#object(schema)
     if (type === 'array') return this.#array(schema)
-    if ((type === 'integer' || type === 'number') && mayExceedDouble(schema)) return 'number | bigint'
+    if ((type === 'integer' || type === 'number') && mayExceedDouble(schema)) return this.#int64
     return simple[type] ?? 'unknown'
   }
 
