@@ -94,7 +94,7 @@ test('a connection callback or a logger that fails, at once or later, harms nobo
 
 test.each<[string, unknown]>([
   ['a function', () => {}],
-  ['a bigint', 7n],
+  ['a symbol', Symbol()],
 ])('the keeper for tests refuses %s as a value', async (_what, value) => {
   const keepers = createTestKeeper()
   await expect(keepers.set('push/room', value)).rejects.toMatchObject({ code: 'E_INVALID_ARGUMENT' })
@@ -166,3 +166,9 @@ test.each<Loose>([null, false, { warn() {} }])(
     expect(seen).toEqual([2])
   },
 )
+
+test('the keeper for tests gives a bigint only beyond 2^53, as a real one does', async () => {
+  const keepers = createTestKeeper({ configs: { 'push/room': [7n, 1823456789012345678n] } })
+  expect((await (await keepers.join()).config('push/room')).value).toEqual([7, 1823456789012345678n])
+  await keepers.close()
+})

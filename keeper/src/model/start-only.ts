@@ -1,6 +1,6 @@
 /** Start-only keys: those that a program reads only when it starts, so that their change needs a restart. */
 
-import { sortedRules } from '@keeper/proto'
+import { sortedRules } from '@keeper/proto/wire'
 import { briefList } from '../base/brief-list.js'
 import type { ConfigRecord } from './records/config.js'
 

@@ -21,6 +21,7 @@ const overview = ({ instances = [session], placements = [], judged = fine, ...ch
       status: one.session?.connected === false ? wrong('away') : judged,
     })),
     ledger: [row],
+    keys: [],
     problems: [],
     changeSets: [],
     status: {},

@@ -5,7 +5,7 @@
 
 import { isDeepStrictEqual } from 'node:util'
 import type { Program } from '@keeper/agent'
-import { keysWithin } from '@keeper/proto'
+import { keysWithin } from '@keeper/proto/wire'
 import { matches } from '../audience.js'
 import type { Placed } from '../placements.js'
 import { isAgentsSession, type Process } from '../process.js'

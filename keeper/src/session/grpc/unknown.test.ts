@@ -61,7 +61,9 @@ const cluster = {
 }
 
 beforeEach(async () => {
-  fixture = await openApi({ seen: { hub, push: { cluster } } })
+  fixture = await openApi({
+    seen: { hub, push: { cluster, keys: { shapes: async () => new Map(), reports: async () => [] } } },
+  })
   await fixture.publish({ 'push/room.yaml': 'max: 1\n' })
 })
 

@@ -2,7 +2,7 @@ import type { Clock } from '../../../base/clock.js'
 import { KeeperError } from '../../../base/errors.js'
 import type { Random } from '../../../base/random.js'
 import { answerOf } from '../../../model/answers.js'
-import type { ConfigRecord, PendingRecord } from '../../../model/records/config.js'
+import type { PendingRecord } from '../../../model/records/config.js'
 import type { ClientRequest } from '../../../model/records/request.js'
 import { DEFAULT_NAMESPACE } from '../../../model/records.js'
 import { findRollout } from '../../../model/rollout/writes.js'
@@ -12,12 +12,10 @@ import { transact } from '../../../runtime/transact.js'
 import type { Rights } from '../../../session/rights.js'
 import type { Compare } from '../../../store/types.js'
 import type { CheckChange, CollectChangeWarnings } from '../../access/types.js'
-import type { CompileOutput, Diagnostic } from '../compile/types.js'
-import type { KeysChange } from '../keys/key-warnings.js'
+import type { Diagnostic } from '../compile/types.js'
 import { planEdit, requireBase } from '../plan/edit.js'
 import { compileEdit } from '../plan/edit-scope.js'
 import { parkedContent, planLastStep } from '../plan/intervention.js'
-import { lostAudiences } from '../plan/lost-audiences.js'
 import { asStored } from '../plan/own-files.js'
 import {
   findPending,
@@ -53,6 +51,7 @@ import type {
 import { publishAnswerOf } from './answers.js'
 import { checkPublish, checkRelease, checkRollback, checkUndo, checkVerdict } from './request-checks.js'
 import { ChangeSetWriter, type WriteRequest } from './transaction.js'
+import { type KeyWarnings, warningsOf, withWarnings } from './warnings.js'
 
 export interface PublisherOptions {
   readonly member: Member
@@ -68,7 +67,7 @@ export interface PublisherOptions {
   /** The programs that read by HTTP, at any member. */
   readonly readers?: () => Promise<PublishView['readers']>
   /** Warnings about changed keys that no running process takes. */
-  readonly keyWarnings?: (view: PublishView, change: KeysChange) => Promise<Diagnostic[]>
+  readonly keyWarnings?: KeyWarnings
 }
 
 /** Fields that all requests have. */
@@ -134,7 +133,7 @@ export class Publisher {
       stored = asStored(view, { ...request, output: compiled })
       const { output, release } = stored
       const planned = planChangeSet(view, output, view.source(request.source), { ...options, release })
-      warnings = this.#warnings(view, planned, output, idleReleases(view, release))
+      warnings = warningsOf(view, planned, output, this.#keyWarnings, idleReleases(view, release))
       return reviewed(view, planned, { ...request, output })
     }
     const result = await this.#writer.write({
@@ -202,7 +201,7 @@ export class Publisher {
       const output = await compileEdit(view, request)
       request.onCompiled?.(output)
       const planned = planEdit(view, output, request, options)
-      warnings = this.#warnings(view, planned, output)
+      warnings = warningsOf(view, planned, output, this.#keyWarnings)
       return { ...planned, blobs: output.blobs }
     }
     const result = await this.#writer.write({ ...this.#interventionRequest(request, options), plan })
@@ -311,19 +310,6 @@ export class Publisher {
     await this.#writer.propose('system', writes).catch(() => {})
   }
 
-  /** The warnings about a plan. The members are asked for their processes' types while the change set is written. */
-  #warnings(
-    view: PublishView,
-    plan: ChangeSetPlan,
-    output: CompileOutput,
-    more: Diagnostic[] = [],
-  ): Promise<Diagnostic[]> {
-    const known = [...output.diagnostics, ...more, ...lostAudiences(view, recordsOf(plan))]
-    const ofKeys = this.#keyWarnings?.(view, { drafts: plan.drafts, blobs: output.blobs }) ?? Promise.resolve([])
-    // A change set that is published must not fail for a warning.
-    return ofKeys.catch(() => []).then((found) => [...known, ...found])
-  }
-
   #lastStep(request: VerdictRequest): Promise<PublishResult> {
     const options = this.#options(request, { source: 'approve', action: 'approve' })
     const { author, reason, wallMs } = options
@@ -383,13 +369,6 @@ export class Publisher {
     return viewOf(this.#member.store, namespace || DEFAULT_NAMESPACE)
   }
 }
-
-const recordsOf = ({ drafts }: ChangeSetPlan): ConfigRecord[] => drafts.map(({ record }) => record)
-
-const withWarnings = (result: PublishResult, warnings: readonly Diagnostic[]): PublishResult => ({
-  ...result,
-  diagnostics: [...warnings, ...result.diagnostics],
-})
 
 /** Adds E_MOVED and E_TYPE_CHANGED to the problems of the plan, if the request asks for these checks. */
 function reviewed(view: PublishView, plan: ChangeSetPlan, request: PublishRequest): ChangeSetPlan {

@@ -1,6 +1,6 @@
 /** Finds changed start-only keys on behalf of an SDK that does not know them. */
 
-import { parseExact, startOnlyChanges } from '@keeper/proto'
+import { parseExact, startOnlyChanges } from '@keeper/proto/wire'
 import { decodeText } from '../../../base/codec.js'
 import type { StoreReader } from '../../../store/types.js'
 import type { Target } from './target.js'

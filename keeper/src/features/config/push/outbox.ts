@@ -3,7 +3,7 @@
  * a slow stream needs no queue.
  */
 
-import { RESTART_KEYS_MAX } from '@keeper/proto'
+import { RESTART_KEYS_MAX } from '@keeper/proto/wire'
 import type { MonotonicMs } from '../../../base/clock.js'
 import { limits } from '../../../base/limits.js'
 import { DEPLOYED_LABEL } from '../../../model/records/deploy.js'

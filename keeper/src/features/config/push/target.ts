@@ -1,6 +1,6 @@
 /** What a group of processes should run with: the effective value of one config for one variant. */
 
-import { ALL_KEYS } from '@keeper/proto'
+import { ALL_KEYS } from '@keeper/proto/wire'
 import type { KeeperError } from '../../../base/errors.js'
 import type { ConfigRecord, ConfigVariant } from '../../../model/records/config.js'
 import { startOnlyOf } from '../../../model/start-only.js'

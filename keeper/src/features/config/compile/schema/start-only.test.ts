@@ -1,4 +1,4 @@
-import { startOnlyChanges } from '@keeper/proto'
+import { startOnlyChanges } from '@keeper/proto/wire'
 import { expect, test } from 'vitest'
 import { limits } from '../../../../base/limits.js'
 import { startOnlyRules } from './start-only.js'

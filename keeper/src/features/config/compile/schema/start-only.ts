@@ -1,6 +1,6 @@
 /** Finds the keys that a schema marks with `"onChange": "restart"`, and the exceptions with `"reload"`. */
 
-import { sortedRules } from '@keeper/proto'
+import { sortedRules } from '@keeper/proto/wire'
 import { limits } from '../../../../base/limits.js'
 import { child, isArray, isObject, type Json, type JsonObject } from '../text/json.js'
 import { withBranches } from './walk.js'
