@@ -1,6 +1,7 @@
 import { join } from 'node:path'
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
 import { freeAddress } from '../../keeper/src/transport/testing/free-address.js'
+import { chromiumPath, launchBrowser, visit } from '../console/browser.js'
 import { Deployment } from '../harness/deployment.js'
 import { go, hasGo } from '../harness/go.js'
 import { isLinux } from '../harness/system.js'
@@ -57,6 +58,17 @@ describe.runIf(isLinux && hasGo)('a Go service with its own TOML file, under an 
       text: expect.not.stringContaining('warning'),
     })
     expect(await served()).toEqual(before.map((one) => ({ ...one, maxConns: 5 })))
+  })
+
+  test.runIf(chromiumPath)('has its ignored keys and unset fields on the page of the config, as text', async () => {
+    await apply('buckets = 32\n"<img src=x>" = 1')
+    const browser = await launchBrowser()
+    onTestFinished(() => browser.close())
+    const tab = await visit(browser, site.cluster.process('n1').ready.http)
+    await tab.go('config/shop/room')
+    await tab.shows(/Ignored keys.*Fields without a key.*shop\/room.*2.*\/<img src=x>.*\/max_conns/s)
+    await tab.fitsPhone('keys')
+    expect(tab.faults).toEqual([])
   })
 
   test('restarts each process once for a start-only key, and `plan` names the key', async () => {

@@ -43,6 +43,15 @@ test('a job between two runs is idle', () => {
 const config = (state, atUnixMs = nowMs) => ({
   unapplied: [{ name: 'push/room', status: state, wanted: 7, reason: 'no', atUnixMs }],
 })
+
+test.each([
+  ['waits for its agent', { ...placed, restart: { reason: 'a key' } }],
+  ['is a job', { ...placed, placement: { ...placed.placement, job: { isDue: true } } }],
+])('a process that needs a restart and %s is not behind', (_name, process) => {
+  const { faults } = status({ process: { ...joined, ...process }, row: config('needs restart', 0) })
+  expect(faults.map(({ kind }) => kind)).not.toContain('behind')
+})
+
 const metric = (values, more) => ({
   expected: [
     { metric: 'latency_ms', below: 200, absentMs: 0, values: values.map((max) => ({ min: max, max })), ...more },
@@ -58,6 +67,7 @@ test.each([
   [config('rejected'), 'rejected', 'it refuses push/room r7: no'],
   [config('not yet'), 'updating', ''],
   [config('not yet', 0), 'behind', 'it has not applied push/room r7'],
+  [config('needs restart', 0), 'behind', 'it needs a restart for push/room r7: no'],
   [{ ...config('not yet', 0), silentMs: 11_000 }, 'blocked', 'it is connected, but no heartbeat comes'],
   [{ connected: false }, 'away', 'its connection is lost'],
   [{ connected: false, refusal }, 'refused', refusal.reason],

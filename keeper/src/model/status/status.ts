@@ -81,11 +81,13 @@ function faultsOf(evidence: Evidence, expected: readonly ExpectedMetric[]): Faul
 }
 
 /** False for a fault that the process's health or its placement already explains. */
-function isNews({ kind }: Fault, process: Process, { state }: Health): boolean {
+function isNews({ kind, facts }: Fault, process: Process, { state }: Health): boolean {
   const { placement } = process
   if (state === 'stopped') return false
   if (kind === 'away') return state !== 'unhealthy' && state !== 'starting'
   if (kind !== 'behind') return true
+  // A job takes a start-only key at its next run.
+  if (placement?.job && facts?.config?.needsRestart) return false
   // A program applies its configs only when it has started, at its scheduled restart, or when a restore is resolved.
   return state === 'healthy' && restartReasonOf(process) === undefined && !(placement && isKept(placement))
 }
