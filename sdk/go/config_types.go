@@ -18,7 +18,7 @@ var wireKinds = map[decode.Kind]pb.TypeKind{
 func wireType(nodes []decode.Node) *pb.ConfigType {
 	sent := new(pb.ConfigType)
 	for _, node := range nodes {
-		one := &pb.TypeNode{Kind: wireKinds[node.Kind], Element: uint32(node.Element)}
+		one := &pb.TypeNode{Kind: wireKinds[node.Kind], Element: uint32(node.Element), Inferred: node.Inferred}
 		for _, field := range node.Fields {
 			one.Fields = append(one.Fields, &pb.TypeField{Keys: field.Keys, Node: uint32(field.Node), Spare: field.Spare})
 		}

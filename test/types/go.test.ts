@@ -126,7 +126,7 @@ test.skipIf(!hasGo)(
     const source = tree({
       'push/room.json': JSON.stringify(value),
       'push/room.schema.json': JSON.stringify({
-        inferRequired: true,
+        drafted: true,
         properties: { idle: text, pool, timeouts: { type: 'object', additionalProperties: text } },
       }),
       'push/list.yaml': '[1s]',
@@ -145,7 +145,7 @@ test.skipIf(!hasGo)(
     expect(JSON.parse(standard.replace(/ <nil>$/, ''))).toEqual(value)
     expect(rest).toEqual([
       '{1m30s {1.5s} map[/a:5s]} [] <nil>',
-      '[{1 [{[idle] 1 false} {[pool] 2 false} {[timeouts] 3 false}] 0} {0 [] 0} {1 [{[wait] 1 false}] 0} {2 [] 1}] [{3 [] 1} {0 [] 0}]',
+      '[{1 [{[idle] 1 false} {[pool] 2 false} {[timeouts] 3 false}] 0 false} {0 [] 0 false} {1 [{[wait] 1 false}] 0 false} {2 [] 1 false}] [{3 [] 1 false} {0 [] 0 false}]',
     ])
   },
 )

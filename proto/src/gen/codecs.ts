@@ -6071,6 +6071,10 @@ function readTypeField(reader: WireReader, end: number): TypeField__Output {
 }
 
 function writeTypeNode(writer: WireWriter, message: TypeNode): void {
+  if (message.inferred) {
+    writer.byte(message.inferred ? 1 : 0)
+    writer.byte(32)
+  }
   if (message.element) {
     writer.varint(message.element >>> 0)
     writer.byte(24)
@@ -6095,17 +6099,19 @@ function readTypeNode(reader: WireReader, end: number): TypeNode__Output {
   let kind: TypeNode__Output['kind'] | undefined = 'TYPE_KIND_WHOLE'
   const fields: Mutable<TypeNode__Output['fields']> = []
   let element = 0
+  let inferred = false
   while (reader.at < end) {
     const tag = reader.varint()
     switch (tag) {
       case 8: kind = TypeKindOf(reader.varint()) as TypeNode__Output['kind']; break
       case 18: fields.push(readTypeField(reader, reader.inner(end))); break
       case 24: element = reader.varint(); break
+      case 32: inferred = reader.boolean(); break
       default: reader.skip(tag)
     }
   }
   reader.close(end)
-  return { kind, fields, element } as TypeNode__Output
+  return { kind, fields, element, inferred } as TypeNode__Output
 }
 
 function writeWelcome(writer: WireWriter, message: Welcome): void {

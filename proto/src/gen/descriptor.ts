@@ -3518,6 +3518,10 @@ export const descriptor: object = {
         "element": {
          "type": "uint32",
          "id": 3
+        },
+        "inferred": {
+         "type": "bool",
+         "id": 4
         }
        }
       },

@@ -13,7 +13,7 @@ import (
 type Kind int
 
 const (
-	// Whole takes all that it gets: a scalar, an `any`, or a type that unmarshals itself.
+	// Whole takes all that it gets: a scalar, an `any`, or a type without tagged fields that unmarshals itself.
 	Whole Kind = iota
 	// Struct takes only its Fields.
 	Struct
@@ -30,6 +30,8 @@ type Node struct {
 	Kind    Kind
 	Fields  []Field
 	Element int
+	// Inferred marks a struct that unmarshals itself. Most such methods fill its tagged fields, but one may read further keys.
+	Inferred bool
 }
 
 // Field is a field of a struct.
@@ -81,10 +83,11 @@ func (d *description) node(t reflect.Type, at place) int {
 	own := methodsAt(t, at)
 	key := described{t, at.units, at.unit != 0, at.isPointee && t.Name() == ""}
 	isContainer := slices.Contains([]reflect.Kind{reflect.Struct, reflect.Map, reflect.Slice, reflect.Array}, t.Kind())
+	isInferred := own != nil && own.generated == nil && hasTaggedFields(t)
 	switch {
 	case t == durationType && at.unit == 0:
 		key = described{typ: t}
-	case !isContainer || own != nil && own.generated == nil:
+	case !isContainer || own != nil && own.generated == nil && !isInferred:
 		key = described{} // All that take a whole value share a node.
 	}
 	if index, ok := d.known[key]; ok {
@@ -92,8 +95,8 @@ func (d *description) node(t reflect.Type, at place) int {
 	}
 	index := len(d.nodes)
 	d.known[key], d.nodes = index, append(d.nodes, Node{})
-	if own != nil && own.generated != nil {
-		at.unit, at.units = time.Nanosecond, nil // Any unit will do: each of its durations has one.
+	if own != nil && own.json {
+		at.unit, at.units = time.Nanosecond, nil // Any unit will do: its UnmarshalJSON decides on the durations.
 	}
 	var node Node
 	switch {
@@ -102,6 +105,7 @@ func (d *description) node(t reflect.Type, at place) int {
 		node.Kind = Nanoseconds
 	case t.Kind() == reflect.Struct:
 		node = d.object(tableOf(t), at)
+		node.Inferred = node.Inferred || isInferred
 	case t.Kind() == reflect.Map:
 		node = Node{Kind: Map, Element: d.node(t.Elem(), at.element())}
 	default:
@@ -127,10 +131,24 @@ func (d *description) object(t *table, at place) Node {
 			node.Fields = append(node.Fields, Field{keys, d.node(f.typ, at.field(f)), f.claims[0].rank > byTag})
 		}
 	}
-	if len(t.readers) > 0 {
+	node.Inferred = len(t.readers) > 0
+	if slices.ContainsFunc(t.readers, func(f *field) bool { return !hasTaggedFields(pointee(f.typ)) }) {
 		node.Kind, node.Element = Map, d.node(reflect.TypeFor[any](), place{})
-	} else if t.rest != nil {
+		return node
+	}
+	for _, f := range t.readers {
+		inlined := d.object(tableOf(pointee(f.typ)), at.field(f))
+		if node.Fields = append(node.Fields, inlined.Fields...); inlined.Kind == Map {
+			node.Kind, node.Element = Map, inlined.Element
+		}
+	}
+	if t.rest != nil {
 		node.Kind, node.Element = Map, d.node(t.rest.typ.Elem(), at.rest(t.rest))
 	}
 	return node
+}
+
+// hasTaggedFields reports whether t is a struct that names the key of some field.
+func hasTaggedFields(t reflect.Type) bool {
+	return t.Kind() == reflect.Struct && slices.ContainsFunc(tableOf(t).fields, func(f *field) bool { return f.libraries != 0 })
 }

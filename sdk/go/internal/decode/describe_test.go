@@ -7,7 +7,7 @@ import (
 	"time"
 )
 
-// drawn writes a table of nodes as one expression. ^ stands for a node that contains itself.
+// drawn writes a table of nodes as one expression. ^ stands for a node that contains itself, and ~ marks an inferred one.
 func drawn(nodes []Node, at int, open map[int]bool) string {
 	if open[at] {
 		return "^"
@@ -28,7 +28,7 @@ func drawn(nodes []Node, at int, open map[int]bool) string {
 	case Map:
 		parts = append(parts, "*:"+drawn(nodes, node.Element, open))
 	}
-	return "{" + strings.Join(parts, " ") + "}"
+	return map[bool]string{true: "~"}[nodes[at].Inferred] + "{" + strings.Join(parts, " ") + "}"
 }
 
 type keeperSeconds time.Duration
@@ -61,7 +61,7 @@ func TestDescribe(t *testing.T) {
 		Released released
 		Rest     map[string]time.Duration `json:"-" yaml:",inline"`
 	}
-	const want = "{Server?:{http_port|Port:_} http_port|Port:_ max_conns|MaxConns:_ idle:ns children:[^] Raw:_ ByHand:_ " +
+	const want = "{Server?:{http_port|Port:_} http_port|Port:_ max_conns|MaxConns:_ idle:ns children:[^] Raw:_ ByHand:~{idle:_ ports:[_]} " +
 		"Released:{idle:_ inner:{http_port|Port:_}} *:ns}"
 	if got := drawn(Describe[tree](nil), 0, map[int]bool{}); got != want {
 		t.Errorf("\n got %s\nwant %s", got, want)

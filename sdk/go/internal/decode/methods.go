@@ -4,6 +4,7 @@ import (
 	"encoding"
 	"encoding/json"
 	"errors"
+	"fmt"
 	"reflect"
 	"slices"
 	"strconv"
@@ -51,11 +52,35 @@ func methodsAt(t reflect.Type, at place) *methods {
 	return nil
 }
 
-func (d *decoder) byMethod(data raw, v reflect.Value, at place, own *methods) error {
+func (d *decoder) byMethod(data raw, v reflect.Value, at place, own *methods) (err error) {
+	defer func() {
+		if cause := recover(); cause != nil {
+			problem := fmt.Sprintf("an unmarshal method of %s panics", v.Type())
+			err = &Misfit{Path: orRoot(d.pointer(false)), Problem: problem, Cause: fmt.Errorf("%s: %v", problem, cause)}
+		}
+	}()
 	library, method := libYAML, own.yaml
 	if !method.IsValid() || own.toml.IsValid() && at.style.has(libTOML) && !at.style.has(libYAML) {
 		library, method = libTOML, own.toml
 	}
+	// The library of the field's tags calls its own method, and not an UnmarshalText that the type has embedded.
+	isPreferred := method.IsValid() && (own.json || own.text) && at.style.has(library) && !at.style.has(libJSON)
+	if !isPreferred || d.trial != 0 || data.isNull() || d.isForJSON(data, v, at, library) {
+		return d.byFirstMethod(data, v, at, own, library, method)
+	}
+	err = d.byForeign(data, v, at, library, method)
+	// The program may have run on such a value through encoding/json.
+	if err != nil && own.json && !data.isObject() && !data.isArray() && d.standard(data, v) == nil {
+		d.warn(readAsJSON, v.Type())
+		return nil
+	}
+	return err
+}
+
+const readAsJSON = "the unmarshal method of %s refuses the value, so it is read as encoding/json reads it: write a value that the method takes"
+
+// byFirstMethod tries the methods in the order of encoding/json, and then that of another library.
+func (d *decoder) byFirstMethod(data raw, v reflect.Value, at place, own *methods, library libraries, method reflect.Value) error {
 	switch {
 	case own.generated != nil && data.isObject() && v.Kind() == reflect.Struct:
 		return d.object(data, v, place{}, own.generated.fields)
@@ -76,7 +101,7 @@ func (d *decoder) byMethod(data raw, v reflect.Value, at place, own *methods) er
 		err := d.byForeign(data, v, at, library, method)
 		// A program with both tags may have run on such a value through encoding/json.
 		if err != nil && at.style.has(libJSON) && !data.isObject() && !data.isArray() && d.standard(data, v) == nil {
-			d.warn("the unmarshal method of %s refuses the value, so it is read as encoding/json reads it: write a value that the method takes", v.Type())
+			d.warn(readAsJSON, v.Type())
 			return nil
 		}
 		return err

@@ -1083,7 +1083,8 @@ type TypeNode struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Kind          TypeKind               `protobuf:"varint,1,opt,name=kind,proto3,enum=keeper.v1.TypeKind" json:"kind,omitempty"`
 	Fields        []*TypeField           `protobuf:"bytes,2,rep,name=fields,proto3" json:"fields,omitempty"`
-	Element       uint32                 `protobuf:"varint,3,opt,name=element,proto3" json:"element,omitempty"` // the node of a list's items, or of a map's values
+	Element       uint32                 `protobuf:"varint,3,opt,name=element,proto3" json:"element,omitempty"`   // the node of a list's items, or of a map's values
+	Inferred      bool                   `protobuf:"varint,4,opt,name=inferred,proto3" json:"inferred,omitempty"` // the type decodes itself, so it may read further keys
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1137,6 +1138,13 @@ func (x *TypeNode) GetElement() uint32 {
 		return x.Element
 	}
 	return 0
+}
+
+func (x *TypeNode) GetInferred() bool {
+	if x != nil {
+		return x.Inferred
+	}
+	return false
 }
 
 // One field of a struct.
@@ -4122,11 +4130,12 @@ const file_keeper_v1_session_proto_rawDesc = "" +
 	"\x05types\x18\x02 \x03(\v2\x15.keeper.v1.ConfigTypeR\x05types\"7\n" +
 	"\n" +
 	"ConfigType\x12)\n" +
-	"\x05nodes\x18\x01 \x03(\v2\x13.keeper.v1.TypeNodeR\x05nodes\"{\n" +
+	"\x05nodes\x18\x01 \x03(\v2\x13.keeper.v1.TypeNodeR\x05nodes\"\x97\x01\n" +
 	"\bTypeNode\x12'\n" +
 	"\x04kind\x18\x01 \x01(\x0e2\x13.keeper.v1.TypeKindR\x04kind\x12,\n" +
 	"\x06fields\x18\x02 \x03(\v2\x14.keeper.v1.TypeFieldR\x06fields\x12\x18\n" +
-	"\aelement\x18\x03 \x01(\rR\aelement\"I\n" +
+	"\aelement\x18\x03 \x01(\rR\aelement\x12\x1a\n" +
+	"\binferred\x18\x04 \x01(\bR\binferred\"I\n" +
 	"\tTypeField\x12\x12\n" +
 	"\x04keys\x18\x01 \x03(\tR\x04keys\x12\x12\n" +
 	"\x04node\x18\x02 \x01(\rR\x04node\x12\x14\n" +

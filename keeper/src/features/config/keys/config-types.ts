@@ -6,6 +6,8 @@ import { steps } from '../compile/text/json.js'
 /** One node of a type, with the nodes below it. */
 export interface Shape {
   readonly kind: TypeNode__Output['kind']
+  /** True if the type decodes itself, and so may read keys that it has no field for. */
+  readonly isInferred: boolean
   readonly fields: Field[]
   /** By key in lower case. */
   readonly byKey: Map<string, Field>
@@ -20,12 +22,12 @@ interface Field {
   readonly isSpare: boolean
 }
 
-const shapeOf = (kind: Shape['kind']): Shape => ({ kind, fields: [], byKey: new Map() })
+const shapeOf = (kind: Shape['kind'], isInferred = false): Shape => ({ kind, isInferred, fields: [], byKey: new Map() })
 const whole = shapeOf('TYPE_KIND_WHOLE')
 
 /** Links the nodes of a type, and returns its root. What this keeper does not understand takes every key. */
 function linked({ nodes }: ConfigType__Output): Shape {
-  const shapes = nodes.map(({ kind }) => shapeOf(kind))
+  const shapes = nodes.map(({ kind, inferred }) => shapeOf(kind, inferred))
   for (const [at, shape] of shapes.entries()) {
     const { fields, element } = nodes[at] as TypeNode__Output
     if (shape.kind === 'TYPE_KIND_MAP' || shape.kind === 'TYPE_KIND_LIST') shape.element = shapes[element] ?? whole
@@ -63,10 +65,13 @@ export class ConfigTypes {
     this.size = sizeOf(types)
   }
 
-  /** True if the process reads the value at a JSON Pointer. */
-  takes(pointer: string): boolean {
+  /** False if the process certainly does not read the value at a JSON Pointer. */
+  mayTake(pointer: string): boolean {
     let shapes = this.roots
-    for (const step of steps(pointer)) if (!takesAll(shapes)) shapes = shapesBelow(shapes, step)
+    for (const step of steps(pointer)) {
+      if (takesAll(shapes) || shapes.some(({ isInferred }) => isInferred)) return true
+      shapes = shapesBelow(shapes, step)
+    }
     return shapes.length > 0
   }
 }

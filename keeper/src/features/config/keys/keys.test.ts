@@ -160,6 +160,16 @@ describe('start-only keys of a process with an older SDK', () => {
     await expect.poll(rows).toEqual(['applied'])
   })
 
+  test('a type that decodes itself may read a key that it has no field for', async () => {
+    upgrade()
+    await apply(room({ other: 1 }, marked('other')))
+    await process('room-1', [{ nodes: [{ ...struct({ a: 1, otter: 1 }), inferred: true }, {}] }])
+    expect(said(await apply(room({ other: 2 }, marked('other'))))).toEqual([
+      `push/room.json /other: ${notTaken} /otter`,
+    ])
+    await expect.poll(rows).toEqual(['needs restart /other is read only at the start'])
+  })
+
   test('a process needs no restart for a key that its type does not take', async () => {
     upgrade()
     await apply(room({ other: 1 }, marked('other')))

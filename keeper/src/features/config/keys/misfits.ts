@@ -1,9 +1,8 @@
 /** Finds the keys of a value that a type does not take, and the fields that the value leaves unset. Pure. */
 
 import { isDeepStrictEqual } from 'node:util'
-import { distance } from 'fastest-levenshtein'
-import { limits } from '../../../base/limits.js'
 import { below, child, isArray, isObject, type Json, type JsonObject } from '../compile/text/json.js'
+import { keyDistance } from '../compile/text/key-distance.js'
 import { type Shape, shapesBelow, takesAll } from './config-types.js'
 
 /** Pointers have `*` for the index of a list, so that a fault of all its items counts once. */
@@ -23,8 +22,9 @@ export function misfitsOf(roots: readonly Shape[], value: Json, before?: Json): 
     const isBareNumber = typeof here === 'number' && here !== 0 && here !== earlier
     if (isBareNumber && shapes.some(({ kind }) => kind === 'TYPE_KIND_NANOSECONDS')) found.nanoseconds.add(pointer)
     if (takesAll(shapes)) return
-    if (isArray(here)) {
-      const items = shapesBelow(shapes, '*')
+    // A struct that decodes itself may read a list.
+    const items = isArray(here) ? shapesBelow(shapes, '*') : []
+    if (isArray(here) && items.length > 0) {
       for (const [at, item] of here.entries()) visit(items, item, below(earlier, String(at)), `${pointer}/*`)
     }
     if (!isObject(here)) return
@@ -51,14 +51,9 @@ function unsetFields(shapes: readonly Shape[], value: JsonObject): string[] {
   })
 }
 
-/** `max_conns`, `max-conns` and `maxConns` are equally near. */
-const plain = (key: string): string => key.slice(0, limits.reportedKeyBytesMax).toLowerCase().replace(/[_-]/g, '')
-
 /** The field beside `key` whose name is most like it. Of two that are equally near, it is one that got no key. */
 function nearestField(key: string, unset: string[], shapes: readonly Shape[], pointer: string): string | undefined {
   const names = [...unset, ...shapes.flatMap(({ fields }) => fields.map(({ name }) => name))]
-  const [nearest] = names
-    .map((name) => ({ name, edits: distance(plain(key), plain(name)) }))
-    .sort((a, b) => a.edits - b.edits)
+  const [nearest] = names.map((name) => ({ name, edits: keyDistance(key, name) })).sort((a, b) => a.edits - b.edits)
   return nearest && child(pointer, nearest.name)
 }

@@ -275,7 +275,7 @@ export class Subscription implements Subscriber {
   get #changedAtStart(): readonly string[] {
     const { types, found } = this
     const keys = found?.keys ?? this.restartFor
-    return types && keys.length > 0 && keys.length < RESTART_KEYS_MAX ? keys.filter((key) => types.takes(key)) : keys
+    return types && keys.length > 0 && keys.length < RESTART_KEYS_MAX ? keys.filter((key) => types.mayTake(key)) : keys
   }
 
   /** Does it have a row in the ledger? A process that waits for a missing config has none. */

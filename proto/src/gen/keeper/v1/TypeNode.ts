@@ -7,10 +7,12 @@ export interface TypeNode {
   'kind'?: (_keeper_v1_TypeKind);
   'fields'?: (_keeper_v1_TypeField)[];
   'element'?: (number);
+  'inferred'?: (boolean);
 }
 
 export interface TypeNode__Output {
   'kind': (_keeper_v1_TypeKind__Output);
   'fields': (_keeper_v1_TypeField__Output)[];
   'element': (number);
+  'inferred': (boolean);
 }
