@@ -89,3 +89,14 @@ test('types --sdk writes handles into a new folder, checks them, and is for Go o
     stderr: expect.stringContaining('or with other options'),
   })
 })
+
+test('a draft lets the 64-bit ids of a file pass, also where a reference takes them', async () => {
+  await files({
+    'config/_shared/ids.yaml': 'admins: [7, 1823456789012345678]\nrate: 0.5',
+    'config/push/room.yaml': 'admins: \u0024{ref:_shared/ids#/admins}',
+  })
+  expect(await keeperCommand(['schema', 'init', config])).toMatchObject({ code: 0 })
+  const { properties } = JSON.parse(await readFile(join(config, 'push/room.schema.json'), 'utf8'))
+  expect(properties.admins.items).toEqual({ type: 'integer', format: 'int64' })
+  expect(await keeperCommand(['check', config])).toMatchObject({ code: 0 })
+})

@@ -7,6 +7,7 @@ import {
   type DraftFile,
   draftFile,
   draftProblem,
+  provisionalSchemas,
   withDrafts,
 } from '../../features/config/compile/typegen/draft-files.js'
 import { typedConfigs } from '../../features/config/compile/typegen/typed-configs.js'
@@ -41,11 +42,11 @@ Examples:
   keeper schema init ./config
 
 A draft changes no value. It checks types, durations such as "5s", and the spelling of keys.
-It requires no key: list under "required" those that a service cannot do without.`,
+It takes new keys and requires none: list under "required" those that a service cannot do without.`,
     )
     .action(
       withContext<object, [string, string | undefined]>(async (context, [dir, name]) => {
-        const { tree, compiled } = await compileDirectory(dir)
+        const { tree, compiled, provisional } = await compileForDrafts(dir)
         if (!compiled.ok) {
           printCompilerDiagnostics(context.output, compiled.diagnostics, dir)
           return ExitCode.invalidConfig
@@ -55,7 +56,7 @@ It requires no key: list under "required" those that a service cannot do without
           throw new KeeperError('E_NOT_FOUND', `${dir} has no config ${name}`)
         const wanted = configs.filter((config) => (name === undefined ? !config.schema : config.name === name))
         const drafts = wanted.map(draftFile)
-        await refuseChanges(tree, compiled, drafts)
+        await refuseChanges(tree, compiled, [...provisional, ...drafts])
         for (const draft of drafts) await writeDraft(context, dir, draft)
         if (wanted.length === 0) context.output.line('every config has a schema')
         return ExitCode.done
@@ -63,11 +64,29 @@ It requires no key: list under "required" those that a service cannot do without
     )
 }
 
+/** Compiles the directory. A config with integers beyond 2^53 gets a provisional schema, and so does one that refers to them. */
+async function compileForDrafts(
+  dir: string,
+): Promise<{ tree: SourceTree; compiled: CompileOutput; provisional: DraftFile[] }> {
+  let { tree, compiled } = await compileDirectory(dir)
+  const provisional: DraftFile[] = []
+  for (;;) {
+    const more = provisionalSchemas(withDrafts(tree, provisional), compiled)
+    if (more.length === 0) return { tree, compiled, provisional }
+    provisional.push(...more)
+    compiled = await compile(withDrafts(tree, provisional))
+  }
+}
+
+function compile(tree: SourceTree): Promise<CompileOutput> {
+  const worker = new CompileWorker()
+  return worker.compile(tree).finally(() => worker.close())
+}
+
 /** Compiles the directory with the drafts, and throws unless every value stays as it is. */
 async function refuseChanges(tree: SourceTree, before: CompileOutput, drafts: readonly DraftFile[]): Promise<void> {
   if (drafts.length === 0) return
-  const worker = new CompileWorker()
-  const problem = draftProblem(before, await worker.compile(withDrafts(tree, drafts)).finally(() => worker.close()))
+  const problem = draftProblem(before, await compile(withDrafts(tree, drafts)))
   if (problem)
     throw new KeeperError(
       'E_INVALID_CONFIG',

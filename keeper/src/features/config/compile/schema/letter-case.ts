@@ -1,15 +1,18 @@
 import { limits } from '../../../../base/limits.js'
 import type { Issue } from '../text/finding.js'
 import { child, isArray, isObject, type Json } from '../text/json.js'
+import { keyDistance } from '../text/key-distance.js'
 import { walkSchema } from './walk.js'
 
 const folded = (key: string): string => key.trim().toLowerCase()
 
 /**
  * Warns of keys that the schema spells in another letter case. The schema does not validate the value of such a key,
- * and the correctly spelled key gets its default. `at` is the pointer of `value` in its file.
+ * and the correctly spelled key gets its default. A drafted schema takes new keys, so there a key that is one typing
+ * error from a missing one is an error. `at` is the pointer of `value` in its file.
  */
 export function letterCaseIssues(schema: Json, value: Json, at: string): Issue[] {
+  const isDraft = isObject(schema) && schema.drafted === true
   const found = new Map<string, Issue>()
   walkSchema(schema, schema, firstItems(value), (schemas, part, path) => {
     if (!isObject(part)) return part
@@ -17,16 +20,36 @@ export function letterCaseIssues(schema: Json, value: Json, at: string): Issue[]
     // The properties of the schema that this object lacks: case-folded name → declared name.
     const absent = new Map([...names].filter((name) => !Object.hasOwn(part, name)).map((name) => [folded(name), name]))
     for (const key of Object.keys(part)) {
-      const name = absent.get(folded(key))
-      if (name === undefined || names.has(key) || found.has(key)) continue
-      const message = `the schema spells ${JSON.stringify(key)} as ${JSON.stringify(name)}: letter case and spaces count`
-      const pointer = [...path, key].reduce<string>(child, at)
-      found.set(key, { severity: 'warning', rule: 'schema/letter-case', pointer, side: 'key', message })
+      if (names.has(key) || found.has(key) || found.size >= limits.warningsPerFileMax) continue
+      const issue = (isDraft && misspelled(key, absent)) || inOtherCase(key, absent)
+      if (issue) found.set(key, { ...issue, pointer: [...path, key].reduce<string>(child, at), side: 'key' })
     }
     return part
   })
-  return [...found.values()].slice(0, limits.warningsPerFileMax)
+  return [...found.values()]
 }
+
+function inOtherCase(key: string, absent: ReadonlyMap<string, string>): Issue | undefined {
+  const name = absent.get(folded(key))
+  if (name === undefined) return undefined
+  const message = `the schema spells ${JSON.stringify(key)} as ${JSON.stringify(name)}: letter case and spaces count`
+  return { severity: 'warning', rule: 'schema/letter-case', message }
+}
+
+/** A shorter key is one typing error from too many others. */
+const MISSPELLED_CHARS_MIN = 3
+
+function misspelled(key: string, absent: ReadonlyMap<string, string>): Issue | undefined {
+  // `db1` and `db2` are two names.
+  const isTypo = (name: string): boolean =>
+    name.length >= MISSPELLED_CHARS_MIN && digitsOf(name) === digitsOf(key) && keyDistance(key, name) <= 1
+  const name = [...absent.values()].find(isTypo)
+  if (name === undefined) return undefined
+  const message = `${JSON.stringify(key)} looks like ${JSON.stringify(name)}, which is missing: correct it, or add it to the config's schema`
+  return { rule: 'schema/misspelled', message }
+}
+
+const digitsOf = (key: string): string => key.replace(/\D/g, '')
 
 /** Copies a value with each list cut to 100 items. That shows all keys, because long lists have uniform items. */
 function firstItems(value: Json): Json {

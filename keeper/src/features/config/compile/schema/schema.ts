@@ -114,7 +114,7 @@ export class SchemaCompiler {
     ajv.addKeyword({ keyword: 'unit', schemaType: 'string', metaSchema: { enum: Object.keys(units) } })
     ajv.addFormat(GO_DURATION, isGoDuration)
     ajv.addKeyword('onChange')
-    ajv.addKeyword({ keyword: 'inferRequired', schemaType: 'boolean' })
+    ajv.addKeyword({ keyword: 'drafted', schemaType: 'boolean' })
     ajv.removeKeyword('multipleOf')
     ajv.addKeyword({ keyword: 'multipleOf', type: 'number', schemaType: 'number', errors: false, validate: divides })
     if (isExact) useExactNumbers(ajv)

@@ -5,38 +5,28 @@
 
 import { isArray, isObject, type Json, type JsonObject } from '../text/json.js'
 
-/** `unsure` is typed as `settings`, but its schema takes further keys. */
-export type Keys = 'data' | 'settings' | 'unsure'
-
 /** Where a table stands: it is the config itself, has a key, or is an item of a list or a value of a map. */
 export type Position = 'top' | 'member' | 'item'
 
 /** Decides by the keys, the values and the name of a table. `members` has the values of each key in all `tables`. */
-export function keysOf(
+export function hasDataKeys(
   name: string,
   position: Position,
   tables: readonly JsonObject[],
   members: ReadonlyMap<string, readonly Json[]>,
-): Keys {
+): boolean {
   const keys = [...members.keys()]
   const values = [...members.values()].flat().filter((value) => value !== null)
   const settings = keys.filter(namesASetting).length
   // The keys of a flat .properties file have dots, as hosts do.
   const ids = idsAmong(position === 'top' ? keys.filter((key) => !namesASetting(key)) : keys)
-  if (keys.length === 0 || ids > keys.length / 2) return 'data'
-  if (position === 'item' && areAlike(tables)) return 'unsure'
+  if (keys.length === 0 || ids > keys.length / 2) return true
+  if (position === 'item' && areAlike(tables)) return false
   const isUniform = new Set(values.map(apparentType)).size <= 1 && areAlike(values.filter(isObject))
-  if (position === 'top') {
-    const isTable = namesMany(name) || values.every((value) => typeof value === 'object')
-    if (isTable && isUniform && keys.length > 1 && settings === 0) return 'data'
-    return ids > 0 ? 'unsure' : 'settings'
-  }
-  if (namesMany(name)) {
-    const hasData = isUniform ? settings < keys.length || tableNames.has(lastWord(name)) : settings === 0
-    return hasData ? 'data' : 'unsure'
-  }
-  if (isUniform && settings === 0) return keys.length > 1 ? 'data' : 'unsure'
-  return ids > 0 ? 'unsure' : 'settings'
+  const areNames = isUniform && keys.length > 1 && settings === 0
+  if (position === 'top') return areNames && (namesMany(name) || values.every((value) => typeof value === 'object'))
+  if (!namesMany(name)) return areNames
+  return isUniform ? settings < keys.length || tableNames.has(lastWord(name)) : settings === 0
 }
 
 /** Whether tables look like records of one kind: a key is in most of them. */
@@ -61,7 +51,7 @@ function counts(texts: readonly string[]): Map<string, number> {
 
 /** The JSON type, or what a text stands for in a format that has only texts. */
 function apparentType(value: Json): string {
-  if (typeof value !== 'string') return isArray(value) ? 'array' : typeof value
+  if (typeof value !== 'string') return isArray(value) ? 'array' : typeof value === 'bigint' ? 'number' : typeof value
   if (/^-?\d+(?:\.\d+)?$/.test(value)) return 'number'
   return /^(?:true|false)$/i.test(value) ? 'boolean' : 'string'
 }

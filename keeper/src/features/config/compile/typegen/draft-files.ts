@@ -2,6 +2,9 @@
 
 import { encodeText } from '../../../../base/codec.js'
 import { compareText } from '../overlays/overlays.js'
+import { INT64 } from '../schema/int64.js'
+import { formatsIn } from '../source/named-formats.js'
+import { nameOf, settingsPath } from '../source/naming.js'
 import type { CompiledConfig, CompileOutput, SourceFile, SourceTree } from '../types.js'
 import { draftOf } from './infer.js'
 import type { TypedConfig } from './typed-configs.js'
@@ -33,4 +36,23 @@ export function draftProblem(before: CompileOutput, after: CompileOutput): strin
   const earlier = new Map(before.configs.map((config) => [config.name, hashes(config)]))
   const changed = after.configs.find((config) => earlier.get(config.name) !== hashes(config))
   return changed && `a draft would change the value of ${changed.name}`
+}
+
+const anyValue = { $ref: '#/$defs/any' }
+const withInt64 = { anyOf: [{ format: INT64 }, {}], items: anyValue, additionalProperties: anyValue }
+const anyInt64 = encodeText(JSON.stringify({ ...anyValue, $defs: { any: withInt64 } }))
+
+/**
+ * Schemas that only let integers beyond 2^53 pass, for the configs that fail on one. Such a config does not compile
+ * without a schema, so its draft begins with these.
+ */
+export function provisionalSchemas({ files }: SourceTree, { diagnostics }: CompileOutput): DraftFile[] {
+  const formats = formatsIn(files.find(({ path }) => path === settingsPath)?.bytes)
+  const paths = new Set(files.map(({ path }) => path))
+  return diagnostics.flatMap(({ rule, file }) => {
+    const named = nameOf(file, formats)
+    if (rule !== 'value/number' || !('name' in named)) return []
+    const path = `${named.name}.schema.json`
+    return paths.has(path) ? [] : { name: named.name, path, bytes: anyInt64 }
+  })
 }

@@ -2,11 +2,11 @@ import { walkSchema } from '../schema/walk.js'
 import { copy, isArray, isObject, type Json, type JsonObject } from '../text/json.js'
 
 /**
- * Applies the keyword `inferRequired` for generated types: a key that all current values have counts as required, although
- * the compiler lets a file drop it. Other schemas come back as they are.
+ * Applies the keyword `drafted` for generated types: a key that all current values have counts as required, although
+ * the compiler lets a file drop it. A struct has no further keys, although a file may add some. Other schemas come back as they are.
  */
 export function withInferredRequired(schema: JsonObject, values: readonly Json[]): JsonObject {
-  if (schema.inferRequired !== true) return schema
+  if (schema.drafted !== true) return schema
   const root = copy(schema) as JsonObject
   const always = new Map<JsonObject, readonly string[]>()
   const narrow = (schemas: readonly JsonObject[], value: Json): Json => {
@@ -22,6 +22,9 @@ export function withInferredRequired(schema: JsonObject, values: readonly Json[]
   }
   for (const value of values) walkSchema(root, root, value, narrow)
   for (const [one, keys] of always)
-    Object.assign(one, { required: [...(isArray(one.required) ? one.required : []), ...keys] })
+    Object.assign(one, {
+      required: [...(isArray(one.required) ? one.required : []), ...keys],
+      ...(isObject(one.properties) && { additionalProperties: one.additionalProperties ?? false }),
+    })
   return root
 }

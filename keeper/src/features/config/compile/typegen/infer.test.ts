@@ -73,6 +73,8 @@ test.each([
   ['weight: 1}', 'weight: 1}, {path: /b, timeout: 1s}', true],
   ['none: []', 'none: [a]', true],
   ['debug: true\n', '', true],
+  ['debug: true\n', 'debug: true\ntrace: true\n', true],
+  ['db: 0', 'db: 0, password: b', true],
   ['idle: 5s', 'idle: 1m30s', true],
   ['idle: 5s', 'idle: 5 seconds', false],
   ['idle: 5s', 'idle: 5', false],

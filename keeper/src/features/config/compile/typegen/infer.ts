@@ -1,8 +1,9 @@
 /** Drafts a schema from the values of a config. docs/reference/drafts.md has the rules. */
 
+import { INT64 } from '../schema/int64.js'
 import { child, isArray, isObject, type Json, type JsonObject, shown } from '../text/json.js'
 import { GO_DURATION, isGoDuration, toUnit } from '../text/units.js'
-import { areAlike, type Keys, keysOf, type Position, wordsOf } from './data-keys.js'
+import { areAlike, hasDataKeys, type Position, wordsOf } from './data-keys.js'
 import type { TypedConfig } from './typed-configs.js'
 import { type WrittenValues, writtenFloat } from './written.js'
 
@@ -30,10 +31,9 @@ export function draftOf({ name, values, isText, written }: TypedConfig, earlier?
     names,
     pointer: '',
     position: 'top',
-    isInItem: false,
   } as const
   // No sample shows that a key is required. Types still need to know which keys are there.
-  return { schema: { inferRequired: true, ...drafter.schemaOf(top) }, kept: drafter.kept }
+  return { schema: { drafted: true, ...drafter.schemaOf(top) }, kept: drafter.kept }
 }
 
 /** All values at one place of a config. */
@@ -46,8 +46,6 @@ interface Sample {
   readonly names: readonly string[]
   readonly pointer: string
   readonly position: Position
-  /** True within a list or a map, whose next item may have keys that none has yet. */
-  readonly isInItem: boolean
 }
 
 class Drafter {
@@ -64,11 +62,12 @@ class Drafter {
     const { values } = given
     if (values.every((value) => value === null)) return {}
     const sample = { ...given, written: this.#written.follow(given.written) }
-    const number = values.some((value) => typeof value === 'number') ? this.#numberType(sample) : ''
-    const types = [...new Set(values.map((value) => (typeof value === 'number' ? number : typeName(value))))].sort()
+    const number = values.some(isNumber) ? this.#numberType(sample) : ''
+    const types = [...new Set(values.map((value) => (isNumber(value) ? number : typeName(value))))].sort()
     const items = values.filter(isArray).flat()
     return {
       type: types.length === 1 ? (types[0] as string) : types,
+      ...(number === 'integer' && values.some((value) => typeof value === 'bigint') && { format: INT64 }),
       ...(types.includes('object') && this.#object(sample)),
       ...(items.length > 0 && { items: this.schemaOf(itemsOf(sample, items, sample.written.filter(isArray).flat())) }),
       ...(types.every((type) => type === 'string' || type === 'null') && this.#text(sample)),
@@ -96,8 +95,7 @@ class Drafter {
   #object(sample: Sample): JsonObject {
     const members = byKey(sample.values)
     const written = byKey(sample.written)
-    const keys = this.#keysOf(sample, members)
-    if (keys === 'data') {
+    if (this.#isMap(sample, members)) {
       const all = [...members.values()].flat()
       const values = itemsOf(sample, all, [...written.values()].flat())
       const isOneType = new Set(all.filter((value) => value !== null).map(typeName)).size === 1
@@ -114,17 +112,16 @@ class Drafter {
         names: [...sample.names, key],
         pointer: child(sample.pointer, key),
         position: 'member',
-        isInItem: sample.isInItem,
       }),
     ])
-    const isClosed = members.size === 0 || (keys === 'settings' && !sample.isInItem)
-    return { properties: Object.fromEntries(properties), ...(isClosed && { additionalProperties: false }) }
+    // A table takes further keys. One without any stays a struct only for types that were generated before.
+    return { properties: Object.fromEntries(properties), ...(members.size === 0 && { additionalProperties: false }) }
   }
 
-  #keysOf({ values, names, position, earlier, pointer }: Sample, members: ReadonlyMap<string, Json[]>): Keys {
-    if (earlier?.kind === 'map') return 'data'
-    const keys = keysOf(names.at(-1) ?? '', position, values.filter(isObject), members)
-    return keys === 'data' && this.#keeps(earlier?.kind === 'struct', pointer) ? 'unsure' : keys
+  #isMap({ values, names, position, earlier, pointer }: Sample, members: ReadonlyMap<string, Json[]>): boolean {
+    if (earlier?.kind === 'map') return true
+    const isData = hasDataKeys(names.at(-1) ?? '', position, values.filter(isObject), members)
+    return isData && !this.#keeps(earlier?.kind === 'struct', pointer)
   }
 
   #keeps(isKept: boolean, pointer: string): boolean {
@@ -140,7 +137,6 @@ const itemsOf = (container: Sample, values: readonly Json[], written: readonly J
   names: container.names,
   pointer: child(container.pointer, '*'),
   position: 'item',
-  isInItem: true,
 })
 
 /** The values of each key in those of `values` that are objects. */
@@ -154,7 +150,10 @@ function byKey(values: readonly Json[]): Map<string, Json[]> {
   return members
 }
 
-const typeName = (value: Json): string => (value === null ? 'null' : isArray(value) ? 'array' : typeof value)
+const isNumber = (value: Json): boolean => typeof value === 'number' || typeof value === 'bigint'
+
+const typeName = (value: Json): string =>
+  value === null ? 'null' : isArray(value) ? 'array' : isNumber(value) ? 'number' : typeof value
 
 /** `cpu: 500m` and `heap: 512m` are no minutes. */
 function mayBeMilliOrMega(texts: readonly string[], names: readonly string[]): boolean {
