@@ -71,3 +71,17 @@ test.each([
   if (parked) await counter.run('approve', parked)
   await expectRow(cluster, needsRestart)
 })
+
+test('a rollout says that it waits for a restart, and a repeated `apply --wait` does not pass meanwhile', async () => {
+  const role = { '_keeper/roles/e/room.yaml': 'onChange: restart\nrollout: { watch: 1h }' }
+  await apply('e', { 'e/room.yaml': 'buckets: 1', ...role })
+  const first = await start('e')
+  await apply('e', { 'e/room.yaml': 'buckets: 2' })
+  await expect
+    .poll(async () => (await counter.run('rollout')).stdout)
+    .toContain('room-1 needs a restart, and no agent runs it')
+  await first.leave()
+  await start('e')
+  await expectRow('e', applied)
+  expect(await apply('e', {}, '--wait', '--timeout', '100ms')).toMatchObject({ code: 6 })
+})

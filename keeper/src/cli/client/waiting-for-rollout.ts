@@ -30,7 +30,11 @@ export function waitForPublished(
  */
 export async function waitForUnchanged(context: Context, { files }: SourceTree, wait: Wait): Promise<number> {
   const roles = files.flatMap(({ path }) => /^_keeper\/roles\/[^/]+\/[^/.@]+/.exec(path) ?? [])
-  const names = [...roles, ...(await unappliedConfigs(context, files))]
+  const configs = configsOf(files)
+  const running = await runningRollout(context, new Set([...roles, ...configs]))
+  const code = running ? await waitForRollout(context, running, wait) : ExitCode.done
+  if (code !== ExitCode.done) return code
+  const names = [...roles, ...(await unappliedConfigs(context, configs))]
   if (names.length === 0) return ExitCode.done
   try {
     return await waitForProcesses(context, { names: [...new Set(names)], revision: 0, isResultPrinted: true }, wait)
@@ -42,12 +46,31 @@ export async function waitForUnchanged(context: Context, { files }: SourceTree, 
   }
 }
 
-/** The readable configs among these files that some process may not have applied. */
-async function unappliedConfigs({ client, namespace }: Context, files: SourceTree['files']): Promise<string[]> {
+function configsOf(files: SourceTree['files']): Set<string> {
   const formats = formatsIn(files.find(({ path }) => path === settingsPath)?.bytes)
-  const own = new Set(
+  return new Set(
     files.map(({ path }) => nameOf(path, formats)).flatMap((one) => (one.kind === 'base' ? [one.name] : [])),
   )
+}
+
+/** The errors of a client that may not read rollouts, and of a keeper that has none. */
+const withoutRollouts: ReadonlySet<string> = new Set(['E_PERMISSION', 'E_UNSUPPORTED'])
+
+/** A rollout of one of these configs that has not ended. It may still go back. */
+async function runningRollout({ client, namespace }: Context, own: ReadonlySet<string>): Promise<Changed | undefined> {
+  try {
+    const { rollouts } = await client.call('rollouts', 'List', { namespace })
+    return rollouts.find(
+      ({ state, names }) => (state === 'running' || state === 'paused') && names.some((name) => own.has(name)),
+    )
+  } catch (thrown) {
+    if (!withoutRollouts.has(asKeeperError(thrown).code)) throw thrown
+    return undefined
+  }
+}
+
+/** The readable configs among these that some process may not have applied. */
+async function unappliedConfigs({ client, namespace }: Context, own: ReadonlySet<string>): Promise<string[]> {
   try {
     const { rows, joining, unbridged } = await client.call('configs', 'Ledger', { namespace })
     // `standing` is the process's status for this config in the ledger.

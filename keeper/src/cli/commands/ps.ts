@@ -251,13 +251,18 @@ function printProcesses({ output }: Context, rows: readonly Row[], empty: string
 /** Prints the result of `keeper discover`. */
 export function printPeers({ output }: Context, peers: readonly ProcessView__Output[], empty: string): void {
   const head = ['INSTANCE', 'ROLE', 'STATE', 'SLOT', 'LOAD']
+  const isAdvertised = peers.some(({ weight, metadata }) => weight !== undefined || Object.keys(metadata).length > 0)
+  const pairs = (map: object): string =>
+    Object.entries(map)
+      .map((pair) => pair.join('='))
+      .join(',') || '-'
   const rows = peers.map((live) => {
     const cells = new Map(cellsOf({ role: live.role, name: live.name, live }, false, []))
-    const addresses = Object.entries(live.addresses).map((pair) => pair.join('='))
-    return [...head.map((heading) => cells.get(heading) ?? '-'), addresses.join(',') || '-']
+    const advertised = isAdvertised ? [String(live.weight ?? '-'), pairs(live.metadata)] : []
+    return [...head.map((heading) => cells.get(heading) ?? '-'), pairs(live.addresses), ...advertised]
   })
   if (output.json) for (const one of peers) output.value(jsonOf(one))
-  else output.line(table([...head, 'ADDRESSES'], rows, empty))
+  else output.line(table([...head, 'ADDRESSES', ...(isAdvertised ? ['WEIGHT', 'METADATA'] : [])], rows, empty))
 }
 
 interface Options {

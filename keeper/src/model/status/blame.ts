@@ -148,9 +148,13 @@ function failsSinceChange({ cause }: Health, isOutdated: boolean, { process, now
   const { placement, live } = process
   if (cause === 'unplaced') return nowMs >= reachedMs
   if (isOutdated) return false
+  const run = currentRun(process)
+  // Without a change, as after a rollout has gone back, an attempt that has outlived the previous one may be the cure.
+  const lastAgeMs = run?.exits.at(-1)?.ageMs ?? Number.POSITIVE_INFINITY
+  const hasOutlived = run?.state === 'running' && nowMs - run.sinceWallMs > lastAgeMs
+  if (reachedMs === 0 && cause === 'crashing' && hasOutlived) return false
   // The process was started after the change reached it.
   if (placement && placement.wallMs >= reachedMs) return true
-  const run = currentRun(process)
   // The crash loop began only after the change.
   if (cause === 'crashing' && run?.failingSinceWallMs && run.failingSinceWallMs >= reachedMs) return true
   const exit = run?.restarts ? run.exits.at(-1) : undefined

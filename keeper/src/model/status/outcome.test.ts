@@ -71,3 +71,13 @@ test('a histogram without observations is named, and holds up no single process'
     idle: ['latency_ms'],
   })
 })
+
+test.each([
+  ['running', 'coming'],
+  ['backoff', 'broken'],
+])('without a change, a process that has crashed and is %s is %s', (state, is) => {
+  const run = { state, restarts: 2, exits: [{ ageMs: 500 }], sinceWallMs: 104_000 }
+  const health = { state: 'unhealthy', cause: 'crashing', reason: 'exit code 3' }
+  const evidence = { ...recorded({ placement: { wallMs: 0 }, run }), reachedMs: 0 }
+  expect(outcomeOf({ health, expected: [] }, { arrival: 'applied', evidence }).is).toBe(is)
+})
