@@ -1,6 +1,7 @@
 // Writes dist/sdk: the built SDK as a package without dependencies. It contains the part of @keeper/proto that it uses.
 // The entries share chunks, so that @keeper/sdk and @keeper/sdk/testing have the same classes.
-import { copyFileSync, rmSync } from 'node:fs'
+import { copyFileSync, rmSync, writeFileSync } from 'node:fs'
+import { posix } from 'node:path'
 import { rollup } from 'rollup'
 import { dts } from 'rollup-plugin-dts'
 
@@ -43,7 +44,12 @@ await code.write(into('dist', '.js'))
 // Jest runs CommonJS without `import()`.
 await code.write({ ...into('dist/cjs', '.cjs'), format: 'cjs', esModule: true, dynamicImportInCjs: false })
 const types = await read('.d.ts', [withoutGrpc, dts({ respectExternal: true, tsconfig: 'tsconfig.base.json' })])
-for (const folder of ['dist', 'dist/cjs']) await types.write(into(folder, '.d.ts'))
+await types.write(into('dist/cjs', '.d.ts'))
+// The package has its types once. An ES module can import those of CommonJS, but not the other way round.
+for (const entry of entries) {
+  const path = posix.relative(posix.dirname(entry), `cjs/${entry}.js`)
+  writeFileSync(`${out}/dist/${entry}.d.ts`, `export * from './${path}'\n`)
+}
 
 for (const file of ['package.json', 'dist/cjs/package.json']) copyFileSync(`sdk/${file}`, `${out}/${file}`)
 copyFileSync('LICENSE', `${out}/LICENSE`)
