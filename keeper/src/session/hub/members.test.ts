@@ -1,5 +1,6 @@
 import { afterEach, describe, expect, test } from 'vitest'
 import { systemClock } from '../../base/clock.js'
+import { limits } from '../../base/limits.js'
 import { silentLogger } from '../../base/logger.js'
 import { systemRandom } from '../../base/random.js'
 import { idOf, LocalCluster, soon } from '../../node/testing/local-cluster.js'
@@ -25,6 +26,8 @@ function hubOn(member: StartedMember): TestHub {
     clock: systemClock,
     random: systemRandom,
     logger: silentLogger,
+    // On a busy machine the batches would shrink, and those who wait would be refused. That is tested in virtual time.
+    limits: { admissionBatchMin: limits.admissionBatchMax },
     executeRequests: async (_session, { requests }) => requests.map(({ sequence }) => ({ sequence })),
   })
   hubs.push(hub)
@@ -35,9 +38,14 @@ async function publish(member: StartedMember, configs: Record<string, Publicatio
   for (const body of publishBodies(configs)) await member.propose({ principal: 'ops', body })
 }
 
-async function joined(hub: TestHub, instance: string, requestedTtlMs = 15_000): Promise<TestClient> {
+function joining(hub: TestHub, instance: string, requestedTtlMs = 15_000): TestClient {
   const client = new TestClient(hub)
   client.hello({ identity: room(instance), subscriptions: ['push/room'], requestedTtlMs })
+  return client
+}
+
+async function joined(hub: TestHub, instance: string, requestedTtlMs?: number): Promise<TestClient> {
+  const client = joining(hub, instance, requestedTtlMs)
   await soon(() => client.welcome)
   return client
 }
@@ -69,7 +77,8 @@ describe('processes at a follower', () => {
     const follower = await cluster.follower()
     const hub = hubOn(follower)
     const before = follower.status().commitIndex
-    await Promise.all(Array.from({ length: 200 }, (_, at) => joined(hub, `room-${at}`)))
+    const clients = Array.from({ length: 200 }, (_, at) => joining(hub, `room-${at}`))
+    await soon(() => clients.every((client) => client.welcome))
     expect(follower.status().commitIndex - before).toBeLessThan(20)
   })
 
