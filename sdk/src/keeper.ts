@@ -267,8 +267,8 @@ export class Keeper {
     const { discovery } = this.#parts.client.control
     if (strategy !== undefined && typeof strategy !== 'string') checkFunction('strategy', strategy)
     const peers = await (typeof strategy === 'string'
-      ? discovery.discoverBy(role, strategy)
-      : discovery.discover(role, strategy))
+      ? discovery.discoverBy(this.#use, role, strategy)
+      : discovery.discover(this.#use, role, strategy))
     const { onChange } = peers
     peers.onChange = (callback) => this.#use.untilEnd(onChange(callback))
     return peers

@@ -1,7 +1,7 @@
 import { setFlagsFromString } from 'node:v8'
 import { runInNewContext } from 'node:vm'
 import { expect, onTestFinished, test } from 'vitest'
-import { ScriptedControl } from './control/testing/scripted-control.js'
+import { outcomeOf, ScriptedControl } from './control/testing/scripted-control.js'
 import { ConfigSet } from './core/config-set.js'
 import { Keeper, silentLogger } from './index.js'
 import { limits } from './limits.js'
@@ -88,6 +88,34 @@ test('leave ends the wait for a list, and leaves no timer', async () => {
   await runtime.settle()
   await Promise.all([left, waited])
   expect(runtime.nextTimerMs).toBeUndefined()
+})
+
+test('a role is followed until the last Keeper that discovered it has left the shared connection', async () => {
+  const join = await served()
+  await using stays = await join()
+  const [guest, other] = [await join(), await join()]
+  const [kept, dropped] = [await stays.discover('push/room'), await guest.discover('push/gate')]
+  await Promise.all([guest.discover('push/room'), other.discover('push/gate')])
+  await guest.leave()
+  await using gate = await join({ role: 'gate' })
+  await expect.poll(() => dropped.all.length).toBe(1)
+
+  const waited = other.discover('push/late').catch(({ code }) => code)
+  await other.leave()
+  expect(await waited).toBe('E_STOPPED')
+  await gate.leave()
+  await using _room = await join({ instance: 'b' })
+  await expect.poll(() => kept.all.length).toBe(2)
+  expect([dropped.all.length, (await stays.discover('push/gate')).all.length]).toEqual([1, 0])
+})
+
+test('a change from an ended subscription is not taken for the first list of the next', async () => {
+  const scene = await new ScriptedControl().welcomed()
+  const found = outcomeOf(scene.keeper.discover('push/gate'))
+  await scene.send({ presence: { role: 'push/gate', peers: [] } })
+  expect(found.now).toBe('pending')
+  await scene.send({ presence: { role: 'push/gate', whole: true, peers: [] } })
+  expect(found.now).toMatchObject({ all: [] })
 })
 
 test('the last good values of configs that were let go are bounded', () => {

@@ -112,7 +112,7 @@ export class Control {
       call,
       scope,
       choosable: async (role) => {
-        const list = await this.discovery.list(role)
+        const list = await this.discovery.list(this, role)
         // A strategy may choose by load, so the keepers must send the loads.
         list.used(true)
         return [...list.choosable]

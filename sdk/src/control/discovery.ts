@@ -23,19 +23,26 @@ export interface DiscoveryDeps {
 interface RoleSubscription {
   readonly list: PeerList
   readonly id: number
-  /** Resolves when the first complete list has arrived. */
-  readonly first: Promise<void>
-  /** Resolves `first`. */
-  readonly resolveFirst: () => void
-  hasList: boolean
+  /** The subscription ends with the last of these. */
+  readonly users: Set<object>
+  /** Each ends a user's wait for the first list, with an error or without. */
+  readonly waits: Map<(error?: KeeperClientError) => void, object>
+  /** `arriving`: a part of the first complete list has come. */
+  state: 'asked' | 'arriving' | 'listed'
+}
+
+const hasList = (followed: RoleSubscription | undefined): boolean => followed?.state === 'listed'
+
+function endWaits({ waits }: RoleSubscription, error?: KeeperClientError): void {
+  for (const end of [...waits.keys()]) end(error)
 }
 
 /** Keeps the instance lists of the roles that this process has subscribed to. */
 export class Discovery {
   readonly #deps: DiscoveryDeps
   readonly #followed = new Map<string, RoleSubscription>()
-  /** Each ends a wait for a first list, with an error or without. */
-  readonly #waits = new Set<(error?: KeeperClientError) => void>()
+  /** The lists of earlier runs, and of subscriptions that have ended. */
+  #remembered: ReadonlyMap<string, RememberedPeers>
   #ids = 0
   #live = false
   #fenced: KeeperClientError | undefined
@@ -43,13 +50,14 @@ export class Discovery {
 
   constructor(deps: DiscoveryDeps) {
     this.#deps = deps
+    this.#remembered = deps.remembered
   }
 
   /** The lists for the last-good file: those received in this run, then those from earlier runs. */
   get lists(): ReadonlyMap<string, RememberedPeers> {
-    const received = [...this.#followed.values()].filter(({ hasList }) => hasList)
+    const received = [...this.#followed.values()].filter(hasList)
     const own = received.map(({ list }): [string, RememberedPeers] => [list.role, list.remembered])
-    const earlier = [...this.#deps.remembered].filter(([role]) => !this.#followed.get(role)?.hasList)
+    const earlier = [...this.#remembered].filter(([role]) => !hasList(this.#followed.get(role)))
     return new Map([...own, ...earlier].slice(0, limits.listsRememberedMax))
   }
 
@@ -66,28 +74,42 @@ export class Discovery {
 
   receive(presence: Presence__Output): void {
     const followed = this.#followed.get(presence.role)
-    if (!followed) return
+    // A change before the first list belongs to an earlier subscription to the role.
+    if (!followed || (followed.state === 'asked' && !presence.whole)) return
+    if (followed.state === 'asked') followed.state = 'arriving'
     const shouldSave = followed.list.update(presence)
     // `more` means that further frames complete the list.
     if (presence.more) return
-    followed.resolveFirst()
-    if (!followed.hasList) this.#deps.listChanged()
+    endWaits(followed)
+    if (!hasList(followed)) this.#deps.listChanged()
     else if (shouldSave) this.#saveLater()
-    followed.hasList = true
+    followed.state = 'listed'
   }
 
   /** Empties every list permanently after a newer process replaced this one, because the lists get no more updates. */
   fenced(error: KeeperClientError): void {
     this.#fenced = error
-    for (const { list, resolveFirst } of this.#followed.values()) {
-      list.clear()
-      resolveFirst()
+    for (const followed of this.#followed.values()) {
+      followed.list.clear()
+      endWaits(followed, error)
+    }
+  }
+
+  /** Rejects a user's waits, and ends the subscriptions that only it needs. Their lists are remembered. */
+  release(user: object, error: KeeperClientError): void {
+    this.#remembered = this.lists
+    for (const [role, { id, users, waits }] of [...this.#followed]) {
+      for (const [end, waiter] of [...waits]) if (waiter === user) end(error)
+      if (!users.delete(user) || users.size > 0) continue
+      this.#followed.delete(role)
+      if (this.#live) this.#deps.send({ discover: { id, role, cancel: true } })
     }
   }
 
   /** Rejects the waits for a first list, and saves a list at once if its throttled save is still pending. */
   close(error: KeeperClientError): void {
-    for (const end of [...this.#waits]) end(error)
+    this.#live = false
+    for (const followed of this.#followed.values()) endWaits(followed, error)
     if (!this.#cancelSave) return
     this.#cancelSave()
     this.#deps.listChanged()
@@ -105,51 +127,47 @@ export class Discovery {
    * As `Keeper.discover`. While no keeper answers, it uses the list of an earlier run, if there is one. Rejects with
    * E_BAD_NAME, E_FENCED, and E_TIMEOUT when no keeper sends the list.
    */
-  async discover(role: string, strategy?: Strategy): Promise<Peers> {
-    return peersOf(await this.list(role), this.#deps.runtime, strategy)
+  async discover(user: object, role: string, strategy?: Strategy): Promise<Peers> {
+    return peersOf(await this.list(user, role), this.#deps.runtime, strategy)
   }
 
   /** As `Keeper.discover` with a strategy's name. */
-  async discoverBy(role: string, strategy: string): Promise<AskedPeers> {
-    const list = await this.list(role)
+  async discoverBy(user: object, role: string, strategy: string): Promise<AskedPeers> {
+    const list = await this.list(user, role)
     return askedPeersOf(list, (ask) => this.#askStrategy({ role, strategy, ...ask }))
   }
 
-  /** The list of a role, once it is known; it is kept up to date from now on. */
-  async list(role: string): Promise<PeerList> {
+  /** The list of a role, once it is known; it is kept up to date until `user` is released. */
+  async list(user: object, role: string): Promise<PeerList> {
     if (typeof role !== 'string' || role.length > limits.nameBytesMax || !/^[^/]+\/[^/]+$/.test(role))
       throw new KeeperClientError('E_BAD_NAME', `role ${shown(role)}: expected CLUSTER/ROLE, e.g. push/room`)
     if (this.#fenced) throw this.#fenced
-    const { list, first } = this.#followed.get(role) ?? this.#open(role)
-    const { runtime, remembered } = this.#deps
-    if (!this.#live && remembered.has(role)) return list
+    const followed = this.#followed.get(role) ?? this.#open(role)
+    const { list, users, waits } = followed
+    users.add(user)
+    if (hasList(followed) || (!this.#live && this.#remembered.has(role))) return list
+    const { runtime } = this.#deps
     await new Promise<void>((resolve, reject) => {
       const end = (error?: KeeperClientError): void => {
         cancel()
-        this.#waits.delete(end)
+        waits.delete(end)
         if (error) reject(error)
         else resolve()
       }
       const late = `no keeper listed the instances of ${role} within ${limits.configTimeoutMs} ms`
       const cancel = runtime.setDeadline(limits.configTimeoutMs, () => end(new KeeperClientError('E_TIMEOUT', late)))
-      this.#waits.add(end)
-      void first.then(() => end())
+      waits.set(end, user)
     })
-    if (this.#fenced) throw this.#fenced
     return list
   }
 
   #open(role: string): RoleSubscription {
-    let resolveFirst = () => {}
-    const first = new Promise<void>((resolve) => {
-      resolveFirst = resolve
-    })
-    const list = new PeerList(role, this.#deps.remembered.get(role), {
-      needsLoadChanged: () => this.#live && this.#follow(followed),
+    const list = new PeerList(role, this.#remembered.get(role), {
+      needsLoadChanged: () => this.#live && followed.users.size > 0 && this.#follow(followed),
       listenerFailed: (error) =>
         this.#deps.log.warn({ error }, `keeper: onChange of ${role} failed: ${messageOf(error)}`),
     })
-    const followed: RoleSubscription = { list, id: ++this.#ids, first, resolveFirst, hasList: false }
+    const followed: RoleSubscription = { list, id: ++this.#ids, users: new Set(), waits: new Map(), state: 'asked' }
     this.#followed.set(role, followed)
     if (this.#live) this.#follow(followed)
     return followed

@@ -99,6 +99,7 @@ export class ClientUse {
       this.client.configs.unsubscribe(entry)
     }
     this.#kept.clear()
+    this.client.control.discovery.release(this, stopped())
   }
 }
 

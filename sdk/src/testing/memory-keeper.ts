@@ -145,7 +145,8 @@ export class MemoryKeeper {
       peer.send({ heartbeat: { sequence: heartbeat.sequence, confirmed: heartbeat.sequence, ttlMs: process.ttlMs } })
     }
     if (life) this.processes.report(process, life)
-    if (discover) this.presence.follow(peer, discover.role)
+    if (discover?.cancel) this.presence.unfollow(peer, discover.role)
+    else if (discover) this.presence.follow(peer, discover.role)
     if (subscribe)
       this.configs.subscribe(process, subscribe, (answer) => peer.send({ subscribed: { id: subscribe.id, ...answer } }))
     if (requests) peer.send({ replies: { replies: this.#kv.answer(process, requests) } })

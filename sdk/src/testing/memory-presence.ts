@@ -42,6 +42,10 @@ export class MemoryPresence {
     if (!roles.has(role) && roles.size < keeperLimits.rolesFollowedMax) roles.set(role, '')
   }
 
+  unfollow(peer: Peer, role: string): void {
+    this.#followed.get(peer)?.delete(role)
+  }
+
   list(role: string): Known[] {
     const scripted = this.#scripted.get(role)?.list
     if (scripted) return scripted.map((one) => ({ instance: { ...defaults, ...one, role }, away: false }))
