@@ -209,6 +209,24 @@ describe.skipIf(noCertificates())('a cluster with an access file', () => {
     await reader.leave()
   })
 
+  test('fails a repeated `apply --wait` also for a client that may not read the ledger or a role file', async () => {
+    const files = { 'push/room.yaml': 'size: 23' }
+    const reader = await joined('push/room/picky-1', { token: 'admin' })
+    await reader.config('push/room', { validate: ({ size }) => size !== 23 })
+    await done('admin', ...applying('push', files))
+    const waited = (more = {}) => cli('writer', ...applying('push', { ...files, ...more }), '--wait', '100%')
+    const failed = {
+      code: 5,
+      stderr: expect.stringMatching(/read to see a rollout of push\/room.*picky-1 .*rejected/s),
+    }
+    expect(await waited()).toMatchObject(failed)
+    const role = { '_keeper/roles/push/other.yaml': 'drain: 5s' }
+    await done('admin', ...applying('push', { ...files, ...role }))
+    expect(await waited(role)).toMatchObject(failed)
+    await reader.leave()
+    await done('admin', ...applying('push', files))
+  })
+
   test('writes the principal beside the author of a change, a hold and a command', async () => {
     await done('ci', ...applying('push', { 'push/room.yaml': 'size: 3' }), '--wait', '100%')
     await done('oncall', 'undo', 'push/room', '--reason', 'too many')

@@ -1,11 +1,7 @@
 /** `--wait` for a change set that is rolled out in steps. */
 
 import type { PublishResult__Output, RolloutView__Output } from '@keeper/proto'
-import { asKeeperError, ExitCode, KeeperError } from '../../base/errors.js'
-import { formatsIn } from '../../features/config/compile/source/named-formats.js'
-import { nameOf, settingsPath } from '../../features/config/compile/source/naming.js'
-import type { SourceTree } from '../../features/config/compile/types.js'
-import { BRIDGE_CONFIG } from '../../model/bridge.js'
+import { ExitCode, KeeperError } from '../../base/errors.js'
 import type { Output } from '../output/output.js'
 import { printRollouts, rolloutLine } from '../output/rollout-view.js'
 import type { Context } from './context.js'
@@ -22,67 +18,6 @@ export function waitForPublished(
 ): Promise<number> {
   const changed = { names: deltas.map(({ name }) => name), revision }
   return (rollouts.length > 0 ? waitForRollout : waitForProcesses)(context, changed, wait)
-}
-
-/**
- * Waits for the roles and configs of a folder whose apply changed nothing. Otherwise a pipeline that is rerun after a
- * failed wait would pass.
- */
-export async function waitForUnchanged(context: Context, { files }: SourceTree, wait: Wait): Promise<number> {
-  const roles = files.flatMap(({ path }) => /^_keeper\/roles\/[^/]+\/[^/.@]+/.exec(path) ?? [])
-  const configs = configsOf(files)
-  const running = await runningRollout(context, new Set([...roles, ...configs]))
-  const code = running ? await waitForRollout(context, running, wait) : ExitCode.done
-  if (code !== ExitCode.done) return code
-  const names = [...roles, ...(await unappliedConfigs(context, configs))]
-  if (names.length === 0) return ExitCode.done
-  try {
-    return await waitForProcesses(context, { names: [...new Set(names)], revision: 0, isResultPrinted: true }, wait)
-  } catch (thrown) {
-    // The folder may hold role files of other teams, which this client may not read.
-    if (asKeeperError(thrown).code !== 'E_PERMISSION') throw thrown
-    context.output.error(`note · --wait does not see whether programs run: ${asKeeperError(thrown).message}`)
-    return ExitCode.done
-  }
-}
-
-function configsOf(files: SourceTree['files']): Set<string> {
-  const formats = formatsIn(files.find(({ path }) => path === settingsPath)?.bytes)
-  return new Set(
-    files.map(({ path }) => nameOf(path, formats)).flatMap((one) => (one.kind === 'base' ? [one.name] : [])),
-  )
-}
-
-/** The errors of a client that may not read rollouts, and of a keeper that has none. */
-const withoutRollouts: ReadonlySet<string> = new Set(['E_PERMISSION', 'E_UNSUPPORTED'])
-
-/** A rollout of one of these configs that has not ended. It may still go back. */
-async function runningRollout({ client, namespace }: Context, own: ReadonlySet<string>): Promise<Changed | undefined> {
-  try {
-    const { rollouts } = await client.call('rollouts', 'List', { namespace })
-    return rollouts.find(
-      ({ state, names }) => (state === 'running' || state === 'paused') && names.some((name) => own.has(name)),
-    )
-  } catch (thrown) {
-    if (!withoutRollouts.has(asKeeperError(thrown).code)) throw thrown
-    return undefined
-  }
-}
-
-/** The readable configs among these that some process may not have applied. */
-async function unappliedConfigs({ client, namespace }: Context, own: ReadonlySet<string>): Promise<string[]> {
-  try {
-    const { rows, joining, unbridged } = await client.call('configs', 'Ledger', { namespace })
-    // `standing` is the process's status for this config in the ledger.
-    const unapplied = rows.filter(({ current, standing }) => !current && standing !== 'fenced')
-    // `unbridged` lists the configs that the bridge has not yet written to their ZooKeeper nodes.
-    const ofBridge = unbridged.length > 0 ? [BRIDGE_CONFIG, ...unbridged] : []
-    // Processes that are still joining have no rows yet, so any config may be unapplied.
-    return joining > 0 ? [...own] : [...unapplied.map(({ name }) => name), ...ofBridge].filter((name) => own.has(name))
-  } catch (thrown) {
-    if (asKeeperError(thrown).code !== 'E_PERMISSION') throw thrown
-    return []
-  }
 }
 
 /**

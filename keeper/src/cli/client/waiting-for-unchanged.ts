@@ -1,0 +1,84 @@
+/** `--wait` for a folder whose apply changed nothing. Without it, a pipeline that is rerun after a failed wait would pass. */
+
+import { briefList } from '../../base/brief-list.js'
+import { asKeeperError, ExitCode } from '../../base/errors.js'
+import { formatsIn } from '../../features/config/compile/source/named-formats.js'
+import { nameOf, settingsPath } from '../../features/config/compile/source/naming.js'
+import type { SourceTree } from '../../features/config/compile/types.js'
+import { BRIDGE_CONFIG } from '../../model/bridge.js'
+import type { Context } from './context.js'
+import { type Changed, type Wait, waitForProcesses } from './waiting.js'
+import { waitForRollout } from './waiting-for-rollout.js'
+
+/** Waits for the folder's running rollouts, then for its roles and configs. Returns the exit code. */
+export async function waitForUnchanged(context: Context, { files }: SourceTree, wait: Wait): Promise<number> {
+  const roles = files.flatMap(({ path }) => /^_keeper\/roles\/[^/]+\/[^/.@]+/.exec(path) ?? [])
+  const configs = configsOf(files)
+  const hidden = await unreadableConfigs(context, configs)
+  if (hidden.length > 0)
+    context.output.error(`note · --wait needs the permission read to see a rollout of ${briefList(hidden)}`)
+  for (const running of await runningRollouts(context, new Set([...roles, ...configs]))) {
+    const code = await waitForRollout(context, running, wait)
+    if (code !== ExitCode.done) return code
+  }
+  const waitFor = async (names: readonly string[]): Promise<number> =>
+    names.length === 0
+      ? ExitCode.done
+      : await waitForProcesses(context, { names: [...new Set(names)], revision: 0, isResultPrinted: true }, wait)
+  // The ledger leaves out the hidden configs, but their publisher may follow them.
+  const open = [...hidden, ...(await unappliedConfigs(context, configs))]
+  try {
+    return await waitFor([...roles, ...open])
+  } catch (thrown) {
+    // The folder may hold role files of other teams, which this client may not read.
+    if (asKeeperError(thrown).code !== 'E_PERMISSION') throw thrown
+    context.output.error(`note · --wait does not see whether programs run: ${asKeeperError(thrown).message}`)
+    return await waitFor(open.filter(isOrdinary))
+  }
+}
+
+/** False for Keeper's own files and for shared ones. No process subscribes to those. */
+const isOrdinary = (name: string): boolean => !name.startsWith('_')
+
+function configsOf(files: SourceTree['files']): Set<string> {
+  const formats = formatsIn(files.find(({ path }) => path === settingsPath)?.bytes)
+  return new Set(
+    files.map(({ path }) => nameOf(path, formats)).flatMap((one) => (one.kind === 'base' ? [one.name] : [])),
+  )
+}
+
+/** The errors of a client that may read nothing, and of a keeper that lacks the method. */
+const withoutAnswer: ReadonlySet<string> = new Set(['E_PERMISSION', 'E_UNSUPPORTED'])
+
+function nothingSeen(thrown: unknown): undefined {
+  if (!withoutAnswer.has(asKeeperError(thrown).code)) throw thrown
+}
+
+async function unreadableConfigs({ client, namespace }: Context, own: ReadonlySet<string>): Promise<string[]> {
+  const listed = await client.call('configs', 'List', { namespace }).catch(nothingSeen)
+  const readable = new Set(listed?.configs.map(({ name }) => name))
+  return [...own].filter((name) => isOrdinary(name) && !readable.has(name))
+}
+
+/** The rollouts of these configs that have not ended. They may still go back. */
+async function runningRollouts({ client, namespace }: Context, own: ReadonlySet<string>): Promise<Changed[]> {
+  const listed = await client.call('rollouts', 'List', { namespace }).catch(nothingSeen)
+  const running = listed?.rollouts.filter(
+    ({ state, names }) => (state === 'running' || state === 'paused') && names.some((name) => own.has(name)),
+  )
+  // A rollout is listed once for each of its roles.
+  return [...new Map(running?.map((one) => [one.revision, one])).values()]
+}
+
+/** The readable configs among these that some process may not have applied. */
+async function unappliedConfigs({ client, namespace }: Context, own: ReadonlySet<string>): Promise<string[]> {
+  const ledger = await client.call('configs', 'Ledger', { namespace }).catch(nothingSeen)
+  if (!ledger) return []
+  const { rows, joining, unbridged } = ledger
+  // `standing` is the process's status for this config in the ledger.
+  const unapplied = rows.filter(({ current, standing }) => !current && standing !== 'fenced')
+  // `unbridged` lists the configs that the bridge has not yet written to their ZooKeeper nodes.
+  const ofBridge = unbridged.length > 0 ? [BRIDGE_CONFIG, ...unbridged] : []
+  // Processes that are still joining have no rows yet, so any config may be unapplied.
+  return joining > 0 ? [...own] : [...unapplied.map(({ name }) => name), ...ofBridge].filter((name) => own.has(name))
+}
