@@ -33,6 +33,11 @@ test('a profile replaces a key however it nests it', () => {
   ])
 })
 
+test('a table without keys in a profile overrides nothing, and $delete finds a key however it is nested', () => {
+  const files = file('server: { port: 1 }\na: { b: 1 }', `${on('dev')}\nserver:\n  # port: 2\na.b: { $delete: true }`)
+  expect(valuesOf(files, 'dev')).toEqual([{ server: { port: 1 }, a: {} }])
+})
+
 test('a single document and spring.profiles.active are ordinary values', () => {
   expect(valuesOf(file('spring: { profiles: a }'), 'b')).toEqual([{ spring: { profiles: 'a' } }])
   const base = 'spring: { profiles: { active: a } }'
@@ -55,6 +60,9 @@ test.each([
   [file('a: 1', on('default')), /^warning .*for env=default/],
   [file('a: 1', on('')), /expected the name of a profile/],
   [file('a: 1', 'spring.config.activate.on-cloud-platform: kubernetes'), /on-cloud-platform has no label/],
+  [file('a: { b: 1 }', `${on('dev')}\na: 1\na.b: 2`), /^error .*:4:1: a has a value and keys below it/],
+  [file('a: [1]', `${on('dev')}\na[0]: 2`), /^warning .*:4:1: a\[0\] does not replace a /],
+  [file('max-size: 1', `${on('dev')}\nmaxSize: 2`), /^warning .*maxSize does not replace max-size/],
   [file('a: 1', 'b: 1'), /:3:1: several documents/],
   [{ ...file('a: 1', on('dev')), 'push/app@env=dev.yml': 'a: 2' }, /the same labels as push\/app@env=dev.yml/],
   [{ ...file('a: 1', on('dev')), '_keeper/settings.yaml': 'environments: [prod]' }, /env=dev is not one of/],

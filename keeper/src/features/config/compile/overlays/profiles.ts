@@ -3,9 +3,10 @@
 import { limits } from '../../../../base/limits.js'
 import { documentPointer } from '../formats/yaml.js'
 import type { Issue } from '../text/finding.js'
-import { child, copy, isArray, isObject, type Json, type JsonObject, shown } from '../text/json.js'
+import { child, isArray, isObject, type Json, type JsonObject, shown } from '../text/json.js'
 import { checkLabel, type ListedOverlay } from './overlay-list.js'
-import { checkOverlay } from './overlays.js'
+import { checkOverlay, isDelete } from './overlays.js'
+import { type Property, WrittenKeys } from './profile-keys.js'
 
 /** The documents of a file as a base and its overlays. They hold only if no issue is an error. */
 export interface Profiles {
@@ -15,39 +16,32 @@ export interface Profiles {
   readonly issues: readonly Issue[]
 }
 
-/** A value that has no keys, with the name that Spring gives it. */
-interface Property {
-  /** Its keys joined by dots, however the file nests them. */
-  readonly name: string
-  readonly path: readonly string[]
-  readonly value: Json
-}
-
 const activation = /^spring\.config\.activate\./
 /** Before Spring Boot 2.4 the key was `spring.profiles`. The keys below that, such as `active`, are ordinary values. */
 const profileKey = /^spring\.(?:config\.activate\.on[-_]?profile|profiles)(?:\[\d+\])?$/i
 
+const isCondition = ({ name }: Property): boolean => profileKey.test(name) || activation.test(name)
+
 export function profilesOf(documents: readonly Json[]): Profiles {
   const overlays: ListedOverlay[] = []
   const issues: Issue[] = []
-  const spellings = new Map<string, readonly string[]>()
+  const keys = new WrittenKeys()
   let base: Json = {}
   for (const [index, document] of documents.entries()) {
     const at = documentPointer(index)
     const properties = isObject(document) ? [...propertiesOf(document, [])] : []
-    const conditions = properties.filter(({ name }) => profileKey.test(name) || activation.test(name))
+    const conditions = properties.filter(isCondition)
     if (conditions.length === 0 && index > 0) return { base, overlays, issues: [withoutProfile(at)] }
-    const values = properties.filter((one) => !conditions.includes(one))
-    // Spring takes `a.b: 1` and `a: {b: 1}` for one key, so a profile nests each key as the file first did.
-    for (const { name, path } of values) if (!spellings.has(name)) spellings.set(name, path)
+    const values = properties.filter((one) => !isCondition(one))
     if (conditions.length === 0) base = document
     else {
-      const value = objectOf(values.map((one) => ({ ...one, path: spellings.get(one.name) ?? one.path })))
+      const value = keys.overlayOf(values, at, issues)
       // An empty value is usual in a profile, and sets null.
       issues.push(...checkOverlay(value, at).filter(({ rule }) => rule !== 'overlay/null'))
       const profiles = new Set(conditions.flatMap((one) => profilesIn(one, one.path.reduce(child, at), issues)))
       for (const env of profiles) overlays.push({ when: { env }, at, value })
     }
+    keys.add(values)
   }
   if (overlays.length <= limits.overlayCombinationsMax) return { base, overlays, issues }
   const message = `${overlays.length} profiles; at most ${limits.overlayCombinationsMax} are allowed`
@@ -64,22 +58,9 @@ const withoutProfile = (pointer: string): Issue => ({
 function* propertiesOf(object: JsonObject, above: readonly string[]): Generator<Property> {
   for (const [key, value] of Object.entries(object)) {
     const path = [...above, key]
-    if (isObject(value) && Object.keys(value).length > 0) yield* propertiesOf(value, path)
+    if (isObject(value) && Object.keys(value).length > 0 && !isDelete(value)) yield* propertiesOf(value, path)
     else yield { name: path.join('.'), path, value }
   }
-}
-
-function objectOf(properties: readonly Property[]): JsonObject {
-  const root: Record<string, Json> = {}
-  for (const { path, value } of properties) {
-    let object = root
-    for (const key of path.slice(0, -1)) {
-      if (!Object.hasOwn(object, key) || !isObject(object[key])) object[key] = {}
-      object = object[key] as Record<string, Json>
-    }
-    object[path.at(-1) ?? ''] = copy(value)
-  }
-  return root
 }
 
 /** The profiles that a condition names. Adds to `issues` what no value of `env` can express. */
