@@ -12,6 +12,8 @@ test.each([
   ['Port=22\t# ssh\nUser = a=b', { Port: '22', User: 'a=b' }],
   ['X11 yes\nMatch User git\nX11 no', { X11: 'yes', Match: { 'User git': { X11: 'no' } } }],
   ['Host a\n  Port 1\nHost *\n  Port 2', { Host: { a: { Port: '1' }, '*': { Port: '2' } } }],
+  ['Host a\n  Port 1\nHost b\n  # none\nHost c\nPort 2', { Host: { a: { Port: '1' }, c: { Port: '2' } } }],
+  ['user a "b  # c"  # d\nflag  # e', { user: 'a "b  # c"', flag: '' }],
   ['Host db\nmatch ^a', { Host: 'db', match: '^a' }],
 ])('reads %j', (text, value) => {
   expect(parseConfig('conf', text)).toEqual({ value, issues: [] })
@@ -25,6 +27,9 @@ test.each([
   ['__proto__ 1', 'value/unsafe-key', undefined],
   ['<<<<<<< HEAD\na 1\n=======\na 2\n>>>>>>> b', 'text/merge-conflict', 'error'],
   ['port 80 # http', 'conf/value', 'warning'],
+  ['port 80\t#http', 'conf/value', 'warning'],
+  ['port 80 ; http', 'conf/value', 'warning'],
+  ['Host a\nPort 1\nHost b\nUser c', 'conf/indent', 'warning'],
   ['port: 80', 'conf/value', 'warning'],
   ['backend a\n  server b', 'conf/indent', 'warning'],
 ])('%j is reported as %s', (text, rule, severity) => {

@@ -39,9 +39,11 @@ export function parseConf(text: string, onPlace?: OnPlace): Parsed {
 function settingsOf(text: string, tree: TextTree): Setting[] {
   const lines = [...linesOf(text)].filter(({ content }) => content !== '')
   const settings: Setting[] = []
+  const hasHostBlocks = lines.some((line, index) => isHost(line) && isAboveIndented(line, lines[index + 1]))
+  const lastHost = lines.findLastIndex(isHost)
   let section: readonly string[] = []
   for (const [index, line] of lines.entries()) {
-    const { content, offset, indent } = line
+    const { content, offset } = line
     if (content.startsWith('[')) {
       section = header(content, offset, tree, 'conf/syntax') ?? section
       continue
@@ -49,21 +51,26 @@ function settingsOf(text: string, tree: TextTree): Setting[] {
     const setting = settingOf(line, section, tree)
     if (!setting) continue
     const next = lines[index + 1]
-    const isAboveIndented = next !== undefined && next.indent > indent && !next.content.startsWith('[')
     const key = setting.path.at(-1) ?? ''
-    if (beginsSshBlock(key, setting.value, isAboveIndented)) section = [key, setting.value]
-    else {
-      settings.push(setting)
-      if (isAboveIndented)
-        tree.warn('conf/indent', next.offset, `indentation makes no block here: indent all keys alike, or ${asText}`)
+    // In OpenSSH's files, the keys after `Match` or `Host` hold only for what that line names.
+    if (/^match$/i.test(key) ? matchCriteria.test(setting.value) : hasHostBlocks && isHost(line)) {
+      section = [key, setting.value]
+      continue
     }
+    settings.push(setting)
+    if (!next) continue
+    if (isAboveIndented(line, next))
+      tree.warn('conf/indent', next.offset, `indentation makes no block here: indent all keys alike, or ${asText}`)
+    else if (section.length === 0 && isHost(line) && !isHost(next) && index < lastHost)
+      tree.warn('conf/indent', offset, `Host begins a block only if keys are indented: indent them, or ${asText}`)
   }
   return settings
 }
 
-/** In OpenSSH's files, the keys after `Match` or `Host` hold only for what that line names. */
-const beginsSshBlock = (key: string, value: string, isAboveIndented: boolean): boolean =>
-  /^match$/i.test(key) ? matchCriteria.test(value) : key === 'Host' && isAboveIndented
+const isHost = ({ content }: Line): boolean => /^Host[\s=]/.test(content)
+
+const isAboveIndented = (line: Line, next: Line | undefined): boolean =>
+  next !== undefined && next.indent > line.indent && !next.content.startsWith('[')
 
 function settingOf(line: Line, section: readonly string[], tree: TextTree): Setting | undefined {
   const { content, offset } = line
@@ -75,23 +82,31 @@ function settingOf(line: Line, section: readonly string[], tree: TextTree): Sett
   else {
     const [written, valueAt] = [content.slice(start.length), offset + start.length]
     const quoted = quotedValue(written)
-    const doubt = quoted === undefined ? doubtOf(key, written) : undefined
+    const value = quoted ?? uncommented(written)
+    const beforeComment = content.slice(0, start.length + value.length).trimEnd()
+    const doubt = quoted === undefined ? doubtOf(key, value, content.slice(beforeComment.length)) : undefined
     if (doubt) tree.warn('conf/value', offset, doubt)
-    return { path: [...section, key], value: quoted ?? uncommented(written), keyAt: offset, valueAt }
+    return { path: [...section, key], value, keyAt: offset, valueAt }
   }
   return undefined
 }
 
+/** Hides the quoted words of a text, and keeps its length. */
+const masked = (text: string): string => text.replace(/(?<!\S)(?:"[^"]*"|'[^']*')/g, (word) => '_'.repeat(word.length))
+
 function uncommented(value: string): string {
-  const start = value.search(/(?:^|\s)#(?:\s|$)/)
+  const start = masked(value).search(/(?:^|\s)#(?:\s|$)/)
   return start < 0 ? value : value.slice(0, start).trimEnd()
 }
 
-/** Warns of what some programs read otherwise. */
-function doubtOf(key: string, value: string): string | undefined {
+/** Warns of what some programs read otherwise. `comment` has the white space before it. */
+function doubtOf(key: string, value: string, comment: string): string | undefined {
   // After a tab or several spaces, it can only be meant as a comment.
-  if (/(?:^|\S )#(?:\s|$)/.test(value))
+  if (/^ ?#/.test(comment))
     return 'the # begins a comment here, but not in every program: put two spaces before it, or quote the value'
+  const [, mark] = /\s([#;])/.exec(masked(value)) ?? []
+  if (mark)
+    return `the ${mark} is part of the value here, but not in every program: begin a comment with two spaces, # and a space, or quote the value`
   if (/\s\\$/.test(value)) return `the \\ is part of the value, and continues no line: join the lines, or ${asText}`
   return key.endsWith(':')
     ? 'the colon is part of the key: write key value, or give the file the format ini'
