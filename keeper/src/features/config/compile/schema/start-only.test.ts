@@ -21,6 +21,12 @@ test.each([
     { $defs: { port: restart }, allOf: [{ properties: { a: { $ref: '#/$defs/port' }, b: { anyOf: [restart] } } }] },
     ['/a', '/b'],
   ],
+  ['a named key that fits a pattern', { patternProperties: { '^p': restart }, properties: { p: {} } }, ['/p', '/*']],
+  [
+    'one key in two branches',
+    { ...restart, allOf: [{ properties: { a: reload } }, { properties: { a: { properties: { b: restart } } } }] },
+    ['/a/b', '!/a', ''],
+  ],
   ['a schema that contains itself', { properties: { port: restart, next: { $ref: '#' } } }, ['/port', '/next']],
   [
     'one without marks that contains itself',

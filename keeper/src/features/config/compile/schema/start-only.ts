@@ -3,7 +3,7 @@
 import { sortedRules } from '@keeper/proto/wire'
 import { limits } from '../../../../base/limits.js'
 import { child, isArray, isObject, type Json, type JsonObject } from '../text/json.js'
-import { withBranches } from './walk.js'
+import { schemasBelow, withBranches } from './walk.js'
 
 /** The schemas of an object's members and of an array's items, by key. `*` stands for any other. */
 function partsOf(schema: JsonObject): [string, Json | undefined][] {
@@ -33,6 +33,19 @@ function schemasWithMarks(root: Json): Set<JsonObject> {
   return marked
 }
 
+type Parts = readonly (Json | undefined)[]
+
+/** All schemas of each key that one of `containers` names, and those of `*`. */
+function partsByKey(root: Json, containers: readonly JsonObject[]): Map<string, Parts> {
+  const byKey = new Map<string, Parts>()
+  for (const [key, part] of containers.flatMap(partsOf)) {
+    // A named key also gets the patterns that it fits, and what other branches say of keys that they do not name.
+    const known = byKey.get(key) ?? (key === '*' ? [] : schemasBelow(root, containers, {}, key))
+    byKey.set(key, [...known, part])
+  }
+  return byKey
+}
+
 interface Place {
   readonly pointer: string
   /** The schemas of its containers. */
@@ -49,10 +62,10 @@ interface Place {
  */
 export function startOnlyRules(root: Json): string[] {
   const marked = schemasWithMarks(root)
-  const markedOf = (part: Json | undefined): JsonObject[] => withBranches(root, [part]).filter((one) => marked.has(one))
+  const markedOf = (parts: Parts): JsonObject[] => withBranches(root, parts).filter((one) => marked.has(one))
   const rules: string[] = []
-  const visit = (part: Json | undefined, { pointer, above, isStartOnly, isShadowed }: Place): void => {
-    const schemas = markedOf(part)
+  const visit = (parts: Parts, { pointer, above, isStartOnly, isShadowed }: Place): void => {
+    const schemas = markedOf(parts)
     if (
       schemas.length > 0 &&
       (rules.length >= limits.startOnlyRulesMax || schemas.some((one) => above.includes(one)))
@@ -64,9 +77,9 @@ export function startOnlyRules(root: Json): string[] {
     const isOwn = marks.includes('restart') || (isStartOnly && !marks.includes('reload'))
     if (isOwn !== isStartOnly || isShadowed) rules.push(isOwn ? pointer : `!${pointer}`)
     const containers = schemas.filter((schema) => childrenOf(root, schema).some((some) => some.length > 0))
-    const parts = containers.flatMap(partsOf)
-    const hasMarkedOthers = parts.some(([key, one]) => key === '*' && markedOf(one).length > 0)
-    for (const [key, below] of parts)
+    const byKey = partsByKey(root, containers)
+    const hasMarkedOthers = markedOf(byKey.get('*') ?? []).length > 0
+    for (const [key, below] of byKey)
       visit(below, {
         pointer: child(pointer, key),
         above: [...above, ...containers],
@@ -75,6 +88,6 @@ export function startOnlyRules(root: Json): string[] {
       })
   }
   if ([...marked].some(({ onChange }) => onChange === 'restart'))
-    visit(root, { pointer: '', above: [], isStartOnly: false, isShadowed: false })
+    visit([root], { pointer: '', above: [], isStartOnly: false, isShadowed: false })
   return sortedRules(rules)
 }
