@@ -3,10 +3,11 @@
  * schema and in the value. The keywords that compare numbers are replaced by ones that look the bigint up.
  */
 
-import type { Ajv, ErrorObject, FuncKeywordDefinition, ValidateFunction } from 'ajv'
+import type { Ajv, CodeKeywordDefinition, ErrorObject, KeywordCxt, ValidateFunction } from 'ajv'
 import { canonicalText } from '../text/canonical.js'
 import { at, type Json } from '../text/json.js'
-import { namingKeywords } from './walk.js'
+import { ajvDraft07 } from '../text/libraries.js'
+import { dataKeywords, namingKeywords } from './walk.js'
 
 type Container = Record<string, Json>
 type Numeric = number | bigint
@@ -47,16 +48,16 @@ function exactCopy(value: Json, container: object | undefined, key: string | num
   return Object.fromEntries(Object.entries(value).map(([name, part]) => [name, exactCopy(part, value, name)]))
 }
 
-/** Prepares a schema for an Ajv with `useExactNumbers`, in place. */
-export function withStandIns(given: Json, keyword = ''): void {
+/** Prepares a schema for an Ajv with `useExactNumbers`, in place. With `hasNames`, the keys are no keywords. */
+export function withStandIns(given: Json, hasNames = false): void {
   const schema = containerOf(given)
   if (!schema) return
   const asString = (leaf: Json): Json => (typeof leaf === 'bigint' ? `${DEFAULT_PREFIX}${leaf}` : leaf)
   for (const [key, part] of Object.entries(schema)) {
-    const isDefault = key === 'default' && !namingKeywords.test(keyword)
-    if (!containerOf(part)) schema[key] = isDefault ? asString(part) : standIn(part, schema, key)
-    else if (isDefault) replaceLeaves(part, asString)
-    else withStandIns(part, key)
+    const replace = key === 'default' ? asString : standIn
+    if (!containerOf(part)) schema[key] = replace(part, schema, key)
+    else if (!hasNames && dataKeywords.test(key)) replaceLeaves(part, replace)
+    else withStandIns(part, !hasNames && namingKeywords.test(key))
   }
 }
 
@@ -90,22 +91,31 @@ function validateOnce(validate: ValidateFunction, value: Json): 'done' | 'defaul
 /** Returns the params of Ajv's error, or undefined if the data is valid. */
 type Check = (data: Json) => ErrorObject['params'] | undefined
 
-/** A keyword that gets its own value and the data with their bigints. */
+/**
+ * A keyword that gets its own value and the data with their bigints. It generates code, because Ajv copies all earlier
+ * errors each time a keyword's function returns one.
+ */
 function exactKeyword(
   keyword: string,
   checkFor: (wanted: Json) => Check,
   type?: 'number' | 'array',
-): FuncKeywordDefinition & { readonly keyword: string } {
-  const compile: FuncKeywordDefinition['compile'] = (wanted, parentSchema) => {
-    const check = checkFor(exactCopy(wanted, parentSchema, keyword))
-    const validate: ReturnType<NonNullable<FuncKeywordDefinition['compile']>> = (data, context) => {
-      const params = check(exactCopy(data, context?.parentData, context?.parentDataProperty))
-      validate.errors = params ? [{ keyword, params, parentSchema }] : []
-      return !params
-    }
-    return validate
+): CodeKeywordDefinition & { readonly keyword: string } {
+  const { _ } = ajvDraft07()
+  const code = (context: KeywordCxt): void => {
+    const { gen, data, it, schema, parentSchema } = context
+    const check = checkFor(exactCopy(schema, parentSchema, keyword))
+    const ref = (...place: Parameters<typeof exactCopy>) => check(exactCopy(...place))
+    const call = _`${gen.scopeValue('keyword', { ref })}(${data}, ${it.parentData}, ${it.parentDataProperty})`
+    const found = gen.const('found', call)
+    context.setParams({ found })
+    context.fail(found)
   }
-  return { keyword, ...(type && { type }), compile }
+  return {
+    keyword,
+    ...(type && { type }),
+    code,
+    error: { message: 'not valid', params: ({ params }) => _`${params.found}` },
+  }
 }
 
 const limit = (keyword: string, comparison: string, holds: (data: Numeric, limit: Numeric) => boolean) =>

@@ -2,7 +2,9 @@ import { describe, expect, test } from 'vitest'
 import { diffValues } from '../diff/diff.js'
 import { typeChanges } from '../diff/type-changes.js'
 import { printValue } from '../formats/print.js'
+import { withCpuTime } from '../testing/cpu-time.js'
 import { compiled, diagnosticsOf, effective, valueOfFiles } from '../testing/effective.js'
+import { SchemaCompiler } from './schema.js'
 
 const id = 1823456789012345678n
 const int64 = '"type": "integer", "format": "int64"'
@@ -75,6 +77,29 @@ test('uniqueItems and diffs tell neighbours apart', () => {
 test("without a schema, and in Keeper's own files, it is an error", () => {
   for (const path of ['push/a.yaml', '_keeper/access.yaml', '_keeper/zookeeper.yaml', '_keeper/roles/push/a.yaml'])
     expect(diagnosticsOf({ [path]: `- config: ${id}\n  to: /a` })[0]).toMatch(/^error .*:1:11 .*beyond ±\(2\^53 − 1\)/)
+})
+
+test('a role file that refers to one gets an error', () => {
+  const files = {
+    '_shared/a.yaml': `id: ${id}`,
+    '_shared/a.schema.json': schema()['push/a.schema.json'],
+    '_keeper/roles/push/a.yaml': 'deploy: {version: "${ref:_shared/a#/id}", command: [a]}',
+  }
+  expect(diagnosticsOf(files)).toContainEqual(expect.stringMatching(/^error .*\/deploy\/version: .*only as a text/))
+})
+
+test('keys that are named like keywords keep every digit', () => {
+  const table = `"additionalProperties": {${int64}}`
+  const members = `"properties": {${table}, "default": {"id": ${id}}}, "a": {${table}, "const": {"default": ${id}}}`
+  const files = { 'push/a.yaml': `a: {default: ${id}}`, 'push/a.schema.json': `{"properties": {${members}}}` }
+  expect(valueOfFiles(files)).toEqual({ a: { default: id }, properties: { id } })
+})
+
+test('the time for a list of wrong ids does not grow with its square', () => {
+  const list = new SchemaCompiler().compile(`{"items": {${int64}, "minimum": 5}}`).schema
+  const { result, cpuMs } = withCpuTime(() => list.check(Array(50_000).fill(1)))
+  expect(result.faults[0].message).toBe('expected >= 5, got 1')
+  expect(cpuMs).toBeLessThan(2_000)
 })
 
 test.each(['json', 'yaml', 'toml', 'properties', 'env', 'text'] as const)(

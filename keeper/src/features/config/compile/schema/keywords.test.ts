@@ -23,3 +23,7 @@ test('onChange is a keyword, and a wrong value gets a warning', () => {
     },
   ])
 })
+
+test("a schema's own annotation named drafted is no error", () => {
+  expect(new SchemaCompiler().compile('{"drafted": "2024-01-01"}').schema).toBeDefined()
+})

@@ -9,7 +9,7 @@ import { applyUnits, usesUnits, withUnitDefaults } from './convert.js'
 import { divides, exactErrors, useExactNumbers, withStandIns } from './exact-numbers.js'
 import { INT64 } from './int64.js'
 import { faultsOf, type SchemaFault } from './messages.js'
-import { namingKeywords } from './walk.js'
+import { dataKeywords, namingKeywords } from './walk.js'
 
 /** A JSON Schema ready for use. */
 export interface ConfigSchema {
@@ -114,7 +114,7 @@ export class SchemaCompiler {
     ajv.addKeyword({ keyword: 'unit', schemaType: 'string', metaSchema: { enum: Object.keys(units) } })
     ajv.addFormat(GO_DURATION, isGoDuration)
     ajv.addKeyword('onChange')
-    ajv.addKeyword({ keyword: 'drafted', schemaType: 'boolean' })
+    ajv.addKeyword('drafted')
     ajv.removeKeyword('multipleOf')
     ajv.addKeyword({ keyword: 'multipleOf', type: 'number', schemaType: 'number', errors: false, validate: divides })
     if (isExact) useExactNumbers(ajv)
@@ -149,9 +149,6 @@ function unknownWords(ajv: Ajv, schema: Json, pointer = ''): Issue[] {
     return warn(`unknown format ${JSON.stringify(value)} is not checked: add a pattern to check it`)
   })
 }
-
-/** These keywords contain values, not schemas. */
-const dataKeywords = /^(?:enum|const|default|examples)$/
 
 const newAjv = (draft: '07' | '2020', options: Options): Ajv =>
   draft === '07' ? new (ajvDraft07().Ajv)(options) : (new (ajvDraft2020().Ajv2020)(options) as unknown as Ajv)

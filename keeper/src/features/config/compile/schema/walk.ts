@@ -4,6 +4,8 @@ import { at, below, isArray, isObject, type Json, type JsonObject, steps } from 
 
 /** Under these keywords, the keys are names that the user chose. */
 export const namingKeywords = /(?:^|\/)(?:properties|patternProperties|definitions|\$defs|dependentSchemas)$/
+/** These keywords contain values, not schemas. */
+export const dataKeywords = /^(?:enum|const|default|examples)$/
 
 type Schemas = readonly JsonObject[]
 

@@ -1,5 +1,6 @@
 import type { Artefact, Program } from '@keeper/agent'
 import { rangeOf } from '@keeper/agent/programs'
+import { plainJson } from '@keeper/proto/wire'
 import { Cron } from 'croner'
 import { limits } from '../../../../base/limits.js'
 import { eachTemplate, placeholdersIn, secretsOf } from '../refs/placeholders.js'
@@ -244,7 +245,7 @@ export function deployFaults(name: string, value: Json): SchemaFault[] {
   } = deploy as Partial<Program> & { at?: string; timeZone?: string }
   if (name.split('/').length !== 4) refuse('', 'a role with deploy lies at _keeper/roles/CLUSTER/ROLE')
   else if (name.startsWith('_keeper/roles/_')) refuse('', 'agents do not run Keeper’s own roles')
-  if (JSON.stringify(deploy).length > limits.programCharsMax)
+  if (plainJson(deploy).length > limits.programCharsMax)
     refuse('', `deploy has more than ${limits.programCharsMax} characters`)
   for (const pointer of secretsOf([deploy]).flatMap(({ pointers }) => pointers))
     if (pointer === '/artefact/from') refuse(pointer, 'a secret is not allowed in the URL: name it in artefact.login')
