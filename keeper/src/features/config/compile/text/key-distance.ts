@@ -11,3 +11,9 @@ export function keyDistance(one: string, other: string): number {
   const edits = distance(a, b)
   return edits === 2 && lettersOf(a) === lettersOf(b) ? 1 : edits
 }
+
+/** Keys that are at most one typing error apart have one of these in common: their letters, with or without one. */
+export function typoHashes(key: string): string[] {
+  const letters = lettersOf(plain(key))
+  return [letters, ...[...new Set(letters)].map((letter) => letters.replace(letter, ''))]
+}

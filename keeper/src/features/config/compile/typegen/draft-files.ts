@@ -4,7 +4,7 @@ import { encodeText } from '../../../../base/codec.js'
 import { compareText } from '../overlays/overlays.js'
 import { INT64 } from '../schema/int64.js'
 import { formatsIn } from '../source/named-formats.js'
-import { nameOf, settingsPath } from '../source/naming.js'
+import { keeperFolder, nameOf, settingsPath } from '../source/naming.js'
 import type { CompiledConfig, CompileOutput, SourceFile, SourceTree } from '../types.js'
 import { draftOf } from './infer.js'
 import type { TypedConfig } from './typed-configs.js'
@@ -51,7 +51,7 @@ export function provisionalSchemas({ files }: SourceTree, { diagnostics }: Compi
   const paths = new Set(files.map(({ path }) => path))
   return diagnostics.flatMap(({ rule, file }) => {
     const named = nameOf(file, formats)
-    if (rule !== 'value/number' || !('name' in named)) return []
+    if (rule !== 'value/number' || !('name' in named) || file.startsWith(`${keeperFolder}/`)) return []
     const path = `${named.name}.schema.json`
     return paths.has(path) ? [] : { name: named.name, path, bytes: anyInt64 }
   })

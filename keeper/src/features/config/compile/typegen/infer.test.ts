@@ -1,9 +1,11 @@
 import { expect, test } from 'vitest'
 import { decodeText } from '../../../../base/codec.js'
 import { compileTree } from '../config/compiler.js'
+import { letterCaseIssues } from '../schema/letter-case.js'
+import { withCpuTime } from '../testing/cpu-time.js'
 import { compiled, diagnosticsOf } from '../testing/effective.js'
 import { tree } from '../testing/tree.js'
-import { draftFile, draftProblem, withDrafts } from './draft-files.js'
+import { draftFile, draftProblem, provisionalSchemas, withDrafts } from './draft-files.js'
 import { goOf } from './go.js'
 import { typedConfigs } from './typed-configs.js'
 import { typesOf } from './typescript.js'
@@ -51,6 +53,25 @@ test('a draft that would change a value is found out', () => {
   expect(draftProblem(compiled(files), compileTree(withDrafts(tree(files), [schema])))).toBe(
     'a draft would change the value of push/a',
   )
+})
+
+test('a draft lets a 64-bit id pass in a table of any values, and none is tried for a role file', () => {
+  const id = '1823456789012345678'
+  const files = tree({ 'push/a.yaml': `labels: {owner: ${id}, team: a}\nplugins: {foo: {a: ${id}}, bar: {b: x}}` })
+  const before = compileTree(withDrafts(files, provisionalSchemas(files, compileTree(files))))
+  const drafts = typedConfigs(before, files).map(draftFile)
+  expect(draftProblem(before, compileTree(withDrafts(files, drafts)))).toBeUndefined()
+  const role = tree({ '_keeper/roles/push/a.yaml': `expect: {a: ${id}}` })
+  expect(provisionalSchemas(role, compileTree(role))).toEqual([])
+})
+
+test('the time to find a typing error does not grow with new keys times missing keys', () => {
+  const table = (prefix: string) =>
+    Object.fromEntries(Array.from({ length: 3000 }, (_, at) => [prefix + at.toString(36), {}]))
+  const schema = { drafted: true, properties: { ...table('timeout_'), level: {} } }
+  const { result, cpuMs } = withCpuTime(() => letterCaseIssues(schema, { ...table('other_'), levle: 1 }, ''))
+  expect(result).toMatchObject([{ pointer: '/levle' }])
+  expect(cpuMs).toBeLessThan(1_500)
 })
 
 const room = `rate: 1.0
@@ -113,6 +134,8 @@ test.each([
   ['points: [{lat: 1, lon: 2}]', '[]PushRoomPointsItem'],
   ['idle: 5m', 'time.Duration'],
   ['cpu: 500m', 'string'],
+  ['resources: {cpu: 500m}', 'map[string]string'],
+  ['timeouts: {upload: 5m, request: 1m}', 'map[string]time.Duration'],
   ['code: "0"', 'string'],
   ['keep: 7d', 'string'],
   ['user:', 'any'],
@@ -177,6 +200,12 @@ test('TypeScript takes a bigint where format int64 lets one pass', () => {
   const schema = { properties: { id, small: { ...id, minimum: 0, maximum: 9 } } }
   const files = { 'push/room.yaml': '{}', 'push/room.schema.json': JSON.stringify(schema) }
   expect(typesOf(compiled(files), tree(files)).text).toMatch(/id\?: number \| bigint\s+readonly small\?: number\n/)
+})
+
+test('TypeScript takes a bigint where the format stands in another branch than the type', () => {
+  const id = { format: 'int64', anyOf: [{ type: 'integer' }, { type: 'null' }] }
+  const files = { 'push/room.yaml': '{}', 'push/room.schema.json': JSON.stringify({ properties: { id } }) }
+  expect(typesOf(compiled(files), tree(files)).text).toContain('id?: number | bigint | null\n')
 })
 
 test('a TypeScript file of a release keeps number for format int64, until a value needs a bigint', () => {

@@ -1,7 +1,7 @@
 /** Drafts a schema from the values of a config. docs/reference/drafts.md has the rules. */
 
 import { INT64 } from '../schema/int64.js'
-import { child, isArray, isObject, type Json, type JsonObject, shown } from '../text/json.js'
+import { child, hasBigInt, isArray, isObject, type Json, type JsonObject, shown } from '../text/json.js'
 import { GO_DURATION, isGoDuration, toUnit } from '../text/units.js'
 import { areAlike, hasDataKeys, type Position, wordsOf } from './data-keys.js'
 import type { TypedConfig } from './typed-configs.js'
@@ -23,12 +23,11 @@ export interface Draft {
 /** Drafts the schema of a config. Where the values still fit `earlier`, that type stays. */
 export function draftOf({ name, values, isText, written }: TypedConfig, earlier?: EarlierType): Draft {
   const drafter = new Drafter(written, isText)
-  const names = [name.slice(name.lastIndexOf('/') + 1)]
   const top = {
     values,
     written: written.of(name),
     earlier,
-    names,
+    name: name.slice(name.lastIndexOf('/') + 1),
     pointer: '',
     position: 'top',
   } as const
@@ -42,8 +41,10 @@ interface Sample {
   /** The same place in the files. */
   readonly written: readonly Json[]
   readonly earlier: EarlierType | undefined
-  /** The config's name, and the keys that lead here. */
-  readonly names: readonly string[]
+  /** The nearest key of a struct, or else the config's name. */
+  readonly name: string
+  /** For the values of a map, its keys. */
+  readonly keys?: readonly string[]
   readonly pointer: string
   readonly position: Position
 }
@@ -81,9 +82,10 @@ class Drafter {
     return this.#keeps(earlier?.kind === 'integer', pointer) ? 'integer' : 'number'
   }
 
-  #text({ values, names, earlier, pointer, position }: Sample): JsonObject {
+  #text({ values, name, keys = [], earlier, pointer, position }: Sample): JsonObject {
     const texts = values.filter((value) => typeof value === 'string')
-    const isQuantity = position !== 'top' && texts.some((text) => text !== '0') && !mayBeMilliOrMega(texts, names)
+    const isQuantity =
+      position !== 'top' && texts.some((text) => text !== '0') && !mayBeMilliOrMega(texts, [name, ...keys])
     const isDuration = (isQuantity || earlier?.kind === 'duration') && texts.every(isGoDuration)
     return {
       ...(isDuration && !this.#keeps(earlier?.kind === 'string', pointer) && { format: GO_DURATION }),
@@ -97,7 +99,9 @@ class Drafter {
     const written = byKey(sample.written)
     if (this.#isMap(sample, members)) {
       const all = [...members.values()].flat()
-      const values = itemsOf(sample, all, [...written.values()].flat())
+      const values = { ...itemsOf(sample, all, [...written.values()].flat()), keys: [...members.keys()] }
+      // An open schema lets no integer beyond 2^53 pass.
+      if (hasBigInt(all)) return { additionalProperties: this.schemaOf(values) }
       const isOneType = new Set(all.filter((value) => value !== null).map(typeName)).size === 1
       if (values.earlier ? values.earlier.kind === 'any' : !isOneType) return {}
       const isOpen = !areAlike(all.filter(isObject)) && values.earlier?.kind !== 'struct'
@@ -109,7 +113,7 @@ class Drafter {
         values,
         written: written.get(key) ?? [],
         earlier: sample.earlier?.kind === 'struct' ? sample.earlier.below(key) : undefined,
-        names: [...sample.names, key],
+        name: key,
         pointer: child(sample.pointer, key),
         position: 'member',
       }),
@@ -118,9 +122,9 @@ class Drafter {
     return { properties: Object.fromEntries(properties), ...(members.size === 0 && { additionalProperties: false }) }
   }
 
-  #isMap({ values, names, position, earlier, pointer }: Sample, members: ReadonlyMap<string, Json[]>): boolean {
+  #isMap({ values, name, position, earlier, pointer }: Sample, members: ReadonlyMap<string, Json[]>): boolean {
     if (earlier?.kind === 'map') return true
-    const isData = hasDataKeys(names.at(-1) ?? '', position, values.filter(isObject), members)
+    const isData = hasDataKeys(name, position, values.filter(isObject), members)
     return isData && !this.#keeps(earlier?.kind === 'struct', pointer)
   }
 
@@ -134,7 +138,7 @@ const itemsOf = (container: Sample, values: readonly Json[], written: readonly J
   values,
   written,
   earlier: container.earlier?.kind === 'struct' ? undefined : container.earlier?.below(''),
-  names: container.names,
+  name: container.name,
   pointer: child(container.pointer, '*'),
   position: 'item',
 })
@@ -157,7 +161,7 @@ const typeName = (value: Json): string =>
 
 /** `cpu: 500m` and `heap: 512m` are no minutes. */
 function mayBeMilliOrMega(texts: readonly string[], names: readonly string[]): boolean {
-  const words = wordsOf(names.at(-1) ?? '').join(' ')
+  const words = names.flatMap(wordsOf).join(' ')
   return (
     texts.every((text) => /^[\d.]+m?$/.test(text)) &&
     /cpu|mem|heap|size|buf|byte|disk|storage|xm[sx]|limit|request|quota|capacity|distance|radius|length/.test(words) &&

@@ -1,3 +1,5 @@
+import { INT64 } from '../schema/int64.js'
+import { withBranches } from '../schema/walk.js'
 import { at, hasBigInt, isArray, isObject, type Json, type JsonObject } from '../text/json.js'
 import type { CompileOutput, SourceTree } from '../types.js'
 import { withInferredRequired } from './infer-required.js'
@@ -89,14 +91,14 @@ const propertyKey = (key: string): string =>
     ? key
     : `'${JSON.stringify(key).slice(1, -1).replaceAll('\\"', '"').replaceAll("'", "\\'")}'`
 
-/** The type of values that passed the schema (with defaults filled in), written in TypeScript. */
-/** `int64` is the type of an integer that may be beyond 2^53. */
+/**
+ * The type of values that passed the schema (with defaults filled in), written in TypeScript. `int64` is the type of an
+ * integer that may be beyond 2^53.
+ */
 const schemaType = (root: JsonObject, int64: string): string => new SchemaTypes(root, int64).typeOf(root)
 
 const simple: Readonly<Record<string, string>> = {
   string: 'string',
-  integer: 'number',
-  number: 'number',
   boolean: 'boolean',
   null: 'null',
 }
@@ -112,41 +114,46 @@ class SchemaTypes {
     this.#int64 = int64
   }
 
-  typeOf(schema: Json | undefined): string {
+  /** `number` is the type of a number here. All branches of a value share it, because any may have the format. */
+  typeOf(schema: Json | undefined, number = this.#numberType(schema)): string {
     if (!isObject(schema)) return schema === false ? 'never' : 'unknown'
     if (isArray(schema.enum)) return union(schema.enum.map(literal))
     if (Object.hasOwn(schema, 'const')) return literal(schema.const as Json)
     const parts = [
-      ...(typeof schema.$ref === 'string' ? [this.#reference(schema.$ref)] : []),
-      ...this.#shape(schema),
-      ...list(schema.allOf).map((part) => this.typeOf(part)),
+      ...(typeof schema.$ref === 'string' ? [this.#reference(schema.$ref, number)] : []),
+      ...this.#shape(schema, number),
+      ...list(schema.allOf).map((part) => this.typeOf(part, number)),
       ...['anyOf', 'oneOf'].flatMap((word) =>
-        isArray(schema[word]) ? [union(list(schema[word]).map((part) => this.typeOf(part)))] : [],
+        isArray(schema[word]) ? [union(list(schema[word]).map((part) => this.typeOf(part, number)))] : [],
       ),
     ].filter((part) => part !== 'unknown')
     if (parts.length < 2) return parts[0] ?? 'unknown'
     return parts.map((part) => (part.includes(' | ') ? `(${part})` : part)).join(' & ')
   }
 
-  #reference(ref: string): string {
+  #numberType(schema: Json | undefined): string {
+    return withBranches(this.#root, [schema]).some(mayExceedDouble) ? this.#int64 : 'number'
+  }
+
+  #reference(ref: string, number: string): string {
     if (this.#open.has(ref)) return 'unknown'
     this.#open.add(ref)
-    const type = this.typeOf(at(this.#root, decodeURIComponent(ref.slice(1))))
+    const type = this.typeOf(at(this.#root, decodeURIComponent(ref.slice(1))), number)
     this.#open.delete(ref)
     return type
   }
 
   /** The type by `type`, or by keywords that belong to one type. */
-  #shape(schema: JsonObject): string[] {
+  #shape(schema: JsonObject, number: string): string[] {
     const types = isArray(schema.type) ? schema.type : schema.type === undefined ? guess(schema) : [schema.type]
     if (types.length === 0) return []
-    return [union(types.map((type) => this.#typeNamed(String(type), schema)))]
+    return [union(types.map((type) => this.#typeNamed(String(type), schema, number)))]
   }
 
-  #typeNamed(type: string, schema: JsonObject): string {
+  #typeNamed(type: string, schema: JsonObject, number: string): string {
     if (type === 'object') return this.#object(schema)
     if (type === 'array') return this.#array(schema)
-    if ((type === 'integer' || type === 'number') && mayExceedDouble(schema)) return this.#int64
+    if (type === 'integer' || type === 'number') return number
     return simple[type] ?? 'unknown'
   }
 
@@ -189,7 +196,7 @@ class SchemaTypes {
 
 /** With `format: int64`, an integer beyond ±(2^53 − 1) arrives as a bigint, unless the schema's bounds exclude it. */
 const mayExceedDouble = ({ format, minimum, maximum }: JsonObject): boolean =>
-  format === 'int64' &&
+  format === INT64 &&
   ![minimum, maximum].every((bound) => typeof bound === 'number' && Math.abs(bound) <= Number.MAX_SAFE_INTEGER)
 
 const list = (value: Json | undefined): readonly Json[] => (isArray(value) ? value : [])
