@@ -21,6 +21,7 @@ test.each([
     { $defs: { port: restart }, allOf: [{ properties: { a: { $ref: '#/$defs/port' }, b: { anyOf: [restart] } } }] },
     ['/a', '/b'],
   ],
+  ['no exception for a pattern', { ...restart, patternProperties: { '^p': reload } }, ['']],
   ['a named key that fits a pattern', { patternProperties: { '^p': restart }, properties: { p: {} } }, ['/p', '/*']],
   [
     'one key in two branches',

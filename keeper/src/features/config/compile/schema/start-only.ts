@@ -54,6 +54,8 @@ interface Place {
   readonly isStartOnly: boolean
   /** True for a named key whose unnamed neighbours have a rule with `*`, which would cover it too. */
   readonly isShadowed: boolean
+  /** True if a `*` of the pointer stands for a pattern, so that an exception would cover keys that do not fit it. */
+  readonly isInexact: boolean
 }
 
 /**
@@ -64,7 +66,7 @@ export function startOnlyRules(root: Json): string[] {
   const marked = schemasWithMarks(root)
   const markedOf = (parts: Parts): JsonObject[] => withBranches(root, parts).filter((one) => marked.has(one))
   const rules: string[] = []
-  const visit = (parts: Parts, { pointer, above, isStartOnly, isShadowed }: Place): void => {
+  const visit = (parts: Parts, { pointer, above, isStartOnly, isShadowed, isInexact }: Place): void => {
     const schemas = markedOf(parts)
     if (
       schemas.length > 0 &&
@@ -74,20 +76,22 @@ export function startOnlyRules(root: Json): string[] {
       return
     }
     const marks = schemas.map(({ onChange }) => onChange)
-    const isOwn = marks.includes('restart') || (isStartOnly && !marks.includes('reload'))
+    const isOwn = marks.includes('restart') || (isStartOnly && (isInexact || !marks.includes('reload')))
     if (isOwn !== isStartOnly || isShadowed) rules.push(isOwn ? pointer : `!${pointer}`)
     const containers = schemas.filter((schema) => childrenOf(root, schema).some((some) => some.length > 0))
     const byKey = partsByKey(root, containers)
     const hasMarkedOthers = markedOf(byKey.get('*') ?? []).length > 0
+    const hasPatterns = containers.some(({ patternProperties }) => isObject(patternProperties))
     for (const [key, below] of byKey)
       visit(below, {
         pointer: child(pointer, key),
         above: [...above, ...containers],
         isStartOnly: isOwn,
         isShadowed: hasMarkedOthers && key !== '*',
+        isInexact: isInexact || (hasPatterns && key === '*'),
       })
   }
   if ([...marked].some(({ onChange }) => onChange === 'restart'))
-    visit([root], { pointer: '', above: [], isStartOnly: false, isShadowed: false })
+    visit([root], { pointer: '', above: [], isStartOnly: false, isShadowed: false, isInexact: false })
   return sortedRules(rules)
 }
