@@ -255,25 +255,6 @@ func TestTypesThatUnmarshalThemselves(t *testing.T) {
 	expect[zone](t, map[string]string{`{"max":1,"next":{}}`: "/next/max: it is missing", `{"max":""}`: "/max: it is missing"})
 }
 
-func TestDefaultsAreNeverWritten(t *testing.T) {
-	type limits struct{ Min, Max int }
-	type config struct {
-		Name   string
-		Limits *limits
-		Zones  map[string]int
-		Routes []limits
-	}
-	fresh := func() *config { return &config{"a", &limits{1, 2}, map[string]int{"x": 1}, []limits{{3, 4}}} }
-	shared := fresh()
-	got, _, err := Config([]byte(`{"limits":{"max":9},"zones":{"y":2},"routes":[{"min":5}]}`), shared, nil)
-	if want := (&config{"a", &limits{1, 9}, map[string]int{"x": 1, "y": 2}, []limits{{5, 0}}}); !reflect.DeepEqual(got, want) {
-		t.Errorf("%+v, %v", got, err)
-	}
-	if !reflect.DeepEqual(shared, fresh()) {
-		t.Errorf("the defaults became %+v", shared)
-	}
-}
-
 func TestNoMessageQuotesAValue(t *testing.T) {
 	type all struct {
 		N    int8

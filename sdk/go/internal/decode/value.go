@@ -20,6 +20,9 @@ func (d *decoder) value(data raw, v reflect.Value, at place) error {
 		return d.duration(data, v, at)
 	}
 	if own := methodsAt(v.Type(), at); own != nil && v.CanInterface() {
+		if !d.inPlace {
+			d.detach(data, v)
+		}
 		return d.byMethod(data, v, at, own)
 	}
 	return d.byKind(data, v, at)
@@ -63,33 +66,6 @@ func (d *decoder) pointee(data raw, v reflect.Value, at place) error {
 	}
 	at.isPointee = true
 	return d.value(data, v.Elem(), at)
-}
-
-// allocate makes a pointer point to memory that the decoder may write.
-func (d *decoder) allocate(v reflect.Value) error {
-	switch {
-	case v.IsNil() && !v.CanSet():
-		return d.misfit("the embedded pointer to the unexported struct %s is nil: export the struct, or embed it without *", v.Type().Elem())
-	case v.IsNil():
-		v.Set(reflect.New(v.Type().Elem()))
-	case v.CanSet() && !d.inPlace:
-		fresh := reflect.New(v.Type().Elem())
-		fresh.Elem().Set(v.Elem())
-		v.Set(fresh)
-	}
-	return nil
-}
-
-// own makes a map one that the decoder may write. It keeps the entries, as all four libraries do.
-func (d *decoder) own(v reflect.Value) {
-	if d.inPlace && !v.IsNil() {
-		return
-	}
-	fresh := reflect.MakeMapWithSize(v.Type(), v.Len())
-	for key, value := range v.Seq2() {
-		fresh.SetMapIndex(key, value)
-	}
-	v.Set(fresh)
 }
 
 func (d *decoder) entry(key, data raw, into reflect.Value, at place) error {
