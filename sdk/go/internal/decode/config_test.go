@@ -294,3 +294,13 @@ func TestUnknownKeysCostTheSameEach(t *testing.T) {
 		t.Errorf("%v allocations for 10,000 keys, %v for 100,000", few, many)
 	}
 }
+
+func TestTextInBytesIsBase64(t *testing.T) {
+	expect[struct {
+		Key  []byte `mapstructure:"key"`
+		Salt []byte `json:"salt"`
+	}](t, map[string]string{
+		`{"key":"abcd"}`:  "{[105 183 29] []} ! /key: text in a []byte is read as base64…",
+		`{"salt":"abcd"}`: "{[] [105 183 29]}",
+	})
+}

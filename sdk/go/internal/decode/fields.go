@@ -66,6 +66,16 @@ func (t *table) find(key raw) (match, string) {
 	return t.folded[fold(name)], name
 }
 
+// lacksAKeyOf reports whether an object has a key that no field takes.
+func (t *table) lacksAKeyOf(object raw) bool {
+	for key := range object.members() {
+		if found, _ := t.find(key); found.claim == nil {
+			return true
+		}
+	}
+	return false
+}
+
 var tables sync.Map // reflect.Type → *table
 
 func tableOf(t reflect.Type) *table {
@@ -109,6 +119,7 @@ type scope struct {
 	inTags    bool // the other libraries lift them
 	isImplied bool // an embedded struct has no tag that lifts them, so its map gets no keys of the outer struct
 	overruled bool // encoding/json lifts them against a tag
+	unit      string
 }
 
 func (c *collector) walk(t reflect.Type, in scope) {
@@ -124,6 +135,7 @@ func (c *collector) walk(t reflect.Type, in scope) {
 		if tags.skips || tags.jsonSkips && tags.libraries == 0 || !one.IsExported() && !isEmbedded {
 			continue
 		}
+		tags.unit = cmp.Or(tags.unit, in.unit)
 		f := &field{
 			tags: tags, id: len(c.fields), name: in.prefix + one.Name, goName: one.Name, typ: one.Type,
 			index: append(slices.Clip(in.index), at), style: cmp.Or(tags.libraries, in.style), disagrees: tags.disagree(one.Name),
@@ -140,9 +152,12 @@ func (c *collector) add(f *field, isEmbedded bool, in scope) {
 	liftsForTags := f.inline && inner.Kind() == reflect.Struct || liftsForJSON && len(f.names) == 0
 	hasOnlyForeignTags := f.libraries != 0 && !f.libraries.has(libJSON)
 	overruled := in.overruled || hasOnlyForeignTags && !(liftsForJSON && liftsForTags)
+	// The method of an embedded struct is mostly that of the outer one, too, which has been called or passed over already.
+	isReader := in.inTags && f.readsWholeObject() && (!isEmbedded || hasOnlyForeignTags && !methodsOf(in.outer[0]).yaml.IsValid())
 
 	switch key := cmp.Or(f.jsonName, f.goName); {
 	case liftsForJSON || f.jsonSkips:
+	case isReader && hasOnlyForeignTags && tableOf(inner).folded[fold(key)].claim != nil: // The key is for one of its own fields.
 	case in.inJSON && overruled:
 		c.claim(f, key, byGoName)
 	case in.inJSON:
@@ -162,17 +177,28 @@ func (c *collector) add(f *field, isEmbedded bool, in scope) {
 		if f.inline && f.typ.Kind() == reflect.Map && c.rest == nil && !in.isImplied {
 			c.rest = f
 		}
-		if f.inline && !isEmbedded && inner.Kind() == reflect.Struct && methodsOf(inner).yaml.IsValid() {
+		if isReader {
 			c.readers = append(c.readers, f)
 			return
 		}
 	}
 	in.inJSON, in.inTags = in.inJSON && liftsForJSON, in.inTags && liftsForTags
 	if f.hasParts = in.inJSON || in.inTags; f.hasParts {
-		in.index, in.prefix, in.style, in.overruled = f.index, f.name+".", f.style, overruled
+		in.index, in.prefix, in.style, in.overruled, in.unit = f.index, f.name+".", f.style, overruled, f.unit
 		in.isImplied = in.isImplied || !f.inline
 		c.walk(inner, in)
 	}
+}
+
+// readsWholeObject reports whether f is an inlined struct whose UnmarshalYAML gets the outer object. yaml.v2 and yaml.v3
+// call no method of an inlined struct that takes a function, and fill its fields instead.
+func (f *field) readsWholeObject() bool {
+	inner := pointee(f.typ)
+	if !f.inline || !f.libraries.has(libYAML) || inner.Kind() != reflect.Struct {
+		return false
+	}
+	method := methodsOf(inner).yaml
+	return method.IsValid() && (method.Type().NumIn() != 2 || method.Type().In(1) != callbackType)
 }
 
 func (c *collector) claim(f *field, key string, why rank) {

@@ -162,7 +162,7 @@ func localTime(text string, at place) (time.Time, bool) {
 }
 
 // isForJSON reports whether a value was written for encoding/json, which knows neither UnmarshalYAML nor UnmarshalTOML.
-// The method would lose such a value: it has keys that only the json tags take, or its field has no other tag.
+// The method would lose or change such a value: it has keys that only encoding/json takes, or its field has only a json tag.
 func (d *decoder) isForJSON(data raw, v reflect.Value, at place, library libraries) bool {
 	if !data.isObject() && !data.isArray() {
 		return at.isOnly(libJSON) && json.Unmarshal(data, reflect.New(v.Type()).Interface()) == nil
@@ -171,10 +171,20 @@ func (d *decoder) isForJSON(data raw, v reflect.Value, at place, library librari
 	if trial.byKind(data, reflect.New(v.Type()).Elem(), at) != nil {
 		return false
 	}
-	if trial.misspelled > 0 && !at.isOnly(libJSON) {
-		d.warn("the value has keys that only encoding/json takes, so the unmarshal method of %s is not called: use the keys of its tags", v.Type())
+	isTagged := hasTaggedFields(v.Type())
+	// The method of a struct without tags often has a struct of its own for the keys.
+	hasOtherKeys := v.Kind() == reflect.Struct && !isTagged && tableOf(v.Type()).lacksAKeyOf(data)
+	switch {
+	case at.isOnly(libJSON):
+		if hasOtherKeys {
+			d.warn("the value has keys that no field of %s takes, and its unmarshal method is not called below a json tag: remove them, or change the tag", v.Type())
+		}
+		return !isTagged || librariesOf(v.Type()).has(libJSON) || trial.misspelled > 0
+	case trial.misspelled == 0, hasOtherKeys && at.style.has(library) && !at.style.has(libJSON):
+		return false
 	}
-	return trial.misspelled > 0
+	d.warn("the value has keys that only encoding/json takes, so the unmarshal method of %s is not called: use the keys of its tags", v.Type())
+	return true
 }
 
 var (

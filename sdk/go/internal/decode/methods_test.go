@@ -3,6 +3,7 @@ package decode
 import (
 	"encoding/json"
 	"regexp"
+	"strings"
 	"testing"
 )
 
@@ -55,12 +56,74 @@ func TestAMethodThatPanicsIsNamedWithItsPath(t *testing.T) {
 
 func TestAStructThatUnmarshalsItselfIsDescribedByItsTaggedFields(t *testing.T) {
 	type probe struct {
-		Match  anchored `yaml:"match"`
-		Client client   `yaml:",inline"`
-		Other  *client  `yaml:"other"`
+		Match anchored `yaml:"match"`
+		Pool  Pool     `yaml:",inline"`
+		Other *client  `yaml:"other"`
 	}
-	const want = "~{match:_ Client?:~{retries:_ follow:_} other:~{retries:_ follow:_} retries:_ follow:_}"
+	const want = "~{match:_ Pool?:~{size:_} other:~{retries:_ follow:_} size:_}"
 	if got := drawn(Describe[probe](nil), 0, map[int]bool{}); got != want {
 		t.Errorf("\n got %s\nwant %s", got, want)
 	}
+}
+
+// hosts is a list in JSON, and one text in YAML.
+type hosts []string
+
+func (h *hosts) UnmarshalYAML(unmarshal func(any) error) error {
+	var text string
+	err := unmarshal(&text)
+	*h = strings.Split(text, ",")
+	return err
+}
+
+type upper string
+
+func (u *upper) UnmarshalYAML(unmarshal func(any) error) error {
+	err := unmarshal((*string)(u))
+	*u = upper(strings.ToUpper(string(*u)))
+	return err
+}
+
+// upstream has no tags, because its method has a struct of its own for the keys.
+type upstream struct {
+	MaxConns int
+	Host     string
+}
+
+func (u *upstream) UnmarshalYAML(unmarshal func(any) error) error {
+	var keys struct {
+		MaxConns int    `yaml:"maxConns"`
+		Address  string `yaml:"address"`
+	}
+	err := unmarshal(&keys)
+	*u = upstream{keys.MaxConns, keys.Address}
+	return err
+}
+
+func TestAFieldWithOnlyAJSONTagKeepsWhatEncodingJSONGaveIt(t *testing.T) {
+	expect[struct {
+		Hosts    hosts         `json:"hosts"`
+		Levels   map[upper]int `json:"levels"`
+		Pool     Pool          `json:"pool"`
+		Upstream upstream      `json:"upstream"`
+	}](t, map[string]string{
+		`{"hosts":["a","b"]}`:          "{[a b] map[] {0} {0 }}",
+		`{"hosts":"a,b"}`:              "{[a b] map[] {0} {0 }}",
+		`{"levels":{"a":1}}`:           "{[] map[a:1] {0} {0 }}",
+		`{"pool":{}}`:                  "{[] map[] {0} {0 }}",
+		`{"upstream":{"host":"a"}}`:    "{[] map[] {0} {0 a}}",
+		`{"upstream":{"address":"a"}}`: "{[] map[] {0} {0 }} ! /upstream: the value has keys that no field of decode.upstream takes…",
+	})
+}
+
+func TestAFieldWithAYAMLTagGetsItsMethod(t *testing.T) {
+	expect[struct {
+		Levels   map[upper]int    `yaml:"levels"`
+		Routes   map[anchored]int `yaml:"routes"`
+		Upstream upstream         `yaml:"upstream"`
+	}](t, map[string]string{
+		`{"levels":{"a":1}}`:                        "{map[A:1] map[] {0 }}",
+		`{"routes":{"a":1}}`:                        "{map[] map[^a$:1] {0 }}",
+		`{"upstream":{"maxConns":1,"address":"a"}}`: "{map[] map[] {1 a}}",
+	})
 }

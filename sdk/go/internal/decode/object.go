@@ -38,7 +38,16 @@ func (d *decoder) object(data raw, v reflect.Value, at place, units map[string]t
 			return err
 		}
 	}
-	if err := d.others(others, data, v, t, at); err != nil {
+	for _, f := range t.readers {
+		// A method that sets its defaults would undo what the struct got under its own name.
+		if slices.ContainsFunc(members, f.isGivenBy) {
+			continue
+		}
+		if err := d.reader(data, v, f, at); err != nil {
+			return err
+		}
+	}
+	if err := d.others(others, v, t, at); err != nil {
 		return err
 	}
 	for _, f := range t.fields {
@@ -145,17 +154,17 @@ func (d *decoder) member(one taken, v reflect.Value, at place) error {
 	return d.value(one.data, target, at)
 }
 
-// others gives an inlined map the members that no field took, and an inlined struct with UnmarshalYAML the whole object.
-func (d *decoder) others(members [][2]raw, object raw, v reflect.Value, t *table, at place) error {
-	for _, f := range t.readers {
-		target, err := d.reach(v, f)
-		if err == nil {
-			err = d.value(object, target, at.field(f))
-		}
-		if err != nil {
-			return err
-		}
+// reader gives the whole object to an inlined struct with UnmarshalYAML.
+func (d *decoder) reader(object raw, v reflect.Value, f *field, at place) error {
+	target, err := d.reach(v, f)
+	if err != nil {
+		return err
 	}
+	return d.value(object, target, at.field(f))
+}
+
+// others gives an inlined map the members that no field took.
+func (d *decoder) others(members [][2]raw, v reflect.Value, t *table, at place) error {
 	if len(members) == 0 {
 		return nil
 	}

@@ -32,6 +32,10 @@ func (d *decoder) scalar(data raw, v reflect.Value, at place) error {
 	case kind == reflect.Bool && data.isBool():
 		v.SetBool(data[0] == 't')
 	case kind < reflect.Bool || kind > reflect.Float64:
+		// encoding/json takes text for no other slice. mapstructure gives it the bytes of the text.
+		if kind == reflect.Slice && data.isString() && !data.isEmptyString() && at.isOnly(^libJSON) {
+			d.warn("text in a []byte is read as base64, as in encoding/json: encode it, or make the field a string")
+		}
 		return d.standard(data, v)
 	case data.isEmptyString():
 		d.warn(emptyText)
@@ -111,11 +115,11 @@ func setNumber(v reflect.Value, text string, base int) error {
 	}
 }
 
-func (d *decoder) mapKey(key raw, name string, v reflect.Value) error {
+func (d *decoder) mapKey(key raw, name string, v reflect.Value, at place) error {
 	own := methodsAt(v.Type(), place{})
 	switch {
-	case own != nil && (own.text || own.yaml.IsValid()):
-		return d.byMethod(key, v, place{}, own)
+	case own != nil && (own.text || own.yaml.IsValid() && !at.isOnly(libJSON)):
+		return d.byMethod(key, v, place{style: at.style &^ libTOML}, own) // No library calls UnmarshalTOML for a key.
 	case v.Kind() == reflect.String:
 		v.SetString(name)
 	case v.Kind() == reflect.Interface && v.NumMethod() == 0:

@@ -73,7 +73,7 @@ func (d *decoder) entry(key, data raw, into reflect.Value, at place) error {
 	d.enter(step{key: name})
 	defer d.leave()
 	k, v := reflect.New(into.Type().Key()).Elem(), reflect.New(into.Type().Elem()).Elem()
-	if err := d.mapKey(key, name, k); err != nil {
+	if err := d.mapKey(key, name, k, at); err != nil {
 		return err
 	}
 	if err := d.value(data, v, at); err != nil {
