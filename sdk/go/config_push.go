@@ -155,6 +155,14 @@ func (c *configs) addWithheld(changes []*change) (all []*change, added []*entry)
 	return changes, added
 }
 
+// dropWithheld takes the values of an entry out of the rejected sets.
+func (c *configs) dropWithheld(e *entry) {
+	for at, set := range c.withheld {
+		c.withheld[at] = slices.DeleteFunc(slices.Clone(set), func(one *change) bool { return one.entry == e })
+	}
+	c.withheld = slices.DeleteFunc(c.withheld, func(set []*change) bool { return len(set) == 0 })
+}
+
 // check runs the validators of a change, and notes what each watcher decoded.
 func (c *configs) check(one *change, decoded map[*watcher]any) (err error) {
 	e := one.entry
@@ -257,10 +265,7 @@ func (e *entry) noteStartOnly(next *change) {
 // release drops what the configs hold for an entry that is no longer subscribed. Its last good value stays in the file.
 func (c *configs) release(e *entry) {
 	e.swaps++ // No ack follows for the sets that are still open.
-	for at, set := range c.withheld {
-		c.withheld[at] = slices.DeleteFunc(slices.Clone(set), func(one *change) bool { return one.entry == e })
-	}
-	c.withheld = slices.DeleteFunc(c.withheld, func(set []*change) bool { return len(set) == 0 })
+	c.dropWithheld(e)
 	c.k.store.Change(limits.SaveDelay, func(state *lastgood.State) {
 		if !c.k.store.HasFile() {
 			delete(state.Configs, e.name)

@@ -207,6 +207,7 @@ func (c *configs) subscribe(e *entry) {
 	// The old entry has no watchers left. Cancelling its subscription makes the keeper start afresh.
 	if old := c.entries[e.name]; old != nil && old != e {
 		frame.Cancel = frame.Names
+		c.dropWithheld(old)
 	}
 	c.entries[e.name] = e
 	// A last good value that has passed the validators is reported as applied.
