@@ -111,11 +111,13 @@ func TestRoutineProfilesEndWhenTheProgramProfilesItself(t *testing.T) {
 	}
 
 	// A person still gets the profiler. The program then stops it, as one does that ignores the error of its start.
-	order(s, "c", false)
-	eventually(t, "the capture runs", func() bool {
+	isProfiling := func() bool {
 		stacks := make([]byte, 1<<20)
 		return strings.Contains(string(stacks[:runtime.Stack(stacks, true)]), "pprof.profileWriter")
-	})
+	}
+	eventually(t, "the program's own capture has ended", func() bool { return !isProfiling() })
+	order(s, "c", false)
+	eventually(t, "the capture runs", isProfiling)
 	pprof.StopCPUProfile()
 	if third := refusal(s); !strings.Contains(third, "of its own") || strings.Count(log.String(), "no more routine") != 1 {
 		t.Errorf("%s; %s", third, log)

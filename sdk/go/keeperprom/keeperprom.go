@@ -29,21 +29,24 @@ import (
 // A metric with labels is in no registry before its first use. Report adds it within 10 s after that, and logs a name
 // that is still missing then, or a metric for which there is no room.
 func Report(k *keeper.Client, registry prometheus.Gatherer, names ...string) (remove func(), err error) {
-	return report(k, registry, names, limits.SampleEvery)
+	return newReporter(k, registry, names, limits.SampleEvery).start()
 }
 
-func report(k *keeper.Client, registry prometheus.Gatherer, names []string, every time.Duration) (remove func(), err error) {
-	r := &reporter{
-		k: k, names: slices.Compact(slices.Sorted(slices.Values(names))),
+func newReporter(k *keeper.Client, registry prometheus.Gatherer, names []string, every time.Duration) *reporter {
+	return &reporter{
+		k: k, names: slices.Compact(slices.Sorted(slices.Values(names))), every: every,
 		source:  &source{registry: registry, freshFor: min(limits.Reader, every)},
 		removes: map[string]func(){}, missing: map[string]bool{},
 	}
+}
+
+func (r *reporter) start() (remove func(), err error) {
 	if err := r.addFirst(); err != nil {
 		r.removeAll()
 		return func() {}, err
 	}
 	ctx, cancel := context.WithCancel(context.Background())
-	go r.follow(ctx, every)
+	go r.follow(ctx)
 	return func() {
 		cancel()
 		r.removeAll()
@@ -52,7 +55,8 @@ func report(k *keeper.Client, registry prometheus.Gatherer, names []string, ever
 
 type reporter struct {
 	k      *keeper.Client
-	names  []string // empty: all of the program's own metrics
+	names  []string      // empty: all of the program's own metrics
+	every  time.Duration // between two searches for new metrics
 	source *source
 
 	mu      sync.Mutex
@@ -96,8 +100,8 @@ func (r *reporter) addFirst() error {
 }
 
 // follow adds the metrics that appear later. It ends with ctx, with the client, or when each named metric is added.
-func (r *reporter) follow(ctx context.Context, every time.Duration) {
-	ticker := time.NewTicker(every)
+func (r *reporter) follow(ctx context.Context) {
+	ticker := time.NewTicker(r.every)
 	defer ticker.Stop()
 	for !r.isComplete() {
 		changed := r.k.StatusChanged()

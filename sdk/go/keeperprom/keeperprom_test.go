@@ -62,12 +62,18 @@ func TestARegistryIsReported(t *testing.T) {
 	metrics.NewGauge(prometheus.GaugeOpts{Name: "open_connections"}).Set(4711)
 	late := metrics.NewCounterVec(prometheus.CounterOpts{Name: "late_total"}, []string{"path"})
 
-	remove, err := report(k, registry, nil, 10*time.Millisecond)
+	r := newReporter(k, registry, nil, 10*time.Millisecond)
+	remove, err := r.start()
 	if err != nil || has(k, "go_goroutines") || has(k, "sizes") || has(k, "late_total") {
 		t.Fatal("only the program's own counters, gauges and histograms count: ", err)
 	}
 	late.WithLabelValues("/").Inc()
-	eventually(t, "a metric that appears later is added", func() bool { return has(k, "late_total") })
+	eventually(t, "a metric that appears later is added", func() bool {
+		// has takes the name for a moment, so the reporter must not try to add it meanwhile.
+		r.mu.Lock()
+		defer r.mu.Unlock()
+		return has(k, "late_total")
+	})
 	eventually(t, "the keeper has the gauge", func() bool {
 		output, _ := keepers.Run("ps", "--output", "json")
 		return strings.Contains(output, "open_connections") && strings.Contains(output, "4711")
