@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"runtime"
 	"strconv"
-	"strings"
 	"testing"
 	"weak"
 
@@ -188,26 +187,20 @@ func TestAClosedConfigReleasesItsCallbacksAndValues(t *testing.T) {
 	must(0, k.Settled(t.Context()))
 }
 
-// It is not parallel, because it measures the heap.
 func TestAWatchThatIsRejectedAgainKeepsOnlyItsLastValue(t *testing.T) {
-	const tries, size = 32, 1 << 20
+	t.Parallel()
 	s := script(t, &pb.Welcome{})
 	k := s.join()
-	heap := func() int64 {
-		var stats runtime.MemStats
-		runtime.GC()
-		runtime.ReadMemStats(&stats)
-		return int64(stats.HeapAlloc)
-	}
-	before := heap()
-	for range tries {
-		ended := make(chan error)
+	for range 3 {
+		ended := make(chan error, 1)
 		go func() { _, err := keeper.Config[int]("room").Watch(t.Context(), k); ended <- err }()
 		s.await(func(f *pb.ClientFrame) bool { return len(f.GetSubscribe().GetNames()) > 0 })
-		s.set("room", 1, strings.Repeat("x", size))
+		s.set("room", 1, "no number")
 		if err := receive(t, ended); !errors.Is(err, keeper.ErrRejected) {
 			t.Fatal(err)
 		}
 	}
-	eventually(t, "the rejected values are freed", func() bool { return heap()-before < tries*size/4 })
+	if kept := k.WithheldSets(); kept != 1 {
+		t.Errorf("%d rejected sets are kept", kept)
+	}
 }
