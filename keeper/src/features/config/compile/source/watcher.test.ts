@@ -1,3 +1,4 @@
+import { ok } from 'node:assert'
 import { execFileSync } from 'node:child_process'
 import {
   linkSync,
@@ -13,6 +14,7 @@ import {
 import { open } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
+import { isDeepStrictEqual } from 'node:util'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { delay, systemClock } from '../../../../base/clock.js'
 import { decodeText } from '../../../../base/codec.js'
@@ -63,7 +65,11 @@ function start(options: Partial<WatchOptions> = {}): Seen {
     ...options,
   })
   watches.push(watch)
-  const shows = (expected: Record<string, string>) => eventually(() => expect(trees.at(-1)).toEqual(expected))
+  const shows = async (expected: Record<string, string>) => {
+    // A failing `toEqual` of a large tree at each poll would take the CPU from the watcher.
+    await eventually(() => ok(isDeepStrictEqual(trees.at(-1), expected), 'not yet')).catch(() => {})
+    expect(trees.at(-1)).toEqual(expected)
+  }
   return { trees, problems, watch, shows }
 }
 
