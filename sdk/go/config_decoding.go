@@ -25,6 +25,7 @@ func (h ConfigHandle[T]) options() decoding[T] {
 
 // WithDefaults returns a handle that decodes each value over a new result of defaults. A key that the config lacks, or
 // loses, has its default. A map keeps the default's entries beside the config's, and a list replaces the default's.
+// Below toml tags, the items of a list that is no longer than the default's are decoded over those, as BurntSushi/toml does.
 //
 //	room, err := keeper.Config[conf.Room]("push/room").WithDefaults(conf.Default).Watch(ctx, k)
 func (h ConfigHandle[T]) WithDefaults(defaults func() *T) ConfigHandle[T] {

@@ -52,11 +52,17 @@ func (c *testCase) files() map[string]string {
 	return files
 }
 
-// defaults returns a pointer to a new struct whose plain numbers, texts and maps of numbers are set.
+// defaults returns a pointer to a new struct whose plain numbers, texts, maps of numbers and lists of structs are set.
 func (c *testCase) defaults() reflect.Value {
 	value := reflect.New(c.typ)
-	for at := range c.typ.NumField() {
-		switch field := value.Elem().Field(at).Addr().Interface().(type) {
+	c.setDefaults(value.Elem())
+	return value
+}
+
+func (c *testCase) setDefaults(value reflect.Value) {
+	for at := range value.NumField() {
+		one := value.Field(at)
+		switch field := one.Addr().Interface().(type) {
 		case *int:
 			*field = 42
 		case *string:
@@ -64,8 +70,13 @@ func (c *testCase) defaults() reflect.Value {
 		case *map[string]int:
 			*field = map[string]int{"default": 1}
 		}
+		// mapstructure keeps the default's further items behind a shorter list. Keeper does not follow it there.
+		if c.library != "mapstructure" && one.Kind() == reflect.Slice && one.Type().Elem().Kind() == reflect.Struct && one.Type().Elem().Name() == "" {
+			one.Set(reflect.MakeSlice(one.Type(), 2, 2))
+			c.setDefaults(one.Index(0))
+			c.setDefaults(one.Index(1))
+		}
 	}
-	return value
 }
 
 func (c *testCase) shape(depth int) shape {

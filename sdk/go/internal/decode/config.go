@@ -38,9 +38,9 @@ func Into(data []byte, target any, units Units) ([]Warning, error) {
 	if !json.Valid(data) {
 		return nil, &Misfit{Path: "/", Problem: "it is not valid JSON"}
 	}
-	d := decoder{document: data}
-	at := place{isPointee: true}.under(units.tree())
-	err := d.value(bytes.TrimSpace(data), reflect.ValueOf(target).Elem(), at)
+	root := reflect.ValueOf(target).Elem()
+	d := decoder{document: data, isOwnType: root.Kind() == reflect.Map && root.Type().PkgPath() != ""}
+	err := d.value(bytes.TrimSpace(data), root, place{isPointee: true}.under(units.tree()))
 	return d.warnings, err
 }
 
@@ -48,6 +48,8 @@ func Into(data []byte, target any, units Units) ([]Warning, error) {
 type decoder struct {
 	document []byte
 	path     []step
+	// isOwnType is set if the whole value goes into a map type that the program has declared, unlike map[string]any.
+	isOwnType bool
 	// items and members are stacks: each list or struct that is being decoded has its own at the end. That saves an allocation for each.
 	items    []raw
 	members  []taken

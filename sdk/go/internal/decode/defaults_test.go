@@ -95,3 +95,33 @@ func TestADefaultWithoutAKeyIsNotCopied(t *testing.T) {
 		t.Error(value, err)
 	}
 }
+
+func TestTheItemsOfATOMLListTakeTheDefaultsAtTheirIndex(t *testing.T) {
+	type port struct{ Batch, Size int }
+	type ports struct {
+		TOML []port `toml:"toml"`
+		YAML []port `yaml:"yaml"`
+	}
+	defaults := &ports{[]port{{5, 5}}, []port{{5, 5}}}
+	for document, want := range map[string]string{
+		`{"toml":[{"size":1}],"yaml":[{"size":1}]}`: "{[{5 1}] [{0 1}]} []",
+		`{"toml":[{"size":1},{}]}`:                  "{[{0 1} {0 0}] [{5 5}]} []",
+	} {
+		value, warnings, err := Config([]byte(document), defaults, nil)
+		if got := fmt.Sprint(*value, warnings); err != nil || got != want || defaults.TOML[0].Size != 5 {
+			t.Errorf("%s: expected %s, got %s, %v and the defaults %v", document, want, got, err, defaults)
+		}
+	}
+}
+
+func TestAProgramsOwnMapTypeIsWarnedOfItsNumbers(t *testing.T) {
+	type options map[string]any
+	_, own, _ := Config[options]([]byte(`{"size":1}`), nil, nil)
+	_, plain, _ := Config[map[string]any]([]byte(`{"size":1}`), nil, nil)
+	if _, ofKey, _ := Config[options]([]byte(`{"zones":{"0x10":"a"}}`), nil, nil); len(ofKey) != 1 {
+		t.Errorf("expected a warning of the key that YAML reads as a number, got %v", ofKey)
+	}
+	if len(own) != 1 || len(plain) != 0 {
+		t.Errorf("expected a warning only for the named type, got %v and %v", own, plain)
+	}
+}

@@ -6,6 +6,7 @@ import (
 	"reflect"
 	"regexp"
 	"slices"
+	"strconv"
 )
 
 // value decodes data into v, which is addressable.
@@ -83,15 +84,24 @@ func (d *decoder) entry(key, data raw, into reflect.Value, at place) error {
 	return nil
 }
 
-// list replaces a slice or an array. No item inherits from the default's item at its index.
+// list replaces a slice or an array. Only below toml tags an item is decoded over the default's item at its index:
+// BurntSushi/toml does that if the default has room for all items, and programs keep the defaults of their [[tables]] there.
 func (d *decoder) list(data raw, v reflect.Value, at place) error {
 	start := len(d.items)
 	d.items = slices.AppendSeq(d.items, data.items())
 	defer func() { d.items = d.items[:start] }()
 	items := d.items[start:]
+	inherits := at.isOnly(libTOML) && len(items) <= v.Len()
 	if v.Kind() == reflect.Slice {
-		v.Set(reflect.MakeSlice(v.Type(), len(items), len(items)))
-	} else if v.SetZero(); len(items) > v.Len() {
+		fresh := reflect.MakeSlice(v.Type(), len(items), len(items))
+		if inherits {
+			reflect.Copy(fresh, v)
+		}
+		v.Set(fresh)
+	} else if !inherits || len(items) < v.Len() {
+		v.SetZero()
+	}
+	if len(items) > v.Len() {
 		d.warn("the list has more than the %d items of its array, and the rest is dropped", v.Len())
 		items = items[:v.Len()]
 	}
@@ -121,9 +131,9 @@ func (d *decoder) anything(data raw, v reflect.Value, at place) error {
 	if data.isNull() || v.NumMethod() > 0 {
 		return d.standard(data, v)
 	}
-	isInStruct := at.style != 0 || slices.ContainsFunc(d.path, func(s step) bool { return s.isField })
+	isInOwnType := d.isOwnType || at.style != 0 || slices.ContainsFunc(d.path, func(s step) bool { return s.isField })
 	value, err := untyped(data, d.exactNumber)
-	if isInStruct && !at.style.has(libJSON) {
+	if isInOwnType && !at.style.has(libJSON) {
 		d.warnOfOtherTypes(value)
 	}
 	if err != nil {
@@ -140,7 +150,7 @@ func (d *decoder) warnOfOtherTypes(value any) {
 	switch value := value.(type) {
 	case map[string]any:
 		for key, member := range value {
-			if isInt64(key) {
+			if _, err := strconv.ParseInt(key, 0, 64); err == nil {
 				d.warn("a table in an `any` is a map[string]any, even if its keys are numbers: assert that type, or give the field one")
 			}
 			d.warnOfOtherTypes(member)
