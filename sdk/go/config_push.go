@@ -258,7 +258,20 @@ func (e *entry) noteStartOnly(next *change) {
 		return
 	}
 	if e.first = cmp.Or(e.first, e.held); e.first != nil {
-		e.restartFor = startonly.Changes(e.first.Bytes, next.value.Bytes, next.startOnly)
+		for _, key := range slices.Concat(e.uncertain, startonly.Changes(e.first.Bytes, next.value.Bytes, next.startOnly)) {
+			if len(e.restartFor) < limits.RestartKeys && !slices.Contains(e.restartFor, key) {
+				e.restartFor = append(e.restartFor, key)
+			}
+		}
+	}
+}
+
+// noteRun is called before the function of Run, which may read the start-only keys again.
+func (c *configs) noteRun() {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	for _, e := range c.entries {
+		e.uncertain = e.restartFor
 	}
 }
 

@@ -1,7 +1,10 @@
 package keeper_test
 
 import (
+	"context"
+	"errors"
 	"slices"
+	"strings"
 	"testing"
 
 	"example.com/keeper"
@@ -64,4 +67,39 @@ func TestTypesFollowTheWatchersAndAcksNameChangedStartOnlyKeys(t *testing.T) {
 	s.expectTypes("buckets", "limit")
 	second.Close()
 	s.expectTypes("buckets")
+}
+
+func TestAKeyThatDifferedAtARunNeedsARestartAlsoWhenItIsBack(t *testing.T) {
+	t.Parallel()
+	s := script(t, &pb.Welcome{})
+	k := s.join()
+	go func() { _, _ = keeper.Config[bucketsOnly]("room").Watch(t.Context(), k) }()
+	s.expectTypes("buckets")
+	s.pushRoom(1, `{"buckets":1}`)
+	s.pushRoom(2, `{"buckets":2}`)
+	s.out <- &pb.ServerFrame{Kind: &pb.ServerFrame_Assignment{Assignment: &pb.Assignment{}}}
+	if err := k.Run(t.Context(), func(context.Context, *keeper.Run) error { return nil }); err != nil {
+		t.Fatal(err)
+	}
+	if got := s.pushRoom(3, `{"buckets":1}`); !slices.Equal(got, []string{"/buckets"}) {
+		t.Fatalf("expected a restart for /buckets, got %q", got)
+	}
+}
+
+func TestAFailedRunNamesTheFirstFailureToo(t *testing.T) {
+	t.Parallel()
+	s := script(t, &pb.Welcome{})
+	k := s.join()
+	s.out <- &pb.ServerFrame{Kind: &pb.ServerFrame_Assignment{Assignment: &pb.Assignment{}}}
+	next := "bad level"
+	go func() {
+		_ = k.Run(t.Context(), func(context.Context, *keeper.Run) (err error) {
+			err, next = errors.New(next), "lock is taken"
+			return err
+		})
+	}()
+	got := s.await(func(f *pb.ClientFrame) bool { return strings.HasPrefix(f.GetLife().GetReason(), "lock") }).GetLife().Reason
+	if want := "lock is taken (the first try: bad level)"; got != want {
+		t.Fatalf("expected %q, got %q", want, got)
+	}
 }

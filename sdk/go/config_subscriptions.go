@@ -60,6 +60,8 @@ type entry struct {
 	// in which held differs from it.
 	first      *lastgood.Value
 	restartFor []string
+	// uncertain has the keys that differed when a run began. The program may have read either value of them.
+	uncertain []string
 
 	// The config's last ack.
 	state  pb.AckState

@@ -65,7 +65,21 @@ type caller struct {
 	ctx       context.Context
 	fn        func(context.Context, *Run) error
 	needsSlot bool
-	failures  int // consecutive runs that failed
+	failures  int    // consecutive runs that failed
+	first     string // the reason of the first of them
+}
+
+// failed counts a failed run, and returns the reason to report. That names the first failure too, because a later one may
+// only follow from it, as when a lock was left behind.
+func (c *caller) failed(err error) string {
+	reason := fault.ReasonOf(err)
+	if c.failures++; c.failures == 1 {
+		c.first = reason
+	}
+	if reason == c.first {
+		return reason
+	}
+	return fault.Reason(fmt.Sprintf("%s (the first try: %s)", reason, c.first))
 }
 
 // current returns the run in progress, or nil.
@@ -99,7 +113,10 @@ func (l *life) becomeStarting(g goal) {
 	}
 	// This also starts the holds.
 	l.enter(starting{working{r}})
-	r.returned = work.Start(func() error { return fn(inner, r) })
+	r.returned = work.Start(func() error {
+		l.k.configs.noteRun()
+		return fn(inner, r)
+	})
 }
 
 func (l *life) becomeActive(r *Run) { l.enter(active{working{r}}) }

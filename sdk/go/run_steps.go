@@ -214,8 +214,8 @@ func (l *life) finish(r *Run, e ending) {
 	case l.fenced == nil && (l.isEnding() || !e.asked && err == nil):
 		l.becomeRetired(err)
 	case !e.asked && err != nil:
-		l.becomeStandby(fault.ReasonOf(err), time.After(work.Doubled(limits.RestartFirst, c.failures, limits.RestartMax)))
-		c.failures++
+		retry := time.After(work.Doubled(limits.RestartFirst, c.failures, limits.RestartMax))
+		l.becomeStandby(c.failed(err), retry)
 	default:
 		l.becomeStandby("", nil)
 	}

@@ -55,6 +55,16 @@ test('a key that is back at the value of the start needs no restart', async () =
   expect(await apply('b', { 'b/room.yaml': 'buckets: 1' }, '--wait')).toMatchObject({ code: 0 })
 })
 
+test('a key that differed at a `start` needs a restart also when it is back, for `start` may have read it', async () => {
+  await apply('f', { 'f/room.yaml': 'buckets: 1', 'f/room.schema.json': schema })
+  const standby = await start('f')
+  await apply('f', { 'f/room.yaml': 'buckets: 2' })
+  await expectRow('f', needsRestart)
+  await new Promise((start) => standby.run({ start }))
+  expect(await apply('f', { 'f/room.yaml': 'buckets: 1' }, '--wait')).toMatchObject({ code: 1 })
+  await expectRow('f', needsRestart)
+})
+
 test.each([
   ['c', { 'c/room.schema.json': schema }],
   ['d', { '_keeper/roles/d/room.yaml': 'onChange: restart' }],

@@ -36,6 +36,8 @@ export interface ControlDeps {
   readonly takeUsage: (() => Usage | undefined) | undefined
   /** Called when `isHolding` may have changed. */
   holdingChanged(): void
+  /** Called before each `start`. */
+  starting(): void
   readonly captureProfile: CaptureProfile | undefined
   /** The discovery lists from the last-good file. */
   readonly remembered: ReadonlyMap<string, RememberedPeers>
@@ -133,6 +135,7 @@ export class Control {
         this.#health?.follow(state)
         this.#reportLifecycle()
       },
+      starting: () => deps.starting(),
       healthHang: () => this.#health?.hang,
       hidden: () => this.#waitUntilHidden(),
       lease,

@@ -39,6 +39,7 @@ beforeEach(() => {
   states = []
   aliveUntilMs = Number.POSITIVE_INFINITY
   lifecycle = new Lifecycle({
+    starting: () => {},
     runtime,
     log: silentLogger,
     report: ({ state, epoch }) => states.push(epoch ? `${state} ${epoch}` : state),
@@ -106,6 +107,15 @@ describe('a process without a slot', () => {
     expect(calls).toHaveLength(2)
     await runtime.advance(1)
     expect(lifecycle.report).toMatchObject({ state: 'active', reason: '' })
+  })
+
+  test('keeps the reason of the first failed start beside a later one', async () => {
+    const reasons = ['bad level', 'lock is taken']
+    lifecycle.run({ start: () => Promise.reject(new Error(reasons.shift())) }, false)
+    lifecycle.assigned(none)
+    await runtime.settle()
+    await runtime.advance(1_000)
+    expect(lifecycle.report.reason).toBe('lock is taken (the first try: bad level)')
   })
 
   test('has as much time to drain as it makes progress, and no more', async () => {

@@ -37,6 +37,8 @@ export interface LifecycleDeps {
   readonly log: Logger
   /** Called at each change. */
   report(life: LifeReport): void
+  /** Called before each `start`. */
+  starting(): void
   /** As `HealthCheck.hang`. */
   healthHang(): string | undefined
   /** Resolves when no process picks this one any more, or after a short timeout. */
@@ -249,6 +251,7 @@ export class Lifecycle {
   async #begin(callbacks: Callbacks, assigned: SlotAssignment | undefined): Promise<void> {
     const working = this.#becomeStarting(callbacks, assigned)
     const { controller, slot } = working.activation
+    this.#deps.starting()
     const outcome = await this.#call('start', controller, callbacks, slot)
     if (outcome.kind === 'done') {
       this.#retry.succeeded()
@@ -260,8 +263,7 @@ export class Lifecycle {
     if (outcome.kind === 'late') await this.#stopLateStart(working, outcome)
     if (this.#desired.isStopped) return this.#becomeStandby(callbacks)
     this.#warn('start', outcome)
-    this.#retry.failed()
-    this.#becomeStandby(callbacks, outcome.reason)
+    this.#becomeStandby(callbacks, this.#retry.failed(outcome.reason))
   }
 
   /** A `start` that timed out may still succeed, and then gets its `stop`: here, or later through `#unstopped`. */

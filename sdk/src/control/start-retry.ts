@@ -8,6 +8,7 @@ export class StartRetry {
   readonly #runtime: Runtime
   readonly #onDue: () => void
   #failures = 0
+  #firstReason = ''
   #cancelTimer: CancelTimer | undefined
 
   /** `onDue` is called at the end of each pause. */
@@ -21,8 +22,12 @@ export class StartRetry {
     return this.#cancelTimer !== undefined
   }
 
-  /** Counts a failure, and begins its pause. */
-  failed(): void {
+  /**
+   * Counts a failure, and begins its pause. Returns the reason to report. That names the first failure too, because
+   * a later one may only follow from it, as when a lock was left behind.
+   */
+  failed(reason: string): string {
+    if (this.#failures === 0) this.#firstReason = reason
     const doublings = Math.min(this.#failures, DOUBLINGS_MAX)
     const delayMs = Math.min(limits.startRetryMsMax, limits.startRetryFirstMs * 2 ** doublings)
     this.#failures++
@@ -31,6 +36,7 @@ export class StartRetry {
       this.#cancelTimer = undefined
       this.#onDue()
     })
+    return reason === this.#firstReason ? reason : `${reason} (the first try: ${this.#firstReason})`
   }
 
   /** Makes the next pause the shortest again. */

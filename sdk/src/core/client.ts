@@ -112,6 +112,7 @@ export class Client {
       calls: this.#calls,
       lease: this.session,
       holdingChanged: () => this.session.holdingChanged(),
+      starting: () => this.configs.noteStart(),
       takeUsage: deps.takeUsage,
       captureProfile: deps.captureProfile,
       remembered: memory.lists ?? new Map(),

@@ -44,6 +44,11 @@ export class ConfigSet {
     return this.#deps.fill?.(version) ?? version
   }
 
+  /** As `Entry.noteStart`. */
+  noteStart(): void {
+    for (const entry of this.#entries.values()) entry.noteStart()
+  }
+
   entry(name: string): Entry | undefined {
     return this.#entries.get(name)
   }

@@ -1,4 +1,4 @@
-import { type HeldConfig, keysWithin, startOnlyChanges } from '@keeper/proto/wire'
+import { type HeldConfig, keysWithin, RESTART_KEYS_MAX, startOnlyChanges } from '@keeper/proto/wire'
 import type { KeeperClientError } from '../errors.js'
 import { type ConfigVersion, heldConfig, type Position, type Reported } from './config-version.js'
 import { Validators } from './validators.js'
@@ -46,6 +46,8 @@ export class Entry {
   parts: readonly string[] | undefined
   /** The value from before the first change that came with start-only rules. */
   #first: ConfigVersion | undefined
+  /** The keys that differed at a `start`. The program may have read either value, so none is known to be in use. */
+  #uncertain: readonly string[] = []
 
   constructor(name: string, good: ConfigVersion | undefined) {
     this.name = name
@@ -72,7 +74,13 @@ export class Entry {
   noteStartOnly(next: ConfigVersion, rules: readonly string[]): void {
     if (rules.length > 0) this.#first ??= this.held
     const keys = this.#first ? startOnlyChanges(this.#first.value, next.value, rules) : []
-    this.restartFor = this.parts ? keysWithin(keys, this.parts) : keys
+    const own = this.parts ? keysWithin(keys, this.parts) : keys
+    this.restartFor = rules.length > 0 ? [...new Set([...this.#uncertain, ...own])].slice(0, RESTART_KEYS_MAX) : []
+  }
+
+  /** Call it when the lifecycle calls `start`, which may read the start-only keys again. */
+  noteStart(): void {
+    this.#uncertain = this.restartFor
   }
 
   /** Clears a refusal, and makes the client subscribe again. */
