@@ -118,8 +118,10 @@ func TestAProgramsOwnMapTypeIsWarnedOfItsNumbers(t *testing.T) {
 	type options map[string]any
 	_, own, _ := Config[options]([]byte(`{"size":1}`), nil, nil)
 	_, plain, _ := Config[map[string]any]([]byte(`{"size":1}`), nil, nil)
-	if _, ofKey, _ := Config[options]([]byte(`{"zones":{"0x10":"a"}}`), nil, nil); len(ofKey) != 1 {
-		t.Errorf("expected a warning of the key that YAML reads as a number, got %v", ofKey)
+	for _, key := range []string{"0x10", "18446744073709551615"} {
+		if _, ofKey, _ := Config[options]([]byte(`{"zones":{"`+key+`":"a"}}`), nil, nil); len(ofKey) != 1 {
+			t.Errorf("expected a warning of %s, which YAML reads as a number, got %v", key, ofKey)
+		}
 	}
 	if len(own) != 1 || len(plain) != 0 {
 		t.Errorf("expected a warning only for the named type, got %v and %v", own, plain)

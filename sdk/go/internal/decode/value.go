@@ -150,7 +150,7 @@ func (d *decoder) warnOfOtherTypes(value any) {
 	switch value := value.(type) {
 	case map[string]any:
 		for key, member := range value {
-			if _, err := strconv.ParseInt(key, 0, 64); err == nil {
+			if _, err := strconv.ParseInt(key, 0, 64); err == nil || isInt64(key) {
 				d.warn("a table in an `any` is a map[string]any, even if its keys are numbers: assert that type, or give the field one")
 			}
 			d.warnOfOtherTypes(member)
