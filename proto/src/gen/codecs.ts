@@ -3263,6 +3263,10 @@ function readHeartbeat(reader: WireReader, end: number): Heartbeat__Output {
 }
 
 function writeHeartbeatReply(writer: WireWriter, message: HeartbeatReply): void {
+  if (message.trouble?.length) {
+    writer.string(message.trouble)
+    writer.byte(66)
+  }
   if (message.confirmed != null && writer.uint64(message.confirmed)) writer.byte(56)
   if (message.leaderlessMs) {
     writer.varint(message.leaderlessMs >>> 0)
@@ -3290,6 +3294,7 @@ function readHeartbeatReply(reader: WireReader, end: number): HeartbeatReply__Ou
   let reconnectDelayMs = 0
   let leaderlessMs = 0
   let confirmed = '0'
+  let trouble = ''
   while (reader.at < end) {
     const tag = reader.varint()
     switch (tag) {
@@ -3299,11 +3304,12 @@ function readHeartbeatReply(reader: WireReader, end: number): HeartbeatReply__Ou
       case 32: reconnectDelayMs = reader.varint(); break
       case 40: leaderlessMs = reader.varint(); break
       case 56: confirmed = reader.uint64(); break
+      case 66: trouble = reader.string(); break
       default: reader.skip(tag)
     }
   }
   reader.close(end)
-  return { sequence, ttlMs, heartbeatIntervalMs, reconnectDelayMs, leaderlessMs, confirmed } as HeartbeatReply__Output
+  return { sequence, ttlMs, heartbeatIntervalMs, reconnectDelayMs, leaderlessMs, confirmed, trouble } as HeartbeatReply__Output
 }
 
 function writeHeldConfig(writer: WireWriter, message: HeldConfig): void {

@@ -3886,6 +3886,10 @@ export const descriptor: object = {
         "confirmed": {
          "type": "uint64",
          "id": 7
+        },
+        "trouble": {
+         "type": "string",
+         "id": 8
         }
        },
        "reserved": [

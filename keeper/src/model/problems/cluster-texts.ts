@@ -56,6 +56,18 @@ export const clusterTexts = {
     advice: [['Publish what the snapshot lacks. Then let Keeper bring the processes to their role files:']],
     command: liftBrakes,
   }),
+  'went-back': ({ reason }) => ({
+    title: ['The keepers have lost changes'],
+    detail: [verbatim(reason), ['Processes follow the next publish.']],
+    advice: [['Find out whether their machines or disks were set back. Then publish the files again:']],
+    command: ['keeper', 'apply', '--help'],
+  }),
+  clock: ({ subject, reason }) => ({
+    title: ['The clock of {0} differs from the others', subject],
+    detail: [verbatim(reason)],
+    advice: [['See whether time synchronisation works on that machine:']],
+    command: ['timedatectl'],
+  }),
   paused: ({ reason }) => ({
     title: ['Control is paused'],
     detail: [['Slots, events and schedules are paused.'], verbatim(reason)],

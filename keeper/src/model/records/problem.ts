@@ -10,6 +10,10 @@ export const problemKinds = [
   // Too many hosts fell silent at once, so Keeper has paused the replacement of processes.
   'brake',
   'restored',
+  // The keepers' history went back, as after the rollback of a virtual machine.
+  'went-back',
+  // The wall clock of a keeper or a host differs from the others.
+  'clock',
   // A keeper refuses the token, the certificate or the permission of a client that worked before.
   'refused',
   'crashing',

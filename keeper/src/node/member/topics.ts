@@ -35,6 +35,8 @@ export const topicSince = {
   'telemetry.problem-take': 12,
   'processes.rows': 13,
   'push.types': 13,
+  'clock.read': 13,
+  vitals: 13,
 } as const
 
 export type Topic = keyof typeof topicSince

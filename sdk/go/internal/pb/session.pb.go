@@ -2113,7 +2113,9 @@ type HeartbeatReply struct {
 	ReconnectDelayMs    uint32 `protobuf:"varint,4,opt,name=reconnect_delay_ms,json=reconnectDelayMs,proto3" json:"reconnect_delay_ms,omitempty"`
 	LeaderlessMs        uint32 `protobuf:"varint,5,opt,name=leaderless_ms,json=leaderlessMs,proto3" json:"leaderless_ms,omitempty"` // how long this member has had no leader, doubled if it is cut off; 0: it has one
 	// The newest heartbeat of this stream whose renewal of the session's lease a quorum confirmed. 0: none yet.
-	Confirmed     uint64 `protobuf:"varint,7,opt,name=confirmed,proto3" json:"confirmed,omitempty"`
+	Confirmed uint64 `protobuf:"varint,7,opt,name=confirmed,proto3" json:"confirmed,omitempty"`
+	// Why this member should be left, such as a hung disk; empty: it works. It is for logs: `leaderless_ms` is set too.
+	Trouble       string `protobuf:"bytes,8,opt,name=trouble,proto3" json:"trouble,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2188,6 +2190,13 @@ func (x *HeartbeatReply) GetConfirmed() uint64 {
 		return x.Confirmed
 	}
 	return 0
+}
+
+func (x *HeartbeatReply) GetTrouble() string {
+	if x != nil {
+		return x.Trouble
+	}
+	return ""
 }
 
 // Ends the session at once, without waiting for its TTL.
@@ -4223,14 +4232,15 @@ const file_keeper_v1_session_proto_rawDesc = "" +
 	"\aconfigs\x18\x06 \x03(\v2\x15.keeper.v1.HeldConfigR\aconfigs\"R\n" +
 	"\tHeartbeat\x12\x1a\n" +
 	"\bsequence\x18\x01 \x01(\x04R\bsequence\x12)\n" +
-	"\x11event_loop_lag_ms\x18\x02 \x01(\rR\x0eeventLoopLagMs\"\xee\x01\n" +
+	"\x11event_loop_lag_ms\x18\x02 \x01(\rR\x0eeventLoopLagMs\"\x88\x02\n" +
 	"\x0eHeartbeatReply\x12\x1a\n" +
 	"\bsequence\x18\x01 \x01(\x04R\bsequence\x12\x15\n" +
 	"\x06ttl_ms\x18\x02 \x01(\rR\x05ttlMs\x122\n" +
 	"\x15heartbeat_interval_ms\x18\x03 \x01(\rR\x13heartbeatIntervalMs\x12,\n" +
 	"\x12reconnect_delay_ms\x18\x04 \x01(\rR\x10reconnectDelayMs\x12#\n" +
 	"\rleaderless_ms\x18\x05 \x01(\rR\fleaderlessMs\x12\x1c\n" +
-	"\tconfirmed\x18\a \x01(\x04R\tconfirmedJ\x04\b\x06\x10\a\"\x1f\n" +
+	"\tconfirmed\x18\a \x01(\x04R\tconfirmed\x12\x18\n" +
+	"\atrouble\x18\b \x01(\tR\atroubleJ\x04\b\x06\x10\a\"\x1f\n" +
 	"\x05Leave\x12\x16\n" +
 	"\x06reason\x18\x01 \x01(\tR\x06reason\"\x80\x01\n" +
 	"\aGoodbye\x12)\n" +

@@ -9,6 +9,7 @@ export interface HeartbeatReply {
   'reconnectDelayMs'?: (number);
   'leaderlessMs'?: (number);
   'confirmed'?: (number | string | Long);
+  'trouble'?: (string);
 }
 
 export interface HeartbeatReply__Output {
@@ -18,4 +19,5 @@ export interface HeartbeatReply__Output {
   'reconnectDelayMs': (number);
   'leaderlessMs': (number);
   'confirmed': (string);
+  'trouble': (string);
 }
