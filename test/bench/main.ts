@@ -1,6 +1,7 @@
 import { plainly, wrongUsage } from '../harness/tool-options.js'
 import { accessBench } from './access.js'
 import { againstBench } from './against.js'
+import { ageBench } from './age.js'
 import { agentBench } from './agent.js'
 import { allBench } from './all/bench.js'
 import { commandsBench } from './commands.js'
@@ -30,6 +31,7 @@ const benches: Record<string, (argv: readonly string[]) => Promise<void>> = {
   all: allBench,
   push: pushBench,
   access: accessBench,
+  age: ageBench,
   agent: agentBench,
   polls: pollsBench,
   crowd: crowdBench,
@@ -67,6 +69,7 @@ const help = `npm run bench -- NAME [OPTIONS]
   agent      an agent at rest, a process that crashes, and 30 that restart under requests
   polls      thousands of HTTP long polls, answered by one change
   crowd      thousands of sessions join at once and rest, beside ZooKeeper and etcd; their keepers die
+  age        what a publish, the timeline and the status cost after thousands of publishes
   commands   the time of \`keeper get\` and \`keeper status\`, beside the newest release
   compile    10,000 configs with overlays and references: all of them, and one changed file
   edit       from saving a file to the callback in a process

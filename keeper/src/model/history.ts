@@ -1,9 +1,7 @@
 /** Reads the history of a config. */
 
-import { decodeText } from '../base/codec.js'
 import { revisionSuffix } from '../store/keys/key-range.js'
 import type { StoreReader } from '../store/types.js'
-import { everything } from './read.js'
 import type { HistoryRecord } from './records/config.js'
 import { decodeRecord, recordKey, recordRange } from './records.js'
 
@@ -16,11 +14,11 @@ const SUFFIX = /^\d{16}$/
 /** Returns the revisions in a config's history, ascending. It skips configs whose names lie below this one. */
 export function historyRevisions(store: StoreReader, namespace: string, name: string): number[] {
   const range = recordRange(namespace, 'history', name)
-  const { kvs } = store.range('system', { ...everything, ...range, keysOnly: true })
-  return kvs.flatMap((kv) => {
-    const suffix = decodeText(kv.key.subarray(range.key.length))
-    return SUFFIX.test(suffix) ? [Number(suffix)] : []
-  })
+  return store
+    .keys('system', range)
+    .map((key) => key.toString('latin1', range.key.length))
+    .filter((suffix) => SUFFIX.test(suffix))
+    .map(Number)
 }
 
 export function historyAt(

@@ -1,6 +1,7 @@
-import { expect, test } from 'vitest'
+import { expect, onTestFinished, test, vi } from 'vitest'
 import { encodeText } from '../base/codec.js'
 import { limits } from '../base/limits.js'
+import { PagedMap } from './pages/paged-map.js'
 import { del, put, range, show, showEvent, TestStore, txnBody } from './testing/memory-state.js'
 import type { CommandResult, Compare, OperationResult, RangeResult } from './types.js'
 
@@ -127,6 +128,9 @@ test.each([
   ['a key in two nested ones', [nest([put('a', '1')], []), nest([], [put('a', '2')])], 'E_DUPLICATE_KEY'],
   ['a nested put in a range deleted outside', [nest([], [put('b', '1')]), del('a', 'c')], 'E_DUPLICATE_KEY'],
   ['a put in a range deleted by a nested one', [nest([del('a', 'c')], []), put('b', '1')], 'E_DUPLICATE_KEY'],
+  ['a nested put that a later one deletes', [nest([put('b', '1')], []), nest([], [del('a', 'c')])], 'E_DUPLICATE_KEY'],
+  ['a nested put that an earlier one deletes', [nest([del('b')], []), nest([put('b', '1')], [])], 'E_DUPLICATE_KEY'],
+  ['a put and a delete in the two branches of a nested one', [nest([put('b', '1')], [del('b')]), put('c', '1')], 'ok'],
   ['an empty key', [put('', '1')], 'E_INVALID_ARGUMENT'],
   ['a lease nobody granted', [put('z', '1'), put('a', '1', { lease: 7n })], 'E_LEASE_NOT_FOUND'],
   ['a kept value of a missing key', [put('z', '1'), put('a', '', { ignoreValue: true })], 'E_NOT_FOUND'],
@@ -295,4 +299,19 @@ test('a change set of a large directory is one transaction of the system; users 
   const txn = { compares: [], success: many, failure: [] }
   expect(s.run({ kind: 'txn', keyspace: 'user', txn })).toMatchObject({ ok: false, code: 'E_TOO_LARGE' })
   expect(s.run({ kind: 'txn', keyspace: 'system', txn })).toMatchObject({ ok: true })
+})
+
+test('the last keys of a long range are read without those before them', () => {
+  const s = new TestStore()
+  const names = Array.from({ length: 3_000 }, (_, at) => `k${String(at).padStart(4, '0')}`)
+  for (let at = 0; at < names.length; at += 500)
+    s.txn({ success: names.slice(at, at + 500).map((name) => put(name, 'v'.repeat(100))) })
+  const decoded = vi.spyOn(PagedMap.prototype, 'valueAt')
+  onTestFinished(() => decoded.mockRestore())
+  for (const [limit, end] of [[1, 3_000], [50, 2_000], [700, 1_234], [9, 10], [10, 10], [11, 10]]) {
+    decoded.mockClear()
+    const { kvs, more, count } = s.store.range('user', range('k', names[end] ?? 'l', { limit, sortOrder: 'descend' }))
+    expect(kvs.map(({ key }) => `${Buffer.from(key)}`)).toEqual(names.slice(0, end).reverse().slice(0, limit))
+    expect([more, count, decoded.mock.calls.length]).toEqual([limit < end, end, Math.min(end, limit + 1)])
+  }
 })

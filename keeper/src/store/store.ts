@@ -128,6 +128,10 @@ class MvccStore implements Store {
     return this.#state.side(keyspace).keyspace.get(key)
   }
 
+  keys(keyspace: Keyspace, { key, rangeEnd }: { key: Uint8Array; rangeEnd: Uint8Array }): Buffer[] {
+    return this.#state.side(keyspace).keyspace.tables.kv.keys(key, rangeEnd)
+  }
+
   range(keyspace: Keyspace, request: RangeRequest): RangeResult {
     const space = this.#state.side(keyspace).keyspace
     space.expectReadable(request.revision)

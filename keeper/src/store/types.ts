@@ -285,6 +285,8 @@ export interface StoreReader {
   get(keyspace: Keyspace, key: Uint8Array): KeyValue | undefined
   /** The newest versions only: throws E_UNSUPPORTED for an older `revision`; see `rangeAt`. */
   range(keyspace: Keyspace, request: RangeRequest): RangeResult
+  /** The keys from `key` up to `rangeEnd`, in order. It is several times cheaper than `range`. */
+  keys(keyspace: Keyspace, range: { readonly key: Uint8Array; readonly rangeEnd: Uint8Array }): Buffer[]
   /** Like `range`, but at any uncompacted revision. Rejects with E_COMPACTED or E_FUTURE_REVISION. */
   rangeAt(keyspace: Keyspace, request: RangeRequest): Promise<RangeResult>
   /**

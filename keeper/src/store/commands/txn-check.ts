@@ -81,19 +81,30 @@ function duplicate(key: string): KeeperError {
 function checkOverlaps(branch: readonly Operation[], keyOf: KeyOf): Written {
   const written: Written = { puts: new Set(), deletes: new IntervalSet() }
   for (const operation of branch) if (operation.kind === 'delete') written.deletes.add(keyRange(operation))
-  for (const operation of branch) if (operation.kind === 'txn') addNested(operation.txn, written, keyOf)
+  const nested = branch.flatMap((operation) => (operation.kind === 'txn' ? writtenBy(operation.txn, keyOf) : []))
+  // A put collides with the deletes of every other nested transaction, be that an earlier or a later one.
+  const deletedLater = new IntervalSet()
+  for (const { puts, deletes } of nested.toReversed()) {
+    for (const key of puts) if (deletedLater.has(Buffer.from(key, 'latin1'))) throw duplicate(key)
+    for (const range of deletes.ranges) deletedLater.add(range)
+  }
+  for (const { puts, deletes } of nested) {
+    for (const key of puts) addPut(key, written)
+    for (const range of deletes.ranges) written.deletes.add(range)
+  }
   for (const operation of branch) {
     if (operation.kind === 'put') addPut(textKey(keyOf(operation)), written)
   }
   return written
 }
 
-function addNested(txn: Txn, written: Written, keyOf: KeyOf): void {
-  const success = checkOverlaps(txn.success, keyOf)
+/** Returns what either branch of a nested transaction writes. */
+function writtenBy(txn: Txn, keyOf: KeyOf): Written {
+  const written = checkOverlaps(txn.success, keyOf)
   const failure = checkOverlaps(txn.failure, keyOf)
-  for (const key of failure.puts) if (!success.puts.has(key)) addPut(key, written)
-  for (const key of success.puts) addPut(key, written)
-  for (const branch of [success, failure]) for (const range of branch.deletes.ranges) written.deletes.add(range)
+  for (const key of failure.puts) written.puts.add(key)
+  for (const range of failure.deletes.ranges) written.deletes.add(range)
+  return written
 }
 
 function addPut(key: string, written: Written): void {

@@ -190,7 +190,9 @@ function versionReader(past: () => Past, reader: StateReader): (change: Change) 
   let last: { readonly revision: number; readonly versions: Map<string, KeyValue | undefined> } | undefined
   return async ({ key, revision }) => {
     const name = keyText(key)
-    if (last?.revision === revision && last.versions.has(name)) return last.versions.get(name)
+    // The cached part may have the key's second event, as after a put and the revocation of its lease.
+    const isFirst = last?.versions.has(name) && last.versions.get(name)?.modRevision !== revision
+    if (last?.revision === revision && isFirst) return last.versions.get(name)
     for await (const events of eventsOf(past, reader, revision, await recordOf(revision), keyRange({ key }))) {
       // Reversed, so that a key's first event wins. A second event's previous version is from this same revision.
       last = { revision, versions: new Map(events.reverse().map(({ kv, prevKv }) => [keyText(kv.key), prevKv])) }

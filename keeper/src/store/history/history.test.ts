@@ -3,7 +3,7 @@ import { encodeText } from '../../base/codec.js'
 import { KeeperError } from '../../base/errors.js'
 import { CLUSTER_VERSION, smallStateSince } from '../commands/cluster-version.js'
 import { del, put, range, show, showEvent, TestStore, txnBody } from '../testing/memory-state.js'
-import type { CommandResult, Operation } from '../types.js'
+import type { CommandResult } from '../types.js'
 
 const code = (result: CommandResult) => (result.ok ? 'ok' : result.code)
 const refusal = async (act: Promise<unknown>) => {
@@ -288,13 +288,10 @@ test('nor do versions need a pointer that came in a flush each', async () => {
 
 test('a version that one transaction puts and deletes ends once: a flush has no record twice', async () => {
   const s = new TestStore()
-  const within = (operation: Operation): Operation => ({
-    kind: 'txn',
-    txn: { compares: [], success: [operation], failure: [] },
-  })
+  s.run({ kind: 'leaseGrant', keyspace: 'user', id: 5n, ttlSeconds: 60 })
   s.put('k', '1')
   s.flush()
-  s.txn({ success: [within(put('k', '2')), within(del('k'))] })
+  s.txn({ success: [put('k', '2', { lease: 5n }), { kind: 'leaseRevoke', id: 5n }] })
   const flush = s.store.takeFlush()
   const keys = [...flush.puts].map(({ key }) => Buffer.from(key).toString('hex'))
   expect(keys.filter((key) => key.startsWith('6b'))).toHaveLength(1)

@@ -57,6 +57,14 @@ test.each([del('k/', 'k0'), { kind: 'leaseRevoke', id: 5n }])(
   },
 )
 
+test('a read of the past ends if one large revision has written a key in two of its parts', async () => {
+  const { s, before } = storeOf(KEYS, { lease: 5n })
+  const last = nameOf(KEYS - 1)
+  s.txn({ success: [put(last, 'again', { lease: 5n }), { kind: 'leaseRevoke', id: 5n }] })
+  const past = await s.store.rangeAt('user', range(nameOf(KEYS - 3), 'k0', { revision: before }))
+  expect(past.kvs.map(({ value }) => `${Buffer.from(value)}`)).toEqual(['v', 'v', 'v'])
+})
+
 test('a transaction replaces 40 MB, and no record on disk exceeds a frame between members', async () => {
   const { s, before } = storeOf(40, { value: 'x'.repeat(1_000_000) })
   expect(

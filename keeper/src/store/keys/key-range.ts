@@ -65,7 +65,17 @@ export const overlap = (one: KeyRange, other: KeyRange): boolean =>
 export function needsAll(request: RangeRequest): boolean {
   const { sortTarget, sortOrder } = request
   const sorted = (sortTarget !== undefined && sortTarget !== 'key') || sortOrder === 'descend'
-  return sorted || filters.some(([name]) => request[name] !== undefined && request[name] !== 0)
+  return sorted || isFiltered(request)
+}
+
+const isFiltered = (request: RangeRequest): boolean =>
+  filters.some(([name]) => request[name] !== undefined && request[name] !== 0)
+
+/** How many of a range's `count` records need no reading, because the request wants only the last keys. */
+export function unneededFirst(request: RangeRequest, count: number): number {
+  const { sortTarget = 'key', sortOrder, limit, bytesMax } = request
+  const wantsLast = sortTarget === 'key' && sortOrder === 'descend' && limit > 0 && bytesMax === undefined
+  return wantsLast && !isFiltered(request) ? Math.max(0, count - limit - 1) : 0
 }
 
 /** How many records of the range to read. Reading one beyond the limit shows whether there are more. */

@@ -7,12 +7,13 @@ import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { eventBytes, PART, type Part, packPart } from '../history/parts.js'
 import { packJournal } from '../pages/journal.js'
+import type { Visit } from '../pages/paged-map.js'
 import { keyView } from '../pages/page.js'
 import type { PagedMap } from '../pages/paged-map.js'
 import { type BatchLimit, takeRecords } from '../pages/take-records.js'
 import type { TreeEvent } from '../tree/types.js'
 import type { Event, Keyspace, KeyValue, Lease, RangeRequest, RangeResult } from '../types.js'
-import { finishRange, isSingle, type KeyRange, keyRange, Page, readLimit } from './key-range.js'
+import { finishRange, isSingle, type KeyRange, keyRange, Page, readLimit, unneededFirst } from './key-range.js'
 import { decodeKv, decodeLease, encodeKv, encodeLease, idBytes, type LeaseRow, prefixEnd, readId } from './kv-codec.js'
 
 /** The tables of one keyspace; see tables.ts. */
@@ -67,19 +68,21 @@ export class KeyspaceState {
       return finishRange(kv && !request.countOnly ? [kv] : [], request, revision, kv ? 1 : 0)
     }
     const range = keyRange(request)
-    const kvs = this.read(range, readLimit(request), request.bytesMax)
-    return finishRange(kvs, request, revision, this.tables.kv.count(range.low, range.high))
+    const count = this.tables.kv.count(range.low, range.high)
+    const kvs = this.read(range, readLimit(request), request.bytesMax, unneededFirst(request, count))
+    return finishRange(kvs, request, revision, count)
   }
 
   /** The newest versions of a range, up to `limit` keys and `bytes` bytes. The first one may exceed `bytes`. */
-  read(range: KeyRange, limit: number, bytes = Number.POSITIVE_INFINITY): KeyValue[] {
+  read(range: KeyRange, limit: number, bytes = Number.POSITIVE_INFINITY, skip = 0): KeyValue[] {
     const found = new Page(limit, bytes)
     if (found.full) return []
     const { kv } = this.tables
-    kv.scan(range.low, range.high, (page, slot) => {
+    const add: Visit = (page, slot) => {
       found.add(decodeKv(Buffer.from(keyView(page, slot)), kv.valueAt(page, slot)))
       return !found.full
-    })
+    }
+    kv.scan(range.low, range.high, add, skip)
     return found.kvs
   }
 

@@ -194,15 +194,15 @@ export class PagedMap {
     return dropped
   }
 
-  /** Records with low ≤ key < high (no `high`: all from `low` on), in order. */
-  scan(low: Uint8Array, high: Uint8Array | undefined, visit: Visit): void {
+  /** Records with low ≤ key < high (no `high`: all from `low` on), in order, but for the first `skip`. */
+  scan(low: Uint8Array, high: Uint8Array | undefined, visit: Visit, skip = 0): void {
     if (this.#directory.empty) return
     const at = this.#directory.locate(low)
-    let slot = lowerBound(this.#directory.at(at), low)
+    let slot = lowerBound(this.#directory.at(at), low) + skip
     this.#directory.visit(at, (page) => {
       const end = slotsBelow(page, high)
       for (; slot < end; slot++) if (visit(page, slot) === false) return false
-      slot = 0
+      slot -= page.offsets.length
       return end === page.offsets.length
     })
   }
