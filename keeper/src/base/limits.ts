@@ -3,6 +3,7 @@ import { clientLimits } from './limits/clients.js'
 import { consoleLimits } from './limits/console.js'
 import { deployLimits } from './limits/deploy.js'
 import { fileLimits } from './limits/files.js'
+import { healthLimits } from './limits/health.js'
 import { problemLimits } from './limits/problems.js'
 import { rolloutLimits } from './limits/rollouts.js'
 import { runtimeLimits } from './limits/runtime.js'
@@ -21,6 +22,7 @@ export const limits = {
   ...clientLimits,
   ...consoleLimits,
   ...deployLimits,
+  ...healthLimits,
   ...problemLimits,
   ...rolloutLimits,
   ...runtimeLimits,

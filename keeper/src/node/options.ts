@@ -1,4 +1,5 @@
 import type { Clock } from '../base/clock.js'
+import { processCpuMs } from '../base/cpu-time.js'
 import type { Timings } from '../base/durations.js'
 import { limits } from '../base/limits.js'
 import type { Logger } from '../base/logger.js'
@@ -35,6 +36,8 @@ export interface MemberOptions {
   readonly quotaBytes?: number
   /** Runs `run` in a later event loop iteration, after pending input. Default: setImmediate. */
   readonly nextTurn?: (run: () => void) => void
+  /** The CPU time that this process has used. Default: that of the operating system. */
+  readonly cpuMs?: () => number
 }
 
 /** The options with all defaults filled in. */
@@ -47,6 +50,7 @@ export interface Settings {
   readonly compaction: CompactionPolicy
   readonly quotaBytes: number
   readonly nextTurn: (run: () => void) => void
+  readonly cpuMs: () => number
   /** How long a proposal or a read waits for a leader or an answer. */
   readonly timeoutTicks: number
 }
@@ -62,6 +66,7 @@ export function settingsOf(options: MemberOptions): Settings {
     compaction: options.compaction ?? defaultCompaction,
     quotaBytes: options.quotaBytes ?? limits.storeBytesMax,
     nextTurn: options.nextTurn ?? ((run) => void setImmediate(run)),
+    cpuMs: options.cpuMs ?? processCpuMs,
     timeoutTicks: electionTimeoutTicks * 5,
   }
 }

@@ -33,6 +33,17 @@ export interface Proposer {
  */
 export type Alarm = 'quota' | 'disk-low' | 'cluster-disk-low'
 
+/** What keeps a member from making progress like the others. */
+export interface Trouble {
+  readonly kind: 'disk-hung' | 'disk-slow' | 'keeper-behind' | 'keeper-cut-off' | 'keeper-starved'
+  /** For people, such as "a synced write takes about 300 ms". */
+  readonly reason: string
+  /** `move`: they are better off at another member. `refused`: they also get no answer here but an error. */
+  readonly clients: 'stay' | 'move' | 'refused'
+  /** The time since the member was last without trouble. */
+  readonly lastedMs: number
+}
+
 export interface MemberStatus {
   readonly identity: Identity
   readonly role: Role
@@ -54,6 +65,7 @@ export interface MemberStatus {
   readonly freeBytes: number
   /** Age of the oldest unanswered request to the leader or a quorum; about 0 when healthy. */
   readonly unansweredMs: number
+  readonly trouble?: Trouble | undefined
 }
 
 /** A member of the configuration, as another one sees it. */
@@ -73,6 +85,8 @@ export interface MemberEntry {
   readonly match?: number
   readonly lag?: number
   readonly state?: ProgressState
+  /** The trouble that the member reports at present. */
+  readonly trouble?: Trouble
 }
 
 /** The state at one index, and the revisions there. */
@@ -97,7 +111,14 @@ export interface Member extends Proposer {
   onReplaced(listener: () => void): () => void
   /** Called when leadership here begins or ends, with the term. */
   onLeadership(listener: (leading: boolean, term: number) => void): () => void
-  /** Renews leases at the leader. Resolves with the ids that the leader does not know. */
+  /** Called when trouble of this member begins or ends, or changes its kind or its effect on clients. */
+  onTrouble(listener: (trouble: Trouble | undefined) => void): () => void
+  /**
+   * At the leader: renews this session no more, so that it expires, until the returned function is called or the term
+   * ends.
+   */
+  withholdRenewals(session: bigint): () => void
+  /** Renews leases at the leader. Resolves with the ids that the leader does not know, or does not renew. */
   renewLeases(keyspace: 'user' | 'system', ids: readonly bigint[]): Promise<readonly bigint[]>
   /**
    * At the leader: no lease of the system keyspace expires in the next `ms`, unless it is `expiryPostponedMsMax`

@@ -60,3 +60,15 @@ export const isLocalType = (type: MessageType): boolean => localTypes.has(type)
 export const isResponseType = (type: MessageType): boolean => responseTypes.has(type)
 /** True if the id is the address of this member's append or apply thread, not of a member. */
 export const isLocalThread = (id: MemberId): boolean => id === LOCAL_APPEND_THREAD || id === LOCAL_APPLY_THREAD
+
+const typesAheadOfDisk: ReadonlySet<MessageType> = new Set([
+  'MsgApp',
+  'MsgHeartbeat',
+  'MsgHeartbeatResp',
+  'MsgReadIndex',
+  'MsgReadIndexResp',
+  'MsgTimeoutNow',
+])
+
+/** True if the message promises nothing about the sender's disk, but for its term. */
+export const needsNoDisk = ({ type }: Message): boolean => typesAheadOfDisk.has(type)

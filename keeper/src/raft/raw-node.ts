@@ -1,7 +1,7 @@
 import { KeeperError } from '../base/errors.js'
 import { encodeConfChange } from './conf-change-codec.js'
 import { applyConfChange } from './membership.js'
-import { type DraftMessage, isLocalThread, isLocalType, isResponseType, newMessage } from './message.js'
+import { type DraftMessage, isLocalThread, isLocalType, isResponseType, needsNoDisk, newMessage } from './message.js'
 import type { ProgressState } from './progress.js'
 import { Raft } from './raft.js'
 import {
@@ -35,7 +35,7 @@ import {
  * The synchronous interface of one Raft member. The caller feeds it messages (`step`), time (`tick`) and proposals.
  * Then, while `hasReady` is true, the caller:
  * 1. takes a `ready`, and persists its snapshot, entries and hard state;
- * 2. sends its messages (only MsgApp may be sent before the write is durable);
+ * 2. sends its messages (only those of `needsNoDisk` may be sent before the write is durable);
  * 3. applies its committed entries, and calls `applyConfChange` for each membership change among them;
  * 4. calls `advance`. Steps and ticks may come between `ready` and `advance`.
  *
@@ -209,6 +209,18 @@ export class RawNode {
     if (!this.#raft.config.asyncStorageWrites) this.#onAdvance = this.#stepsAfter(ready)
     acceptReady(this.#raft, this.#accepted, ready)
     return ready
+  }
+
+  /**
+   * Takes the messages that need not wait for the disk, and the answered reads. A caller whose write is slow uses it
+   * between `ready` and `advance`. The present term must be durable. (Not in etcd.)
+   */
+  takeAheadOfDisk(): Pick<Ready, 'messages' | 'readStates'> {
+    const raft = this.#raft
+    const taken = { messages: raft.messages.filter(needsNoDisk), readStates: raft.readStates }
+    raft.messages = raft.messages.filter((message) => !needsNoDisk(message))
+    raft.readStates = []
+    return taken
   }
 
   /** Reports that the last Ready is durable, sent and applied. */

@@ -7,10 +7,11 @@ const contextOf = (request: Message): Uint8Array => request.entries[0]?.data ?? 
 
 /** A single voter answers a read at once. Any other leader first confirms with a quorum that it still leads. */
 export function leaderReadIndex(raft: Raft, request: Message): StepOutcome {
-  if (raft.decidesAlone) answerRead(raft, request, raft.log.committed)
-  else if (committedInTerm(raft)) confirmRead(raft, request)
-  // Until an entry of its term commits, the leader does not know the current commit index (Raft §8).
-  else raft.waitingReads.push(request)
+  // Until an entry of its term commits, the leader does not know the current commit index (Raft §8). That holds for
+  // a single voter too, because its commit index is not synced.
+  if (!committedInTerm(raft)) raft.waitingReads.push(request)
+  else if (raft.decidesAlone) answerRead(raft, request, raft.log.committed)
+  else confirmRead(raft, request)
   return 'ok'
 }
 
@@ -31,7 +32,7 @@ export function releaseWaitingReads(raft: Raft): void {
   if (raft.waitingReads.length === 0 || !committedInTerm(raft)) return
   const requests = raft.waitingReads
   raft.waitingReads = []
-  for (const request of requests) confirmRead(raft, request)
+  for (const request of requests) leaderReadIndex(raft, request)
 }
 
 /** Records a follower's confirmation that this member was the leader when it sent the heartbeat with `context`. */

@@ -188,10 +188,14 @@ export interface MemberDisk {
   /**
    * Writes entries and hard state atomically, and resolves once they are synced. Entries at or below the last index
    * replace the log's suffix. Calls made during a write share the next write. A hard state that only moves `commit` is
-   * written with the next entries, because Raft may forget it. Rejects with E_DISK or E_NO_SPACE. After a failed write,
-   * every later write rejects with E_DISK.
+   * written with the next entries, because Raft may forget it. With `force` there is a synced write in any case. Rejects
+   * with E_DISK or E_NO_SPACE. After a failed write, every later write rejects with E_DISK.
    */
-  append(batch: { readonly entries: readonly Entry[]; readonly hardState?: HardState }): Promise<void>
+  append(batch: {
+    readonly entries: readonly Entry[]
+    readonly hardState?: HardState
+    readonly force?: boolean
+  }): Promise<void>
   /**
    * Writes the state's changes in one atomic, synced batch, after which the log may be truncated. It first waits until
    * the entries that the flush covers are durable here. Rejects with E_NO_SPACE if the flush does not fit. Nothing was

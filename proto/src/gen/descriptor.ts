@@ -5537,6 +5537,10 @@ export const descriptor: object = {
         "zookeeper": {
          "type": "ZooKeeperStatus",
          "id": 55
+        },
+        "trouble": {
+         "type": "string",
+         "id": 70
         }
        }
       },

@@ -31,7 +31,9 @@ export const replication: readonly Mutant[] = [
   {
     name: 'state-exposed-without-a-durable-quorum',
     bug: 'acknowledgements leave while the write they vouch for is under way: the leader shows state that no quorum has on disk',
-    patches: [{ file: 'keeper/src/node/member/ready-loop.ts', find: 'if (durable) await durable', replace: '' }],
+    patches: [
+      { file: 'keeper/src/node/member/ready-loop.ts', find: 'if (durable) await this.#written(durable)', replace: '' },
+    ],
     noticed: lostEntries,
   },
   {

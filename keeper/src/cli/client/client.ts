@@ -54,6 +54,8 @@ export class KeeperClient {
   #endpoints: readonly string[]
   readonly #closed = new AbortController()
   readonly #failing = new Set<string>()
+  readonly #passedOver = new Set<string>()
+  #answeredLast = ''
   readonly #clients = new Map<string, grpc.Client>()
   readonly #token: TokenSource
   readonly #deadlineMs: number
@@ -92,6 +94,15 @@ export class KeeperClient {
     return (await this.#firstReady(this.#endpoints.filter((each) => !this.#failing.has(each)))) !== undefined
   }
 
+  /** Makes later calls try the keeper that answered last after all others. False if no new one connects. */
+  async passOver(): Promise<boolean> {
+    if (this.#passedOver.has(this.#answeredLast)) return false
+    this.#moveToEnd(this.#answeredLast)
+    this.#passedOver.add(this.#answeredLast)
+    const others = this.#endpoints.filter((each) => !this.#passedOver.has(each))
+    return (await this.#firstReady(others)) !== undefined
+  }
+
   /** Calls `reached` if some keeper accepts a connection. That allows `withRetries` to retry. */
   async #tryEndpoints<Response>(unaryCall: UnaryCall, reached: () => void): Promise<Response> {
     const ready = await this.#firstReady()
@@ -102,6 +113,7 @@ export class KeeperClient {
       try {
         const response = await this.#unary<Response>(endpoint, unaryCall)
         this.#failing.clear()
+        this.#answeredLast = endpoint
         return response
       } catch (error) {
         this.#markFailed(endpoint, error as KeeperError)
@@ -156,6 +168,10 @@ export class KeeperClient {
   #markFailed(endpoint: string, error: KeeperError): void {
     if (!isKeeperFailure(error)) return
     this.#failing.add(endpoint)
+    this.#moveToEnd(endpoint)
+  }
+
+  #moveToEnd(endpoint: string): void {
     this.#endpoints = [...this.#endpoints.filter((each) => each !== endpoint), endpoint]
   }
 

@@ -1,7 +1,7 @@
 import type { ClientOptions, KeeperClient } from './client.js'
 
 /** The client's interface for commands. */
-export type Client = Pick<KeeperClient, 'call' | 'watch' | 'stream' | 'hasAnother'>
+export type Client = Pick<KeeperClient, 'call' | 'watch' | 'stream' | 'hasAnother' | 'passOver'>
 
 /** Loads the client and gRPC at the first call, so that commands without a call start faster. */
 export class LazyClient implements Client {
@@ -22,6 +22,10 @@ export class LazyClient implements Client {
 
   readonly stream: Client['stream'] = async (service, method, requestId) =>
     (await this.#loaded()).stream(service, method, requestId)
+
+  async passOver(): Promise<boolean> {
+    return (await this.#loaded()).passOver()
+  }
 
   async hasAnother(): Promise<boolean> {
     return (await this.#loaded()).hasAnother()

@@ -38,7 +38,7 @@ export function statusCommand(): Command {
 /** Prints the status. If the configs cannot be listed, it still prints the keeper's own state, and then throws. */
 async function showStatus(context: Context, { all = false, check = false }: StatusOptions): Promise<number> {
   const { client, output, namespace } = context
-  const status = await client.call('cluster', 'Status', { namespace })
+  const status = await statusOfSoundKeeper(context)
   const hasLeader = status.noLeaderSinceMs === '0'
   const [listed, activity, problems] = await Promise.all([
     client.call('configs', 'List', { namespace, orOld: true }).catch((thrown: unknown) => asKeeperError(thrown)),
@@ -59,6 +59,14 @@ async function showStatus(context: Context, { all = false, check = false }: Stat
   // A missing leader always fails. Any other problem fails only with `--check`.
   const hasFailed = !hasLeader || problems.some(({ kind }) => check || kind === 'no-leader')
   return hasFailed ? ExitCode.failed : ExitCode.done
+}
+
+/** Asks the keepers in turn until one has a leader and no trouble. Only such a one knows the state of the cluster. */
+async function statusOfSoundKeeper({ client, namespace }: Context): Promise<StatusResponse__Output> {
+  for (;;) {
+    const status = await client.call('cluster', 'Status', { namespace })
+    if ((status.leader !== '' && status.trouble === '') || !(await client.passOver())) return status
+  }
 }
 
 /** The field `deploy` of the JSON has a line for each problem of these kinds. */

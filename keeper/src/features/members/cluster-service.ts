@@ -63,6 +63,7 @@ function status(
     userRevision: store.revision('user'),
     stateHash: store.hash(),
     condition: raft.condition,
+    trouble: raft.trouble && raft.trouble.clients !== 'stay' ? raft.trouble.reason : '',
     sessions: context.hub.stats().sessionsEverywhere,
     sessionsHere: connectedHere(context.hub.stats()),
     agents: agents.length,

@@ -19,6 +19,7 @@ import { readRollouts } from '../../model/rollout/record.js'
 import { refusedFault } from '../../model/status/row-faults.js'
 import type { RecordChange } from '../../runtime/record-watch.js'
 import type { Actor } from '../../runtime/transact.js'
+import { keeperTroubles } from './keeper-troubles.js'
 import { symptomOf } from './symptom.js'
 import type { ProblemSources, Symptom } from './types.js'
 
@@ -66,6 +67,7 @@ export class ClusterSymptoms {
     return [
       ...this.#ofPauses(),
       ...this.#ofKeepers(),
+      ...keeperTroubles(this.#actor).map((one) => ({ ...one, role: '', count: 0 })),
       ...this.#ofHosts(isUsed),
       ...this.#ofRefusedAgents(),
       ...this.#ofTasks(),

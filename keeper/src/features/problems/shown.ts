@@ -14,9 +14,11 @@ import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import type { Rights } from '../../session/rights.js'
 import type { StoreReader } from '../../store/types.js'
 import type { Platform } from '../feature.js'
+import { keeperTroubles } from './keeper-troubles.js'
 
 /** Returns the problems, worst first. `own` has this keeper's own problems, which show at once, even leaderless. */
-export function shownProblems({ member, memberName }: Platform, own: readonly Problem[], namespace: string): Problem[] {
+export function shownProblems(platform: Platform, own: readonly Problem[], namespace: string): Problem[] {
+  const { member, memberName } = platform
   const { store } = member
   const { leader, identity } = member.status()
   // `format` is the newest cluster version that a member understands; 0 if the member has not reported it yet.
@@ -31,7 +33,8 @@ export function shownProblems({ member, memberName }: Platform, own: readonly Pr
     : records.filter((one) => one.storeEpoch === identity.storeEpoch)
   const recorded = new Map(current.map((one) => [problemPath(one), one]))
   const all = new Map<string, Problem>([...recorded].filter(([, one]) => one.member !== memberName))
-  for (const one of own)
+  const troubles = keeperTroubles(platform).map((one) => problemOf(one.kind, one.subject, one))
+  for (const one of [...own, ...troubles])
     all.set(problemPath(one), { ...one, sinceMs: recorded.get(problemPath(one))?.sinceMs ?? one.sinceMs })
   // A key is `KIND/SUBJECT`. The general low-disk alarm has no subject, and gives way to that of a named member.
   if ([...all.values()].some(({ kind, subject }) => kind === 'disk-low' && subject !== '')) all.delete('disk-low/')

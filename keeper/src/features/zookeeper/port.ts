@@ -115,6 +115,8 @@ export class ZooKeeperPort {
       member.onApplied(({ treeEvents = [] }) => this.#deliver(treeEvents)),
       // A snapshot brings no events. The clients reconnect, and `setWatches` finds what they missed.
       member.onReplaced(() => this.#closeConnections()),
+      // Their watches would fire late or never. The sessions go on at another member.
+      member.onTrouble((trouble) => trouble && trouble.clients !== 'stay' && this.#closeConnections()),
     )
     this.#sweep()
   }

@@ -6,6 +6,9 @@ const resume = ['keeper', 'control', 'resume']
 // A brake is an automatic pause of deployments, after many hosts fell silent or after a restore.
 const liftBrakes = ['keeper', 'control', 'lift-brakes']
 
+const keepWhenCutOff = { name: 'whenCutOff: keep' }
+const othersTakeOver: Sentence = ['If the other keepers do better, they take over from it.']
+
 /** Says how many more keepers may fail. `spare` is negative if the quorum is lost already. */
 function keepersLeft(spare: number): Sentence[] {
   if (spare < 0) return []
@@ -19,16 +22,55 @@ function keepersLeft(spare: number): Sentence[] {
 }
 
 export const clusterTexts = {
-  'no-leader': ({ subject }) => ({
-    title: ['The keepers have no leader'],
+  // `reason` is the keeper that finds no leader. It is empty for an outage that a later leader has recorded.
+  'no-leader': ({ subject, reason }) => ({
+    title: reason ? ['Keeper {0} finds no leader', reason] : ['The keepers have no leader'],
     detail: [
-      ['Nothing can be changed. Processes keep their values. What is shown may be old.'],
-      ['Slot holders stop, unless their role file says {0}.', { name: 'whenCutOff: keep' }],
+      reason
+        ? ['Nothing can be changed through it. What is shown may be old.']
+        : ['Nothing can be changed. Processes keep their values. What is shown may be old.'],
+      reason
+        ? [
+            'If the other keepers reach each other, they go on. If not, processes keep their values, and slot holders stop unless their role file says {0}.',
+            keepWhenCutOff,
+          ]
+        : ['Slot holders stop, unless their role file says {0}.', keepWhenCutOff],
     ],
     advice: [
       ['More than half of the keepers must run and reach each other. Look at these: {0}.', { name: subject || '–' }],
     ],
     command: ['keeper', 'member', 'list'],
+  }),
+  'disk-hung': ({ subject, reason }) => ({
+    title: ['The disk of keeper {0} hangs', subject],
+    detail: [verbatim(reason), othersTakeOver],
+    advice: [
+      ['On its host, read what the kernel says about the disk. The keeper returns by itself when the disk does.'],
+    ],
+    command: ['dmesg'],
+  }),
+  'disk-slow': ({ subject, reason }) => ({
+    title: ['The disk of keeper {0} is slow', subject],
+    detail: [verbatim(reason), othersTakeOver],
+    advice: [['On its host, see what else uses the disk of the data folder:']],
+    command: ['iostat', '-x', '1', '5'],
+  }),
+  'keeper-cut-off': ({ subject, reason }) => ({
+    title: ['Keeper {0} is cut off from the leader', subject],
+    detail: [verbatim(reason), othersTakeOver],
+    advice: [['Check the network between the peer addresses of the keepers, in both directions:']],
+    command: ['keeper', 'member', 'list'],
+  }),
+  'keeper-behind': ({ subject, reason }) => ({
+    title: ['Keeper {0} makes no progress', subject],
+    detail: [verbatim(reason), othersTakeOver],
+    advice: [['Keep the other keepers running, and read the log of this one.']],
+  }),
+  'keeper-starved': ({ subject, reason }) => ({
+    title: ['Keeper {0} gets too little CPU', subject],
+    detail: [verbatim(reason), othersTakeOver],
+    advice: [['On its host, look for busy programs, swapping and a CPU limit:']],
+    command: ['vmstat', '1', '5'],
   }),
   quota: () => ({
     title: ['The store is full'],

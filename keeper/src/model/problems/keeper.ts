@@ -26,7 +26,7 @@ export function problemsOfKeeper(state: KeeperState): Problem[] {
   const warned = (kind: Problem['kind'], lines: readonly string[]): Problem | false =>
     lines.length > 0 && problemOf(kind, memberName, { reason: lines.join('; ') })
   return [
-    sinceMs > 0 && problemOf('no-leader', state.waitsFor.join(', '), { sinceMs }),
+    sinceMs > 0 && problemOf('no-leader', state.waitsFor.join(', '), { sinceMs, reason: memberName }),
     alarms.includes('quota') && problemOf('quota', ''),
     // `disk-low` is about this keeper. `cluster-disk-low` is about other keepers, and gets an empty subject.
     alarms.some((alarm) => alarm.endsWith('disk-low')) &&

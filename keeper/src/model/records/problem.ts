@@ -7,6 +7,12 @@ export const problemKinds = [
   'no-leader',
   'quota',
   'disk-low',
+  // A keeper makes less progress than it should. These come before the problems that they may cause.
+  'disk-hung',
+  'keeper-cut-off',
+  'keeper-behind',
+  'disk-slow',
+  'keeper-starved',
   // Too many hosts fell silent at once, so Keeper has paused the replacement of processes.
   'brake',
   'restored',

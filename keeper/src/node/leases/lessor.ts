@@ -62,6 +62,8 @@ export class Lessor {
   readonly #renewers: Renewers
   /** Leases that have had their grace since their last renewal. */
   readonly #graced: Record<Keyspace, Set<bigint>> = { user: new Set(), system: new Set() }
+  /** Leases of the system keyspace that are not renewed. */
+  #withheld = new Set<bigint>()
   /** `paused`: from an election or a stall until a quorum has confirmed the term. */
   #state: 'off' | 'paused' | 'active' = 'off'
   /** When the stall began. Undefined in the pause after an election. */
@@ -90,6 +92,7 @@ export class Lessor {
     for (const keyspace of keyspaces)
       for (const leases of [this.#due, this.#expiring, this.#graced]) leases[keyspace].clear()
     this.#stalledAt = undefined
+    this.#withheld = new Set()
     this.#enter(leading ? 'paused' : 'off')
   }
 
@@ -134,6 +137,12 @@ export class Lessor {
     return ids.filter((id) => !this.#renewOne(keyspace, id))
   }
 
+  /** See Member.withholdRenewals. */
+  withhold(id: bigint): () => void {
+    const withheld = this.#withheld.add(id)
+    return () => void withheld.delete(id)
+  }
+
   /** No lease of the system keyspace expires in the next `ms`, unless it is `expiryPostponedMsMax` overdue. */
   postpone(ms: number): void {
     this.#postponedUntil = this.#host.clock.monotonic() + ms
@@ -151,10 +160,11 @@ export class Lessor {
     return lease && (this.#expiring[keyspace].has(id) ? 0 : lease.ttlSeconds * 1000)
   }
 
-  /** Resets a lease to its full TTL. Returns false if the lease is unknown or already expiring. */
+  /** Resets a lease to its full TTL. Returns false if the lease is unknown, withheld or already expiring. */
   #renewOne(keyspace: Keyspace, id: bigint): boolean {
     const lease = this.#host.store.lease(keyspace, id)
     if (!lease || this.#expiring[keyspace].has(id)) return false
+    if (keyspace === 'system' && this.#withheld.has(id)) return false
     this.#graced[keyspace].delete(id)
     this.#schedule(keyspace, id, lease.ttlSeconds * 1000)
     return true

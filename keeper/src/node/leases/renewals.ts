@@ -53,6 +53,12 @@ export class Renewals {
     this.#options = options
   }
 
+  /** Age of the oldest batch that the leader has not answered, in ticks. */
+  get unansweredTicks(): number {
+    for (const { ticksLeft } of this.#sent.values()) return this.#options.timeoutTicks - ticksLeft
+    return 0
+  }
+
   /** Resolves with the ids that the leader does not know. */
   async renew(keyspace: Keyspace, ids: readonly bigint[]): Promise<readonly bigint[]> {
     const batch = this.#openBatch(keyspace)

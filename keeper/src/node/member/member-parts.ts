@@ -1,15 +1,13 @@
-import { type Durations, timed } from '../../base/durations.js'
 import type { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import type { Logger } from '../../base/logger.js'
 import { readMemberName } from '../../model/read.js'
-import type { MemoryStorage } from '../../raft/memory-storage.js'
-import { NONE } from '../../raft/types.js'
-import type { MemberDisk } from '../../storage/types.js'
+import { type MemberId, NONE } from '../../raft/types.js'
 import type { Command, CommandResult, Keyspace } from '../../store/types.js'
 import { Compactor } from '../flush/compactor.js'
 import { shareOf } from '../flush/flush-stagger.js'
 import { Flusher } from '../flush/flusher.js'
+import { Health } from '../health/health.js'
 import { agesTopic, LeaseAges, renewedTopic } from '../leases/lease-ages.js'
 import { type Lessor, newLessor } from '../leases/lessor.js'
 import { Renewals } from '../leases/renewals.js'
@@ -23,10 +21,11 @@ import { StepDown } from '../membership/step-down.js'
 import type { MemberOptions, Settings } from '../options.js'
 import { WritePath } from '../writes/write-path.js'
 import type { Engine } from './boot.js'
+import { loopHost } from './loop-host.js'
 import { PeerRequests } from './peer-requests.js'
 import { Peers } from './peers.js'
 import { ReadRounds } from './reads.js'
-import { type ReadyHost, ReadyLoop } from './ready-loop.js'
+import { ReadyLoop } from './ready-loop.js'
 import { SpaceQuota, spaceTopic } from './space-quota.js'
 import { StatePort } from './state-port.js'
 
@@ -65,6 +64,7 @@ export interface MemberParts {
   readonly membership: Membership
   readonly peers: Peers
   readonly loop: ReadyLoop
+  readonly health: Health
 }
 
 export function assemble(options: MemberOptions, settings: Settings, engine: Engine, host: PartsHost): MemberParts {
@@ -84,6 +84,8 @@ export function assemble(options: MemberOptions, settings: Settings, engine: Eng
   const wake = () => loop.wake()
   const send: Peers['send'] = (to, messages) => peers.send(to, messages)
   const confirmLeading = () => leadership.confirmLeading()
+  const logFull = () => flusher.logBytes > limits.raftLogBytesMax
+  const nameOf = (id: MemberId) => readMemberName(store, id)
   const core = { raw, clock, closed, wake, confirmLeading }
   const shared = { disk, log, store, clock, logger, fault }
 
@@ -119,7 +121,7 @@ export function assemble(options: MemberOptions, settings: Settings, engine: Eng
     timeoutTicks,
     quotaRefusal: () => spaceQuota.refusal(),
     useReserve: (command) => spaceQuota.useReserve(command),
-    logFull: () => flusher.logBytes > limits.raftLogBytesMax,
+    logFull,
   })
   const reads = new ReadRounds({
     ask: (context) => raw.readIndex(context) === 'ok',
@@ -177,7 +179,7 @@ export function assemble(options: MemberOptions, settings: Settings, engine: Eng
     incarnation,
     send,
     clusterVersion,
-    nameOf: (id) => readMemberName(store, id),
+    nameOf,
   })
   const spaceQuota = new SpaceQuota({
     raw,
@@ -251,11 +253,35 @@ export function assemble(options: MemberOptions, settings: Settings, engine: Eng
     queue: writePath.queue,
     applied: () => store.appliedIndex,
   })
+  const health = new Health(
+    {
+      raw,
+      clock,
+      logger,
+      peerRequests,
+      nameOf,
+      others: () => membership.list().flatMap(({ id }) => (id === memberId ? [] : id)),
+      successor: (among) => leadership.successor(among),
+      applied: () => store.appliedIndex,
+      isDiskLow: () => disk.space().low,
+      isLogFull: logFull,
+      lacksRoomForSnapshot: () => state.isStuck,
+      unansweredMs: () =>
+        Math.max(writePath.forwarding.unansweredTicks, reads.unansweredTicks, renewals.unansweredTicks) *
+        settings.tickMs,
+      // A damaged folder stays unchanged for as long as possible, and a low disk keeps its room for entries.
+      probeDisk: () => {
+        if (!recovery.active && !disk.space().low) loop.probe()
+      },
+    },
+    settings,
+  )
   const loop = new ReadyLoop(
     raw,
     loopHost({
       disk,
       fsync: options.timings?.fsync,
+      watch: health.disk,
       log,
       flusher,
       state,
@@ -290,6 +316,7 @@ export function assemble(options: MemberOptions, settings: Settings, engine: Eng
     membership,
     peers,
     loop,
+    health,
     spaceQuota,
   }
 }
@@ -300,44 +327,3 @@ const revocation = (keyspace: Keyspace, id: bigint, term: number): Command['body
   keyspace,
   txn: { compares: [{ target: 'term', term }], success: [{ kind: 'leaseRevoke', id }], failure: [] },
 })
-
-interface LoopParts extends Pick<ReadyHost, 'feed' | 'checkLeadership' | 'fault' | 'nextTurn'> {
-  readonly disk: MemberDisk
-  readonly fsync: Durations | undefined
-  readonly log: MemoryStorage
-  readonly flusher: Flusher
-  readonly state: StatePort
-  readonly peers: Peers
-  readonly reads: ReadRounds
-}
-
-/** Connects the Ready loop to the member's components. */
-function loopHost(parts: LoopParts): ReadyHost {
-  const { disk, log, flusher, state, peers, reads } = parts
-  return {
-    feed: parts.feed,
-    persist: (entries, hardState, sync) => {
-      if (!sync && !hardState) return undefined
-      const durable = disk.append({ entries, ...(hardState && { hardState }) })
-      if (sync) return timed(parts.fsync, durable)
-      // Do not wait for a write of the commit index alone. It goes to disk with the next entries.
-      durable.catch(parts.fault)
-      return undefined
-    },
-    persisted: (entries, hardState) => {
-      flusher.appending(entries)
-      log.append(entries)
-      if (hardState) log.setHardState(hardState)
-    },
-    install: (snapshot) => state.install(snapshot),
-    send: (messages) => peers.sendRaft(messages),
-    readable: () => disk.opening(),
-    apply: (entries) => state.apply(entries),
-    answer: (states) => {
-      for (const one of states) reads.answered(one)
-    },
-    checkLeadership: parts.checkLeadership,
-    fault: parts.fault,
-    nextTurn: parts.nextTurn,
-  }
-}

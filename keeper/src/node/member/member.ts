@@ -8,7 +8,7 @@ import type { MemberDisk } from '../../storage/types.js'
 import type { AppliedEntry, Command, CommandResult, Keyspace, StoreReader } from '../../store/types.js'
 import type { Flusher } from '../flush/flusher.js'
 import { type MemberOptions, type Settings, settingsOf } from '../options.js'
-import type { MemberEntry, MemberStatus, OpenedSnapshot, StartedMember } from '../types.js'
+import type { MemberEntry, MemberStatus, OpenedSnapshot, StartedMember, Trouble } from '../types.js'
 import { type Engine, loadEngine } from './boot.js'
 import { assemble, type MemberParts } from './member-parts.js'
 import type { RequestHandler } from './peer-requests.js'
@@ -66,6 +66,7 @@ class RunningMember implements StartedMember {
     })
     this.#parts.state.onApplied((entry) => this.#noteApplied(entry))
     this.#parts.state.onReplaced((index) => this.#noteReplaced(index))
+    this.#parts.health.changed.add(() => this.#noteTrouble())
   }
 
   async begin(): Promise<void> {
@@ -83,10 +84,14 @@ class RunningMember implements StartedMember {
   }
 
   propose(command: Command, options: { signal?: AbortSignal } = {}): Promise<CommandResult> {
+    const refusal = this.#refusal()
+    if (refusal) return Promise.reject(refusal)
     return timed(this.#options.timings?.commit, this.#parts.writePath.propose(command, options.signal))
   }
 
   proposeTogether(commands: readonly Command[]): Promise<readonly (CommandResult | KeeperError)[]> {
+    const refusal = this.#refusal()
+    if (refusal) return Promise.reject(refusal)
     return timed(this.#options.timings?.commit, this.#parts.writePath.proposeTogether(commands), commands.length)
   }
 
@@ -95,8 +100,8 @@ class RunningMember implements StartedMember {
   }
 
   async linearizableRead(options: { signal?: AbortSignal } = {}): Promise<void> {
-    const closed = this.#closed()
-    if (closed) throw closed
+    const refusal = this.#closed() ?? this.#refusal()
+    if (refusal) throw refusal
     await this.#confirmRead(options.signal)
   }
 
@@ -110,6 +115,14 @@ class RunningMember implements StartedMember {
 
   onLeadership(listener: (leading: boolean, term: number) => void): () => void {
     return this.#leadershipListeners.add(listener)
+  }
+
+  onTrouble(listener: (trouble: Trouble | undefined) => void): () => void {
+    return this.#parts.health.changed.add(listener)
+  }
+
+  withholdRenewals(session: bigint): () => void {
+    return this.#parts.lessor.withhold(session)
   }
 
   async renewLeases(keyspace: Keyspace, ids: readonly bigint[]): Promise<readonly bigint[]> {
@@ -132,7 +145,13 @@ class RunningMember implements StartedMember {
   }
 
   memberList(): readonly MemberEntry[] {
-    return this.#parts.membership.list()
+    const { membership, health } = this.#parts
+    const troubles = health.troubleOfOthers()
+    if (health.trouble) troubles.set(this.#options.disk.recovered.identity.memberId, health.trouble)
+    return membership.list().map((entry) => {
+      const trouble = troubles.get(entry.id)
+      return trouble ? { ...entry, trouble } : entry
+    })
   }
 
   changeMembership(change: ConfChange): Promise<void> {
@@ -155,7 +174,7 @@ class RunningMember implements StartedMember {
 
   /** A halted member reports itself as a follower without a leader. */
   status(): MemberStatus {
-    const { flusher, recovery, spaceQuota, writePath, reads } = this.#parts
+    const { flusher, recovery, spaceQuota, writePath, reads, health } = this.#parts
     const { role, term, leader, commit } = this.#engine.raw.status()
     const running = this.#stopping ? 'stopped' : recovery.active ? 'recovering' : 'clean'
     const fault = this.#fault
@@ -172,7 +191,7 @@ class RunningMember implements StartedMember {
       alarms: spaceQuota.alarms(),
       freeBytes: this.#options.disk.space().freeBytes,
       unansweredMs: Math.max(writePath.forwarding.unansweredTicks, reads.unansweredTicks) * this.#settings.tickMs,
-      ...(fault && { fault }),
+      ...(fault ? { fault } : { trouble: health.trouble }),
       ...(this.#parts.state.isStuck && { isStuck: true }),
     }
   }
@@ -215,6 +234,21 @@ class RunningMember implements StartedMember {
     this.#leadershipListeners.call(leading, term)
   }
 
+  /** Fails the waiting reads and writes if this member cannot answer them, so that their clients try another one. */
+  #noteTrouble(): void {
+    const refusal = this.#refusal()
+    if (!refusal) return
+    this.#parts.reads.rejectAll(refusal)
+    this.#parts.writePath.rejectAll(new KeeperError('E_UNCERTAIN', refusal.message))
+  }
+
+  #refusal(): KeeperError | undefined {
+    const { trouble } = this.#parts.health
+    if (trouble?.clients !== 'refused' || this.#closed()) return undefined
+    const { memberName } = this.#options.disk.recovered.identity
+    return new KeeperError('E_UNAVAILABLE', `keeper ${memberName} is behind the others: ${trouble.reason}`)
+  }
+
   /** Starts an election, unless this member is recovering, halted or stopping. */
   #campaign(): void {
     if (this.#fault || this.#stopping || this.#parts.recovery.active) return
@@ -236,7 +270,8 @@ class RunningMember implements StartedMember {
     if (this.#fault) return
     try {
       // Raft gets no ticks during recovery, so that it starts no election.
-      if (!this.#parts.recovery.active) this.#engine.raw.tick()
+      if (!this.#parts.recovery.active && !this.#parts.health.awaitsVotes) this.#engine.raw.tick()
+      this.#parts.health.tick()
     } catch (thrown) {
       this.#halt(thrown)
       return
@@ -252,7 +287,7 @@ class RunningMember implements StartedMember {
     this.#parts.spaceQuota.tick()
     if (this.#parts.leadership.leading && !this.#stopping) this.#parts.compactor.tick()
     this.#parts.flusher.maybeFlush()
-    this.#parts.loop.wake()
+    this.#parts.loop.tick()
     this.#armTick()
   }
 

@@ -1,3 +1,4 @@
+import { needsNoDisk } from '../../raft/message.js'
 import type { RawNode } from '../../raft/raw-node.js'
 import type { Entry, HardState, Message, ReadState, Ready, Snapshot } from '../../raft/types.js'
 
@@ -7,6 +8,8 @@ export interface ReadyHost {
   feed(): void
   /** Writes to the log, and resolves when that is durable. `sync` is false when only the commit index moved. */
   persist(entries: readonly Entry[], hardState: HardState | undefined, sync: boolean): Promise<void> | undefined
+  /** Makes a synced write that changes nothing. */
+  probe(): Promise<void>
   /** Called after `persist`, to update the in-memory log that Raft reads. */
   persisted(entries: readonly Entry[], hardState: HardState | undefined): void
   install(snapshot: Snapshot): Promise<void>
@@ -26,23 +29,40 @@ export interface ReadyHost {
 const roundsBeforeYieldMax = 16
 
 /**
- * Processes Raft's Ready: persist, send, apply, advance. Only MsgApp is sent before the write is durable, so that
- * followers write in parallel with the leader (Raft thesis §10.2.1). Votes and acknowledgements wait for the disk.
- * Work that arrives during a write goes into the next round at once.
+ * Processes Raft's Ready: persist, send, apply, advance. MsgApp is sent before the write is durable, so that followers
+ * write in parallel with the leader (Raft thesis §10.2.1). Votes and acknowledgements wait for the disk. Work that
+ * arrives during a write goes into the next round at once. During a slow write, what needs no disk goes on.
  */
 export class ReadyLoop {
   readonly #raw: RawNode
   readonly #host: ReadyHost
   #state: 'idle' | 'scheduled' | 'running' | 'ended' = 'idle'
   #whenIdle: (() => void)[] = []
+  #durableTerm: number
+  /** The ticks since the write in flight began; undefined if there is none. */
+  #writeTicks: number | undefined
+  #wantsProbe = false
 
   constructor(raw: RawNode, host: ReadyHost) {
     this.#raw = raw
     this.#host = host
+    this.#durableTerm = raw.term
+  }
+
+  tick(): void {
+    if (this.#writeTicks !== undefined) this.#writeTicks++
+    this.wake()
+  }
+
+  /** Tests the disk when there is no other work. */
+  probe(): void {
+    this.#wantsProbe = true
+    this.wake()
   }
 
   /** Schedules a check for work in the next event loop iteration. */
   wake(): void {
+    if (this.#isWriteSlow) this.#host.nextTurn(() => this.#goOnMeanwhile())
     if (this.#state !== 'idle') return
     this.#state = 'scheduled'
     this.#host.nextTurn(() => void this.#run())
@@ -71,6 +91,10 @@ export class ReadyLoop {
     let sinceYield = 0
     while (this.#state === 'running') {
       this.#host.feed()
+      if (!this.#raw.hasReady() && this.#wantsProbe) {
+        await this.#written(this.#host.probe())
+        continue
+      }
       if (!this.#raw.hasReady()) {
         // Set synchronously with the check, so that no wake-up is lost.
         this.#state = 'idle'
@@ -90,7 +114,9 @@ export class ReadyLoop {
     const { entries, hardState, committedEntries, messages, snapshot } = ready
     if (snapshot) await this.#host.install(snapshot)
     // Send first: starting the local write takes CPU time, which would delay the followers' writes.
-    this.#host.send(messages.filter((message) => message.type === 'MsgApp'))
+    const isTermDurable = (hardState?.term ?? this.#durableTerm) === this.#durableTerm
+    const goesFirst = (message: Message): boolean => isTermDurable && needsNoDisk(message)
+    this.#host.send(messages.filter(goesFirst))
     const durable = this.#host.persist(entries, hardState, ready.mustSync)
     // If the code below throws, this rejection must not go unhandled.
     durable?.catch(() => {})
@@ -99,15 +125,44 @@ export class ReadyLoop {
     const opening = this.#host.readable()
     if (opening) await opening
     this.#host.apply(committedEntries.filter((entry) => entry.index < firstNewIndex))
-    if (durable) await durable
+    if (durable && isTermDurable) this.#host.answer(ready.readStates)
+    if (durable) await this.#written(durable)
+    this.#durableTerm = hardState?.term ?? this.#durableTerm
     this.#host.persisted(entries, hardState)
-    this.#host.send(messages.filter((message) => message.type !== 'MsgApp'))
+    this.#host.send(messages.filter((message) => !goesFirst(message)))
     const again = this.#host.readable()
     if (again) await again
     this.#host.apply(committedEntries.filter((entry) => entry.index >= firstNewIndex))
     this.#raw.advance()
     this.#host.checkLeadership()
-    this.#host.answer(ready.readStates)
+    if (!durable || !isTermDurable) this.#host.answer(ready.readStates)
     return durable !== undefined || snapshot !== undefined
+  }
+
+  async #written(write: Promise<void>): Promise<void> {
+    this.#writeTicks = 0
+    await write
+    this.#writeTicks = undefined
+    this.#wantsProbe = false
+  }
+
+  /** The first tick may come at once, so only the second shows that a write is slow. */
+  get #isWriteSlow(): boolean {
+    return this.#state === 'running' && (this.#writeTicks ?? 0) >= 2
+  }
+
+  /** Keeps heartbeats, reads, proposals and a hand-over going, so that a slow member does not look like a lost one. */
+  #goOnMeanwhile(): void {
+    if (!this.#isWriteSlow) return
+    try {
+      this.#host.checkLeadership()
+      if (this.#raw.term !== this.#durableTerm) return
+      this.#host.feed()
+      const { messages, readStates } = this.#raw.takeAheadOfDisk()
+      this.#host.send(messages)
+      this.#host.answer(readStates)
+    } catch (thrown) {
+      this.#host.fault(thrown)
+    }
   }
 }

@@ -98,11 +98,11 @@ export class Leadership {
     })
   }
 
-  /** The most up-to-date of the other voters that are alive; undefined unless this member leads. */
-  successor(): MemberId | undefined {
+  /** The most up-to-date of the other voters that are alive, or of `among`; undefined unless this member leads. */
+  successor(among?: readonly MemberId[]): MemberId | undefined {
     const { role, progress, id } = this.#parts.raw.status()
     if (role !== 'leader') return undefined
     const others = [...progress].filter(([other, one]) => other !== id && !one.isLearner && this.#parts.alive(other))
-    return others.sort(([, a], [, b]) => b.match - a.match)[0]?.[0]
+    return others.filter(([other]) => among?.includes(other) ?? true).sort(([, a], [, b]) => b.match - a.match)[0]?.[0]
   }
 }

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { KeeperError } from '../../base/errors.js'
+import { limits } from '../../base/limits.js'
 import { room, settled, TestClient } from '../testing/test-client.js'
 import { makeHub, makeHubAndLog } from '../testing/test-hub.js'
 
@@ -205,5 +206,59 @@ test('a member that knows no leader says for how long', async () => {
   }
   for (const leader of [1, 0, 0, 1, 0]) beat(leader)
   await settled()
-  expect(client.got('heartbeat').map(({ leaderlessMs }) => leaderlessMs)).toEqual([0, 0, 700, 0, 0])
+  const replies = client.got('heartbeat').slice(0, 5)
+  expect(replies.map(({ leaderlessMs }) => leaderlessMs)).toEqual([0, 0, 700, 0, 0])
+})
+
+/** A process that has resumed its session at a member whose status and renewals the test decides. */
+async function resumed() {
+  const { hub, member, clock } = makeHubAndLog()
+  const first = await TestClient.join(hub, 'room-1')
+  const client = await TestClient.join(hub, 'room-1', { ...first.credentials, attempt: 2 })
+  const status = member.status()
+  const set = (more: object) => {
+    member.status = () => ({ ...status, ...more })
+  }
+  const renewed = async () => {
+    clock.advance(limits.renewBatchMs)
+    await settled()
+  }
+  return { client, member, clock, set, renewed }
+}
+
+test('a process that has moved learns at once that its heartbeat is confirmed, and is not sent on', async () => {
+  const { client, set, renewed } = await resumed()
+  set({ unansweredMs: 2_000 })
+  client.say({ heartbeat: { sequence: 7 } })
+  await renewed()
+  expect(client.got('heartbeat')).toMatchObject([
+    { confirmed: '0', leaderlessMs: 0 },
+    { confirmed: '7', leaderlessMs: 2 * limits.renewBatchMs },
+  ])
+})
+
+test('a heartbeat is not confirmed if the leader has not renewed the session', async () => {
+  const { client, member, renewed } = await resumed()
+  member.renewLeases = async (_keyspace, ids) => ids
+  for (const sequence of [1, 2]) {
+    client.say({ heartbeat: { sequence } })
+    await renewed()
+  }
+  expect(client.got('heartbeat').map(({ confirmed }) => confirmed)).toEqual(['0', '0'])
+})
+
+test('a slow keeper sends its processes away, but lets one stay for a while that has come during its trouble', async () => {
+  const { client, clock, set } = await resumed()
+  const lastReply = async (lastedMs: number) => {
+    set({ trouble: { kind: 'disk-slow', reason: 'slow', clients: 'move', lastedMs } })
+    client.say({ heartbeat: { sequence: 1 } })
+    await settled()
+    return client.got('heartbeat').at(-1)
+  }
+  const leave = { leaderlessMs: limits.leaveKeeperMs, trouble: 'slow' }
+  clock.advance(1_000)
+  expect(await lastReply(500)).toMatchObject(leave)
+  expect(await lastReply(5_000)).toMatchObject({ leaderlessMs: 0, trouble: '' })
+  clock.advance(limits.slowKeeperStayMs)
+  expect(await lastReply(60_000)).toMatchObject(leave)
 })

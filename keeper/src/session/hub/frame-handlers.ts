@@ -3,8 +3,8 @@
 import { type ClientFrame__Output, toSafe } from '@keeper/proto'
 import { KeeperError } from '../../base/errors.js'
 import type { FrameHandler, FrameKind } from '../feature.js'
+import type { HeartbeatReplies } from '../liveness/heartbeat-replies.js'
 import type { Renewals } from '../liveness/lease-renewals.js'
-import { Leaderless } from '../liveness/no-leader.js'
 import type { SessionCalls } from '../stream/calls.js'
 import type { Requests } from '../stream/requests.js'
 import type { Session } from '../stream/session.js'
@@ -15,6 +15,7 @@ export interface FrameHandlersOptions {
   readonly parts: HubComponents
   readonly table: SessionTable
   readonly renewals: Renewals
+  readonly replies: HeartbeatReplies
   readonly requests: Requests
   readonly calls: SessionCalls
 }
@@ -22,7 +23,6 @@ export interface FrameHandlersOptions {
 export class FrameHandlers {
   readonly #options: FrameHandlersOptions
   readonly #builtIn: Partial<Record<FrameKind, FrameHandler>>
-  readonly #leaderless = new Leaderless()
 
   constructor(options: FrameHandlersOptions) {
     const { requests, table } = options
@@ -69,24 +69,9 @@ export class FrameHandlers {
   }
 
   #heartbeat(session: Session, beat: NonNullable<ClientFrame__Output['heartbeat']>): void {
-    const { pace } = this.#options.parts
     session.lagMs = beat.eventLoopLagMs
     session.beat = toSafe(beat.sequence)
     this.#renew(session)
-    session.stream?.control({
-      heartbeat: {
-        sequence: beat.sequence,
-        ttlMs: session.ttlMs,
-        heartbeatIntervalMs: pace.heartbeatIntervalMs(session.ttlMs),
-        reconnectDelayMs: pace.reconnectDelayMs(session.ttlMs),
-        leaderlessMs: this.#leaderlessMs(),
-        confirmed: session.confirmedBeat,
-      },
-    })
-  }
-
-  #leaderlessMs(): number {
-    const { member, clock } = this.#options.parts
-    return this.#leaderless.durationMs(member.status(), clock.monotonic())
+    this.#options.replies.send(session)
   }
 }

@@ -6,6 +6,7 @@ import { hasRoom } from '../../base/shares.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import type { Gathered } from '../../runtime/cluster-rows.js'
 import type { SessionFeature } from '../feature.js'
+import { HeartbeatReplies } from '../liveness/heartbeat-replies.js'
 import { Renewals } from '../liveness/lease-renewals.js'
 import { ANONYMOUS, allRights, type Rights } from '../rights.js'
 import { SessionCalls } from '../stream/calls.js'
@@ -52,6 +53,7 @@ export class SessionHub {
   readonly #table: SessionTable
   readonly #watch: LogWatch
   readonly #renewals: Renewals
+  readonly #replies: HeartbeatReplies
   readonly #queue: AdmissionQueue
   readonly #admission: Admission
   readonly #handlers: FrameHandlers
@@ -72,13 +74,14 @@ export class SessionHub {
     this.#table = new SessionTable(parts)
     this.#watch = new LogWatch(parts, this.#table)
     this.#watch.loadNamespace(DEFAULT_NAMESPACE)
+    this.#replies = new HeartbeatReplies(parts, this.#table)
     this.#renewals = new Renewals({
       member,
       clock,
       logger,
       batchMs: limits.renewBatchMs,
       onUnknown: (id) => this.#leaseUnknown(id),
-      mark: (ids) => this.#markBeats(ids),
+      mark: (ids) => this.#replies.mark(ids),
     })
     this.#queue = new AdmissionQueue(clock, limits)
     this.#admission = new Admission({ ...parts, queue: this.#queue, install: (...opened) => this.#install(...opened) })
@@ -89,6 +92,7 @@ export class SessionHub {
       parts,
       table: this.#table,
       renewals: this.#renewals,
+      replies: this.#replies,
       requests: this.#requests,
       calls,
     })
@@ -179,6 +183,7 @@ export class SessionHub {
     if (!this.#draining) this.drain({ reconnectAfterMs: this.#reconnectAfterMs })
     for (const stream of [...this.#streams]) stream.goodbye(this.#stopped())
     this.#watch.stop()
+    this.#replies.close()
     this.#cluster.close()
   }
 
@@ -253,17 +258,6 @@ export class SessionHub {
       reconnectDelayMs: pace.reconnectDelayMs(session.ttlMs),
       resumed: secret === undefined,
       endpoints: book.all(),
-    }
-  }
-
-  /** Notes the newest heartbeat of each session in a batch of renewals. Returns a function that confirms them. */
-  #markBeats(ids: readonly bigint[]): () => void {
-    const marked = ids.flatMap((id) => {
-      const session = this.#table.get(String(id))
-      return session ? [{ session, beat: session.beat }] : []
-    })
-    return () => {
-      for (const { session, beat } of marked) session.confirmedBeat = beat
     }
   }
 

@@ -13,7 +13,7 @@ export interface RenewalsOptions {
   /** Called when neither the leader nor the local store has the lease, so the session has ended. */
   onUnknown(id: bigint): void
   /** Called before a batch is sent. The returned function is called once a quorum has confirmed the batch. */
-  mark?(ids: readonly bigint[]): () => void
+  mark?(ids: readonly bigint[]): (refused: ReadonlySet<bigint>) => void
 }
 
 export class Renewals {
@@ -37,10 +37,10 @@ export class Renewals {
     const confirmed = this.#options.mark?.(ids)
     try {
       const unknown = await member.renewLeases('system', ids)
-      // The leader does not know these leases. If the local store still has one, the lease was just granted, or a log
-      // entry is about to revoke it. Neither case needs a report.
+      // The leader has not renewed these leases. If the local store still has one, the lease was just granted, or is
+      // about to expire. Neither case needs a report.
       for (const id of unknown) if (!member.store.lease('system', id)) onUnknown(id)
-      confirmed?.()
+      confirmed?.(new Set(unknown))
     } catch (err) {
       logger.debug({ err, sessions: ids.length }, 'leases were not renewed this time')
     }

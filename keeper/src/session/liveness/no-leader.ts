@@ -1,8 +1,7 @@
 import type { MonotonicMs } from '../../base/clock.js'
+import { limits } from '../../base/limits.js'
 import type { MemberStatus } from '../../node/types.js'
 
-/** A member counts as leaderless when its leader has not responded for this long. */
-const LEADER_SILENCE_MS = 400
 /** The log counts as growing if an entry was applied within this time. */
 const GROWS_MS = 200
 
@@ -27,7 +26,7 @@ export class Leaderless {
     if (appliedIndex !== this.#applied) this.#grewAt = now
     this.#applied = appliedIndex
     // `unansweredMs` is how long the leader, or a leader's quorum, has not responded. `leader` is 0 if none is known.
-    if (unansweredMs >= LEADER_SILENCE_MS) {
+    if (unansweredMs >= limits.leaderSilenceMs) {
       this.#since ??= (now - unansweredMs) as MonotonicMs
       this.#isCutOff ||= role === 'leader' || this.#grows(now)
     } else if (leader === 0 || isStuck) this.#since ??= now

@@ -279,6 +279,14 @@ export class LogMember implements Member {
     throw new KeeperError('E_UNSUPPORTED', 'a shared log has no disk')
   }
 
+  onTrouble(): () => void {
+    return () => {}
+  }
+
+  withholdRenewals(): () => void {
+    return () => {}
+  }
+
   status(): MemberStatus {
     return {
       identity: { clusterId: 'cluster-1', memberId: this.#id, memberName: this.name, storeEpoch: 1 },

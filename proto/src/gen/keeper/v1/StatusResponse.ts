@@ -44,6 +44,7 @@ export interface StatusResponse {
   'zookeeper'?: (_keeper_v1_ZooKeeperStatus | null);
   'agents'?: (number);
   'agentsHere'?: (number);
+  'trouble'?: (string);
 }
 
 export interface StatusResponse__Output {
@@ -84,4 +85,5 @@ export interface StatusResponse__Output {
   'zookeeper': (_keeper_v1_ZooKeeperStatus__Output | null);
   'agents': (number);
   'agentsHere': (number);
+  'trouble': (string);
 }

@@ -1,0 +1,15 @@
+// Required before a keeper: each synced write of its log takes as many milliseconds as the file DATA_DIR.delay says.
+const fs = require('node:fs')
+const { syncBuiltinESMExports } = require('node:module')
+
+const file = `${process.argv[process.argv.indexOf('--data-dir') + 1]}.delay`
+const delayMs = () => (fs.existsSync(file) ? Number(fs.readFileSync(file, 'utf8')) : 0)
+const { write } = fs
+fs.write = (...args) => {
+  const [, , , , position] = args
+  const began = performance.now()
+  const wait = () => (performance.now() - began >= delayMs() ? write(...args) : setTimeout(wait, 10))
+  // Only the log and its marks are written at a position.
+  return typeof position === 'number' ? wait() : write(...args)
+}
+syncBuiltinESMExports()
