@@ -15,6 +15,7 @@ import type { Actor, Tx } from '../../runtime/transact.js'
 import type { StoreReader } from '../../store/types.js'
 import type { SessionEnds } from './holders.js'
 import { isProcessOf } from './holders.js'
+import { UntakenSlots } from './untaken-slots.js'
 
 /** The lifecycle state that a process reported. */
 type Reported = Pick<LifeRecord, 'session' | 'state' | 'epoch'>
@@ -80,18 +81,22 @@ export function vacantSlotsOf(store: StoreReader, role: string): number[] {
 export const vacantSlots = (store: StoreReader): number =>
   readRoleNames(store).reduce((sum, role) => sum + vacantSlotsOf(store, role).length, 0)
 
-export const slotController = ({ member: { store } }: Actor, ends: SessionEnds): Controller => ({
+export const slotController = (actor: Actor, ends: SessionEnds): Controller => ({
   name: 'slots',
   runsOn: 'leader',
   watches: ['life', 'instance', 'slot', 'stopped', 'config', 'paused', 'run'],
-  open({ transact }) {
+  open({ transact, signal }) {
+    const { store } = actor.member
+    const untaken = new UntakenSlots(actor)
+    signal.addEventListener('abort', () => untaken.close(), { once: true })
     const due = new Set(readRoleNames(store))
     const fill = async (role: string): Promise<number> => {
       // `waitMs` stays 0 if the transaction fails, so the role stays due.
       let waitMs = 0
       due.delete(role)
       try {
-        waitMs = await transact((tx) => planSlots(tx, role, ends))
+        const plan = await transact((tx) => planSlots(tx, role, ends))
+        waitMs = signal.aborted ? plan.waitMs : Math.min(plan.waitMs, untaken.update(role, plan.untaken))
         return waitMs
       } finally {
         if (Number.isFinite(waitMs)) due.add(role)
@@ -109,11 +114,21 @@ export const slotController = ({ member: { store } }: Actor, ends: SessionEnds):
   },
 })
 
-/** Assigns free slots and updates the other slot records. Returns the time until the next holder's TTL expires. */
-function planSlots(tx: Tx, role: string, ends: SessionEnds): number {
+interface SlotPlan {
+  /** The time until the next holder's TTL expires. */
+  readonly waitMs: number
+  /** The sessions that have not taken up their slot, if a standby without a fault could. */
+  readonly untaken: readonly string[]
+}
+
+/** An older member confirms a heartbeat even if the leader has not renewed its session. */
+const withholdsSince = 13
+
+/** Assigns free slots and updates the other slot records. */
+function planSlots(tx: Tx, role: string, ends: SessionEnds): SlotPlan {
   const { store } = tx
   const { slots } = readRole(store, role)
-  if (slots === undefined) return Number.POSITIVE_INFINITY
+  if (slots === undefined) return { waitMs: Number.POSITIVE_INFINITY, untaken: [] }
   tx.dependOn('config', roleFileName(role))
   const all = readSlots(store, role).map((slot) => {
     const { life, record } = slot
@@ -128,7 +143,8 @@ function planSlots(tx: Tx, role: string, ends: SessionEnds): number {
   const numbers = new Set(taken.map(({ number }) => number))
   const free = Array.from({ length: slots }, (_, number) => number).filter((number) => !numbers.has(number))
   const unhealthy = taken.filter(({ isUnhealthy }) => isUnhealthy)
-  const canAssign = free.length + unhealthy.length > 0 && !isResizing && !tx.get('paused', 'control')
+  const untaken = taken.filter(isUntaken)
+  const canAssign = free.length + unhealthy.length + untaken.length > 0 && !isResizing && !tx.get('paused', 'control')
   const candidates = canAssign ? candidatesOf(store, role, taken, all) : []
   const next = candidates.slice(0, Math.min(free.length, limits.holdersPerTxnMax))
   // An unhealthy holder is better than none, so it stops only for a standby without a fault.
@@ -170,8 +186,15 @@ function planSlots(tx: Tx, role: string, ends: SessionEnds): number {
     if (!given.has(number) && !isCurrent && tx.puts.length < limits.holdersPerTxnMax)
       tx.set('slot', path, { ...record, session, of: record.of ?? slots, ...(handOver && { handOver }) })
   }
-  return Math.min(...taken.map(({ waitMs }) => waitMs))
+  const replaceable = store.clusterVersion() >= withholdsSince ? untaken.slice(0, Math.max(0, spare)) : []
+  return {
+    waitMs: Math.min(...taken.map(({ waitMs }) => waitMs)),
+    untaken: replaceable.map(({ record }) => record.session),
+  }
 }
+
+/** True if the holder still stands by, and has not reported the slot's epoch. */
+const isUntaken = ({ life, record }: Slot): boolean => life?.state === 'standby' && (life.epoch ?? 0) < record.epoch
 
 type Standby = LiveProcess & { readonly life: LifeRecord }
 
