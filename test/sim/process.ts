@@ -84,6 +84,8 @@ export class SimProcess {
   #disks = 0
   /** Its disk takes this much longer for everything. */
   diskSlowness = 1
+  /** Each operation of its disk takes this much longer, for as long as it is set. Infinite: the disk hangs. */
+  diskDelayMs = 0
   /** May it find itself removed? */
   dismissed = false
   /** It is gone for good. */
@@ -283,6 +285,7 @@ export class SimProcess {
       flush: plan.flush,
       compaction: plan.compaction,
       nextTurn: (run) => void time.after(0, run, life.owner, 'immediates'),
+      cpuMs: () => life.owner.loop?.busyMs ?? 0,
       createStore,
     })
     if (life.owner.dead) return
@@ -354,6 +357,7 @@ export class SimProcess {
       random,
       clock: diskClock(time, () => this.owner),
       latencyMs: () => this.diskSlowness * (random.unit() < 0.02 ? 10 + random.below(100) : 0.1 + random.unit() * 2),
+      delayMs: () => this.diskDelayMs,
       walBytesMax: plan.walBytesMax,
       onStruck: (fault) => this.#struck(fault),
     })

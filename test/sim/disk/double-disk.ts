@@ -14,6 +14,8 @@ import { DoubleLog } from './double-log.js'
 import { DoubleRoom } from './double-room.js'
 import { type Fault, isWriteFault, type Place, type RestFault, type WriteFault } from './faults.js'
 
+const delayStepMs = 25
+
 export interface DoubleDiskOptions {
   /** Everything that chance decides: what a crash loses, where a fault strikes. */
   readonly random: Random
@@ -21,6 +23,8 @@ export interface DoubleDiskOptions {
   readonly clock?: Clock
   /** How long a write takes, milliseconds; 0 by default. */
   readonly latencyMs?: () => number
+  /** Added to the latency. It is asked again while an operation waits, so that a hung disk can recover. */
+  readonly delayMs?: () => number
   readonly faults?: readonly Fault[]
   /** Bytes after which a database begins a new write-ahead log; small, so that it happens. */
   readonly walBytesMax?: number
@@ -306,7 +310,8 @@ export class DoubleDisk {
   }
 
   async #pause(use: number): Promise<void> {
-    const { clock, latencyMs } = this.#options
+    const { clock, latencyMs, delayMs = () => 0 } = this.#options
+    for (let waitedMs = 0; clock && waitedMs < delayMs(); waitedMs += delayStepMs) await delay(clock, delayStepMs)
     const milliseconds = latencyMs?.() ?? 0
     if (clock && milliseconds > 0) await delay(clock, milliseconds)
     else await undefined

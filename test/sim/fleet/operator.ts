@@ -23,6 +23,8 @@ export class Operator {
   token: string | undefined
   /** A call that takes longer is sent to another keeper. */
   timeoutMs = 3_000
+  /** The keepers that it asks. Default: all. */
+  endpoints: readonly string[] | undefined
 
   constructor(fleet: Fleet, name: string, token?: string) {
     this.#fleet = fleet
@@ -76,7 +78,7 @@ export class Operator {
   /** Undefined: no answer came. */
   #callOnce(call: Call): Promise<object[] | Error | undefined> {
     const { time, random } = this.#fleet.keepers
-    const { process, keeper } = this.#fleet.keeperAt(pick(random, this.#fleet.endpoints))
+    const { process, keeper } = this.#fleet.keeperAt(pick(random, this.endpoints ?? this.#fleet.endpoints))
     if (!keeper) return Promise.resolve(undefined)
     const life = process?.owner
     const gone = new AbortController()

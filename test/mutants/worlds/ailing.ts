@@ -1,0 +1,4 @@
+import { AilingWorld } from '../../sim/ailing/world.js'
+import { runSeeds } from '../child.js'
+
+await runSeeds((seed) => new AilingWorld({ seed }).run())

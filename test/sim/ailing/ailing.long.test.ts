@@ -1,0 +1,18 @@
+import { expect, test } from 'vitest'
+import { AilingWorld } from './world.js'
+
+// `npm run sim:ailing` runs all cases, and `npm run mutants` others among them.
+test.each([
+  ['disk-50ms', 'leader'],
+  ['disk-2s', 'leader'],
+  ['disk-hung', 'follower'],
+  ['paused', 'follower'],
+  ['deaf', 'leader'],
+  ['starved', 'leader'],
+  ['clock-ahead', 'leader'],
+  ['all-disks-350ms', 'leader'],
+] as const)('%s at the %s reaches no service', async (ailment, victim) => {
+  const { failure, figures } = await new AilingWorld({ seed: 1 }, { ailment, victim }).run()
+  expect(failure).toBeUndefined()
+  expect(figures.drains).toBeGreaterThan(0)
+})

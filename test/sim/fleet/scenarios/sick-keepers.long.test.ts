@@ -1,0 +1,88 @@
+import { expect, test } from 'vitest'
+import { limits } from '../../../../keeper/src/base/limits.js'
+import { Computer } from '../computer.js'
+import { Service } from '../service.js'
+import { openScene } from './scene.js'
+
+const TTL_MS = 6_000
+
+/** A role with one slot. `join` adds a process that gets no assignment while its `isDeaf` is set. */
+async function openRole() {
+  const scene = await openScene({ '_keeper/roles/push/shard.json': '{"slots":1}' })
+  const log: string[] = []
+  const join = async (name: string) => {
+    const service = new Service(new Computer(scene, name), name)
+    const process = { isDeaf: false, missed: [] as (() => void)[], leave: () => service.keeper.leave() }
+    service.wrapTransport = (transport) => ({
+      open: (endpoint, events) =>
+        transport.open(endpoint, {
+          ...events,
+          onFrame: (frame) =>
+            process.isDeaf && frame.assignment ? process.missed.push(() => events.onFrame(frame)) : events.onFrame(frame),
+        }),
+    })
+    const keeper = await scene.awaited(service.join({ cluster: 'push', role: 'shard', instance: name, ttlMs: TTL_MS }))
+    keeper.run({ start: () => void log.push(`${name} starts`), stop: () => void log.push(`${name} stops`) })
+    await scene.pass(1_000)
+    return process
+  }
+  return { scene, log, join, sessionOf: (name: string) => scene.record('instance', `push/shard/${name}`)?.session }
+}
+
+test('a slot that is not taken up goes to the next standby, when the session of the first has expired', async () => {
+  const { scene, log, join, sessionOf } = await openRole()
+  const [holder, deaf] = [await join('a'), await join('b'), await join('c')]
+  const session = sessionOf('b')
+  deaf.isDeaf = true
+  await scene.awaited(holder.leave())
+  await scene.pass(limits.slotTakeUpMs)
+  expect(scene.record('slot', 'push/shard/0').instance).toBe('b')
+  await scene.until('the next holder', () => log.includes('c starts'), TTL_MS + 1_000)
+  expect(sessionOf('b')).not.toBe(session)
+  expect(log).toEqual(['a starts', 'a stops', 'c starts'])
+})
+
+test('a holder that takes its slot up late keeps it, and its session', async () => {
+  const { scene, log, join, sessionOf } = await openRole()
+  const [holder, late] = [await join('a'), await join('b'), await join('c')]
+  const session = sessionOf('b')
+  late.isDeaf = true
+  await scene.awaited(holder.leave())
+  await scene.pass(limits.slotTakeUpMs + 1_000)
+  late.isDeaf = false
+  for (const deliver of late.missed) deliver()
+  await scene.pass(3 * TTL_MS)
+  expect([sessionOf('b'), log]).toEqual([session, ['a starts', 'a stops', 'b starts']])
+})
+
+test('without another standby, a process that does not take its slot up keeps its session', async () => {
+  const { scene, join, sessionOf } = await openRole()
+  const [holder, deaf] = [await join('a'), await join('b')]
+  const session = sessionOf('b')
+  deaf.isDeaf = true
+  await scene.awaited(holder.leave())
+  await scene.pass(limits.slotTakeUpMs + 2 * TTL_MS)
+  expect(sessionOf('b')).toBe(session)
+})
+
+test('slowness that follows the lead moves it only once in a rest', async () => {
+  const scene = await openScene({ 'push/room.json': '{}' })
+  const { processes, raft } = scene.keepers
+  const before = raft.elections
+  for (let ms = 0; ms < limits.handOverRestMs; ms += 200) {
+    for (const process of processes) process.diskDelayMs = process === scene.leader ? 75 : 0
+    await scene.pass(200)
+  }
+  expect(raft.elections - before).toBe(1)
+})
+
+test('disks that are slower than the election timeout still elect a leader', async () => {
+  const scene = await openScene({ 'push/room.json': '{}' })
+  const { processes } = scene.keepers
+  for (const process of processes) process.diskDelayMs = 2_500
+  await scene.pass(10_000)
+  const lost = scene.leader
+  lost.depart()
+  await scene.until('a leader', () => scene.leader, 20_000)
+  expect(scene.leader).not.toBe(lost)
+})
