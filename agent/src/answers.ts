@@ -3,6 +3,7 @@ import { reasonOf } from './errors.js'
 import type { Host } from './host.js'
 import { type LocalExits, type LocalProcess, type LocalRequest, pathNamed } from './local.js'
 import { maskLog } from './log-masking.js'
+import { cautiousClock } from './machine.js'
 import type { LogPage, LogQuestion, Question } from './protocol.js'
 import type { Supervisors } from './supervisors.js'
 
@@ -10,10 +11,12 @@ import type { Supervisors } from './supervisors.js'
 export class Answers {
   readonly #host: Host
   readonly #supervisors: Supervisors
+  readonly #nowMs: () => number
 
   constructor(host: Host, supervisors: Supervisors) {
     this.#host = host
     this.#supervisors = supervisors
+    this.#nowMs = cautiousClock(host.machine)
   }
 
   /** Serves `keeper agent ps`, `logs`, `stop`, `start` and `shutdown`. Rejects as `Supervisors.named` throws. */
@@ -41,6 +44,7 @@ export class Answers {
   }
 
   async #answer({ kind, path = '', lines = 0, cursor = '' }: Question): Promise<Omit<Plain.AgentAnswer, 'id'>> {
+    if (kind === 'clock') return { wallMs: this.#host.machine.wallMs() }
     if (kind === 'usage') return { usage: await this.#supervisors.usage() }
     if (kind === 'exits') return { exits: this.#host.exits.read(path) }
     if (kind === 'logs') {
@@ -61,8 +65,8 @@ export class Answers {
 
   /** Reads an instance's stored exits, even if it is no longer placed here. */
   #readExits(name: string): LocalExits {
-    const { exits, machine } = this.#host
-    const path = pathNamed(this.#host.name, name, [...this.#supervisors.paths, ...exits.paths(machine.wallMs())])
+    const { exits } = this.#host
+    const path = pathNamed(this.#host.name, name, [...this.#supervisors.paths, ...exits.paths(this.#nowMs())])
     return { path, exits: exits.read(path) }
   }
 

@@ -18,9 +18,11 @@ export interface AttemptEnd {
 /** Updates `saved.report.job` and `saved.done`; the caller saves and reports them. It does nothing for a non-job. */
 export class Job {
   readonly #saved: Saved
-  readonly #machine: Pick<Machine, 'wallMs'>
+  readonly #machine: Pick<Machine, 'wallMs' | 'monotonicMs'>
+  /** The start of the run by the monotonic clock, if this agent saw it. */
+  #began: { readonly wallMs: number; readonly monotonicMs: number } | undefined
 
-  constructor(saved: Saved, machine: Pick<Machine, 'wallMs'>) {
+  constructor(saved: Saved, machine: Pick<Machine, 'wallMs' | 'monotonicMs'>) {
     this.#saved = saved
     this.#machine = machine
   }
@@ -35,7 +37,7 @@ export class Job {
     const { retries = Number.POSITIVE_INFINITY, retryForMs = Number.POSITIVE_INFINITY } = this.#rules
     // An attempt that is still open was left by an earlier agent. It may have run, so it is not repeated.
     if (isAttemptOpen) this.#end('unknown', 'its agent ended while it started the process')
-    else if (job.failures > retries || (job.failures > 0 && this.#machine.wallMs() >= job.startedWallMs + retryForMs))
+    else if (job.failures > retries || (job.failures > 0 && this.#ageOf(job) >= retryForMs))
       this.#end(job.hasTimedOut ? 'timed-out' : 'failed', job.reason, job.cause)
   }
 
@@ -64,7 +66,14 @@ export class Job {
     const reason = stop?.why ?? end.reason
     const { cause } = stop ?? end
     const hasTimedOut = cause.kind === 'job-timeout'
-    this.#update({ endedWallMs: end.wallMs ?? this.#machine.wallMs(), reason, cause, hasTimedOut })
+    // The keepers take the run's duration from its two times, so a step of the wall clock must not come between them.
+    const agoMs = end.wallMs === undefined ? 0 : this.#machine.wallMs() - end.wallMs
+    this.#update({
+      endedWallMs: job.startedWallMs + Math.max(0, Math.round(this.#ageOf(job) - agoMs)),
+      reason,
+      cause,
+      hasTimedOut,
+    })
     if (!stop && end.code === 0) this.#end('succeeded', '', cause)
     // Without its exit code, the job may have succeeded.
     else if (cause.kind === 'exit-lost' && this.#rules) this.#end('unknown', reason, cause)
@@ -94,8 +103,18 @@ export class Job {
     return order.generation === report.generation ? order.job : undefined
   }
 
-  #count(startedWallMs = this.#machine.wallMs()): void {
+  #ageOf({ startedWallMs }: JobReport): number {
+    return this.#began?.wallMs === startedWallMs
+      ? this.#machine.monotonicMs() - this.#began.monotonicMs
+      : this.#machine.wallMs() - startedWallMs
+  }
+
+  /** `earlierWallMs`: the start of an attempt that an older agent made. */
+  #count(earlierWallMs?: number): void {
     const { report } = this.#saved
+    const startedWallMs = earlierWallMs ?? this.#machine.wallMs()
+    if (!report.job && earlierWallMs === undefined)
+      this.#began = { wallMs: startedWallMs, monotonicMs: this.#machine.monotonicMs() }
     const job = report.job ?? { attempts: 0, failures: 0, startedWallMs, reason: '', cause: OTHER }
     this.#saved.report = { ...report, job: { ...job, attempts: job.attempts + 1 } }
   }

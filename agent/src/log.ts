@@ -176,7 +176,7 @@ export class Log {
       const last = Buffer.from('\n')
       fs.readSync(descriptor, last, 0, 1, Math.max(0, size - 1))
       const isInLine = last.toString() !== '\n'
-      if (isShared && (isInLine || size === 0 || Date.now() - mtimeMs < limits.quietLogMs)) return false
+      if (isShared && (isInLine || size === 0 || Math.abs(Date.now() - mtimeMs) < limits.quietLogMs)) return false
       fs.writeSync(descriptor, isInLine ? `\n${text}` : text)
       return true
     } catch {

@@ -42,6 +42,7 @@ export interface Machine {
   memoryBytes(): number
   listeningPorts(): Promise<number[]>
   readonly whyNotRunnable: typeof whyNotRunnable
+  /** Counts from the machine's boot, so the next agent can compare its readings with this one's. */
   monotonicMs(): number
   wallMs(): number
   /** Returns a function that cancels the timer. */
@@ -63,6 +64,12 @@ export interface Machine {
 export const sleep = (machine: Machine, delayMs: number): Promise<void> =>
   new Promise((resolve) => machine.setTimer(delayMs, resolve))
 
+/** Returns a wall clock that follows no step ahead, for the ages of things that are deleted when they are old. */
+export function cautiousClock(machine: Pick<Machine, 'monotonicMs' | 'wallMs'>): () => number {
+  const offsetMs = machine.wallMs() - machine.monotonicMs()
+  return () => Math.min(machine.wallMs(), machine.monotonicMs() + offsetMs)
+}
+
 export const thisMachine: Machine = {
   pid: process.pid,
   proc,
@@ -79,7 +86,7 @@ export const thisMachine: Machine = {
   memoryBytes: () => Math.min(totalmem(), process.constrainedMemory() || Number.POSITIVE_INFINITY),
   listeningPorts,
   whyNotRunnable,
-  monotonicMs: () => performance.now(),
+  monotonicMs: () => Number(process.hrtime.bigint()) / 1e6,
   wallMs: () => Date.now(),
   setTimer(delayMs, fire) {
     const timer = setTimeout(fire, delayMs)
@@ -102,9 +109,11 @@ export const thisMachine: Machine = {
     for (const name of await readdir(parent)) {
       const folder = join(parent, name)
       if (isUsed(folder)) continue
-      const isOld = Date.now() - (await stat(folder)).mtimeMs > ageMs
+      const isOld = cautiousNowMs() - (await stat(folder)).mtimeMs > ageMs
       // Checked again, because the folder may have come into use during the `stat`.
       if (isOld && !isUsed(folder)) await removeTree(folder)
     }
   },
 }
+
+const cautiousNowMs = cautiousClock(thisMachine)

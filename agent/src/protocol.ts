@@ -37,7 +37,7 @@ export interface Explained {
 }
 
 /** The values of `Following.features`. */
-export type Feature = 'trials' | 'data' | 'process-values' | 'secrets' | 'exits' | 'start'
+export type Feature = 'trials' | 'data' | 'process-values' | 'secrets' | 'exits' | 'start' | 'clock'
 
 /** The values that a rendered config can reference as `${ref:process#/…}`. */
 export interface ProcessValues {

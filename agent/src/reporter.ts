@@ -4,10 +4,11 @@ import { reasonOf } from './errors.js'
 import type { Host } from './host.js'
 import { limits } from './limits.js'
 import type { Link } from './link.js'
+import { cautiousClock } from './machine.js'
 import type { Ability, Feature, Fetched, Inventory, PreflightResult, Report } from './protocol.js'
 
 /** The optional parts of the protocol that this agent supports. */
-export const features: readonly Feature[] = ['trials', 'data', 'process-values', 'secrets', 'exits', 'start']
+export const features: readonly Feature[] = ['trials', 'data', 'process-values', 'secrets', 'exits', 'start', 'clock']
 
 /** The current state of the host. A change must replace a report or a list of results, never alter it. */
 export interface ReportSources {
@@ -23,6 +24,7 @@ export class Reporter {
   readonly #host: Host
   readonly #link: Link
   readonly #sources: ReportSources
+  readonly #nowMs: () => number
   /** What this host offers: features, users, folders and memory. */
   #ability: Ability | undefined
   /** The objects that the keepers have received on this stream. A changed report is a new object, so it is absent. */
@@ -33,6 +35,7 @@ export class Reporter {
     this.#host = host
     this.#link = link
     this.#sources = sources
+    this.#nowMs = cautiousClock(host.machine)
   }
 
   /** Makes the next report send everything again. */
@@ -83,7 +86,7 @@ export class Reporter {
     const ability: Ability = {
       features,
       ...offerOf(allowed),
-      exits: exits.paths(machine.wallMs()),
+      exits: exits.paths(this.#nowMs()),
       memoryBytes: this.#ability?.memoryBytes ?? machine.memoryBytes(),
       data: (await data.list().catch(() => this.#ability?.data ?? [])).slice(0, limits.dataFoldersMax),
     }

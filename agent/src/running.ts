@@ -79,7 +79,10 @@ export class Running {
     this.started = started
     this.tree = machine.treeOf(started.id, started.launch.marker)
     this.#hasLiveParent = child !== undefined || (started.parent !== undefined && machine.proc.isAlive(started.parent))
-    this.#beganMs = machine.monotonicMs() - Math.max(0, machine.wallMs() - started.wallMs)
+    // The monotonic clock begins anew at a boot, which a living process has not seen.
+    const isSameBoot = child !== undefined || machine.proc.isAlive(started.id)
+    const byWallMs = machine.monotonicMs() - Math.max(0, machine.wallMs() - started.wallMs)
+    this.#beganMs = isSameBoot ? (started.monotonicMs ?? byWallMs) : byWallMs
     this.#measured = { ...(child && { cpuSeconds: 0 }), atMs: machine.monotonicMs() }
     this.ended = new Promise<ProcessExit>((resolve) => {
       this.#resolveEnded = resolve
@@ -191,7 +194,7 @@ export class Running {
   #beginStopTime(): void {
     if (this.#cancelDeadline) return
     const { started } = this
-    const [nowMs, stopMs] = [this.#machine.wallMs(), this.#options.stopMs()]
+    const [nowMs, stopMs] = [Math.round(started.wallMs + this.ageMs), this.#options.stopMs()]
     started.signalledWallMs ??= nowMs
     // The timeout runs from the first stop signal, which an earlier agent may have sent.
     const leftMs = Math.min(stopMs, Math.max(0, started.signalledWallMs + stopMs - nowMs))
@@ -222,10 +225,7 @@ export class Running {
       if (first !== undefined) {
         // The time between the main process's exit and this signal does not count for the timeout.
         if (!started.isRestSignalled && started.signalledWallMs !== undefined)
-          started.signalledWallMs += Math.max(
-            0,
-            this.#machine.wallMs() - (this.exit?.wallMs ?? Number.POSITIVE_INFINITY),
-          )
+          started.signalledWallMs += Math.max(0, Math.round(this.ageMs - (this.exit?.ageMs ?? this.ageMs)))
         started.isRestSignalled = true
         late = `${first}${others.length > 0 ? ` and ${others.length} more` : ''}`
         this.delay = `waits for ${late} to end`
@@ -245,7 +245,9 @@ export class Running {
   #end(ofParent?: Ending): void {
     if (this.exit) return
     const { code, signal, wallMs } = this.#machine.readEnding(this.started) ?? ofParent ?? {}
-    const agoMs = wallMs === undefined ? 0 : Math.max(0, this.#machine.wallMs() - wallMs)
+    const byFileMs = wallMs === undefined ? 0 : Math.max(0, this.#machine.wallMs() - wallMs)
+    // An exit long before the start means that the wall clock has stepped.
+    const agoMs = byFileMs > this.ageMs + limits.scriptEndMs ? 0 : byFileMs
     const ageMs = Math.max(0, Math.round(this.ageMs - agoMs))
     const killed = this.#killedFor
     const { how, cause } = killed ? { how: `killed for ${killed.what},`, cause: killed.cause } : ownEndOf(code, signal)

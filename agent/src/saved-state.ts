@@ -47,6 +47,8 @@ export interface Started {
   relay?: ProcessId | undefined
   launch: Launch
   readonly wallMs: number
+  /** The same moment by `Machine.monotonicMs`. Absent if an agent up to 0.12.0 started the process. */
+  readonly monotonicMs?: number
   files?: ProgramFiles | undefined
   /** The newest `deploy.stopSignal` of its version. */
   stopSignal?: string | undefined
@@ -57,7 +59,10 @@ export interface Started {
   stop?: Stop
   /** The stack trace that was taken before its stop. */
   stack?: Stack
-  /** When it got the stop signal. The next agent sends none, because many programs exit at once on a second one. */
+  /**
+   * When it got the stop signal: `wallMs` plus its age. The next agent sends none, because many programs exit at once
+   * on a second one.
+   */
   signalledWallMs?: number
   /** True once the descendants that outlived the main process have got the stop signal too. */
   isRestSignalled?: boolean

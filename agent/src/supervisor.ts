@@ -185,8 +185,9 @@ export class Supervisor {
   /** Saves what the next agent needs to adopt the process, and reports its start. */
   #recordStart(launch: Launch, { id, parent, relay }: Child, files: Started['files']): Started {
     const { path, program } = launch.order
-    const wallMs = this.#host.machine.wallMs()
-    const started = { id, parent, relay, launch, files, stopSignal: program.stopSignal, wallMs }
+    const { machine } = this.#host
+    const times = { wallMs: machine.wallMs(), monotonicMs: machine.monotonicMs() }
+    const started = { id, parent, relay, launch, files, stopSignal: program.stopSignal, ...times }
     this.saved.started = started
     this.#instance.setState('launching', '', {
       pid: id.pid,

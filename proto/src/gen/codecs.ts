@@ -32,8 +32,8 @@ const AgentProgram_OnChangeNumbers: Record<string, number> = { ON_CHANGE_UNSPECI
 const AgentProgram_OnChangeNames: Record<number, string> = { 0: 'ON_CHANGE_UNSPECIFIED', 1: 'ON_CHANGE_RESTART', 2: 'ON_CHANGE_SIGNAL', 3: 'ON_CHANGE_REREAD' }
 const AgentProgram_OnChangeOf = (number: number): string | number => AgentProgram_OnChangeNames[number] ?? number
 
-const AgentQuestion_KindNumbers: Record<string, number> = { KIND_UNSPECIFIED: 0, KIND_LOGS: 1, KIND_USAGE: 2, KIND_REPORT: 3, KIND_DELETE_DATA: 4, KIND_EXITS: 5, KIND_START: 6 }
-const AgentQuestion_KindNames: Record<number, string> = { 0: 'KIND_UNSPECIFIED', 1: 'KIND_LOGS', 2: 'KIND_USAGE', 3: 'KIND_REPORT', 4: 'KIND_DELETE_DATA', 5: 'KIND_EXITS', 6: 'KIND_START' }
+const AgentQuestion_KindNumbers: Record<string, number> = { KIND_UNSPECIFIED: 0, KIND_LOGS: 1, KIND_USAGE: 2, KIND_REPORT: 3, KIND_DELETE_DATA: 4, KIND_EXITS: 5, KIND_START: 6, KIND_CLOCK: 7 }
+const AgentQuestion_KindNames: Record<number, string> = { 0: 'KIND_UNSPECIFIED', 1: 'KIND_LOGS', 2: 'KIND_USAGE', 3: 'KIND_REPORT', 4: 'KIND_DELETE_DATA', 5: 'KIND_EXITS', 6: 'KIND_START', 7: 'KIND_CLOCK' }
 const AgentQuestion_KindOf = (number: number): string | number => AgentQuestion_KindNames[number] ?? number
 
 const AgentRun_StateNumbers: Record<string, number> = { STATE_UNSPECIFIED: 0, STATE_PLACED: 1, STATE_FETCHING: 2, STATE_FAILED: 3, STATE_LAUNCHING: 4, STATE_RUNNING: 5, STATE_BACKOFF: 6, STATE_STOPPING: 7, STATE_STOPPED: 8, STATE_DONE: 9 }
@@ -209,6 +209,10 @@ function readAgentAbility(reader: WireReader, end: number): AgentAbility__Output
 }
 
 function writeAgentAnswer(writer: WireWriter, message: AgentAnswer): void {
+  if (message.wallMs != null) {
+    if (!writer.uint64(message.wallMs)) writer.byte(0)
+    writer.byte(48)
+  }
   if (message.exits != null) {
     const before = writer.size
     writeKeptExitList(writer, message.exits)
@@ -243,6 +247,7 @@ function readAgentAnswer(reader: WireReader, end: number): AgentAnswer__Output {
   let logs: AgentAnswer__Output['logs'] | undefined = undefined
   let usage: AgentAnswer__Output['usage'] | undefined = undefined
   let exits: AgentAnswer__Output['exits'] | undefined = undefined
+  let wallMs: AgentAnswer__Output['wallMs'] | undefined = undefined
   let kind: AgentAnswer__Output['kind'] | undefined
   while (reader.at < end) {
     const tag = reader.varint()
@@ -252,11 +257,12 @@ function readAgentAnswer(reader: WireReader, end: number): AgentAnswer__Output {
       case 26: logs = readAgentLogPage(reader, reader.inner(end)) as AgentAnswer__Output['logs']; kind = 'logs'; break
       case 34: usage = readAgentUsageMap(reader, reader.inner(end)) as AgentAnswer__Output['usage']; kind = 'usage'; break
       case 42: exits = readKeptExitList(reader, reader.inner(end)) as AgentAnswer__Output['exits']; kind = 'exits'; break
+      case 48: wallMs = reader.uint64(); kind = 'wallMs'; break
       default: reader.skip(tag)
     }
   }
   reader.close(end)
-  return { id, error, logs, usage, exits, kind } as AgentAnswer__Output
+  return { id, error, logs, usage, exits, wallMs, kind } as AgentAnswer__Output
 }
 
 function writeAgentArtefact(writer: WireWriter, message: AgentArtefact): void {

@@ -2309,7 +2309,8 @@ export const descriptor: object = {
           "KIND_REPORT": 3,
           "KIND_DELETE_DATA": 4,
           "KIND_EXITS": 5,
-          "KIND_START": 6
+          "KIND_START": 6,
+          "KIND_CLOCK": 7
          }
         }
        }
@@ -2321,7 +2322,8 @@ export const descriptor: object = {
           "error",
           "logs",
           "usage",
-          "exits"
+          "exits",
+          "wallMs"
          ]
         }
        },
@@ -2345,6 +2347,10 @@ export const descriptor: object = {
         "exits": {
          "type": "KeptExitList",
          "id": 5
+        },
+        "wallMs": {
+         "type": "uint64",
+         "id": 6
         }
        }
       },

@@ -64,6 +64,8 @@ export interface AgentAnswer {
   readonly logs?: AgentLogPage | undefined
   readonly usage?: AgentUsageMap | undefined
   readonly exits?: KeptExitList | undefined
+  /** the host's clock */
+  readonly wallMs?: number | undefined
 }
 
 /** The files of a program. */
@@ -134,7 +136,7 @@ export interface AgentFetched {
 export interface AgentFollow {
   /** the agent's current orders; after a restore they show the keepers what runs */
   readonly follows: readonly AgentOrder[]
-  /** What the agent supports. `trials`: it answers trials. `data`: it knows `deploy.data`. `process-values`: it fills in `${ref:process#/…}`. `secrets`: it masks secrets in its files. `exits`: it stores exits. `start`: it answers KIND_START. */
+  /** What the agent supports. `trials`: it answers trials. `data`: it knows `deploy.data`. `process-values`: it fills in `${ref:process#/…}`. `secrets`: it masks secrets in its files. `exits`: it stores exits. `start`: it answers KIND_START. `clock`: it answers KIND_CLOCK. */
   readonly features: readonly string[]
 }
 
@@ -337,7 +339,7 @@ export interface AgentQuestion {
   readonly cursor?: string | undefined
 }
 
-export type AgentQuestionKind = 'logs' | 'usage' | 'report' | 'delete-data' | 'exits' | 'start'
+export type AgentQuestionKind = 'logs' | 'usage' | 'report' | 'delete-data' | 'exits' | 'start' | 'clock'
 
 /** The actual state of a host. At most one report is in flight, so an older report never overwrites a newer one. */
 export interface AgentReport {
@@ -795,7 +797,7 @@ export const enums: Readonly<Record<string, Readonly<Record<string, string>>>> =
   AgentOrderPin: {"PIN_NEW":"new","PIN_MADE":"made"},
   AgentOrderWant: {"WANT_RUN":"run","WANT_LEAVE":"leave","WANT_STOP":"stop","WANT_KILL":"kill"},
   AgentProgramOnChange: {"ON_CHANGE_RESTART":"restart","ON_CHANGE_SIGNAL":"signal","ON_CHANGE_REREAD":"reread"},
-  AgentQuestionKind: {"KIND_LOGS":"logs","KIND_USAGE":"usage","KIND_REPORT":"report","KIND_DELETE_DATA":"delete-data","KIND_EXITS":"exits","KIND_START":"start"},
+  AgentQuestionKind: {"KIND_LOGS":"logs","KIND_USAGE":"usage","KIND_REPORT":"report","KIND_DELETE_DATA":"delete-data","KIND_EXITS":"exits","KIND_START":"start","KIND_CLOCK":"clock"},
   AgentRunState: {"STATE_PLACED":"placed","STATE_FETCHING":"fetching","STATE_FAILED":"failed","STATE_LAUNCHING":"launching","STATE_RUNNING":"running","STATE_BACKOFF":"backoff","STATE_STOPPING":"stopping","STATE_STOPPED":"stopped","STATE_DONE":"done"},
   AnswerState: {"ANSWER_STATE_DONE":"done","ANSWER_STATE_FAILED":"failed","ANSWER_STATE_REFUSED":"refused","ANSWER_STATE_UNKNOWN":"unknown"},
   LifeState: {"LIFE_STATE_JOINED":"joined","LIFE_STATE_STANDBY":"standby","LIFE_STATE_STARTING":"starting","LIFE_STATE_ACTIVE":"active","LIFE_STATE_DRAINING":"draining","LIFE_STATE_STOPPING":"stopping"},
@@ -806,7 +808,7 @@ export type Field = readonly [name: string, type: string, rule: 'one' | 'optiona
 
 export const messages: Readonly<Record<string, readonly Field[]>> = {
   AgentAbility: [["bindings","AgentBindingList","optional"],["data","string","list"],["defaultUser","string","optional"],["exits","AgentPathList","optional"],["features","string","list"],["folders","string","list"],["memoryBytes","uint64","one"],["users","string","list"]],
-  AgentAnswer: [["error","string","optional"],["exits","KeptExitList","optional"],["id","string","one"],["logs","AgentLogPage","optional"],["usage","AgentUsageMap","optional"]],
+  AgentAnswer: [["error","string","optional"],["exits","KeptExitList","optional"],["id","string","one"],["logs","AgentLogPage","optional"],["usage","AgentUsageMap","optional"],["wallMs","uint64","optional"]],
   AgentArtefact: [["from","string","one"],["login","string","optional"],["sha256","string","optional"]],
   AgentAsk: [["id","string","one"],["question","AgentQuestion","one"]],
   AgentBinding: [["kind","AgentBindingKind","one"],["name","string","one"],["roles","string","list"]],

@@ -10,13 +10,13 @@ import type { Platform } from '../feature.js'
 
 /** An agent's reply as members exchange it. It is empty when the agent does not answer. */
 interface Reply {
-  readonly answer?: LogPage | Plain.AgentUsageMap | Plain.KeptExitList | true
+  readonly answer?: LogPage | Plain.AgentUsageMap | Plain.KeptExitList | number | true
   readonly error?: string
 }
 
 type Stream = Pick<CallStream<'agent.follow'>, 'signal' | 'send'>
 
-/** Queries agents for logs, exits and usage, which keepers do not store. Requests go via the agent's member. */
+/** Queries agents for logs, exits, usage and their time, which keepers do not store. Requests go via the agent's member. */
 export class Questions {
   readonly #platform: Platform
   readonly #streams = new Map<string, Stream>()
@@ -39,10 +39,12 @@ export class Questions {
     stream.signal.addEventListener('abort', () => streams.get(host) === stream && streams.delete(host))
   }
 
-  answered(host: string, { id, error, logs, usage, exits }: Plain.AgentAnswer): void {
+  answered(host: string, { id, error, logs, usage, exits, wallMs }: Plain.AgentAnswer): void {
     const page = logs && { base64: logs.text.toString('base64'), cursor: logs.cursor, more: logs.more }
     // `true` acknowledges a request that returns no data.
-    this.#waiting.get(`${host}/${id}`)?.(error === undefined ? { answer: page ?? usage ?? exits ?? true } : { error })
+    this.#waiting.get(`${host}/${id}`)?.(
+      error === undefined ? { answer: page ?? usage ?? exits ?? wallMs ?? true } : { error },
+    )
   }
 
   /** Sends a request to a host's agent. Rejects with E_HOST_SILENT, E_TOO_MANY, or E_NOT_FOUND for an agent's error. */

@@ -332,6 +332,7 @@ const (
 	AgentQuestion_KIND_DELETE_DATA AgentQuestion_Kind = 4 // delete a data folder; answered like KIND_REPORT
 	AgentQuestion_KIND_EXITS       AgentQuestion_Kind = 5 // answered with `exits`
 	AgentQuestion_KIND_START       AgentQuestion_Kind = 6 // end a stop by `keeper agent stop`; answered like KIND_REPORT
+	AgentQuestion_KIND_CLOCK       AgentQuestion_Kind = 7 // answered with `wall_ms`
 )
 
 // Enum value maps for AgentQuestion_Kind.
@@ -344,6 +345,7 @@ var (
 		4: "KIND_DELETE_DATA",
 		5: "KIND_EXITS",
 		6: "KIND_START",
+		7: "KIND_CLOCK",
 	}
 	AgentQuestion_Kind_value = map[string]int32{
 		"KIND_UNSPECIFIED": 0,
@@ -353,6 +355,7 @@ var (
 		"KIND_DELETE_DATA": 4,
 		"KIND_EXITS":       5,
 		"KIND_START":       6,
+		"KIND_CLOCK":       7,
 	}
 )
 
@@ -563,7 +566,7 @@ type AgentFollow struct {
 	Follows []*AgentOrder          `protobuf:"bytes,1,rep,name=follows,proto3" json:"follows,omitempty"` // the agent's current orders; after a restore they show the keepers what runs
 	// What the agent supports. `trials`: it answers trials. `data`: it knows `deploy.data`. `process-values`: it fills in
 	// `${ref:process#/…}`. `secrets`: it masks secrets in its files. `exits`: it stores exits.
-	// `start`: it answers KIND_START.
+	// `start`: it answers KIND_START. `clock`: it answers KIND_CLOCK.
 	Features      []string `protobuf:"bytes,2,rep,name=features,proto3" json:"features,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -2226,6 +2229,7 @@ type AgentAnswer struct {
 	//	*AgentAnswer_Logs
 	//	*AgentAnswer_Usage
 	//	*AgentAnswer_Exits
+	//	*AgentAnswer_WallMs
 	Kind          isAgentAnswer_Kind `protobuf_oneof:"kind"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -2311,6 +2315,15 @@ func (x *AgentAnswer) GetExits() *KeptExitList {
 	return nil
 }
 
+func (x *AgentAnswer) GetWallMs() uint64 {
+	if x != nil {
+		if x, ok := x.Kind.(*AgentAnswer_WallMs); ok {
+			return x.WallMs
+		}
+	}
+	return 0
+}
+
 type isAgentAnswer_Kind interface {
 	isAgentAnswer_Kind()
 }
@@ -2331,6 +2344,10 @@ type AgentAnswer_Exits struct {
 	Exits *KeptExitList `protobuf:"bytes,5,opt,name=exits,proto3,oneof"`
 }
 
+type AgentAnswer_WallMs struct {
+	WallMs uint64 `protobuf:"varint,6,opt,name=wall_ms,json=wallMs,proto3,oneof"` // the host's clock
+}
+
 func (*AgentAnswer_Error) isAgentAnswer_Kind() {}
 
 func (*AgentAnswer_Logs) isAgentAnswer_Kind() {}
@@ -2338,6 +2355,8 @@ func (*AgentAnswer_Logs) isAgentAnswer_Kind() {}
 func (*AgentAnswer_Usage) isAgentAnswer_Kind() {}
 
 func (*AgentAnswer_Exits) isAgentAnswer_Kind() {}
+
+func (*AgentAnswer_WallMs) isAgentAnswer_Kind() {}
 
 // One page of a process's log.
 type AgentLogPage struct {
@@ -4388,12 +4407,12 @@ const file_keeper_v1_agent_proto_rawDesc = "" +
 	"\x06values\x18\x02 \x03(\tR\x06values\"P\n" +
 	"\bAgentAsk\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x124\n" +
-	"\bquestion\x18\x02 \x01(\v2\x18.keeper.v1.AgentQuestionR\bquestion\"\xb6\x02\n" +
+	"\bquestion\x18\x02 \x01(\v2\x18.keeper.v1.AgentQuestionR\bquestion\"\xc6\x02\n" +
 	"\rAgentQuestion\x121\n" +
 	"\x04kind\x18\x01 \x01(\x0e2\x1d.keeper.v1.AgentQuestion.KindR\x04kind\x12\x17\n" +
 	"\x04path\x18\x02 \x01(\tH\x00R\x04path\x88\x01\x01\x12\x19\n" +
 	"\x05lines\x18\x03 \x01(\x04H\x01R\x05lines\x88\x01\x01\x12\x1b\n" +
-	"\x06cursor\x18\x04 \x01(\tH\x02R\x06cursor\x88\x01\x01\"\x82\x01\n" +
+	"\x06cursor\x18\x04 \x01(\tH\x02R\x06cursor\x88\x01\x01\"\x92\x01\n" +
 	"\x04Kind\x12\x14\n" +
 	"\x10KIND_UNSPECIFIED\x10\x00\x12\r\n" +
 	"\tKIND_LOGS\x10\x01\x12\x0e\n" +
@@ -4404,16 +4423,19 @@ const file_keeper_v1_agent_proto_rawDesc = "" +
 	"\n" +
 	"KIND_EXITS\x10\x05\x12\x0e\n" +
 	"\n" +
-	"KIND_START\x10\x06B\a\n" +
+	"KIND_START\x10\x06\x12\x0e\n" +
+	"\n" +
+	"KIND_CLOCK\x10\aB\a\n" +
 	"\x05_pathB\b\n" +
 	"\x06_linesB\t\n" +
-	"\a_cursor\"\xcf\x01\n" +
+	"\a_cursor\"\xea\x01\n" +
 	"\vAgentAnswer\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x16\n" +
 	"\x05error\x18\x02 \x01(\tH\x00R\x05error\x12-\n" +
 	"\x04logs\x18\x03 \x01(\v2\x17.keeper.v1.AgentLogPageH\x00R\x04logs\x120\n" +
 	"\x05usage\x18\x04 \x01(\v2\x18.keeper.v1.AgentUsageMapH\x00R\x05usage\x12/\n" +
-	"\x05exits\x18\x05 \x01(\v2\x17.keeper.v1.KeptExitListH\x00R\x05exitsB\x06\n" +
+	"\x05exits\x18\x05 \x01(\v2\x17.keeper.v1.KeptExitListH\x00R\x05exits\x12\x19\n" +
+	"\awall_ms\x18\x06 \x01(\x04H\x00R\x06wallMsB\x06\n" +
 	"\x04kind\"N\n" +
 	"\fAgentLogPage\x12\x12\n" +
 	"\x04text\x18\x01 \x01(\fR\x04text\x12\x16\n" +
@@ -4808,6 +4830,7 @@ func file_keeper_v1_agent_proto_init() {
 		(*AgentAnswer_Logs)(nil),
 		(*AgentAnswer_Usage)(nil),
 		(*AgentAnswer_Exits)(nil),
+		(*AgentAnswer_WallMs)(nil),
 	}
 	file_keeper_v1_agent_proto_msgTypes[25].OneofWrappers = []any{}
 	file_keeper_v1_agent_proto_msgTypes[26].OneofWrappers = []any{}

@@ -3,6 +3,7 @@
 import type { AgentLogPage as _keeper_v1_AgentLogPage, AgentLogPage__Output as _keeper_v1_AgentLogPage__Output } from '../../keeper/v1/AgentLogPage.js';
 import type { AgentUsageMap as _keeper_v1_AgentUsageMap, AgentUsageMap__Output as _keeper_v1_AgentUsageMap__Output } from '../../keeper/v1/AgentUsageMap.js';
 import type { KeptExitList as _keeper_v1_KeptExitList, KeptExitList__Output as _keeper_v1_KeptExitList__Output } from '../../keeper/v1/KeptExitList.js';
+import type { Long } from '@grpc/proto-loader';
 
 export interface AgentAnswer {
   'id'?: (string);
@@ -10,7 +11,8 @@ export interface AgentAnswer {
   'logs'?: (_keeper_v1_AgentLogPage | null);
   'usage'?: (_keeper_v1_AgentUsageMap | null);
   'exits'?: (_keeper_v1_KeptExitList | null);
-  'kind'?: "error"|"logs"|"usage"|"exits";
+  'wallMs'?: (number | string | Long);
+  'kind'?: "error"|"logs"|"usage"|"exits"|"wallMs";
 }
 
 export interface AgentAnswer__Output {
@@ -19,5 +21,6 @@ export interface AgentAnswer__Output {
   'logs'?: (_keeper_v1_AgentLogPage__Output | null);
   'usage'?: (_keeper_v1_AgentUsageMap__Output | null);
   'exits'?: (_keeper_v1_KeptExitList__Output | null);
-  'kind'?: "error"|"logs"|"usage"|"exits";
+  'wallMs'?: (string);
+  'kind'?: "error"|"logs"|"usage"|"exits"|"wallMs";
 }

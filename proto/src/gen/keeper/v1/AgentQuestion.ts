@@ -12,6 +12,7 @@ export const _keeper_v1_AgentQuestion_Kind = {
   KIND_DELETE_DATA: 'KIND_DELETE_DATA',
   KIND_EXITS: 'KIND_EXITS',
   KIND_START: 'KIND_START',
+  KIND_CLOCK: 'KIND_CLOCK',
 } as const;
 
 export type _keeper_v1_AgentQuestion_Kind =
@@ -29,6 +30,8 @@ export type _keeper_v1_AgentQuestion_Kind =
   | 5
   | 'KIND_START'
   | 6
+  | 'KIND_CLOCK'
+  | 7
 
 export type _keeper_v1_AgentQuestion_Kind__Output = typeof _keeper_v1_AgentQuestion_Kind[keyof typeof _keeper_v1_AgentQuestion_Kind]
 
