@@ -3,6 +3,7 @@
 import { join } from 'node:path'
 import type { FileCertificates } from './base/certificate-files.js'
 import type { CleanupStack } from './base/cleanup-stack.js'
+import { ClusterClock } from './base/cluster-clock.js'
 import { type Timings, timed } from './base/durations.js'
 import { version } from './base/version.js'
 import { type AccessFeature, accessFeature } from './features/access/feature.js'
@@ -36,6 +37,8 @@ import { readMemberName } from './model/read.js'
 import { QuorumWatch } from './node/events/quorum-watch.js'
 import { SystemKeys } from './node/events/system-keys.js'
 import { UserEvents } from './node/events/user-events.js'
+import { futureStamps } from './runtime/clock-steps.js'
+import { ClockSync } from './runtime/clock-sync.js'
 import { Controllers } from './runtime/controller.js'
 import { retention } from './runtime/retention.js'
 import { LocalCalls } from './session/grpc/local-calls.js'
@@ -55,6 +58,8 @@ export interface Host extends Pick<Platform, 'member' | 'clock' | 'random' | 'lo
   readonly reserveDescriptors: (descriptors: number) => void
   /** Reports the unresponsive members when the quorum is lost. */
   readonly onSilent: (names: readonly string[]) => void
+  /** The source of the cluster time, if the member uses it already. Default: a new one on top of `clock`. */
+  readonly time?: ClockSync
   /** Compiles what clients apply. Default: a worker thread. */
   readonly compiler?: TreeCompiler
   /** Records the latency of session requests. */
@@ -78,9 +83,12 @@ export interface Assembly {
 
 /** Connects the features. Closing `parts` stops them. */
 export function assemble(host: Host, options: KeeperOptions, parts: CleanupStack): Assembly {
-  const { member, clock, logger, place, tls, peerTls, reserveDescriptors, clients } = host
+  const { member, logger, place, tls, peerTls, reserveDescriptors, clients } = host
+  const time = host.time ?? new ClockSync({ member, logger, clock: new ClusterClock(host.clock) })
+  parts.onClose(() => time.close())
+  const { clock } = time
   const access = accessFeature({ member, clock, logger }, { ...options, tls, peerTls })
-  const platform = openPlatform(host, options, access.gate, parts)
+  const platform = openPlatform({ ...host, clock }, options, access.gate, parts)
   const [execute, requestTimes] = [createRequestExecutor(member, logger), host.timings?.request('Session.Request')]
   const hub = new SessionHub({
     ...platform,
@@ -168,6 +176,8 @@ export function assemble(host: Host, options: KeeperOptions, parts: CleanupStack
   const problems = problemsFeature(platform, {
     ...config.forProblems,
     rows,
+    time,
+    hostTime: (name) => deploy.agents.ask(name, { kind: 'clock' }),
     tokenUses: access.tokenUses,
     profiles: telemetry.forProblems,
     rollouts: rollout.progress,
@@ -215,7 +225,12 @@ export function assemble(host: Host, options: KeeperOptions, parts: CleanupStack
       parts.onClose(() => feature.stop?.())
       feature.start?.()
     }
-    const controllers = [retention(platform), ...features.flatMap((feature) => feature.controllers ?? [])]
+    const controllers = [
+      time.controller,
+      futureStamps(platform, time),
+      retention(platform),
+      ...features.flatMap((feature) => feature.controllers ?? []),
+    ]
     const stops = controllers.map((controller) => platform.controllers.run(controller))
     // All at once, because each may wait for a write that has no quorum.
     parts.onClose(() => Promise.all(stops.map((stop) => stop())))

@@ -4,12 +4,14 @@
  */
 
 import { rm } from 'node:fs/promises'
+import { uptime } from 'node:os'
 import { join } from 'node:path'
 import { assemble, type Host, raftIntervals } from './assemble.js'
 import { hostPortOf, isAnyAddress } from './base/address.js'
 import { type CertificateFiles, FileCertificates } from './base/certificate-files.js'
 import { CleanupStack } from './base/cleanup-stack.js'
 import { type Clock, delay, systemClock } from './base/clock.js'
+import { ClusterClock } from './base/cluster-clock.js'
 import { Timings } from './base/durations.js'
 import { KeeperError } from './base/errors.js'
 import { type Logger, silentLogger } from './base/logger.js'
@@ -22,6 +24,7 @@ import { type HttpSources, listenHttp } from './http/listener.js'
 import { createRegistry } from './http/metrics.js'
 import { startMember } from './node/member/member.js'
 import type { Member } from './node/types.js'
+import { ClockSync } from './runtime/clock-sync.js'
 import { requireSecure } from './session/grpc/listen-address.js'
 import { startApi } from './session/grpc/start-api.js'
 import type { KeeperOptions, RunningKeeper } from './types.js'
@@ -59,9 +62,9 @@ function holdProcess(): () => void {
 }
 
 async function compose(options: KeeperOptions, logger: Logger, cleanup: CleanupStack): Promise<RunningKeeper> {
-  const clock = systemClock
+  const clock = new ClusterClock(systemClock)
   const random = systemRandom
-  const startedUnixMs = clock.wall()
+  const startedAt = clock.monotonic()
   // Check the addresses before the data folder is created.
   const { tls, peerTls } = certificates(options, clock, logger, cleanup)
   const allCertificates = [tls, peerTls].filter((one) => one !== undefined)
@@ -104,6 +107,13 @@ async function compose(options: KeeperOptions, logger: Logger, cleanup: CleanupS
   cleanup.onClose(() => member.stop())
   // Connect to all voters, so that a removed or duplicate member learns of it even if it has nothing to send.
   setup.transport.connect(setup.voters)
+  const time = new ClockSync({
+    member,
+    clock,
+    logger: logger.child({ module: 'clock' }),
+    uptimeMs: () => uptime() * 1_000,
+  })
+  await time.prime()
 
   const clients: string[] = []
   const host: Host = {
@@ -111,7 +121,8 @@ async function compose(options: KeeperOptions, logger: Logger, cleanup: CleanupS
     clock,
     random,
     logger,
-    startedUnixMs,
+    time,
+    startedUnixMs: Math.round(clock.wall() - (clock.monotonic() - startedAt)),
     timings,
     place: setup,
     tls,

@@ -9,7 +9,7 @@ export const clockDriftMax = 0.05
 
 const birthMs = 1_700_000_000_000
 
-/** A machine's clocks: they outlive its processes, run a little wrong, and jump. */
+/** A machine's clocks: they outlive its processes, and jump. The monotonic one may also run a little wrong. */
 export class MachineClock {
   readonly #time: VirtualTime
   #rate = 1
@@ -21,7 +21,7 @@ export class MachineClock {
     this.#time = time
   }
 
-  /** Its seconds are `rate` of the true ones' speed from now on. */
+  /** Its monotonic seconds are `rate` of the true ones' speed from now on. */
   runAt(rate: number): void {
     this.#base = this.#monotonic()
     this.#since = this.#time.now
@@ -31,8 +31,10 @@ export class MachineClock {
   /** The monotonic clock only goes forward. */
   jump(byMs: number): void {
     this.#base += byMs
+    this.#wallOffset += byMs
   }
 
+  /** Steps the wall clock alone, ahead or back. The opposite step corrects it. */
   jumpWall(byMs: number): void {
     this.#wallOffset += byMs
   }
@@ -41,7 +43,7 @@ export class MachineClock {
   for(owner: Owner): Clock {
     return {
       monotonic: () => this.#monotonic() as MonotonicMs,
-      wall: () => (birthMs + Math.floor(this.#monotonic() + this.#wallOffset)) as WallMs,
+      wall: () => (birthMs + Math.floor(this.#time.now + this.#wallOffset)) as WallMs,
       // A delay that is lost in rounding would never let its deadline come.
       setTimer: (delayMs, fire) =>
         this.#time.after(delayMs > 0 ? Math.max(1e-6, delayMs / this.#rate) : 0, fire, owner, 'timers'),

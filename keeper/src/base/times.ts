@@ -10,6 +10,12 @@ export function durationOf(text: string): number {
   return Number(match?.[1]) * (units[match?.[2] ?? ''] ?? Number.NaN)
 }
 
+/** A duration in the largest unit of which it has about two: `45 s`, `60 min`, `8 h`, `3 d`. */
+export function spokenDuration(ms: number): string {
+  const unit = ['d', 'h', 'min'].find((name) => ms >= 1.9 * durationOf(`1${name}`)) ?? 's'
+  return `${Math.round(ms / durationOf(`1${unit}`))} ${unit}`
+}
+
 /** The first and the last millisecond that a time names: `14:05` is a minute, and `2026-03-01` a day. Unix time. */
 export interface Span {
   readonly firstMs: number

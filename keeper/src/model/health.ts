@@ -149,7 +149,9 @@ function crashHealth(
     // A late program was killed `startMs` after its start, so the fault dates from that start.
     return state === 'running' ? undefined : reported('late', last, failingSinceWallMs - role.startMs)
   // A crash loop: the process has exited repeatedly or crashed before, and its last two exits were close together.
-  const isLoop = (restarts > 1 || wasCrashing) && last.wallMs - (run.exits.at(-2)?.wallMs ?? 0) <= limits.crashLoopMs
+  // The host's clock may have stepped back between them, but they are at least the last process's age apart.
+  const gapMs = Math.max(last.wallMs - (run.exits.at(-2)?.wallMs ?? 0), last.ageMs ?? 0)
+  const isLoop = (restarts > 1 || wasCrashing) && gapMs <= limits.crashLoopMs
   // It has recovered once it has clearly outlived its previous run.
   const hasRecovered =
     state === 'running' && nowMs - sinceWallMs > Math.max(limits.crashLoopRecoveredMs, 1.5 * (last.ageMs ?? 0))

@@ -26,4 +26,24 @@ export const runtimeLimits = {
   statusAskMs: 300,
   /** Timeline entries queued at one member. Further ones are only counted. */
   notesWaitingMax: 10_000,
+
+  // Clocks
+  clockToleranceMs: 2_000, // difference from the cluster time above which the clock of a keeper or a host is a problem
+  clockSlewPercent: 5, // how much faster or slower the cluster time runs to follow a smaller difference
+  clockStepAfterMs: 300_000, // time for which most keepers' clocks must differ before the cluster time steps to them
+  clockStepAfterMsMax: 3_600_000, // the same while a rollout, a start or a job is in progress
+  clockHostsMs: 8_000, // interval at which the leader reads the clocks of hosts
+  clockHostsMax: 100, // hosts whose clocks it reads each time
+  firedSpansMax: 8, // unbroken series of firings that a job or a schedule remembers, so as to repeat none
+  /** Interval at which a member looks for a step of its own machine's clock. */
+  clockCheckMs: 1_000,
+  /** Interval at which members compare their clocks while nothing happens. */
+  clockCompareMs: 10_000,
+  /** Timeout for another member's time. */
+  clockAskMs: 1_000,
+  /** Time for which a starting keeper waits for the cluster time, and the interval at which it asks. */
+  clockFirstMs: 1_000,
+  clockRetryMs: 50,
+  /** The error that comes from clocks that count in whole milliseconds. */
+  clockRoundingMs: 2,
 } as const

@@ -57,7 +57,11 @@ export class Restarts {
     if (run.state === 'failed' || (run.state === 'backoff' && run.restarts >= limits.longBackoffExits)) {
       draft.watch()
       const triedMs = run.state === 'failed' ? 0 : run.sinceWallMs - (run.exits.at(-1)?.ageMs ?? 0)
-      const isChanged = role.isChangedSince(instanceOf(instance.path), Math.max(triedMs, instance.placement.wallMs))
+      const isChanged = role.isChangedSince(
+        instanceOf(instance.path),
+        Math.max(triedMs, instance.placement.wallMs),
+        fleet.nowMs,
+      )
       return isChanged ? { reason: 'its configs have changed' } : undefined
     }
 

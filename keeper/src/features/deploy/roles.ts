@@ -4,6 +4,7 @@ import type { Program, WantedArtefact } from '@keeper/agent'
 import { wantedBy } from '@keeper/agent/wanted'
 import { limits } from '../../base/limits.js'
 import { within } from '../../model/audience.js'
+import { isFuture } from '../../model/clocks.js'
 import { everything, readRecord, type Stored } from '../../model/read.js'
 import type { ConfigRecord } from '../../model/records/config.js'
 import { type HostRecord, hasProcessMark } from '../../model/records/deploy.js'
@@ -38,7 +39,7 @@ export interface Role extends DeploySpec, Pick<RoleSpec, 'away' | 'slots' | 'sta
   /** True if the rollout's old program uses the SDK. A new process then counts as up only after it opens a session. */
   readonly mustJoin: boolean
   /** Has a change of the role's configs reached an instance after this time? */
-  isChangedSince(instance: string, wallMs: number): boolean
+  isChangedSince(instance: string, wallMs: number, nowMs: number): boolean
   /** Does a config that the program renders reference `${ref:process#…}`? */
   asksForProcess?(program: Program): boolean
 }
@@ -75,12 +76,12 @@ export function readDeployedRole(store: StoreReader, name: string): Role | undef
         : newest,
     isReachedByRollout: (instance) => running?.rollout.hasReached(name, instance) === true,
     mustJoin: running?.part.mustJoin === true,
-    isChangedSince: (instance, wallMs) =>
+    isChangedSince: (instance, wallMs, nowMs) =>
       running
         ? // `turns` lists the instances of each step, and `step` counts from 1. Only the current step's instances count.
           running.part.turns[running.part.step - 1]?.includes(instance) === true &&
           (running.part.stepWallMs ?? 0) > wallMs
-        : isPublishedSince(store, name, wallMs),
+        : isPublishedSince(store, name, wallMs, nowMs),
   }
 }
 
@@ -92,7 +93,7 @@ function asksForProcess(store: StoreReader, { render = {} }: Program): boolean {
 }
 
 /** Has a change set after `wallMs` changed a config that the role may get? Only the newest few are checked. */
-function isPublishedSince(store: StoreReader, role: string, wallMs: number): boolean {
+function isPublishedSince(store: StoreReader, role: string, wallMs: number, nowMs: number): boolean {
   const range = { ...everything, ...recordRange(DEFAULT_NAMESPACE, 'changeset'), limit: limits.curingChangesMax }
   const isForRole = (name: string): boolean => {
     const config = readRecord(store, DEFAULT_NAMESPACE, 'config', name)?.record
@@ -101,7 +102,7 @@ function isPublishedSince(store: StoreReader, role: string, wallMs: number): boo
   return store
     .range('system', { ...range, sortTarget: 'key', sortOrder: 'descend' })
     .kvs.map(({ value }) => decodeRecord('changeset', value))
-    .some((set) => set.wallMs > wallMs && set.names.some(isForRole))
+    .some((set) => set.wallMs > wallMs && !isFuture(set.wallMs, nowMs) && set.names.some(isForRole))
 }
 
 /** The roles with `deploy`, by name. */
