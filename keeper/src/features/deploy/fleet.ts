@@ -2,6 +2,7 @@
 
 import type { Holder } from '@keeper/agent'
 import { groupBy } from '../../base/lists.js'
+import { firedSpansSince } from '../../model/firings.js'
 import { type Health, healthOf, type Moment } from '../../model/health.js'
 import type { Process } from '../../model/process.js'
 import { currentRun, instanceOf, probeFaultOf, readProcess, roleOf } from '../../model/process.js'
@@ -67,6 +68,8 @@ export interface Fleet extends Moment {
   readonly isPaused: boolean
   /** Set if a restore found other programs running than the snapshot wants. `keeper control resume` clears it. */
   readonly restore: PausedRecord | undefined
+  /** True if every keeper knows `JobState.fired`. */
+  readonly keepsFiredSpans?: boolean
 }
 
 export const mayRun = (fleet: Pick<Fleet, 'rightsOf'>, host: string, role: string): boolean =>
@@ -164,6 +167,7 @@ export class FleetCache {
       brake: readBrake(store),
       isPaused: isControlPaused(store),
       restore: readRecord(store, namespace, 'paused', 'restore')?.record,
+      keepsFiredSpans: store.clusterVersion() >= firedSpansSince,
     }
   }
 

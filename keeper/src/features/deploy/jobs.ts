@@ -3,6 +3,8 @@
 import type { JobRules, ProcessCause } from '@keeper/agent'
 import { Cron } from 'croner'
 import { limits } from '../../base/limits.js'
+import { isFuture } from '../../model/clocks.js'
+import { nextUnfired, spansUpTo, withFired } from '../../model/firings.js'
 import { attemptsHere, attemptsOf, endOf, runOf } from '../../model/job.js'
 import { currentRun, instanceOf } from '../../model/process.js'
 import { isFromBeforeRestore, isKept, type PlacementRecord } from '../../model/records/deploy.js'
@@ -88,8 +90,13 @@ class JobPlanner {
     // A changed schedule starts from now. Otherwise it would fire for a time that has already passed.
     if (job.at !== undefined ? job.at !== at : isNewFile) {
       const run = job.run && { ...job.run, untilWallMs: undefined }
-      return { next: this.#with({ at, afterWallMs: nowMs, run }) }
+      return { next: this.#with({ at, afterWallMs: nowMs, fired: undefined, run }) }
     }
+    // The time has stepped back. The job goes on from now, without the firings that it has had.
+    if (this.#fleet.keepsFiredSpans && isFuture(job.afterWallMs, nowMs))
+      return {
+        next: this.#with({ afterWallMs: nowMs, fired: spansUpTo(job.fired, job.afterWallMs), skipped: undefined }),
+      }
     const isFrozenByRestore = restore !== undefined && isKept(placement) && job.isDue
     if (isNewFile && !isFrozenByRestore)
       return { next: { ...placement, ...release, keptRevision: undefined, stray: undefined } }
@@ -118,7 +125,7 @@ class JobPlanner {
     const untilWallMs = typeof next === 'number' ? next : undefined
     // Without a firing, `keeper restart` has asked for this run. `restart` holds its reason.
     const run = { firingWallMs: firing ?? nowMs, cause: firing ? undefined : placement.restart, untilWallMs }
-    const job = { ...this.#job, isDue: true, afterWallMs: firing ?? this.#job.afterWallMs, run, skipped: undefined }
+    const job = { ...this.#job, isDue: true, ...(firing && this.#afterFiring(firing)), run, skipped: undefined }
     return { next: { ...this.#context.nextGeneration(run.cause ?? 'its time has come'), job } }
   }
 
@@ -240,6 +247,11 @@ class JobPlanner {
     return this.#with({ afterWallMs: last, skipped, fault })
   }
 
+  #afterFiring(firing: number): Pick<JobState, 'afterWallMs' | 'fired'> {
+    const { fired, afterWallMs } = this.#job
+    return { afterWallMs: firing, ...(this.#fleet.keepsFiredSpans && { fired: withFired(fired, afterWallMs, firing) }) }
+  }
+
   #with(more: Partial<JobState>): PlacementRecord {
     return { ...this.#instance.placement, job: { ...this.#job, ...more } }
   }
@@ -247,10 +259,12 @@ class JobPlanner {
   /** `passed`: the unhandled firings up to a time. `next`: the firing after them, or why there is none. */
   #firings(untilMs: number): { passed: number[]; next: number | string } {
     const passed: number[] = []
-    let next = nextFiring(this.#schedule, this.#job.afterWallMs)
+    const after = (wallMs: number): number | string =>
+      nextUnfired(this.#job.fired, wallMs, (ms) => nextFiring(this.#schedule, ms))
+    let next = after(this.#job.afterWallMs)
     while (typeof next === 'number' && next <= untilMs && passed.length < limits.firingsPerStep) {
       passed.push(next)
-      next = nextFiring(this.#schedule, next)
+      next = after(next)
     }
     return { passed, next }
   }

@@ -1,6 +1,7 @@
 /** Assigns handler tasks to processes, with retries and a rate limit. */
 
 import { limits } from '../../../base/limits.js'
+import { isFuture } from '../../../model/clocks.js'
 import { lifeStateOf, readProcess, roleOf } from '../../../model/process.js'
 import { hasRecord, isControlPaused, readRecords } from '../../../model/read.js'
 import type { HandlerEvent, LifeStateName, ServesRecord, TaskRecord } from '../../../model/records/control.js'
@@ -69,7 +70,9 @@ export function assign(tx: Tx, tasks: Map<string, TaskRecord>, servers: readonly
   if (servers.length === 0 || isControlPaused(tx.store)) return
   for (const [path, task] of waiting) {
     if (running >= limits.eventsAtOnceMax) return
-    if ((task.notBeforeWallMs ?? 0) > now) continue
+    const leftMs = (task.notBeforeWallMs ?? 0) - now
+    // A longer wait than any pause is left over from a time that has stepped back.
+    if (leftMs > 0 && !isFuture(leftMs, Math.max(limits.handlerRetryMsMax, minuteMs))) continue
     const { event, next, attempt, failures, reason } = task
     const unassigned = { v: 1, event, ...(next && { next }), attempt } as const
     const handles = ({ keys }: Server): boolean => keysOf(event).some((key) => keys.has(key))
@@ -84,7 +87,7 @@ export function assign(tx: Tx, tasks: Map<string, TaskRecord>, servers: readonly
     }
     // Each config event has a path of its own, so the rate limit counts those events by config name.
     const about = `${roleOf(path)} ${event.configs ? `config ${event.configs[0]}` : path}`
-    const times = (recent.get(about) ?? []).filter((at) => now - at < minuteMs)
+    const times = (recent.get(about) ?? []).filter((at) => Math.abs(now - at) < minuteMs)
     if (times.length >= limits.eventsPerMinuteMax && event.kind !== 'schedule') {
       const why = `it had ${times.length} events of this in a minute: does the handler cause them itself?`
       tasks.set(path, { ...unassigned, notBeforeWallMs: (times[0] ?? now) + minuteMs, reason: why })

@@ -1,6 +1,8 @@
 import { createHash } from 'node:crypto'
 import { briefList } from '../../../base/brief-list.js'
 import { limits } from '../../../base/limits.js'
+import { isFuture } from '../../../model/clocks.js'
+import { type FiredSpan, firedSpansSince, nextUnfired, spansUpTo, spanWith, withFired } from '../../../model/firings.js'
 import { roleOf } from '../../../model/process.js'
 import { isControlPaused, readRecords } from '../../../model/read.js'
 import type { HandlerEvent, HandlingRecord, TaskRecord } from '../../../model/records/control.js'
@@ -112,12 +114,9 @@ class EventQueue implements Reconciler {
       // The id includes the store epoch, because revisions repeat after a restore.
       if (shown) this.#add(tasks, `${role.name}/${subject}`, shown, String(storeEpoch))
     }
-    const { fired, dueAt } = this.#fire(tx, role, handling, tasks)
+    const { handling: next, dueAt } = this.#fire(tx, role, handling, tasks)
     assign(tx, tasks, role.servers, recent)
-    if (handling !== role.handling || Object.keys(fired).length > 0) {
-      const next = { ...handling, schedules: { ...handling.schedules, ...fired } }
-      tx.set('handling', role.name, keysIn(next).length > 0 ? next : undefined)
-    }
+    if (next !== role.handling) tx.set('handling', role.name, keysIn(next).length > 0 ? next : undefined)
     for (const path of role.tasks.keys()) if (!tasks.has(path)) tx.set('task', path, undefined)
     for (const [path, task] of tasks) if (task !== role.tasks.get(path)) tx.set('task', path, task)
     // Ignore overdue retries. Each waits for something other than time, and that change wakes the queue.
@@ -139,12 +138,13 @@ class EventQueue implements Reconciler {
     if (gone.length === 0) return role.handling
     // This read makes the transaction conflict with a process that registers meanwhile.
     tx.list('serves', role.name)
-    const without = (all: Readonly<Record<string, number>>): Record<string, number> =>
+    const without = <Value>(all: Readonly<Record<string, Value>>): Record<string, Value> =>
       Object.fromEntries(Object.entries(all).filter(([key]) => !gone.includes(key)))
     const handling = {
       ...role.handling,
       events: without(role.handling.events),
       schedules: without(role.handling.schedules),
+      ...(role.handling.fired && { fired: without(role.handling.fired) }),
     } as const
     const kept = new Set(keysIn(handling))
     const isKept = (event: HandlerEvent): boolean => keysOf(event).some((key) => kept.has(key))
@@ -173,21 +173,31 @@ class EventQueue implements Reconciler {
       )
   }
 
-  /** Adds a task for the newest firing of each due schedule. Returns their times, and the time of the next firing. */
-  #fire(tx: Tx, role: Role, handling: HandlingRecord, tasks: Tasks): { fired: Record<string, number>; dueAt: number } {
+  /** Adds a task for the newest firing of each due schedule. Returns the next record, and the time of the next firing. */
+  #fire(tx: Tx, role: Role, before: HandlingRecord, tasks: Tasks): { handling: HandlingRecord; dueAt: number } {
     const servers = isControlPaused(tx.store) ? [] : (role.servers ?? []).filter(({ isStopped }) => !isStopped)
     const schedules = new Map(servers.flatMap(({ record }) => record.schedules).map((one) => [scheduleKey(one), one]))
-    const fired: Record<string, number> = {}
-    let dueAt = Number.POSITIVE_INFINITY
+    const keepsSpans = tx.store.clusterVersion() >= firedSpansSince
+    let [handling, dueAt] = [before, Number.POSITIVE_INFINITY]
+    const advance = (key: string, last: number, spans: readonly FiredSpan[]): void => {
+      const fired = keepsSpans && { fired: { ...handling.fired, [key]: spans } }
+      handling = { ...handling, schedules: { ...handling.schedules, [key]: last }, ...fired }
+    }
     for (const [key, schedule] of schedules) {
-      const [last, known] = [handling.schedules[key], role.firings.get(key)]
+      const [last, spans, known] = [before.schedules[key], before.fired?.[key], role.firings.get(key)]
       if (last === undefined) continue
-      const next = known?.last === last ? known.next : nextFiring(schedule, last)
+      // The time has stepped back. The schedule goes on from now, without the firings that it has had.
+      if (keepsSpans && isFuture(last, tx.wallMs)) {
+        advance(key, tx.wallMs, spansUpTo(spans, last))
+        continue
+      }
+      const next = known?.last === last ? known.next : nextUnfired(spans, last, (ms) => nextFiring(schedule, ms))
       role.firings.set(key, { last, next })
       dueAt = Math.min(dueAt, next)
       if (tx.wallMs < next) continue
-      const atWallMs = Math.max(next, newestFiring(schedule, tx.wallMs) ?? next)
-      fired[key] = atWallMs
+      const newest = Math.max(next, newestFiring(schedule, tx.wallMs) ?? next)
+      const atWallMs = spanWith(spans, newest) ? next : newest
+      advance(key, newest, withFired(spans, atWallMs === next ? last : undefined, atWallMs))
       const event = {
         id: `schedule:${shortHash(key)}:${atWallMs}`,
         kind: 'schedule',
@@ -197,7 +207,7 @@ class EventQueue implements Reconciler {
       }
       this.#add(tasks, `${role.name}/schedule/${shortHash(key)}`, event)
     }
-    return { fired, dueAt }
+    return { handling, dueAt }
   }
 }
 

@@ -158,6 +158,7 @@ export class Serving implements Controller {
         principals: (hasSameScope && before.principals) || session.rights.principals,
         events: { ...Object.fromEntries(kinds), ...before?.events },
         schedules: { ...Object.fromEntries(firings), ...before?.schedules },
+        ...(before?.fired && { fired: before.fired }),
       }
       if (!isDeepStrictEqual(before, after)) tx.set('handling', roleOf(path), after)
     })

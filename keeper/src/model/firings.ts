@@ -1,0 +1,39 @@
+/** Remembers which firings of a job or a schedule have come, so that none comes twice after the time stepped back. */
+
+import { limits } from '../base/limits.js'
+
+/** The cluster version from which every leader keeps these spans. */
+export const firedSpansSince = 13
+
+/** The first and the last of consecutive firings that have come, in Unix milliseconds. */
+export type FiredSpan = readonly [firstMs: number, lastMs: number]
+
+/** Adds a firing. It extends the newest span, which comes last, if it directly follows `previousMs` and that ends it. */
+export function withFired(
+  spans: readonly FiredSpan[] | undefined,
+  previousMs: number | undefined,
+  firingMs: number,
+): FiredSpan[] {
+  const newest = spans?.at(-1)
+  const others = spans ?? []
+  if (newest && newest[1] === previousMs) return [...others.slice(0, -1), [newest[0], firingMs]]
+  return [...others, [firingMs, firingMs] as const].slice(-limits.firedSpansMax)
+}
+
+/** The spans to keep when the time has stepped back behind `afterMs`. An older release kept only that firing. */
+export const spansUpTo = (spans: readonly FiredSpan[] | undefined, afterMs: number): readonly FiredSpan[] =>
+  spans ?? [[afterMs, afterMs]]
+
+export const spanWith = (spans: readonly FiredSpan[] | undefined, firingMs: number): FiredSpan | undefined =>
+  spans?.find(([firstMs, lastMs]) => firstMs <= firingMs && firingMs <= lastMs)
+
+/** The first firing after `afterMs` that has not come yet. Whatever else than a time `next` returns is passed on. */
+export function nextUnfired<None>(
+  spans: readonly FiredSpan[] | undefined,
+  afterMs: number,
+  next: (afterMs: number) => number | None,
+): number | None {
+  const firing = next(afterMs)
+  const span = typeof firing === 'number' ? spanWith(spans, firing) : undefined
+  return span ? nextUnfired(spans, span[1], next) : firing
+}
