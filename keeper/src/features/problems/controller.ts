@@ -7,15 +7,17 @@ import { isDeepStrictEqual } from 'node:util'
 import { delay } from '../../base/clock.js'
 import { limits } from '../../base/limits.js'
 import { batchesOf, groupBy } from '../../base/lists.js'
+import { isFuture } from '../../model/clocks.js'
 import { problemOf, problemPath, worstFirst } from '../../model/problems/list.js'
 import { readSession } from '../../model/process.js'
 import { readMemberName, readNamespaces, readRecords } from '../../model/read.js'
-import { FAILURE, type ProblemRecord } from '../../model/records/problem.js'
+import { FAILURE, type ProblemRecord, type Suspect } from '../../model/records/problem.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import type { Controller, Reconciler, Scope } from '../../runtime/controller.js'
 import type { MemberCall } from '../../runtime/member-call.js'
 import type { RecordChange } from '../../runtime/record-watch.js'
 import type { Platform } from '../feature.js'
+import { type ClockSources, ClockSymptoms } from './clock-symptoms.js'
 import { ClusterSymptoms, clusterWatches } from './cluster-symptoms.js'
 import { entriesOf } from './entries.js'
 import { failedRoles, mayFollowFailure } from './failed-roles.js'
@@ -30,7 +32,7 @@ import type { ProblemSources } from './types.js'
 
 export interface ControllerOptions {
   readonly platform: Platform
-  readonly sources: ProblemSources
+  readonly sources: ProblemSources & ClockSources
   readonly reports: MemberCall<ReportRequest, Report>
 }
 
@@ -60,6 +62,7 @@ class Problems implements Reconciler {
   readonly #opened: Now
   readonly #processes: ProcessSymptoms
   readonly #cluster: ClusterSymptoms
+  readonly #clocks: ClockSymptoms
   readonly #profiles: ProblemProfiles
   readonly #members: Members
   readonly #findings = new Findings()
@@ -87,6 +90,7 @@ class Problems implements Reconciler {
     this.#processes = new ProcessSymptoms(platform.member.store, sources, new Map(lost))
     this.#members = new Members(platform, options.reports, sources.rows)
     this.#cluster = new ClusterSymptoms(platform, sources)
+    this.#clocks = new ClockSymptoms(platform, sources)
     const { member, clock } = platform
     this.#profiles = new ProblemProfiles({ store: member.store, clock, profiler: sources.profiles, scope })
   }
@@ -110,6 +114,7 @@ class Problems implements Reconciler {
     const own = [
       ...this.#processes.symptoms(moment, rows),
       ...this.#cluster.symptoms((host) => this.#processes.hasInstancesOn(host)),
+      ...this.#clocks.symptoms(),
     ]
     const { symptoms, counted } = withReports(own, answers)
     this.#counted = counted
@@ -181,7 +186,7 @@ class Problems implements Reconciler {
         const added = isNew ? finder.of(isOtherCrash ? { ...problem, sinceMs: platform.clock.wall() } : problem) : []
         const others = earlier.filter(({ revision }) => !added.some((one) => one.revision === revision))
         const suspects = [...added, ...others].slice(0, limits.suspectsMax)
-        const sinceMs = before?.sinceMs ?? problem.sinceMs
+        const sinceMs = sinceOf(before, problem, added, platform.clock.wall())
         const after = this.#withProfile(
           namespace,
           withFailures({ v: 1, storeEpoch: this.#storeEpoch, ...problem, sinceMs, suspects }),
@@ -274,7 +279,8 @@ class Problems implements Reconciler {
         v,
         storeEpoch,
         ...finding.problem,
-        sinceMs,
+        // The time may have stepped back behind the beginning.
+        sinceMs: isFuture(sinceMs, now.wallMs) ? finding.problem.sinceMs : sinceMs,
         suspects,
         ...(profile && { profile }),
         ...(discovers && { discovers }),
@@ -355,6 +361,17 @@ class Problems implements Reconciler {
     }
     this.#stored = stored
   }
+}
+
+/** When a problem began. One that came back began after its end, and none began before one of its new suspects. */
+function sinceOf(
+  before: ProblemRecord | undefined,
+  problem: Finding['problem'],
+  added: readonly Suspect[],
+  nowMs: number,
+): number {
+  const ownMs = before && !before.endedMs ? before.sinceMs : Math.max(problem.sinceMs, before?.endedMs ?? 0)
+  return Math.min(nowMs, Math.max(ownMs, ...added.map(({ reachedMs }) => reachedMs)))
 }
 
 /**

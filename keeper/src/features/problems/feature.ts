@@ -12,13 +12,14 @@ import { MemberCall } from '../../runtime/member-call.js'
 import type { Calls } from '../../session/grpc/calls.js'
 import { causeOnWire } from '../../session/grpc/cause-on-wire.js'
 import type { Feature, Platform } from '../feature.js'
+import type { ClockSources } from './clock-symptoms.js'
 import { problemsController } from './controller.js'
 import { MemberReports, type Report, type ReportRequest } from './member-reports.js'
 import { shownProblems, shownTo } from './shown.js'
 import type { ProblemSources } from './types.js'
 
 /** Maintains the cluster's list of open problems, and serves it by gRPC and as metrics. */
-export function problemsFeature(platform: Platform, sources: ProblemSources): Feature {
+export function problemsFeature(platform: Platform, sources: ProblemSources & ClockSources): Feature {
   const here = new MemberReports(platform, sources)
   const reports = new MemberCall<ReportRequest, Report>(platform.member, 'problems.report', (asked) =>
     here.report(asked),

@@ -27,6 +27,7 @@ const delays: Partial<Record<ProblemKind, number>> = {
   memory: 0,
   'no-metric': 0,
   token: 0,
+  clock: limits.problemResolvedMs,
   'job-failed': limits.problemResolvedMs,
   rejected: limits.problemResolvedMs,
   failed: limits.problemResolvedMs,
