@@ -113,13 +113,14 @@ for (const release of releases)
 
 for (const sdk of sdks)
   test.concurrent(`${sdk.name}: a schedule fires with its time`, async (context) => {
-    const nodeFlags = ['--require', join(import.meta.dirname, '../harness/jumping-clock.cjs')]
+    const nodeFlags = ['--require', join(import.meta.dirname, '../harness/suspended-clock.cjs')]
     const keeper = await KeeperProcess.start({ dataDir: await mkdtemp(join(folder(), 'clock-')), nodeFlags })
     context.onTestFinished(() => keeper.kill('SIGKILL'))
     await play(context, [keeper.endpoint], [sdk], async ({ scene, sdk, expect }) => {
       const center = await scene.handle(sdk, 'center/c', { cron: ' 30  * * * *', timeZone: 'Asia/Kolkata' })
-      // Its clock jumps an hour ahead. The pause makes the keeper look at the schedules.
+      // Its machine wakes up an hour later. The pause makes the keeper look at the schedules.
       keeper.signal('SIGUSR2')
+      await expect.poll(() => keeper.errorOutput, eventually).toContain('the cluster time steps ahead')
       for (const paused of [true, false]) await scene.client.call('operations', 'SetPaused', { paused })
       const { firing } = await center.next('firing')
       expect(firing.id).toEqual(expect.any(String))

@@ -46,8 +46,8 @@ export async function* followStream<
       }
     } catch (thrown) {
       const error = asKeeperError(thrown)
-      failingSince ??= Date.now()
-      const silentMs = Date.now() - failingSince
+      failingSince ??= performance.now()
+      const silentMs = performance.now() - failingSince
       if (signal.aborted) return
       if (!isReached || !error.kind.retry || !mayWait(silentMs)) throw thrown
       if (silentMs >= WARN_AFTER_MS && !hasWarned) output.error(`${error.message} (${error.code}): trying again`)

@@ -60,8 +60,8 @@ export async function withRetries<Answer>(
         if (cannotServeCodes.has(error.code) && !(await client?.hasAnother())) throw thrown
         onRetry(error)
         // Without a quorum each keeper is tried once, and the last error is thrown.
-        if (error.code !== 'E_UNAVAILABLE') deadline = Date.now() + retryForMs
-      } else if (Date.now() >= deadline) throw mayHaveExecuted ? uncertain(error) : thrown
+        if (error.code !== 'E_UNAVAILABLE') deadline = performance.now() + retryForMs
+      } else if (performance.now() >= deadline) throw mayHaveExecuted ? uncertain(error) : thrown
       await retryDelay()
       if (signal?.aborted) throw thrown
     }

@@ -26,19 +26,24 @@ export function waitForPublished(
  */
 export async function waitForRollout(context: Context, changed: Changed, wait: Wait): Promise<number> {
   const { output, namespace } = context
-  const deadline = wait.hasDefaultTimeout ? Number.POSITIVE_INFINITY : Date.now() + wait.timeoutMs
+  const deadline = wait.hasDefaultTimeout ? Number.POSITIVE_INFINITY : performance.now() + wait.timeoutMs
   const request = () => ({ namespace, target: `r${changed.revision}` })
-  const lists = followStream(context, 'rollouts', 'Watch', request, () => Date.now() < deadline)
+  const lists = followStream(context, 'rollouts', 'Watch', request, () => performance.now() < deadline)
   let before: Views = []
   for await (const { rollouts: views } of lists) {
     const state = views[0]?.state
     if (state === undefined) throw new KeeperError('E_NOT_FOUND', `the rollout r${changed.revision} is no longer known`)
     const isGoalReached = sum(views, 'have') > 0 && (await isPartialGoalReached(context, changed, wait, views))
-    if (state === 'reverted' || state === 'done' || isGoalReached || Date.now() >= deadline) {
+    if (state === 'reverted' || state === 'done' || isGoalReached || performance.now() >= deadline) {
       printRollouts(output, views)
       if (state === 'reverted') return ExitCode.rejected
       if (state !== 'done') return isGoalReached ? ExitCode.done : ExitCode.timedOut
-      return afterDone(context, changed, { ...wait, timeoutMs: Math.min(wait.timeoutMs, deadline - Date.now()) }, views)
+      return afterDone(
+        context,
+        changed,
+        { ...wait, timeoutMs: Math.min(wait.timeoutMs, Math.ceil(deadline - performance.now())) },
+        views,
+      )
     }
     showProgress(output, views, before)
     before = views

@@ -157,8 +157,14 @@ function extendsTimeout(view: FollowView__Output, wait: Wait): boolean {
 async function* viewsToTheEnd(context: Context, changed: Changed, wait: Wait): AsyncGenerator<FollowView__Output> {
   let isDeploying = false
   while (!context.signal.aborted) {
-    const deadline = Date.now() + wait.timeoutMs
-    for await (const view of viewsOf(context, changed, wait, deadline, () => isDeploying || Date.now() < deadline)) {
+    const deadline = performance.now() + wait.timeoutMs
+    for await (const view of viewsOf(
+      context,
+      changed,
+      wait,
+      deadline,
+      () => isDeploying || performance.now() < deadline,
+    )) {
       isDeploying = extendsTimeout(view, wait)
       yield view
       if (view.ended && !extendsTimeout(view, wait)) return
@@ -179,7 +185,7 @@ function viewsOf(
   { names, revision }: Changed,
   { share, count, selector }: Wait,
   deadline: number,
-  mayWait: () => boolean = () => Date.now() < deadline,
+  mayWait: () => boolean = () => performance.now() < deadline,
 ): AsyncGenerator<FollowView__Output> {
   const request = () => ({
     namespace: context.namespace,
@@ -189,7 +195,7 @@ function viewsOf(
     count,
     settled: true,
     selector: { ...selector },
-    timeoutMs: Math.max(1, deadline - Date.now()),
+    timeoutMs: Math.max(1, Math.ceil(deadline - performance.now())),
   })
   return followStream(context, 'changes', 'Follow', request, mayWait)
 }
@@ -199,7 +205,7 @@ export async function firstView(
   changed: Changed,
   wait: Wait,
 ): Promise<FollowView__Output | undefined> {
-  for await (const view of viewsOf(context, changed, wait, Date.now() + FIRST_VIEW_TIMEOUT_MS)) return view
+  for await (const view of viewsOf(context, changed, wait, performance.now() + FIRST_VIEW_TIMEOUT_MS)) return view
   return undefined
 }
 

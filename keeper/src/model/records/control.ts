@@ -1,5 +1,6 @@
 /** Records of control: the lifecycle of processes, slots, locks, commands and event handlers. */
 
+import type { FiredSpan } from '../firings.js'
 import type { Problem } from './problem.js'
 
 export type LifeStateName = 'joined' | 'standby' | 'starting' | 'active' | 'draining' | 'stopping'
@@ -154,6 +155,8 @@ export interface HandlingRecord {
   readonly principals?: readonly string[]
   /** Keyed by `timeZone cron`. The time of the schedule's last firing, or of its creation if it has not fired. */
   readonly schedules: Readonly<Record<string, number>>
+  /** By the same keys: the firings that have come. They matter once `schedules` has followed the time back. */
+  readonly fired?: Readonly<Record<string, readonly FiredSpan[]>>
 }
 
 /** What a handler gets: an event, or a firing of a schedule. */

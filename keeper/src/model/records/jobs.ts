@@ -4,6 +4,7 @@
  */
 
 import type { JobResult, ProcessCause } from '@keeper/agent'
+import type { FiredSpan } from '../firings.js'
 
 /** The cluster version for run records. An older leader would never delete them, nor describe their problems. */
 export const jobRunsSince = 9
@@ -56,6 +57,8 @@ export interface JobState {
   readonly isDue: boolean
   /** Every firing up to this time has had its run, or was skipped. */
   readonly afterWallMs: number
+  /** The firings that have come. They matter once `afterWallMs` has followed the time back. */
+  readonly fired?: readonly FiredSpan[] | undefined
   /** The `deploy.at` and time zone that `afterWallMs` is about. */
   readonly at?: string | undefined
   readonly run?: RunInProgress | undefined

@@ -1,6 +1,7 @@
 import type { CancelTimer, Clock, WallMs } from '../../base/clock.js'
 import { asKeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
+import { differs } from '../../model/clocks.js'
 import type { Moment } from '../../model/health.js'
 import type { MemberId } from '../../raft/types.js'
 import type { Member } from '../types.js'
@@ -22,6 +23,7 @@ export class QuorumWatch {
   #outage: Outage | undefined
   #ledSinceMs: WallMs
   #checkedAt: number
+  #checkedMs: WallMs
   #cancel: CancelTimer = () => {}
 
   /** `onChange` gets the unreachable voters while there is no leader, and an empty list when there is one. */
@@ -35,6 +37,7 @@ export class QuorumWatch {
     this.#onChange = onChange
     this.#ledSinceMs = clock.wall()
     this.#checkedAt = clock.monotonic()
+    this.#checkedMs = clock.wall()
     this.#check()
   }
 
@@ -86,14 +89,17 @@ export class QuorumWatch {
     }
   }
 
-  /** Whether the periodic check is overdue, which means that this process was frozen. */
+  /** Whether the periodic check is overdue, which means that this process was frozen, or the time has stepped. */
   #wasStalled(): boolean {
-    return this.#clock.monotonic() - this.#checkedAt > limits.quorumCheckMs + limits.quorumWarnAfterMs
+    const sinceMs = this.#clock.monotonic() - this.#checkedAt
+    const hasStepped = differs(this.#clock.wall() - this.#checkedMs - sinceMs)
+    return hasStepped || sinceMs > limits.quorumCheckMs + limits.quorumWarnAfterMs
   }
 
   #check(): void {
     if (this.lostSince > 0 || this.#wasStalled()) this.#ledSinceMs = this.#clock.wall()
     this.#checkedAt = this.#clock.monotonic()
+    this.#checkedMs = this.#clock.wall()
     if (this.#lost && this.lostSince > 0) {
       const sinceMs = this.#lost.wallMs
       const silent = this.#outage?.sinceMs === sinceMs ? this.#outage.silent : this.silent()

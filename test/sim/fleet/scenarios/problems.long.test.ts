@@ -27,7 +27,7 @@ async function withRooms(files = version(1, '{}')) {
 }
 
 describe('a problem', () => {
-  test('keeps its beginning and suspects through a new leader, a relapse and later changes', async () => {
+  test('keeps its beginning through a new leader and later changes, and its suspects also through a relapse', async () => {
     const { fleet, failing } = await withRooms()
     const { revision } = await fleet.apply(version(2, '{}'))
     failing.add('room-1')
@@ -43,9 +43,12 @@ describe('a problem', () => {
     failing.clear()
     await fleet.pass(20_000)
     expect(await listOf(fleet)).toEqual([])
+    const [{ record: ended }] = fleet.records('problem')
     failing.add('room-2')
     await fleet.pass(25_000)
-    expect(await listOf(fleet)).toMatchObject([{ ...same, processes: ['push/room/room-2'] }])
+    const again = await listOf(fleet)
+    expect(again).toMatchObject([{ suspects: first.suspects, processes: ['push/room/room-2'] }])
+    expect(Number(again[0].sinceMs)).toBeGreaterThan(ended.endedMs)
     failing.clear()
     await fleet.pass(90_000)
     expect(fleet.records('problem')).toEqual([])

@@ -2,6 +2,7 @@
 
 import type { AckBatch__Output, HeldConfig__Output } from '@keeper/proto'
 import { toSafe } from '@keeper/proto'
+import { differs } from '../../../model/clocks.js'
 import { noKeys, restartKeysOf } from '../../../session/hub/hello.js'
 import { State, type StateNumber, stateOfAck, takenOf } from '../../../session/types.js'
 import { cutReason } from '../../../session/wire/names.js'
@@ -80,7 +81,8 @@ export function applyAckBatch(
       revision: toSafe(ack.revision),
       state: stateOfAck(ack.state),
       reason: cutReason(ack.reason, reasonBytesMax),
-      atUnixMs: toSafe(ack.atUnixMs) || nowUnixMs,
+      // The process's clock may be wrong.
+      atUnixMs: differs(toSafe(ack.atUnixMs) - nowUnixMs) ? nowUnixMs : toSafe(ack.atUnixMs),
     }
     const isCurrentEpoch = toSafe(ack.storeEpoch) === storeEpoch
     const isAnswer = isCurrentEpoch && applyAck(outbox, pushAck, onRefused)

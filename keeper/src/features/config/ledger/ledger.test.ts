@@ -20,7 +20,7 @@ describe('an ack', () => {
     client.ack(client.pushes[0], { state: 'ACK_STATE_RECEIVED' })
     expect(row()).toMatchObject({ state: 'received', hash: '', current: false })
     client.ack(client.pushes[0])
-    expect(row()).toMatchObject({ state: 'applied', hash: hashOf(1), current: true, atUnixMs: 5 })
+    expect(row()).toMatchObject({ state: 'applied', hash: hashOf(1), current: true, atUnixMs: 1_700_000_001_000 })
   })
 
   test('of a process that rejects names what it runs with, and why', async () => {

@@ -1,5 +1,6 @@
 /** Subscribes processes to configs. Each config is checked separately, so a bad one does not fail the others. */
 
+import type { Clock } from '../../../base/clock.js'
 import { asKeeperError, KeeperError } from '../../../base/errors.js'
 import type { ReportedVersion } from '../../../session/hub/hello.js'
 import type { Subscribed } from '../../../session/types.js'
@@ -14,6 +15,7 @@ export interface SubscribingOptions {
   readonly index: InterestIndex<Subscription>
   readonly limits: SessionLimits
   readonly storeEpoch: number
+  readonly clock: Clock
 }
 
 /**
@@ -78,6 +80,8 @@ function add(
   interest.add(subscription, group)
   outbox.insert(subscription)
   if (held) recordHeld(subscription, held, storeEpoch)
+  // The process's clock may be ahead.
+  subscription.atUnixMs = Math.min(subscription.atUnixMs, options.clock.wall())
   return subscription
 }
 
