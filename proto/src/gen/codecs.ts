@@ -1,5 +1,5 @@
 // Generated from the .proto files by `npm run generate`.
-import type { Ack, Ack__Output, AckBatch, AckBatch__Output, AgentAbility, AgentAbility__Output, AgentAnswer, AgentAnswer__Output, AgentArtefact, AgentArtefact__Output, AgentAsk, AgentAsk__Output, AgentBinding, AgentBinding__Output, AgentBindingList, AgentBindingList__Output, AgentDrain, AgentDrain__Output, AgentEndedSession, AgentEndedSession__Output, AgentExit, AgentExit__Output, AgentFetched, AgentFetched__Output, AgentFollow, AgentFollow__Output, AgentHighMemory, AgentHighMemory__Output, AgentHolder, AgentHolder__Output, AgentHolderSlot, AgentHolderSlot__Output, AgentInventory, AgentInventory__Output, AgentJobReport, AgentJobReport__Output, AgentJobRules, AgentJobRules__Output, AgentLogin, AgentLogin__Output, AgentLoginAnswer, AgentLoginAnswer__Output, AgentLogLimits, AgentLogLimits__Output, AgentLogPage, AgentLogPage__Output, AgentMessage, AgentMessage__Output, AgentOrder, AgentOrder__Output, AgentPathList, AgentPathList__Output, AgentProgram, AgentProgram__Output, AgentProgramLimits, AgentProgramLimits__Output, AgentQuestion, AgentQuestion__Output, AgentReport, AgentReport__Output, AgentRun, AgentRun__Output, AgentSecrets, AgentSecrets__Output, AgentSlotHeir, AgentSlotHeir__Output, AgentStack, AgentStack__Output, AgentTrial, AgentTrial__Output, AgentTrialList, AgentTrialList__Output, AgentTrialResult, AgentTrialResult__Output, AgentUsage, AgentUsage__Output, AgentUsageMap, AgentUsageMap__Output, AgentWantedArtefact, AgentWantedArtefact__Output, Assignment, Assignment__Output, Call, Call__Output, CallBatch, CallBatch__Output, ChosenInstance, ChosenInstance__Output, ClientFrame, ClientFrame__Output, Command, Command__Output, CommandAck, CommandAck__Output, CommandAckBatch, CommandAckBatch__Output, CommandAnswers, CommandAnswers__Output, CommandBatch, CommandBatch__Output, CommandInfo, CommandInfo__Output, CommandRun, CommandRun__Output, Compare, Compare__Output, ConfigChange, ConfigChange__Output, ConfigType, ConfigType__Output, ConfigTypes, ConfigTypes__Output, DeleteRequest, DeleteRequest__Output, DeleteResult, DeleteResult__Output, Discover, Discover__Output, EventFilter, EventFilter__Output, EventProblem, EventProblem__Output, Goodbye, Goodbye__Output, HandlerEvent, HandlerEvent__Output, HandlerFence, HandlerFence__Output, HandlersDone, HandlersDone__Output, HandlersServe, HandlersServe__Output, HandlersWork, HandlersWork__Output, HandlerTask, HandlerTask__Output, Heartbeat, Heartbeat__Output, HeartbeatReply, HeartbeatReply__Output, HeldConfig, HeldConfig__Output, HeldSlot, HeldSlot__Output, Hello, Hello__Output, Histogram, Histogram__Output, HistogramBucket, HistogramBucket__Output, InstanceAnswer, InstanceAnswer__Output, KeptExit, KeptExit__Output, KeptExitList, KeptExitList__Output, KeyValue, KeyValue__Output, KvEvent, KvEvent__Output, KvWatchRequest, KvWatchRequest__Output, KvWatchResponse, KvWatchResponse__Output, LeaseGrantRequest, LeaseGrantRequest__Output, LeaseGrantResponse, LeaseGrantResponse__Output, LeaseKeepAliveRequest, LeaseKeepAliveRequest__Output, LeaseKeepAliveResponse, LeaseKeepAliveResponse__Output, LeaseRevokeRequest, LeaseRevokeRequest__Output, LeaseRevokeResponse, LeaseRevokeResponse__Output, Leave, Leave__Output, Life, Life__Output, LifeHidden, LifeHidden__Output, LockAcquire, LockAcquire__Output, LockGrant, LockGrant__Output, LockRelease, LockRelease__Output, MetricReading, MetricReading__Output, Operation, Operation__Output, OperationResult, OperationResult__Output, Peer, Peer__Output, Presence, Presence__Output, ProcessCause, ProcessCause__Output, ProcessIdentity, ProcessIdentity__Output, ProcessStack, ProcessStack__Output, ProfileOrder, ProfileOrder__Output, ProfilePart, ProfilePart__Output, Push, Push__Output, PushChunk, PushChunk__Output, PutRequest, PutRequest__Output, PutResult, PutResult__Output, Queued, Queued__Output, RangeRequest, RangeRequest__Output, RangeResponse, RangeResponse__Output, Reply, Reply__Output, ReplyBatch, ReplyBatch__Output, Request, Request__Output, RequestBatch, RequestBatch__Output, Result, Result__Output, ResultBatch, ResultBatch__Output, Sample, Sample__Output, Scalar, Scalar__Output, ScalarList, ScalarList__Output, ScalarMap, ScalarMap__Output, Schedule, Schedule__Output, ServerFrame, ServerFrame__Output, StackFrame, StackFrame__Output, StackThread, StackThread__Output, Status, Status__Output, StrategyAnswer, StrategyAnswer__Output, StrategyAsk, StrategyAsk__Output, StrategyChoice, StrategyChoice__Output, StrategyQuestion, StrategyQuestion__Output, Subscribe, Subscribe__Output, SubscribeFailure, SubscribeFailure__Output, SubscribeResult, SubscribeResult__Output, TelemetryBatch, TelemetryBatch__Output, TextMap, TextMap__Output, TxnRequest, TxnRequest__Output, TxnResponse, TxnResponse__Output, TypeField, TypeField__Output, TypeNode, TypeNode__Output, Welcome, Welcome__Output } from './messages.js'
+import type { Ack, Ack__Output, AckBatch, AckBatch__Output, AgentAbility, AgentAbility__Output, AgentAnswer, AgentAnswer__Output, AgentArtefact, AgentArtefact__Output, AgentAsk, AgentAsk__Output, AgentBinding, AgentBinding__Output, AgentBindingList, AgentBindingList__Output, AgentDrain, AgentDrain__Output, AgentEndedSession, AgentEndedSession__Output, AgentExit, AgentExit__Output, AgentFetched, AgentFetched__Output, AgentFollow, AgentFollow__Output, AgentHighMemory, AgentHighMemory__Output, AgentHolder, AgentHolder__Output, AgentHolderSlot, AgentHolderSlot__Output, AgentInventory, AgentInventory__Output, AgentJobReport, AgentJobReport__Output, AgentJobRules, AgentJobRules__Output, AgentLogin, AgentLogin__Output, AgentLoginAnswer, AgentLoginAnswer__Output, AgentLogLimits, AgentLogLimits__Output, AgentLogPage, AgentLogPage__Output, AgentMessage, AgentMessage__Output, AgentOrder, AgentOrder__Output, AgentPathList, AgentPathList__Output, AgentProgram, AgentProgram__Output, AgentProgramLimits, AgentProgramLimits__Output, AgentQuestion, AgentQuestion__Output, AgentReport, AgentReport__Output, AgentRun, AgentRun__Output, AgentSecrets, AgentSecrets__Output, AgentSlotHeir, AgentSlotHeir__Output, AgentStack, AgentStack__Output, AgentTrial, AgentTrial__Output, AgentTrialList, AgentTrialList__Output, AgentTrialResult, AgentTrialResult__Output, AgentUsage, AgentUsage__Output, AgentUsageMap, AgentUsageMap__Output, AgentWantedArtefact, AgentWantedArtefact__Output, Assignment, Assignment__Output, Call, Call__Output, CallBatch, CallBatch__Output, ChosenInstance, ChosenInstance__Output, ClientFrame, ClientFrame__Output, Command, Command__Output, CommandAck, CommandAck__Output, CommandAckBatch, CommandAckBatch__Output, CommandAnswers, CommandAnswers__Output, CommandBatch, CommandBatch__Output, CommandInfo, CommandInfo__Output, CommandRun, CommandRun__Output, Compare, Compare__Output, ConfigChange, ConfigChange__Output, ConfigSelectors, ConfigSelectors__Output, ConfigType, ConfigType__Output, ConfigTypes, ConfigTypes__Output, DeleteRequest, DeleteRequest__Output, DeleteResult, DeleteResult__Output, Discover, Discover__Output, EventFilter, EventFilter__Output, EventProblem, EventProblem__Output, Goodbye, Goodbye__Output, HandlerEvent, HandlerEvent__Output, HandlerFence, HandlerFence__Output, HandlersDone, HandlersDone__Output, HandlersServe, HandlersServe__Output, HandlersWork, HandlersWork__Output, HandlerTask, HandlerTask__Output, Heartbeat, Heartbeat__Output, HeartbeatReply, HeartbeatReply__Output, HeldConfig, HeldConfig__Output, HeldSlot, HeldSlot__Output, Hello, Hello__Output, Histogram, Histogram__Output, HistogramBucket, HistogramBucket__Output, InstanceAnswer, InstanceAnswer__Output, KeptExit, KeptExit__Output, KeptExitList, KeptExitList__Output, KeyValue, KeyValue__Output, KvEvent, KvEvent__Output, KvWatchRequest, KvWatchRequest__Output, KvWatchResponse, KvWatchResponse__Output, LeaseGrantRequest, LeaseGrantRequest__Output, LeaseGrantResponse, LeaseGrantResponse__Output, LeaseKeepAliveRequest, LeaseKeepAliveRequest__Output, LeaseKeepAliveResponse, LeaseKeepAliveResponse__Output, LeaseRevokeRequest, LeaseRevokeRequest__Output, LeaseRevokeResponse, LeaseRevokeResponse__Output, Leave, Leave__Output, Life, Life__Output, LifeHidden, LifeHidden__Output, LockAcquire, LockAcquire__Output, LockGrant, LockGrant__Output, LockRelease, LockRelease__Output, MetricReading, MetricReading__Output, Operation, Operation__Output, OperationResult, OperationResult__Output, Peer, Peer__Output, Presence, Presence__Output, ProcessCause, ProcessCause__Output, ProcessIdentity, ProcessIdentity__Output, ProcessStack, ProcessStack__Output, ProfileOrder, ProfileOrder__Output, ProfilePart, ProfilePart__Output, Push, Push__Output, PushChunk, PushChunk__Output, PutRequest, PutRequest__Output, PutResult, PutResult__Output, Queued, Queued__Output, RangeRequest, RangeRequest__Output, RangeResponse, RangeResponse__Output, Reply, Reply__Output, ReplyBatch, ReplyBatch__Output, Request, Request__Output, RequestBatch, RequestBatch__Output, Result, Result__Output, ResultBatch, ResultBatch__Output, Sample, Sample__Output, Scalar, Scalar__Output, ScalarList, ScalarList__Output, ScalarMap, ScalarMap__Output, Schedule, Schedule__Output, ServerFrame, ServerFrame__Output, StackFrame, StackFrame__Output, StackThread, StackThread__Output, Status, Status__Output, StrategyAnswer, StrategyAnswer__Output, StrategyAsk, StrategyAsk__Output, StrategyChoice, StrategyChoice__Output, StrategyQuestion, StrategyQuestion__Output, Subscribe, Subscribe__Output, SubscribeFailure, SubscribeFailure__Output, SubscribeResult, SubscribeResult__Output, TelemetryBatch, TelemetryBatch__Output, TextMap, TextMap__Output, TxnRequest, TxnRequest__Output, TxnResponse, TxnResponse__Output, TypeField, TypeField__Output, TypeNode, TypeNode__Output, Welcome, Welcome__Output } from './messages.js'
 import { decode, encode, type Mutable, noBytes, readEntry, readMessageEntry, readPacked } from '../wire-codec.js'
 import type { WireReader } from '../wire-reader.js'
 import type { WireWriter } from '../wire-writer.js'
@@ -2701,6 +2701,33 @@ function readConfigChange(reader: WireReader, end: number): ConfigChange__Output
   return { name, revision, hash, value, removed, committedUnixMs, secret, baseHash, delta, check, startOnly } as ConfigChange__Output
 }
 
+function writeConfigSelectors(writer: WireWriter, message: ConfigSelectors): void {
+  if (message.labels) for (let at = message.labels.length - 1; at >= 0; at--) {
+    const item = message.labels[at] as NonNullable<(typeof message.labels)[number]>
+    writer.string(item)
+    writer.byte(18)
+  }
+  if (message.name?.length) {
+    writer.string(message.name)
+    writer.byte(10)
+  }
+}
+
+function readConfigSelectors(reader: WireReader, end: number): ConfigSelectors__Output {
+  let name = ''
+  const labels: Mutable<ConfigSelectors__Output['labels']> = []
+  while (reader.at < end) {
+    const tag = reader.varint()
+    switch (tag) {
+      case 10: name = reader.string(); break
+      case 18: labels.push(reader.string()); break
+      default: reader.skip(tag)
+    }
+  }
+  reader.close(end)
+  return { name, labels } as ConfigSelectors__Output
+}
+
 function writeConfigType(writer: WireWriter, message: ConfigType): void {
   if (message.nodes) for (let at = message.nodes.length - 1; at >= 0; at--) {
     const item = message.nodes[at] as NonNullable<(typeof message.nodes)[number]>
@@ -3405,6 +3432,7 @@ function readHeldSlot(reader: WireReader, end: number): HeldSlot__Output {
 }
 
 function writeHello(writer: WireWriter, message: Hello): void {
+  if (message.seenRevision != null && writer.uint64(message.seenRevision)) writer.byte(120)
   if (message.types) for (let at = message.types.length - 1; at >= 0; at--) {
     const item = message.types[at] as NonNullable<(typeof message.types)[number]>
     const before = writer.size
@@ -3478,6 +3506,7 @@ function readHello(reader: WireReader, end: number): Hello__Output {
   let attempt = '0'
   let hadSession = false
   const types: Mutable<Hello__Output['types']> = []
+  let seenRevision = '0'
   while (reader.at < end) {
     const tag = reader.varint()
     switch (tag) {
@@ -3495,11 +3524,12 @@ function readHello(reader: WireReader, end: number): Hello__Output {
       case 96: attempt = reader.uint64(); break
       case 104: hadSession = reader.boolean(); break
       case 114: types.push(readConfigTypes(reader, reader.inner(end))); break
+      case 120: seenRevision = reader.uint64(); break
       default: reader.skip(tag)
     }
   }
   reader.close(end)
-  return { protocol, features, sdk, identity, sessionId, sessionSecret, subscriptions, held, clusterId, namespace, requestedTtlMs, attempt, hadSession, types } as Hello__Output
+  return { protocol, features, sdk, identity, sessionId, sessionSecret, subscriptions, held, clusterId, namespace, requestedTtlMs, attempt, hadSession, types, seenRevision } as Hello__Output
 }
 
 function writeHistogram(writer: WireWriter, message: Histogram): void {
@@ -5880,6 +5910,13 @@ function readSubscribeFailure(reader: WireReader, end: number): SubscribeFailure
 }
 
 function writeSubscribeResult(writer: WireWriter, message: SubscribeResult): void {
+  if (message.selectors) for (let at = message.selectors.length - 1; at >= 0; at--) {
+    const item = message.selectors[at] as NonNullable<(typeof message.selectors)[number]>
+    const before = writer.size
+    writeConfigSelectors(writer, item)
+    writer.varint(writer.size - before)
+    writer.byte(50)
+  }
   if (message.pending) {
     writer.varint(message.pending >>> 0)
     writer.byte(40)
@@ -5910,6 +5947,7 @@ function readSubscribeResult(reader: WireReader, end: number): SubscribeResult__
   const absent: Mutable<SubscribeResult__Output['absent']> = []
   const current: Mutable<SubscribeResult__Output['current']> = []
   let pending = 0
+  const selectors: Mutable<SubscribeResult__Output['selectors']> = []
   while (reader.at < end) {
     const tag = reader.varint()
     switch (tag) {
@@ -5918,11 +5956,12 @@ function readSubscribeResult(reader: WireReader, end: number): SubscribeResult__
       case 26: absent.push(reader.string()); break
       case 34: current.push(reader.string()); break
       case 40: pending = reader.varint(); break
+      case 50: selectors.push(readConfigSelectors(reader, reader.inner(end))); break
       default: reader.skip(tag)
     }
   }
   reader.close(end)
-  return { id, refused, absent, current, pending } as SubscribeResult__Output
+  return { id, refused, absent, current, pending, selectors } as SubscribeResult__Output
 }
 
 function writeTelemetryBatch(writer: WireWriter, message: TelemetryBatch): void {
@@ -6127,6 +6166,13 @@ function readTypeNode(reader: WireReader, end: number): TypeNode__Output {
 }
 
 function writeWelcome(writer: WireWriter, message: Welcome): void {
+  if (message.selectors) for (let at = message.selectors.length - 1; at >= 0; at--) {
+    const item = message.selectors[at] as NonNullable<(typeof message.selectors)[number]>
+    const before = writer.size
+    writeConfigSelectors(writer, item)
+    writer.varint(writer.size - before)
+    writer.varint(170)
+  }
   if (message.serves != null && writer.uint64(message.serves)) writer.varint(160)
   if (message.silenceMs) {
     writer.varint(message.silenceMs >>> 0)
@@ -6213,6 +6259,7 @@ function readWelcome(reader: WireReader, end: number): Welcome__Output {
   const absent: Mutable<Welcome__Output['absent']> = []
   let silenceMs = 0
   let serves = '0'
+  const selectors: Mutable<Welcome__Output['selectors']> = []
   while (reader.at < end) {
     const tag = reader.varint()
     switch (tag) {
@@ -6235,11 +6282,12 @@ function readWelcome(reader: WireReader, end: number): Welcome__Output {
       case 138: absent.push(reader.string()); break
       case 144: silenceMs = reader.varint(); break
       case 160: serves = reader.uint64(); break
+      case 170: selectors.push(readConfigSelectors(reader, reader.inner(end))); break
       default: reader.skip(tag)
     }
   }
   reader.close(end)
-  return { sessionId, sessionSecret, attachment, features, clusterId, memberName, storeEpoch, revision, ttlMs, heartbeatIntervalMs, reconnectDelayMs, resumed, refused, pending, endpoints, current, absent, silenceMs, serves } as Welcome__Output
+  return { sessionId, sessionSecret, attachment, features, clusterId, memberName, storeEpoch, revision, ttlMs, heartbeatIntervalMs, reconnectDelayMs, resumed, refused, pending, endpoints, current, absent, silenceMs, serves, selectors } as Welcome__Output
 }
 
 export const encodeClientFrame = (message: ClientFrame): Buffer => encode(writeClientFrame, message)

@@ -3402,6 +3402,10 @@ export const descriptor: object = {
          "rule": "repeated",
          "type": "ConfigTypes",
          "id": 14
+        },
+        "seenRevision": {
+         "type": "uint64",
+         "id": 15
         }
        }
       },
@@ -3650,6 +3654,11 @@ export const descriptor: object = {
         "serves": {
          "type": "uint64",
          "id": 20
+        },
+        "selectors": {
+         "rule": "repeated",
+         "type": "ConfigSelectors",
+         "id": 21
         }
        },
        "reserved": [
@@ -3658,6 +3667,19 @@ export const descriptor: object = {
          19
         ]
        ]
+      },
+      "ConfigSelectors": {
+       "fields": {
+        "name": {
+         "type": "string",
+         "id": 1
+        },
+        "labels": {
+         "rule": "repeated",
+         "type": "string",
+         "id": 2
+        }
+       }
       },
       "Subscribe": {
        "fields": {
@@ -3711,6 +3733,11 @@ export const descriptor: object = {
         "pending": {
          "type": "uint32",
          "id": 5
+        },
+        "selectors": {
+         "rule": "repeated",
+         "type": "ConfigSelectors",
+         "id": 6
         }
        }
       },

@@ -77,6 +77,7 @@ import type { CommandsResponse as _keeper_v1_CommandsResponse, CommandsResponse_
 import type { Compare as _keeper_v1_Compare, Compare__Output as _keeper_v1_Compare__Output } from './keeper/v1/Compare.js';
 import type { ConfigChange as _keeper_v1_ConfigChange, ConfigChange__Output as _keeper_v1_ConfigChange__Output } from './keeper/v1/ConfigChange.js';
 import type { ConfigDelta as _keeper_v1_ConfigDelta, ConfigDelta__Output as _keeper_v1_ConfigDelta__Output } from './keeper/v1/ConfigDelta.js';
+import type { ConfigSelectors as _keeper_v1_ConfigSelectors, ConfigSelectors__Output as _keeper_v1_ConfigSelectors__Output } from './keeper/v1/ConfigSelectors.js';
 import type { ConfigSummary as _keeper_v1_ConfigSummary, ConfigSummary__Output as _keeper_v1_ConfigSummary__Output } from './keeper/v1/ConfigSummary.js';
 import type { ConfigType as _keeper_v1_ConfigType, ConfigType__Output as _keeper_v1_ConfigType__Output } from './keeper/v1/ConfigType.js';
 import type { ConfigTypes as _keeper_v1_ConfigTypes, ConfigTypes__Output as _keeper_v1_ConfigTypes__Output } from './keeper/v1/ConfigTypes.js';
@@ -366,6 +367,7 @@ export interface ProtoGrpcType {
       Compare: MessageTypeDefinition<_keeper_v1_Compare, _keeper_v1_Compare__Output>
       ConfigChange: MessageTypeDefinition<_keeper_v1_ConfigChange, _keeper_v1_ConfigChange__Output>
       ConfigDelta: MessageTypeDefinition<_keeper_v1_ConfigDelta, _keeper_v1_ConfigDelta__Output>
+      ConfigSelectors: MessageTypeDefinition<_keeper_v1_ConfigSelectors, _keeper_v1_ConfigSelectors__Output>
       ConfigSummary: MessageTypeDefinition<_keeper_v1_ConfigSummary, _keeper_v1_ConfigSummary__Output>
       ConfigType: MessageTypeDefinition<_keeper_v1_ConfigType, _keeper_v1_ConfigType__Output>
       ConfigTypes: MessageTypeDefinition<_keeper_v1_ConfigTypes, _keeper_v1_ConfigTypes__Output>

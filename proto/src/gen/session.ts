@@ -55,6 +55,7 @@ import type { CommandInfo as _keeper_v1_CommandInfo, CommandInfo__Output as _kee
 import type { CommandRun as _keeper_v1_CommandRun, CommandRun__Output as _keeper_v1_CommandRun__Output } from './keeper/v1/CommandRun.js';
 import type { Compare as _keeper_v1_Compare, Compare__Output as _keeper_v1_Compare__Output } from './keeper/v1/Compare.js';
 import type { ConfigChange as _keeper_v1_ConfigChange, ConfigChange__Output as _keeper_v1_ConfigChange__Output } from './keeper/v1/ConfigChange.js';
+import type { ConfigSelectors as _keeper_v1_ConfigSelectors, ConfigSelectors__Output as _keeper_v1_ConfigSelectors__Output } from './keeper/v1/ConfigSelectors.js';
 import type { ConfigType as _keeper_v1_ConfigType, ConfigType__Output as _keeper_v1_ConfigType__Output } from './keeper/v1/ConfigType.js';
 import type { ConfigTypes as _keeper_v1_ConfigTypes, ConfigTypes__Output as _keeper_v1_ConfigTypes__Output } from './keeper/v1/ConfigTypes.js';
 import type { DeleteRequest as _keeper_v1_DeleteRequest, DeleteRequest__Output as _keeper_v1_DeleteRequest__Output } from './keeper/v1/DeleteRequest.js';
@@ -206,6 +207,7 @@ export interface ProtoGrpcType {
       CommandRun: MessageTypeDefinition<_keeper_v1_CommandRun, _keeper_v1_CommandRun__Output>
       Compare: MessageTypeDefinition<_keeper_v1_Compare, _keeper_v1_Compare__Output>
       ConfigChange: MessageTypeDefinition<_keeper_v1_ConfigChange, _keeper_v1_ConfigChange__Output>
+      ConfigSelectors: MessageTypeDefinition<_keeper_v1_ConfigSelectors, _keeper_v1_ConfigSelectors__Output>
       ConfigType: MessageTypeDefinition<_keeper_v1_ConfigType, _keeper_v1_ConfigType__Output>
       ConfigTypes: MessageTypeDefinition<_keeper_v1_ConfigTypes, _keeper_v1_ConfigTypes__Output>
       DeleteRequest: MessageTypeDefinition<_keeper_v1_DeleteRequest, _keeper_v1_DeleteRequest__Output>

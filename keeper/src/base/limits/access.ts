@@ -38,4 +38,8 @@ export const accessLimits = {
   accessInitWaitMs: 10_000,
   /** Principals whose permissions are cached. */
   principalsCachedMax: 50_000,
+
+  // The origin of values
+  selectorsBytesMax: 2_048, // labels and values that select one config; above it, a last good value fits no other value of those labels
+  wentBackShownMs: 3_600_000, // time for which `went-back` stays without a publish, if no process keeps a lost value
 } as const

@@ -71,6 +71,8 @@ export interface ConfigFeature extends Feature {
   /** The secret mask for the process at `cluster/role/instance`, by the labels of its session if it has one. */
   maskOfProcess(path: string): Masking
   readonly forProblems: Pick<ProblemSources, 'sessionsOf' | 'readerRows' | 'canUndo'>
+  /** Why this member believes that the keepers have lost changes; undefined if it does not. */
+  wentBack(): string | undefined
   /** The directory that this member watches, if it has one. */
   watched(): readonly SourceState[]
   /** Listens for change sets published through this member. Returns the unsubscribe function. */
@@ -152,6 +154,7 @@ export function configFeature(platform: Platform, options: ConfigFeatureOptions)
     onOutcome: (listener) => outcomes.add(listener),
     firstOutcome,
     watched: context.sources,
+    wentBack: () => push.wentBack.reason,
     forProblems: {
       sessionsOf: (namespace, name) => push.sessionsOf(namespace, name),
       readerRows: (namespace, name) => push.readers.entries(namespace, name, new Set()),

@@ -26,9 +26,12 @@ export const TAKES_QUEUED = 8n
 /** The Node SDK keeps integers beyond 2^53 exact. Its earlier releases round them. */
 const TAKES_INT64 = 16n
 const NODE_SDK = '@keeper/sdk '
+const GO_SDK = 'keeper-go '
 /** The process says which start-only keys have changed since it read them. */
 export const KNOWS_START_ONLY = 32n
-export const FEATURES = TAKES_DELTAS | TAKES_BRIEF | TAKES_QUEUED | KNOWS_START_ONLY
+/** The process accepts `selectors`. */
+export const TAKES_SELECTORS = 64n
+export const FEATURES = TAKES_DELTAS | TAKES_BRIEF | TAKES_QUEUED | KNOWS_START_ONLY | TAKES_SELECTORS
 /** Only the SDK of Keeper 0.1.0 sets this bit. That SDK reports the same version string as 0.2.0. */
 const LISTENS_FOR_BEACONS = 4n
 const SECRET_BYTES = 16
@@ -64,6 +67,8 @@ export interface CheckedHello {
   readonly hadSession: boolean
   /** The id of the keeper cluster that the process's session and held revisions come from; '' if it states none. */
   readonly clusterId: string
+  /** The greatest revision that the process has seen at that cluster; 0 if it states none. */
+  readonly seenRevision: number
   readonly subscriptions: readonly string[]
   readonly held: ReadonlyMap<string, ReportedVersion>
   readonly types: readonly ConfigTypes__Output[]
@@ -87,12 +92,17 @@ export function checkHello(hello: Hello__Output, limits: SessionLimits): Checked
     attempt: toSafe(hello.attempt),
     hadSession: hello.hadSession,
     clusterId: hello.clusterId,
+    seenRevision: toSafe(hello.seenRevision),
     subscriptions: hello.subscriptions,
     held: readHeld(hello.held, limits),
     types: hello.types,
     ttlSeconds: ttlSeconds(hello.requestedTtlMs, limits),
   }
 }
+
+/** True for the SDKs up to 0.12.0, which give their session up when a stream ends with E_UNAUTHENTICATED. */
+export const dropsRefusedSession = ({ sdk, features }: Hello__Output): boolean =>
+  (sdk.startsWith(NODE_SDK) || sdk.startsWith(GO_SDK)) && (toBigInt(features) & TAKES_SELECTORS) === 0n
 
 function checkIdentity({ identity, sdk }: Hello__Output, limits: SessionLimits): ProcessIdentity {
   if (!identity) throw new KeeperError('E_BAD_NAME', 'hello names no process')

@@ -608,7 +608,8 @@ type Hello struct {
 	Protocol uint32                 `protobuf:"varint,1,opt,name=protocol,proto3" json:"protocol,omitempty"` // 1
 	// Feature bits of the client. 1: it accepts deltas. 2: it accepts deltas in the brief form. 4: it is the SDK of
 	// 0.1.0. 8: it accepts `queued`. 16: it is the Node SDK, and keeps integers beyond 2^53 exact. 32: it answers
-	// `ConfigChange.start_only` with `HeldConfig.restart_for`.
+	// `ConfigChange.start_only` with `HeldConfig.restart_for`. 64: it accepts `selectors`, and keeps its session after
+	// E_UNAUTHENTICATED.
 	Features uint64           `protobuf:"varint,2,opt,name=features,proto3" json:"features,omitempty"`
 	Sdk      string           `protobuf:"bytes,3,opt,name=sdk,proto3" json:"sdk,omitempty"` // e.g. "@keeper/sdk 0.1.0 node 20.20.2"
 	Identity *ProcessIdentity `protobuf:"bytes,4,opt,name=identity,proto3" json:"identity,omitempty"`
@@ -625,8 +626,10 @@ type Hello struct {
 	Attempt uint64 `protobuf:"varint,12,opt,name=attempt,proto3" json:"attempt,omitempty"`
 	// The process has had a session before. If another process has joined as the same instance since, this hello does
 	// not replace that process.
-	HadSession    bool           `protobuf:"varint,13,opt,name=had_session,json=hadSession,proto3" json:"had_session,omitempty"`
-	Types         []*ConfigTypes `protobuf:"bytes,14,rep,name=types,proto3" json:"types,omitempty"`
+	HadSession bool           `protobuf:"varint,13,opt,name=had_session,json=hadSession,proto3" json:"had_session,omitempty"`
+	Types      []*ConfigTypes `protobuf:"bytes,14,rep,name=types,proto3" json:"types,omitempty"`
+	// The greatest revision of the last welcome and of the pushes since. Keepers that lack it have lost changes.
+	SeenRevision  uint64 `protobuf:"varint,15,opt,name=seen_revision,json=seenRevision,proto3" json:"seen_revision,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -757,6 +760,13 @@ func (x *Hello) GetTypes() []*ConfigTypes {
 		return x.Types
 	}
 	return nil
+}
+
+func (x *Hello) GetSeenRevision() uint64 {
+	if x != nil {
+		return x.SeenRevision
+	}
+	return 0
 }
 
 // Identifies a process. `cluster/role/instance` is its name, which one live process holds at a time.
@@ -1291,7 +1301,8 @@ type Welcome struct {
 	// 8: it accepts `Call.request`, `Sample.readings` and pprof, and sets `Command.profile`, the flags of `Status` and
 	// all time limits of `Assignment`. Keepers have bit 8 from version 0.12.0 on.
 	// 16: it accepts `Life.metadata` and `Life.weight`.
-	Serves        uint64 `protobuf:"varint,20,opt,name=serves,proto3" json:"serves,omitempty"`
+	Serves        uint64             `protobuf:"varint,20,opt,name=serves,proto3" json:"serves,omitempty"`
+	Selectors     []*ConfigSelectors `protobuf:"bytes,21,rep,name=selectors,proto3" json:"selectors,omitempty"` // with feature bit 64: one for each subscription that was not refused
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1459,6 +1470,67 @@ func (x *Welcome) GetServes() uint64 {
 	return 0
 }
 
+func (x *Welcome) GetSelectors() []*ConfigSelectors {
+	if x != nil {
+		return x.Selectors
+	}
+	return nil
+}
+
+// The labels on which the value of one config depends. A last good value fits other labels unless they differ in these.
+type ConfigSelectors struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	Name  string                 `protobuf:"bytes,1,opt,name=name,proto3" json:"name,omitempty"`
+	// Each `label=value` that its audience or an overlay names, except for cluster, role and instance.
+	Labels        []string `protobuf:"bytes,2,rep,name=labels,proto3" json:"labels,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ConfigSelectors) Reset() {
+	*x = ConfigSelectors{}
+	mi := &file_keeper_v1_session_proto_msgTypes[11]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ConfigSelectors) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ConfigSelectors) ProtoMessage() {}
+
+func (x *ConfigSelectors) ProtoReflect() protoreflect.Message {
+	mi := &file_keeper_v1_session_proto_msgTypes[11]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ConfigSelectors.ProtoReflect.Descriptor instead.
+func (*ConfigSelectors) Descriptor() ([]byte, []int) {
+	return file_keeper_v1_session_proto_rawDescGZIP(), []int{11}
+}
+
+func (x *ConfigSelectors) GetName() string {
+	if x != nil {
+		return x.Name
+	}
+	return ""
+}
+
+func (x *ConfigSelectors) GetLabels() []string {
+	if x != nil {
+		return x.Labels
+	}
+	return nil
+}
+
 // Changes the config subscriptions of an open session.
 type Subscribe struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -1473,7 +1545,7 @@ type Subscribe struct {
 
 func (x *Subscribe) Reset() {
 	*x = Subscribe{}
-	mi := &file_keeper_v1_session_proto_msgTypes[11]
+	mi := &file_keeper_v1_session_proto_msgTypes[12]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1485,7 +1557,7 @@ func (x *Subscribe) String() string {
 func (*Subscribe) ProtoMessage() {}
 
 func (x *Subscribe) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_session_proto_msgTypes[11]
+	mi := &file_keeper_v1_session_proto_msgTypes[12]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1498,7 +1570,7 @@ func (x *Subscribe) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Subscribe.ProtoReflect.Descriptor instead.
 func (*Subscribe) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_session_proto_rawDescGZIP(), []int{11}
+	return file_keeper_v1_session_proto_rawDescGZIP(), []int{12}
 }
 
 func (x *Subscribe) GetId() uint64 {
@@ -1536,7 +1608,8 @@ func (x *Subscribe) GetTypes() []*ConfigTypes {
 	return nil
 }
 
-// The response to `Subscribe`. The fields mean the same as in `Welcome`.
+// The response to `Subscribe`. The fields mean the same as in `Welcome`. With feature bit 64, one with id 0 and only
+// `selectors` comes when a publish has changed those.
 type SubscribeResult struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Id            uint64                 `protobuf:"varint,1,opt,name=id,proto3" json:"id,omitempty"`
@@ -1544,13 +1617,14 @@ type SubscribeResult struct {
 	Absent        []string               `protobuf:"bytes,3,rep,name=absent,proto3" json:"absent,omitempty"`
 	Current       []string               `protobuf:"bytes,4,rep,name=current,proto3" json:"current,omitempty"`
 	Pending       uint32                 `protobuf:"varint,5,opt,name=pending,proto3" json:"pending,omitempty"` // configs whose values follow
+	Selectors     []*ConfigSelectors     `protobuf:"bytes,6,rep,name=selectors,proto3" json:"selectors,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *SubscribeResult) Reset() {
 	*x = SubscribeResult{}
-	mi := &file_keeper_v1_session_proto_msgTypes[12]
+	mi := &file_keeper_v1_session_proto_msgTypes[13]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1562,7 +1636,7 @@ func (x *SubscribeResult) String() string {
 func (*SubscribeResult) ProtoMessage() {}
 
 func (x *SubscribeResult) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_session_proto_msgTypes[12]
+	mi := &file_keeper_v1_session_proto_msgTypes[13]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1575,7 +1649,7 @@ func (x *SubscribeResult) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SubscribeResult.ProtoReflect.Descriptor instead.
 func (*SubscribeResult) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_session_proto_rawDescGZIP(), []int{12}
+	return file_keeper_v1_session_proto_rawDescGZIP(), []int{13}
 }
 
 func (x *SubscribeResult) GetId() uint64 {
@@ -1613,6 +1687,13 @@ func (x *SubscribeResult) GetPending() uint32 {
 	return 0
 }
 
+func (x *SubscribeResult) GetSelectors() []*ConfigSelectors {
+	if x != nil {
+		return x.Selectors
+	}
+	return nil
+}
+
 // A subscription that the keeper refused.
 type SubscribeFailure struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -1624,7 +1705,7 @@ type SubscribeFailure struct {
 
 func (x *SubscribeFailure) Reset() {
 	*x = SubscribeFailure{}
-	mi := &file_keeper_v1_session_proto_msgTypes[13]
+	mi := &file_keeper_v1_session_proto_msgTypes[14]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1636,7 +1717,7 @@ func (x *SubscribeFailure) String() string {
 func (*SubscribeFailure) ProtoMessage() {}
 
 func (x *SubscribeFailure) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_session_proto_msgTypes[13]
+	mi := &file_keeper_v1_session_proto_msgTypes[14]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1649,7 +1730,7 @@ func (x *SubscribeFailure) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SubscribeFailure.ProtoReflect.Descriptor instead.
 func (*SubscribeFailure) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_session_proto_rawDescGZIP(), []int{13}
+	return file_keeper_v1_session_proto_rawDescGZIP(), []int{14}
 }
 
 func (x *SubscribeFailure) GetName() string {
@@ -1678,7 +1759,7 @@ type Push struct {
 
 func (x *Push) Reset() {
 	*x = Push{}
-	mi := &file_keeper_v1_session_proto_msgTypes[14]
+	mi := &file_keeper_v1_session_proto_msgTypes[15]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1690,7 +1771,7 @@ func (x *Push) String() string {
 func (*Push) ProtoMessage() {}
 
 func (x *Push) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_session_proto_msgTypes[14]
+	mi := &file_keeper_v1_session_proto_msgTypes[15]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1703,7 +1784,7 @@ func (x *Push) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Push.ProtoReflect.Descriptor instead.
 func (*Push) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_session_proto_rawDescGZIP(), []int{14}
+	return file_keeper_v1_session_proto_rawDescGZIP(), []int{15}
 }
 
 func (x *Push) GetStoreEpoch() uint64 {
@@ -1729,14 +1810,16 @@ func (x *Push) GetChanges() []*ConfigChange {
 
 // The new value of one config, whole or as a delta.
 type ConfigChange struct {
-	state           protoimpl.MessageState `protogen:"open.v1"`
-	Name            string                 `protobuf:"bytes,1,opt,name=name,proto3" json:"name,omitempty"`
-	Revision        uint64                 `protobuf:"varint,2,opt,name=revision,proto3" json:"revision,omitempty"`                                        // the revision at which the value last changed for this process
-	Hash            string                 `protobuf:"bytes,3,opt,name=hash,proto3" json:"hash,omitempty"`                                                 // SHA-256 of the canonical JSON, hex
-	Value           []byte                 `protobuf:"bytes,4,opt,name=value,proto3" json:"value,omitempty"`                                               // canonical JSON
-	Removed         bool                   `protobuf:"varint,5,opt,name=removed,proto3" json:"removed,omitempty"`                                          // the config was removed: keep the last value, and flag it
-	CommittedUnixMs uint64                 `protobuf:"varint,6,opt,name=committed_unix_ms,json=committedUnixMs,proto3" json:"committed_unix_ms,omitempty"` // the leader's clock at that revision
-	Secret          bool                   `protobuf:"varint,7,opt,name=secret,proto3" json:"secret,omitempty"`                                            // the value holds secrets, so it must not be stored unencrypted
+	state protoimpl.MessageState `protogen:"open.v1"`
+	Name  string                 `protobuf:"bytes,1,opt,name=name,proto3" json:"name,omitempty"`
+	// The revision at which the value last changed for this process. It is above the one that the process holds, even if
+	// the keepers' history went back.
+	Revision        uint64 `protobuf:"varint,2,opt,name=revision,proto3" json:"revision,omitempty"`
+	Hash            string `protobuf:"bytes,3,opt,name=hash,proto3" json:"hash,omitempty"`                                                 // SHA-256 of the canonical JSON, hex
+	Value           []byte `protobuf:"bytes,4,opt,name=value,proto3" json:"value,omitempty"`                                               // canonical JSON
+	Removed         bool   `protobuf:"varint,5,opt,name=removed,proto3" json:"removed,omitempty"`                                          // the config was removed: keep the last value, and flag it
+	CommittedUnixMs uint64 `protobuf:"varint,6,opt,name=committed_unix_ms,json=committedUnixMs,proto3" json:"committed_unix_ms,omitempty"` // the leader's clock at that revision
+	Secret          bool   `protobuf:"varint,7,opt,name=secret,proto3" json:"secret,omitempty"`                                            // the value holds secrets, so it must not be stored unencrypted
 	// Set with `delta`, in place of `value`: the hash of the base, which is the value that the process reported to run.
 	BaseHash string `protobuf:"bytes,8,opt,name=base_hash,json=baseHash,proto3" json:"base_hash,omitempty"`
 	// Instructions that build the new value from the base. Each begins with a varint n. If n is even, copy n/2 bytes of
@@ -1754,7 +1837,7 @@ type ConfigChange struct {
 
 func (x *ConfigChange) Reset() {
 	*x = ConfigChange{}
-	mi := &file_keeper_v1_session_proto_msgTypes[15]
+	mi := &file_keeper_v1_session_proto_msgTypes[16]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1766,7 +1849,7 @@ func (x *ConfigChange) String() string {
 func (*ConfigChange) ProtoMessage() {}
 
 func (x *ConfigChange) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_session_proto_msgTypes[15]
+	mi := &file_keeper_v1_session_proto_msgTypes[16]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1779,7 +1862,7 @@ func (x *ConfigChange) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConfigChange.ProtoReflect.Descriptor instead.
 func (*ConfigChange) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_session_proto_rawDescGZIP(), []int{15}
+	return file_keeper_v1_session_proto_rawDescGZIP(), []int{16}
 }
 
 func (x *ConfigChange) GetName() string {
@@ -1871,7 +1954,7 @@ type PushChunk struct {
 
 func (x *PushChunk) Reset() {
 	*x = PushChunk{}
-	mi := &file_keeper_v1_session_proto_msgTypes[16]
+	mi := &file_keeper_v1_session_proto_msgTypes[17]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1883,7 +1966,7 @@ func (x *PushChunk) String() string {
 func (*PushChunk) ProtoMessage() {}
 
 func (x *PushChunk) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_session_proto_msgTypes[16]
+	mi := &file_keeper_v1_session_proto_msgTypes[17]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1896,7 +1979,7 @@ func (x *PushChunk) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PushChunk.ProtoReflect.Descriptor instead.
 func (*PushChunk) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_session_proto_rawDescGZIP(), []int{16}
+	return file_keeper_v1_session_proto_rawDescGZIP(), []int{17}
 }
 
 func (x *PushChunk) GetTotalBytes() uint64 {
@@ -1930,7 +2013,7 @@ type AckBatch struct {
 
 func (x *AckBatch) Reset() {
 	*x = AckBatch{}
-	mi := &file_keeper_v1_session_proto_msgTypes[17]
+	mi := &file_keeper_v1_session_proto_msgTypes[18]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1942,7 +2025,7 @@ func (x *AckBatch) String() string {
 func (*AckBatch) ProtoMessage() {}
 
 func (x *AckBatch) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_session_proto_msgTypes[17]
+	mi := &file_keeper_v1_session_proto_msgTypes[18]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1955,7 +2038,7 @@ func (x *AckBatch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AckBatch.ProtoReflect.Descriptor instead.
 func (*AckBatch) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_session_proto_rawDescGZIP(), []int{17}
+	return file_keeper_v1_session_proto_rawDescGZIP(), []int{18}
 }
 
 func (x *AckBatch) GetAcks() []*Ack {
@@ -1980,7 +2063,7 @@ type Ack struct {
 
 func (x *Ack) Reset() {
 	*x = Ack{}
-	mi := &file_keeper_v1_session_proto_msgTypes[18]
+	mi := &file_keeper_v1_session_proto_msgTypes[19]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1992,7 +2075,7 @@ func (x *Ack) String() string {
 func (*Ack) ProtoMessage() {}
 
 func (x *Ack) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_session_proto_msgTypes[18]
+	mi := &file_keeper_v1_session_proto_msgTypes[19]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2005,7 +2088,7 @@ func (x *Ack) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Ack.ProtoReflect.Descriptor instead.
 func (*Ack) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_session_proto_rawDescGZIP(), []int{18}
+	return file_keeper_v1_session_proto_rawDescGZIP(), []int{19}
 }
 
 func (x *Ack) GetStoreEpoch() uint64 {
@@ -2061,7 +2144,7 @@ type Heartbeat struct {
 
 func (x *Heartbeat) Reset() {
 	*x = Heartbeat{}
-	mi := &file_keeper_v1_session_proto_msgTypes[19]
+	mi := &file_keeper_v1_session_proto_msgTypes[20]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2073,7 +2156,7 @@ func (x *Heartbeat) String() string {
 func (*Heartbeat) ProtoMessage() {}
 
 func (x *Heartbeat) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_session_proto_msgTypes[19]
+	mi := &file_keeper_v1_session_proto_msgTypes[20]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2086,7 +2169,7 @@ func (x *Heartbeat) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Heartbeat.ProtoReflect.Descriptor instead.
 func (*Heartbeat) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_session_proto_rawDescGZIP(), []int{19}
+	return file_keeper_v1_session_proto_rawDescGZIP(), []int{20}
 }
 
 func (x *Heartbeat) GetSequence() uint64 {
@@ -2122,7 +2205,7 @@ type HeartbeatReply struct {
 
 func (x *HeartbeatReply) Reset() {
 	*x = HeartbeatReply{}
-	mi := &file_keeper_v1_session_proto_msgTypes[20]
+	mi := &file_keeper_v1_session_proto_msgTypes[21]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2134,7 +2217,7 @@ func (x *HeartbeatReply) String() string {
 func (*HeartbeatReply) ProtoMessage() {}
 
 func (x *HeartbeatReply) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_session_proto_msgTypes[20]
+	mi := &file_keeper_v1_session_proto_msgTypes[21]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2147,7 +2230,7 @@ func (x *HeartbeatReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HeartbeatReply.ProtoReflect.Descriptor instead.
 func (*HeartbeatReply) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_session_proto_rawDescGZIP(), []int{20}
+	return file_keeper_v1_session_proto_rawDescGZIP(), []int{21}
 }
 
 func (x *HeartbeatReply) GetSequence() uint64 {
@@ -2209,7 +2292,7 @@ type Leave struct {
 
 func (x *Leave) Reset() {
 	*x = Leave{}
-	mi := &file_keeper_v1_session_proto_msgTypes[21]
+	mi := &file_keeper_v1_session_proto_msgTypes[22]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2221,7 +2304,7 @@ func (x *Leave) String() string {
 func (*Leave) ProtoMessage() {}
 
 func (x *Leave) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_session_proto_msgTypes[21]
+	mi := &file_keeper_v1_session_proto_msgTypes[22]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2234,7 +2317,7 @@ func (x *Leave) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Leave.ProtoReflect.Descriptor instead.
 func (*Leave) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_session_proto_rawDescGZIP(), []int{21}
+	return file_keeper_v1_session_proto_rawDescGZIP(), []int{22}
 }
 
 func (x *Leave) GetReason() string {
@@ -2256,7 +2339,7 @@ type Goodbye struct {
 
 func (x *Goodbye) Reset() {
 	*x = Goodbye{}
-	mi := &file_keeper_v1_session_proto_msgTypes[22]
+	mi := &file_keeper_v1_session_proto_msgTypes[23]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2268,7 +2351,7 @@ func (x *Goodbye) String() string {
 func (*Goodbye) ProtoMessage() {}
 
 func (x *Goodbye) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_session_proto_msgTypes[22]
+	mi := &file_keeper_v1_session_proto_msgTypes[23]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2281,7 +2364,7 @@ func (x *Goodbye) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Goodbye.ProtoReflect.Descriptor instead.
 func (*Goodbye) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_session_proto_rawDescGZIP(), []int{22}
+	return file_keeper_v1_session_proto_rawDescGZIP(), []int{23}
 }
 
 func (x *Goodbye) GetStatus() *Status {
@@ -2322,7 +2405,7 @@ type Status struct {
 
 func (x *Status) Reset() {
 	*x = Status{}
-	mi := &file_keeper_v1_session_proto_msgTypes[23]
+	mi := &file_keeper_v1_session_proto_msgTypes[24]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2334,7 +2417,7 @@ func (x *Status) String() string {
 func (*Status) ProtoMessage() {}
 
 func (x *Status) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_session_proto_msgTypes[23]
+	mi := &file_keeper_v1_session_proto_msgTypes[24]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2347,7 +2430,7 @@ func (x *Status) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Status.ProtoReflect.Descriptor instead.
 func (*Status) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_session_proto_rawDescGZIP(), []int{23}
+	return file_keeper_v1_session_proto_rawDescGZIP(), []int{24}
 }
 
 func (x *Status) GetCode() string {
@@ -2396,7 +2479,7 @@ type RequestBatch struct {
 
 func (x *RequestBatch) Reset() {
 	*x = RequestBatch{}
-	mi := &file_keeper_v1_session_proto_msgTypes[24]
+	mi := &file_keeper_v1_session_proto_msgTypes[25]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2408,7 +2491,7 @@ func (x *RequestBatch) String() string {
 func (*RequestBatch) ProtoMessage() {}
 
 func (x *RequestBatch) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_session_proto_msgTypes[24]
+	mi := &file_keeper_v1_session_proto_msgTypes[25]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2421,7 +2504,7 @@ func (x *RequestBatch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RequestBatch.ProtoReflect.Descriptor instead.
 func (*RequestBatch) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_session_proto_rawDescGZIP(), []int{24}
+	return file_keeper_v1_session_proto_rawDescGZIP(), []int{25}
 }
 
 func (x *RequestBatch) GetRequests() []*Request {
@@ -2457,7 +2540,7 @@ type Request struct {
 
 func (x *Request) Reset() {
 	*x = Request{}
-	mi := &file_keeper_v1_session_proto_msgTypes[25]
+	mi := &file_keeper_v1_session_proto_msgTypes[26]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2469,7 +2552,7 @@ func (x *Request) String() string {
 func (*Request) ProtoMessage() {}
 
 func (x *Request) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_session_proto_msgTypes[25]
+	mi := &file_keeper_v1_session_proto_msgTypes[26]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2482,7 +2565,7 @@ func (x *Request) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Request.ProtoReflect.Descriptor instead.
 func (*Request) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_session_proto_rawDescGZIP(), []int{25}
+	return file_keeper_v1_session_proto_rawDescGZIP(), []int{26}
 }
 
 func (x *Request) GetSequence() uint64 {
@@ -2595,7 +2678,7 @@ type ReplyBatch struct {
 
 func (x *ReplyBatch) Reset() {
 	*x = ReplyBatch{}
-	mi := &file_keeper_v1_session_proto_msgTypes[26]
+	mi := &file_keeper_v1_session_proto_msgTypes[27]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2607,7 +2690,7 @@ func (x *ReplyBatch) String() string {
 func (*ReplyBatch) ProtoMessage() {}
 
 func (x *ReplyBatch) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_session_proto_msgTypes[26]
+	mi := &file_keeper_v1_session_proto_msgTypes[27]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2620,7 +2703,7 @@ func (x *ReplyBatch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReplyBatch.ProtoReflect.Descriptor instead.
 func (*ReplyBatch) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_session_proto_rawDescGZIP(), []int{26}
+	return file_keeper_v1_session_proto_rawDescGZIP(), []int{27}
 }
 
 func (x *ReplyBatch) GetReplies() []*Reply {
@@ -2650,7 +2733,7 @@ type Reply struct {
 
 func (x *Reply) Reset() {
 	*x = Reply{}
-	mi := &file_keeper_v1_session_proto_msgTypes[27]
+	mi := &file_keeper_v1_session_proto_msgTypes[28]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2662,7 +2745,7 @@ func (x *Reply) String() string {
 func (*Reply) ProtoMessage() {}
 
 func (x *Reply) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_session_proto_msgTypes[27]
+	mi := &file_keeper_v1_session_proto_msgTypes[28]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2675,7 +2758,7 @@ func (x *Reply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reply.ProtoReflect.Descriptor instead.
 func (*Reply) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_session_proto_rawDescGZIP(), []int{27}
+	return file_keeper_v1_session_proto_rawDescGZIP(), []int{28}
 }
 
 func (x *Reply) GetSequence() uint64 {
@@ -2795,7 +2878,7 @@ type CommandBatch struct {
 
 func (x *CommandBatch) Reset() {
 	*x = CommandBatch{}
-	mi := &file_keeper_v1_session_proto_msgTypes[28]
+	mi := &file_keeper_v1_session_proto_msgTypes[29]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2807,7 +2890,7 @@ func (x *CommandBatch) String() string {
 func (*CommandBatch) ProtoMessage() {}
 
 func (x *CommandBatch) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_session_proto_msgTypes[28]
+	mi := &file_keeper_v1_session_proto_msgTypes[29]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2820,7 +2903,7 @@ func (x *CommandBatch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CommandBatch.ProtoReflect.Descriptor instead.
 func (*CommandBatch) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_session_proto_rawDescGZIP(), []int{28}
+	return file_keeper_v1_session_proto_rawDescGZIP(), []int{29}
 }
 
 func (x *CommandBatch) GetCommands() []*Command {
@@ -2848,7 +2931,7 @@ type Command struct {
 
 func (x *Command) Reset() {
 	*x = Command{}
-	mi := &file_keeper_v1_session_proto_msgTypes[29]
+	mi := &file_keeper_v1_session_proto_msgTypes[30]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2860,7 +2943,7 @@ func (x *Command) String() string {
 func (*Command) ProtoMessage() {}
 
 func (x *Command) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_session_proto_msgTypes[29]
+	mi := &file_keeper_v1_session_proto_msgTypes[30]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2873,7 +2956,7 @@ func (x *Command) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Command.ProtoReflect.Descriptor instead.
 func (*Command) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_session_proto_rawDescGZIP(), []int{29}
+	return file_keeper_v1_session_proto_rawDescGZIP(), []int{30}
 }
 
 func (x *Command) GetId() string {
@@ -2935,7 +3018,7 @@ type CommandAckBatch struct {
 
 func (x *CommandAckBatch) Reset() {
 	*x = CommandAckBatch{}
-	mi := &file_keeper_v1_session_proto_msgTypes[30]
+	mi := &file_keeper_v1_session_proto_msgTypes[31]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2947,7 +3030,7 @@ func (x *CommandAckBatch) String() string {
 func (*CommandAckBatch) ProtoMessage() {}
 
 func (x *CommandAckBatch) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_session_proto_msgTypes[30]
+	mi := &file_keeper_v1_session_proto_msgTypes[31]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2960,7 +3043,7 @@ func (x *CommandAckBatch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CommandAckBatch.ProtoReflect.Descriptor instead.
 func (*CommandAckBatch) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_session_proto_rawDescGZIP(), []int{30}
+	return file_keeper_v1_session_proto_rawDescGZIP(), []int{31}
 }
 
 func (x *CommandAckBatch) GetAcks() []*CommandAck {
@@ -2985,7 +3068,7 @@ type CommandAck struct {
 
 func (x *CommandAck) Reset() {
 	*x = CommandAck{}
-	mi := &file_keeper_v1_session_proto_msgTypes[31]
+	mi := &file_keeper_v1_session_proto_msgTypes[32]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2997,7 +3080,7 @@ func (x *CommandAck) String() string {
 func (*CommandAck) ProtoMessage() {}
 
 func (x *CommandAck) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_session_proto_msgTypes[31]
+	mi := &file_keeper_v1_session_proto_msgTypes[32]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3010,7 +3093,7 @@ func (x *CommandAck) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CommandAck.ProtoReflect.Descriptor instead.
 func (*CommandAck) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_session_proto_rawDescGZIP(), []int{31}
+	return file_keeper_v1_session_proto_rawDescGZIP(), []int{32}
 }
 
 func (x *CommandAck) GetId() string {
@@ -3059,7 +3142,7 @@ type TelemetryBatch struct {
 
 func (x *TelemetryBatch) Reset() {
 	*x = TelemetryBatch{}
-	mi := &file_keeper_v1_session_proto_msgTypes[32]
+	mi := &file_keeper_v1_session_proto_msgTypes[33]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3071,7 +3154,7 @@ func (x *TelemetryBatch) String() string {
 func (*TelemetryBatch) ProtoMessage() {}
 
 func (x *TelemetryBatch) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_session_proto_msgTypes[32]
+	mi := &file_keeper_v1_session_proto_msgTypes[33]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3084,7 +3167,7 @@ func (x *TelemetryBatch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TelemetryBatch.ProtoReflect.Descriptor instead.
 func (*TelemetryBatch) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_session_proto_rawDescGZIP(), []int{32}
+	return file_keeper_v1_session_proto_rawDescGZIP(), []int{33}
 }
 
 func (x *TelemetryBatch) GetSamples() []byte {
@@ -3119,7 +3202,7 @@ type Sample struct {
 
 func (x *Sample) Reset() {
 	*x = Sample{}
-	mi := &file_keeper_v1_session_proto_msgTypes[33]
+	mi := &file_keeper_v1_session_proto_msgTypes[34]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3131,7 +3214,7 @@ func (x *Sample) String() string {
 func (*Sample) ProtoMessage() {}
 
 func (x *Sample) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_session_proto_msgTypes[33]
+	mi := &file_keeper_v1_session_proto_msgTypes[34]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3144,7 +3227,7 @@ func (x *Sample) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Sample.ProtoReflect.Descriptor instead.
 func (*Sample) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_session_proto_rawDescGZIP(), []int{33}
+	return file_keeper_v1_session_proto_rawDescGZIP(), []int{34}
 }
 
 func (x *Sample) GetCpu() uint32 {
@@ -3212,7 +3295,7 @@ type MetricReading struct {
 
 func (x *MetricReading) Reset() {
 	*x = MetricReading{}
-	mi := &file_keeper_v1_session_proto_msgTypes[34]
+	mi := &file_keeper_v1_session_proto_msgTypes[35]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3224,7 +3307,7 @@ func (x *MetricReading) String() string {
 func (*MetricReading) ProtoMessage() {}
 
 func (x *MetricReading) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_session_proto_msgTypes[34]
+	mi := &file_keeper_v1_session_proto_msgTypes[35]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3237,7 +3320,7 @@ func (x *MetricReading) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MetricReading.ProtoReflect.Descriptor instead.
 func (*MetricReading) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_session_proto_rawDescGZIP(), []int{34}
+	return file_keeper_v1_session_proto_rawDescGZIP(), []int{35}
 }
 
 func (x *MetricReading) GetName() string {
@@ -3313,7 +3396,7 @@ type Histogram struct {
 
 func (x *Histogram) Reset() {
 	*x = Histogram{}
-	mi := &file_keeper_v1_session_proto_msgTypes[35]
+	mi := &file_keeper_v1_session_proto_msgTypes[36]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3325,7 +3408,7 @@ func (x *Histogram) String() string {
 func (*Histogram) ProtoMessage() {}
 
 func (x *Histogram) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_session_proto_msgTypes[35]
+	mi := &file_keeper_v1_session_proto_msgTypes[36]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3338,7 +3421,7 @@ func (x *Histogram) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Histogram.ProtoReflect.Descriptor instead.
 func (*Histogram) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_session_proto_rawDescGZIP(), []int{35}
+	return file_keeper_v1_session_proto_rawDescGZIP(), []int{36}
 }
 
 func (x *Histogram) GetBuckets() []*HistogramBucket {
@@ -3359,7 +3442,7 @@ type HistogramBucket struct {
 
 func (x *HistogramBucket) Reset() {
 	*x = HistogramBucket{}
-	mi := &file_keeper_v1_session_proto_msgTypes[36]
+	mi := &file_keeper_v1_session_proto_msgTypes[37]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3371,7 +3454,7 @@ func (x *HistogramBucket) String() string {
 func (*HistogramBucket) ProtoMessage() {}
 
 func (x *HistogramBucket) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_session_proto_msgTypes[36]
+	mi := &file_keeper_v1_session_proto_msgTypes[37]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3384,7 +3467,7 @@ func (x *HistogramBucket) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HistogramBucket.ProtoReflect.Descriptor instead.
 func (*HistogramBucket) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_session_proto_rawDescGZIP(), []int{36}
+	return file_keeper_v1_session_proto_rawDescGZIP(), []int{37}
 }
 
 func (x *HistogramBucket) GetUpperBound() float64 {
@@ -3412,7 +3495,7 @@ type CallBatch struct {
 
 func (x *CallBatch) Reset() {
 	*x = CallBatch{}
-	mi := &file_keeper_v1_session_proto_msgTypes[37]
+	mi := &file_keeper_v1_session_proto_msgTypes[38]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3424,7 +3507,7 @@ func (x *CallBatch) String() string {
 func (*CallBatch) ProtoMessage() {}
 
 func (x *CallBatch) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_session_proto_msgTypes[37]
+	mi := &file_keeper_v1_session_proto_msgTypes[38]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3437,7 +3520,7 @@ func (x *CallBatch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CallBatch.ProtoReflect.Descriptor instead.
 func (*CallBatch) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_session_proto_rawDescGZIP(), []int{37}
+	return file_keeper_v1_session_proto_rawDescGZIP(), []int{38}
 }
 
 func (x *CallBatch) GetCalls() []*Call {
@@ -3481,7 +3564,7 @@ type Call struct {
 
 func (x *Call) Reset() {
 	*x = Call{}
-	mi := &file_keeper_v1_session_proto_msgTypes[38]
+	mi := &file_keeper_v1_session_proto_msgTypes[39]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3493,7 +3576,7 @@ func (x *Call) String() string {
 func (*Call) ProtoMessage() {}
 
 func (x *Call) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_session_proto_msgTypes[38]
+	mi := &file_keeper_v1_session_proto_msgTypes[39]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3506,7 +3589,7 @@ func (x *Call) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Call.ProtoReflect.Descriptor instead.
 func (*Call) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_session_proto_rawDescGZIP(), []int{38}
+	return file_keeper_v1_session_proto_rawDescGZIP(), []int{39}
 }
 
 func (x *Call) GetId() uint64 {
@@ -3798,7 +3881,7 @@ type ResultBatch struct {
 
 func (x *ResultBatch) Reset() {
 	*x = ResultBatch{}
-	mi := &file_keeper_v1_session_proto_msgTypes[39]
+	mi := &file_keeper_v1_session_proto_msgTypes[40]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3810,7 +3893,7 @@ func (x *ResultBatch) String() string {
 func (*ResultBatch) ProtoMessage() {}
 
 func (x *ResultBatch) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_session_proto_msgTypes[39]
+	mi := &file_keeper_v1_session_proto_msgTypes[40]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3823,7 +3906,7 @@ func (x *ResultBatch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ResultBatch.ProtoReflect.Descriptor instead.
 func (*ResultBatch) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_session_proto_rawDescGZIP(), []int{39}
+	return file_keeper_v1_session_proto_rawDescGZIP(), []int{40}
 }
 
 func (x *ResultBatch) GetResults() []*Result {
@@ -3860,7 +3943,7 @@ type Result struct {
 
 func (x *Result) Reset() {
 	*x = Result{}
-	mi := &file_keeper_v1_session_proto_msgTypes[40]
+	mi := &file_keeper_v1_session_proto_msgTypes[41]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3872,7 +3955,7 @@ func (x *Result) String() string {
 func (*Result) ProtoMessage() {}
 
 func (x *Result) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_session_proto_msgTypes[40]
+	mi := &file_keeper_v1_session_proto_msgTypes[41]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3885,7 +3968,7 @@ func (x *Result) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Result.ProtoReflect.Descriptor instead.
 func (*Result) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_session_proto_rawDescGZIP(), []int{40}
+	return file_keeper_v1_session_proto_rawDescGZIP(), []int{41}
 }
 
 func (x *Result) GetId() uint64 {
@@ -4084,7 +4167,7 @@ const file_keeper_v1_session_proto_rawDesc = "" +
 	"assignment\x122\n" +
 	"\aresults\x18\v \x01(\v2\x16.keeper.v1.ResultBatchH\x00R\aresults\x12+\n" +
 	"\x06queued\x18\f \x01(\v2\x11.keeper.v1.QueuedH\x00R\x06queuedB\x06\n" +
-	"\x04kind\"\xf0\x03\n" +
+	"\x04kind\"\x95\x04\n" +
 	"\x05Hello\x12\x1a\n" +
 	"\bprotocol\x18\x01 \x01(\rR\bprotocol\x12\x1a\n" +
 	"\bfeatures\x18\x02 \x01(\x04R\bfeatures\x12\x10\n" +
@@ -4103,7 +4186,8 @@ const file_keeper_v1_session_proto_rawDesc = "" +
 	"\aattempt\x18\f \x01(\x04R\aattempt\x12\x1f\n" +
 	"\vhad_session\x18\r \x01(\bR\n" +
 	"hadSession\x12,\n" +
-	"\x05types\x18\x0e \x03(\v2\x16.keeper.v1.ConfigTypesR\x05types\"\xbf\x03\n" +
+	"\x05types\x18\x0e \x03(\v2\x16.keeper.v1.ConfigTypesR\x05types\x12#\n" +
+	"\rseen_revision\x18\x0f \x01(\x04R\fseenRevision\"\xbf\x03\n" +
 	"\x0fProcessIdentity\x12\x18\n" +
 	"\acluster\x18\x01 \x01(\tR\acluster\x12\x12\n" +
 	"\x04role\x18\x02 \x01(\tR\x04role\x12\x1a\n" +
@@ -4151,7 +4235,7 @@ const file_keeper_v1_session_proto_rawDesc = "" +
 	"\x05spare\x18\x03 \x01(\bR\x05spare\"D\n" +
 	"\x06Queued\x12\x14\n" +
 	"\x05ahead\x18\x01 \x01(\rR\x05ahead\x12$\n" +
-	"\x0enext_within_ms\x18\x02 \x01(\rR\fnextWithinMs\"\xf9\x04\n" +
+	"\x0enext_within_ms\x18\x02 \x01(\rR\fnextWithinMs\"\xb3\x05\n" +
 	"\aWelcome\x12\x1d\n" +
 	"\n" +
 	"session_id\x18\x01 \x01(\x06R\tsessionId\x12%\n" +
@@ -4179,19 +4263,24 @@ const file_keeper_v1_session_proto_rawDesc = "" +
 	"\x06absent\x18\x11 \x03(\tR\x06absent\x12\x1d\n" +
 	"\n" +
 	"silence_ms\x18\x12 \x01(\rR\tsilenceMs\x12\x16\n" +
-	"\x06serves\x18\x14 \x01(\x04R\x06servesJ\x04\b\x13\x10\x14\"\xa2\x01\n" +
+	"\x06serves\x18\x14 \x01(\x04R\x06serves\x128\n" +
+	"\tselectors\x18\x15 \x03(\v2\x1a.keeper.v1.ConfigSelectorsR\tselectorsJ\x04\b\x13\x10\x14\"=\n" +
+	"\x0fConfigSelectors\x12\x12\n" +
+	"\x04name\x18\x01 \x01(\tR\x04name\x12\x16\n" +
+	"\x06labels\x18\x02 \x03(\tR\x06labels\"\xa2\x01\n" +
 	"\tSubscribe\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\x04R\x02id\x12\x14\n" +
 	"\x05names\x18\x02 \x03(\tR\x05names\x12\x16\n" +
 	"\x06cancel\x18\x03 \x03(\tR\x06cancel\x12)\n" +
 	"\x04held\x18\x04 \x03(\v2\x15.keeper.v1.HeldConfigR\x04held\x12,\n" +
-	"\x05types\x18\x05 \x03(\v2\x16.keeper.v1.ConfigTypesR\x05types\"\xa4\x01\n" +
+	"\x05types\x18\x05 \x03(\v2\x16.keeper.v1.ConfigTypesR\x05types\"\xde\x01\n" +
 	"\x0fSubscribeResult\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\x04R\x02id\x125\n" +
 	"\arefused\x18\x02 \x03(\v2\x1b.keeper.v1.SubscribeFailureR\arefused\x12\x16\n" +
 	"\x06absent\x18\x03 \x03(\tR\x06absent\x12\x18\n" +
 	"\acurrent\x18\x04 \x03(\tR\acurrent\x12\x18\n" +
-	"\apending\x18\x05 \x01(\rR\apending\"Q\n" +
+	"\apending\x18\x05 \x01(\rR\apending\x128\n" +
+	"\tselectors\x18\x06 \x03(\v2\x1a.keeper.v1.ConfigSelectorsR\tselectors\"Q\n" +
 	"\x10SubscribeFailure\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12)\n" +
 	"\x06status\x18\x02 \x01(\v2\x11.keeper.v1.StatusR\x06status\"v\n" +
@@ -4403,7 +4492,7 @@ func file_keeper_v1_session_proto_rawDescGZIP() []byte {
 }
 
 var file_keeper_v1_session_proto_enumTypes = make([]protoimpl.EnumInfo, 2)
-var file_keeper_v1_session_proto_msgTypes = make([]protoimpl.MessageInfo, 43)
+var file_keeper_v1_session_proto_msgTypes = make([]protoimpl.MessageInfo, 44)
 var file_keeper_v1_session_proto_goTypes = []any{
 	(TypeKind)(0),                  // 0: keeper.v1.TypeKind
 	(AckState)(0),                  // 1: keeper.v1.AckState
@@ -4418,177 +4507,180 @@ var file_keeper_v1_session_proto_goTypes = []any{
 	(*TypeField)(nil),              // 10: keeper.v1.TypeField
 	(*Queued)(nil),                 // 11: keeper.v1.Queued
 	(*Welcome)(nil),                // 12: keeper.v1.Welcome
-	(*Subscribe)(nil),              // 13: keeper.v1.Subscribe
-	(*SubscribeResult)(nil),        // 14: keeper.v1.SubscribeResult
-	(*SubscribeFailure)(nil),       // 15: keeper.v1.SubscribeFailure
-	(*Push)(nil),                   // 16: keeper.v1.Push
-	(*ConfigChange)(nil),           // 17: keeper.v1.ConfigChange
-	(*PushChunk)(nil),              // 18: keeper.v1.PushChunk
-	(*AckBatch)(nil),               // 19: keeper.v1.AckBatch
-	(*Ack)(nil),                    // 20: keeper.v1.Ack
-	(*Heartbeat)(nil),              // 21: keeper.v1.Heartbeat
-	(*HeartbeatReply)(nil),         // 22: keeper.v1.HeartbeatReply
-	(*Leave)(nil),                  // 23: keeper.v1.Leave
-	(*Goodbye)(nil),                // 24: keeper.v1.Goodbye
-	(*Status)(nil),                 // 25: keeper.v1.Status
-	(*RequestBatch)(nil),           // 26: keeper.v1.RequestBatch
-	(*Request)(nil),                // 27: keeper.v1.Request
-	(*ReplyBatch)(nil),             // 28: keeper.v1.ReplyBatch
-	(*Reply)(nil),                  // 29: keeper.v1.Reply
-	(*CommandBatch)(nil),           // 30: keeper.v1.CommandBatch
-	(*Command)(nil),                // 31: keeper.v1.Command
-	(*CommandAckBatch)(nil),        // 32: keeper.v1.CommandAckBatch
-	(*CommandAck)(nil),             // 33: keeper.v1.CommandAck
-	(*TelemetryBatch)(nil),         // 34: keeper.v1.TelemetryBatch
-	(*Sample)(nil),                 // 35: keeper.v1.Sample
-	(*MetricReading)(nil),          // 36: keeper.v1.MetricReading
-	(*Histogram)(nil),              // 37: keeper.v1.Histogram
-	(*HistogramBucket)(nil),        // 38: keeper.v1.HistogramBucket
-	(*CallBatch)(nil),              // 39: keeper.v1.CallBatch
-	(*Call)(nil),                   // 40: keeper.v1.Call
-	(*ResultBatch)(nil),            // 41: keeper.v1.ResultBatch
-	(*Result)(nil),                 // 42: keeper.v1.Result
-	nil,                            // 43: keeper.v1.ProcessIdentity.LabelsEntry
-	nil,                            // 44: keeper.v1.ProcessIdentity.AddressesEntry
-	(*Discover)(nil),               // 45: keeper.v1.Discover
-	(*Life)(nil),                   // 46: keeper.v1.Life
-	(*Presence)(nil),               // 47: keeper.v1.Presence
-	(*Assignment)(nil),             // 48: keeper.v1.Assignment
-	(*TxnRequest)(nil),             // 49: keeper.v1.TxnRequest
-	(*RangeRequest)(nil),           // 50: keeper.v1.RangeRequest
-	(*LeaseGrantRequest)(nil),      // 51: keeper.v1.LeaseGrantRequest
-	(*LeaseRevokeRequest)(nil),     // 52: keeper.v1.LeaseRevokeRequest
-	(*LeaseKeepAliveRequest)(nil),  // 53: keeper.v1.LeaseKeepAliveRequest
-	(*TxnResponse)(nil),            // 54: keeper.v1.TxnResponse
-	(*RangeResponse)(nil),          // 55: keeper.v1.RangeResponse
-	(*LeaseGrantResponse)(nil),     // 56: keeper.v1.LeaseGrantResponse
-	(*LeaseRevokeResponse)(nil),    // 57: keeper.v1.LeaseRevokeResponse
-	(*LeaseKeepAliveResponse)(nil), // 58: keeper.v1.LeaseKeepAliveResponse
-	(*ProfileOrder)(nil),           // 59: keeper.v1.ProfileOrder
-	(*KvWatchRequest)(nil),         // 60: keeper.v1.KvWatchRequest
-	(*LockAcquire)(nil),            // 61: keeper.v1.LockAcquire
-	(*LockRelease)(nil),            // 62: keeper.v1.LockRelease
-	(*LifeHidden)(nil),             // 63: keeper.v1.LifeHidden
-	(*ProfilePart)(nil),            // 64: keeper.v1.ProfilePart
-	(*StrategyQuestion)(nil),       // 65: keeper.v1.StrategyQuestion
-	(*CommandRun)(nil),             // 66: keeper.v1.CommandRun
-	(*HandlersServe)(nil),          // 67: keeper.v1.HandlersServe
-	(*HandlersDone)(nil),           // 68: keeper.v1.HandlersDone
-	(*StrategyAnswer)(nil),         // 69: keeper.v1.StrategyAnswer
-	(*AgentFollow)(nil),            // 70: keeper.v1.AgentFollow
-	(*AgentReport)(nil),            // 71: keeper.v1.AgentReport
-	(*AgentDrain)(nil),             // 72: keeper.v1.AgentDrain
-	(*AgentLogin)(nil),             // 73: keeper.v1.AgentLogin
-	(*AgentAnswer)(nil),            // 74: keeper.v1.AgentAnswer
-	(*AgentStack)(nil),             // 75: keeper.v1.AgentStack
-	(*KvWatchResponse)(nil),        // 76: keeper.v1.KvWatchResponse
-	(*LockGrant)(nil),              // 77: keeper.v1.LockGrant
-	(*StrategyChoice)(nil),         // 78: keeper.v1.StrategyChoice
-	(*CommandAnswers)(nil),         // 79: keeper.v1.CommandAnswers
-	(*HandlersWork)(nil),           // 80: keeper.v1.HandlersWork
-	(*AgentMessage)(nil),           // 81: keeper.v1.AgentMessage
-	(*AgentLoginAnswer)(nil),       // 82: keeper.v1.AgentLoginAnswer
-	(*ProcessStack)(nil),           // 83: keeper.v1.ProcessStack
+	(*ConfigSelectors)(nil),        // 13: keeper.v1.ConfigSelectors
+	(*Subscribe)(nil),              // 14: keeper.v1.Subscribe
+	(*SubscribeResult)(nil),        // 15: keeper.v1.SubscribeResult
+	(*SubscribeFailure)(nil),       // 16: keeper.v1.SubscribeFailure
+	(*Push)(nil),                   // 17: keeper.v1.Push
+	(*ConfigChange)(nil),           // 18: keeper.v1.ConfigChange
+	(*PushChunk)(nil),              // 19: keeper.v1.PushChunk
+	(*AckBatch)(nil),               // 20: keeper.v1.AckBatch
+	(*Ack)(nil),                    // 21: keeper.v1.Ack
+	(*Heartbeat)(nil),              // 22: keeper.v1.Heartbeat
+	(*HeartbeatReply)(nil),         // 23: keeper.v1.HeartbeatReply
+	(*Leave)(nil),                  // 24: keeper.v1.Leave
+	(*Goodbye)(nil),                // 25: keeper.v1.Goodbye
+	(*Status)(nil),                 // 26: keeper.v1.Status
+	(*RequestBatch)(nil),           // 27: keeper.v1.RequestBatch
+	(*Request)(nil),                // 28: keeper.v1.Request
+	(*ReplyBatch)(nil),             // 29: keeper.v1.ReplyBatch
+	(*Reply)(nil),                  // 30: keeper.v1.Reply
+	(*CommandBatch)(nil),           // 31: keeper.v1.CommandBatch
+	(*Command)(nil),                // 32: keeper.v1.Command
+	(*CommandAckBatch)(nil),        // 33: keeper.v1.CommandAckBatch
+	(*CommandAck)(nil),             // 34: keeper.v1.CommandAck
+	(*TelemetryBatch)(nil),         // 35: keeper.v1.TelemetryBatch
+	(*Sample)(nil),                 // 36: keeper.v1.Sample
+	(*MetricReading)(nil),          // 37: keeper.v1.MetricReading
+	(*Histogram)(nil),              // 38: keeper.v1.Histogram
+	(*HistogramBucket)(nil),        // 39: keeper.v1.HistogramBucket
+	(*CallBatch)(nil),              // 40: keeper.v1.CallBatch
+	(*Call)(nil),                   // 41: keeper.v1.Call
+	(*ResultBatch)(nil),            // 42: keeper.v1.ResultBatch
+	(*Result)(nil),                 // 43: keeper.v1.Result
+	nil,                            // 44: keeper.v1.ProcessIdentity.LabelsEntry
+	nil,                            // 45: keeper.v1.ProcessIdentity.AddressesEntry
+	(*Discover)(nil),               // 46: keeper.v1.Discover
+	(*Life)(nil),                   // 47: keeper.v1.Life
+	(*Presence)(nil),               // 48: keeper.v1.Presence
+	(*Assignment)(nil),             // 49: keeper.v1.Assignment
+	(*TxnRequest)(nil),             // 50: keeper.v1.TxnRequest
+	(*RangeRequest)(nil),           // 51: keeper.v1.RangeRequest
+	(*LeaseGrantRequest)(nil),      // 52: keeper.v1.LeaseGrantRequest
+	(*LeaseRevokeRequest)(nil),     // 53: keeper.v1.LeaseRevokeRequest
+	(*LeaseKeepAliveRequest)(nil),  // 54: keeper.v1.LeaseKeepAliveRequest
+	(*TxnResponse)(nil),            // 55: keeper.v1.TxnResponse
+	(*RangeResponse)(nil),          // 56: keeper.v1.RangeResponse
+	(*LeaseGrantResponse)(nil),     // 57: keeper.v1.LeaseGrantResponse
+	(*LeaseRevokeResponse)(nil),    // 58: keeper.v1.LeaseRevokeResponse
+	(*LeaseKeepAliveResponse)(nil), // 59: keeper.v1.LeaseKeepAliveResponse
+	(*ProfileOrder)(nil),           // 60: keeper.v1.ProfileOrder
+	(*KvWatchRequest)(nil),         // 61: keeper.v1.KvWatchRequest
+	(*LockAcquire)(nil),            // 62: keeper.v1.LockAcquire
+	(*LockRelease)(nil),            // 63: keeper.v1.LockRelease
+	(*LifeHidden)(nil),             // 64: keeper.v1.LifeHidden
+	(*ProfilePart)(nil),            // 65: keeper.v1.ProfilePart
+	(*StrategyQuestion)(nil),       // 66: keeper.v1.StrategyQuestion
+	(*CommandRun)(nil),             // 67: keeper.v1.CommandRun
+	(*HandlersServe)(nil),          // 68: keeper.v1.HandlersServe
+	(*HandlersDone)(nil),           // 69: keeper.v1.HandlersDone
+	(*StrategyAnswer)(nil),         // 70: keeper.v1.StrategyAnswer
+	(*AgentFollow)(nil),            // 71: keeper.v1.AgentFollow
+	(*AgentReport)(nil),            // 72: keeper.v1.AgentReport
+	(*AgentDrain)(nil),             // 73: keeper.v1.AgentDrain
+	(*AgentLogin)(nil),             // 74: keeper.v1.AgentLogin
+	(*AgentAnswer)(nil),            // 75: keeper.v1.AgentAnswer
+	(*AgentStack)(nil),             // 76: keeper.v1.AgentStack
+	(*KvWatchResponse)(nil),        // 77: keeper.v1.KvWatchResponse
+	(*LockGrant)(nil),              // 78: keeper.v1.LockGrant
+	(*StrategyChoice)(nil),         // 79: keeper.v1.StrategyChoice
+	(*CommandAnswers)(nil),         // 80: keeper.v1.CommandAnswers
+	(*HandlersWork)(nil),           // 81: keeper.v1.HandlersWork
+	(*AgentMessage)(nil),           // 82: keeper.v1.AgentMessage
+	(*AgentLoginAnswer)(nil),       // 83: keeper.v1.AgentLoginAnswer
+	(*ProcessStack)(nil),           // 84: keeper.v1.ProcessStack
 }
 var file_keeper_v1_session_proto_depIdxs = []int32{
 	4,  // 0: keeper.v1.ClientFrame.hello:type_name -> keeper.v1.Hello
-	13, // 1: keeper.v1.ClientFrame.subscribe:type_name -> keeper.v1.Subscribe
-	19, // 2: keeper.v1.ClientFrame.acks:type_name -> keeper.v1.AckBatch
-	21, // 3: keeper.v1.ClientFrame.heartbeat:type_name -> keeper.v1.Heartbeat
-	26, // 4: keeper.v1.ClientFrame.requests:type_name -> keeper.v1.RequestBatch
-	23, // 5: keeper.v1.ClientFrame.leave:type_name -> keeper.v1.Leave
-	32, // 6: keeper.v1.ClientFrame.command_acks:type_name -> keeper.v1.CommandAckBatch
-	34, // 7: keeper.v1.ClientFrame.telemetry:type_name -> keeper.v1.TelemetryBatch
-	45, // 8: keeper.v1.ClientFrame.discover:type_name -> keeper.v1.Discover
-	46, // 9: keeper.v1.ClientFrame.life:type_name -> keeper.v1.Life
-	39, // 10: keeper.v1.ClientFrame.calls:type_name -> keeper.v1.CallBatch
+	14, // 1: keeper.v1.ClientFrame.subscribe:type_name -> keeper.v1.Subscribe
+	20, // 2: keeper.v1.ClientFrame.acks:type_name -> keeper.v1.AckBatch
+	22, // 3: keeper.v1.ClientFrame.heartbeat:type_name -> keeper.v1.Heartbeat
+	27, // 4: keeper.v1.ClientFrame.requests:type_name -> keeper.v1.RequestBatch
+	24, // 5: keeper.v1.ClientFrame.leave:type_name -> keeper.v1.Leave
+	33, // 6: keeper.v1.ClientFrame.command_acks:type_name -> keeper.v1.CommandAckBatch
+	35, // 7: keeper.v1.ClientFrame.telemetry:type_name -> keeper.v1.TelemetryBatch
+	46, // 8: keeper.v1.ClientFrame.discover:type_name -> keeper.v1.Discover
+	47, // 9: keeper.v1.ClientFrame.life:type_name -> keeper.v1.Life
+	40, // 10: keeper.v1.ClientFrame.calls:type_name -> keeper.v1.CallBatch
 	12, // 11: keeper.v1.ServerFrame.welcome:type_name -> keeper.v1.Welcome
-	16, // 12: keeper.v1.ServerFrame.push:type_name -> keeper.v1.Push
-	18, // 13: keeper.v1.ServerFrame.chunk:type_name -> keeper.v1.PushChunk
-	28, // 14: keeper.v1.ServerFrame.replies:type_name -> keeper.v1.ReplyBatch
-	22, // 15: keeper.v1.ServerFrame.heartbeat:type_name -> keeper.v1.HeartbeatReply
-	24, // 16: keeper.v1.ServerFrame.goodbye:type_name -> keeper.v1.Goodbye
-	14, // 17: keeper.v1.ServerFrame.subscribed:type_name -> keeper.v1.SubscribeResult
-	30, // 18: keeper.v1.ServerFrame.commands:type_name -> keeper.v1.CommandBatch
-	47, // 19: keeper.v1.ServerFrame.presence:type_name -> keeper.v1.Presence
-	48, // 20: keeper.v1.ServerFrame.assignment:type_name -> keeper.v1.Assignment
-	41, // 21: keeper.v1.ServerFrame.results:type_name -> keeper.v1.ResultBatch
+	17, // 12: keeper.v1.ServerFrame.push:type_name -> keeper.v1.Push
+	19, // 13: keeper.v1.ServerFrame.chunk:type_name -> keeper.v1.PushChunk
+	29, // 14: keeper.v1.ServerFrame.replies:type_name -> keeper.v1.ReplyBatch
+	23, // 15: keeper.v1.ServerFrame.heartbeat:type_name -> keeper.v1.HeartbeatReply
+	25, // 16: keeper.v1.ServerFrame.goodbye:type_name -> keeper.v1.Goodbye
+	15, // 17: keeper.v1.ServerFrame.subscribed:type_name -> keeper.v1.SubscribeResult
+	31, // 18: keeper.v1.ServerFrame.commands:type_name -> keeper.v1.CommandBatch
+	48, // 19: keeper.v1.ServerFrame.presence:type_name -> keeper.v1.Presence
+	49, // 20: keeper.v1.ServerFrame.assignment:type_name -> keeper.v1.Assignment
+	42, // 21: keeper.v1.ServerFrame.results:type_name -> keeper.v1.ResultBatch
 	11, // 22: keeper.v1.ServerFrame.queued:type_name -> keeper.v1.Queued
 	5,  // 23: keeper.v1.Hello.identity:type_name -> keeper.v1.ProcessIdentity
 	6,  // 24: keeper.v1.Hello.held:type_name -> keeper.v1.HeldConfig
 	7,  // 25: keeper.v1.Hello.types:type_name -> keeper.v1.ConfigTypes
-	43, // 26: keeper.v1.ProcessIdentity.labels:type_name -> keeper.v1.ProcessIdentity.LabelsEntry
-	44, // 27: keeper.v1.ProcessIdentity.addresses:type_name -> keeper.v1.ProcessIdentity.AddressesEntry
+	44, // 26: keeper.v1.ProcessIdentity.labels:type_name -> keeper.v1.ProcessIdentity.LabelsEntry
+	45, // 27: keeper.v1.ProcessIdentity.addresses:type_name -> keeper.v1.ProcessIdentity.AddressesEntry
 	1,  // 28: keeper.v1.HeldConfig.state:type_name -> keeper.v1.AckState
 	8,  // 29: keeper.v1.ConfigTypes.types:type_name -> keeper.v1.ConfigType
 	9,  // 30: keeper.v1.ConfigType.nodes:type_name -> keeper.v1.TypeNode
 	0,  // 31: keeper.v1.TypeNode.kind:type_name -> keeper.v1.TypeKind
 	10, // 32: keeper.v1.TypeNode.fields:type_name -> keeper.v1.TypeField
-	15, // 33: keeper.v1.Welcome.refused:type_name -> keeper.v1.SubscribeFailure
-	6,  // 34: keeper.v1.Subscribe.held:type_name -> keeper.v1.HeldConfig
-	7,  // 35: keeper.v1.Subscribe.types:type_name -> keeper.v1.ConfigTypes
-	15, // 36: keeper.v1.SubscribeResult.refused:type_name -> keeper.v1.SubscribeFailure
-	25, // 37: keeper.v1.SubscribeFailure.status:type_name -> keeper.v1.Status
-	17, // 38: keeper.v1.Push.changes:type_name -> keeper.v1.ConfigChange
-	20, // 39: keeper.v1.AckBatch.acks:type_name -> keeper.v1.Ack
-	1,  // 40: keeper.v1.Ack.state:type_name -> keeper.v1.AckState
-	6,  // 41: keeper.v1.Ack.configs:type_name -> keeper.v1.HeldConfig
-	25, // 42: keeper.v1.Goodbye.status:type_name -> keeper.v1.Status
-	27, // 43: keeper.v1.RequestBatch.requests:type_name -> keeper.v1.Request
-	49, // 44: keeper.v1.Request.txn:type_name -> keeper.v1.TxnRequest
-	50, // 45: keeper.v1.Request.range:type_name -> keeper.v1.RangeRequest
-	51, // 46: keeper.v1.Request.lease_grant:type_name -> keeper.v1.LeaseGrantRequest
-	52, // 47: keeper.v1.Request.lease_revoke:type_name -> keeper.v1.LeaseRevokeRequest
-	53, // 48: keeper.v1.Request.lease_keep_alive:type_name -> keeper.v1.LeaseKeepAliveRequest
-	29, // 49: keeper.v1.ReplyBatch.replies:type_name -> keeper.v1.Reply
-	25, // 50: keeper.v1.Reply.error:type_name -> keeper.v1.Status
-	54, // 51: keeper.v1.Reply.txn:type_name -> keeper.v1.TxnResponse
-	55, // 52: keeper.v1.Reply.range:type_name -> keeper.v1.RangeResponse
-	56, // 53: keeper.v1.Reply.lease_grant:type_name -> keeper.v1.LeaseGrantResponse
-	57, // 54: keeper.v1.Reply.lease_revoke:type_name -> keeper.v1.LeaseRevokeResponse
-	58, // 55: keeper.v1.Reply.lease_keep_alive:type_name -> keeper.v1.LeaseKeepAliveResponse
-	31, // 56: keeper.v1.CommandBatch.commands:type_name -> keeper.v1.Command
-	59, // 57: keeper.v1.Command.profile:type_name -> keeper.v1.ProfileOrder
-	33, // 58: keeper.v1.CommandAckBatch.acks:type_name -> keeper.v1.CommandAck
-	1,  // 59: keeper.v1.CommandAck.state:type_name -> keeper.v1.AckState
-	35, // 60: keeper.v1.TelemetryBatch.list:type_name -> keeper.v1.Sample
-	36, // 61: keeper.v1.Sample.readings:type_name -> keeper.v1.MetricReading
-	37, // 62: keeper.v1.MetricReading.histogram:type_name -> keeper.v1.Histogram
-	38, // 63: keeper.v1.Histogram.buckets:type_name -> keeper.v1.HistogramBucket
-	40, // 64: keeper.v1.CallBatch.calls:type_name -> keeper.v1.Call
-	60, // 65: keeper.v1.Call.kv_watch:type_name -> keeper.v1.KvWatchRequest
-	61, // 66: keeper.v1.Call.lock_acquire:type_name -> keeper.v1.LockAcquire
-	62, // 67: keeper.v1.Call.lock_release:type_name -> keeper.v1.LockRelease
-	63, // 68: keeper.v1.Call.life_hidden:type_name -> keeper.v1.LifeHidden
-	64, // 69: keeper.v1.Call.profile_part:type_name -> keeper.v1.ProfilePart
-	65, // 70: keeper.v1.Call.discover_ask:type_name -> keeper.v1.StrategyQuestion
-	66, // 71: keeper.v1.Call.command_run:type_name -> keeper.v1.CommandRun
-	67, // 72: keeper.v1.Call.handlers_serve:type_name -> keeper.v1.HandlersServe
-	68, // 73: keeper.v1.Call.handlers_done:type_name -> keeper.v1.HandlersDone
-	69, // 74: keeper.v1.Call.strategy_answer:type_name -> keeper.v1.StrategyAnswer
-	70, // 75: keeper.v1.Call.agent_follow:type_name -> keeper.v1.AgentFollow
-	71, // 76: keeper.v1.Call.agent_report:type_name -> keeper.v1.AgentReport
-	72, // 77: keeper.v1.Call.agent_drain:type_name -> keeper.v1.AgentDrain
-	73, // 78: keeper.v1.Call.agent_login:type_name -> keeper.v1.AgentLogin
-	74, // 79: keeper.v1.Call.agent_answer:type_name -> keeper.v1.AgentAnswer
-	75, // 80: keeper.v1.Call.agent_stack:type_name -> keeper.v1.AgentStack
-	42, // 81: keeper.v1.ResultBatch.results:type_name -> keeper.v1.Result
-	25, // 82: keeper.v1.Result.error:type_name -> keeper.v1.Status
-	76, // 83: keeper.v1.Result.kv_watch:type_name -> keeper.v1.KvWatchResponse
-	77, // 84: keeper.v1.Result.lock_acquire:type_name -> keeper.v1.LockGrant
-	78, // 85: keeper.v1.Result.discover_ask:type_name -> keeper.v1.StrategyChoice
-	79, // 86: keeper.v1.Result.command_run:type_name -> keeper.v1.CommandAnswers
-	80, // 87: keeper.v1.Result.handlers_serve:type_name -> keeper.v1.HandlersWork
-	81, // 88: keeper.v1.Result.agent_follow:type_name -> keeper.v1.AgentMessage
-	82, // 89: keeper.v1.Result.agent_login:type_name -> keeper.v1.AgentLoginAnswer
-	83, // 90: keeper.v1.Result.agent_stack:type_name -> keeper.v1.ProcessStack
-	2,  // 91: keeper.v1.Sessions.Attach:input_type -> keeper.v1.ClientFrame
-	3,  // 92: keeper.v1.Sessions.Attach:output_type -> keeper.v1.ServerFrame
-	92, // [92:93] is the sub-list for method output_type
-	91, // [91:92] is the sub-list for method input_type
-	91, // [91:91] is the sub-list for extension type_name
-	91, // [91:91] is the sub-list for extension extendee
-	0,  // [0:91] is the sub-list for field type_name
+	16, // 33: keeper.v1.Welcome.refused:type_name -> keeper.v1.SubscribeFailure
+	13, // 34: keeper.v1.Welcome.selectors:type_name -> keeper.v1.ConfigSelectors
+	6,  // 35: keeper.v1.Subscribe.held:type_name -> keeper.v1.HeldConfig
+	7,  // 36: keeper.v1.Subscribe.types:type_name -> keeper.v1.ConfigTypes
+	16, // 37: keeper.v1.SubscribeResult.refused:type_name -> keeper.v1.SubscribeFailure
+	13, // 38: keeper.v1.SubscribeResult.selectors:type_name -> keeper.v1.ConfigSelectors
+	26, // 39: keeper.v1.SubscribeFailure.status:type_name -> keeper.v1.Status
+	18, // 40: keeper.v1.Push.changes:type_name -> keeper.v1.ConfigChange
+	21, // 41: keeper.v1.AckBatch.acks:type_name -> keeper.v1.Ack
+	1,  // 42: keeper.v1.Ack.state:type_name -> keeper.v1.AckState
+	6,  // 43: keeper.v1.Ack.configs:type_name -> keeper.v1.HeldConfig
+	26, // 44: keeper.v1.Goodbye.status:type_name -> keeper.v1.Status
+	28, // 45: keeper.v1.RequestBatch.requests:type_name -> keeper.v1.Request
+	50, // 46: keeper.v1.Request.txn:type_name -> keeper.v1.TxnRequest
+	51, // 47: keeper.v1.Request.range:type_name -> keeper.v1.RangeRequest
+	52, // 48: keeper.v1.Request.lease_grant:type_name -> keeper.v1.LeaseGrantRequest
+	53, // 49: keeper.v1.Request.lease_revoke:type_name -> keeper.v1.LeaseRevokeRequest
+	54, // 50: keeper.v1.Request.lease_keep_alive:type_name -> keeper.v1.LeaseKeepAliveRequest
+	30, // 51: keeper.v1.ReplyBatch.replies:type_name -> keeper.v1.Reply
+	26, // 52: keeper.v1.Reply.error:type_name -> keeper.v1.Status
+	55, // 53: keeper.v1.Reply.txn:type_name -> keeper.v1.TxnResponse
+	56, // 54: keeper.v1.Reply.range:type_name -> keeper.v1.RangeResponse
+	57, // 55: keeper.v1.Reply.lease_grant:type_name -> keeper.v1.LeaseGrantResponse
+	58, // 56: keeper.v1.Reply.lease_revoke:type_name -> keeper.v1.LeaseRevokeResponse
+	59, // 57: keeper.v1.Reply.lease_keep_alive:type_name -> keeper.v1.LeaseKeepAliveResponse
+	32, // 58: keeper.v1.CommandBatch.commands:type_name -> keeper.v1.Command
+	60, // 59: keeper.v1.Command.profile:type_name -> keeper.v1.ProfileOrder
+	34, // 60: keeper.v1.CommandAckBatch.acks:type_name -> keeper.v1.CommandAck
+	1,  // 61: keeper.v1.CommandAck.state:type_name -> keeper.v1.AckState
+	36, // 62: keeper.v1.TelemetryBatch.list:type_name -> keeper.v1.Sample
+	37, // 63: keeper.v1.Sample.readings:type_name -> keeper.v1.MetricReading
+	38, // 64: keeper.v1.MetricReading.histogram:type_name -> keeper.v1.Histogram
+	39, // 65: keeper.v1.Histogram.buckets:type_name -> keeper.v1.HistogramBucket
+	41, // 66: keeper.v1.CallBatch.calls:type_name -> keeper.v1.Call
+	61, // 67: keeper.v1.Call.kv_watch:type_name -> keeper.v1.KvWatchRequest
+	62, // 68: keeper.v1.Call.lock_acquire:type_name -> keeper.v1.LockAcquire
+	63, // 69: keeper.v1.Call.lock_release:type_name -> keeper.v1.LockRelease
+	64, // 70: keeper.v1.Call.life_hidden:type_name -> keeper.v1.LifeHidden
+	65, // 71: keeper.v1.Call.profile_part:type_name -> keeper.v1.ProfilePart
+	66, // 72: keeper.v1.Call.discover_ask:type_name -> keeper.v1.StrategyQuestion
+	67, // 73: keeper.v1.Call.command_run:type_name -> keeper.v1.CommandRun
+	68, // 74: keeper.v1.Call.handlers_serve:type_name -> keeper.v1.HandlersServe
+	69, // 75: keeper.v1.Call.handlers_done:type_name -> keeper.v1.HandlersDone
+	70, // 76: keeper.v1.Call.strategy_answer:type_name -> keeper.v1.StrategyAnswer
+	71, // 77: keeper.v1.Call.agent_follow:type_name -> keeper.v1.AgentFollow
+	72, // 78: keeper.v1.Call.agent_report:type_name -> keeper.v1.AgentReport
+	73, // 79: keeper.v1.Call.agent_drain:type_name -> keeper.v1.AgentDrain
+	74, // 80: keeper.v1.Call.agent_login:type_name -> keeper.v1.AgentLogin
+	75, // 81: keeper.v1.Call.agent_answer:type_name -> keeper.v1.AgentAnswer
+	76, // 82: keeper.v1.Call.agent_stack:type_name -> keeper.v1.AgentStack
+	43, // 83: keeper.v1.ResultBatch.results:type_name -> keeper.v1.Result
+	26, // 84: keeper.v1.Result.error:type_name -> keeper.v1.Status
+	77, // 85: keeper.v1.Result.kv_watch:type_name -> keeper.v1.KvWatchResponse
+	78, // 86: keeper.v1.Result.lock_acquire:type_name -> keeper.v1.LockGrant
+	79, // 87: keeper.v1.Result.discover_ask:type_name -> keeper.v1.StrategyChoice
+	80, // 88: keeper.v1.Result.command_run:type_name -> keeper.v1.CommandAnswers
+	81, // 89: keeper.v1.Result.handlers_serve:type_name -> keeper.v1.HandlersWork
+	82, // 90: keeper.v1.Result.agent_follow:type_name -> keeper.v1.AgentMessage
+	83, // 91: keeper.v1.Result.agent_login:type_name -> keeper.v1.AgentLoginAnswer
+	84, // 92: keeper.v1.Result.agent_stack:type_name -> keeper.v1.ProcessStack
+	2,  // 93: keeper.v1.Sessions.Attach:input_type -> keeper.v1.ClientFrame
+	3,  // 94: keeper.v1.Sessions.Attach:output_type -> keeper.v1.ServerFrame
+	94, // [94:95] is the sub-list for method output_type
+	93, // [93:94] is the sub-list for method input_type
+	93, // [93:93] is the sub-list for extension type_name
+	93, // [93:93] is the sub-list for extension extendee
+	0,  // [0:93] is the sub-list for field type_name
 }
 
 func init() { file_keeper_v1_session_proto_init() }
@@ -4627,26 +4719,26 @@ func file_keeper_v1_session_proto_init() {
 		(*ServerFrame_Results)(nil),
 		(*ServerFrame_Queued)(nil),
 	}
-	file_keeper_v1_session_proto_msgTypes[25].OneofWrappers = []any{
+	file_keeper_v1_session_proto_msgTypes[26].OneofWrappers = []any{
 		(*Request_Txn)(nil),
 		(*Request_Range)(nil),
 		(*Request_LeaseGrant)(nil),
 		(*Request_LeaseRevoke)(nil),
 		(*Request_LeaseKeepAlive)(nil),
 	}
-	file_keeper_v1_session_proto_msgTypes[27].OneofWrappers = []any{
+	file_keeper_v1_session_proto_msgTypes[28].OneofWrappers = []any{
 		(*Reply_Txn)(nil),
 		(*Reply_Range)(nil),
 		(*Reply_LeaseGrant)(nil),
 		(*Reply_LeaseRevoke)(nil),
 		(*Reply_LeaseKeepAlive)(nil),
 	}
-	file_keeper_v1_session_proto_msgTypes[34].OneofWrappers = []any{
+	file_keeper_v1_session_proto_msgTypes[35].OneofWrappers = []any{
 		(*MetricReading_Value)(nil),
 		(*MetricReading_Rate)(nil),
 		(*MetricReading_Histogram)(nil),
 	}
-	file_keeper_v1_session_proto_msgTypes[38].OneofWrappers = []any{
+	file_keeper_v1_session_proto_msgTypes[39].OneofWrappers = []any{
 		(*Call_KvWatch)(nil),
 		(*Call_LockAcquire)(nil),
 		(*Call_LockRelease)(nil),
@@ -4664,7 +4756,7 @@ func file_keeper_v1_session_proto_init() {
 		(*Call_AgentAnswer)(nil),
 		(*Call_AgentStack)(nil),
 	}
-	file_keeper_v1_session_proto_msgTypes[40].OneofWrappers = []any{
+	file_keeper_v1_session_proto_msgTypes[41].OneofWrappers = []any{
 		(*Result_KvWatch)(nil),
 		(*Result_LockAcquire)(nil),
 		(*Result_DiscoverAsk)(nil),
@@ -4680,7 +4772,7 @@ func file_keeper_v1_session_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_keeper_v1_session_proto_rawDesc), len(file_keeper_v1_session_proto_rawDesc)),
 			NumEnums:      2,
-			NumMessages:   43,
+			NumMessages:   44,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

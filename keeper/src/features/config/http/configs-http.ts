@@ -13,9 +13,11 @@ import {
 import type { Route } from '../../../http/listener.js'
 import { LongPolls } from '../../../http/long-polls.js'
 import { readJson } from '../../../http/query.js'
+import { recordKey } from '../../../model/records.js'
 import { isOwnFile } from '../../../model/sources.js'
 import { publicError } from '../../../session/grpc/wire-status.js'
 import { allRights, askWhileOpen, type Rights } from '../../../session/rights.js'
+import { revisionSuffix } from '../../../store/keys/key-range.js'
 import type { StoreReader } from '../../../store/types.js'
 import type { ConfigContext } from '../context.js'
 import type { Reader } from '../ledger/http-readers.js'
@@ -188,7 +190,7 @@ export class ConfigsHttp implements Route {
 
 /** Returns a test of whether a lookup differs from the client's value. An error always does. */
 function changeTestFor(
-  { after }: ConfigQuery,
+  { namespace, after }: ConfigQuery,
   tags: readonly string[],
   { member }: ConfigContext,
 ): (lookup: Lookup) => boolean {
@@ -197,11 +199,16 @@ function changeTestFor(
   const isFromBeforeRestore =
     (after !== undefined && after > member.store.revision('system')) ||
     (tags.length > 0 && tags.every((tag) => revisionOfTag(tag) > 0 && !tag.startsWith(`"${storeEpoch}.`)))
+  const isPublish = (revision: number): boolean =>
+    member.store.get('system', recordKey(namespace, 'changeset', revisionSuffix(revision))) !== undefined
   return (lookup) => {
     if ('error' in lookup || isFromBeforeRestore) return true
     if (tags.includes(lookup.etag) || tags.includes('*')) return false
-    // After a restore the keepers reuse revision numbers, so a revision lower than `after` also counts as a change.
-    return after === undefined || lookup.revision > after || (storeEpoch > 1 && lookup.revision < after)
+    if (after === undefined || lookup.revision > after) return true
+    // After a restore or a rollback the keepers reuse revision numbers. The ETag of `after` then has another hash,
+    if (tags.some((tag) => revisionOfTag(tag) === after) && lookup.revision === after) return true
+    // or `after` is the revision of no publish.
+    return lookup.revision < after && (storeEpoch > 1 || !isPublish(after))
   }
 }
 

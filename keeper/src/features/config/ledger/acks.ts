@@ -70,7 +70,6 @@ function recordAck(subscription: Subscription, ack: PushAck): void {
 export function applyAckBatch(
   outbox: Outbox,
   batch: AckBatch__Output,
-  storeEpoch: number,
   nowUnixMs: number,
   reasonBytesMax: number,
   onRefused: OnRefused = () => {},
@@ -84,7 +83,7 @@ export function applyAckBatch(
       // The process's clock may be wrong.
       atUnixMs: differs(toSafe(ack.atUnixMs) - nowUnixMs) ? nowUnixMs : toSafe(ack.atUnixMs),
     }
-    const isCurrentEpoch = toSafe(ack.storeEpoch) === storeEpoch
+    const isCurrentEpoch = outbox.hasEpoch(toSafe(ack.storeEpoch))
     const isAnswer = isCurrentEpoch && applyAck(outbox, pushAck, onRefused)
     const named = isCurrentEpoch
       ? ack.configs.filter((held) => applyConfigReport(outbox, held, isAnswer, pushAck, reasonBytesMax))

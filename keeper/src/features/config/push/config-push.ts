@@ -12,6 +12,7 @@ import {
   readHeld,
   TAKES_BRIEF,
   TAKES_DELTAS,
+  TAKES_SELECTORS,
 } from '../../../session/hub/hello.js'
 import type { Session } from '../../../session/stream/session.js'
 import {
@@ -27,6 +28,7 @@ import { applyAckBatch } from '../ledger/acks.js'
 import { ClusterLedger } from '../ledger/cluster-ledger.js'
 import type { Readers } from '../ledger/http-readers.js'
 import { RestartRequests } from '../ledger/restart-requests.js'
+import { Ahead } from './ahead.js'
 import type { Masks } from './masks.js'
 import { startOnlyFinder } from './older-sdks.js'
 import type { Subscription } from './outbox.js'
@@ -34,6 +36,7 @@ import { Outbox, outboxOf } from './outbox.js'
 import { type ConfigPushOptions, makeParts, type PushParts } from './parts.js'
 import { subscribe, unsubscribe } from './subscribing.js'
 import { ValueChanges } from './value-changes.js'
+import { WentBack } from './went-back.js'
 
 /** Counters since the start. */
 export interface PushStats {
@@ -88,6 +91,8 @@ export class ConfigPush implements SessionFeature {
   /** Which keys the processes of all members take. */
   readonly keys: TakenKeys
   readonly restartRequests: RestartRequests
+  readonly wentBack: WentBack
+  readonly #ahead: Ahead
   readonly #findStartOnly: ReturnType<typeof startOnlyFinder>
   readonly #parts: PushParts
   readonly #changes: ValueChanges
@@ -100,6 +105,8 @@ export class ConfigPush implements SessionFeature {
     this.cluster = new ClusterLedger(parts)
     this.keys = new TakenKeys(parts)
     this.restartRequests = new RestartRequests(parts.member.store, parts.hub.sessions)
+    this.wentBack = new WentBack(parts.member.store, parts.clock, parts.logger)
+    this.#ahead = new Ahead(parts, this.wentBack)
     this.#findStartOnly = startOnlyFinder(parts.member.store)
   }
 
@@ -162,12 +169,14 @@ export class ConfigPush implements SessionFeature {
 
   opened(session: Session, hello: CheckedHello): Subscribed {
     const takes = (feature: bigint) => (hello.features & feature) !== 0n
-    const outbox = new Outbox(session, {
+    const support = {
       takesDeltas: takes(TAKES_DELTAS),
       takesBrief: takes(TAKES_BRIEF),
       roundsIntegers: hello.roundsIntegers,
       findStartOnly: takes(KNOWS_START_ONLY) ? undefined : this.#findStartOnly,
-    })
+      takesSelectors: takes(TAKES_SELECTORS),
+    }
+    const outbox = new Outbox(session, support, this.#parts.storeEpoch)
     session.configs = outbox
     this.#changes.updateKeepsConfigs(outbox)
     this.#changes.updateStartOnly(outbox)
@@ -179,7 +188,9 @@ export class ConfigPush implements SessionFeature {
     // `attachment` counts the streams of this session, so a value above 1 means that the process has reconnected.
     if (outbox.keepsConfigs && session.attachment > 1)
       for (const name of hello.subscriptions) if (!held.has(name)) held.set(name, unnamedValue)
-    const subscribed = subscribe(this.#parts, outbox, hello.subscriptions, held)
+    const subscribed = subscribe(this.#parts, outbox, hello.subscriptions, held, () => {
+      if (hello.clusterId === clusterId) this.#ahead.hello(outbox, hello)
+    })
     this.keys.record(outbox, hello.types)
     this.restartRequests.check(session)
     this.#parts.ledger.changedAll()
@@ -207,6 +218,7 @@ export class ConfigPush implements SessionFeature {
     }
     const outbox = outboxOf(session)
     if (outbox) this.#changes.ended(outbox)
+    if (outbox) this.wentBack.ended(outbox)
     session.configs = undefined
   }
 
@@ -231,9 +243,10 @@ export class ConfigPush implements SessionFeature {
   #acks(session: Session, batch: NonNullable<ClientFrame__Output['acks']>): void {
     const outbox = outboxOf(session)
     if (!outbox) return
-    const { storeEpoch, clock, limits, ledger, onRefused } = this.#parts
+    const { clock, limits, ledger, onRefused } = this.#parts
     const refused = (row: Subscription) => onRefused(row.entry(), session.namespace)
-    this.#acksIgnored += applyAckBatch(outbox, batch, storeEpoch, clock.wall(), limits.reasonBytesMax, refused)
+    this.#acksIgnored += applyAckBatch(outbox, batch, clock.wall(), limits.reasonBytesMax, refused)
+    if (this.#ahead.acks(outbox, batch)) this.#changes.pump(outbox)
     this.restartRequests.check(session)
     ledger.changed()
   }
@@ -249,7 +262,8 @@ export class ConfigPush implements SessionFeature {
       if (subscription) unsubscribe(index, subscription)
       ledger.changed(name)
     }
-    const subscribed = subscribe(this.#parts, outbox, frame.names, readHeld(frame.held, limits))
+    const held = readHeld(frame.held, limits)
+    const subscribed = subscribe(this.#parts, outbox, frame.names, held, () => this.#ahead.subscribe(outbox, held))
     this.keys.record(outbox, frame.types)
     this.restartRequests.check(session)
     session.stream?.control({ subscribed: { id: frame.id, ...subscribed } })

@@ -14,6 +14,7 @@ import { type Staged, stagedOf } from '../../../model/rollout/record.js'
 import { revisionSuffix } from '../../../store/keys/key-range.js'
 import type { StoreReader } from '../../../store/types.js'
 import type { Filled, SecretValues } from './secret-values.js'
+import { selectorsOf } from './selectors.js'
 import type { DeliveryWindow } from './staggering.js'
 import { EXCLUDED, type Target, targetOf, withSecrets } from './target.js'
 
@@ -53,6 +54,8 @@ export class Interest<S extends Subscriber> {
   ledgerDirty = false
   /** Set while the newest change is delivered in a staggered way. */
   window: DeliveryWindow | undefined
+  /** The labels on which the value depends, as `ConfigSelectors.labels`. */
+  selectors: string[] = []
   readonly #source: InterestSource
   #record: ConfigRecord | undefined
   /** Set if the record is being rolled out. */
@@ -168,6 +171,7 @@ export class Interest<S extends Subscriber> {
     else this.#record = kv && decodeRecord('config', kv.value)
     this.#modRevision = kv?.modRevision ?? (gone ? this.#source.store.revision('system') : 0)
     this.#staged = stagedOf(this.#source.store, this.namespace, this.#record)
+    this.selectors = selectorsOf(this.#records())
     this.#wallMs = wallMs
     this.#targets = new Map()
     this.#isExact.clear()

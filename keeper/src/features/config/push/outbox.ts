@@ -27,6 +27,8 @@ export interface PushSupport {
   readonly takesBrief: boolean
   /** It would round an integer beyond 2^53, so it gets no value that has one. */
   readonly roundsIntegers?: boolean
+  /** It accepts `selectors`. */
+  readonly takesSelectors?: boolean
   /** For an SDK that does not know start-only keys: finds those that differ between a value and a target. */
   readonly findStartOnly?: ((hash: string, target: Target) => readonly string[]) | undefined
 }
@@ -52,14 +54,27 @@ export class Outbox implements RowConfigs {
   keepsConfigs = false
   /** True if the process's role says that every key is start-only. */
   isAllStartOnly = false
+  /** The keepers' store epoch, and the one of this stream's pushes, which is greater for a process that is ahead. */
+  readonly storeEpoch: number
+  pushEpoch: number
   readonly #support: PushSupport
   /** The rest of a chunked push; no other push may start before it is through. */
   #chunks: { readonly frames: Frames; next: number } | undefined
   #pushes = 0
 
-  constructor(session: Session, support: PushSupport) {
+  constructor(session: Session, support: PushSupport, storeEpoch: number) {
+    this.storeEpoch = this.pushEpoch = storeEpoch
     this.session = session
     this.#support = support
+  }
+
+  get takesSelectors(): boolean {
+    return this.#support.takesSelectors === true
+  }
+
+  /** True if a push of this stream may have had this store epoch. */
+  hasEpoch(storeEpoch: number): boolean {
+    return storeEpoch >= this.storeEpoch && storeEpoch <= this.pushEpoch
   }
 
   entries(): LedgerEntry[] {
@@ -75,10 +90,11 @@ export class Outbox implements RowConfigs {
     return found?.interest.name === name ? found : undefined
   }
 
-  /** True if the process lacks the value that it should get, unless it keeps an existing value after a restore. */
+  /** True if the process lacks the value that it should get, unless it keeps its own after a restore or a rollback. */
   isDue(subscription: Subscription): boolean {
     const { hash, group } = subscription
-    return lacks(hash, group.target) && !(this.keepsConfigs && hash !== '') && !this.wouldRound(subscription)
+    if (!lacks(hash, group.target) || subscription.isWithheld) return false
+    return !(this.keepsConfigs && hash !== '') && !this.wouldRound(subscription)
   }
 
   /** True if the process would round an integer of the value that it should get. */
@@ -166,7 +182,8 @@ export class Outbox implements RowConfigs {
       const target = this.#dueTarget(subscription)
       this.#findStartOnly(subscription, target)
       subscription.hash = target.hash
-      subscription.revision = target.revision
+      subscription.revision = (target.raised ?? target).revision
+      subscription.pushEpoch = this.pushEpoch
       subscription.push = push
       subscription.pushRevision = pushRevision
       subscription.state = State.sent
@@ -176,9 +193,12 @@ export class Outbox implements RowConfigs {
     }
   }
 
-  #dueTarget({ group, revision }: Subscription): Target {
-    const target = dueTarget(group.target, revision)
-    return this.isAllStartOnly ? withAllStartOnly(target) : target
+  #dueTarget({ group, revision, runRevision, isAhead }: Subscription): Target {
+    const due = dueTarget(group.target, revision)
+    const target = this.isAllStartOnly ? withAllStartOnly(due) : due
+    const leastRevision = isAhead ? Math.max(revision, runRevision) + 1 : 0
+    if (target.revision >= leastRevision && this.pushEpoch === this.storeEpoch) return target
+    return { ...target, raised: { storeEpoch: this.pushEpoch, revision: Math.max(target.revision, leastRevision) } }
   }
 
   /** Compares the values on behalf of an older SDK. The result lasts as long as this stream. */
@@ -230,9 +250,12 @@ export class Subscription implements Subscriber {
   /** Hash and revision of the value that the process reported to run with. */
   runHash = ''
   runRevision = 0
-  /** The number of the session's push that carried the value, and that push's revision. Both are 0 if none did. */
+  /** The number of the session's push that carried the value, and its revision and store epoch; 0 if none did. */
   push = 0
   pushRevision = 0
+  pushEpoch = 0
+  /** True if the process has held a revision that the keepers have lost. See `Ahead`. */
+  isAhead = false
   state: StateNumber = State.unknown
   reason = ''
   atUnixMs = 0
@@ -246,6 +269,8 @@ export class Subscription implements Subscriber {
   isHeldInUse = false
   /** The types into which the process decodes the config; undefined if it takes every key. */
   types: ConfigTypes | undefined
+  /** What was live when `withhold` was called. */
+  #withheld: { readonly modRevision: number; readonly hash: string } | undefined
 
   constructor(outbox: Outbox, interest: Interest<Subscription>) {
     this.outbox = outbox
@@ -254,6 +279,16 @@ export class Subscription implements Subscriber {
 
   get labels(): Readonly<Record<string, string>> {
     return this.outbox.session.labels
+  }
+
+  /** Lets the process keep its value until the config, or a secret in it, changes. */
+  withhold(): void {
+    this.#withheld = { modRevision: this.interest.modRevision, hash: this.group.target.hash }
+  }
+
+  get isWithheld(): boolean {
+    const withheld = this.#withheld
+    return withheld?.modRevision === this.interest.modRevision && withheld.hash === this.group.target.hash
   }
 
   /** Has the process applied the live value? Equal bytes count, whatever their revision. */

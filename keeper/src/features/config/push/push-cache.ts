@@ -42,6 +42,8 @@ export class PushNode {
   readonly revision: number
   readonly target: Target | undefined
   readonly parent: PushNode | undefined
+  /** True if the set is for one process. The cache does not keep it, so that no process can fill the cache. */
+  readonly isPrivate: boolean
   readonly #children = new Map<Target, PushNode>()
   /** The chunks of a large push are kept only while a stream sends them, so that large values do not stay in memory. */
   frames: Frames | WeakRef<ChunkFrames> | undefined
@@ -49,6 +51,7 @@ export class PushNode {
   constructor(parent?: PushNode, target?: Target) {
     this.parent = parent
     this.target = target
+    this.isPrivate = parent?.isPrivate === true || target?.raised !== undefined
     this.revision = Math.max(parent?.revision ?? 0, target?.revision ?? 0)
   }
 
@@ -57,7 +60,7 @@ export class PushNode {
     const known = this.#children.get(target)
     if (known) return known
     const child = new PushNode(this, target)
-    this.#children.set(target, child)
+    if (!child.isPrivate) this.#children.set(target, child)
     return child
   }
 
@@ -114,7 +117,7 @@ export class PushCache {
    */
   from(baseHash: string, target: Target, brief = false): Target | undefined {
     // `opened` is a value with its secrets filled in. It is not in the store, so no delta can be computed for it.
-    if (target.kind !== 'value' || target.opened || baseHash === '') return target
+    if (target.kind !== 'value' || target.opened || target.raised || baseHash === '') return target
     const sent = this.#deltas.from(baseHash, target)
     return brief && sent?.delta ? this.#briefFormOf(sent, sent.delta) : sent
   }
@@ -139,7 +142,8 @@ export class PushCache {
 
   #join(node: PushNode): Frames {
     this.made.pushes++
-    const { storeEpoch, chunkBytes } = this.#options
+    const { chunkBytes } = this.#options
+    const storeEpoch = node.target?.raised?.storeEpoch ?? this.#options.storeEpoch
     const changes = node.targets().map((target) => this.#change(target, node.revision))
     const push = partsOfPush(storeEpoch, node.revision, changes)
     const bytes = lengthOf(push)
@@ -148,7 +152,7 @@ export class PushCache {
       node.frames = new WeakRef(frames)
       return frames
     }
-    this.#bytes += bytes
+    if (!node.isPrivate) this.#bytes += bytes
     const frames = [{ bytes: joinPush(push) }]
     node.frames = frames
     return frames
@@ -156,6 +160,7 @@ export class PushCache {
 
   #change(target: Target, pushRevision: number): Parts {
     if (target.delta?.brief) return [this.#encodeBrief(target, target.delta.bytes, pushRevision)]
+    if (target.raised) return this.#encode({ ...target, revision: target.raised.revision })
     const known = this.#changes.get(target)
     if (known) return known
     const parts = this.#encode(target)

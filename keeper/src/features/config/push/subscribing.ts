@@ -1,6 +1,7 @@
 /** Subscribes processes to configs. Each config is checked separately, so a bad one does not fail the others. */
 
 import type { Clock } from '../../../base/clock.js'
+import type { ConfigSelectors } from '@keeper/proto'
 import { asKeeperError, KeeperError } from '../../../base/errors.js'
 import type { ReportedVersion } from '../../../session/hub/hello.js'
 import type { Subscribed } from '../../../session/types.js'
@@ -18,23 +19,26 @@ export interface SubscribingOptions {
   readonly clock: Clock
 }
 
+export type SubscribeOutcome = Subscribed & { readonly selectors: ConfigSelectors[] }
+
 /**
  * Subscribes a process to the configs `names`. `held` has the values that the process already has, by config name.
- * The next push sends the values that it lacks.
+ * `onAdded` may withhold values. The next push sends the others that the process lacks.
  */
 export function subscribe(
   options: SubscribingOptions,
   outbox: Outbox,
   names: readonly string[],
   held: ReadonlyMap<string, ReportedVersion>,
-): Subscribed {
+  onAdded: () => void,
+): SubscribeOutcome {
   if (names.length > options.limits.subscriptionsPerSessionMax)
     throw new KeeperError('E_TOO_MANY', `a frame names at most ${options.limits.subscriptionsPerSessionMax} configs`)
-  const outcome: Subscribed = { refused: [], absent: [], current: [], pending: 0 }
+  const outcome: SubscribeOutcome = { refused: [], absent: [], current: [], pending: 0, selectors: [] }
+  const accepted: Subscription[] = []
   for (const name of names) {
     try {
-      const subscription = outbox.find(name) ?? add(options, outbox, name, held.get(name))
-      classify(outcome, subscription)
+      accepted.push(outbox.find(name) ?? add(options, outbox, name, held.get(name)))
     } catch (thrown) {
       outcome.refused.push({
         name: name.slice(0, options.limits.nameBytesMax),
@@ -42,11 +46,14 @@ export function subscribe(
       })
     }
   }
+  onAdded()
+  for (const subscription of accepted) classify(outcome, subscription)
   return outcome
 }
 
-function classify(outcome: Subscribed, subscription: Subscription): void {
+function classify(outcome: SubscribeOutcome, subscription: Subscription): void {
   const { interest, group, hash, outbox } = subscription
+  if (outbox.takesSelectors) outcome.selectors.push({ name: interest.name, labels: interest.selectors })
   const refusal = outbox.wouldRound(subscription)
     ? new KeeperError('E_UNSUPPORTED', `${interest.name}: ${wouldRoundReason}`)
     : group.target.refusal

@@ -1,6 +1,7 @@
 /** Turns applied log entries that change configs or secrets into pushes. */
 
-import type { CancelTimer } from '../../../base/clock.js'
+import { isDeepStrictEqual } from 'node:util'
+import type { CancelTimer, MonotonicMs } from '../../../base/clock.js'
 import { keepsConfigs } from '../../../model/placements.js'
 import { isAgentsSession, pathOf, roleOf } from '../../../model/process.js'
 import { DEFAULT_NAMESPACE, recordPath } from '../../../model/records.js'
@@ -118,7 +119,7 @@ export class ValueChanges {
   #readAll(): void {
     const { index, cache, ledger } = this.#parts
     cache.clear()
-    for (const interest of index.all()) interest.refresh()
+    for (const interest of index.all()) this.#refresh(interest)
     for (const outbox of [...this.#kept.values()]) this.updateKeepsConfigs(outbox)
     for (const outbox of this.#outboxes()) {
       this.updateStartOnly(outbox)
@@ -171,13 +172,23 @@ export class ValueChanges {
     const touched = new Set<Outbox>(this.#waiting)
     this.#waiting.clear()
     for (const [interest, what] of changed) {
-      this.#safely(() => (what === 'record' ? interest.refresh(wallMs, now) : interest.refresh()))
+      this.#safely(() => (what === 'record' ? this.#refresh(interest, wallMs, now) : interest.refresh()))
       interest.ledgerDirty = true
       for (const { target, members } of interest.groups.values())
         for (const { hash, outbox } of members) if (outbox.session.connected && lacks(hash, target)) touched.add(outbox)
     }
     for (const outbox of touched) this.pump(outbox)
     this.#parts.ledger.changed()
+  }
+
+  /** As `Interest.refresh`. New selectors go to all subscribers, also to those whose value stays. */
+  #refresh(interest: Interest<Subscription>, wallMs?: number, appliedAt?: MonotonicMs): void {
+    const before = interest.selectors
+    interest.refresh(wallMs, appliedAt)
+    if (isDeepStrictEqual(before, interest.selectors)) return
+    const frame = { subscribed: { selectors: [{ name: interest.name, labels: interest.selectors }] } }
+    for (const { members } of interest.groups.values())
+      for (const { outbox } of members) if (outbox.takesSelectors) outbox.session.stream?.control(frame)
   }
 
   /** Logs errors instead of throwing, so that a bad record or listener cannot stop the member from applying entries. */

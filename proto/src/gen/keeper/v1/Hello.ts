@@ -20,6 +20,7 @@ export interface Hello {
   'attempt'?: (number | string | Long);
   'hadSession'?: (boolean);
   'types'?: (_keeper_v1_ConfigTypes)[];
+  'seenRevision'?: (number | string | Long);
 }
 
 export interface Hello__Output {
@@ -37,4 +38,5 @@ export interface Hello__Output {
   'attempt': (string);
   'hadSession': (boolean);
   'types': (_keeper_v1_ConfigTypes__Output)[];
+  'seenRevision': (string);
 }

@@ -1,6 +1,7 @@
 // Original file: proto/keeper/v1/session.proto
 
 import type { SubscribeFailure as _keeper_v1_SubscribeFailure, SubscribeFailure__Output as _keeper_v1_SubscribeFailure__Output } from '../../keeper/v1/SubscribeFailure.js';
+import type { ConfigSelectors as _keeper_v1_ConfigSelectors, ConfigSelectors__Output as _keeper_v1_ConfigSelectors__Output } from '../../keeper/v1/ConfigSelectors.js';
 import type { Long } from '@grpc/proto-loader';
 
 export interface SubscribeResult {
@@ -9,6 +10,7 @@ export interface SubscribeResult {
   'absent'?: (string)[];
   'current'?: (string)[];
   'pending'?: (number);
+  'selectors'?: (_keeper_v1_ConfigSelectors)[];
 }
 
 export interface SubscribeResult__Output {
@@ -17,4 +19,5 @@ export interface SubscribeResult__Output {
   'absent': (string)[];
   'current': (string)[];
   'pending': (number);
+  'selectors': (_keeper_v1_ConfigSelectors__Output)[];
 }

@@ -1,6 +1,7 @@
 // Original file: proto/keeper/v1/session.proto
 
 import type { SubscribeFailure as _keeper_v1_SubscribeFailure, SubscribeFailure__Output as _keeper_v1_SubscribeFailure__Output } from '../../keeper/v1/SubscribeFailure.js';
+import type { ConfigSelectors as _keeper_v1_ConfigSelectors, ConfigSelectors__Output as _keeper_v1_ConfigSelectors__Output } from '../../keeper/v1/ConfigSelectors.js';
 import type { Long } from '@grpc/proto-loader';
 
 export interface Welcome {
@@ -23,6 +24,7 @@ export interface Welcome {
   'absent'?: (string)[];
   'silenceMs'?: (number);
   'serves'?: (number | string | Long);
+  'selectors'?: (_keeper_v1_ConfigSelectors)[];
 }
 
 export interface Welcome__Output {
@@ -45,4 +47,5 @@ export interface Welcome__Output {
   'absent': (string)[];
   'silenceMs': (number);
   'serves': (string);
+  'selectors': (_keeper_v1_ConfigSelectors__Output)[];
 }

@@ -1,0 +1,12 @@
+// Original file: proto/keeper/v1/session.proto
+
+
+export interface ConfigSelectors {
+  'name'?: (string);
+  'labels'?: (string)[];
+}
+
+export interface ConfigSelectors__Output {
+  'name': (string);
+  'labels': (string)[];
+}
