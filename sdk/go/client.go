@@ -309,9 +309,7 @@ func (l *link) Welcome(stream *session.Stream, welcome *pb.Welcome) {
 		k.locks.endAll("its session has ended", nil)
 	}
 	status, _ := k.session.Status()
-	k.store.Change(limits.SaveDelay, func(state *lastgood.State) {
-		state.ClusterID, state.Endpoint = welcome.ClusterId, status.Endpoint
-	})
+	k.store.Welcomed(welcome, status.Endpoint)
 	k.life.welcome(stream, welcome)
 	k.configs.welcome(stream, welcome)
 	k.commands.attach(stream)
@@ -327,6 +325,7 @@ func (l *link) Frame(frame *pb.ServerFrame) error {
 	case *pb.ServerFrame_Chunk:
 		return k.configs.chunk(kind.Chunk)
 	case *pb.ServerFrame_Subscribed:
+		k.store.Select(kind.Subscribed.Selectors)
 		k.configs.subscribed(kind.Subscribed)
 	case *pb.ServerFrame_Assignment:
 		k.life.assign(kind.Assignment)

@@ -284,12 +284,19 @@ func (c *configs) release(e *entry) {
 			delete(state.Configs, e.name)
 		}
 		state.TrimConfigs(limits.Subscriptions, func(name string) bool { return c.entries[name] != nil })
+		maps.DeleteFunc(state.Selectors, func(name string, _ []string) bool {
+			return state.Configs[name] == nil && c.entries[name] == nil
+		})
 	})
 }
 
 func (c *configs) save(e *entry, value *lastgood.Value) {
 	e.saved = value
-	c.k.store.Change(limits.SaveDelay, func(state *lastgood.State) { state.Configs[e.name] = value })
+	c.k.store.Change(limits.SaveDelay, func(state *lastgood.State) {
+		if state.Configs[e.name] = value; !state.Owns(value) {
+			delete(state.Configs, e.name)
+		}
+	})
 }
 
 // ack answers a push. entries are the configs that the ack lists explicitly.

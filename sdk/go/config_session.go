@@ -5,6 +5,7 @@ import (
 
 	"example.com/keeper/internal/delta"
 	"example.com/keeper/internal/fault"
+	"example.com/keeper/internal/lastgood"
 	"example.com/keeper/internal/pb"
 	"example.com/keeper/internal/session"
 )
@@ -32,6 +33,9 @@ func (c *configs) hello(hello *pb.Hello) {
 func (c *configs) welcome(stream *session.Stream, welcome *pb.Welcome) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
+	if c.clusterID != welcome.ClusterId {
+		c.forgetDropped()
+	}
 	c.stream, c.offline, c.clusterID, c.storeEpoch = stream, false, welcome.ClusterId, welcome.StoreEpoch
 	for _, name := range c.helloNames {
 		if e := c.entries[name]; e == nil || !e.inHello {
@@ -51,6 +55,18 @@ func (c *configs) welcome(stream *session.Stream, welcome *pb.Welcome) {
 		}
 	}
 	c.answer(&pb.SubscribeResult{Refused: welcome.Refused, Absent: welcome.Absent, Current: welcome.Current})
+}
+
+// forgetDropped lets go of the last good values that the store has dropped, because they are of another keeper cluster.
+// Values in use stay until a push replaces them.
+func (c *configs) forgetDropped() {
+	c.k.store.Read(func(state *lastgood.State) {
+		for name, e := range c.entries {
+			if state.Configs[name] == nil {
+				e.stored, e.saved, e.before = nil, nil, nil
+			}
+		}
+	})
 }
 
 func (c *configs) subscribed(result *pb.SubscribeResult) {

@@ -2,6 +2,7 @@ import { hostname } from 'node:os'
 import { Client } from './core/client.js'
 import type { Memory } from './core/client-deps.js'
 import type { Connection } from './core/connection.js'
+import { forLabels, isOfEndpoints } from './core/origin.js'
 import { type Fill, processValues, withoutProcessValues } from './core/process-values.js'
 import { Saver } from './core/saver.js'
 import { waitWhileResponsive } from './core/timeouts.js'
@@ -85,7 +86,12 @@ export async function join(options: ResolvedOptions, parts: JoinParts): Promise<
   const { runtime, transport, store, takeUsage, captureProfile } = parts
   const { logger: log } = options
   warnOfUndialable(options.addresses, log)
-  const memory = (await store.load()) ?? emptyMemory
+  const memory = forLabels((await store.load()) ?? emptyMemory, options.labels, log)
+  const hasJoined = isOfEndpoints(memory, options.endpoints)
+  if (memory.origin && !hasJoined) {
+    const { endpoints } = memory.origin
+    log.warn({ endpoints }, `keeper: the last good values are from the keepers at ${endpoints}: this start needs a keeper`)
+  }
   const saver = new Saver({
     runtime,
     log,
@@ -112,7 +118,7 @@ export async function join(options: ResolvedOptions, parts: JoinParts): Promise<
   }
   try {
     const { signal, joinTimeoutMs: timeoutMs } = options
-    const waiting = joined(client, { timeoutMs, signal, hasJoined: memory.clusterId !== '', runtime, log })
+    const waiting = joined(client, { timeoutMs, signal, hasJoined, runtime, log })
     client.start()
     await waiting
     return { client, runtime, end }
@@ -187,7 +193,7 @@ interface JoinedOptions {
   /** Infinity: no limit. Undefined: the default, which does not count time in a keeper's queue. */
   readonly timeoutMs: number | undefined
   readonly signal: AbortSignal | undefined
-  /** An earlier run has joined, so there are last good values to start from. */
+  /** An earlier run has joined these keepers, so there are last good values to start from. */
   readonly hasJoined: boolean
   readonly log: Logger
   readonly runtime: Runtime

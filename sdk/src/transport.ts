@@ -24,4 +24,6 @@ export interface ClientStream {
 /** Opens streams to keepers: over gRPC, in memory, or simulated. */
 export interface Transport {
   open(endpoint: string, events: StreamEvents): ClientStream
+  /** True if the files have another token or certificate than the live stream. The caller must then connect again. */
+  isRenewed?(): boolean
 }

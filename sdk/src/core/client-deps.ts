@@ -10,6 +10,7 @@ import type { CaptureProfile } from '../telemetry/profiler.js'
 import type { Usage } from '../telemetry/sampler.js'
 import type { Transport } from '../transport.js'
 import type { ConfigVersion } from './config-version.js'
+import type { Origin } from './origin.js'
 import type { Fill } from './process-values.js'
 
 /** The content of the last-good file. */
@@ -21,6 +22,7 @@ export interface Memory {
   readonly lists?: ReadonlyMap<string, RememberedPeers>
   /** Absent in files of earlier versions. */
   readonly policy?: RolePolicy | undefined
+  readonly origin?: Origin | undefined
 }
 
 export interface ClientDeps {

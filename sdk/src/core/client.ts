@@ -7,6 +7,7 @@ import {
 } from '@keeper/proto/wire'
 import { Control } from '../control/control.js'
 import { HandlerScope } from '../control/handler-scope.js'
+import type { RememberedPeers } from '../control/peer-list.js'
 import { KeeperClientError } from '../errors.js'
 import { Applier } from './applier.js'
 import { Calls } from './calls.js'
@@ -16,14 +17,15 @@ import { type Connection, type ConnectionCallback, ConnectionTracker } from './c
 import { EndpointRing } from './endpoints.js'
 import type { Entry } from './entry.js'
 import type { Listener } from './listener.js'
+import { OriginTracker } from './origin.js'
 import { Outbox } from './outbox.js'
 import type { RequestsHost } from './outstanding.js'
 import { Requests } from './requests.js'
 import { Session } from './session.js'
 import { Subscriptions } from './subscriptions.js'
 
-/** `Hello.features`: deltas (1), their brief form (2), `queued` frames (8), int64 (16) and start-only keys (32). */
-const FEATURES = 1 | 2 | 8 | 16 | 32
+/** `Hello.features`: deltas (1), their brief form (2), `queued` (8), int64 (16), start-only keys (32), selectors (64). */
+const FEATURES = 1 | 2 | 8 | 16 | 32 | 64
 
 /**
  * The core of the SDK: connects one session to the configs, the requests and control, and passes its events to them. It
@@ -41,6 +43,9 @@ export class Client {
   readonly #connection: ConnectionTracker
   readonly #subscriptions: Subscriptions
   readonly #outbox: Outbox
+  readonly #origin: OriginTracker
+  /** The discovery lists of the last-good file. */
+  readonly #remembered: Map<string, RememberedPeers>
   #fencedOut = false
   /** Set until the first welcome if the process takes over a predecessor's slot, which that welcome must keep. */
   #isClaiming: boolean
@@ -64,6 +69,8 @@ export class Client {
     this.#isClaiming = deps.resumed !== undefined && !deps.resumed.session
     this.#clusterId = memory.clusterId
     this.#goodEndpoint = memory.endpoint
+    this.#origin = new OriginTracker(memory, deps.identity.labels ?? {}, deps.endpoints)
+    this.#remembered = new Map(memory.lists)
     this.#endpoints = new EndpointRing(deps.endpoints, memory.endpoint, () => runtime.unit())
     this.#subscriptions = new Subscriptions({
       wanted: () => this.configs.subscriptions(),
@@ -85,6 +92,7 @@ export class Client {
       runtime,
       log,
       good: memory.good,
+      isOwn: (version) => this.#origin.isOwn(version),
       goodChanged,
       subscriptionsChanged,
       fill: deps.fill,
@@ -115,7 +123,7 @@ export class Client {
       starting: () => this.configs.noteStart(),
       takeUsage: deps.takeUsage,
       captureProfile: deps.captureProfile,
-      remembered: memory.lists ?? new Map(),
+      remembered: this.#remembered,
       rememberedPolicy: deps.resumed?.policy ?? memory.policy,
       resumedSlot: deps.resumed?.slot,
       memoryChanged: goodChanged,
@@ -146,11 +154,10 @@ export class Client {
 
   /** The content to save in the last-good file. */
   get memory(): Memory {
-    const good = new Map(this.configs.goodValues().map((held) => [held.name, held]))
     return {
       clusterId: this.#clusterId,
       endpoint: this.#goodEndpoint,
-      good,
+      ...this.#origin.saved(this.configs.goodValues()),
       lists: this.control.discovery.lists,
       policy: this.control.lifecycle.policy,
     }
@@ -251,7 +258,11 @@ export class Client {
     this.#outbox.dropAcks()
     this.#clusterId = welcome.clusterId
     if (this.identity.labels?.deployed) this.#restoredEpoch = toSafe(welcome.storeEpoch)
-    if (this.#goodEndpoint !== endpoint) this.#deps.goodChanged()
+    const before = JSON.stringify(this.#origin.saved([]))
+    if (this.#origin.welcomed(welcome)) this.#forgetMemory()
+    const hasSelectors = this.#origin.select(welcome.selectors)
+    if (hasSelectors || this.#goodEndpoint !== endpoint || before !== JSON.stringify(this.#origin.saved([])))
+      this.#deps.goodChanged()
     this.#goodEndpoint = endpoint
     this.requests.welcomed(welcome.resumed)
     this.configs.live()
@@ -259,6 +270,12 @@ export class Client {
     this.#connection.enter('live', undefined)
     this.control.welcomed(welcome.serves)
     this.#outbox.flushSoon()
+  }
+
+  #forgetMemory(): void {
+    this.configs.forgetGood()
+    this.#remembered.clear()
+    this.#deps.goodChanged()
   }
 
   #onDisconnected(error: KeeperClientError): void {
@@ -283,6 +300,7 @@ export class Client {
 
   #receive(frame: ServerFrame__Output): void {
     this.control.receive(frame)
+    if (this.#origin.select(frame.subscribed?.selectors ?? [])) this.#deps.goodChanged()
     if (frame.subscribed) this.configs.answered(frame.subscribed)
     for (const reply of frame.replies?.replies ?? []) this.requests.onReply(reply)
   }

@@ -22,6 +22,8 @@ export interface ConfigSetDeps {
   readonly good: ReadonlyMap<string, ConfigVersion>
   readonly log: Logger
   readonly fill?: Fill | undefined
+  /** False for a value of another keeper cluster. */
+  isOwn(version: ConfigVersion): boolean
   subscriptionsChanged(): void
   goodChanged(): void
 }
@@ -74,7 +76,7 @@ export class ConfigSet {
   /** Drops a reference to a config, and unsubscribes at the last one. */
   unsubscribe(entry: Entry): void {
     if (--entry.wanted > 0 || this.#entries.get(entry.name) !== entry) return
-    if (entry.good) this.#keepUnwanted(entry.good)
+    if (entry.good && this.#deps.isOwn(entry.good)) this.#keepUnwanted(entry.good)
     this.#entries.delete(entry.name)
     this.#deps.subscriptionsChanged()
   }
@@ -130,7 +132,13 @@ export class ConfigSet {
   goodValues(): ConfigVersion[] {
     const values = new Map(this.#good)
     for (const { name, good } of this.#entries.values()) if (good) values.set(name, good)
-    return [...values.values()].slice(-limits.subscriptionsMax)
+    return [...values.values()].filter(this.#deps.isOwn).slice(-limits.subscriptionsMax)
+  }
+
+  /** Drops the last good values, because they are of another keeper cluster. Values in use stay until a push. */
+  forgetGood(): void {
+    this.#good.clear()
+    for (const entry of this.#entries.values()) if (!entry.held) entry.good = undefined
   }
 
   /** The newest revision the process runs with, or would start with; undefined when there is none. */

@@ -3,9 +3,11 @@ import {
   type Goodbye__Output,
   type HeartbeatReply__Output,
   type Hello,
+  type Push__Output,
   type PushChunk__Output,
   type ServerFrame__Output,
   toBigInt,
+  toSafe,
   type Welcome__Output,
 } from '@keeper/proto/wire'
 import type { SessionLease } from '../control/hold.js'
@@ -21,9 +23,6 @@ import type { Resumable, SessionDeps } from './session-deps.js'
 
 /** `waiting`: between two attempts. `greeting`: an attempt awaits its welcome. `over`: left or fenced, for good. */
 type Phase = 'idle' | 'waiting' | 'greeting' | 'live' | 'over'
-
-/** After these errors the next hello opens a new session. */
-const sessionIsLost = new Set(['E_SESSION_UNKNOWN', 'E_UNAUTHENTICATED'])
 
 /**
  * Keeps one session alive over one stream at a time: hello, welcome, heartbeats, and a reconnect after each loss, until
@@ -44,6 +43,8 @@ export class Session implements SessionLease {
   #id = 0n
   #secret: Uint8Array = new Uint8Array()
   #clusterId = ''
+  /** The greatest revision of the last welcome and the pushes since. */
+  #seenRevision = 0
   #onEnded: (() => void) | undefined
   #ttlMs = 0
   /** The heartbeat timeout while a call is pending. */
@@ -183,6 +184,7 @@ export class Session implements SessionLease {
       sessionId: this.#id.toString(),
       sessionSecret: this.#secret,
       clusterId: this.#clusterId,
+      seenRevision: this.#seenRevision,
       attempt: ++this.#attempts,
       // The TTL is 0 until the first welcome, unless the session was taken over from a predecessor.
       hadSession: this.#ttlMs > 0,
@@ -206,7 +208,7 @@ export class Session implements SessionLease {
     else if (frame.welcome) this.#welcome(frame.welcome)
     else if (frame.queued && this.#phase === 'greeting') this.#dialer.queued(frame.queued)
     else if (this.#phase !== 'live') throw new KeeperClientError('E_FRAME_ORDER', 'a frame before welcome')
-    else if (frame.push) this.#deps.onPush(frame.push, this.#clusterId)
+    else if (frame.push) this.#push(frame.push)
     else if (frame.chunk) this.#chunk(frame.chunk)
     else if (frame.heartbeat) this.#onHeartbeatReply(frame.heartbeat)
     else this.#deps.onFrame(frame)
@@ -214,7 +216,12 @@ export class Session implements SessionLease {
 
   #chunk(chunk: PushChunk__Output): void {
     const push = this.#chunks.add(chunk)
-    if (push) this.#deps.onPush(push, this.#clusterId)
+    if (push) this.#push(push)
+  }
+
+  #push(push: Push__Output): void {
+    this.#seenRevision = Math.max(this.#seenRevision, toSafe(push.revision))
+    this.#deps.onPush(push, this.#clusterId)
   }
 
   #onHeartbeatReply(reply: HeartbeatReply__Output): void {
@@ -267,6 +274,8 @@ export class Session implements SessionLease {
   #confirmed(sentAtMs: number): void {
     this.#confirmedAtMs = Math.max(this.#confirmedAtMs, sentAtMs)
     this.#deps.onConfirmed()
+    // The lease has the most time left for a new connection just after a confirmation.
+    if (this.#deps.transport.isRenewed?.()) this.reconnect('its token or certificate was renewed')
   }
 
   #onHeartbeatTimeout(): void {
@@ -278,6 +287,7 @@ export class Session implements SessionLease {
     this.#id = toBigInt(welcome.sessionId)
     if (!welcome.resumed) this.#secret = welcome.sessionSecret
     this.#clusterId = welcome.clusterId
+    this.#seenRevision = toSafe(welcome.revision)
   }
 
   #goodbye(goodbye: Goodbye__Output): void {
@@ -307,7 +317,8 @@ export class Session implements SessionLease {
       this.#deps.onFenced(error)
       return
     }
-    if (sessionIsLost.has(error.code)) this.#forgetSession()
+    // A refused token does not end the session, because its file may get a new one in time.
+    if (error.code === 'E_SESSION_UNKNOWN') this.#forgetSession()
     this.#cancelTimer = this.#deps.runtime.setTimer(this.#waitMs(wasLive, error), () => this.#attempt())
     if (wasLive) this.#deps.onDisconnect(error)
     else this.#deps.onFailed(error)

@@ -2,7 +2,6 @@ import type { SecureClientSessionOptions } from 'node:http2'
 import {
   type ClientFrame,
   clientFrame,
-  readToken,
   type ServerFrame__Output,
   serverFrame,
   status as statusCodec,
@@ -12,10 +11,11 @@ import {
 } from '@keeper/proto/wire'
 import { errorOfStatus, KeeperClientError, messageOf } from '../errors.js'
 import type { ClientStream, StreamEvents, Transport } from '../transport.js'
+import { Credentials } from './credentials.js'
 import { type CallEvents, GrpcCall, GrpcStatus, type Outcome } from './grpc-call.js'
 import { MessageFault } from './message-reader.js'
 import { setImmediate } from './timers.js'
-import { Security, TlsDiagnosis } from './tls.js'
+import { TlsDiagnosis, tlsOptions } from './tls.js'
 
 /** The trailer with the keeper's own Status. */
 const errorTrailer = 'keeper-error-bin'
@@ -31,34 +31,20 @@ export function grpcTransport(
   source: TokenSource = {},
   given: readonly string[] = [],
 ): Transport {
-  const token = tokenReader(source)
-  const security = new Security(tls, given)
+  const credentials = new Credentials(tls, source)
   const diagnosis = new TlsDiagnosis(tls)
   const open = (endpoint: string, events: StreamEvents) => {
+    const credential = credentials.next()
     const onFrame = (frame: ServerFrame__Output) => {
+      if (frame.welcome) credentials.accepted(credential)
       diagnosis.markReachable(endpoint)
       events.onFrame(frame)
     }
     const onClosed = (error: KeeperClientError | undefined) => events.onClosed(diagnosis.explain(endpoint, error))
-    return new GrpcStream(endpoint, security.now(endpoint), { ...events, onFrame, onClosed }, token())
+    const options = tlsOptions(credential.context, tls?.serverName, endpoint, given)
+    return new GrpcStream(endpoint, options, { ...events, onFrame, onClosed }, credential.token)
   }
-  return { open }
-}
-
-/** Returns a function that reads the token anew at each call. Throws E_INVALID_ARGUMENT if the first read fails. */
-function tokenReader(source: TokenSource): () => string | undefined {
-  let last: string | undefined
-  const read = (): string | undefined => {
-    try {
-      last = readToken(source)
-    } catch (cause) {
-      // A later failure may mean that the file is being rewritten, so the last token is kept.
-      if (last === undefined) throw new KeeperClientError('E_INVALID_ARGUMENT', `token: ${messageOf(cause)}`)
-    }
-    return last
-  }
-  read()
-  return read
+  return { open, isRenewed: () => credentials.isRenewed() }
 }
 
 class GrpcStream implements ClientStream {

@@ -6,6 +6,7 @@ import type { RememberedPeers } from '../control/peer-list.js'
 import type { RolePolicy } from '../control/role-policy.js'
 import type { Memory } from '../core/client-deps.js'
 import type { ConfigVersion } from '../core/config-version.js'
+import type { Origin } from '../core/origin.js'
 import { hashOf, parseValue } from '../core/values.js'
 import { codeOf, KeeperClientError, messageOf } from '../errors.js'
 import { limits } from '../limits.js'
@@ -197,6 +198,7 @@ interface Body {
   /** Absent in files of earlier versions. */
   readonly lists?: readonly (RememberedPeers & { readonly role: string })[]
   readonly policy?: RolePolicy
+  readonly origin?: Origin
 }
 
 function encodeMemory(memory: Memory): string {
@@ -204,13 +206,14 @@ function encodeMemory(memory: Memory): string {
     return { name, storeEpoch, revision, hash, text: bytes.toString('utf8'), ...(secret && { secret }) }
   })
   const lists = [...(memory.lists ?? [])].map(([role, list]) => ({ role, ...list }))
-  const { clusterId, endpoint = '', policy } = memory
+  const { clusterId, endpoint = '', policy, origin } = memory
   const body = JSON.stringify({
     clusterId,
     endpoint,
     configs,
     ...(lists.length > 0 && { lists }),
     ...(policy && { policy }),
+    ...(origin && { origin }),
   } satisfies Body)
   return `${format} ${hashOf(Buffer.from(body))}\n${body}\n`
 }
@@ -222,13 +225,14 @@ function decodeMemory(text: string): Memory {
   if (end < 0 || text.slice(0, end) !== `${format} ${hashOf(Buffer.from(body))}`) {
     throw new KeeperClientError('E_CORRUPT', 'its checksum does not match')
   }
-  const { clusterId, endpoint, configs, lists = [], policy } = JSON.parse(body) as Body
+  const { clusterId, endpoint, configs, lists = [], policy, origin } = JSON.parse(body) as Body
   const good = configs.map((config) => [config.name, heldOf(config, clusterId)] as const)
   return {
     clusterId,
     endpoint: endpoint || undefined,
     good: new Map(good),
     ...(policy && { policy }),
+    ...(origin && { origin }),
     lists: new Map(lists.map(({ role, ...list }) => [role, list])),
   }
 }

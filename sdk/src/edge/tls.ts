@@ -1,37 +1,18 @@
 import type { ConnectionOptions } from 'node:tls'
-import { expecting, placeOf, type SecureContext, secureContext, type TlsFiles, tlsTrouble } from '@keeper/proto/wire'
-import { KeeperClientError, messageOf } from '../errors.js'
+import { expecting, placeOf, type SecureContext, type TlsFiles, tlsTrouble } from '@keeper/proto/wire'
+import { KeeperClientError } from '../errors.js'
 import { limits } from '../limits.js'
 
-/** Builds the TLS options for each new connection. It reads the files each time, because they may be renewed. */
-export class Security {
-  readonly #files: TlsFiles | undefined
-  readonly #given: readonly string[]
-  #last: SecureContext | undefined
-
-  /** `given` are the configured endpoints. Throws E_INVALID_ARGUMENT for unusable files. */
-  constructor(files: TlsFiles | undefined, given: readonly string[]) {
-    this.#given = given
-    this.#files = files
-    try {
-      this.#last = files && secureContext(files)
-    } catch (cause) {
-      throw new KeeperClientError('E_INVALID_ARGUMENT', `tls: ${messageOf(cause)}`, {}, { cause })
-    }
-  }
-
-  /** The options from the current files, or from the last valid ones. Undefined without TLS. */
-  now(endpoint: string): ConnectionOptions | undefined {
-    try {
-      this.#last = this.#files && secureContext(this.#files)
-    } catch {
-      // The files may be in the middle of a renewal, so the last context is kept.
-    }
-    const name = this.#files?.serverName
-    // A keeper that was learned from other keepers may have a certificate for its own address only.
-    const own = this.#given.includes(endpoint) ? [] : [placeOf(endpoint).host]
-    return this.#last && { secureContext: this.#last, ...(name !== undefined && expecting(name, ...own)) }
-  }
+/** The TLS options of a connection; undefined without TLS. `given` are the configured endpoints. */
+export function tlsOptions(
+  context: SecureContext | undefined,
+  name: string | undefined,
+  endpoint: string,
+  given: readonly string[],
+): ConnectionOptions | undefined {
+  // A keeper that was learned from other keepers may have a certificate for its own address only.
+  const own = given.includes(endpoint) ? [] : [placeOf(endpoint).host]
+  return context && { secureContext: context, ...(name !== undefined && expecting(name, ...own)) }
 }
 
 /**

@@ -209,7 +209,7 @@ export class SessionLog {
   }
 
   #planAttach(joining: JoiningSession, id: bigint, secret: Uint8Array): Attempt<Opened> {
-    const { namespace, identity, attempt } = joining
+    const { namespace, identity, attempt, principal } = joining
     const key = sessionKey(namespace, id)
     const kv = this.#get(key)
     if (!kv) throw this.#endedSessionError(namespace, identity)
@@ -219,7 +219,9 @@ export class SessionLog {
     if (attempt > 0 && attempt < (before.attempt ?? 0)) throw newerStream()
     const member = this.#member.status().identity.memberId
     const counted = attempt > 0 ? { attempt } : {}
-    const record: SessionRecord = { ...before, ...counted, identity, attachment: before.attachment + 1, member }
+    // A renewed token or certificate may have another name.
+    const attachment = before.attachment + 1
+    const record: SessionRecord = { ...before, ...counted, identity, attachment, member, principal }
     const instanceChange = this.#instanceChange(joining, id)
     return {
       compares: [unchanged(key, kv), ...instanceChange.compares],

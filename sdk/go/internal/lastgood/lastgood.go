@@ -39,6 +39,9 @@ type State struct {
 	Policy    Policy            `json:"policy"`
 	Configs   map[string]*Value `json:"configs"`
 	Roles     map[string]*List  `json:"roles"`
+	Origin    *Origin           `json:"origin,omitempty"`
+	// Selectors has the labels on which each config depends, as in pb.ConfigSelectors.
+	Selectors map[string][]string `json:"selectors,omitempty"`
 }
 
 // TrimConfigs drops the oldest values that are not in use, until at most limit values are left.
@@ -109,12 +112,13 @@ type Peer struct {
 
 // Store holds the State and writes it soon after each change. Without a folder it holds it in memory only.
 type Store struct {
-	// Found says that an earlier run left a readable file.
+	// Found says that an earlier run with these keepers left a readable file.
 	Found bool
 
-	path string
-	seal cipher.AEAD // nil without a key
-	log  *slog.Logger
+	settings *settings.Settings
+	path     string
+	seal     cipher.AEAD // nil without a key
+	log      *slog.Logger
 
 	writing        sync.Mutex
 	warned, failed bool // an unsaved secret has been logged; the last write failed
@@ -129,7 +133,7 @@ type Store struct {
 
 // Open reads the file of a process. It logs and ignores a file that it cannot read.
 func Open(s *settings.Settings) *Store {
-	store := &Store{log: s.Log, lists: map[string]func() *List{}}
+	store := &Store{settings: s, log: s.Log, lists: map[string]func() *List{}}
 	if s.StateDir != "" {
 		store.path = filepath.Join(s.StateDir, fileName(s))
 		// NewCipher fails if no key is set, and seal then stays nil.
@@ -149,6 +153,10 @@ func Open(s *settings.Settings) *Store {
 	if store.state.Roles == nil {
 		store.state.Roles = map[string]*List{}
 	}
+	if store.state.Selectors == nil {
+		store.state.Selectors = map[string][]string{}
+	}
+	store.fitRun()
 	return store
 }
 
@@ -263,6 +271,8 @@ func (s *Store) flush() {
 	s.takeLists()
 	state, isDue := s.state, !s.due.IsZero() && !s.frozen
 	state.Configs, state.Roles, s.due = maps.Clone(state.Configs), maps.Clone(state.Roles), time.Time{}
+	state.Selectors = maps.Clone(state.Selectors)
+	maps.DeleteFunc(state.Selectors, func(name string, _ []string) bool { return state.Configs[name] == nil })
 	s.mu.Unlock()
 	if !isDue {
 		return

@@ -10,13 +10,15 @@ import (
 	"example.com/keeper/internal/pb"
 )
 
+var errRenewed error = fault.New(fault.Connection, "the token or certificate was renewed")
+
 // handshake sends the hello on an open stream. If the keeper welcomes the process, that stream becomes the live one.
 func (s *Session) handshake(st *Stream, limit time.Duration) error {
 	s.attempt++
 	known, _ := s.Status()
 	hello := &pb.Hello{
 		Protocol:       protocol,
-		Features:       briefDeltas | takesQueued | knowsStartOnly,
+		Features:       briefDeltas | takesQueued | knowsStartOnly | takesSelectors,
 		Sdk:            s.options.SDK,
 		Identity:       s.options.Identity,
 		SessionId:      s.id,
@@ -26,6 +28,7 @@ func (s *Session) handshake(st *Stream, limit time.Duration) error {
 		RequestedTtlMs: uint32(s.options.TTL.Milliseconds()),
 		Attempt:        s.attempt,
 		HadSession:     s.hadSession,
+		SeenRevision:   s.seenRevision,
 	}
 	s.handler.Hello(hello)
 	sent, answered := clock.Now(), s.awaitAnswer()
@@ -77,7 +80,8 @@ func (s *Session) refuseOld(st *Stream, welcome *pb.Welcome) error {
 }
 
 func (s *Session) accept(st *Stream, welcome *pb.Welcome, helloSent clock.Time) {
-	s.id = welcome.SessionId
+	s.id, s.seenRevision = welcome.SessionId, welcome.Revision
+	s.options.Credentials.Accepted(st.credential)
 	s.mu.Lock()
 	if !welcome.Resumed {
 		s.secret = welcome.SessionSecret
@@ -130,7 +134,9 @@ func (s *Session) serve(st *Stream) {
 	st.close()
 	<-written
 	s.handler.Lost()
-	if ended == nil {
+	if err == errRenewed {
+		s.log.Info("connecting with the renewed token or certificate")
+	} else if ended == nil {
 		s.log.Warn("lost the keeper", "endpoint", st.endpoint, "error", err)
 	}
 }
@@ -139,7 +145,17 @@ func (s *Session) take(frame *pb.ServerFrame) error {
 	s.frameReceived()
 	switch kind := frame.Kind.(type) {
 	case *pb.ServerFrame_Heartbeat:
-		return s.heartbeatReply(kind.Heartbeat)
+		confirmed := s.Lease().Confirmed
+		if err := s.heartbeatReply(kind.Heartbeat); err != nil {
+			return err
+		}
+		// The lease has the most time left for a new connection just after a confirmation.
+		if s.Lease().Confirmed > confirmed && s.options.Credentials.IsRenewed(time.Now()) {
+			return errRenewed
+		}
+		return nil
+	case *pb.ServerFrame_Push:
+		s.seenRevision = max(s.seenRevision, kind.Push.Revision)
 	case *pb.ServerFrame_Replies:
 		return s.replies(kind.Replies.Replies)
 	case *pb.ServerFrame_Results:
@@ -160,8 +176,9 @@ func (s *Session) goodbye(goodbye *pb.Goodbye) error {
 	}
 	err := fault.Of(reported)
 	s.requestedDelay = min(clock.Millis(goodbye.ReconnectAfterMs), limits.ReconnectDelayMax)
-	// Without an id, the next hello asks for a new session.
-	if reported.Code == fault.SessionUnknown || reported.Code == fault.Unauthenticated {
+	// Without an id, the next hello asks for a new session. A refused token does not end the session, because its file
+	// may get a new one in time.
+	if reported.Code == fault.SessionUnknown {
 		s.id, s.secret = 0, nil
 	}
 	// StreamReplaced means that only this stream was replaced, by a newer stream of the same session.

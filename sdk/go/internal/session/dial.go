@@ -24,17 +24,19 @@ import (
 	"example.com/keeper/internal/fault"
 	"example.com/keeper/internal/limits"
 	"example.com/keeper/internal/pb"
+	"example.com/keeper/internal/settings"
 	"example.com/keeper/internal/work"
 )
 
 // Stream is one connection with its call of Attach. A nil Stream drops all frames, and so does one that has ended.
 type Stream struct {
-	endpoint string
-	secure   bool
-	ctx      context.Context
-	drop     context.CancelCauseFunc
-	conn     *grpc.ClientConn
-	call     grpc.ClientStream
+	endpoint   string
+	secure     bool
+	credential settings.Credential
+	ctx        context.Context
+	drop       context.CancelCauseFunc
+	conn       *grpc.ClientConn
+	call       grpc.ClientStream
 
 	dialled clock.Time
 	tcp     tcpDial
@@ -132,6 +134,7 @@ func (st *Stream) close() {
 // open connects the stream. It returns when the keeper has answered in HTTP/2, which a hung keeper does not.
 func (s *Session) open(st *Stream) error {
 	host, _, _ := net.SplitHostPort(st.endpoint)
+	st.credential = s.options.Credentials.Next()
 	socket, err := s.connect(st, host)
 	if err != nil {
 		return err
@@ -167,7 +170,7 @@ func (s *Session) open(st *Stream) error {
 		return fault.New(fault.Connection, "%s: %v", st.endpoint, err)
 	}
 	ctx := st.ctx
-	if token := s.options.Credentials.Token(); token != "" && (st.secure || isLoopback(host)) {
+	if token := st.credential.Token; token != "" && (st.secure || isLoopback(host)) {
 		ctx = metadata.AppendToOutgoingContext(ctx, "authorization", "Bearer "+token)
 	} else if token != "" {
 		s.tokenWarning.Do(func() {
@@ -195,7 +198,7 @@ func (s *Session) connect(st *Stream, host string) (net.Conn, error) {
 	if err != nil {
 		return nil, fault.Wrap(err, fault.Connection, "%v", err)
 	}
-	config := s.options.Credentials.TLS(host, !s.isConfigured(st.endpoint))
+	config := s.options.Credentials.TLS(st.credential, host, !s.isConfigured(st.endpoint))
 	if config == nil {
 		return socket, nil
 	}

@@ -29,6 +29,7 @@ const (
 	briefDeltas    = 1 | 2    // bits of Hello.features
 	takesQueued    = 8        // a bit of Hello.features
 	knowsStartOnly = 32       // a bit of Hello.features
+	takesSelectors = 64       // a bit of Hello.features
 	typedCalls     = 8        // a bit of Welcome.serves
 	typedSince     = "0.12.0" // the first release with typedCalls
 )
@@ -91,6 +92,7 @@ type Session struct {
 	id, attempt    uint64
 	secret         []byte
 	hadSession     bool
+	seenRevision   uint64 // the greatest revision of the last welcome and the pushes since
 	requestedDelay time.Duration
 	broken         string           // the endpoint whose stream ended last
 	failures       map[string]error // by endpoint, in this round of connection attempts

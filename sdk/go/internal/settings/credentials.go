@@ -29,6 +29,9 @@ type Credentials struct {
 	token string
 	roots *x509.CertPool // nil: the system's
 	own   *tls.Certificate
+	// certText is the content of the file from which own was read.
+	certText string
+	renewal  renewal
 }
 
 func (s *Settings) credentials(given Given, env environment) error {
@@ -64,16 +67,6 @@ func (s *Settings) credentials(given Given, env environment) error {
 	return nil
 }
 
-// Token returns the token, or "".
-func (c *Credentials) Token() string {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	if err := c.readToken(); err != nil {
-		c.log.Warn("using the last token", "error", err)
-	}
-	return c.token
-}
-
 func (c *Credentials) readToken() error {
 	if c.tokenFile == "" {
 		return nil
@@ -98,16 +91,13 @@ func checkToken(source, token string) error {
 
 // TLS returns the configuration for a connection to host, or nil without TLS.
 // learned says that another keeper named the endpoint. The certificate may then name host in place of the server name.
-func (c *Credentials) TLS(host string, learned bool) *tls.Config {
+func (c *Credentials) TLS(credential Credential, host string, learned bool) *tls.Config {
 	if !c.secure {
 		return nil
 	}
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if err := c.readTLS(); err != nil {
-		c.log.Warn("using the last certificates", "error", err)
-	}
-	roots, own := c.roots, cmp.Or(c.own, new(tls.Certificate))
+	roots, own := c.roots, cmp.Or(credential.own, new(tls.Certificate))
 	config := &tls.Config{
 		ServerName: cmp.Or(c.serverName, host),
 		RootCAs:    roots,
@@ -153,15 +143,23 @@ func (c *Credentials) readTLS() error {
 		}
 		c.roots = roots
 	}
-	if c.certFile != "" {
-		cert, certErr := readText(c.certFile)
-		key, keyErr := readText(c.keyFile)
-		own, err := tls.X509KeyPair([]byte(cert), []byte(key))
-		if err = cmp.Or(certErr, keyErr, err); err != nil {
-			return fmt.Errorf("the client certificate %s with the key %s: %w", c.certFile, c.keyFile, err)
-		}
-		c.own = &own
+	return c.readCertificate()
+}
+
+func (c *Credentials) readCertificate() error {
+	if c.certFile == "" {
+		return nil
 	}
+	cert, certErr := readText(c.certFile)
+	if certErr == nil && c.own != nil && cert == c.certText {
+		return nil
+	}
+	key, keyErr := readText(c.keyFile)
+	own, err := tls.X509KeyPair([]byte(cert), []byte(key))
+	if err = cmp.Or(certErr, keyErr, err); err != nil {
+		return fmt.Errorf("the client certificate %s with the key %s: %w", c.certFile, c.keyFile, err)
+	}
+	c.own, c.certText = &own, cert
 	return nil
 }
 

@@ -68,7 +68,7 @@ func TestLabelsAddToThoseOfAnAgentAndReplaceOthers(t *testing.T) {
 func TestTokenFilesAsPeopleSaveThem(t *testing.T) {
 	for _, content := range []string{"ab", "ab\r\n", "\uFEFFab\n", "\xff\xfea\x00b\x00\r\x00\n\x00", "\xfe\xff\x00a\x00b"} {
 		s, err := resolve(t, Given{}, "TOKEN=other", "TOKEN_FILE="+file(t, content, 0o600))
-		if err != nil || s.Credentials.Token() != "ab" {
+		if err != nil || s.Credentials.Next().Token != "ab" {
 			t.Errorf("%q: %v", content, err)
 		}
 	}
@@ -78,8 +78,8 @@ func TestATokenFileIsReadAgainAndMayBeHalfWritten(t *testing.T) {
 	path := file(t, "first", 0o600)
 	s, _ := resolve(t, Given{TokenFile: path})
 	for _, content := range []string{"second", ""} {
-		if err := os.WriteFile(path, []byte(content), 0o600); err != nil || s.Credentials.Token() != "second" {
-			t.Errorf("after %q: %q, %v", content, s.Credentials.Token(), err)
+		if err := os.WriteFile(path, []byte(content), 0o600); err != nil || s.Credentials.Next().Token != "second" {
+			t.Errorf("after %q: %q, %v", content, s.Credentials.Next().Token, err)
 		}
 	}
 }

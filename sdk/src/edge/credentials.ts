@@ -1,0 +1,98 @@
+/** The token and the certificate of each connection. Their files may be renewed while the process runs. */
+
+import { readFileSync } from 'node:fs'
+import { readToken, type SecureContext, secureContext, type TlsFiles, type TokenSource } from '@keeper/proto/wire'
+import { KeeperClientError, messageOf } from '../errors.js'
+
+/** How often a connected process reads the files, and how long it waits after new ones were refused. */
+const CHECK_EVERY_MS = 2_000
+const RETRY_AFTER_MS = 60_000
+
+export interface Credential {
+  readonly token: string | undefined
+  /** Undefined without TLS. */
+  readonly context: SecureContext | undefined
+  /** The PEM of the client's certificate; empty without one. */
+  readonly certificate: string
+}
+
+const isSame = (one: Credential, other: Credential | undefined): boolean =>
+  one.token === other?.token && one.certificate === other?.certificate
+
+export class Credentials {
+  readonly #tls: TlsFiles | undefined
+  readonly #source: TokenSource
+  readonly #nowMs: () => number
+  /** The last usable content of the files. */
+  #newest: Credential
+  /** That of the last welcomed stream. */
+  #accepted: Credential | undefined
+  /** The last renewal. Until its next welcome the process dials with the new and the accepted credential in turn. */
+  #trial: { readonly of: Credential; readonly atMs: number; next: 'new' | 'accepted' | 'over' } | undefined
+  #checkedAtMs = 0
+
+  /** Throws E_INVALID_ARGUMENT for unusable files. */
+  constructor(tls: TlsFiles | undefined, source: TokenSource, nowMs = (): number => performance.now()) {
+    this.#tls = tls
+    this.#source = source
+    this.#nowMs = nowMs
+    const token = orInvalid('token', () => readToken(source))
+    this.#newest = { token, ...orInvalid('tls', () => this.#readTls()) }
+  }
+
+  /** The credential for a new connection. */
+  next(): Credential {
+    const trial = this.#trial
+    if (trial?.next === 'accepted' && this.#accepted) {
+      trial.next = 'new'
+      return this.#accepted
+    }
+    if (trial?.next === 'new') trial.next = 'accepted'
+    return this.#read(true)
+  }
+
+  accepted(credential: Credential): void {
+    this.#accepted = credential
+    if (this.#trial) this.#trial.next = 'over'
+  }
+
+  /** As `Transport.isRenewed`. */
+  isRenewed(): boolean {
+    const nowMs = this.#nowMs()
+    if (nowMs - this.#checkedAtMs < CHECK_EVERY_MS) return false
+    this.#checkedAtMs = nowMs
+    const newest = this.#read(false)
+    const wasTried = this.#trial && isSame(newest, this.#trial.of) && nowMs - this.#trial.atMs < RETRY_AFTER_MS
+    if (isSame(newest, this.#accepted) || wasTried) return false
+    this.#trial = { of: newest, atMs: nowMs, next: 'new' }
+    return true
+  }
+
+  /** A file that cannot be used may be in the middle of a renewal, so its last content is kept. */
+  #read(withCa: boolean): Credential {
+    try {
+      this.#newest = { ...this.#newest, token: readToken(this.#source) }
+    } catch {}
+    try {
+      if (withCa || this.#readCertificate() !== this.#newest.certificate)
+        this.#newest = { ...this.#newest, ...this.#readTls() }
+    } catch {}
+    return this.#newest
+  }
+
+  #readTls(): Omit<Credential, 'token'> {
+    return { certificate: this.#readCertificate(), context: this.#tls && secureContext(this.#tls) }
+  }
+
+  #readCertificate(): string {
+    return this.#tls?.cert ? readFileSync(this.#tls.cert, 'utf8') : ''
+  }
+}
+
+function orInvalid<Value>(what: string, read: () => Value): Value {
+  try {
+    return read()
+  } catch (cause) {
+    throw new KeeperClientError('E_INVALID_ARGUMENT', `${what}: ${messageOf(cause)}`, {}, { cause })
+  }
+}
