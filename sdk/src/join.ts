@@ -90,7 +90,10 @@ export async function join(options: ResolvedOptions, parts: JoinParts): Promise<
   const hasJoined = isOfEndpoints(memory, options.endpoints)
   if (memory.origin && !hasJoined) {
     const { endpoints } = memory.origin
-    log.warn({ endpoints }, `keeper: the last good values are from the keepers at ${endpoints}: this start needs a keeper`)
+    log.warn(
+      { endpoints },
+      `keeper: the last good values are from the keepers at ${endpoints}: this start needs a keeper`,
+    )
   }
   const saver = new Saver({
     runtime,

@@ -52,6 +52,11 @@ export class Applier {
 
   #applyOrAckAgain(position: Position, subscribed: readonly ConfigChange__Output[]): void {
     const fresh = subscribed.filter((change) => isLater(positionOf(change, position), this.#entryOf(change)?.held))
+    // The keeper must learn of values from a greater epoch, which no hello names, or it counts their changes as applied.
+    const ahead = subscribed
+      .flatMap((change) => this.#entryOf(change) ?? [])
+      .filter(({ held }) => held && held.storeEpoch > position.storeEpoch)
+    if (fresh.length > 0 && ahead.length > 0) this.#report(position, 'received', '', ahead)
     if (fresh.length > 0) this.#validateAndSwap(position, this.#withWithheld(fresh), new Set(fresh))
     else if (subscribed.length > 0) this.#ackAgain(position, subscribed)
   }

@@ -17,7 +17,8 @@ export interface Origin {
   readonly selectors: readonly (readonly [name: string, labels: readonly string[]])[]
 }
 
-const overlap = (some: readonly string[], others: readonly string[]): boolean => some.some((one) => others.includes(one))
+const overlap = (some: readonly string[], others: readonly string[]): boolean =>
+  some.some((one) => others.includes(one))
 
 /** True if the file may be used before a keeper has said which cluster it belongs to. */
 export const isOfEndpoints = ({ clusterId, origin }: Memory, endpoints: readonly string[]): boolean =>

@@ -98,7 +98,7 @@ func TestAFrozenStoreWritesNothing(t *testing.T) {
 func TestFilesOfTheFirstReleaseOpen(t *testing.T) {
 	for _, kind := range []string{"plain", "sealed"} {
 		store, log := open(filepath.Join("testdata", kind), key)
-		want := State{Configs: map[string]*Value{}, Roles: map[string]*List{}}
+		want := State{Configs: map[string]*Value{}, Roles: map[string]*List{}, Selectors: map[string][]string{}}
 		if fill(&want); kind == "plain" {
 			delete(want.Configs, "push/db")
 		}

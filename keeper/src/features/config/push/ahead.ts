@@ -39,6 +39,18 @@ export class Ahead {
     }
   }
 
+  /** Reads a hello of another keeper cluster. Only a value of a greater store epoch makes the process drop a push. */
+  foreignHello(outbox: Outbox, { hadSession, held }: CheckedHello): void {
+    for (const [subscription, version] of subscribed(outbox, held)) {
+      if (version.storeEpoch <= this.#parts.storeEpoch) continue
+      this.#mark(subscription, version)
+      if (!hadSession || !lacks(version.hash, subscription.group.target)) continue
+      subscription.hash = subscription.runHash = version.hash
+      subscription.runRevision = version.revision
+      this.#keepUntilPublish(subscription, version)
+    }
+  }
+
   /** Reads the last good values that a `subscribe` names. A process that does not run one yet takes any push. */
   subscribe(outbox: Outbox, held: ReadonlyMap<string, ReportedVersion>): void {
     for (const [subscription, version] of subscribed(outbox, held)) {
@@ -69,6 +81,8 @@ export class Ahead {
     if (!isOfLaterEpoch && (version.state === State.rejected || !isLacking)) return false
     // An equal value is sent again too, so that the process keeps it as one of this keeper cluster.
     subscription.hash = isLacking ? version.hash : ''
+    // No further ack of the dropped push counts for this config.
+    subscription.push = 0
     this.#keepUntilPublish(subscription, version)
     return true
   }

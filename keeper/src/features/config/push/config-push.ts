@@ -190,6 +190,7 @@ export class ConfigPush implements SessionFeature {
       for (const name of hello.subscriptions) if (!held.has(name)) held.set(name, unnamedValue)
     const subscribed = subscribe(this.#parts, outbox, hello.subscriptions, held, () => {
       if (hello.clusterId === clusterId) this.#ahead.hello(outbox, hello)
+      else if (hello.clusterId !== '') this.#ahead.foreignHello(outbox, hello)
     })
     this.keys.record(outbox, hello.types)
     this.restartRequests.check(session)

@@ -66,7 +66,10 @@ export class WentBack {
 
   #current(): Notice | undefined {
     const notice = this.#notice
-    if (notice && (this.#clock.monotonic() - notice.at > limits.wentBackShownMs || this.#lastPublish() > notice.revision))
+    if (
+      notice &&
+      (this.#clock.monotonic() - notice.at > limits.wentBackShownMs || this.#lastPublish() > notice.revision)
+    )
       this.#notice = undefined
     return this.#notice
   }
