@@ -102,7 +102,7 @@ describe.skipIf(noCertificates())('renewal', { concurrent: true }, () => {
     const [epoch] = /"epoch":"?\d+/.exec(await slots())
     await writeFile(file, await run('token', 'create', 'room-exec-2'))
     await run('token', 'revoke', 'room-exec-1')
-    await expect.poll(() => exec.stderr, eventually).toContain('keeper back')
+    await expect.poll(() => exec.stderr, eventually).toContain('keeper: back')
     expect([await slots(), exec.stdout]).toEqual([expect.stringContaining(epoch), 'works\n'])
   })
 })
