@@ -10,8 +10,17 @@ import type { CaptureProfile } from '../telemetry/profiler.js'
 import type { Usage } from '../telemetry/sampler.js'
 import type { Transport } from '../transport.js'
 import type { ConfigVersion } from './config-version.js'
-import type { Origin } from './origin.js'
 import type { Fill } from './process-values.js'
+
+/** Where the content of a last-good file came from. Files of releases up to 0.12.0 lack it. */
+export interface Origin {
+  /** The configured endpoints, and those that the keepers named. */
+  readonly endpoints: readonly string[]
+  readonly storeEpoch: number
+  readonly labels: Readonly<Record<string, string>>
+  /** By config: `ConfigSelectors.labels`, unless that is empty. */
+  readonly selectors: readonly (readonly [name: string, labels: readonly string[]])[]
+}
 
 /** The content of the last-good file. */
 export interface Memory {

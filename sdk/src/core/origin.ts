@@ -2,20 +2,10 @@
 
 import { type ConfigSelectors__Output, toSafe, type Welcome__Output } from '@keeper/proto/wire'
 import type { Logger } from '../logger.js'
-import type { Memory } from './client-deps.js'
+import type { Memory, Origin } from './client-deps.js'
 import type { ConfigVersion } from './config-version.js'
 
-type Labels = Readonly<Record<string, string>>
-
-/** Where the content of a last-good file came from. Files of releases up to 0.12.0 lack it. */
-export interface Origin {
-  /** The configured endpoints, and those that the keepers named. */
-  readonly endpoints: readonly string[]
-  readonly storeEpoch: number
-  readonly labels: Labels
-  /** By config: `ConfigSelectors.labels`, unless that is empty. */
-  readonly selectors: readonly (readonly [name: string, labels: readonly string[]])[]
-}
+type Labels = Origin['labels']
 
 const overlap = (some: readonly string[], others: readonly string[]): boolean =>
   some.some((one) => others.includes(one))
