@@ -111,10 +111,7 @@ export class Agent {
       for (const supervisor of this.#supervisors.all) supervisor.poll()
       this.#logMasking.maskSome()
     })
-    this.#every(limits.usageMs, () => {
-      void checkDisk(this.#host, this.#supervisors)
-      void this.#link.reconnectIfCertificateRenewed()
-    })
+    this.#every(limits.usageMs, () => void checkDisk(this.#host, this.#supervisors))
     this.#every(limits.cleanUpMs, () => {
       if (!this.#inventory) return
       cleanUp(this.#host, this.#supervisors, this.#inventory, this.#preflights).catch(() => {})

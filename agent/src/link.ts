@@ -1,6 +1,4 @@
 import { setMaxListeners } from 'node:events'
-import { readFile } from 'node:fs/promises'
-import { createSecureContext } from 'node:tls'
 import type { Method, Plain } from '@keeper/proto/wire'
 import { codeOf, reasonOf } from './errors.js'
 import { limits } from './limits.js'
@@ -45,7 +43,6 @@ export class Link {
   #state: LinkState = { name: 'idle' }
   /** Undefined until the agent has joined. The session lasts through reconnects. */
   #keeper: Session | undefined
-  #certificate = ''
 
   constructor(options: AgentOptions, machine: Machine) {
     this.#machine = machine
@@ -60,7 +57,6 @@ export class Link {
     const { tell } = this.#options
     const cancelTimer = this.#machine.setTimer(limits.firstOrdersMs, () => this.#becomeAway(answer))
     this.#become({ name: 'joining', cancelTimer })
-    await this.reconnectIfCertificateRenewed()
     const keeper = await this.#join()
     this.#keeper = keeper
     this.#becomeConnected()
@@ -124,23 +120,6 @@ export class Link {
       error,
       blockedMs: 0,
       omittedThreads: 0,
-    }
-  }
-
-  /** Reconnects after the certificate was renewed, because the keepers would keep warning about the old one. */
-  async reconnectIfCertificateRenewed(): Promise<void> {
-    const { cert: certFile, key: keyFile } = this.#options.connection.tls ?? {}
-    if (!certFile || !keyFile) return
-    try {
-      const [cert, key] = await Promise.all([readFile(certFile, 'utf8'), readFile(keyFile)])
-      if (cert === this.#certificate) return
-      // It throws while only one of the two files is new.
-      createSecureContext({ cert, key })
-      // The first call only records the certificate.
-      if (this.#certificate) this.#keeper?.program.reconnect?.('the certificate was renewed')
-      this.#certificate = cert
-    } catch {
-      // Keeps the working connection.
     }
   }
 

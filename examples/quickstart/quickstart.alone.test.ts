@@ -1,6 +1,6 @@
 import { type ChildProcess, spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { cp, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
+import { cp, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
@@ -192,7 +192,9 @@ test('a process that starts with every keeper down runs on its last good values,
   await first.says(/room-1 {6}push\/room r\d+ applied/)
   await first.says(/→ edit/)
   await first.end('SIGTERM')
-  const alone = spawn(process.execPath, [join(home, 'dist/room.js'), 'room-1', '127.0.0.1:1'], {
+  const file = (await readdir(join(folder, 'state'))).find((name) => name.includes('.room-1.'))
+  const [, endpoint] = /"endpoint":"(.*?)"/.exec(await readFile(join(folder, 'state', file), 'utf8'))
+  const alone = spawn(process.execPath, [join(home, 'dist/room.js'), 'room-1', endpoint], {
     env: { ...process.env, KEEPER_STATE_DIR: join(folder, 'state') },
     stdio: ['ignore', 'pipe', 'inherit'],
   })

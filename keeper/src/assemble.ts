@@ -189,6 +189,7 @@ export function assemble(host: Host, options: KeeperOptions, parts: CleanupStack
       certificates: certificates(),
       warnings: warnings(),
       sources: config.watched(),
+      wentBack: config.wentBack(),
     }),
   })
   const streams = (): number => hub.stats().streams

@@ -61,6 +61,11 @@ export class Discovery {
     return new Map([...own, ...earlier].slice(0, limits.listsRememberedMax))
   }
 
+  /** Drops the remembered lists, because they are of another keeper cluster. */
+  forget(): void {
+    this.#remembered = new Map()
+  }
+
   /** Subscribes again on a new stream to a keeper that serves discovery. */
   welcomed(): void {
     this.#live = true

@@ -7,7 +7,6 @@ import {
 } from '@keeper/proto/wire'
 import { Control } from '../control/control.js'
 import { HandlerScope } from '../control/handler-scope.js'
-import type { RememberedPeers } from '../control/peer-list.js'
 import { KeeperClientError } from '../errors.js'
 import { Applier } from './applier.js'
 import { Calls } from './calls.js'
@@ -44,8 +43,6 @@ export class Client {
   readonly #subscriptions: Subscriptions
   readonly #outbox: Outbox
   readonly #origin: OriginTracker
-  /** The discovery lists of the last-good file. */
-  readonly #remembered: Map<string, RememberedPeers>
   #fencedOut = false
   /** Set until the first welcome if the process takes over a predecessor's slot, which that welcome must keep. */
   #isClaiming: boolean
@@ -70,7 +67,6 @@ export class Client {
     this.#clusterId = memory.clusterId
     this.#goodEndpoint = memory.endpoint
     this.#origin = new OriginTracker(memory, deps.identity.labels ?? {}, deps.endpoints)
-    this.#remembered = new Map(memory.lists)
     this.#endpoints = new EndpointRing(deps.endpoints, memory.endpoint, () => runtime.unit())
     this.#subscriptions = new Subscriptions({
       wanted: () => this.configs.subscriptions(),
@@ -123,7 +119,7 @@ export class Client {
       starting: () => this.configs.noteStart(),
       takeUsage: deps.takeUsage,
       captureProfile: deps.captureProfile,
-      remembered: this.#remembered,
+      remembered: memory.lists ?? new Map(),
       rememberedPolicy: deps.resumed?.policy ?? memory.policy,
       resumedSlot: deps.resumed?.slot,
       memoryChanged: goodChanged,
@@ -274,7 +270,7 @@ export class Client {
 
   #forgetMemory(): void {
     this.configs.forgetGood()
-    this.#remembered.clear()
+    this.control.discovery.forget()
     this.#deps.goodChanged()
   }
 

@@ -15,7 +15,12 @@ async function watching(scene, sdk, configs, env = {}) {
   return { room, revision, read: (name = 'room') => room.ask('read', { name: scene.name(name) }) }
 }
 
-const noKeeper = async () => ({ KEEPER_ENDPOINTS: await freeAddress(), KEEPER_JOIN_TIMEOUT_MS: '1000' })
+/** The variables of a run that reaches the keeper, and of a later one that has only an endpoint of it which is down. */
+async function twoRuns(scene) {
+  const down = await freeAddress()
+  const reaching = { KEEPER_ENDPOINTS: `${(await scene.link()).env.KEEPER_ENDPOINTS},${down}` }
+  return [reaching, { KEEPER_ENDPOINTS: down, KEEPER_JOIN_TIMEOUT_MS: '1000' }]
+}
 
 async function stateFiles({ stateDir }) {
   const entries = await readdir(stateDir, { recursive: true, withFileTypes: true })
@@ -77,7 +82,8 @@ each('previous is the last value whose callback completed', async ({ scene, sdk,
 })
 
 each('a value whose callback was overtaken is not a good one', async ({ scene, sdk, expect }) => {
-  const { room } = await watching(scene, sdk, { room: { n: 1 } })
+  const [reaching, noKeeper] = await twoRuns(scene)
+  const { room } = await watching(scene, sdk, { room: { n: 1 } }, reaching)
   room.block('update')
   await scene.publish({ room: { n: 2 } })
   const overtaken = await room.next('update')
@@ -87,7 +93,7 @@ each('a value whose callback was overtaken is not a good one', async ({ scene, s
   await (await room.next('update')).end({ error: 'no such port' })
   await scene.ledger('room', 'failed', revision)
   await room.kill('SIGTERM')
-  const again = await scene.join(sdk, 'room/a', await noKeeper())
+  const again = await scene.join(sdk, 'room/a', noKeeper)
   expect(await again.ask('watch', { name: scene.name('room') })).toMatchObject({ value: { n: 1 }, from: 'last-good' })
 })
 
@@ -124,7 +130,8 @@ each('a rejection names the old value and the reason, also on the next stream', 
 })
 
 each('a callback that fails or panics keeps the value, which is not a good one', async ({ scene, sdk, expect }) => {
-  const { room, read } = await watching(scene, sdk, { room: { n: 1 } })
+  const [reaching, noKeeper] = await twoRuns(scene)
+  const { room, read } = await watching(scene, sdk, { room: { n: 1 } }, reaching)
   room.block('update')
   for (const [n, how] of [
     [2, { error: 'no such port' }],
@@ -137,7 +144,7 @@ each('a callback that fails or panics keeps the value, which is not a good one',
     expect(await read()).toMatchObject({ value: { n } })
   }
   await room.kill('SIGTERM')
-  const again = await scene.join(sdk, 'room/a', await noKeeper())
+  const again = await scene.join(sdk, 'room/a', noKeeper)
   expect(await again.ask('watch', { name: scene.name('room') })).toMatchObject({ value: { n: 1 }, from: 'last-good' })
 })
 
@@ -175,9 +182,9 @@ timed.each('a config without a first value fails with the cause', async ({ scene
 })
 
 each('a process starts from its last good value, and catches up', async ({ scene, sdk, expect }) => {
-  const { room, revision } = await watching(scene, sdk, { room: { n: 1 } })
-  await room.kill('SIGTERM')
   const link = await scene.link()
+  const { room, revision } = await watching(scene, sdk, { room: { n: 1 } }, link.env)
+  await room.kill('SIGTERM')
   link.cut()
   const newer = await scene.publish({ room: { n: 2 } })
   const again = await scene.join(sdk, 'room/a', { ...link.env, KEEPER_JOIN_TIMEOUT_MS: '300' })
@@ -206,13 +213,14 @@ each(
 )
 
 each('a damaged last-good file is ignored', async ({ scene, sdk, expect }) => {
-  const { room } = await watching(scene, sdk, { room: { n: 1, text: 'x'.repeat(2_000) } })
+  const [reaching, noKeeper] = await twoRuns(scene)
+  const { room } = await watching(scene, sdk, { room: { n: 1, text: 'x'.repeat(2_000) } }, reaching)
   await room.kill('SIGTERM')
   const [file] = await stateFiles(scene)
   const bytes = await readFile(file)
   bytes[bytes.length >> 1] ^= 1
   await writeFile(file, bytes)
-  await expect(scene.join(sdk, 'room/a', await noKeeper())).rejects.toMatchObject({ code: 'E_CONNECTION' })
+  await expect(scene.join(sdk, 'room/a', noKeeper)).rejects.toMatchObject({ code: 'E_CONNECTION' })
 })
 
 for (const hasKey of [true, false])
@@ -223,7 +231,8 @@ for (const hasKey of [true, false])
       await put('hunter2-hunter2')
       const env = hasKey ? { KEEPER_LAST_GOOD_KEY: randomBytes(32).toString('base64') } : {}
       const configs = { common: { n: 1 }, room: { text: `\${secret:${scene.name('pw')}}` } }
-      const { room, read } = await watching(scene, sdk, configs, env)
+      const [reaching, noKeeper] = await twoRuns(scene)
+      const { room, read } = await watching(scene, sdk, configs, { ...env, ...reaching })
       expect(await read()).toMatchObject({ value: { text: 'hunter2-hunter2' }, secret: true })
       const secret = 'swordfish'.repeat(4)
       await put(secret)
@@ -238,7 +247,7 @@ for (const hasKey of [true, false])
         const text = await readFile(file, 'latin1')
         for (const form of ['hunter2', 'swordfish', ...inBase64]) expect(text).not.toContain(form)
       }
-      const again = await scene.join(sdk, 'room/a', { ...env, ...(await noKeeper()) })
+      const again = await scene.join(sdk, 'room/a', { ...env, ...noKeeper })
       expect(await again.ask('watch', { name: scene.name('common') })).toMatchObject({ value: { n: 1 } })
       const kept = again.ask('watch', { name: scene.name('room'), timeoutMs: 300 })
       if (hasKey) expect(await kept).toMatchObject({ value: { text: secret }, secret: true, from: 'last-good' })

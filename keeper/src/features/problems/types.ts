@@ -34,7 +34,7 @@ export interface Symptom extends Pick<Problem, 'kind' | 'subject' | 'role' | 're
 
 /** The inputs to the problem list that only this member knows. */
 export interface MemberSources {
-  keeperState(): Pick<KeeperState, 'disagreements' | 'certificates' | 'warnings' | 'sources'>
+  keeperState(): Pick<KeeperState, 'disagreements' | 'certificates' | 'warnings' | 'sources' | 'wentBack'>
   readonly rows: Rows
   /** The sessions at this member that read a config. */
   sessionsOf(namespace: string, name: string): readonly Session[]

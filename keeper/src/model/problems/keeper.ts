@@ -17,6 +17,8 @@ export interface KeeperState {
   /** The warnings about its own certificates that end, and all others. */
   readonly certificates: readonly string[]
   readonly warnings: readonly string[]
+  /** The evidence that the keepers have lost changes. */
+  readonly wentBack?: string | undefined
   readonly sources: readonly { readonly source: string; readonly lastError: string; readonly lastErrorCode: string }[]
 }
 
@@ -42,6 +44,7 @@ export function problemsOfKeeper(state: KeeperState): Problem[] {
         })
       },
     ),
+    state.wentBack !== undefined && problemOf('went-back', '', { reason: state.wentBack }),
     warned('certificate', certificates),
     warned('warning', warnings),
     // A parked change set only waits for approval, so it is not reported as a refused source.
