@@ -22,6 +22,7 @@ import { checkPortTls } from './features/zookeeper/listener.js'
 import { certificateReadings, controllerReading, readings, timingReadings } from './http/keeper-metrics.js'
 import { type HttpSources, listenHttp } from './http/listener.js'
 import { createRegistry } from './http/metrics.js'
+import { isUnready } from './node/health/trouble.js'
 import { startMember } from './node/member/member.js'
 import type { Member } from './node/types.js'
 import { ClockSync } from './runtime/clock-sync.js'
@@ -139,9 +140,9 @@ async function compose(options: KeeperOptions, logger: Logger, cleanup: CleanupS
   )
 
   const isReady = (): boolean => {
-    const { condition, leader, isStuck } = member.status()
+    const { condition, leader, isStuck, trouble } = member.status()
     // `clean`: neither recovering nor halted. Leader 0: none is known. `isStuck`: no room for a needed snapshot.
-    return condition === 'clean' && leader !== 0 && !isStuck
+    return condition === 'clean' && leader !== 0 && !isStuck && !(trouble && isUnready(trouble))
   }
   const api = await startApi({
     hub,
@@ -170,6 +171,14 @@ async function compose(options: KeeperOptions, logger: Logger, cleanup: CleanupS
   web.metrics = async () => ({ contentType: registry.contentType, text: await registry.metrics() })
   web.access = platform.access
   web.routes = features.flatMap(({ routes = [] }) => routes)
+  cleanup.onClose(
+    member.onTrouble((trouble) => {
+      api.refreshHealth()
+      if (!trouble || trouble.clients === 'stay') return
+      const error = new KeeperError('E_UNAVAILABLE', `ask another keeper than ${options.name}: ${trouble.reason}`)
+      for (const route of web.routes ?? []) route.abandon?.(error)
+    }),
+  )
   // Cleanup runs in reverse order. Register this again, so that the port closes before the features behind its routes.
   cleanup.onClose(() => http.close())
   start()
@@ -244,7 +253,8 @@ async function untilReady(isReady: () => boolean, clock: Clock): Promise<void> {
 }
 
 function notReady(member: Member, waiting: WaitingFor): string {
-  const { condition, isStuck } = member.status()
+  const { condition, leader, isStuck, trouble } = member.status()
   if (isStuck) return 'member is behind, and its disk has no room for a snapshot'
-  return condition === 'clean' ? `no leader: ${waiting.reason}` : `member is ${condition}`
+  if (condition !== 'clean') return `member is ${condition}`
+  return trouble && leader !== 0 ? `${trouble.kind}: ${trouble.reason}` : `no leader: ${waiting.reason}`
 }

@@ -49,7 +49,7 @@ test('a leader whose disk hangs hands over, sends its clients away, is named, an
   expect(cluster.nameAt(keeper.status.endpoint)).not.toBe(name)
   expect(await cluster.leader()).not.toBe(name)
   expect((await poll).status).toBe(503)
-  await expect.poll(async () => await (await get('/readyz')).text()).toMatch(/^a write has not ended/)
+  await expect.poll(async () => await (await get('/readyz')).text()).toMatch(/^disk-hung: a write has not ended/)
   const status = async () => (await keeperCommand(['status'], env)).stdout
   await expect.poll(status).toMatch(new RegExp(`^disk-hung: The disk of keeper ${name} hangs`))
 

@@ -29,6 +29,8 @@ export interface Route {
   readonly paths: readonly string[]
   /** Answers the request, with `refusal` if that is set. Returns false for another route's request. Never throws. */
   handle(request: IncomingMessage, response: ServerResponse, refusal: KeeperError | undefined, rights: Rights): boolean
+  /** Answers the long polls that wait with this error, because their change may never come here. */
+  abandon?(error: KeeperError): void
   /** Answers pending requests, because the port is closing. */
   close(): void
 }

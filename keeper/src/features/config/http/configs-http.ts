@@ -98,7 +98,10 @@ export class ConfigsHttp implements Route {
 
   /** Answers all requests that wait, because the keeper stops. */
   close(): void {
-    const error = new KeeperError('E_STOPPED', `keeper ${this.#context.memberName} stops`)
+    this.abandon(new KeeperError('E_STOPPED', `keeper ${this.#context.memberName} stops`))
+  }
+
+  abandon(error: KeeperError): void {
     this.#polls.close({ error, answer: errorAnswer(error) })
   }
 

@@ -1,4 +1,5 @@
 import { type CancelTimer, type Clock, systemClock } from '../../../../base/clock.js'
+import { processCpuMs } from '../../../../base/cpu-time.js'
 import { KeeperError } from '../../../../base/errors.js'
 import { limits } from '../../../../base/limits.js'
 import { formatOf } from '../formats/parse.js'
@@ -154,11 +155,6 @@ export class CompileWorker {
 }
 
 const deadlineCheckMs = 100
-
-function processCpuMs(): number {
-  const { user, system } = process.cpuUsage()
-  return (user + system) / 1_000
-}
 
 function adviceFor(file: SourceFile | undefined, { files }: SourceTree, isTimeout: boolean): string {
   const { path = '', bytes = [] } = file ?? {}
