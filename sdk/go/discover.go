@@ -62,7 +62,8 @@ func checkRole(role string) error {
 // The list stays as it is while the keepers are unreachable.
 //
 // Only active instances are picked. Disconnected ones ([Instance.Away]) are skipped, unless more than half of the
-// active instances are disconnected. Picks follow [Instance.Weight].
+// active instances are disconnected. The list then also keeps those whose sessions have expired ([Instance.Unknown]).
+// Picks follow [Instance.Weight].
 type Peers struct {
 	discovery *discovery
 	role      *followed

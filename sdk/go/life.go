@@ -2,6 +2,7 @@ package keeper
 
 import (
 	"cmp"
+	"context"
 	"sync"
 	"time"
 
@@ -22,6 +23,7 @@ type life struct {
 	mu         sync.Mutex
 	changed    work.Signal
 	stream     *session.Stream
+	outage     context.Context // ends when stream has been lost for limits.HiddenOutage; nil before the first stream
 	assignment *pb.Assignment
 	policy     lastgood.Policy
 	alone      bool // the process started without a keeper
@@ -184,7 +186,7 @@ func (l *life) welcome(stream *session.Stream, welcome *pb.Welcome) {
 		l.lost = max(l.lost, l.assignment.GetEpoch())
 		l.loseSlot("its session has ended", nil, true)
 	}
-	l.stream, l.commandsSent = stream, false
+	l.stream, l.outage, l.commandsSent = stream, outageOf(stream), false
 	l.welcomeAdvert(welcome.Serves)
 	l.report()
 	l.update()

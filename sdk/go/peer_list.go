@@ -22,7 +22,7 @@ type listed struct {
 func newListed(role string, number uint32, peer lastgood.Peer) *listed {
 	// On the wire, a load is 1 plus its number of steps. 0 means that none was reported, which counts as idle.
 	one := Instance{
-		Name: peer.Name, Role: role, State: stateOf(pb.LifeState(peer.State)), Away: peer.Away,
+		Name: peer.Name, Role: role, State: stateOf(pb.LifeState(peer.State)), Away: peer.Away, Unknown: peer.Unknown,
 		Labels: peer.Labels, Addresses: peer.Addresses, Load: float64(max(peer.Load, 1)-1) / loadSteps,
 		Metadata: peer.Metadata, Weight: weightOf(peer.Weight), firstAddress: peer.FirstAddress,
 	}
@@ -78,6 +78,7 @@ func (l *peerList) apply(slots uint32, peers []*pb.Peer) int {
 		}
 		if sent.Fields&(all|state) != 0 {
 			peer.State, peer.Away, peer.Slot, peer.Epoch = int32(sent.State), sent.Away, sent.Slot, sent.Epoch
+			peer.Unknown = sent.Unknown
 		}
 		if sent.Fields&(all|load) != 0 {
 			peer.Load = sent.Load

@@ -41,7 +41,9 @@ type Instance struct {
 	Role  string
 	State State
 	// Away says that the instance is disconnected or unhealthy.
-	Away              bool
+	Away bool
+	// Unknown says that the keepers have lost the instance, with most of its role. It is still picked, and may be dead.
+	Unknown           bool
 	Labels, Addresses map[string]string
 	// Load runs from 0 to 1, in steps of 0.05.
 	Load float64

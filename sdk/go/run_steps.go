@@ -8,7 +8,6 @@ import (
 
 	"example.com/keeper/internal/fault"
 	"example.com/keeper/internal/limits"
-	"example.com/keeper/internal/pb"
 	"example.com/keeper/internal/work"
 )
 
@@ -136,17 +135,8 @@ func noProgress(limit time.Duration) error {
 
 // drain hides the process from others, and lets the function drain. It returns an error if the time limit passes.
 func (l *life) drain(r *Run) error {
-	if l.stream != nil && l.stream.Context().Err() == nil {
-		hidden, cancel := context.WithTimeout(l.stream.Context(), limits.Hidden)
-		defer cancel()
-		l.k.group.Go(func() {
-			defer cancel()
-			// Without an answer the drain begins all the same.
-			_, _ = l.k.session.Ask(hidden, &pb.Call{Request: &pb.Call_LifeHidden{LifeHidden: &pb.LifeHidden{}}})
-		})
-		if l.step(r, hidden.Done(), 0, skipsDrain) != reached {
-			return nil
-		}
+	if !l.awaitHidden(r) {
+		return nil
 	}
 	r.progress.reset()
 	r.beginDrain()

@@ -129,7 +129,9 @@ export const limits = {
   /** A further SIGTERM or SIGINT within this time is a wrapper's copy of the first one. */
   signalRepeatMs: 500,
   /** How long `drain` waits for the keepers to confirm that no process picks this one any more. */
-  hiddenTimeoutMs: 1_000,
+  hiddenTimeoutMs: 25_000,
+  /** That wait ends sooner when the process has had no stream for this long. */
+  hiddenOutageMs: 5_000,
   /** The changes that a watch buffers for its reader before it pauses. */
   watchQueueMax: 10_000,
   /** The arguments of a command, and its result. */

@@ -129,6 +129,8 @@ export const kinds: { readonly [Kind in RecordKind]: KindPolicy<RecordTypes[Kind
       { unused: finalStates(() => false), keptMax: limits.finalStatesMax },
     ],
   },
+  // It is written with the expiry of a session. Most go much sooner, by `features/control/silent-reaper.ts`.
+  silent: { whenFull: 'allow', retention: [{ keptMax: limits.unknownMax, keptMs: limits.unknownKeptMs }] },
   token: {
     whenFull: 'allow',
     retention: [

@@ -2,10 +2,9 @@
 
 import type { StoreReader } from '../store/types.js'
 import { type Moment, readHealth } from './health.js'
-import { heldSlotOf, type LiveProcess, lifeStateOf, probeFaultOf, readProcess } from './process.js'
-import { readPaths } from './read.js'
+import { heldSlotOf, type LiveProcess, lifeStateOf, probeFaultOf } from './process.js'
 import type { Advert, LifeStateName } from './records/control.js'
-import { DEFAULT_NAMESPACE } from './records.js'
+import { type ListedProcess, readListed, readListedPaths } from './silent.js'
 
 export interface Presence extends Advert {
   readonly name: string
@@ -14,6 +13,8 @@ export interface Presence extends Advert {
   readonly state: LifeStateName
   /** True if the instance is disconnected or unhealthy. Clients skip it, unless most of the role is `away` too. */
   readonly away: boolean
+  /** Set if its session ended in silence. It is `away` too, and listed only while `listsUnknown` holds. */
+  readonly unknown?: true
   /** 1 plus the load in steps of 5 %; 0 if it reports none. */
   readonly load: number
   readonly slot: number
@@ -35,6 +36,8 @@ export interface Registry {
   roles(): ReadonlySet<string>
   addresses(role: string): readonly string[]
   get(role: string, address: string): Registration | undefined
+  /** True while the tree has a child that the bridge wrote for a process of the role at this address. */
+  isExported(role: string, address: string): boolean
   /** Grows with each change. */
   readonly version: number
   /** The listener runs during apply, without an address if all may have changed. Returns the unsubscribe function. */
@@ -45,6 +48,7 @@ export const noRegistry: Registry = {
   roles: () => new Set(),
   addresses: () => [],
   get: () => undefined,
+  isExported: () => false,
   version: 0,
   onChange: () => () => {},
 }
@@ -59,14 +63,17 @@ export function plainAddress(text: string): string | undefined {
   return host && Number(port) > 0 && Number(port) <= 65_535 ? `${host.toLowerCase()}:${Number(port)}` : undefined
 }
 
+export const plainAddresses = ({ addresses }: Pick<Presence, 'addresses'>): string[] =>
+  Object.values(addresses).flatMap((address) => plainAddress(address) ?? [])
+
 /** The metadata and the weight alone, of a record or an instance. */
 export const advertOf = ({ metadata, weight }: Advert = {}): Advert => ({
   ...(metadata && { metadata }),
   ...(weight !== undefined && { weight }),
 })
 
-export function presenceOf(store: StoreReader, process: LiveProcess, moment: () => Moment): Presence {
-  const { live, life, run } = process
+export function presenceOf(store: StoreReader, process: ListedProcess, moment: () => Moment): Presence {
+  const { live, life, run, unknown } = process
   const { instance: name, labels, addresses } = live.identity
   const { number: slot = 0, epoch = 0 } = heldSlotOf(process) ?? {}
   // A slot's holder is never marked unhealthy, because no other process serves its keys.
@@ -74,8 +81,22 @@ export function presenceOf(store: StoreReader, process: LiveProcess, moment: () 
   const mayBeUnhealthy = epoch === 0 && (probeFaultOf(process) !== undefined || (run?.restarts ?? 0) > 0)
   const isUnhealthy = mayBeUnhealthy && readHealth(store, process, { ...moment(), ledSinceMs: 0 }).state === 'unhealthy'
   const away = life?.away === true || isUnhealthy
-  return { name, labels, addresses, state: lifeStateOf(process), away, load: 0, slot, epoch, ...advertOf(life) }
+  const state = lifeStateOf(process)
+  return { name, labels, addresses, state, away, ...(unknown && { unknown }), load: 0, slot, epoch, ...advertOf(life) }
 }
+
+/**
+ * True if fewer than half of a role's active instances are connected. Every release of the SDKs then picks the others
+ * too, so an unknown instance is listed exactly when it may be picked.
+ */
+export function listsUnknown(candidates: readonly Presence[]): boolean {
+  const active = candidates.filter(({ state }) => state === 'active')
+  return active.filter(({ away }) => !away).length * 2 < active.length
+}
+
+/** The list that callers get, of all that a role has. */
+export const listedOf = (candidates: Presence[]): Presence[] =>
+  listsUnknown(candidates) ? candidates : candidates.filter(({ unknown }) => !unknown)
 
 /**
  * True if the process hides a ZooKeeper registration of the same address. It must be connected, and either stopped by
@@ -109,8 +130,7 @@ export class Roster {
   constructor(sources: RosterSources, role: string) {
     this.#sources = sources
     this.#role = role
-    for (const path of readPaths(sources.store, DEFAULT_NAMESPACE, 'instance', role))
-      this.read(path.slice(role.length + 1))
+    for (const path of readListedPaths(sources.store, role)) this.read(path.slice(role.length + 1))
   }
 
   get processes(): ReadonlyMap<string, RosterProcess> {
@@ -122,13 +142,13 @@ export class Roster {
     const { store, moment } = this.#sources
     const before = this.#processes.get(name)
     if (before) this.#forget(before)
-    const { live, ...rest } = readProcess(store, `${this.#role}/${name}`)
-    if (!live) return [...(before?.addresses ?? [])]
-    const process = { ...rest, live }
+    const process = readListed(store, `${this.#role}/${name}`)
+    if (!process) return [...(before?.addresses ?? [])]
+    const { live } = process
     const entry = {
       presence: presenceOf(store, process, moment),
       startedMs: live.startedWallMs,
-      addresses: Object.values(live.identity.addresses).flatMap((address) => plainAddress(address) ?? []),
+      addresses: plainAddresses(live.identity),
       outranks: outranksRegistration(process),
     }
     this.#processes.set(name, entry)
@@ -161,6 +181,7 @@ export class Roster {
     return this.#sources.registry.addresses(this.#role).flatMap((address) => this.#registrationAt(address) ?? [])
   }
 
+  /** All that may be listed, with every unknown instance. */
   list(): Presence[] {
     const own = [...this.#processes.keys()].flatMap((name) => this.shown(name) ?? [])
     return [...own, ...this.registrations().map(({ presence }) => presence)]

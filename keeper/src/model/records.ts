@@ -36,7 +36,14 @@ import type { FetchedRecord, HostRecord, PlacementRecord, RunRecord } from './re
 import type { JobRunRecord } from './records/jobs.js'
 import type { AbilityRecord, PinRecord, PreflightRecord } from './records/placing.js'
 import type { ProblemRecord } from './records/problem.js'
-import type { Ending, FinalStateRecord, InstanceRecord, RestartRecord, SessionRecord } from './records/process.js'
+import type {
+  Ending,
+  FinalStateRecord,
+  InstanceRecord,
+  RestartRecord,
+  SessionRecord,
+  SilentRecord,
+} from './records/process.js'
 import type { RequestRecord } from './records/request.js'
 import type { RolloutRecord } from './records/rollout.js'
 import type { RetiredRecord, SecretRecord } from './records/secret.js'
@@ -125,6 +132,7 @@ export interface RecordTypes {
   instance: InstanceRecord
   /** How an instance's last session ended. */
   lastword: FinalStateRecord
+  silent: SilentRecord
   member: MemberRecord
   secret: SecretRecord
   retired: RetiredRecord

@@ -2104,6 +2104,10 @@ function readCallBatch(reader: WireReader, end: number): CallBatch__Output {
 }
 
 function writeChosenInstance(writer: WireWriter, message: ChosenInstance): void {
+  if (message.unknown != null) {
+    writer.byte(message.unknown ? 1 : 0)
+    writer.byte(80)
+  }
   if (message.weight != null) {
     writer.varint(message.weight >>> 0)
     writer.byte(72)
@@ -2172,8 +2176,10 @@ function readChosenInstance(reader: WireReader, end: number): ChosenInstance__Ou
   let slot: ChosenInstance__Output['slot'] | undefined = undefined
   const metadata: Mutable<ChosenInstance__Output['metadata']> = {}
   let weight: ChosenInstance__Output['weight'] | undefined = undefined
+  let unknown: ChosenInstance__Output['unknown'] | undefined = undefined
   let _slot: ChosenInstance__Output['_slot'] | undefined
   let _weight: ChosenInstance__Output['_weight'] | undefined
+  let _unknown: ChosenInstance__Output['_unknown'] | undefined
   while (reader.at < end) {
     const tag = reader.varint()
     switch (tag) {
@@ -2186,11 +2192,12 @@ function readChosenInstance(reader: WireReader, end: number): ChosenInstance__Ou
       case 58: slot = readHeldSlot(reader, reader.inner(end)) as ChosenInstance__Output['slot']; _slot = 'slot'; break
       case 66: readEntry(reader, reader.inner(end), metadata); break
       case 72: weight = reader.varint(); _weight = 'weight'; break
+      case 80: unknown = reader.boolean(); _unknown = 'unknown'; break
       default: reader.skip(tag)
     }
   }
   reader.close(end)
-  return { name, role, state, labels, addresses, load, slot, metadata, weight, _slot, _weight } as ChosenInstance__Output
+  return { name, role, state, labels, addresses, load, slot, metadata, weight, unknown, _slot, _weight, _unknown } as ChosenInstance__Output
 }
 
 function writeClientFrame(writer: WireWriter, message: ClientFrame): void {
@@ -4305,6 +4312,10 @@ function readOperationResult(reader: WireReader, end: number): OperationResult__
 }
 
 function writePeer(writer: WireWriter, message: Peer): void {
+  if (message.unknown) {
+    writer.byte(message.unknown ? 1 : 0)
+    writer.byte(112)
+  }
   if (message.weight != null) {
     writer.varint(message.weight >>> 0)
     writer.byte(104)
@@ -4388,6 +4399,7 @@ function readPeer(reader: WireReader, end: number): Peer__Output {
   let firstAddress = ''
   const metadata: Mutable<Peer__Output['metadata']> = {}
   let weight: Peer__Output['weight'] | undefined = undefined
+  let unknown = false
   let _weight: Peer__Output['_weight'] | undefined
   while (reader.at < end) {
     const tag = reader.varint()
@@ -4405,11 +4417,12 @@ function readPeer(reader: WireReader, end: number): Peer__Output {
       case 90: firstAddress = reader.string(); break
       case 98: readEntry(reader, reader.inner(end), metadata); break
       case 104: weight = reader.varint(); _weight = 'weight'; break
+      case 112: unknown = reader.boolean(); break
       default: reader.skip(tag)
     }
   }
   reader.close(end)
-  return { number, name, labels, addresses, state, away, load, slot, epoch, fields, firstAddress, metadata, weight, _weight } as Peer__Output
+  return { number, name, labels, addresses, state, away, load, slot, epoch, fields, firstAddress, metadata, weight, unknown, _weight } as Peer__Output
 }
 
 function writePresence(writer: WireWriter, message: Presence): void {

@@ -660,6 +660,10 @@ export const descriptor: object = {
          "options": {
           "proto3_optional": true
          }
+        },
+        "unknown": {
+         "type": "bool",
+         "id": 14
         }
        }
       },
@@ -821,6 +825,11 @@ export const descriptor: object = {
          "oneof": [
           "weight"
          ]
+        },
+        "_unknown": {
+         "oneof": [
+          "unknown"
+         ]
         }
        },
        "fields": {
@@ -865,6 +874,13 @@ export const descriptor: object = {
         "weight": {
          "type": "uint32",
          "id": 9,
+         "options": {
+          "proto3_optional": true
+         }
+        },
+        "unknown": {
+         "type": "bool",
+         "id": 10,
          "options": {
           "proto3_optional": true
          }
@@ -8748,6 +8764,15 @@ export const descriptor: object = {
          "options": {
           "proto3_optional": true
          }
+        },
+        "unknown": {
+         "type": "bool",
+         "id": 18
+        },
+        "awaitedKeepers": {
+         "rule": "repeated",
+         "type": "string",
+         "id": 19
         }
        }
       },

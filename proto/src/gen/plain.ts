@@ -473,6 +473,8 @@ export interface ChosenInstance {
   readonly metadata: Readonly<Record<string, string>>
   /** if absent, 100 */
   readonly weight?: number | undefined
+  /** as Peer.unknown */
+  readonly unknown?: boolean | undefined
 }
 
 /** The results of `CommandRun`. The first message is a receipt: part 0 without answers. When all processes have answered, the answers follow, again from part 0. A repeated call sends the parts again. So on receiving part N, discard the earlier copies of part N and of all later parts. */
@@ -623,7 +625,7 @@ export interface KeptExit {
 /** The stored exits of one instance. */
 export type KeptExitList = readonly KeptExit[]
 
-/** Sent after a `Life` with the state DRAINING. It is answered when other processes no longer pick this one. */
+/** Sent after a `Life` with the state DRAINING. It is answered when other processes no longer pick this one. It fails with E_TIMEOUT if the keepers cannot confirm that within 20 s. */
 export type LifeHidden = Record<string, never>
 
 /** The lifecycle state of a process. */
@@ -845,7 +847,7 @@ export const messages: Readonly<Record<string, readonly Field[]>> = {
   AgentUsage: [["cores","double","one"],["descriptors","uint32","one"],["isSuspended","bool","optional"],["rssBytes","uint64","one"]],
   AgentUsageMap: [["items","AgentUsage","map"]],
   AgentWantedArtefact: [["from","string","one"],["login","string","optional"],["role","string","optional"],["sha256","string","optional"],["staysFile","bool","optional"],["user","string","optional"]],
-  ChosenInstance: [["addresses","string","map"],["labels","string","map"],["load","double","one"],["metadata","string","map"],["name","string","one"],["role","string","one"],["slot","HeldSlot","optional"],["state","LifeState","one"],["weight","uint32","optional"]],
+  ChosenInstance: [["addresses","string","map"],["labels","string","map"],["load","double","one"],["metadata","string","map"],["name","string","one"],["role","string","one"],["slot","HeldSlot","optional"],["state","LifeState","one"],["unknown","bool","optional"],["weight","uint32","optional"]],
   CommandAnswers: [["answers","InstanceAnswer","list"],["part","uint32","one"]],
   CommandRun: [["argsJson","string","one"],["atOnce","uint64","one"],["call","string","one"],["handler","HandlerFence","optional"],["id","string","one"],["labels","string","map"],["name","string","one"],["target","string","optional"],["timeoutMs","uint64","one"]],
   EventFilter: [["kind","string","one"],["role","string","optional"]],

@@ -16,13 +16,13 @@ import { Discovery } from './discovery.js'
 import type { HandlerScope } from './handler-scope.js'
 import { Handlers } from './handlers.js'
 import { HealthCheck } from './health-check.js'
+import { Hiding } from './hiding.js'
 import type { SessionLease } from './hold.js'
 import { Lifecycle } from './lifecycle.js'
 import { Locks } from './lock.js'
 import type { RememberedPeers } from './peer-list.js'
 import type { RolePolicy } from './role-policy.js'
 import { Shares } from './shares.js'
-import { within } from './task.js'
 import type { Answer, CommandCallOptions, HealthFunction, Labels } from './types.js'
 
 export interface ControlDeps {
@@ -62,6 +62,7 @@ export class Control {
   readonly advert: OwnAdvert
   readonly #sampler: Sampler
   readonly #profiler: Profiler
+  readonly #hiding: Hiding
   readonly handlers: Handlers
   readonly discovery: Discovery
   readonly #deps: ControlDeps
@@ -99,6 +100,7 @@ export class Control {
       changed: () => this.#reportLifecycleSoon(),
     })
     const { call } = this
+    this.#hiding = new Hiding({ runtime, log, call })
     const { remembered } = deps
     this.discovery = new Discovery({
       runtime,
@@ -137,7 +139,7 @@ export class Control {
       },
       starting: () => deps.starting(),
       healthHang: () => this.#health?.hang,
-      hidden: () => this.#waitUntilHidden(),
+      hidden: (signal) => this.#hiding.wait(signal),
       lease,
       rememberedPolicy,
       resumedSlot: deps.resumedSlot,
@@ -195,6 +197,7 @@ export class Control {
     this.#isTyped = (serves & Serves.typed) !== 0
     if (serves & Serves.telemetry) this.#sampler.start(this.#isTyped)
     this.#keeperServesControl = (serves & Serves.control) !== 0
+    this.#hiding.setServed(this.#keeperServesControl)
     this.#reportedCommands = ''
     this.advert.welcomed((serves & Serves.adverts) !== 0)
     this.#reportLifecycle()
@@ -207,6 +210,7 @@ export class Control {
   /** Called when the stream to the keeper is lost. */
   disconnected(): void {
     this.#deps.calls.disconnected()
+    this.#hiding.disconnected()
     this.#live = false
     this.advert.disconnected()
     this.discovery.disconnected()
@@ -282,6 +286,7 @@ export class Control {
   /** The process left or was fenced: open and later calls reject with `error`. */
   close(error: KeeperClientError): void {
     this.#deps.scope.disable()
+    this.#hiding.setServed(false)
     this.shares.stop()
     this.advert.disconnected()
     this.#health?.stop()
@@ -326,15 +331,6 @@ export class Control {
         ...(sameCommands ? { sameCommands } : { commands: served }),
       },
     })
-  }
-
-  /** Resolves when no process picks this one any more, or after a timeout. */
-  async #waitUntilHidden(): Promise<void> {
-    if (!this.#live || !this.#keeperServesControl) return
-    const over = new AbortController()
-    const hidden = this.call('life.hidden', {}, { signal: over.signal }).catch(() => {})
-    await within(this.#deps.runtime, limits.hiddenTimeoutMs, hidden)
-    over.abort()
   }
 }
 

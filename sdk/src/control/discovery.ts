@@ -191,9 +191,10 @@ export class Discovery {
     try {
       const { near = {}, except = {} } = question
       const choice = await call('discover.ask', { ...question, near, except }, { signal: controller.signal })
-      return (choice?.instances ?? []).map(({ slot, metadata, weight, ...rest }) => ({
+      return (choice?.instances ?? []).map(({ slot, unknown, metadata, weight, ...rest }) => ({
         ...rest,
         ...(slot && { slot }),
+        ...(unknown && { unknown }),
         ...advertOf({ metadata, weight }),
       }))
     } finally {

@@ -41,8 +41,8 @@ export interface LifecycleDeps {
   starting(): void
   /** As `HealthCheck.hang`. */
   healthHang(): string | undefined
-  /** Resolves when no process picks this one any more, or after a short timeout. */
-  hidden(): Promise<void>
+  /** Resolves when no process picks this one any more, at a timeout, or when `signal` aborts. */
+  hidden(signal: AbortSignal): Promise<void>
   readonly lease: SessionLease
   /** The role's policy from the last-good file. */
   readonly rememberedPolicy: RolePolicy | undefined
@@ -284,7 +284,7 @@ export class Lifecycle {
     const why = this.#desired.abortReason(activation.slot)
     if (drains && !activation.slot?.isLost) {
       const drain = this.#becomeDraining(working)
-      await this.#deps.hidden()
+      await this.#deps.hidden(drain.signal)
       if (!drain.signal.aborted) this.#warn('drain', await this.#call('drain', drain, callbacks))
     }
     this.#becomeStopping(working)

@@ -140,17 +140,18 @@ export class PeerList {
       }
       known.set(number, { instance, away: peer.away })
     } else if (before) {
-      const { load, state, slot, ...rest } = before.instance
-      const status = fields & Fields.state ? stateOf(peer) : { state, ...(slot && { slot }) }
-      const instance = { ...rest, ...status, load: fields & Fields.load ? loadOf(peer) : load }
+      const { load, slot, unknown, ...rest } = before.instance
+      const base = fields & Fields.state ? { ...rest, ...stateOf(peer) } : before.instance
+      const instance = { ...base, load: fields & Fields.load ? loadOf(peer) : load }
       known.set(number, { instance, away: fields & Fields.state ? peer.away : before.away })
     }
   }
 }
 
-const stateOf = ({ state, slot, epoch }: Peer__Output): Pick<Instance, 'state' | 'slot'> => ({
+const stateOf = ({ state, slot, epoch, unknown }: Peer__Output): Pick<Instance, 'state' | 'slot' | 'unknown'> => ({
   state: String(state).replace('LIFE_STATE_', '').toLowerCase() as LifeState,
   ...(epoch !== '0' && { slot: { number: slot, epoch: toSafe(epoch) } }),
+  ...(unknown && { unknown }),
 })
 
 /** Decodes `Peer.load`: 1 to 21 stands for 0 to 1, and 0 for not reported. */

@@ -97,6 +97,8 @@ export interface Instance {
   /** What it has set by `setWeight`. Without one it counts as 100. */
   readonly weight?: number
   readonly slot?: { readonly number: number; readonly epoch: number }
+  /** Set if the keepers have lost it, with most of its role. It is still picked, and may be dead. */
+  readonly unknown?: boolean
 }
 
 /** An instance with its connection state. */
@@ -121,7 +123,7 @@ export type Strategy = (instances: readonly Instance[], ask: Ask) => readonly In
 
 /** A live list of a role's instances. */
 export interface Peers {
-  /** All live instances, in any lifecycle state. */
+  /** All live and `unknown` instances, in any lifecycle state. */
   readonly all: readonly Instance[]
   /**
    * Picks an active instance; undefined if there is none. The same key gives the same instance; in a role with slots

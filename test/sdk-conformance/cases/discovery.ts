@@ -1,5 +1,6 @@
 import { freeAddress } from '../../../keeper/src/transport/testing/free-address.js'
-import { each, eventually, pairs } from '../declare.js'
+import { shortTtl } from '../../harness/short-timings.js'
+import { each, eventually, pairs, timed } from '../declare.js'
 
 const keys = [
   '',
@@ -90,6 +91,46 @@ each('a process picks as the keepers do, and by the half-away rule', async ({ sc
   await rooms[1].kill()
   await expect.poll(picked, eventually).toEqual(names.toSorted())
 })
+
+timed.each(
+  'instances that fall silent together stay, as unknown, until they are back',
+  async ({ scene, sdk, expect }) => {
+    const [role, link] = [scene.name('room'), await scene.link()]
+    const env = { ...link.env, ...shortTtl() }
+    const [gate] = await Promise.all([
+      scene.join(sdk, 'gate/g'),
+      ...['a', 'b'].map((name) => scene.run(sdk, `room/${name}`, { env })),
+    ])
+    const marks = async () => (await gate.ask('list', { role })).map(({ unknown }) => unknown === true)
+    expect(await marks()).toEqual([false, false])
+    link.cut()
+    await expect.poll(marks, eventually).toEqual([true, true])
+    expect(new Set(await gate.ask('pick', { role, keys }))).toEqual(new Set(['a', 'b']))
+    link.reset()
+    link.heal()
+    await expect.poll(marks, eventually).toEqual([false, false])
+  },
+)
+
+timed.pairs(
+  'a drain outlasts a lost stream, and begins when callers have the change',
+  async ({ scene, sdk, other, expect }) => {
+    const [role, link] = [scene.name('room'), await scene.link()]
+    const [gate, room] = await Promise.all([scene.join(other, 'gate/g'), scene.run(sdk, 'room/a', { env: link.env })])
+    const picked = () => gate.ask('pickMany', { role, count: 1 })
+    expect(await picked()).toEqual(['a'])
+    link.cut()
+    link.reset()
+    await expect.poll(() => scene.process('room/a'), eventually).toMatchObject({ away: true })
+    const ended = room.block('drain').kill('SIGTERM')
+    link.heal()
+    link.reset()
+    await room.next('drain')
+    expect(await gate.ask('list', { role })).toMatchObject([{ state: 'draining' }])
+    expect(await picked()).toEqual([])
+    await Promise.all([room.kill(), ended])
+  },
+)
 
 pairs('both pick the same instances and slots', async ({ scene, sdk, other, expect }) => {
   await scene.setRole('register', { slots: 3 })

@@ -286,6 +286,9 @@ func pick(peers *keeper.Peers, key *string) any {
 func instanceOf(i keeper.Instance) any {
 	line := object{"name": i.Name, "role": i.Role, "state": i.State, "labels": i.Labels, "addresses": i.Addresses, "load": i.Load}
 	line["metadata"], line["weight"] = i.Metadata, i.Weight
+	if i.Unknown {
+		line["unknown"] = true
+	}
 	if i.Slot.Epoch > 0 {
 		line["slot"] = object{"number": i.Slot.Number, "epoch": i.Slot.Epoch}
 	}

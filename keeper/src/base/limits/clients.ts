@@ -84,6 +84,10 @@ export const clientLimits = {
   callsInFlightMax: 1_000,
   /** Timeout for another member to confirm that it knows of a draining process. */
   hiddenAskMs: 500,
+  /** Pause before a member that has not confirmed it is asked again. */
+  hiddenAskPauseMs: 100,
+  hiddenWaitMsMax: 20_000, // longest wait of a drain for keepers that have neither confirmed it nor lost their callers
+  callerMoveMs: 3_000, // time for which drains wait for a caller that has lost its stream
   /** Time for watchers to see that a process drains, and for their last requests to arrive. */
   hiddenGraceMs: 300,
   /** Commands: arguments and each result. */
@@ -155,6 +159,11 @@ export const clientLimits = {
   presenceBurstMax: 8, // batches of a role’s changes that discovery sends without a pause
   presenceBatchMs: 100, // shortest pause between further batches of a role’s changes
   presenceFramesPerSecond: 5_000, // frames a second that one keeper spends on the batches of one role; more followers lengthen the pause
+  silentMinorityMs: 30_000, // time in which the sessions of most of a role must expire for callers to keep them as unknown
+  unknownKeptMs: 3_600_000, // longest time for which callers keep an unknown instance, counted anew by each leader
+  unknownMax: 100_000, // instances of all roles that are kept after their sessions expired
+  /** Interval between checks of those instances. */
+  silentCheckMs: 1_000,
   /** Interval between polls of the loads that other members know. */
   loadsEveryMs: 1_000,
   reasonBytesMax: 4_096, // reason in an ack

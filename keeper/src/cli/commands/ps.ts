@@ -20,6 +20,11 @@ import { warnIfStale } from '../output/stale.js'
 /** `LIFE_STATE_ACTIVE` → `active`. */
 const stateWord = ({ state }: ProcessView__Output): string => String(state).replace('LIFE_STATE_', '').toLowerCase()
 
+function stateCell(process: ProcessView__Output): string {
+  if (process.unknown) return 'unknown'
+  return process.away ? `${stateWord(process)}, away` : stateWord(process)
+}
+
 const isStopped = ({ stoppedBy }: ProcessView__Output): boolean => stoppedBy !== ''
 
 /** Converts a process to the form that `--output json` prints. */
@@ -28,6 +33,8 @@ const jsonOf = (one: ProcessView__Output) => ({
   role: one.role,
   state: stateWord(one),
   away: one.away,
+  ...(one.unknown && { unknown: true }),
+  ...(one.awaitedKeepers.length > 0 && { drainWaitsFor: one.awaitedKeepers }),
   load: loadOf(one),
   // Epoch 0 means that the process holds no slot.
   ...(one.epoch !== '0' && { slot: { number: one.slot, epoch: Number(one.epoch) } }),
@@ -156,8 +163,15 @@ function rowJson(row: Row): object {
 const slowness = ({ lagUs, stallUs }: ProcessUsage__Output): string =>
   stallUs > limits.slowStallMs * 1_000 ? `stalled for ${lagOf(stallUs)}` : `is ${lagOf(lagUs)} late`
 
-/** The WHY NOT cell: why the process is not working, or not healthy. */
-function whyNot({ live, used, placed, health, status }: Row): string {
+/** The WHY NOT cell. */
+function whyNot(row: Row): string {
+  const keepers = row.live?.awaitedKeepers.join(', ')
+  const wait = keepers && `its drain waits for ${keepers}, whose callers may still pick it`
+  return [wait, whyNotWorking(row)].filter(Boolean).join(' · ')
+}
+
+/** Why the process is not working, or not healthy. */
+function whyNotWorking({ live, used, placed, health, status }: Row): string {
   const now = Date.now()
   if (live && isStopped(live))
     return `stopped ${ago(Number(live.stoppedMs), now)} by ${live.stoppedBy}${live.reason && `: ${live.reason}`}`
@@ -197,7 +211,7 @@ function cellsOf(row: Row, hasAgents: boolean, metrics: readonly string[], isWid
   const cells = {
     INSTANCE: name,
     ROLE: role,
-    STATE: live ? `${stateWord(live)}${live.away ? ', away' : ''}` : (placed?.state ?? (session && 'fenced')),
+    STATE: live ? stateCell(live) : (placed?.state ?? (session && 'fenced')),
     SLOT: live?.epoch === '0' ? undefined : live?.slot,
     HEALTH: row.health?.state,
     LOAD: load === undefined ? undefined : `${Math.round(load * 100)} %`,

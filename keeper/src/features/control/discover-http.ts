@@ -28,6 +28,8 @@ import type { DiscoverQuery } from './service.js'
 
 const prefix = '/v1/discover/'
 const parameters = ['key', 'count', 'strategy', 'near', 'except', 'wait']
+/** The kinds of records that a role's list is made of. */
+const listKinds = ['instance', 'life', 'silent'] as const
 
 interface HttpQuery extends DiscoverQuery {
   readonly waitMs: number
@@ -115,15 +117,12 @@ export class DiscoverHttp implements Route {
       key: role,
       current: (): Version => {
         const path = role.split('/')
-        const records = [
-          ...readRecords(member.store, DEFAULT_NAMESPACE, 'instance', ...path),
-          ...readRecords(member.store, DEFAULT_NAMESPACE, 'life', ...path),
-        ]
+        const records = listKinds.flatMap((kind) => readRecords(member.store, DEFAULT_NAMESPACE, kind, ...path))
         return `${this.#registry.version} ${records.length} ${Math.max(0, ...records.map(({ kv }) => kv.modRevision))}`
       },
       listen: (changed: () => void) => {
         const unlisten = this.#registry.onChange((name) => name === role && changed())
-        const unwatch = watchRecords(member, DEFAULT_NAMESPACE, ['instance', 'life', 'config'], (change) => {
+        const unwatch = watchRecords(member, DEFAULT_NAMESPACE, [...listKinds, 'config'], (change) => {
           if (change.kind === '' || change.path.startsWith(`${role}/`) || change.path === roleFileName(role)) changed()
         })
         return (): void => {

@@ -61,7 +61,7 @@ export class Discovery {
 
 const peerOf = (
   role: string,
-  { name, state, labels, addresses, slot, epoch, ...rest }: Presence,
+  { name, state, labels, addresses, slot, epoch, unknown, ...rest }: Presence,
   loads: Loads,
 ): Instance => ({
   name,
@@ -72,5 +72,6 @@ const peerOf = (
   // A reported load is 1 plus the load in steps of 1/20. 0 means that none was reported.
   load: Math.max(0, (loads[name] ?? 0) - 1) / 20,
   ...(epoch > 0 && { slot: { number: slot, epoch } }),
+  ...(unknown && { unknown }),
   ...advertOf(rest),
 })

@@ -1,10 +1,8 @@
 import type { ProcessView } from '@keeper/proto'
 import { Serves, services, sparseQuestion } from '@keeper/proto'
 import type { Instance } from '@keeper/sdk'
-import { delay } from '../../base/clock.js'
 import { limits } from '../../base/limits.js'
 import { noRegistry, type Registry } from '../../model/presence.js'
-import { MemberCall } from '../../runtime/member-call.js'
 import type { LocalSessions, Session } from '../../session/stream/session.js'
 import type { Feature, Platform } from '../feature.js'
 import { connectCommands } from './commands/commands.js'
@@ -14,6 +12,7 @@ import { DiscoverHttp } from './discover-http.js'
 import { eventQueue } from './handlers/event-queue.js'
 import { Serving } from './handlers/serving.js'
 import { Strategies } from './handlers/strategies.js'
+import { Hiding } from './hiding.js'
 import { SessionEnds } from './holders.js'
 import { LifecycleTracker } from './lifecycle-tracker.js'
 import { lockReaper } from './lock-reaper.js'
@@ -26,6 +25,7 @@ import {
   operationsService,
   processViews,
 } from './service.js'
+import { silentReaper } from './silent-reaper.js'
 import { slotController, vacantSlots } from './slots.js'
 
 export interface ControlFeature extends Feature {
@@ -63,23 +63,18 @@ export function controlFeature(
     onResume,
     onStart,
   }
-  // A member answers this call once it has applied `revision` and has sent its pending discovery updates.
-  const seen = new MemberCall(member, 'control.seen', async (revision: number) => {
-    if (member.store.revision('system') < revision) await member.linearizableRead()
-    await presence.batches.sent()
-  })
-  /** Resolves when the process's state is committed, and each responsive member has pushed it to discovery clients. */
-  const awaitHidden = async (): Promise<void> => {
-    await lifecycles.written()
-    await seen.all(member.store.revision('system'), limits.hiddenAskMs)
-    await delay(clock, limits.hiddenGraceMs)
-  }
+  const hiding = new Hiding({ ...platform, lifecycles, presence, registry })
   return {
     lifecycles: (target) => lifecycleViews(context, target),
     processes: (target) => processViews(context, target),
     controllers: [
-      ...[ends, lifecycles, presence, presence.batches, serving, ...commands.controllers],
-      ...[slotController(platform, ends), lockReaper(platform, ends), eventQueue(platform)],
+      ...[ends, lifecycles, presence, presence.batches, hiding, serving, ...commands.controllers],
+      ...[
+        slotController(platform, ends),
+        lockReaper(platform, ends),
+        silentReaper(platform, presence),
+        eventQueue(platform),
+      ],
     ],
     routes: [new DiscoverHttp(platform, find, registry)],
     services: [{ definition: services.operations, handlers: (calls) => operationsService(context, calls) }],
@@ -104,7 +99,7 @@ export function controlFeature(
       calls: {
         'lock.acquire': (session, { name }, { signal }) => locks.acquire(session, name, signal),
         'lock.release': (session, { name, epoch }) => locks.release(session, name, epoch),
-        'life.hidden': awaitHidden,
+        'life.hidden': (session, _body, { signal }) => hiding.wait(session, signal),
         'command.run': (session, body, stream) =>
           runForSession(platform, session, body, stream, (...handler) => serving.checkHandler(...handler)),
         'handlers.serve': (session, body, stream) => serving.serve(session, body, stream),
@@ -117,7 +112,10 @@ export function controlFeature(
       },
       opened: () => ({ serves: Serves.control | Serves.receipts | Serves.adverts }),
       writable: (session) => presence.writable(session),
-      detached: (session) => lifecycles.detached(session),
+      detached(session) {
+        lifecycles.detached(session)
+        presence.detached(session)
+      },
       ended(session) {
         lifecycles.ended(session)
         presence.ended(session)

@@ -1,7 +1,7 @@
 import type { Peer as PeerView } from '@keeper/proto'
 import { limits } from '../../base/limits.js'
 import { batchesOf } from '../../base/lists.js'
-import { advertOf, type Presence } from '../../model/presence.js'
+import { advertOf, listsUnknown, type Presence } from '../../model/presence.js'
 import type { Session } from '../../session/stream/session.js'
 import type { EncodedFrame } from '../../session/types.js'
 import { encodeFrame } from '../../session/wire/frames.js'
@@ -29,6 +29,8 @@ interface Follower {
 export class FollowedRole {
   readonly name: string
   readonly #rows = new Map<string, Row>()
+  /** All unknown instances. They have rows only while `listsUnknown` holds. */
+  readonly #unknown = new Map<string, Presence>()
   readonly #followers = new Map<Session, Follower>()
   readonly #nextNumber: () => number
   /**
@@ -36,6 +38,8 @@ export class FollowedRole {
    * so it is also correct for a follower that got the whole list in between.
    */
   readonly #unsent = new Map<Row, number>()
+  /** True if an unknown instance has come or gone since `#settleUnknown`. */
+  #hasUnknownChanged = false
   #slots: number
   #areSlotsUnsent = false
   /** The cached frames of the whole list. Any change clears them. */
@@ -45,11 +49,15 @@ export class FollowedRole {
     this.name = name
     this.#nextNumber = nextNumber
     this.#slots = slots
-    for (const presence of list) this.#rows.set(presence.name, { number: nextNumber(), presence })
+    for (const presence of list) this.set(presence)
+    this.#settleUnknown()
+    this.#unsent.clear()
   }
 
+  /** The instances, with the unknown ones that followers do not get. */
   get list(): Presence[] {
-    return Array.from(this.#rows.values(), ({ presence }) => presence)
+    const known = Array.from(this.#rows.values(), ({ presence }) => presence).filter(({ unknown }) => !unknown)
+    return [...known, ...this.#unknown.values()]
   }
 
   get followerCount(): number {
@@ -61,7 +69,7 @@ export class FollowedRole {
   }
 
   get hasUnsent(): boolean {
-    return this.#unsent.size > 0 || this.#areSlotsUnsent
+    return this.#unsent.size > 0 || this.#areSlotsUnsent || this.#hasUnknownChanged
   }
 
   isFollowedBy(session: Session): boolean {
@@ -83,6 +91,7 @@ export class FollowedRole {
   catchUp(session: Session): void {
     const follower = this.#followers.get(session)
     if (!follower?.behind || !session.takesFrames) return
+    if (this.hasUnsent) this.#settleUnknown()
     this.#whole ??= inFrames([...this.#rows.values()].map(wholePeer)).map((peers, at, { length }) =>
       encodeFrame({
         // `slots` is sent as the count plus 1, because 0 on the wire means unchanged.
@@ -95,6 +104,30 @@ export class FollowedRole {
 
   /** Adds or changes an instance, for the next batch. A known instance keeps its load. */
   set(presence: Presence): void {
+    const { name, unknown } = presence
+    if (this.#unknown.delete(name) || unknown) this.#hasUnknownChanged = true
+    if (unknown) this.#unknown.set(name, presence)
+    if (!unknown || this.#rows.has(name)) this.#setRow(presence)
+  }
+
+  /** Removes an instance, for the next batch. */
+  delete(name: string): void {
+    if (this.#unknown.delete(name)) this.#hasUnknownChanged = true
+    this.#deleteRow(name)
+  }
+
+  /** Adds or removes the rows of the unknown instances. It counts the whole role, so it runs once for a batch. */
+  #settleUnknown(): void {
+    this.#hasUnknownChanged = false
+    if (this.#unknown.size === 0) return
+    const areListed = listsUnknown(this.list)
+    for (const [name, presence] of this.#unknown) {
+      if (!areListed) this.#deleteRow(name)
+      else if (!this.#rows.has(name)) this.#setRow(presence)
+    }
+  }
+
+  #setRow(presence: Presence): void {
     const row = this.#rows.get(presence.name)
     if (!row) {
       const added = { number: this.#nextNumber(), presence }
@@ -107,8 +140,7 @@ export class FollowedRole {
     row.presence = { ...presence, load: row.presence.load }
   }
 
-  /** Removes an instance, for the next batch. */
-  delete(name: string): void {
+  #deleteRow(name: string): void {
     const row = this.#rows.get(name)
     if (row) this.#changed(row, Fields.gone)
     this.#rows.delete(name)
@@ -124,6 +156,8 @@ export class FollowedRole {
 
   /** Sends all changes since the last batch. */
   sendBatch(): void {
+    this.#settleUnknown()
+    if (!this.hasUnsent) return
     const peers = Array.from(this.#unsent, ([row, fields]) => changedPeer(row, fields))
     const slots = this.#areSlotsUnsent ? this.#slots + 1 : 0
     this.#unsent.clear()
@@ -173,9 +207,10 @@ function changedPeer(row: Row, fields: number): PeerView {
   return fields & Fields.all ? wholePeer(row) : { number, ...stateFields(presence), fields: Fields.state }
 }
 
-const stateFields = ({ state, away, slot, epoch }: Presence): PeerView => ({
+const stateFields = ({ state, away, unknown, slot, epoch }: Presence): PeerView => ({
   state: wireStateOf(state),
   away,
+  ...(unknown && { unknown }),
   slot,
   epoch,
 })
@@ -199,4 +234,4 @@ const sameIdentity = (a: Presence, b: Presence): boolean =>
   JSON.stringify([a.labels, a.addresses, advertOf(a)]) === JSON.stringify([b.labels, b.addresses, advertOf(b)])
 
 const sameState = (a: Presence, b: Presence): boolean =>
-  a.state === b.state && a.away === b.away && a.slot === b.slot && a.epoch === b.epoch
+  a.state === b.state && a.away === b.away && a.unknown === b.unknown && a.slot === b.slot && a.epoch === b.epoch

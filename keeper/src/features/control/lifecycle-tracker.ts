@@ -5,7 +5,7 @@ import { decodeText } from '../../base/codec.js'
 import { limits } from '../../base/limits.js'
 import { batchesOf } from '../../base/lists.js'
 import { instanceOf, readStop, roleOf } from '../../model/process.js'
-import { isControlPaused, readRecords } from '../../model/read.js'
+import { hasRecord, isControlPaused, readRecord, readRecords } from '../../model/read.js'
 import type { LifeRecord, LifeStateName, SlotRecord } from '../../model/records/control.js'
 import { DEFAULT_NAMESPACE, decodeRecord, recordKey } from '../../model/records.js'
 import { readRole, roleDefaults, roleOfFile } from '../../model/role.js'
@@ -45,7 +45,7 @@ export class LifecycleTracker implements Controller {
   readonly #advertising = new Set<Reporting>()
   /** Path of a process → the slots whose records name it, by number. */
   readonly #slots = new Map<string, Map<number, SlotRecord>>()
-  readonly #waiting: (() => void)[] = []
+  readonly #awaitedKeepers = new WeakMap<Session, readonly string[]>()
   #wake = (): void => {}
 
   constructor({ member, clock }: Actor, sessions: LocalSessions) {
@@ -92,10 +92,17 @@ export class LifecycleTracker implements Controller {
     this.#advertising.delete(session)
   }
 
-  /** Resolves when all earlier reports are in the log, or their write has failed. */
-  written(): Promise<void> {
-    this.#wake()
-    return new Promise((resolve) => this.#waiting.push(resolve))
+  /** True if the process's record has the state that it reported last. */
+  isStateStored({ id, path, life }: Session): boolean {
+    const stored = readRecord(this.#member.store, DEFAULT_NAMESPACE, 'life', path)?.record
+    return !life || (stored?.session === String(id) && stored.state === stateOf(life.report.state))
+  }
+
+  /** Records which keepers hold up the process's drain, so that `keeper ps` shows them at every member. */
+  setAwaitedKeepers(session: Session, names: readonly string[]): void {
+    if (names.join() === (this.#awaitedKeepers.get(session) ?? []).join()) return
+    this.#awaitedKeepers.set(session, names)
+    if (isReporting(session) && this.#sessions.at(session.path) === session) this.#refresh(session)
   }
 
   #refresh(local: Reporting): void {
@@ -189,6 +196,7 @@ export class LifecycleTracker implements Controller {
     const { reported, slots } = this.#slotsOf(local)
     const { session, state, epoch } = reported
     const [slot] = slots.find(([, one]) => one.epoch === epoch) ?? []
+    const awaitedKeepers = this.#awaitedKeepers.get(local) ?? []
     return {
       v: 1,
       session,
@@ -199,6 +207,7 @@ export class LifecycleTracker implements Controller {
       ...(reason !== '' && { reason: reason.slice(0, limits.reasonBytesMax) }),
       ...(probeFault !== '' && { probeFault: probeFault.slice(0, limits.reasonBytesMax) }),
       ...(!local.connected && !local.leaving && { away: true }),
+      ...(awaitedKeepers.length > 0 && { awaitedKeepers }),
       ...local.life.advert?.value,
     }
   }
@@ -221,7 +230,7 @@ export class LifecycleTracker implements Controller {
 
   async #write({ transact }: Scope): Promise<number> {
     const nextAt = this.#acceptAdverts()
-    const [due, waiting] = [[...this.#due], this.#waiting.splice(0)]
+    const due = [...this.#due]
     this.#due.clear()
     const write = (batch: readonly Reporting[]): Promise<void> =>
       transact((tx) => {
@@ -232,8 +241,6 @@ export class LifecycleTracker implements Controller {
     } catch (thrown) {
       for (const local of due) if (this.#sessions.at(local.path) === local) this.#due.add(local)
       throw thrown
-    } finally {
-      for (const resolve of waiting) resolve()
     }
     return Math.max(0, nextAt - this.#clock.monotonic())
   }
@@ -248,7 +255,10 @@ export class LifecycleTracker implements Controller {
     const stored = tx.store.get('system', recordKey(DEFAULT_NAMESPACE, 'life', path))
     const record = withTimes(this.#recordOf(local), stored && decodeRecord('life', stored.value), tx.wallMs)
     if (stored && decodeText(stored.value) === JSON.stringify(record)) return
-    if (tx.get('session', record.session)?.attachment === attachment) tx.set('life', path, record, id)
+    if (tx.get('session', record.session)?.attachment !== attachment) return
+    tx.set('life', path, record, id)
+    // The instance is no longer unknown, and must not become so again when this process leaves.
+    if (hasRecord(tx.store, 'silent', path)) tx.set('silent', path, undefined)
   }
 }
 

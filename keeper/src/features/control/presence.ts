@@ -1,10 +1,12 @@
 import type { Discover__Output } from '@keeper/proto'
+import type { Clock } from '../../base/clock.js'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import type { Presence, Registration, Registry, RosterSources } from '../../model/presence.js'
-import { presenceOf, Roster } from '../../model/presence.js'
-import { instanceOf, readLive, readProcess, roleOf } from '../../model/process.js'
+import { listedOf, presenceOf, Roster } from '../../model/presence.js'
+import { instanceOf, roleOf } from '../../model/process.js'
 import { roleOfFile } from '../../model/role.js'
+import { readListed, readListedPaths } from '../../model/silent.js'
 import type { Controller, Reconciler, Scope } from '../../runtime/controller.js'
 import { MemberCall } from '../../runtime/member-call.js'
 import type { LocalSessions, Session } from '../../session/stream/session.js'
@@ -20,8 +22,9 @@ type Loads = Readonly<Record<string, number>>
 export class PresenceFeed implements Controller {
   readonly name = 'discovery'
   readonly runsOn = 'every-member'
-  readonly watches = ['instance', 'life', 'run', 'config', 'paused', 'stopped'] as const
+  readonly watches = ['instance', 'life', 'silent', 'run', 'config', 'paused', 'stopped'] as const
   readonly batches: PresenceBatches
+  readonly #clock: Clock
   readonly #store: StoreReader
   readonly #sessions: LocalSessions
   readonly #loads: MemberCall<string, Loads>
@@ -29,6 +32,8 @@ export class PresenceFeed implements Controller {
   /** For each followed role that accepts ZooKeeper registrations: the merged list of registrations and processes. */
   readonly #rosters = new WeakMap<FollowedRole, Roster>()
   readonly #sources: RosterSources
+  /** When each follower without a stream lost it. It has no entry once its session has moved or ended. */
+  readonly #detachedAt = new Map<Session, number>()
   /** The last id that was given to an instance. Frames refer to instances by these ids. */
   #numbers = 0
 
@@ -39,6 +44,7 @@ export class PresenceFeed implements Controller {
   ) {
     this.batches = new PresenceBatches(clock)
     this.#sources = { store: member.store, registry, moment: () => quorum.moment() }
+    this.#clock = clock
     this.#store = member.store
     this.#sessions = sessions
     this.#loads = new MemberCall(member, 'control.loads', (role) => this.#ownLoads(role), { isText: true })
@@ -52,7 +58,7 @@ export class PresenceFeed implements Controller {
     return {
       changed: ({ kind, path }) => {
         // A `life` record is a process's lifecycle report. A `run` record is an agent's report about the process.
-        if (kind === 'instance' || kind === 'life' || kind === 'run') this.#refreshInstance(path)
+        if (kind === 'instance' || kind === 'life' || kind === 'silent' || kind === 'run') this.#refreshInstance(path)
         else if (kind === 'stopped') this.#refreshStop(path)
         else if (kind === 'paused' || roleOfFile(path) !== undefined) this.#refreshAll()
         return false
@@ -60,7 +66,8 @@ export class PresenceFeed implements Controller {
       reconcile: async () => {
         // Recheck excluded instances: after a crash loop a process becomes healthy without any record change.
         for (const role of this.#roles.values())
-          for (const { name, away } of role.list) if (away) this.#refreshInstance(`${role.name}/${name}`)
+          for (const { name, away, unknown } of role.list)
+            if (away && !unknown) this.#refreshInstance(`${role.name}/${name}`)
         const wanted = [...this.#roles.values()].filter(({ needsLoads }) => needsLoads)
         await Promise.all(wanted.map(async (role) => role.sendLoads((await this.loadsOf(role.name)).loads)))
         return limits.loadsEveryMs
@@ -68,8 +75,19 @@ export class PresenceFeed implements Controller {
     }
   }
 
-  /** The live instances of a role, without loads. */
+  /** True if a follower has just lost its stream. It picks from an old list until it has a new one. */
+  get hasMovingFollower(): boolean {
+    const now = this.#clock.monotonic()
+    return [...this.#detachedAt.values()].some((at) => now - at < limits.callerMoveMs)
+  }
+
+  /** The instances of a role as callers get them, without loads. */
   list(role: string): Presence[] {
+    return listedOf(this.candidates(role))
+  }
+
+  /** As `list`, with the unknown instances that are not listed. */
+  candidates(role: string): Presence[] {
     return this.#listOf(role, this.#rosterOf(role))
   }
 
@@ -99,7 +117,12 @@ export class PresenceFeed implements Controller {
     for (const role of this.#roles.values()) role.catchUp(session)
   }
 
+  detached(session: Session): void {
+    if (!session.leaving && this.#count(session) > 0) this.#detachedAt.set(session, this.#clock.monotonic())
+  }
+
   ended(session: Session): void {
+    this.#detachedAt.delete(session)
     for (const role of [...this.#roles.values()]) this.#leave(role, session)
   }
 
@@ -108,8 +131,12 @@ export class PresenceFeed implements Controller {
   }
 
   #listOf(role: string, roster: Roster | undefined): Presence[] {
-    const { store, moment } = this.#sources
-    return roster?.list() ?? readLive(store, role).map((process) => presenceOf(store, process, moment))
+    return roster?.list() ?? readListedPaths(this.#store, role).flatMap((path) => this.#read(path) ?? [])
+  }
+
+  #read(path: string): Presence | undefined {
+    const process = readListed(this.#store, path)
+    return process && presenceOf(this.#store, process, this.#sources.moment)
   }
 
   #count(session: Session): number {
@@ -151,10 +178,7 @@ export class PresenceFeed implements Controller {
       // A change of this process may hide or reveal the ZooKeeper registrations at its addresses.
       const others = roster.read(name).flatMap((address) => roster.namesAt(address))
       this.#update(role, new Set([name, ...others]), (one) => roster.shown(one))
-    } else {
-      const { live, ...process } = readProcess(this.#store, path)
-      this.#update(role, [name], () => live && presenceOf(this.#store, { ...process, live }, this.#sources.moment))
-    }
+    } else this.#update(role, [name], () => this.#read(path))
   }
 
   /** Updates the list after a stop or start, because a stopped process hides the ZooKeeper entry with its address. */

@@ -10,6 +10,7 @@ import type { AnswerEntry, CommandRecord } from '../../model/records/control.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import { readRole, roleFileName } from '../../model/role.js'
 import { labelsOfPath, parseSelector, selectLive, selectPaths, selects } from '../../model/selector.js'
+import { type ListedProcess, readListed, selectSilent } from '../../model/silent.js'
 import type { Tx } from '../../runtime/transact.js'
 import { commit, transact } from '../../runtime/transact.js'
 import type { Calls } from '../../session/grpc/calls.js'
@@ -139,6 +140,10 @@ export function operationsService(context: OperationsContext, all: Calls): Omit<
       })
       const { processes, unreachableMembers } = await processViews(context, role)
       const byName = new Map(processes.map((one) => [one.name, one]))
+      for (const { name, unknown } of found) {
+        const process = unknown && readListed(member.store, `${role}/${name}`)
+        if (process) byName.set(name, processView(member.store, process))
+      }
       return { processes: found.flatMap(({ name }) => byName.get(name) ?? []), unreachableMembers }
     }),
   }
@@ -169,34 +174,37 @@ export function lifecycleViews(
     target === ''
       ? readLive(store)
       : selectLive(store, target).map(({ path }) => readProcess(store, path) as LiveProcess)
-  const processes = found.map((process): ProcessView => {
-    const { path, live, life, stopped } = process
-    const { instance, host, labels, addresses } = live.identity
-    const role = roleOf(path)
-    const { number: slot = 0, epoch = 0 } = heldSlotOf(process) ?? {}
-    const lacksSlots = life?.needsSlot && readRole(store, role).slots === undefined
-    return {
-      role,
-      name: instance,
-      state: wireStateOf(lifeStateOf(process)),
-      away: life?.away === true,
-      slot,
-      epoch,
-      reason:
-        stopped?.reason ??
-        life?.reason ??
-        (lacksSlots ? `it needs a slot: set \`slots\` in ${roleFileName(role)}.yaml` : ''),
-      stoppedBy: stopped?.author ?? '',
-      stoppedMs: stopped?.wallMs ?? 0,
-      host,
-      pid: readProgramPid(store, live.identity),
-      startedMs: live.startedWallMs,
-      labels,
-      addresses,
-      ...advertOf(life),
-    }
-  })
-  return [...processes, ...registeredViews(presence, target)]
+  return [...found.map((process) => processView(store, process)), ...registeredViews(presence, target)]
+}
+
+function processView(store: StoreReader, process: ListedProcess): ProcessView {
+  const { path, live, life, stopped } = process
+  const { instance, host, labels, addresses } = live.identity
+  const role = roleOf(path)
+  const { number: slot = 0, epoch = 0 } = heldSlotOf(process) ?? {}
+  const lacksSlots = life?.needsSlot && readRole(store, role).slots === undefined
+  return {
+    role,
+    name: instance,
+    state: wireStateOf(lifeStateOf(process)),
+    away: life?.away === true,
+    unknown: process.unknown === true,
+    awaitedKeepers: [...(life?.awaitedKeepers ?? [])],
+    slot,
+    epoch,
+    reason:
+      stopped?.reason ??
+      life?.reason ??
+      (lacksSlots ? `it needs a slot: set \`slots\` in ${roleFileName(role)}.yaml` : ''),
+    stoppedBy: stopped?.author ?? '',
+    stoppedMs: stopped?.wallMs ?? 0,
+    host,
+    pid: readProgramPid(store, live.identity),
+    startedMs: live.startedWallMs,
+    labels,
+    addresses,
+    ...advertOf(life),
+  }
 }
 
 /** The instances of a target that came through ZooKeeper's protocol. */
@@ -232,7 +240,7 @@ function setStopped(
 ): string[] {
   const { store, wallMs } = tx
   const isOwn = (path: string): boolean => rights.may('command', path)
-  const found = selectPaths(store, target).filter(isOwn)
+  const found = [...new Set([...selectPaths(store, target), ...selectSilent(store, target)])].filter(isOwn)
   // `named` is set if the target is the path of a role or an instance, and not a label selector.
   const named = parseSelector(target).path
   const lifted = stopped ? [] : stopsOf(store, target, found).filter(isOwn)

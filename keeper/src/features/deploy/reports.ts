@@ -122,6 +122,8 @@ function writeReport(tx: Tx, host: string, { path, ended, ...report }: Report): 
     causeOf(exit).kind === 'unhealthy' ||
     (last && last.reason === exit?.reason && last.endedWallMs >= (before?.sinceWallMs ?? 0))
   if (ended && ended.session !== instance?.session) endSlotOf(tx, path, ended.session)
+  // The session expired before the agent could report the exit. Callers need not keep the process any longer.
+  if (ended && tx.get('silent', path)?.instance.session === ended.session) tx.set('silent', path, undefined)
   if (instance && instance.session === ended?.session) {
     // The agent saw the process of the live session exit. End that session now, instead of waiting for its TTL.
     const { identity } = instance

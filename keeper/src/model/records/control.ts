@@ -27,6 +27,8 @@ export interface LifeRecord extends Advert {
   readonly probeFault?: string
   /** When `away`, a failed start or a probe fault last began or ended. */
   readonly sinceWallMs?: number
+  /** The names of the keepers whose confirmation its drain waits for. */
+  readonly awaitedKeepers?: readonly string[]
 }
 
 /** What a process tells its callers, and may change while it runs. A part that it has not set is absent. */

@@ -1,9 +1,13 @@
 /** Records of processes: their identities, their sessions, and their final states. */
 
 import type { ProcessCause } from '@keeper/agent'
+import type { LifeRecord } from './control.js'
 
 /** The cluster version from which all keepers keep typed causes, serve process rows, and know `expect`. */
 export const statusSince = 13
+
+/** The cluster version from which all keepers know `silent` records. */
+export const silentSince = 13
 
 /** `/<ns>/session/<id>`, bound to the lease of the same id. */
 export interface SessionRecord {
@@ -29,6 +33,13 @@ export interface InstanceRecord {
   readonly startedWallMs: number
   /** For an agent: the principals that its newest stream authenticated as. */
   readonly principals?: readonly string[]
+}
+
+/** `/<ns>/silent/<cluster>/<role>/<instance>`: the last records of an active process whose session expired. */
+export interface SilentRecord {
+  readonly v: 1
+  readonly instance: InstanceRecord
+  readonly life: LifeRecord
 }
 
 /** `/<ns>/lastword/<cluster>/<role>/<instance>`: how the instance's last session ended, and with which configs. */

@@ -93,7 +93,8 @@ const (
 	Start        = time.Minute // these three are defaults until the keepers send the role's own
 	Drain        = 30 * time.Second
 	Stop         = 15 * time.Second
-	Hidden       = time.Second // the wait for discovery to stop listing a draining process
+	Hidden       = 25 * time.Second // the wait for discovery to stop listing a draining process
+	HiddenOutage = 5 * time.Second  // that wait ends sooner when the process has had no stream for this long
 	RestartFirst = time.Second
 	RestartMax   = 30 * time.Second
 	RefuseSlot   = time.Second     // a hung process gives an assigned slot back after this, which limits how often it is assigned one

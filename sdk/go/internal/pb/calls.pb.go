@@ -276,6 +276,7 @@ func (x *LockRelease) GetEpoch() uint64 {
 }
 
 // Sent after a `Life` with the state DRAINING. It is answered when other processes no longer pick this one.
+// It fails with E_TIMEOUT if the keepers cannot confirm that within 20 s.
 type LifeHidden struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	unknownFields protoimpl.UnknownFields
@@ -608,7 +609,8 @@ type ChosenInstance struct {
 	Load          float64                `protobuf:"fixed64,6,opt,name=load,proto3" json:"load,omitempty"` // 0 to 1, in steps of 0.05
 	Slot          *HeldSlot              `protobuf:"bytes,7,opt,name=slot,proto3,oneof" json:"slot,omitempty"`
 	Metadata      map[string]string      `protobuf:"bytes,8,rep,name=metadata,proto3" json:"metadata,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`
-	Weight        *uint32                `protobuf:"varint,9,opt,name=weight,proto3,oneof" json:"weight,omitempty"` // if absent, 100
+	Weight        *uint32                `protobuf:"varint,9,opt,name=weight,proto3,oneof" json:"weight,omitempty"`    // if absent, 100
+	Unknown       *bool                  `protobuf:"varint,10,opt,name=unknown,proto3,oneof" json:"unknown,omitempty"` // as Peer.unknown
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -704,6 +706,13 @@ func (x *ChosenInstance) GetWeight() uint32 {
 		return *x.Weight
 	}
 	return 0
+}
+
+func (x *ChosenInstance) GetUnknown() bool {
+	if x != nil && x.Unknown != nil {
+		return *x.Unknown
+	}
+	return false
 }
 
 // A slot that an instance holds.
@@ -1826,7 +1835,7 @@ const file_keeper_v1_calls_proto_rawDesc = "" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01B\x06\n" +
 	"\x04_key\"I\n" +
 	"\x0eStrategyChoice\x127\n" +
-	"\tinstances\x18\x01 \x03(\v2\x19.keeper.v1.ChosenInstanceR\tinstances\"\xd9\x04\n" +
+	"\tinstances\x18\x01 \x03(\v2\x19.keeper.v1.ChosenInstanceR\tinstances\"\x84\x05\n" +
 	"\x0eChosenInstance\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x12\n" +
 	"\x04role\x18\x02 \x01(\tR\x04role\x12*\n" +
@@ -1836,7 +1845,9 @@ const file_keeper_v1_calls_proto_rawDesc = "" +
 	"\x04load\x18\x06 \x01(\x01R\x04load\x12,\n" +
 	"\x04slot\x18\a \x01(\v2\x13.keeper.v1.HeldSlotH\x00R\x04slot\x88\x01\x01\x12C\n" +
 	"\bmetadata\x18\b \x03(\v2'.keeper.v1.ChosenInstance.MetadataEntryR\bmetadata\x12\x1b\n" +
-	"\x06weight\x18\t \x01(\rH\x01R\x06weight\x88\x01\x01\x1a9\n" +
+	"\x06weight\x18\t \x01(\rH\x01R\x06weight\x88\x01\x01\x12\x1d\n" +
+	"\aunknown\x18\n" +
+	" \x01(\bH\x02R\aunknown\x88\x01\x01\x1a9\n" +
 	"\vLabelsEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\x1a<\n" +
@@ -1847,7 +1858,9 @@ const file_keeper_v1_calls_proto_rawDesc = "" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01B\a\n" +
 	"\x05_slotB\t\n" +
-	"\a_weight\"8\n" +
+	"\a_weightB\n" +
+	"\n" +
+	"\b_unknown\"8\n" +
 	"\bHeldSlot\x12\x16\n" +
 	"\x06number\x18\x01 \x01(\rR\x06number\x12\x14\n" +
 	"\x05epoch\x18\x02 \x01(\x04R\x05epoch\"\xfb\x02\n" +

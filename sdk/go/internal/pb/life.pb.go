@@ -596,11 +596,12 @@ type Peer struct {
 	Load      uint32                 `protobuf:"varint,7,opt,name=load,proto3" json:"load,omitempty"` // encoded as Life.load
 	Slot      uint32                 `protobuf:"varint,8,opt,name=slot,proto3" json:"slot,omitempty"`
 	Epoch     uint64                 `protobuf:"varint,9,opt,name=epoch,proto3" json:"epoch,omitempty"` // 0: no slot
-	// A bit mask of what is set. 1: state, away, slot and epoch. 2: load. 4: all fields. 8: the instance is gone.
+	// A bit mask of what is set. 1: state, away, unknown, slot and epoch. 2: load. 4: all fields. 8: it is gone.
 	Fields        uint32            `protobuf:"varint,10,opt,name=fields,proto3" json:"fields,omitempty"`
 	FirstAddress  string            `protobuf:"bytes,11,opt,name=first_address,json=firstAddress,proto3" json:"first_address,omitempty"`                                               // with bit 4 and several addresses: the name of the process's first address
 	Metadata      map[string]string `protobuf:"bytes,12,rep,name=metadata,proto3" json:"metadata,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"` // with bit 4
 	Weight        *uint32           `protobuf:"varint,13,opt,name=weight,proto3,oneof" json:"weight,omitempty"`                                                                        // with bit 4; if absent, 100
+	Unknown       bool              `protobuf:"varint,14,opt,name=unknown,proto3" json:"unknown,omitempty"`                                                                            // its session ended in silence, as did most of its role's. It is `away` too.
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -726,6 +727,13 @@ func (x *Peer) GetWeight() uint32 {
 	return 0
 }
 
+func (x *Peer) GetUnknown() bool {
+	if x != nil {
+		return x.Unknown
+	}
+	return false
+}
+
 var File_keeper_v1_life_proto protoreflect.FileDescriptor
 
 const file_keeper_v1_life_proto_rawDesc = "" +
@@ -783,7 +791,7 @@ const file_keeper_v1_life_proto_rawDesc = "" +
 	"\x05whole\x18\x03 \x01(\bR\x05whole\x12%\n" +
 	"\x05peers\x18\x04 \x03(\v2\x0f.keeper.v1.PeerR\x05peers\x12\x12\n" +
 	"\x04more\x18\a \x01(\bR\x04more\x12\x14\n" +
-	"\x05slots\x18\x06 \x01(\rR\x05slots\"\xf9\x04\n" +
+	"\x05slots\x18\x06 \x01(\rR\x05slots\"\x93\x05\n" +
 	"\x04Peer\x12\x16\n" +
 	"\x06number\x18\x01 \x01(\rR\x06number\x12\x12\n" +
 	"\x04name\x18\x02 \x01(\tR\x04name\x123\n" +
@@ -798,7 +806,8 @@ const file_keeper_v1_life_proto_rawDesc = "" +
 	" \x01(\rR\x06fields\x12#\n" +
 	"\rfirst_address\x18\v \x01(\tR\ffirstAddress\x129\n" +
 	"\bmetadata\x18\f \x03(\v2\x1d.keeper.v1.Peer.MetadataEntryR\bmetadata\x12\x1b\n" +
-	"\x06weight\x18\r \x01(\rH\x00R\x06weight\x88\x01\x01\x1a9\n" +
+	"\x06weight\x18\r \x01(\rH\x00R\x06weight\x88\x01\x01\x12\x18\n" +
+	"\aunknown\x18\x0e \x01(\bR\aunknown\x1a9\n" +
 	"\vLabelsEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\x1a<\n" +

@@ -8,7 +8,7 @@ import { parseHostPort } from '../../../base/address.js'
 import { Listeners } from '../../../base/listeners.js'
 import { groupBy } from '../../../base/lists.js'
 import type { BridgeFault, BridgeLine, FromLine } from '../../../model/bridge.js'
-import { BRIDGE_CONFIG, isConfigLine, isFromLine, pathOfLine, readLines } from '../../../model/bridge.js'
+import { BRIDGE_CONFIG, isConfigLine, isFromLine, isRoleLine, pathOfLine, readLines } from '../../../model/bridge.js'
 import { REGISTERED_PREFIX, type Registration, type Registry, registeredLabels } from '../../../model/presence.js'
 import type { Controller, Reconciler } from '../../../runtime/controller.js'
 import { parentOf } from '../../../store/tree/tree.js'
@@ -79,6 +79,13 @@ export class BridgeRegistry implements Controller, Registry {
       return { presence, node: child.path, host: parseHostPort(address).host, sinceMs: child.sinceMs }
     }
     return undefined
+  }
+
+  isExported(role: string, address: string): boolean {
+    const children = this.lines.flatMap((line) =>
+      isRoleLine(line) && line.role === role ? (this.childrenOf(line.to)?.at(address) ?? []) : [],
+    )
+    return children.some(({ owner }) => owner === 'bridge')
   }
 
   onChange(listener: (role: string, address?: string) => void): () => void {

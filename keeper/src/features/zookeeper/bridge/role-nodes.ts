@@ -21,7 +21,7 @@ export class RoleNodes {
   readonly #staleAddresses = new Set<string>()
   /** Addresses to plan again at the next recheck, each with any fault. The edit may have failed, or be blocked. */
   readonly #unsettled = new Map<string, string | undefined>()
-  /** The active processes that are disconnected or unhealthy, or have the weight 0. */
+  /** The active processes that are disconnected, unhealthy or unknown, or have the weight 0. */
   readonly #excluded = new Set<string>()
   /** The active processes without a usable address. */
   readonly #unreachable = new Set<string>()

@@ -37,6 +37,11 @@ function lead(shop = makeShop()) {
       write('instance', at, { startedWallMs: 1, identity: { instance: `r${at}`, addresses: { tcp: `h${at}:1` } } })
       write('life', at, { state: 'active' })
     },
+    /** Writes what the expiry of a process's session leaves. */
+    expire(at) {
+      const instance = { session: '1', identity: { instance: `r${at}`, addresses: { tcp: `h${at}:1` } } }
+      write('silent', at, { instance, life: { session: '1', state: 'active' } })
+    },
     /** Runs the rounds of one look, and gives the bridge's nodes. */
     async settle() {
       nowMs += limits.bridgeCheckMs
@@ -60,6 +65,18 @@ test('one change among 3,000 processes reads a few records, and a new leader wri
   await lead(shop).settle()
   expect(proposals).not.toHaveBeenCalled()
 }, 30_000)
+
+test('silent processes have children while they are most of their role', async () => {
+  const { publish, start, expire, settle } = lead()
+  await publish('address')
+  start(1)
+  expire(2)
+  expect(await settle()).toEqual(['/rooms/h1:1'])
+  expire(3)
+  expect((await settle()).sort()).toEqual(['/rooms/h1:1', '/rooms/h2:1', '/rooms/h3:1'])
+  start(2)
+  expect((await settle()).sort()).toEqual(['/rooms/h1:1', '/rooms/h2:1'])
+})
 
 test('a child follows the metadata and the weight, and the weight 0 removes it unless all have it', async () => {
   const { tree, publish, start, report, settle } = lead()

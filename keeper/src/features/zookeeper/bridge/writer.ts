@@ -22,7 +22,7 @@ import { aclFor, isClosedAt } from './nodes.js'
 import type { BridgeRegistry } from './registry.js'
 import { RoleNodes } from './role-nodes.js'
 
-export const writerWatches = ['config', 'rollout', 'instance', 'life', 'run', 'tree-move'] as const
+export const writerWatches = ['config', 'rollout', 'instance', 'life', 'silent', 'run', 'tree-move'] as const
 
 export interface WriterOptions {
   readonly platform: Platform

@@ -13,8 +13,10 @@ export interface ChosenInstance {
   'slot'?: (_keeper_v1_HeldSlot | null);
   'metadata'?: ({[key: string]: string});
   'weight'?: (number);
+  'unknown'?: (boolean);
   '_slot'?: "slot";
   '_weight'?: "weight";
+  '_unknown'?: "unknown";
 }
 
 export interface ChosenInstance__Output {
@@ -27,6 +29,8 @@ export interface ChosenInstance__Output {
   'slot'?: (_keeper_v1_HeldSlot__Output | null);
   'metadata': ({[key: string]: string});
   'weight'?: (number);
+  'unknown'?: (boolean);
   '_slot'?: "slot";
   '_weight'?: "weight";
+  '_unknown'?: "unknown";
 }

@@ -17,6 +17,7 @@ export interface Peer {
   'firstAddress'?: (string);
   'metadata'?: ({[key: string]: string});
   'weight'?: (number);
+  'unknown'?: (boolean);
   '_weight'?: "weight";
 }
 
@@ -34,5 +35,6 @@ export interface Peer__Output {
   'firstAddress': (string);
   'metadata': ({[key: string]: string});
   'weight'?: (number);
+  'unknown': (boolean);
   '_weight'?: "weight";
 }

@@ -21,6 +21,8 @@ export interface ProcessView {
   'addresses'?: ({[key: string]: string});
   'metadata'?: ({[key: string]: string});
   'weight'?: (number);
+  'unknown'?: (boolean);
+  'awaitedKeepers'?: (string)[];
   '_weight'?: "weight";
 }
 
@@ -42,5 +44,7 @@ export interface ProcessView__Output {
   'addresses': ({[key: string]: string});
   'metadata': ({[key: string]: string});
   'weight'?: (number);
+  'unknown': (boolean);
+  'awaitedKeepers': (string)[];
   '_weight'?: "weight";
 }

@@ -1,0 +1,135 @@
+/** `life.hidden`: the wait before a drain, until no caller picks the process any more. */
+
+import { delay } from '../../base/clock.js'
+import { KeeperError } from '../../base/errors.js'
+import { limits } from '../../base/limits.js'
+import { plainAddresses, type Registry } from '../../model/presence.js'
+import { roleOf } from '../../model/process.js'
+import { readMemberName, readRecords } from '../../model/read.js'
+import { DEFAULT_NAMESPACE, decodeRecord } from '../../model/records.js'
+import type { Controller, Reconciler } from '../../runtime/controller.js'
+import { MemberCall, otherMembers } from '../../runtime/member-call.js'
+import { onEachChange } from '../../runtime/record-watch.js'
+import type { Actor } from '../../runtime/transact.js'
+import type { Session } from '../../session/stream/session.js'
+import type { LifecycleTracker } from './lifecycle-tracker.js'
+import type { PresenceFeed } from './presence.js'
+
+interface HidingParts extends Actor {
+  readonly lifecycles: LifecycleTracker
+  readonly presence: PresenceFeed
+  readonly registry: Registry
+}
+
+/**
+ * A member's callers have the change when it says so. Without its word they have the change only once they have left
+ * it, and the log shows that: each session record names the member with its stream.
+ */
+export class Hiding implements Controller {
+  readonly name = 'sessions of members'
+  readonly runsOn = 'every-member'
+  readonly watches = ['session'] as const
+  readonly #parts: HidingParts
+  readonly #seen: MemberCall<number, void>
+  /** By member: the number of sessions whose newest stream is or was there. A member without any has no entry. */
+  readonly #sessionCounts = new Map<number, number>()
+
+  constructor(parts: HidingParts) {
+    const { member, presence } = parts
+    this.#parts = parts
+    // A member confirms once it has applied `revision` and has sent its pending discovery updates.
+    this.#seen = new MemberCall(member, 'control.seen', async (revision: number) => {
+      if (member.store.revision('system') < revision) await member.linearizableRead()
+      await presence.batches.sent()
+      if (presence.hasMovingFollower) throw new KeeperError('E_UNAVAILABLE', 'a caller is between two streams')
+    })
+  }
+
+  open(): Reconciler {
+    this.#sessionCounts.clear()
+    for (const { record } of readRecords(this.#parts.member.store, DEFAULT_NAMESPACE, 'session'))
+      this.#count(record.member, 1)
+    return {
+      changed: ({ kv, prevKv }) => {
+        if (prevKv) this.#count(decodeRecord('session', prevKv.value).member, -1)
+        if (kv) this.#count(decodeRecord('session', kv.value).member, 1)
+        return false
+      },
+    }
+  }
+
+  /**
+   * Resolves when the state that the process has reported is committed, and has reached all callers. Rejects with
+   * E_TIMEOUT after `limits.hiddenWaitMsMax`, and with the reason of `cancelled`.
+   */
+  async wait(session: Session, cancelled: AbortSignal): Promise<void> {
+    const { member, clock } = this.#parts
+    const late = new AbortController()
+    const signal = AbortSignal.any([cancelled, late.signal])
+    let missing = 'its state was not committed'
+    const cancelTimer = clock.setTimer(limits.hiddenWaitMsMax, () => late.abort(unconfirmed(missing)))
+    try {
+      await this.#committed(session, signal)
+      missing = 'the ZooKeeper bridge did not delete its node'
+      await this.#unbridged(session, signal)
+      missing = 'the keepers did not confirm its drain'
+      for await (const ids of this.#unconfirmedMembers(member.store.revision('system'), signal)) {
+        const awaited = ids.map((id) => readMemberName(member.store, id)).sort()
+        missing = `${awaited.join(', ')} did not confirm its drain`
+        this.#parts.lifecycles.setAwaitedKeepers(session, awaited)
+      }
+    } finally {
+      cancelTimer()
+      this.#parts.lifecycles.setAwaitedKeepers(session, [])
+    }
+    await delay(clock, limits.hiddenGraceMs, cancelled)
+  }
+
+  async #committed(session: Session, signal: AbortSignal): Promise<void> {
+    const changes = onEachChange(this.#parts, {
+      kinds: ['life'],
+      concerns: ({ path }) => path === session.path,
+      signal,
+    })
+    for await (const _ of changes) if (this.#parts.lifecycles.isStateStored(session)) return
+  }
+
+  /** Waits until the bridge has deleted the process's nodes, but for one whose address an active process has too. */
+  async #unbridged({ path, identity }: Session, signal: AbortSignal): Promise<void> {
+    const { clock, presence, registry } = this.#parts
+    const role = roleOf(path)
+    const isExported = (address: string): boolean => registry.isExported(role, address)
+    const isShared = (address: string): boolean =>
+      presence.list(role).some((one) => one.state === 'active' && plainAddresses(one).includes(address))
+    for (let left = plainAddresses(identity).filter(isExported); left.length > 0; ) {
+      await delay(clock, limits.hiddenAskPauseMs, signal)
+      left = left.filter((address) => isExported(address) && !isShared(address))
+    }
+  }
+
+  /** Asks the members in rounds. After each it yields those that have neither confirmed nor lost all their sessions. */
+  async *#unconfirmedMembers(revision: number, signal: AbortSignal): AsyncGenerator<readonly number[]> {
+    const { member, clock } = this.#parts
+    const confirmed = new Set<number>()
+    const left = (): number[] => [...this.#sessionCounts.keys()].filter((id) => !confirmed.has(id))
+    const ask = (id: number): Promise<unknown> =>
+      this.#seen.at(id, revision, limits.hiddenAskMs).then(() => confirmed.add(id))
+    // A member without sessions is asked once, for its callers over HTTP.
+    const reachable = otherMembers(member).flatMap(({ id, active }) => (active ? id : []))
+    await Promise.allSettled([...new Set([...reachable, ...left()])].map(ask))
+    while (left().length > 0) {
+      yield left()
+      await delay(clock, limits.hiddenAskPauseMs, signal)
+      await Promise.allSettled(left().map(ask))
+    }
+  }
+
+  #count(member: number, change: 1 | -1): void {
+    const count = (this.#sessionCounts.get(member) ?? 0) + change
+    if (count > 0) this.#sessionCounts.set(member, count)
+    else this.#sessionCounts.delete(member)
+  }
+}
+
+const unconfirmed = (missing: string): KeeperError =>
+  new KeeperError('E_TIMEOUT', `${missing} within ${limits.hiddenWaitMsMax / 1_000} s: see \`keeper status\``)
