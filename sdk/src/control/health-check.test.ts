@@ -84,6 +84,7 @@ test('the function is called only while the process is active, and a fault ends 
   await scene.assign({ stopped: true })
   await checks(2)
   expect(report()).toMatchObject({ state: 'LIFE_STATE_DRAINING', probeFault: 'the health function returned false' })
+  await scene.answer('life.hidden')
   drain.open()
   await checks(2)
   expect(report()).toMatchObject({ state: 'LIFE_STATE_STANDBY', probeFault: '', probes: 0 })

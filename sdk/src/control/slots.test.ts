@@ -53,7 +53,7 @@ describe('a start that resolves after its time limit', () => {
     await run({ startMs: 2_000 }, { start: slowOnce })
     await scene.live(4_000)
     start.now.open()
-    await scene.live(1_500)
+    await scene.answer('life.hidden')
     expect(calls).toEqual(['start', 'start', 'drain', 'stop', 'stop', 'start'])
   })
 
