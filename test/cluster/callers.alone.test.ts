@@ -27,7 +27,13 @@ const printed = async (...args) => (await keeperCommand(args, { KEEPER_ENDPOINTS
 
 async function joinAt({ endpoint }, role, options = {}) {
   const identity = { cluster: 'push', role, instance: `${role}-1` }
-  const keeper = await Keeper.join({ ...identity, endpoints: [endpoint], stateDir: false, profiling: false, ...options })
+  const keeper = await Keeper.join({
+    ...identity,
+    endpoints: [endpoint],
+    stateDir: false,
+    profiling: false,
+    ...options,
+  })
   onTestFinished(() => keeper.leave())
   return keeper
 }
@@ -49,9 +55,16 @@ test('`ps` names the paused keeper that a drain waits for, and the drain begins 
 })
 
 test('a silent process is unknown over HTTP and in `discover`, until `keeper stop` ends a long poll', async () => {
-  const get = (query = '', headers = {}) => fetch(`http://${leader.ready.http}/v1/discover/push/saver${query}`, { headers })
+  const get = (query = '', headers = {}) =>
+    fetch(`http://${leader.ready.http}/v1/discover/push/saver${query}`, { headers })
   const listed = async () => (await get()).json()
-  const options = { cluster: 'push', role: 'saver', instance: 'saver-1', endpoints: [leader.endpoint], ttlMs: shortTtlMs() }
+  const options = {
+    cluster: 'push',
+    role: 'saver',
+    instance: 'saver-1',
+    endpoints: [leader.endpoint],
+    ttlMs: shortTtlMs(),
+  }
   const saver = ServiceProcess.start(options, ({ keeper }) => keeper.run())
   onTestFinished(() => saver.kill())
   await expect.poll(listed).toHaveLength(1)
