@@ -1,4 +1,5 @@
 import { join } from 'node:path'
+import type { Plain } from '@keeper/proto/wire'
 import type { AllowList } from './allow-list.js'
 import { Answers } from './answers.js'
 import { orderWithCause, stateWithCauses } from './causes.js'
@@ -8,7 +9,7 @@ import { limits } from './limits.js'
 import { Link } from './link.js'
 import type { LocalRequest } from './local.js'
 import { LogMasking, maskLog } from './log-masking.js'
-import type { Machine } from './machine.js'
+import { type Machine, sleep } from './machine.js'
 import type { AgentOptions } from './options.js'
 import { Prefetches } from './prefetches.js'
 import { Preflights } from './preflights.js'
@@ -50,9 +51,7 @@ export class Agent {
       firstOrders: new Promise((resolve) => {
         this.#resolveFirstOrders = resolve
       }),
-      drain: async (request, signal) => {
-        await this.#link.ask('agent.drain', request, signal, limits.outageMs)
-      },
+      drain: (request, signal) => this.#drain(request, signal),
       report: () => this.#reporter.report(),
     }
     this.#supervisors = new Supervisors(this.#host)
@@ -148,6 +147,18 @@ export class Agent {
     this.#preflights.follow(inventory.trials ?? [])
     this.#resolveFirstOrders()
     void this.#reporter.report()
+  }
+
+  /** As `Host.drain`. Leaving a sick keeper can take longer than `outageMs`, so it waits as long again for another. */
+  async #drain(request: Plain.AgentDrain, signal: AbortSignal): Promise<void> {
+    const { machine, tell } = this.#host
+    const ask = (): Promise<unknown> => this.#link.ask('agent.drain', request, signal, limits.outageMs)
+    if (!this.#link.isReachable || (await ask())) return
+    for (const untilMs = machine.monotonicMs() + limits.outageMs; !signal.aborted; ) {
+      if (machine.monotonicMs() >= untilMs) return tell(`no keeper confirmed the drain of ${request.path}: stopping it`)
+      await sleep(machine, limits.retryMs)
+      if (await ask()) return
+    }
   }
 
   /** Asks the keepers for the secret with which an artefact is downloaded. */

@@ -102,6 +102,11 @@ export class Link {
     return undefined
   }
 
+  /** False when the keepers have been out of reach for `limits.outageMs`, and before the agent has joined. */
+  get isReachable(): boolean {
+    return 'reachable' in this.#state
+  }
+
   /** Requests a process's stack once, and waits for `limits.stackMs` at most. Never rejects. */
   async stack(path: string): Promise<Stack> {
     const late = new AbortController()

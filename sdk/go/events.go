@@ -122,7 +122,7 @@ func (k *Client) Ask(ctx context.Context, role, strategy string, n int, options 
 		chosen = append(chosen, Instance{
 			Name: one.Name, Role: one.Role, State: stateOf(one.State),
 			Labels: one.Labels, Addresses: one.Addresses, Load: one.Load, Slot: tokenOf(one.Slot),
-			Metadata: one.Metadata, Weight: weightOf(one.Weight),
+			Metadata: one.Metadata, Weight: weightOf(one.Weight), Unknown: one.GetUnknown(),
 		})
 	}
 	return chosen, err

@@ -80,6 +80,9 @@ export const limits = {
   closeTimeoutMs: 1_000,
   /** The least interval between TLS probes of a failing endpoint. */
   tlsProbeEveryMs: 2_000,
+  /** How often a connected process reads its token and certificate, and how long it waits after new ones were refused. */
+  credentialCheckMs: 2_000,
+  credentialRetryMs: 60_000,
   leaveTimeoutMs: 2_000,
   ttlMsMax: 3_600_000,
   /** A process gives up slots and locks this share of the TTL early, because each clock may be 5 % off. */

@@ -3,10 +3,7 @@
 import { readFileSync } from 'node:fs'
 import { readToken, type SecureContext, secureContext, type TlsFiles, type TokenSource } from '@keeper/proto/wire'
 import { KeeperClientError, messageOf } from '../errors.js'
-
-/** How often a connected process reads the files, and how long it waits after new ones were refused. */
-const CHECK_EVERY_MS = 2_000
-const RETRY_AFTER_MS = 60_000
+import { limits } from '../limits.js'
 
 export interface Credential {
   readonly token: string | undefined
@@ -59,10 +56,10 @@ export class Credentials {
   /** As `Transport.isRenewed`. */
   isRenewed(): boolean {
     const nowMs = this.#nowMs()
-    if (nowMs - this.#checkedAtMs < CHECK_EVERY_MS) return false
+    if (nowMs - this.#checkedAtMs < limits.credentialCheckMs) return false
     this.#checkedAtMs = nowMs
     const newest = this.#read(false)
-    const wasTried = this.#trial && isSame(newest, this.#trial.of) && nowMs - this.#trial.atMs < RETRY_AFTER_MS
+    const wasTried = this.#trial && isSame(newest, this.#trial.of) && nowMs - this.#trial.atMs < limits.credentialRetryMs
     if (isSame(newest, this.#accepted) || wasTried) return false
     this.#trial = { of: newest, atMs: nowMs, next: 'new' }
     return true

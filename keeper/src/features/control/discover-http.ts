@@ -71,7 +71,11 @@ export class DiscoverHttp implements Route {
   }
 
   close(): void {
-    this.#polls.close(new KeeperError('E_STOPPED', `keeper ${this.#platform.memberName} stops`))
+    this.abandon(new KeeperError('E_STOPPED', `keeper ${this.#platform.memberName} stops`))
+  }
+
+  abandon(error: KeeperError): void {
+    this.#polls.close(error)
   }
 
   async #read(

@@ -2,8 +2,9 @@ import type { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import type { Logger } from '../../base/logger.js'
 import { readMemberName } from '../../model/read.js'
+import { writesAtExpiry } from '../../model/silent.js'
 import { type MemberId, NONE } from '../../raft/types.js'
-import type { Command, CommandResult, Keyspace } from '../../store/types.js'
+import type { Command, CommandResult, Keyspace, StoreReader } from '../../store/types.js'
 import { Compactor } from '../flush/compactor.js'
 import { shareOf } from '../flush/flush-stagger.js'
 import { Flusher } from '../flush/flusher.js'
@@ -168,7 +169,7 @@ export function assemble(options: MemberOptions, settings: Settings, engine: Eng
     logger,
     confirmLeading,
     isAlive: (member) => membership.isActive(member),
-    revoke: (keyspace, id) => host.propose(revocation(keyspace, id, leadership.term)),
+    revoke: (keyspace, id) => host.propose(revocation(store, keyspace, id, leadership.term)),
     nextTurn: () => new Promise((resolve) => nextTurn(resolve)),
   })
   const renewals = new Renewals({ leader, send, nextTurn }, lessor, { incarnation, retryTicks, timeoutTicks })
@@ -322,8 +323,12 @@ export function assemble(options: MemberOptions, settings: Settings, engine: Eng
 }
 
 /** Revokes a lease only in `term`, because a queued proposal may reach a later leader. */
-const revocation = (keyspace: Keyspace, id: bigint, term: number): Command['body'] => ({
+const revocation = (store: StoreReader, keyspace: Keyspace, id: bigint, term: number): Command['body'] => ({
   kind: 'txn',
   keyspace,
-  txn: { compares: [{ target: 'term', term }], success: [{ kind: 'leaseRevoke', id }], failure: [] },
+  txn: {
+    compares: [{ target: 'term', term }],
+    success: [...(keyspace === 'system' ? writesAtExpiry(store, id) : []), { kind: 'leaseRevoke', id }],
+    failure: [],
+  },
 })

@@ -103,6 +103,7 @@ type Peer struct {
 	FirstAddress string            `json:"firstAddress,omitempty"`
 	State        int32             `json:"state"`
 	Away         bool              `json:"away"`
+	Unknown      bool              `json:"unknown,omitempty"`
 	Load         uint32            `json:"load"`
 	Slot         uint32            `json:"slot"`
 	Epoch        uint64            `json:"epoch"`

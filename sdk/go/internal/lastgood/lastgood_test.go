@@ -28,7 +28,7 @@ func fill(state *State) {
 	state.ClusterID, state.Endpoint, state.Policy = "c1", "127.0.0.1:1", Policy{true, true, 1, 2, 3}
 	state.Configs["push/room"] = &Value{Bytes: []byte(`{"max":1}`), Hash: "h", ClusterID: "c1", StoreEpoch: 1, Revision: 2}
 	state.Configs["push/db"] = &Value{Bytes: []byte(`"hunter2"`), Secret: true}
-	state.Roles["push/gate"] = &List{3, []Peer{{"g", map[string]string{"zone": "bj"}, map[string]string{"tcp": "h:1"}, "", 3, true, 4, 2, 9, nil, nil}}}
+	state.Roles["push/gate"] = &List{3, []Peer{{"g", map[string]string{"zone": "bj"}, map[string]string{"tcp": "h:1"}, "", 3, true, false, 4, 2, 9, nil, nil}}}
 }
 
 func saved(t *testing.T, key []byte) (folder, path string, log *bytes.Buffer) {

@@ -51,6 +51,8 @@ const (
 	SilenceForgotten = time.Minute             // a stream of this age resets that doubling
 	Leaderless       = 5 * time.Second         // the process leaves a keeper that has had no leader for this long
 	LeaderlessUrgent = 1250 * time.Millisecond // Leaderless while a caller waits, or the process has or wants a slot or lock
+	CredentialCheck  = 2 * time.Second         // how often a connected process reads its token and certificate
+	CredentialRetry  = time.Minute             // how long it waits after new ones were refused
 )
 
 // Requests and calls.

@@ -1481,7 +1481,8 @@ func (x *Welcome) GetSelectors() []*ConfigSelectors {
 type ConfigSelectors struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	Name  string                 `protobuf:"bytes,1,opt,name=name,proto3" json:"name,omitempty"`
-	// Each `label=value` that its audience or an overlay names, except for cluster, role and instance.
+	// Each `label=value` that its audience or an overlay names, except for cluster, role and instance. In place of
+	// a long list, `label` stands for all its values, and `*` for all labels.
 	Labels        []string `protobuf:"bytes,2,rep,name=labels,proto3" json:"labels,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache

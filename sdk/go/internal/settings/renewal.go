@@ -4,12 +4,8 @@ import (
 	"bytes"
 	"crypto/tls"
 	"time"
-)
 
-// How often a connected process reads the files, and how long it waits after new ones were refused.
-const (
-	checkEvery = 2 * time.Second
-	retryAfter = time.Minute
+	"example.com/keeper/internal/limits"
 )
 
 // Credential is what one connection shows to a keeper.
@@ -72,14 +68,14 @@ func (c *Credentials) IsRenewed(now time.Time) bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	r := &c.renewal
-	if now.Sub(r.checkedAt) < checkEvery {
+	if now.Sub(r.checkedAt) < limits.CredentialCheck {
 		return false
 	}
 	r.checkedAt = now
 	// A file that cannot be used may be in the middle of a renewal, so its last content stays.
 	_, _ = c.readToken(), c.readCertificate()
 	newest := Credential{c.token, c.own}
-	if newest.equal(r.accepted) || now.Sub(r.triedAt) < retryAfter && newest.equal(r.tried) {
+	if newest.equal(r.accepted) || now.Sub(r.triedAt) < limits.CredentialRetry && newest.equal(r.tried) {
 		return false
 	}
 	r.tried, r.triedAt, r.step = newest, now, trialNew

@@ -5,8 +5,20 @@ import type { Fleet } from '../fleet.js'
 /** A keeper leaves hundreds of unused records of these kinds in its store. */
 const lowered = ['lastword', 'host', 'stopped', 'command'] as const
 
-/** The past that users ask for stays for days, the slots beyond a role's number for 20 minutes, and the problem of a lost visitor for 15. */
-const lasting: ReadonlySet<string> = new Set(['event', 'request', 'history', 'changeset', 'rollout', 'slot', 'problem'])
+/**
+ * The past that users ask for stays for days, a role that died as a whole for an hour, the slots beyond a role's number
+ * for 20 minutes, and the problem of a lost visitor for 15.
+ */
+const lasting: ReadonlySet<string> = new Set([
+  'event',
+  'request',
+  'history',
+  'changeset',
+  'rollout',
+  'silent',
+  'slot',
+  'problem',
+])
 
 /** Keepers that start while `work` runs keep no unused final state, host, stop or command. */
 export async function withoutSpareRecords(work: () => Promise<void>): Promise<void> {
