@@ -43,7 +43,19 @@ async function joining(given = {}, isBacklogFull = false) {
 
 const queued = { queued: { ahead: 900, nextWithinMs: 5_000 } }
 const session = { sessionId: '7', sessionSecret: Buffer.alloc(16), clusterId: 'c1', storeEpoch: '1', serves: '0' }
-const welcome = { welcome: { ...session, endpoints: [], refused: [], current: [], absent: [], ttlMs: 15_000 } }
+const welcome = {
+  welcome: {
+    ...session,
+    endpoints: [],
+    refused: [],
+    current: [],
+    absent: [],
+    selectors: [],
+    revision: '1',
+    storeEpoch: '1',
+    ttlMs: 15_000,
+  },
+}
 
 describe('a process whose hello is queued', () => {
   test('keeps its place and does not fail while the queue moves', async () => {

@@ -1,5 +1,6 @@
 import { access } from './catalogue/access.js'
 import { agent } from './catalogue/agent.js'
+import { ailing } from './catalogue/ailing.js'
 import { control } from './catalogue/control.js'
 import { crowd } from './catalogue/crowd.js'
 import { deploy } from './catalogue/deploy.js'
@@ -29,4 +30,5 @@ export const mutants: readonly Mutant[] = [
     (mutant): Mutant => ({ world: 'fleet', ...mutant }),
   ),
   ...crowd.map((mutant): Mutant => ({ ...mutant, world: 'crowd' })),
+  ...ailing.map((mutant): Mutant => ({ ...mutant, world: 'ailing' })),
 ]

@@ -308,7 +308,14 @@ test('the last keys of a long range are read without those before them', () => {
     s.txn({ success: names.slice(at, at + 500).map((name) => put(name, 'v'.repeat(100))) })
   const decoded = vi.spyOn(PagedMap.prototype, 'valueAt')
   onTestFinished(() => decoded.mockRestore())
-  for (const [limit, end] of [[1, 3_000], [50, 2_000], [700, 1_234], [9, 10], [10, 10], [11, 10]]) {
+  for (const [limit, end] of [
+    [1, 3_000],
+    [50, 2_000],
+    [700, 1_234],
+    [9, 10],
+    [10, 10],
+    [11, 10],
+  ]) {
     decoded.mockClear()
     const { kvs, more, count } = s.store.range('user', range('k', names[end] ?? 'l', { limit, sortOrder: 'descend' }))
     expect(kvs.map(({ key }) => `${Buffer.from(key)}`)).toEqual(names.slice(0, end).reverse().slice(0, limit))

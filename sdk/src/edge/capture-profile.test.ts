@@ -77,7 +77,8 @@ test('a synchronous wait is wall time without CPU, and anonymous functions of on
 
 test('a heap profile reports the growth of Buffers', async () => {
   const kept = []
-  setTimeout(() => kept.push(Buffer.alloc(100e6)))
+  // Other tests leave Buffers behind, whose collection counts against the growth.
+  setTimeout(() => kept.push(Buffer.alloc(500e6)))
   const { externalBytes } = await captureProfile(0.02, new AbortController().signal, { allowLongPause: true })
-  expect(externalBytes).toBeGreaterThan(kept[0].length * 0.8)
+  expect(externalBytes).toBeGreaterThan(kept[0].length / 2)
 })

@@ -24,8 +24,9 @@ export class Credentials {
   #newest: Credential
   /** That of the last welcomed stream. */
   #accepted: Credential | undefined
-  /** The last renewal. Until its next welcome the process dials with the new and the accepted credential in turn. */
-  #trial: { readonly of: Credential; readonly atMs: number; next: 'new' | 'accepted' | 'over' } | undefined
+  /** The last renewal. */
+  #trial: { readonly of: Credential; readonly atMs: number } | undefined
+  #wasNewestDialled = false
   #checkedAtMs = 0
 
   /** Throws E_INVALID_ARGUMENT for unusable files. */
@@ -37,20 +38,16 @@ export class Credentials {
     this.#newest = { token, ...orInvalid('tls', () => this.#readTls()) }
   }
 
-  /** The credential for a new connection. */
+  /** The credential for a new connection. While the files differ from the accepted one, both get their turn. */
   next(): Credential {
-    const trial = this.#trial
-    if (trial?.next === 'accepted' && this.#accepted) {
-      trial.next = 'new'
-      return this.#accepted
-    }
-    if (trial?.next === 'new') trial.next = 'accepted'
-    return this.#read(true)
+    const newest = this.#read(true)
+    this.#wasNewestDialled = !this.#wasNewestDialled || isSame(newest, this.#accepted)
+    return this.#wasNewestDialled ? newest : (this.#accepted ?? newest)
   }
 
   accepted(credential: Credential): void {
     this.#accepted = credential
-    if (this.#trial) this.#trial.next = 'over'
+    this.#wasNewestDialled = false
   }
 
   /** As `Transport.isRenewed`. */
@@ -59,9 +56,10 @@ export class Credentials {
     if (nowMs - this.#checkedAtMs < limits.credentialCheckMs) return false
     this.#checkedAtMs = nowMs
     const newest = this.#read(false)
-    const wasTried = this.#trial && isSame(newest, this.#trial.of) && nowMs - this.#trial.atMs < limits.credentialRetryMs
+    const wasTried =
+      this.#trial && isSame(newest, this.#trial.of) && nowMs - this.#trial.atMs < limits.credentialRetryMs
     if (isSame(newest, this.#accepted) || wasTried) return false
-    this.#trial = { of: newest, atMs: nowMs, next: 'new' }
+    this.#trial = { of: newest, atMs: nowMs }
     return true
   }
 

@@ -13,6 +13,8 @@ export interface Ailment {
   readonly costsTheLead?: true
   /** No majority is healthy, so a change may be late, and a problem may name any keeper. */
   readonly hitsAll?: true
+  /** It hits the gates and no keeper. They get no change and no order meanwhile. */
+  readonly hitsGates?: true
 }
 
 const HOUR_MS = 3_600_000
@@ -23,16 +25,18 @@ function delayDisks(processes: readonly SimProcess[], delayMs: number): () => vo
   return () => delayDisks(processes, 0)
 }
 
-const slowDisk = (delayMs: number, kind: ProblemKind = 'disk-slow'): Ailment => ({
+/** A write that begins a segment is several operations, so a very slow disk may count as hung. */
+const slowOrHung = ['disk-slow', 'disk-hung'] as const
+
+const slowDisk = (delayMs: number, named: readonly ProblemKind[] = ['disk-slow']): Ailment => ({
   begin: (_fleet, victim) => delayDisks([victim], delayMs),
-  named: [kind],
+  named,
   costsTheLead: true,
 })
 
 const slowDisks = (delayMs: number): Ailment => ({
   begin: ({ keepers }) => delayDisks(keepers.processes, delayMs),
-  // A write that begins a segment is several operations.
-  named: ['disk-slow', 'disk-hung'],
+  named: slowOrHung,
   hitsAll: true,
 })
 
@@ -70,11 +74,15 @@ function starve({ keepers: { time } }: Fleet, victim: SimProcess): () => void {
   }
 }
 
+function cutOffGates({ computers }: Fleet, isCutOff: boolean): void {
+  for (const computer of computers) if (computer.name.startsWith('gate-')) computer.isCutOff = isCutOff
+}
+
 export const ailments = {
   'disk-50ms': slowDisk(50),
   'disk-350ms': slowDisk(350),
-  'disk-2s': slowDisk(2_000),
-  'disk-hung': slowDisk(Number.POSITIVE_INFINITY, 'disk-hung'),
+  'disk-2s': slowDisk(2_000, slowOrHung),
+  'disk-hung': slowDisk(Number.POSITIVE_INFINITY, ['disk-hung']),
   paused: {
     begin(_fleet, victim) {
       victim.pause(PAUSE_MS)
@@ -89,6 +97,13 @@ export const ailments = {
   'clock-behind': wrongClock(-HOUR_MS),
   'all-disks-350ms': slowDisks(350),
   'all-disks-2s': slowDisks(2_000),
+  'gates-cut-off': {
+    begin(fleet) {
+      cutOffGates(fleet, true)
+      return () => cutOffGates(fleet, false)
+    },
+    hitsGates: true,
+  },
 } satisfies Record<string, Ailment>
 
 export type AilmentName = keyof typeof ailments
@@ -98,9 +113,9 @@ export interface Case {
   readonly victim: 'leader' | 'follower'
 }
 
-/** Each ailment at the leader and at a follower. One that hits all keepers comes once. */
-export const cases: readonly Case[] = Object.entries<Ailment>(ailments).flatMap(([ailment, { hitsAll }]) =>
-  (hitsAll ? (['leader'] as const) : (['leader', 'follower'] as const)).map((victim) => ({
+/** Each ailment at the leader and at a follower. One that hits no single keeper comes once. */
+export const cases: readonly Case[] = Object.entries<Ailment>(ailments).flatMap(([ailment, { hitsAll, hitsGates }]) =>
+  (hitsAll || hitsGates ? (['leader'] as const) : (['leader', 'follower'] as const)).map((victim) => ({
     ailment: ailment as AilmentName,
     victim,
   })),

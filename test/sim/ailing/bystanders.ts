@@ -36,11 +36,12 @@ export interface Bystander {
 /** Shards hold slots and write keys. Callers pick gates. All follow one config. */
 export class Bystanders {
   readonly all: Bystander[] = []
-  calls = 0
   readonly #fleet: Fleet
   readonly #holds: HoldChecker
+  readonly #areGatesHealthy: boolean
 
-  constructor(fleet: Fleet) {
+  constructor(fleet: Fleet, { areGatesHealthy }: { areGatesHealthy: boolean }) {
+    this.#areGatesHealthy = areGatesHealthy
     this.#fleet = fleet
     this.#holds = new HoldChecker(fleet)
   }
@@ -112,7 +113,7 @@ export class Bystanders {
     const listedAt = new Map<Bystander, number>()
     for (; ; await service.sleep(CALL_EVERY_MS)) {
       const listed = new Set(gates.pickMany(counts.gate).map(({ name }) => name))
-      this.calls++
+      if (listed.size === 0 && listedAt.size > 0) this.#fleet.fail('bystanders', `${service} lists no gate`)
       for (const gate of this.of('gate')) {
         const { activeSince, mayStop } = gate
         const isListed = listed.has(gate.service.name)
@@ -120,7 +121,8 @@ export class Bystanders {
         if (isListed && activeSince === undefined)
           this.#fleet.fail('bystanders', `${service} may call ${gate.service}, which has drained`)
         const dueAt = Math.max((listedAt.get(gate) ?? this.#now) + MOVE_MS, (activeSince ?? this.#now) + CHANGE_MS)
-        if (this.#now > dueAt) this.#fleet.fail('bystanders', `${service} does not list ${gate.service}, which serves`)
+        if (this.#now > dueAt && this.#areGatesHealthy)
+          this.#fleet.fail('bystanders', `${service} does not list ${gate.service}, which serves`)
       }
     }
   }

@@ -45,11 +45,11 @@ export class AilingWorld {
   #version = 1
   #isOver = false
 
-  constructor(options: { seed: number; print?: (line: string) => void }, which: Case = caseOf(options.seed)) {
+  constructor(options: { seed: number; print?: (line: string) => void }) {
     this.#scene = new Scene({ ...defaults, ...options })
-    this.#case = which
-    this.#ailment = ailments[which.ailment]
-    this.#bystanders = new Bystanders(this.#scene)
+    this.#case = caseOf(options.seed)
+    this.#ailment = ailments[this.#case.ailment]
+    this.#bystanders = new Bystanders(this.#scene, { areGatesHealthy: !this.#ailment.hitsGates })
   }
 
   async run(): Promise<AilingVerdict> {
@@ -76,7 +76,8 @@ export class AilingWorld {
     await scene.apply(roomFiles(2))
     keepers.trace.note(`AILMENT ${this.#case.ailment} of ${victim.name}`)
     const cure = this.#ailment.begin(scene, victim)
-    const work = Promise.all([this.#publish(), this.#drain(), this.#failOver(), this.#expectNamed(victim)])
+    const withGates = this.#ailment.hitsGates ? [] : [this.#publish(), this.#drain()]
+    const work = Promise.all([...withGates, this.#failOver(), this.#expectNamed(victim)])
     work.catch((error) => keepers.fail(error))
     await scene.pass(AILS_MS)
     const hasKeptLead = scene.leader === victim

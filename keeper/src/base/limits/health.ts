@@ -15,6 +15,8 @@ export const healthLimits = {
   slotTakeUpMs: 5_000, // time in which a new holder must take up its slot; then its session is no longer renewed
   /** The interval at which a keeper in doubt exchanges vitals with the others, and tests its disk. */
   vitalsMs: 500,
+  /** After so many tests of its disk, a keeper drops the segments of the log that they have filled. */
+  probesPerTruncation: 1_000,
   vitalsTimeoutMs: 1_000,
   /** Older vitals, and older measurements of a disk, say nothing. */
   vitalsFreshMs: 1_500,

@@ -41,7 +41,8 @@ export class Hiding implements Controller {
     this.#seen = new MemberCall(member, 'control.seen', async (revision: number) => {
       if (member.store.revision('system') < revision) await member.linearizableRead()
       await presence.batches.sent()
-      if (presence.hasMovingFollower) throw new KeeperError('E_UNAVAILABLE', 'a caller is between two streams')
+      if (presence.hasMovingFollower(revision))
+        throw new KeeperError('E_UNAVAILABLE', 'a caller is between two streams')
     })
   }
 

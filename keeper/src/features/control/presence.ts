@@ -32,8 +32,8 @@ export class PresenceFeed implements Controller {
   /** For each followed role that accepts ZooKeeper registrations: the merged list of registrations and processes. */
   readonly #rosters = new WeakMap<FollowedRole, Roster>()
   readonly #sources: RosterSources
-  /** When each follower without a stream lost it. It has no entry once its session has moved or ended. */
-  readonly #detachedAt = new Map<Session, number>()
+  /** For each follower without a stream: when it lost it, and up to which revision it was sent all changes. */
+  readonly #detached = new Map<Session, { readonly at: number; readonly revision: number }>()
   /** The last id that was given to an instance. Frames refer to instances by these ids. */
   #numbers = 0
 
@@ -75,10 +75,10 @@ export class PresenceFeed implements Controller {
     }
   }
 
-  /** True if a follower has just lost its stream. It picks from an old list until it has a new one. */
-  get hasMovingFollower(): boolean {
+  /** True if a follower has just lost its stream before `revision`. It picks from an old list until it has a new one. */
+  hasMovingFollower(revision: number): boolean {
     const now = this.#clock.monotonic()
-    return [...this.#detachedAt.values()].some((at) => now - at < limits.callerMoveMs)
+    return [...this.#detached.values()].some((one) => one.revision < revision && now - one.at < limits.callerMoveMs)
   }
 
   /** The instances of a role as callers get them, without loads. */
@@ -118,11 +118,17 @@ export class PresenceFeed implements Controller {
   }
 
   detached(session: Session): void {
-    if (!session.leaving && this.#count(session) > 0) this.#detachedAt.set(session, this.#clock.monotonic())
+    const followed = [...this.#roles.values()].filter((role) => role.isFollowedBy(session))
+    if (session.leaving || followed.length === 0) return
+    const isBehind = session.slow || followed.some(({ hasUnsent }) => hasUnsent)
+    this.#detached.set(session, {
+      at: this.#clock.monotonic(),
+      revision: isBehind ? 0 : this.#store.revision('system'),
+    })
   }
 
   ended(session: Session): void {
-    this.#detachedAt.delete(session)
+    this.#detached.delete(session)
     for (const role of [...this.#roles.values()]) this.#leave(role, session)
   }
 

@@ -67,7 +67,7 @@ export class ClusterSymptoms {
     return [
       ...this.#ofPauses(),
       ...this.#ofKeepers(),
-      ...keeperTroubles(this.#actor).map((one) => ({ ...one, role: '', count: 0 })),
+      ...this.#ofTroubles(),
       ...this.#ofHosts(isUsed),
       ...this.#ofRefusedAgents(),
       ...this.#ofTasks(),
@@ -106,6 +106,12 @@ export class ClusterSymptoms {
       const reason = kind === 'paused' ? [record.author, record.reason].filter(Boolean).join(': ') : record.reason
       return { kind, subject: '', role: '', reason, sinceMs: record.wallMs, count: 0 }
     })
+  }
+
+  #ofTroubles(): Symptom[] {
+    // An older keeper has no words for these kinds of problem.
+    if (this.#actor.member.store.clusterVersion() < statusSince) return []
+    return keeperTroubles(this.#actor).map((one) => ({ ...one, role: '', count: 0 }))
   }
 
   #ofKeepers(): Symptom[] {

@@ -14,7 +14,12 @@ test.each([
   ['a busy keeper, which sees its writes end late', { writeMs: 80, isBusy: true }, both(), 'none'],
   ['a slow disk', { writeMs: 350 }, both(), 'disk-slow move, 2 better'],
   ['disks that are all slow', { writeMs: 350 }, both({ writeMs: 300 }), 'disk-slow stay, 0 better'],
-  ['a slow disk beside disks that were not measured', { writeMs: 350 }, both({ writeMs: undefined }), 'disk-slow stay, 0 better'],
+  [
+    'a slow disk beside disks that were not measured',
+    { writeMs: 350 },
+    both({ writeMs: undefined }),
+    'disk-slow stay, 0 better',
+  ],
   ['a slow disk that the quorum needs', { writeMs: 350 }, [{}], 'disk-slow stay, 0 better'],
   ['a hung disk', hung, both(), 'disk-hung refused, 2 better'],
   ['the hung disk of a single keeper', hung, [], 'disk-hung stay, 0 better'],

@@ -1,4 +1,5 @@
 import { type Durations, timed } from '../../base/durations.js'
+import { limits } from '../../base/limits.js'
 import type { MemoryStorage } from '../../raft/memory-storage.js'
 import type { MemberDisk } from '../../storage/types.js'
 import type { Flusher } from '../flush/flusher.js'
@@ -26,8 +27,13 @@ export function loopHost(parts: LoopParts): ReadyHost {
     parts.watch.began()
     return timed(parts.fsync, write).then(() => parts.watch.ended())
   }
+  let probes = 0
   return {
-    probe: () => watched(disk.append({ entries: [], force: true })),
+    probe: () => {
+      // Each probe adds a record to the log, and an idle member has no flush that would drop it.
+      if (++probes % limits.probesPerTruncation === 0) disk.truncateLog(flusher.flushedIndex).catch(parts.fault)
+      return watched(disk.append({ entries: [], force: true }))
+    },
     feed: parts.feed,
     persist: (entries, hardState, sync) => {
       if (!sync && !hardState) return undefined

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { decodeRecord, recordKey } from '../../model/records.js'
+import { decodeRecord, encodeRecord, recordKey } from '../../model/records.js'
+import { putOf } from '../../model/writes.js'
 import { hashOf, type LogMember } from '../testing/shared-log.js'
 import { holding, room, settled, TestClient } from '../testing/test-client.js'
 import { makeHub, makeHubAndLog } from '../testing/test-hub.js'
@@ -264,6 +265,21 @@ describe('a session ends', () => {
     expect(kept.values).toEqual([['push/room=1'], ['push/room=2']])
     expect(hub.instances()).toMatchObject([{ identity: { instance: 'room-2' }, connected: true }])
     expect(hub.instances()).toHaveLength(1)
+  })
+
+  test('without a word of its own, if a snapshot shows that it has left through another member', async () => {
+    const { hub, log, member } = makeHubAndLog()
+    const client = await TestClient.join(hub, 'room-1')
+    const key = recordKey('default', 'lastword', 'push/room/room-1')
+    const [{ identity }] = hub.instances()
+    const left = encodeRecord('lastword', { v: 1, identity, endedWallMs: 1, why: 'left', applied: {} })
+    const txn = { compares: [], success: [putOf(key, left)], failure: [] }
+    member.silently(() => {
+      log.propose({ principal: 'system', body: { kind: 'txn', keyspace: 'system', txn } })
+      log.revokeLease(BigInt(client.welcome.sessionId))
+    })
+    await settled()
+    expect(finalState(member, 'room-1').why).toBe('left')
   })
 })
 

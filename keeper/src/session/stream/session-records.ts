@@ -137,6 +137,8 @@ export class SessionLog {
     const { cluster, role, instance, incarnation } = finalState.identity
     const kv = this.#get(recordKey(namespace, 'lastword', cluster, role, instance))
     const stored = kv && decodeRecord('lastword', kv.value)
+    // The process has left through another member, while this one was cut off.
+    if (stored?.why === 'left' && stored.identity.incarnation === incarnation) return
     // If an agent has stored why the process ended, keep that. Add the configs, which only this member knows.
     const state =
       stored?.reason && stored.identity.incarnation === incarnation

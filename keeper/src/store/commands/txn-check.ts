@@ -83,6 +83,7 @@ function checkOverlaps(branch: readonly Operation[], keyOf: KeyOf): Written {
   for (const operation of branch) if (operation.kind === 'delete') written.deletes.add(keyRange(operation))
   const nested = branch.flatMap((operation) => (operation.kind === 'txn' ? writtenBy(operation.txn, keyOf) : []))
   // A put collides with the deletes of every other nested transaction, be that an earlier or a later one.
+  // This needs no cluster version: no release proposes a nested transaction, and no client can send one.
   const deletedLater = new IntervalSet()
   for (const { puts, deletes } of nested.toReversed()) {
     for (const key of puts) if (deletedLater.has(Buffer.from(key, 'latin1'))) throw duplicate(key)

@@ -84,6 +84,22 @@ func TestATokenFileIsReadAgainAndMayBeHalfWritten(t *testing.T) {
 	}
 }
 
+func TestAfterARefusedRenewalEveryReconnectTriesTheAcceptedTokenToo(t *testing.T) {
+	path := file(t, "good", 0o600)
+	s, _ := resolve(t, Given{TokenFile: path})
+	s.Credentials.Accepted(s.Credentials.Next())
+	if err := os.WriteFile(path, []byte("bad"), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	for range 3 {
+		first, second := s.Credentials.Next(), s.Credentials.Next()
+		if first.Token != "bad" || second.Token != "good" {
+			t.Fatalf("dialled with %q and %q", first.Token, second.Token)
+		}
+		s.Credentials.Accepted(second)
+	}
+}
+
 func TestWrongSettingsAreNamed(t *testing.T) {
 	for variable, want := range map[string]string{
 		"CLUSTER=": "KEEPER_CLUSTER", "ROLE=push/room": "without /", "ENDPOINTS=http://a:1": "without a scheme", "ENDPOINTS=a": "host:port",

@@ -115,6 +115,19 @@ test('a drain waits for a caller that is between two streams, but not for one th
   expect(await b.leave()).toBeLessThan(limits.callerMoveMs + 1_000)
 })
 
+test('callers that keep dying after a drain has begun do not hold it up', async () => {
+  const fleet = await openFleet()
+  const gates = []
+  for (let at = 0; at < 12; at++) {
+    gates.push(await joinAt(fleet, fleet.leader, 'gate', `gate-${at}`))
+    await fleet.awaited(gates[at].keeper.discover('push/other'))
+  }
+  const a = await roomAt(fleet, fleet.leader, 'a')
+  for (const [at, gate] of gates.entries()) fleet.keepers.time.after(at * 2_000, () => gate.exit())
+  await fleet.pass(100)
+  expect(await a.leave()).toBeLessThan(limits.callerMoveMs + 1_000)
+})
+
 test('`keeper stop --now` ends the wait, and so does a long time without a keeper', async () => {
   const fleet = await openFleet()
   const sick = followerOf(fleet)

@@ -18,7 +18,9 @@ async function openRole() {
         transport.open(endpoint, {
           ...events,
           onFrame: (frame) =>
-            process.isDeaf && frame.assignment ? process.missed.push(() => events.onFrame(frame)) : events.onFrame(frame),
+            process.isDeaf && frame.assignment
+              ? process.missed.push(() => events.onFrame(frame))
+              : events.onFrame(frame),
         }),
     })
     const keeper = await scene.awaited(service.join({ cluster: 'push', role: 'shard', instance: name, ttlMs: TTL_MS }))

@@ -1,7 +1,7 @@
 /** Subscribes processes to configs. Each config is checked separately, so a bad one does not fail the others. */
 
-import type { Clock } from '../../../base/clock.js'
 import type { ConfigSelectors } from '@keeper/proto'
+import type { Clock } from '../../../base/clock.js'
 import { asKeeperError, KeeperError } from '../../../base/errors.js'
 import type { ReportedVersion } from '../../../session/hub/hello.js'
 import type { Subscribed } from '../../../session/types.js'
