@@ -1,6 +1,7 @@
 import { once } from 'node:events'
 import { Agent, get, type IncomingMessage } from 'node:http'
 import { afterEach, expect, test } from 'vitest'
+import { KeeperError } from '../base/errors.js'
 import { type HttpListener, listenHttp } from './listener.js'
 
 let listener: HttpListener | undefined
@@ -42,4 +43,10 @@ test('room is made by those who go', async () => {
   expect((await ask('/metrics')).statusCode).toBe(503)
   first.destroy()
   await expect.poll(async () => (await ask('/metrics')).statusCode).toBe(200)
+})
+
+test('a keeper that starts answers 503, and refuses no credential that it cannot check yet', async () => {
+  const access = { identify: () => Promise.reject(new KeeperError('E_UNAUTHENTICATED', 'unknown')) }
+  listener = await listenHttp({ host: '127.0.0.1', port: 0 }, { ...sources, access })
+  expect((await ask('/v1/discover/push/room')).statusCode).toBe(503)
 })

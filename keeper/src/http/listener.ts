@@ -108,6 +108,8 @@ interface Exchange {
 /** Checks the permission for the path, then passes the request to its route. */
 async function serve({ request, response, path, mutual, limiter }: Exchange, sources: HttpSources): Promise<void> {
   const { routes = [], access = openGate, metrics } = sources
+  // A keeper that starts knows no token yet, and a client may take a 401 for final.
+  if (!sources.routes && path !== '/metrics') return sendText(request, response, noRoute([], sources))
   const token = bearerToken(request.headers.authorization)
   const rights = await access.identify({ socket: request.socket, mutual, token })
   if (response.destroyed) return

@@ -98,6 +98,9 @@ export class ClusterRows<T extends MemberRow> {
   /** Returns only the rows of this member's own processes. */
   #answer({ after = '', ...query }: { readonly after?: string }): Uint8Array {
     const { member, limits } = this.#options
+    const { trouble } = member.status()
+    // Its processes have moved, and it cannot know that.
+    if (trouble?.clients === 'refused') throw new KeeperError('E_UNAVAILABLE', trouble.reason)
     const rows = this.#source.rows(query).filter((row) => row.member === this.#ownId)
     const page = { revision: member.store.revision('system'), joining: this.#joining, bytesMax: limits.ledgerPageBytes }
     return encodePage(rows, this.#source.keyOf, after, page)

@@ -141,13 +141,14 @@ export class Controllers {
 
   /** A line for each controller that keeps failing on this member. */
   failingHere(): string[] {
-    return [...this.#failing.values()]
+    // All writes fail at a member that refuses them, and its trouble is the problem.
+    return this.#options.member.status().trouble?.clients === 'refused' ? [] : [...this.#failing.values()]
   }
 
   /** A line for each controller that keeps failing, here or at the leader. */
   async warnings(): Promise<string[]> {
     const ofLeader = await this.#call.leader(undefined, limits.statusAskMs).catch(() => [])
-    return [...new Set([...this.#failing.values(), ...ofLeader])]
+    return [...new Set([...this.failingHere(), ...ofLeader])]
   }
 
   async #loop(controller: Controller, term: number | undefined, signal: AbortSignal): Promise<void> {

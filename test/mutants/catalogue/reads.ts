@@ -13,8 +13,8 @@ export const reads: readonly Mutant[] = [
     patches: [
       {
         file: raft('reads'),
-        find: 'else if (committedInTerm(raft)) confirmRead(raft, request)',
-        replace: 'else if (raft.term > 0) confirmRead(raft, request)',
+        find: 'if (!committedInTerm(raft)) raft.waitingReads.push(request)',
+        replace: 'if (raft.decidesAlone && !committedInTerm(raft)) raft.waitingReads.push(request)',
       },
     ],
     noticed: staleReads,

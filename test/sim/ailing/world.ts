@@ -198,6 +198,8 @@ export class AilingWorld {
     for (; this.#now - began < AILS_MS; await scene.keepers.time.sleep(500)) {
       const [list] = await onCall.call('problems', 'List', {})
       const [first] = list?.problems ?? []
+      const other = hitsAll ? undefined : list?.problems.find(({ subject }) => subject !== victim.name)
+      if (other) scene.fail('bystanders', `the problem ${other.kind} blames ${other.subject}: ${other.reason}`)
       const isNamed = first !== undefined && isIt(first)
       if (isNamed) this.#figures['named ms'] ||= Math.round(this.#now - began)
       else if (this.#now - began < AILS_MS && (first || this.#now - began > NAMED_MS))

@@ -48,15 +48,14 @@ export class MemberReports {
   own(lostSince: number = this.#platform.quorum.lostSince): Problem[] {
     const { member, memberName, startedUnixMs, quorum, controllers, clock } = this.#platform
     const state = this.#sources.keeperState()
-    const { alarms, condition, trouble } = member.status()
+    const { alarms, condition } = member.status()
     const problems = problemsOfKeeper({
       ...state,
       memberName,
       startedUnixMs,
       alarms,
       condition,
-      // A keeper that refuses reads for its own trouble has not lost the leader.
-      noLeaderSinceMs: trouble?.clients === 'refused' ? quorum.lostSince : lostSince,
+      noLeaderSinceMs: lostSince,
       waitsFor: quorum.silent().map((id) => readMemberName(member.store, id)),
       warnings: [...state.warnings, ...controllers.failingHere()],
     }).map((one) => ({ ...one, sinceMs: one.sinceMs || (this.#ownSince.get(problemPath(one)) ?? clock.wall()) }))

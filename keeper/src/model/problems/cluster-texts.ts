@@ -43,7 +43,7 @@ export const clusterTexts = {
   }),
   'disk-hung': ({ subject, reason }) => ({
     title: ['The disk of keeper {0} hangs', subject],
-    detail: [verbatim(reason), othersTakeOver],
+    detail: [othersTakeOver, verbatim(reason)],
     advice: [
       ['On its host, read what the kernel says about the disk. The keeper returns by itself when the disk does.'],
     ],
@@ -51,24 +51,24 @@ export const clusterTexts = {
   }),
   'disk-slow': ({ subject, reason }) => ({
     title: ['The disk of keeper {0} is slow', subject],
-    detail: [verbatim(reason), othersTakeOver],
+    detail: [othersTakeOver, verbatim(reason)],
     advice: [['On its host, see what else uses the disk of the data folder:']],
     command: ['iostat', '-x', '1', '5'],
   }),
   'keeper-cut-off': ({ subject, reason }) => ({
     title: ['Keeper {0} is cut off from the leader', subject],
-    detail: [verbatim(reason), othersTakeOver],
+    detail: [othersTakeOver, verbatim(reason)],
     advice: [['Check the network between the peer addresses of the keepers, in both directions:']],
     command: ['keeper', 'member', 'list'],
   }),
   'keeper-behind': ({ subject, reason }) => ({
     title: ['Keeper {0} makes no progress', subject],
-    detail: [verbatim(reason), othersTakeOver],
+    detail: [othersTakeOver, verbatim(reason)],
     advice: [['Keep the other keepers running, and read the log of this one.']],
   }),
   'keeper-starved': ({ subject, reason }) => ({
     title: ['Keeper {0} gets too little CPU', subject],
-    detail: [verbatim(reason), othersTakeOver],
+    detail: [othersTakeOver, verbatim(reason)],
     advice: [['On its host, look for busy programs, swapping and a CPU limit:']],
     command: ['vmstat', '1', '5'],
   }),
@@ -100,7 +100,7 @@ export const clusterTexts = {
   }),
   'went-back': ({ reason }) => ({
     title: ['The keepers have lost changes'],
-    detail: [verbatim(reason), ['Processes follow the next publish.']],
+    detail: [['Processes follow the next publish.'], verbatim(reason)],
     advice: [['Find out whether their machines or disks were set back. Then publish the files again:']],
     command: ['keeper', 'apply', '--help'],
   }),

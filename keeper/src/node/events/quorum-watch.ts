@@ -84,7 +84,9 @@ export class QuorumWatch {
       await this.#member.linearizableRead({ signal })
       return 0
     } catch (thrown) {
-      if (!orOld || signal.aborted || asKeeperError(thrown).code !== 'E_UNAVAILABLE') throw thrown
+      // If the others have a quorum, they have a better answer than an old one.
+      const mayBeOld = orOld && this.#member.status().trouble?.clients !== 'refused'
+      if (!mayBeOld || signal.aborted || asKeeperError(thrown).code !== 'E_UNAVAILABLE') throw thrown
       return this.#lost?.wallMs ?? begun
     }
   }

@@ -275,7 +275,7 @@ describe('a session ends', () => {
     const left = encodeRecord('lastword', { v: 1, identity, endedWallMs: 1, why: 'left', applied: {} })
     const txn = { compares: [], success: [putOf(key, left)], failure: [] }
     member.silently(() => {
-      log.propose({ principal: 'system', body: { kind: 'txn', keyspace: 'system', txn } })
+      log.apply([{ principal: 'system', body: { kind: 'txn', keyspace: 'system', txn } }])
       log.revokeLease(BigInt(client.welcome.sessionId))
     })
     await settled()

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { encodeText } from '../../base/codec.js'
 import { KeeperError } from '../../base/errors.js'
 import { CLUSTER_VERSION, smallStateSince } from '../commands/cluster-version.js'
-import { del, put, range, show, showEvent, TestStore, txnBody } from '../testing/memory-state.js'
+import { put, range, show, showEvent, TestStore, txnBody } from '../testing/memory-state.js'
 import type { CommandResult } from '../types.js'
 
 const code = (result: CommandResult) => (result.ok ? 'ok' : result.code)

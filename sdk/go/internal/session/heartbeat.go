@@ -275,6 +275,9 @@ func (s *Session) heartbeatReply(reply *pb.HeartbeatReply) error {
 	if at >= 0 {
 		s.handler.Confirmed(lease)
 	}
+	if moves && reply.Trouble != "" {
+		return fault.New(fault.Connection, "the keeper is sick: %s", reply.Trouble)
+	}
 	if moves {
 		return fault.New(fault.Connection, "the keeper has known no leader for %v", clock.Millis(reply.LeaderlessMs))
 	}

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import { limits } from '../../../../keeper/src/base/limits.js'
 import { Computer } from '../computer.js'
+import { version } from '../room.js'
 import { Service } from '../service.js'
 import { openScene } from './scene.js'
 
@@ -87,4 +88,36 @@ test('disks that are slower than the election timeout still elect a leader', asy
   lost.depart()
   await scene.until('a leader', () => scene.leader, 20_000)
   expect(scene.leader).not.toBe(lost)
+})
+
+test('a process that keeps a lost value gets no older one while a rollout has not reached it', async () => {
+  const roleFile = 'rollout: { watch: 2s }'
+  const scene = await openScene(version(1, roleFile))
+  const pushed: number[][] = []
+  for (const name of ['a', 'b', 'c']) {
+    const service = new Service(new Computer(scene, name), name)
+    const values: number[] = []
+    pushed.push(values)
+    const lost = (held) => ({ ...held, revision: 9_000, hash: 'f'.repeat(64), atUnixMs: service.clock.wall() })
+    service.wrapTransport = (transport) => ({
+      open(endpoint, events) {
+        const onFrame = (frame) => {
+          for (const { value } of frame.push?.changes ?? []) values.push(JSON.parse(String(Buffer.from(value))).n)
+          events.onFrame(frame)
+        }
+        const stream = transport.open(endpoint, { ...events, onFrame })
+        const send = ({ hello, ...frame }) =>
+          stream.send(hello ? { hello: { ...hello, held: hello.held.map(lost) } } : frame)
+        return { ...stream, send }
+      },
+    })
+    const keeper = await scene.awaited(service.join({ cluster: 'push', role: 'room', instance: name }))
+    await scene.awaited(keeper.config('push/room'))
+    await scene.pass(1_000)
+    service.computer.reset()
+  }
+  await scene.pass(3_000)
+  await scene.apply(version(2, roleFile))
+  await scene.until('the new value everywhere', () => pushed.every((values) => values.includes(2)))
+  expect(pushed).toEqual(Array(3).fill([1, 2]))
 })

@@ -288,7 +288,9 @@ export class Subscription implements Subscriber {
 
   get isWithheld(): boolean {
     const withheld = this.#withheld
-    return withheld?.modRevision === this.interest.modRevision && withheld.hash === this.group.target.hash
+    // A process whose step of a rollout has not come would get the value from before its own.
+    const isSamePublish = withheld?.modRevision === this.interest.modRevision || this.interest.rollout !== undefined
+    return isSamePublish && withheld?.hash === this.group.target.hash
   }
 
   /** Has the process applied the live value? Equal bytes count, whatever their revision. */
