@@ -229,7 +229,8 @@ export class Session implements SessionLease {
     if (sentAtMs !== undefined) this.#confirmed(sentAtMs)
     if (reply.reconnectDelayMs > 0) this.#backoff.setFirstMean(reply.reconnectDelayMs)
     const leaderlessLimitMs = this.#deps.hasPendingRequest() ? limits.moveAfterMs : limits.moveIdleAfterMs
-    if (reply.leaderlessMs >= leaderlessLimitMs) this.move(reply.trouble ? `is sick: ${reply.trouble}` : 'knows no leader')
+    if (reply.leaderlessMs >= leaderlessLimitMs)
+      this.move(reply.trouble ? `is sick: ${reply.trouble}` : 'knows no leader')
   }
 
   #welcome(welcome: Welcome__Output): void {
