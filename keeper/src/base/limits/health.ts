@@ -4,7 +4,7 @@ export const healthLimits = {
   diskProbeMs: 5_000, // time without a synced write after which a keeper tests its disk
   diskSlowMs: 40, // time for a synced write from which a disk is slow, if the other keepers are much faster
   diskSickMs: 250, // the same time from which a disk is slow in any case, and processes move to faster keepers
-  diskStallMs: 1_000, // time for a single write that counts at once; otherwise three writes in a row must be slow
+  diskStallMs: 1_000, // time for a single write from which a keeper leaves all requests to faster ones
   diskHungMs: 3_000, // time for which one write must wait before the disk counts as hung
   slownessFactor: 4, // how many times faster the other keepers must write to count as much faster
   applyStallMs: 5_000, // time without progress after which a keeper counts as behind

@@ -13,6 +13,7 @@ test.each([
   ['disks that are all a little slow', { writeMs: 50 }, both({ writeMs: 30 }), 'none'],
   ['a busy keeper, which sees its writes end late', { writeMs: 80, isBusy: true }, both(), 'none'],
   ['a slow disk', { writeMs: 350 }, both(), 'disk-slow move, 2 better'],
+  ['a very slow disk', { writeMs: 2_000 }, both(), 'disk-slow refused, 2 better'],
   ['disks that are all slow', { writeMs: 350 }, both({ writeMs: 300 }), 'disk-slow stay, 0 better'],
   [
     'a slow disk beside disks that were not measured',

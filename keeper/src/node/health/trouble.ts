@@ -69,6 +69,8 @@ export function verdictOf(own: Measures, others: Others): Verdict | undefined {
     return { kind: 'keeper-cut-off', reason, better: [], clients: 'move' }
   }
   const slowDisk = `a synced write takes about ${Number(own.writeMs.toPrecision(1))} ms`
+  // A publish takes several writes in a row, so its client is quicker at another member.
+  if (own.writeMs >= limits.diskStallMs) return verdict('disk-slow', slowDisk, faster, 'refused')
   if (own.writeMs >= limits.diskSickMs) return verdict('disk-slow', slowDisk, faster, 'move')
   if (own.whyBehind !== undefined) {
     const working = betterBy(({ trouble }) => trouble === undefined)
