@@ -1,11 +1,13 @@
+import { once } from 'node:events'
 import { mkdtemp, rm } from 'node:fs/promises'
 import { request } from 'node:https'
+import { createServer } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { Keeper, silentLogger } from '@keeper/sdk'
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
 import { noCertificates, TestAuthority } from '../harness/certificates.js'
-import { keeperCommand } from '../harness/command-line.js'
+import { keeperCommand, keeperProcess } from '../harness/command-line.js'
 import { KeeperCluster } from '../harness/keeper-cluster.js'
 import { KeeperProcess, until } from '../harness/keeper-process.js'
 
@@ -52,6 +54,18 @@ describe.skipIf(missing)(`keepers with TLS${missing ? ` (${missing})` : ''}`, ()
     await joined.leave()
     const env = { KEEPER_CACERT: ca, KEEPER_CERT: cert, KEEPER_KEY: key, KEEPER_ENDPOINTS: cluster.endpoints.join(',') }
     expect(await keeperCommand(['kv', 'get', 'k'], env)).toMatchObject({ code: 0, stdout: 'v\n' })
+  })
+
+  test('let a command end whose first endpoint hangs in the handshake', async () => {
+    const sockets = []
+    const hung = createServer((socket) => sockets.push(socket.on('error', () => {}))).listen(0, '127.0.0.1')
+    onTestFinished(() => {
+      for (const socket of sockets) socket.destroy()
+      hung.close()
+    })
+    await once(hung, 'listening')
+    const endpoints = [`127.0.0.1:${hung.address().port}`, ...cluster.endpoints].join()
+    expect(await keeperProcess(['kv', 'put', 'k', 'v', '--endpoints', endpoints, ...client])).toMatchObject({ code: 0 })
   })
 
   test('refuse a client without TLS, with another authority, or without a certificate of theirs, and say why', async () => {
