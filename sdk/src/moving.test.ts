@@ -75,11 +75,12 @@ describe('a process whose keeper dies', () => {
     }
   })
 
-  test('by silence while nobody waits counts each of them, however soon it is elsewhere', async () => {
+  test('by silence while nobody waits counts each of them, if the next keeper is slow too', async () => {
     const { keeper, triedAfterMs } = await living({ heartbeatIntervalMs: 1_000 })
     const waits: number[] = []
     for (let lives = 1; lives <= 3; lives++) {
       waits.push((await triedAfterMs(lives + 1)) - 1_000)
+      await keeper.runtime.advance(limits.quickMoveMs)
       await keeper.welcome({ ...resumed, heartbeatIntervalMs: 1_000, silenceMs: 750, reconnectDelayMs: 1 })
     }
     for (const [at, wait] of waits.slice(1).entries()) expect(wait).toBeGreaterThan(1.5 * (waits[at] ?? 0))

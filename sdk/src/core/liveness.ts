@@ -61,12 +61,12 @@ export const aliveMs = (ttlMs: number): number => ttlMs * (1 - limits.clockDrift
 /** Counts recent heartbeat timeouts. Each doubles the next timeout, so that overloaded keepers get fewer reconnects. */
 export class Silences {
   count = 0
-  /** The time of the last timeout with a pending call; undefined after the next welcome. */
+  /** The time of the last timeout; undefined after the next welcome. */
   #timedOutAtMs: number | undefined
 
-  add(nowMs: number, hasPendingRequest: boolean): void {
+  add(nowMs: number): void {
     this.count++
-    if (hasPendingRequest) this.#timedOutAtMs = nowMs
+    this.#timedOutAtMs = nowMs
   }
 
   /** Takes back the last timeout if the next keeper responded quickly, because then only one keeper was in trouble. */

@@ -280,7 +280,7 @@ export class Session implements SessionLease {
   }
 
   #onHeartbeatTimeout(): void {
-    this.#silences.add(this.#deps.runtime.monotonicMs(), this.#deps.hasPendingRequest())
+    this.#silences.add(this.#deps.runtime.monotonicMs())
     this.#onBroken(new KeeperClientError('E_TIMEOUT', `${this.endpoint} is silent`))
   }
 

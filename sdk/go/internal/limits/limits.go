@@ -47,6 +47,7 @@ const (
 	BeatsRemembered  = 256
 	OwnPause         = 50 * time.Millisecond   // a timer that is later than this means that the process was paused
 	SilenceDoublings = 4                       // how often the timeout for a heartbeat's reply may double
+	QuickMove        = 500 * time.Millisecond  // a timeout does not count if another keeper welcomes the process within this time
 	BusyAfterQueue   = 10 * time.Second        // a keeper counts as busy for this long after it queued this process
 	SilenceForgotten = time.Minute             // a stream of this age resets that doubling
 	Leaderless       = 5 * time.Second         // the process leaves a keeper that has had no leader for this long

@@ -62,6 +62,7 @@ type heartbeats struct {
 	beats      []beat        // not yet confirmed
 	slowest    time.Duration // a decaying maximum of the keeper's response time
 	silences   int           // recent heartbeat timeouts; each one doubles the next timeout
+	timedOut   clock.Time    // when the last one happened; 0 after the next welcome
 	lag        time.Duration // the timer's longest delay since the last heartbeat
 
 	holders, waiters int // the counts of Holding and of Waiting
@@ -116,6 +117,11 @@ func (s *Session) startPulse(welcome *pb.Welcome) {
 	p.interval, p.silence = s.lease.TTL/3, clock.Millis(welcome.SilenceMs)
 	p.adopt(welcome.HeartbeatIntervalMs, welcome.ReconnectDelayMs)
 	p.began, p.unanswered, p.beats = clock.Now(), 0, nil
+	// If the next keeper responds quickly, only one keeper was in trouble.
+	if p.timedOut != 0 && p.began-p.timedOut <= limits.QuickMove {
+		p.silences--
+	}
+	p.timedOut = 0
 	s.exchange.failingSince = 0
 	// The hour is a placeholder: schedule sets the real time.
 	p.timer = time.AfterFunc(time.Hour, s.tick)
@@ -156,7 +162,7 @@ func (s *Session) tick() {
 		p.silences = 0
 	}
 	if allowed := s.allowedSilence(); p.unanswered != 0 && now-p.unanswered >= allowed {
-		p.silences++
+		p.silences, p.timedOut = p.silences+1, now
 		s.live.drop(fault.New(fault.Connection, "%s was silent for %v", s.live.endpoint, allowed.Round(time.Millisecond)))
 		return
 	}

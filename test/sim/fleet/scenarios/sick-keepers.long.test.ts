@@ -121,3 +121,16 @@ test('a process that keeps a lost value gets no older one while a rollout has no
   await scene.until('the new value everywhere', () => pushed.every((values) => values.includes(2)))
   expect(pushed).toEqual(Array(3).fill([1, 2]))
 })
+
+test('an idle process leaves the third paused keeper in a row as soon as the first', async () => {
+  const scene = await openScene({ 'push/common.json': '{}' })
+  const service = new Service(new Computer(scene, 'idle'), 'idle')
+  const keeper = await scene.awaited(service.join({ cluster: 'push', role: 'room', instance: 'idle' }))
+  for (let pauses = 0; pauses < 3; pauses++) {
+    await scene.pass(5_100)
+    const { endpoint } = keeper.status
+    scene.keeperAt(endpoint).process.pause(12_000)
+    await scene.until('its move', () => keeper.status.state === 'live' && keeper.status.endpoint !== endpoint, 9_000)
+    await scene.pass(15_000)
+  }
+})
