@@ -53,7 +53,7 @@ test('a keeper that is left alone says so first, and answers with what it has, m
     })
     expect(status).toMatchObject({
       code: 1,
-      stdout: expect.stringMatching(/^no-leader: .* since .*\n.*Slot holders stop.*\n.*half of the keepers must run/),
+      stdout: expect.stringMatching(/^no-leader: .* since .*\n.*slot holders stop.*\n.*half of the keepers must run/),
     })
     for (const command of [['member', 'list'], ['ledger'], ['events']])
       expect(await keeperCommand([...command, ...at]), command.join(' ')).toMatchObject({
