@@ -41,7 +41,7 @@ test('a leader whose disk hangs hands over, sends its clients away, is named, an
   const life: string[] = []
   keeper.run({ start: () => void life.push('start'), stop: () => void life.push('stop') })
   await until('a holder', () => life.length > 0)
-  const poll = get(`/v1/configs/push/room?after=${config.revision}&wait=300s`)
+  const poll = get(`/v1/configs/push/room?after=${config.status.revision}&wait=60s`)
 
   await writeFile(`${cluster.dataDirOf(name)}.delay`, 'Infinity')
   expect(await publish(2)).toMatchObject({ code: 0 })

@@ -1,8 +1,8 @@
 import { randomBytes } from 'node:crypto'
 import { readdir, readFile, stat, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { freeAddress } from '../../../keeper/src/transport/testing/free-address.js'
 import { each, eventually, timed } from '../declare.js'
+import { twoRuns } from './two-runs.js'
 
 /** Publishes the configs, and starts a process that has applied them. */
 async function watching(scene, sdk, configs, env = {}) {
@@ -13,13 +13,6 @@ async function watching(scene, sdk, configs, env = {}) {
     await scene.ledger(name, 'applied', revision)
   }
   return { room, revision, read: (name = 'room') => room.ask('read', { name: scene.name(name) }) }
-}
-
-/** The variables of a run that reaches the keeper, and of a later one that has only an endpoint of it which is down. */
-async function twoRuns(scene) {
-  const down = await freeAddress()
-  const reaching = { KEEPER_ENDPOINTS: `${(await scene.link()).env.KEEPER_ENDPOINTS},${down}` }
-  return [reaching, { KEEPER_ENDPOINTS: down, KEEPER_JOIN_TIMEOUT_MS: '1000' }]
 }
 
 async function stateFiles({ stateDir }) {

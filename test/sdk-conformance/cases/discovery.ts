@@ -1,4 +1,3 @@
-import { freeAddress } from '../../../keeper/src/transport/testing/free-address.js'
 import { shortTtl } from '../../harness/short-timings.js'
 import { each, eventually, pairs, timed } from '../declare.js'
 
@@ -165,7 +164,8 @@ each(
     link.heal()
     await expect.poll(() => names(gate), eventually).toEqual(['b'])
     await gate.kill('SIGTERM')
-    const again = await scene.join(sdk, 'gate/g', { KEEPER_ENDPOINTS: await freeAddress() })
+    link.cut()
+    const again = await scene.join(sdk, 'gate/g', { ...link.env, KEEPER_JOIN_TIMEOUT_MS: '1000' })
     expect(await again.ask('pick', { role, keys: ['user'] })).toEqual(['b'])
   },
 )

@@ -1,7 +1,7 @@
-import { freeAddress } from '../../../keeper/src/transport/testing/free-address.js'
 import { shortTtl, shortTtlMs } from '../../harness/short-timings.js'
 import { each, eventually, pairs, timed } from '../declare.js'
 import { heldUntil } from '../driver.js'
+import { twoRuns } from './two-runs.js'
 
 /** A role with one slot, its holder behind a link, and a standby. */
 async function holderAndStandby({ scene, sdk, other }, role = {}, env = {}) {
@@ -167,8 +167,8 @@ pairs('another number of slots restarts every holder', async (given) => {
 each('a process never runs alone in a role that had slots, or if it needs one', async ({ scene, sdk, expect }) => {
   await scene.setRole('register', { slots: 1 })
   const paths = ['register/a', 'room/needs', 'room/free']
-  await Promise.all(paths.map(async (path) => (await scene.run(sdk, path)).kill('SIGTERM')))
-  const env = { KEEPER_ENDPOINTS: await freeAddress() }
+  const [reaching, env] = await twoRuns(scene)
+  await Promise.all(paths.map(async (path) => (await scene.run(sdk, path, { env: reaching })).kill('SIGTERM')))
   const [register, needs, free] = await Promise.all(paths.map((path) => scene.join(sdk, path, env)))
   await register.ask('run')
   await needs.ask('run', { needsSlot: true })
