@@ -1,57 +1,22 @@
 import { silentLogger } from '../../keeper/src/base/logger.js'
-import type { Random } from '../../keeper/src/base/random.js'
 import type { Members } from '../../keeper/src/features/members/members.js'
-import type { FoundingMember } from '../../keeper/src/features/members/types.js'
 import { UserEvents } from '../../keeper/src/node/events/user-events.js'
 import { startMember } from '../../keeper/src/node/member/member.js'
-import type { MemberOptions } from '../../keeper/src/node/options.js'
 import type { Member, StartedMember } from '../../keeper/src/node/types.js'
 import type { TestHub } from '../../keeper/src/session/testing/test-hub.js'
 import { openMemberDisk } from '../../keeper/src/storage/member-disk.js'
 import { openReopeningDisk } from '../../keeper/src/storage/reopening-disk.js'
 import type { Identity, MemberDisk } from '../../keeper/src/storage/types.js'
-import type { AppliedEntry } from '../../keeper/src/store/types.js'
 import type { RaftChecker } from './checkers/raft.js'
 import { DoubleDisk } from './disk/double-disk.js'
 import type { Fault, RestFault, WriteFault } from './disk/faults.js'
-import type { Encounters } from './encounters.js'
 import { diskClock, EventLoop } from './event-loop.js'
 import { kindOf } from './fault-kinds.js'
 import { type OpenFeatures, openHub, openMembers } from './features.js'
 import { MachineClock } from './machine-clock.js'
-import type { SimNetwork } from './network.js'
-import type { MemberPlan } from './swarm.js'
-import { type Trace, Violation } from './trace.js'
-import type { Owner, VirtualTime } from './virtual-time.js'
-
-export interface ProcessParts {
-  readonly id: number
-  readonly name: string
-  /** The cluster knows another folder under its name. */
-  readonly lostDisk: boolean
-  readonly cluster: Pick<Identity, 'clusterId' | 'storeEpoch'>
-  /** Members of the cluster when it began. */
-  readonly founders: readonly FoundingMember[]
-  readonly time: VirtualTime
-  readonly random: Random
-  readonly trace: Trace
-  readonly network: () => SimNetwork
-  readonly raft: RaftChecker
-  readonly encounters: Encounters
-  readonly plan: MemberPlan
-  /** It was taken out of the cluster, and knows it. */
-  readonly removed: (process: SimProcess) => void
-  /** It leads from now on. */
-  readonly crowned: (member: Member) => void
-  /** The first of all members that applied an entry. */
-  readonly firstApplied: (process: SimProcess, member: Member, entry: AppliedEntry) => void
-  readonly createStore: NonNullable<MemberOptions['createStore']>
-  /** Streams to the process broke. */
-  readonly streamsLost: (process: SimProcess) => void
-  readonly fail: (error: unknown) => void
-  /** Default: only sessions and members. */
-  readonly openFeatures?: OpenFeatures | undefined
-}
+import type { ProcessParts } from './process-parts.js'
+import { Violation } from './trace.js'
+import type { Owner } from './virtual-time.js'
 
 interface Life {
   readonly owner: Owner
