@@ -12,7 +12,7 @@ export const healthLimits = {
   troubleLastsMs: 5_000, // time for which a keeper's trouble must last to be a problem
   handOverRestMs: 60_000, // time after a hand-over in which a leader that is only a little slow stays
   slowKeeperStayMs: 30_000, // time for which a process may stay at a slow keeper that it has joined all the same
-  slotTakeUpMs: 5_000, // time in which a new holder must take up its slot; then its session is no longer renewed
+  slotTakeUpMs: 5_000, // time after which the leader stops renewing the session of a standby that has not taken up its slot
   /** The interval at which a keeper in doubt exchanges vitals with the others, and tests its disk. */
   vitalsMs: 500,
   /** After so many tests of its disk, a keeper drops the segments of the log that they have filled. */
