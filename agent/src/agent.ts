@@ -78,7 +78,7 @@ export class Agent {
     })
     const onStream = (): Following => {
       this.#reporter.onNewStream()
-      return { follows: this.#supervisors.followedOrders(), features }
+      return { follows: this.#supervisors.followedOrders(), features, runs: this.#supervisors.jobRuns() }
     }
     return this.#link.follow(
       onStream,

@@ -94,6 +94,8 @@ export const limits = {
   dataFoldersMax: 2_000,
   cleanUpMs: 60_000,
   reportsPerCall: 100,
+  /** How many sessions of an instance the agent recognises as its own, if the keepers' history goes back. */
+  sessionsKeptMax: 100,
   /** The size of the orders that an agent lists when it connects. */
   listedOrdersBytesMax: 900 * 1024,
   /** The number of recent exits in a report to the keepers. */

@@ -123,6 +123,7 @@ export class ProcessWatch {
     if (!holder || isKnown || holder.machine !== hostname()) return
     if (holder.pid !== pid && holder.pid !== agentPid && !(await tree.find()).includes(holder.pid)) return
     saved.session = holder.session
+    saved.sessions = [...new Set([holder.session, ...(saved.sessions ?? [])])].slice(0, limits.sessionsKeptMax)
     started.hasSdk = holder.pid !== agentPid
     if (started.hasSdk) noteJoined(saved, started.launch.order.program)
     this.#instance.amendReport({})

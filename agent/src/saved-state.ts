@@ -80,6 +80,8 @@ export interface Saved {
   started?: Started | undefined
   /** The newest session of a process that this agent started. A restore of the keepers resets it to ''. */
   session?: string | undefined
+  /** Such sessions, newest first. */
+  sessions?: readonly string[]
   /** The last command whose process joined by itself, as JSON. */
   sdkCommand?: string
   /** True after `keeper agent stop`. */

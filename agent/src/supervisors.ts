@@ -2,7 +2,7 @@ import type { Host } from './host.js'
 import { limits } from './limits.js'
 import { pathNamed } from './local.js'
 import { sleep } from './machine.js'
-import type { Inventory, Order, Report, Used } from './protocol.js'
+import type { Following, Inventory, Order, Report, Used } from './protocol.js'
 import type { Saved } from './saved-state.js'
 import { newState } from './state-file.js'
 import { Supervisor } from './supervisor.js'
@@ -46,8 +46,9 @@ export class Supervisors {
   follow(order: Order): void {
     const supervisor = this.#byPath.get(order.path) ?? this.add(newState(order, this.#host.machine.wallMs()))
     const { saved } = supervisor
-    // A restored snapshot may name an old session as holder. With '', `reasonToStop` does not take it for a rival.
-    if (saved.session && order.storeEpoch !== saved.order.storeEpoch) saved.session = ''
+    // Keepers that were restored or set back may name an old session as holder. With '', it counts as no rival.
+    const isFormer = saved.sessions?.slice(1).includes(order.holder?.session ?? '')
+    if (saved.session && (isFormer || order.storeEpoch !== saved.order.storeEpoch)) saved.session = ''
     supervisor.follow(order)
   }
 
@@ -105,6 +106,11 @@ export class Supervisors {
       bytes += Buffer.byteLength(JSON.stringify(followed))
       return bytes > limits.listedOrdersBytesMax ? [] : [followed]
     })
+  }
+
+  /** As `Following.runs`. */
+  jobRuns(): Following['runs'] {
+    return this.reports().flatMap(({ path, generation, job }) => (job ? { path, generation } : []))
   }
 
   /** Forgets an instance that has left this host. Its log stays for a while, so the last output is masked first. */

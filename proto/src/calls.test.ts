@@ -27,7 +27,7 @@ const requests = [
   ['lock.release', { name: '锁', epoch: 2 ** 50 }],
   ['life.hidden', {}],
   ['handlers.done', { task: 't', attempt: 1, event: 'e', reason: '' }],
-  ['agent.follow', { follows: [wholeOrder], features: ['data'] }],
+  ['agent.follow', { follows: [wholeOrder], features: ['data'], runs: [{ path: 'push/bill/bill-0', generation: 7 }] }],
   ['agent.report', { runs: [], fetched: [], trials: [{ id: 't', taken: [80, 9_000] }] }],
   ['agent.answer', { id: 'q', answer: true }, { id: 'q' }],
   ['agent.answer', { id: 'q', answer: {} }, { id: 'q', usage: {} }],

@@ -87,11 +87,23 @@ export class Archivist {
 }
 
 /** All members are lost, and `members` new ones go on from the file, as after `keeper snapshot restore`. */
-export async function restore(keepers: Keepers, { header, bytes }: Archive, members: number): Promise<void> {
-  const { index, term } = header
+export function restore(keepers: Keepers, archive: Archive, members: number): Promise<void> {
   // a file of the cluster before the last is restored a second time, if need be
-  const storeEpoch = epochAfter(header, keepers.storeEpoch + 1)
-  await keepers.refound({ clusterId: `sim-${storeEpoch}`, storeEpoch }, members, async (disk, voters) => {
+  const storeEpoch = epochAfter(archive.header, keepers.storeEpoch + 1)
+  return refound(keepers, archive, members, { clusterId: `sim-${storeEpoch}`, storeEpoch })
+}
+
+/** As `restore`, but under the same cluster id and store epoch, as after a rollback of all machines. */
+export const rollBack: typeof restore = (keepers, archive, members) =>
+  refound(keepers, archive, members, archive.header)
+
+async function refound(
+  keepers: Keepers,
+  { header: { index, term }, bytes }: Archive,
+  members: number,
+  { clusterId, storeEpoch }: Pick<SnapshotHeader, 'clusterId' | 'storeEpoch'>,
+): Promise<void> {
+  await keepers.refound({ clusterId, storeEpoch }, members, async (disk, voters) => {
     await rebuild(disk, { index, term, records: await recordsOf(bytes), entries: [] }, voters)
   })
 }

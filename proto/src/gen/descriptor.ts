@@ -1359,6 +1359,23 @@ export const descriptor: object = {
          "rule": "repeated",
          "type": "string",
          "id": 2
+        },
+        "runs": {
+         "rule": "repeated",
+         "type": "AgentJobRun",
+         "id": 3
+        }
+       }
+      },
+      "AgentJobRun": {
+       "fields": {
+        "path": {
+         "type": "string",
+         "id": 1
+        },
+        "generation": {
+         "type": "uint64",
+         "id": 2
         }
        }
       },

@@ -138,6 +138,8 @@ export interface AgentFollow {
   readonly follows: readonly AgentOrder[]
   /** What the agent supports. `trials`: it answers trials. `data`: it knows `deploy.data`. `process-values`: it fills in `${ref:process#/…}`. `secrets`: it masks secrets in its files. `exits`: it stores exits. `start`: it answers KIND_START. `clock`: it answers KIND_CLOCK. */
   readonly features: readonly string[]
+  /** keepers whose history went back then do not repeat these */
+  readonly runs: readonly AgentJobRun[]
 }
 
 /** The memory of a process and its descendants. The agent reports it from 85 % of the limit on, in steps of 5 % of the limit, until it falls below 75 %. */
@@ -211,6 +213,12 @@ export interface AgentJobRules {
   readonly retries?: number | undefined
   /** No retry begins later than this after the first attempt. It is a duration, because the host's clock may be wrong. */
   readonly retryForMs?: number | undefined
+}
+
+/** The newest run of a job on this host. */
+export interface AgentJobRun {
+  readonly path: string
+  readonly generation: number
 }
 
 /** Requests the credentials for an artefact's URL, with their secrets filled in. */
@@ -819,13 +827,14 @@ export const messages: Readonly<Record<string, readonly Field[]>> = {
   AgentEndedSession: [["cause","ProcessCause","optional"],["reason","string","one"],["session","string","one"],["wasAsked","bool","one"]],
   AgentExit: [["ageMs","uint64","optional"],["cause","ProcessCause","optional"],["reason","string","one"],["wallMs","uint64","one"]],
   AgentFetched: [["artefact","AgentWantedArtefact","one"],["error","string","optional"],["isForRole","bool","optional"],["isForUser","bool","optional"]],
-  AgentFollow: [["features","string","list"],["follows","AgentOrder","list"]],
+  AgentFollow: [["features","string","list"],["follows","AgentOrder","list"],["runs","AgentJobRun","list"]],
   AgentHighMemory: [["limitBytes","uint64","one"],["usedBytes","uint64","one"]],
   AgentHolder: [["machine","string","one"],["pid","uint32","one"],["session","string","one"],["slot","AgentHolderSlot","optional"],["state","AgentHolderState","one"],["stopsUnhealthy","bool","optional"]],
   AgentHolderSlot: [["epoch","uint64","one"],["incarnation","string","one"],["number","uint32","one"],["of","uint32","one"]],
   AgentInventory: [["fetch","AgentWantedArtefact","list"],["paths","string","list"],["roles","string","list"],["trials","AgentTrialList","optional"]],
   AgentJobReport: [["attempts","uint64","one"],["cause","ProcessCause","optional"],["endedWallMs","uint64","optional"],["failures","uint64","one"],["hasTimedOut","bool","optional"],["reason","string","one"],["result","AgentJobReportResult","optional"],["startedWallMs","uint64","one"]],
   AgentJobRules: [["retries","uint64","optional"],["retryForMs","double","optional"],["timeoutMs","uint64","optional"]],
+  AgentJobRun: [["generation","uint64","one"],["path","string","one"]],
   AgentLogin: [["from","string","one"],["login","string","optional"]],
   AgentLoginAnswer: [["error","string","optional"],["login","string","optional"]],
   AgentLogLimits: [["keep","uint64","optional"],["size","uint64","optional"]],

@@ -18,12 +18,17 @@ import { versionTooLow } from '../../store/commands/cluster-version.js'
 import type { StoreReader } from '../../store/types.js'
 
 /** Records the runs that end with this change of a placement, and deletes the instance's oldest records. */
-export function writeJobRuns(tx: Tx, path: string, before: PlacementRecord, next: PlacementRecord | undefined): void {
+export function writeJobRuns(
+  tx: Tx,
+  path: string,
+  before: PlacementRecord,
+  next: PlacementRecord | undefined,
+  isRestore: boolean,
+): void {
   if (tx.store.clusterVersion() < jobRunsSince) return
   const records = (['last', 'skipped'] as const).flatMap((key) =>
     JSON.stringify(next?.job?.[key]) === JSON.stringify(before.job?.[key]) ? [] : (next?.job?.[key] ?? []),
   )
-  const isRestore = next !== undefined && next.storeEpoch !== before.storeEpoch
   // `isDue` is true during a run. The run continues, unless a restore replaced it with another generation.
   const continues = next?.job?.isDue === true && !(isRestore && next.generation !== before.generation)
   // jobs.ts records runs that end normally. Here the instance was removed, or the run had ended before a restore.

@@ -124,7 +124,8 @@ class JobPlanner {
     }
     const untilWallMs = typeof next === 'number' ? next : undefined
     // Without a firing, `keeper restart` has asked for this run. `restart` holds its reason.
-    const run = { firingWallMs: firing ?? nowMs, cause: firing ? undefined : placement.restart, untilWallMs }
+    const cause = firing ? undefined : placement.restart
+    const run = { firingWallMs: firing ?? nowMs, cause, untilWallMs, afterGeneration: placement.generation }
     const job = { ...this.#job, isDue: true, ...(firing && this.#afterFiring(firing)), run, skipped: undefined }
     return { next: { ...this.#context.nextGeneration(run.cause ?? 'its time has come'), job } }
   }

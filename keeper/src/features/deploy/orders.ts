@@ -19,7 +19,7 @@ import { type DeployedInstance, readInstance } from './fleet.js'
 import { jobRulesOf } from './jobs.js'
 import { labelsOn } from './masking.js'
 import { preflightsOf } from './preflights.js'
-import { adopt, confirm, unclaimed } from './restore.js'
+import { adopt, adoptRuns, confirm, unclaimed } from './restore.js'
 import { fits, type Role, readDeployedRoles } from './roles.js'
 import type { Agent, DeployOptions, ProcessSecrets } from './types.js'
 
@@ -43,7 +43,7 @@ const namesSecrets = ({ kind, kv }: RecordChange): boolean =>
 export async function sendOrders(
   actor: Actor & Pick<DeployOptions, 'masks'>,
   claimant: Agent,
-  { follows, features }: Following,
+  { follows, features, runs }: Following,
   stream: CallStream<'agent.follow'>,
 ): Promise<void> {
   const { store } = actor.member
@@ -56,6 +56,7 @@ export async function sendOrders(
   // The agent may have been downgraded, so delete the capabilities (`ability`) that a newer version reported.
   if (!knowsData && hasRecord(store, 'ability', host))
     await transact(actor, bySystem, (tx) => tx.set('ability', host, undefined))
+  await adoptRuns(actor, claimant, runs)
   await adopt(actor, claimant, follows)
   const claimsEndMs = actor.clock.monotonic() + limits.claimMs
   /** The instances that are placed on this host; undefined until they are read. */

@@ -64,7 +64,12 @@ export async function takeReports(
 }
 
 /** Writes a placement and updates the records that depend on it. An undefined `next` removes the instance. */
-export function writePlacement(tx: Tx, path: string, next: PlacementRecord | undefined): void {
+export function writePlacement(
+  tx: Tx,
+  path: string,
+  next: PlacementRecord | undefined,
+  { isRestore = false } = {},
+): void {
   const before = tx.get('placement', path)
   const credential = readRecord(tx.store, namespace, 'run', path)?.record.credential
   // An older leader would keep the cause when it changes `why`.
@@ -83,7 +88,7 @@ export function writePlacement(tx: Tx, path: string, next: PlacementRecord | und
       about: role,
     })
   }
-  if (before?.job) writeJobRuns(tx, path, before, next)
+  if (before?.job) writeJobRuns(tx, path, before, next, isRestore)
   if (next?.host && next.program.data && !tx.get('pin', path)) {
     const isMade = readRecord(tx.store, namespace, 'ability', next.host)?.record.data.includes(path)
     tx.set('pin', path, { v: 1, host: next.host, ...(isMade && { isMade }) })

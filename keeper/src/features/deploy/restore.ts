@@ -1,18 +1,20 @@
 /**
- * Reconciles placements after a restore, when the store is out of date. Each agent claims the orders (the desired
- * states of instances) that it last got, and those become the placements.
+ * Reconciles placements when the store is out of date: after a restore, or when the keepers' history went back. Each
+ * agent claims the orders (the desired states of instances) that it last got, and those become the placements.
  */
 
-import type { Order } from '@keeper/agent'
+import type { Following, Order } from '@keeper/agent'
 import { limits } from '../../base/limits.js'
 import { batchesOf } from '../../base/lists.js'
+import { isFuture } from '../../model/clocks.js'
 import { instanceOf, roleOf } from '../../model/process.js'
 import { readRecord, readRecords } from '../../model/read.js'
 import { isFromBeforeRestore, type PlacementRecord } from '../../model/records/deploy.js'
 import { DEFAULT_NAMESPACE as namespace } from '../../model/records.js'
-import { deployedPaths, programOf } from '../../model/role.js'
+import { deployedPaths, programOf, readRole, roleFileName } from '../../model/role.js'
 import type { Actor, Tx } from '../../runtime/transact.js'
 import { bySystem, transact } from '../../runtime/transact.js'
+import type { StoreReader } from '../../store/types.js'
 import { writePlacement } from './reports.js'
 import { fits, type Role, readDeployedRoles } from './roles.js'
 import type { Agent } from './types.js'
@@ -23,13 +25,59 @@ const isOrder = (order: Order): boolean =>
   order.program.command.length > 0 &&
   JSON.stringify(order).length <= 2 * limits.programCharsMax
 
-/** Adopts an agent's orders from another store epoch. An instance placed since the restore stays as it is. */
+/**
+ * True if the keepers gave this order, and have no trace of it. An agent can claim this at any time, so it counts only
+ * for an instance that is on no other host.
+ */
+function isLost(store: StoreReader, host: string, order: Order, nowMs: number): boolean {
+  const { path, generation, revision } = order
+  if (isFuture(generation, nowMs)) return false
+  const placement = readRecord(store, namespace, 'placement', path)?.record
+  if (!placement) {
+    const file = readRecord(store, namespace, 'config', roleFileName(roleOf(path)))
+    return file !== undefined && revision > file.modRevision && readRole(store, roleOf(path)).deploy !== undefined
+  }
+  return placement.host === host && generation > placement.generation
+}
+
+/**
+ * Takes the runs of jobs that an agent has had, and that the keepers have lost. A generation is also the time at which
+ * it began, so it shows which firings have had their run.
+ */
+export async function adoptRuns(actor: Actor, { host }: Agent, runs: Following['runs']): Promise<void> {
+  const { storeEpoch } = actor.member.status().identity
+  const withRun = ({ path, generation }: Following['runs'][number]): PlacementRecord | undefined => {
+    const before = readRecord(actor.member.store, namespace, 'placement', path)?.record
+    if (!before?.job || before.host !== host || isFromBeforeRestore(before, storeEpoch)) return undefined
+    // The scheduler may have begun the same run again, before the agent was back.
+    const { firingWallMs = 0, afterGeneration = before.generation, earlier } = before.job.run ?? {}
+    const isRepeated = !earlier && generation > afterGeneration && generation >= firingWallMs
+    const isLater = generation > before.generation
+    if (generation === before.generation || !(isRepeated || isLater) || isFuture(generation, actor.clock.wall()))
+      return undefined
+    return { ...before, generation, job: { ...before.job, afterWallMs: Math.max(before.job.afterWallMs, generation) } }
+  }
+  const lost = [...new Map(runs.map((run) => [run.path, run])).values()].filter(withRun)
+  for (const batch of batchesOf(lost, limits.claimsPerTxn))
+    await transact(actor, bySystem, (tx) => {
+      for (const run of batch) {
+        const next = withRun(run)
+        if (next) writePlacement(tx, run.path, next)
+      }
+    })
+}
+
+/** Adopts an agent's orders that the keepers have lost. An instance placed since a restore stays as it is. */
 export async function adopt(actor: Actor, claimant: Agent, follows: readonly Order[]): Promise<void> {
   const { store } = actor.member
   const { storeEpoch } = actor.member.status().identity
-  // Store epoch 1 means that the keepers were never restored.
-  if (storeEpoch === 1) return
-  const orders = follows.filter((order) => isOrder(order) && order.storeEpoch !== storeEpoch)
+  const isClaim = (order: Order): boolean => {
+    if ((order.storeEpoch ?? 1) === storeEpoch) return isLost(store, claimant.host, order, actor.clock.wall())
+    const before = readRecord(store, namespace, 'placement', order.path)?.record
+    // Store epoch 1 means that the keepers were never restored.
+    return storeEpoch > 1 && (!before || isFromBeforeRestore(before, storeEpoch))
+  }
+  const orders = follows.filter((order) => isOrder(order) && isClaim(order))
   if (orders.length === 0) return
   // `keptRevision` marks a program that the snapshot does not want. A host may claim only a limited number.
   const isUnknown = ({ record }: { record: PlacementRecord }): boolean =>
@@ -43,17 +91,14 @@ export async function adopt(actor: Actor, claimant: Agent, follows: readonly Ord
       const kept = batch.filter((order) => {
         if (!claimant.mayRun(roleOf(order.path))) return false
         const before = tx.get('placement', order.path)
-        if (before && !isFromBeforeRestore(before, storeEpoch)) return false
+        if (!isClaim(order)) return false
         const isSame = before?.host === claimant.host && before.generation === order.generation
         const next = isSame ? before : placementOf(tx, claimant, order, roles.get(roleOf(order.path)))
         // The instance may have moved with its data since the snapshot.
         const pin = order.program.data && !next.stray && tx.get('pin', order.path)
         if (pin && pin.host !== claimant.host) tx.set('pin', order.path, { v: 1, host: claimant.host })
-        writePlacement(tx, order.path, {
-          ...next,
-          storeEpoch,
-          claimedWallMs: order.program.onChange === 'restart' ? tx.wallMs : undefined,
-        })
+        const claimedWallMs = order.program.onChange === 'restart' ? tx.wallMs : undefined
+        writePlacement(tx, order.path, { ...next, storeEpoch, claimedWallMs }, { isRestore: true })
         return !isSame && next.keptRevision !== undefined
       })
       if (kept.length > 0) pauseForRestore(tx)
@@ -97,7 +142,12 @@ export async function confirm(actor: Actor, host: string, paths: readonly string
         const before = tx.get('placement', path)
         if (before?.host !== host || !isFromBeforeRestore(before, storeEpoch)) continue
         const job = before.job && { isDue: false, afterWallMs: tx.wallMs }
-        writePlacement(tx, path, { ...before, job, storeEpoch, ...(job && { restart: undefined }) })
+        writePlacement(
+          tx,
+          path,
+          { ...before, job, storeEpoch, ...(job && { restart: undefined }) },
+          { isRestore: true },
+        )
       }
     })
 }

@@ -43,6 +43,8 @@ export interface Attempts {
 }
 
 export interface RunInProgress extends Pick<JobRunRecord, 'firingWallMs' | 'cause'> {
+  /** The generation of the placement before this run. */
+  readonly afterGeneration?: number | undefined
   /** The next firing, after which no retry begins. */
   readonly untilWallMs?: number | undefined
   /** Set if the agent must start no further attempt: the next firing has come, or the run moves to another host. */

@@ -80,13 +80,16 @@ export class Admission {
   }
 
   /** Waits until this member has every revision that the process has seen, so that it never sends older values. */
-  async #catchUp({ held, clusterId }: CheckedHello): Promise<void> {
+  async #catchUp(hello: CheckedHello): Promise<void> {
     const { member } = this.#options
-    const { storeEpoch, clusterId: own } = member.status().identity
-    // Revisions from another keeper cluster or another store epoch cannot be compared with this store's.
-    if (clusterId !== own) return
-    const seen = Math.max(0, ...[...held.values()].map((each) => (each.storeEpoch === storeEpoch ? each.revision : 0)))
-    if (seen > member.store.revision('system')) await member.linearizableRead()
+    if (this.#heldRevision(hello) > member.store.revision('system')) await member.linearizableRead()
+  }
+
+  /** The greatest revision of the process's values. Those of another keeper cluster or store epoch do not count. */
+  #heldRevision({ held, clusterId }: CheckedHello): number {
+    const { storeEpoch, clusterId: own } = this.#options.member.status().identity
+    if (clusterId !== own) return 0
+    return Math.max(0, ...[...held.values()].map((each) => (each.storeEpoch === storeEpoch ? each.revision : 0)))
   }
 
   /** Masks secrets in the hello's reasons. It runs after the catch-up, because a lagging member may lack a secret. */
@@ -105,6 +108,8 @@ export class Admission {
       identity,
       attempt,
       hadSession,
+      // An SDK up to 0.12.0 names only the revisions of its values.
+      seenRevision: hadSession ? hello.seenRevision || this.#heldRevision(hello) : 0,
       principal: stream.rights.principal,
       principals: stream.rights.principals,
       isWaiting: () => !stream.ended,

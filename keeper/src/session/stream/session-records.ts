@@ -40,6 +40,8 @@ export interface JoiningSession {
   readonly attempt: number
   /** True if the process has had a session before. Any other process with its instance name is then newer. */
   readonly hadSession: boolean
+  /** The greatest revision of this keeper cluster that the process has seen in a session; 0 if that is not known. */
+  readonly seenRevision: number
   /** True while the stream is still open. */
   isWaiting(): boolean
 }
@@ -189,13 +191,24 @@ export class SessionLog {
   }
 
   /** Throws E_FENCED if a process whose session ended tries to take its instance name back from a newer process. */
-  #refuseReturn({ namespace, identity, hadSession }: JoiningSession, holder: KeyValue | undefined): void {
-    if (!holder || decodeRecord('instance', holder.value).identity.incarnation === identity.incarnation) return
+  #refuseReturn(joining: JoiningSession, holder: KeyValue | undefined): void {
+    const { namespace, identity, hadSession } = joining
+    if (!this.#mayBeNewer(holder, joining)) return
     if (hadSession) throw newerProcessError()
     // Older SDKs do not send `hadSession`. For them a stored final state is the evidence.
     const kv = this.#get(recordKey(namespace, 'lastword', identity.cluster, identity.role, identity.instance))
     if (kv && decodeRecord('lastword', kv.value).identity.incarnation === identity.incarnation)
       throw newerProcessError()
+  }
+
+  /**
+   * True if another process has the instance name, and may have joined after this one. A process sees no revision
+   * beyond the end of its session. So a holder from before that is its predecessor, in a history that went back.
+   */
+  #mayBeNewer(holder: KeyValue | undefined, { namespace, identity, seenRevision }: JoiningSession): boolean {
+    if (!holder || decodeRecord('instance', holder.value).identity.incarnation === identity.incarnation) return false
+    const session = this.#get(sessionKey(namespace, holder.lease))
+    return !session || session.createRevision >= seenRevision
   }
 
   /** Refuses a delayed hello whose process has since joined elsewhere. Otherwise the hello would fence that session. */
@@ -214,7 +227,7 @@ export class SessionLog {
     const { namespace, identity, attempt, principal } = joining
     const key = sessionKey(namespace, id)
     const kv = this.#get(key)
-    if (!kv) throw this.#endedSessionError(namespace, identity)
+    if (!kv) throw this.#endedSessionError(joining)
     const before = decodeRecord('session', kv.value)
     checkOwner(before, identity, secret)
     // A lower attempt number marks a delayed hello: the process has already connected again.
@@ -236,9 +249,8 @@ export class SessionLog {
    * Returns the error for resuming an ended session. It is E_FENCED if a newer process has the instance name. Otherwise
    * the old process would open a new session, and the two would replace each other for ever.
    */
-  #endedSessionError(namespace: string, identity: ProcessIdentity): KeeperError {
-    const holder = this.instance(namespace, identity)
-    return holder && holder.identity.incarnation !== identity.incarnation
+  #endedSessionError(joining: JoiningSession): KeeperError {
+    return this.#mayBeNewer(this.#get(instanceKey(joining.namespace, joining.identity)), joining)
       ? newerProcessError()
       : new KeeperError('E_SESSION_UNKNOWN', 'the session ended or never existed')
   }

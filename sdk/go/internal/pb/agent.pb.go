@@ -72,7 +72,7 @@ func (x AgentOrder_Want) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use AgentOrder_Want.Descriptor instead.
 func (AgentOrder_Want) EnumDescriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{2, 0}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{3, 0}
 }
 
 // Whether the data folder exists yet, for an instance that is pinned to this host by that folder.
@@ -122,7 +122,7 @@ func (x AgentOrder_Pin) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use AgentOrder_Pin.Descriptor instead.
 func (AgentOrder_Pin) EnumDescriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{2, 1}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{3, 1}
 }
 
 // A reader takes a kind that it does not know for OTHER.
@@ -214,7 +214,7 @@ func (x ProcessCause_Kind) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use ProcessCause_Kind.Descriptor instead.
 func (ProcessCause_Kind) EnumDescriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{3, 0}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{4, 0}
 }
 
 // How a program without the SDK picks up a changed file.
@@ -267,7 +267,7 @@ func (x AgentProgram_OnChange) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use AgentProgram_OnChange.Descriptor instead.
 func (AgentProgram_OnChange) EnumDescriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{4, 0}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{5, 0}
 }
 
 type AgentHolder_State int32
@@ -319,7 +319,7 @@ func (x AgentHolder_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use AgentHolder_State.Descriptor instead.
 func (AgentHolder_State) EnumDescriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{14, 0}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{15, 0}
 }
 
 type AgentQuestion_Kind int32
@@ -383,7 +383,7 @@ func (x AgentQuestion_Kind) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use AgentQuestion_Kind.Descriptor instead.
 func (AgentQuestion_Kind) EnumDescriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{21, 0}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{22, 0}
 }
 
 type AgentRun_State int32
@@ -453,7 +453,7 @@ func (x AgentRun_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use AgentRun_State.Descriptor instead.
 func (AgentRun_State) EnumDescriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{27, 0}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{28, 0}
 }
 
 type AgentJobReport_Result int32
@@ -508,7 +508,7 @@ func (x AgentJobReport_Result) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use AgentJobReport_Result.Descriptor instead.
 func (AgentJobReport_Result) EnumDescriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{31, 0}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{32, 0}
 }
 
 type AgentBinding_Kind int32
@@ -557,7 +557,7 @@ func (x AgentBinding_Kind) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use AgentBinding_Kind.Descriptor instead.
 func (AgentBinding_Kind) EnumDescriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{37, 0}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{38, 0}
 }
 
 // Subscribes to the desired state of the host. The call stays open: the keeper sends the whole state, then each change.
@@ -567,7 +567,8 @@ type AgentFollow struct {
 	// What the agent supports. `trials`: it answers trials. `data`: it knows `deploy.data`. `process-values`: it fills in
 	// `${ref:process#/…}`. `secrets`: it masks secrets in its files. `exits`: it stores exits.
 	// `start`: it answers KIND_START. `clock`: it answers KIND_CLOCK.
-	Features      []string `protobuf:"bytes,2,rep,name=features,proto3" json:"features,omitempty"`
+	Features      []string       `protobuf:"bytes,2,rep,name=features,proto3" json:"features,omitempty"`
+	Runs          []*AgentJobRun `protobuf:"bytes,3,rep,name=runs,proto3" json:"runs,omitempty"` // keepers whose history went back then do not repeat these
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -616,6 +617,66 @@ func (x *AgentFollow) GetFeatures() []string {
 	return nil
 }
 
+func (x *AgentFollow) GetRuns() []*AgentJobRun {
+	if x != nil {
+		return x.Runs
+	}
+	return nil
+}
+
+// The newest run of a job on this host.
+type AgentJobRun struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Path          string                 `protobuf:"bytes,1,opt,name=path,proto3" json:"path,omitempty"`
+	Generation    uint64                 `protobuf:"varint,2,opt,name=generation,proto3" json:"generation,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *AgentJobRun) Reset() {
+	*x = AgentJobRun{}
+	mi := &file_keeper_v1_agent_proto_msgTypes[1]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *AgentJobRun) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*AgentJobRun) ProtoMessage() {}
+
+func (x *AgentJobRun) ProtoReflect() protoreflect.Message {
+	mi := &file_keeper_v1_agent_proto_msgTypes[1]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use AgentJobRun.ProtoReflect.Descriptor instead.
+func (*AgentJobRun) Descriptor() ([]byte, []int) {
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{1}
+}
+
+func (x *AgentJobRun) GetPath() string {
+	if x != nil {
+		return x.Path
+	}
+	return ""
+}
+
+func (x *AgentJobRun) GetGeneration() uint64 {
+	if x != nil {
+		return x.Generation
+	}
+	return 0
+}
+
 // One result of `AgentFollow`.
 type AgentMessage struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -632,7 +693,7 @@ type AgentMessage struct {
 
 func (x *AgentMessage) Reset() {
 	*x = AgentMessage{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[1]
+	mi := &file_keeper_v1_agent_proto_msgTypes[2]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -644,7 +705,7 @@ func (x *AgentMessage) String() string {
 func (*AgentMessage) ProtoMessage() {}
 
 func (x *AgentMessage) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[1]
+	mi := &file_keeper_v1_agent_proto_msgTypes[2]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -657,7 +718,7 @@ func (x *AgentMessage) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentMessage.ProtoReflect.Descriptor instead.
 func (*AgentMessage) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{1}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{2}
 }
 
 func (x *AgentMessage) GetKind() isAgentMessage_Kind {
@@ -758,7 +819,7 @@ type AgentOrder struct {
 
 func (x *AgentOrder) Reset() {
 	*x = AgentOrder{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[2]
+	mi := &file_keeper_v1_agent_proto_msgTypes[3]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -770,7 +831,7 @@ func (x *AgentOrder) String() string {
 func (*AgentOrder) ProtoMessage() {}
 
 func (x *AgentOrder) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[2]
+	mi := &file_keeper_v1_agent_proto_msgTypes[3]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -783,7 +844,7 @@ func (x *AgentOrder) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentOrder.ProtoReflect.Descriptor instead.
 func (*AgentOrder) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{2}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{3}
 }
 
 func (x *AgentOrder) GetPath() string {
@@ -917,7 +978,7 @@ type ProcessCause struct {
 
 func (x *ProcessCause) Reset() {
 	*x = ProcessCause{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[3]
+	mi := &file_keeper_v1_agent_proto_msgTypes[4]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -929,7 +990,7 @@ func (x *ProcessCause) String() string {
 func (*ProcessCause) ProtoMessage() {}
 
 func (x *ProcessCause) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[3]
+	mi := &file_keeper_v1_agent_proto_msgTypes[4]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -942,7 +1003,7 @@ func (x *ProcessCause) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ProcessCause.ProtoReflect.Descriptor instead.
 func (*ProcessCause) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{3}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{4}
 }
 
 func (x *ProcessCause) GetKind() ProcessCause_Kind {
@@ -1033,7 +1094,7 @@ type AgentProgram struct {
 
 func (x *AgentProgram) Reset() {
 	*x = AgentProgram{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[4]
+	mi := &file_keeper_v1_agent_proto_msgTypes[5]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1045,7 +1106,7 @@ func (x *AgentProgram) String() string {
 func (*AgentProgram) ProtoMessage() {}
 
 func (x *AgentProgram) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[4]
+	mi := &file_keeper_v1_agent_proto_msgTypes[5]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1058,7 +1119,7 @@ func (x *AgentProgram) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentProgram.ProtoReflect.Descriptor instead.
 func (*AgentProgram) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{4}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{5}
 }
 
 func (x *AgentProgram) GetCommand() []string {
@@ -1184,7 +1245,7 @@ type AgentProgramLimits struct {
 
 func (x *AgentProgramLimits) Reset() {
 	*x = AgentProgramLimits{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[5]
+	mi := &file_keeper_v1_agent_proto_msgTypes[6]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1196,7 +1257,7 @@ func (x *AgentProgramLimits) String() string {
 func (*AgentProgramLimits) ProtoMessage() {}
 
 func (x *AgentProgramLimits) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[5]
+	mi := &file_keeper_v1_agent_proto_msgTypes[6]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1209,7 +1270,7 @@ func (x *AgentProgramLimits) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentProgramLimits.ProtoReflect.Descriptor instead.
 func (*AgentProgramLimits) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{5}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{6}
 }
 
 func (x *AgentProgramLimits) GetMemory() uint64 {
@@ -1237,7 +1298,7 @@ type AgentLogLimits struct {
 
 func (x *AgentLogLimits) Reset() {
 	*x = AgentLogLimits{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[6]
+	mi := &file_keeper_v1_agent_proto_msgTypes[7]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1249,7 +1310,7 @@ func (x *AgentLogLimits) String() string {
 func (*AgentLogLimits) ProtoMessage() {}
 
 func (x *AgentLogLimits) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[6]
+	mi := &file_keeper_v1_agent_proto_msgTypes[7]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1262,7 +1323,7 @@ func (x *AgentLogLimits) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentLogLimits.ProtoReflect.Descriptor instead.
 func (*AgentLogLimits) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{6}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{7}
 }
 
 func (x *AgentLogLimits) GetSize() uint64 {
@@ -1294,7 +1355,7 @@ type Scalar struct {
 
 func (x *Scalar) Reset() {
 	*x = Scalar{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[7]
+	mi := &file_keeper_v1_agent_proto_msgTypes[8]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1306,7 +1367,7 @@ func (x *Scalar) String() string {
 func (*Scalar) ProtoMessage() {}
 
 func (x *Scalar) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[7]
+	mi := &file_keeper_v1_agent_proto_msgTypes[8]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1319,7 +1380,7 @@ func (x *Scalar) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Scalar.ProtoReflect.Descriptor instead.
 func (*Scalar) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{7}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{8}
 }
 
 func (x *Scalar) GetValue() isScalar_Value {
@@ -1388,7 +1449,7 @@ type ScalarMap struct {
 
 func (x *ScalarMap) Reset() {
 	*x = ScalarMap{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[8]
+	mi := &file_keeper_v1_agent_proto_msgTypes[9]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1400,7 +1461,7 @@ func (x *ScalarMap) String() string {
 func (*ScalarMap) ProtoMessage() {}
 
 func (x *ScalarMap) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[8]
+	mi := &file_keeper_v1_agent_proto_msgTypes[9]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1413,7 +1474,7 @@ func (x *ScalarMap) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ScalarMap.ProtoReflect.Descriptor instead.
 func (*ScalarMap) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{8}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{9}
 }
 
 func (x *ScalarMap) GetItems() map[string]*Scalar {
@@ -1433,7 +1494,7 @@ type ScalarList struct {
 
 func (x *ScalarList) Reset() {
 	*x = ScalarList{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[9]
+	mi := &file_keeper_v1_agent_proto_msgTypes[10]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1445,7 +1506,7 @@ func (x *ScalarList) String() string {
 func (*ScalarList) ProtoMessage() {}
 
 func (x *ScalarList) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[9]
+	mi := &file_keeper_v1_agent_proto_msgTypes[10]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1458,7 +1519,7 @@ func (x *ScalarList) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ScalarList.ProtoReflect.Descriptor instead.
 func (*ScalarList) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{9}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{10}
 }
 
 func (x *ScalarList) GetItems() []*Scalar {
@@ -1478,7 +1539,7 @@ type TextMap struct {
 
 func (x *TextMap) Reset() {
 	*x = TextMap{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[10]
+	mi := &file_keeper_v1_agent_proto_msgTypes[11]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1490,7 +1551,7 @@ func (x *TextMap) String() string {
 func (*TextMap) ProtoMessage() {}
 
 func (x *TextMap) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[10]
+	mi := &file_keeper_v1_agent_proto_msgTypes[11]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1503,7 +1564,7 @@ func (x *TextMap) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TextMap.ProtoReflect.Descriptor instead.
 func (*TextMap) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{10}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{11}
 }
 
 func (x *TextMap) GetItems() map[string]string {
@@ -1525,7 +1586,7 @@ type AgentArtefact struct {
 
 func (x *AgentArtefact) Reset() {
 	*x = AgentArtefact{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[11]
+	mi := &file_keeper_v1_agent_proto_msgTypes[12]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1537,7 +1598,7 @@ func (x *AgentArtefact) String() string {
 func (*AgentArtefact) ProtoMessage() {}
 
 func (x *AgentArtefact) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[11]
+	mi := &file_keeper_v1_agent_proto_msgTypes[12]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1550,7 +1611,7 @@ func (x *AgentArtefact) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentArtefact.ProtoReflect.Descriptor instead.
 func (*AgentArtefact) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{11}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{12}
 }
 
 func (x *AgentArtefact) GetFrom() string {
@@ -1590,7 +1651,7 @@ type AgentWantedArtefact struct {
 
 func (x *AgentWantedArtefact) Reset() {
 	*x = AgentWantedArtefact{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[12]
+	mi := &file_keeper_v1_agent_proto_msgTypes[13]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1602,7 +1663,7 @@ func (x *AgentWantedArtefact) String() string {
 func (*AgentWantedArtefact) ProtoMessage() {}
 
 func (x *AgentWantedArtefact) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[12]
+	mi := &file_keeper_v1_agent_proto_msgTypes[13]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1615,7 +1676,7 @@ func (x *AgentWantedArtefact) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentWantedArtefact.ProtoReflect.Descriptor instead.
 func (*AgentWantedArtefact) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{12}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{13}
 }
 
 func (x *AgentWantedArtefact) GetFrom() string {
@@ -1673,7 +1734,7 @@ type AgentJobRules struct {
 
 func (x *AgentJobRules) Reset() {
 	*x = AgentJobRules{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[13]
+	mi := &file_keeper_v1_agent_proto_msgTypes[14]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1685,7 +1746,7 @@ func (x *AgentJobRules) String() string {
 func (*AgentJobRules) ProtoMessage() {}
 
 func (x *AgentJobRules) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[13]
+	mi := &file_keeper_v1_agent_proto_msgTypes[14]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1698,7 +1759,7 @@ func (x *AgentJobRules) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentJobRules.ProtoReflect.Descriptor instead.
 func (*AgentJobRules) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{13}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{14}
 }
 
 func (x *AgentJobRules) GetTimeoutMs() uint64 {
@@ -1738,7 +1799,7 @@ type AgentHolder struct {
 
 func (x *AgentHolder) Reset() {
 	*x = AgentHolder{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[14]
+	mi := &file_keeper_v1_agent_proto_msgTypes[15]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1750,7 +1811,7 @@ func (x *AgentHolder) String() string {
 func (*AgentHolder) ProtoMessage() {}
 
 func (x *AgentHolder) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[14]
+	mi := &file_keeper_v1_agent_proto_msgTypes[15]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1763,7 +1824,7 @@ func (x *AgentHolder) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentHolder.ProtoReflect.Descriptor instead.
 func (*AgentHolder) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{14}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{15}
 }
 
 func (x *AgentHolder) GetSession() string {
@@ -1821,7 +1882,7 @@ type AgentHolderSlot struct {
 
 func (x *AgentHolderSlot) Reset() {
 	*x = AgentHolderSlot{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[15]
+	mi := &file_keeper_v1_agent_proto_msgTypes[16]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1833,7 +1894,7 @@ func (x *AgentHolderSlot) String() string {
 func (*AgentHolderSlot) ProtoMessage() {}
 
 func (x *AgentHolderSlot) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[15]
+	mi := &file_keeper_v1_agent_proto_msgTypes[16]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1846,7 +1907,7 @@ func (x *AgentHolderSlot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentHolderSlot.ProtoReflect.Descriptor instead.
 func (*AgentHolderSlot) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{15}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{16}
 }
 
 func (x *AgentHolderSlot) GetNumber() uint32 {
@@ -1890,7 +1951,7 @@ type AgentInventory struct {
 
 func (x *AgentInventory) Reset() {
 	*x = AgentInventory{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[16]
+	mi := &file_keeper_v1_agent_proto_msgTypes[17]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1902,7 +1963,7 @@ func (x *AgentInventory) String() string {
 func (*AgentInventory) ProtoMessage() {}
 
 func (x *AgentInventory) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[16]
+	mi := &file_keeper_v1_agent_proto_msgTypes[17]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1915,7 +1976,7 @@ func (x *AgentInventory) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentInventory.ProtoReflect.Descriptor instead.
 func (*AgentInventory) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{16}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{17}
 }
 
 func (x *AgentInventory) GetPaths() []string {
@@ -1956,7 +2017,7 @@ type AgentTrialList struct {
 
 func (x *AgentTrialList) Reset() {
 	*x = AgentTrialList{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[17]
+	mi := &file_keeper_v1_agent_proto_msgTypes[18]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1968,7 +2029,7 @@ func (x *AgentTrialList) String() string {
 func (*AgentTrialList) ProtoMessage() {}
 
 func (x *AgentTrialList) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[17]
+	mi := &file_keeper_v1_agent_proto_msgTypes[18]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1981,7 +2042,7 @@ func (x *AgentTrialList) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentTrialList.ProtoReflect.Descriptor instead.
 func (*AgentTrialList) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{17}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{18}
 }
 
 func (x *AgentTrialList) GetItems() []*AgentTrial {
@@ -2002,7 +2063,7 @@ type AgentTrial struct {
 
 func (x *AgentTrial) Reset() {
 	*x = AgentTrial{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[18]
+	mi := &file_keeper_v1_agent_proto_msgTypes[19]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2014,7 +2075,7 @@ func (x *AgentTrial) String() string {
 func (*AgentTrial) ProtoMessage() {}
 
 func (x *AgentTrial) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[18]
+	mi := &file_keeper_v1_agent_proto_msgTypes[19]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2027,7 +2088,7 @@ func (x *AgentTrial) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentTrial.ProtoReflect.Descriptor instead.
 func (*AgentTrial) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{18}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{19}
 }
 
 func (x *AgentTrial) GetId() string {
@@ -2055,7 +2116,7 @@ type AgentSecrets struct {
 
 func (x *AgentSecrets) Reset() {
 	*x = AgentSecrets{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[19]
+	mi := &file_keeper_v1_agent_proto_msgTypes[20]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2067,7 +2128,7 @@ func (x *AgentSecrets) String() string {
 func (*AgentSecrets) ProtoMessage() {}
 
 func (x *AgentSecrets) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[19]
+	mi := &file_keeper_v1_agent_proto_msgTypes[20]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2080,7 +2141,7 @@ func (x *AgentSecrets) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentSecrets.ProtoReflect.Descriptor instead.
 func (*AgentSecrets) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{19}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{20}
 }
 
 func (x *AgentSecrets) GetPath() string {
@@ -2108,7 +2169,7 @@ type AgentAsk struct {
 
 func (x *AgentAsk) Reset() {
 	*x = AgentAsk{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[20]
+	mi := &file_keeper_v1_agent_proto_msgTypes[21]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2120,7 +2181,7 @@ func (x *AgentAsk) String() string {
 func (*AgentAsk) ProtoMessage() {}
 
 func (x *AgentAsk) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[20]
+	mi := &file_keeper_v1_agent_proto_msgTypes[21]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2133,7 +2194,7 @@ func (x *AgentAsk) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentAsk.ProtoReflect.Descriptor instead.
 func (*AgentAsk) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{20}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{21}
 }
 
 func (x *AgentAsk) GetId() string {
@@ -2163,7 +2224,7 @@ type AgentQuestion struct {
 
 func (x *AgentQuestion) Reset() {
 	*x = AgentQuestion{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[21]
+	mi := &file_keeper_v1_agent_proto_msgTypes[22]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2175,7 +2236,7 @@ func (x *AgentQuestion) String() string {
 func (*AgentQuestion) ProtoMessage() {}
 
 func (x *AgentQuestion) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[21]
+	mi := &file_keeper_v1_agent_proto_msgTypes[22]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2188,7 +2249,7 @@ func (x *AgentQuestion) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentQuestion.ProtoReflect.Descriptor instead.
 func (*AgentQuestion) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{21}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{22}
 }
 
 func (x *AgentQuestion) GetKind() AgentQuestion_Kind {
@@ -2237,7 +2298,7 @@ type AgentAnswer struct {
 
 func (x *AgentAnswer) Reset() {
 	*x = AgentAnswer{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[22]
+	mi := &file_keeper_v1_agent_proto_msgTypes[23]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2249,7 +2310,7 @@ func (x *AgentAnswer) String() string {
 func (*AgentAnswer) ProtoMessage() {}
 
 func (x *AgentAnswer) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[22]
+	mi := &file_keeper_v1_agent_proto_msgTypes[23]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2262,7 +2323,7 @@ func (x *AgentAnswer) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentAnswer.ProtoReflect.Descriptor instead.
 func (*AgentAnswer) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{22}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{23}
 }
 
 func (x *AgentAnswer) GetId() string {
@@ -2370,7 +2431,7 @@ type AgentLogPage struct {
 
 func (x *AgentLogPage) Reset() {
 	*x = AgentLogPage{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[23]
+	mi := &file_keeper_v1_agent_proto_msgTypes[24]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2382,7 +2443,7 @@ func (x *AgentLogPage) String() string {
 func (*AgentLogPage) ProtoMessage() {}
 
 func (x *AgentLogPage) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[23]
+	mi := &file_keeper_v1_agent_proto_msgTypes[24]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2395,7 +2456,7 @@ func (x *AgentLogPage) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentLogPage.ProtoReflect.Descriptor instead.
 func (*AgentLogPage) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{23}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{24}
 }
 
 func (x *AgentLogPage) GetText() []byte {
@@ -2429,7 +2490,7 @@ type AgentUsageMap struct {
 
 func (x *AgentUsageMap) Reset() {
 	*x = AgentUsageMap{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[24]
+	mi := &file_keeper_v1_agent_proto_msgTypes[25]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2441,7 +2502,7 @@ func (x *AgentUsageMap) String() string {
 func (*AgentUsageMap) ProtoMessage() {}
 
 func (x *AgentUsageMap) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[24]
+	mi := &file_keeper_v1_agent_proto_msgTypes[25]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2454,7 +2515,7 @@ func (x *AgentUsageMap) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentUsageMap.ProtoReflect.Descriptor instead.
 func (*AgentUsageMap) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{24}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{25}
 }
 
 func (x *AgentUsageMap) GetItems() map[string]*AgentUsage {
@@ -2477,7 +2538,7 @@ type AgentUsage struct {
 
 func (x *AgentUsage) Reset() {
 	*x = AgentUsage{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[25]
+	mi := &file_keeper_v1_agent_proto_msgTypes[26]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2489,7 +2550,7 @@ func (x *AgentUsage) String() string {
 func (*AgentUsage) ProtoMessage() {}
 
 func (x *AgentUsage) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[25]
+	mi := &file_keeper_v1_agent_proto_msgTypes[26]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2502,7 +2563,7 @@ func (x *AgentUsage) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentUsage.ProtoReflect.Descriptor instead.
 func (*AgentUsage) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{25}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{26}
 }
 
 func (x *AgentUsage) GetCores() float64 {
@@ -2546,7 +2607,7 @@ type AgentReport struct {
 
 func (x *AgentReport) Reset() {
 	*x = AgentReport{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[26]
+	mi := &file_keeper_v1_agent_proto_msgTypes[27]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2558,7 +2619,7 @@ func (x *AgentReport) String() string {
 func (*AgentReport) ProtoMessage() {}
 
 func (x *AgentReport) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[26]
+	mi := &file_keeper_v1_agent_proto_msgTypes[27]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2571,7 +2632,7 @@ func (x *AgentReport) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentReport.ProtoReflect.Descriptor instead.
 func (*AgentReport) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{26}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{27}
 }
 
 func (x *AgentReport) GetRuns() []*AgentRun {
@@ -2634,7 +2695,7 @@ type AgentRun struct {
 
 func (x *AgentRun) Reset() {
 	*x = AgentRun{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[27]
+	mi := &file_keeper_v1_agent_proto_msgTypes[28]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2646,7 +2707,7 @@ func (x *AgentRun) String() string {
 func (*AgentRun) ProtoMessage() {}
 
 func (x *AgentRun) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[27]
+	mi := &file_keeper_v1_agent_proto_msgTypes[28]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2659,7 +2720,7 @@ func (x *AgentRun) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentRun.ProtoReflect.Descriptor instead.
 func (*AgentRun) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{27}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{28}
 }
 
 func (x *AgentRun) GetPath() string {
@@ -2820,7 +2881,7 @@ type AgentSlotHeir struct {
 
 func (x *AgentSlotHeir) Reset() {
 	*x = AgentSlotHeir{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[28]
+	mi := &file_keeper_v1_agent_proto_msgTypes[29]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2832,7 +2893,7 @@ func (x *AgentSlotHeir) String() string {
 func (*AgentSlotHeir) ProtoMessage() {}
 
 func (x *AgentSlotHeir) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[28]
+	mi := &file_keeper_v1_agent_proto_msgTypes[29]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2845,7 +2906,7 @@ func (x *AgentSlotHeir) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentSlotHeir.ProtoReflect.Descriptor instead.
 func (*AgentSlotHeir) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{28}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{29}
 }
 
 func (x *AgentSlotHeir) GetEpoch() uint64 {
@@ -2874,7 +2935,7 @@ type AgentHighMemory struct {
 
 func (x *AgentHighMemory) Reset() {
 	*x = AgentHighMemory{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[29]
+	mi := &file_keeper_v1_agent_proto_msgTypes[30]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2886,7 +2947,7 @@ func (x *AgentHighMemory) String() string {
 func (*AgentHighMemory) ProtoMessage() {}
 
 func (x *AgentHighMemory) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[29]
+	mi := &file_keeper_v1_agent_proto_msgTypes[30]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2899,7 +2960,7 @@ func (x *AgentHighMemory) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentHighMemory.ProtoReflect.Descriptor instead.
 func (*AgentHighMemory) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{29}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{30}
 }
 
 func (x *AgentHighMemory) GetUsedBytes() uint64 {
@@ -2929,7 +2990,7 @@ type AgentExit struct {
 
 func (x *AgentExit) Reset() {
 	*x = AgentExit{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[30]
+	mi := &file_keeper_v1_agent_proto_msgTypes[31]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2941,7 +3002,7 @@ func (x *AgentExit) String() string {
 func (*AgentExit) ProtoMessage() {}
 
 func (x *AgentExit) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[30]
+	mi := &file_keeper_v1_agent_proto_msgTypes[31]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2954,7 +3015,7 @@ func (x *AgentExit) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentExit.ProtoReflect.Descriptor instead.
 func (*AgentExit) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{30}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{31}
 }
 
 func (x *AgentExit) GetWallMs() uint64 {
@@ -3002,7 +3063,7 @@ type AgentJobReport struct {
 
 func (x *AgentJobReport) Reset() {
 	*x = AgentJobReport{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[31]
+	mi := &file_keeper_v1_agent_proto_msgTypes[32]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3014,7 +3075,7 @@ func (x *AgentJobReport) String() string {
 func (*AgentJobReport) ProtoMessage() {}
 
 func (x *AgentJobReport) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[31]
+	mi := &file_keeper_v1_agent_proto_msgTypes[32]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3027,7 +3088,7 @@ func (x *AgentJobReport) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentJobReport.ProtoReflect.Descriptor instead.
 func (*AgentJobReport) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{31}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{32}
 }
 
 func (x *AgentJobReport) GetAttempts() uint64 {
@@ -3099,7 +3160,7 @@ type AgentEndedSession struct {
 
 func (x *AgentEndedSession) Reset() {
 	*x = AgentEndedSession{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[32]
+	mi := &file_keeper_v1_agent_proto_msgTypes[33]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3111,7 +3172,7 @@ func (x *AgentEndedSession) String() string {
 func (*AgentEndedSession) ProtoMessage() {}
 
 func (x *AgentEndedSession) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[32]
+	mi := &file_keeper_v1_agent_proto_msgTypes[33]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3124,7 +3185,7 @@ func (x *AgentEndedSession) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentEndedSession.ProtoReflect.Descriptor instead.
 func (*AgentEndedSession) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{32}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{33}
 }
 
 func (x *AgentEndedSession) GetSession() string {
@@ -3168,7 +3229,7 @@ type AgentFetched struct {
 
 func (x *AgentFetched) Reset() {
 	*x = AgentFetched{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[33]
+	mi := &file_keeper_v1_agent_proto_msgTypes[34]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3180,7 +3241,7 @@ func (x *AgentFetched) String() string {
 func (*AgentFetched) ProtoMessage() {}
 
 func (x *AgentFetched) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[33]
+	mi := &file_keeper_v1_agent_proto_msgTypes[34]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3193,7 +3254,7 @@ func (x *AgentFetched) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentFetched.ProtoReflect.Descriptor instead.
 func (*AgentFetched) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{33}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{34}
 }
 
 func (x *AgentFetched) GetArtefact() *AgentWantedArtefact {
@@ -3241,7 +3302,7 @@ type AgentAbility struct {
 
 func (x *AgentAbility) Reset() {
 	*x = AgentAbility{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[34]
+	mi := &file_keeper_v1_agent_proto_msgTypes[35]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3253,7 +3314,7 @@ func (x *AgentAbility) String() string {
 func (*AgentAbility) ProtoMessage() {}
 
 func (x *AgentAbility) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[34]
+	mi := &file_keeper_v1_agent_proto_msgTypes[35]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3266,7 +3327,7 @@ func (x *AgentAbility) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentAbility.ProtoReflect.Descriptor instead.
 func (*AgentAbility) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{34}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{35}
 }
 
 func (x *AgentAbility) GetFeatures() []string {
@@ -3335,7 +3396,7 @@ type AgentPathList struct {
 
 func (x *AgentPathList) Reset() {
 	*x = AgentPathList{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[35]
+	mi := &file_keeper_v1_agent_proto_msgTypes[36]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3347,7 +3408,7 @@ func (x *AgentPathList) String() string {
 func (*AgentPathList) ProtoMessage() {}
 
 func (x *AgentPathList) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[35]
+	mi := &file_keeper_v1_agent_proto_msgTypes[36]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3360,7 +3421,7 @@ func (x *AgentPathList) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentPathList.ProtoReflect.Descriptor instead.
 func (*AgentPathList) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{35}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{36}
 }
 
 func (x *AgentPathList) GetItems() []string {
@@ -3380,7 +3441,7 @@ type AgentBindingList struct {
 
 func (x *AgentBindingList) Reset() {
 	*x = AgentBindingList{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[36]
+	mi := &file_keeper_v1_agent_proto_msgTypes[37]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3392,7 +3453,7 @@ func (x *AgentBindingList) String() string {
 func (*AgentBindingList) ProtoMessage() {}
 
 func (x *AgentBindingList) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[36]
+	mi := &file_keeper_v1_agent_proto_msgTypes[37]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3405,7 +3466,7 @@ func (x *AgentBindingList) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentBindingList.ProtoReflect.Descriptor instead.
 func (*AgentBindingList) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{36}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{37}
 }
 
 func (x *AgentBindingList) GetItems() []*AgentBinding {
@@ -3427,7 +3488,7 @@ type AgentBinding struct {
 
 func (x *AgentBinding) Reset() {
 	*x = AgentBinding{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[37]
+	mi := &file_keeper_v1_agent_proto_msgTypes[38]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3439,7 +3500,7 @@ func (x *AgentBinding) String() string {
 func (*AgentBinding) ProtoMessage() {}
 
 func (x *AgentBinding) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[37]
+	mi := &file_keeper_v1_agent_proto_msgTypes[38]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3452,7 +3513,7 @@ func (x *AgentBinding) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentBinding.ProtoReflect.Descriptor instead.
 func (*AgentBinding) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{37}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{38}
 }
 
 func (x *AgentBinding) GetKind() AgentBinding_Kind {
@@ -3489,7 +3550,7 @@ type AgentTrialResult struct {
 
 func (x *AgentTrialResult) Reset() {
 	*x = AgentTrialResult{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[38]
+	mi := &file_keeper_v1_agent_proto_msgTypes[39]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3501,7 +3562,7 @@ func (x *AgentTrialResult) String() string {
 func (*AgentTrialResult) ProtoMessage() {}
 
 func (x *AgentTrialResult) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[38]
+	mi := &file_keeper_v1_agent_proto_msgTypes[39]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3514,7 +3575,7 @@ func (x *AgentTrialResult) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentTrialResult.ProtoReflect.Descriptor instead.
 func (*AgentTrialResult) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{38}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{39}
 }
 
 func (x *AgentTrialResult) GetId() string {
@@ -3557,7 +3618,7 @@ type AgentDrain struct {
 
 func (x *AgentDrain) Reset() {
 	*x = AgentDrain{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[39]
+	mi := &file_keeper_v1_agent_proto_msgTypes[40]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3569,7 +3630,7 @@ func (x *AgentDrain) String() string {
 func (*AgentDrain) ProtoMessage() {}
 
 func (x *AgentDrain) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[39]
+	mi := &file_keeper_v1_agent_proto_msgTypes[40]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3582,7 +3643,7 @@ func (x *AgentDrain) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentDrain.ProtoReflect.Descriptor instead.
 func (*AgentDrain) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{39}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{40}
 }
 
 func (x *AgentDrain) GetPath() string {
@@ -3617,7 +3678,7 @@ type AgentLogin struct {
 
 func (x *AgentLogin) Reset() {
 	*x = AgentLogin{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[40]
+	mi := &file_keeper_v1_agent_proto_msgTypes[41]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3629,7 +3690,7 @@ func (x *AgentLogin) String() string {
 func (*AgentLogin) ProtoMessage() {}
 
 func (x *AgentLogin) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[40]
+	mi := &file_keeper_v1_agent_proto_msgTypes[41]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3642,7 +3703,7 @@ func (x *AgentLogin) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentLogin.ProtoReflect.Descriptor instead.
 func (*AgentLogin) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{40}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{41}
 }
 
 func (x *AgentLogin) GetFrom() string {
@@ -3673,7 +3734,7 @@ type AgentLoginAnswer struct {
 
 func (x *AgentLoginAnswer) Reset() {
 	*x = AgentLoginAnswer{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[41]
+	mi := &file_keeper_v1_agent_proto_msgTypes[42]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3685,7 +3746,7 @@ func (x *AgentLoginAnswer) String() string {
 func (*AgentLoginAnswer) ProtoMessage() {}
 
 func (x *AgentLoginAnswer) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[41]
+	mi := &file_keeper_v1_agent_proto_msgTypes[42]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3698,7 +3759,7 @@ func (x *AgentLoginAnswer) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentLoginAnswer.ProtoReflect.Descriptor instead.
 func (*AgentLoginAnswer) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{41}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{42}
 }
 
 func (x *AgentLoginAnswer) GetKind() isAgentLoginAnswer_Kind {
@@ -3752,7 +3813,7 @@ type AgentStack struct {
 
 func (x *AgentStack) Reset() {
 	*x = AgentStack{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[42]
+	mi := &file_keeper_v1_agent_proto_msgTypes[43]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3764,7 +3825,7 @@ func (x *AgentStack) String() string {
 func (*AgentStack) ProtoMessage() {}
 
 func (x *AgentStack) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[42]
+	mi := &file_keeper_v1_agent_proto_msgTypes[43]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3777,7 +3838,7 @@ func (x *AgentStack) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentStack.ProtoReflect.Descriptor instead.
 func (*AgentStack) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{42}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{43}
 }
 
 func (x *AgentStack) GetPath() string {
@@ -3804,7 +3865,7 @@ type ProcessStack struct {
 
 func (x *ProcessStack) Reset() {
 	*x = ProcessStack{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[43]
+	mi := &file_keeper_v1_agent_proto_msgTypes[44]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3816,7 +3877,7 @@ func (x *ProcessStack) String() string {
 func (*ProcessStack) ProtoMessage() {}
 
 func (x *ProcessStack) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[43]
+	mi := &file_keeper_v1_agent_proto_msgTypes[44]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3829,7 +3890,7 @@ func (x *ProcessStack) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ProcessStack.ProtoReflect.Descriptor instead.
 func (*ProcessStack) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{43}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{44}
 }
 
 func (x *ProcessStack) GetInstance() string {
@@ -3893,7 +3954,7 @@ type StackThread struct {
 
 func (x *StackThread) Reset() {
 	*x = StackThread{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[44]
+	mi := &file_keeper_v1_agent_proto_msgTypes[45]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3905,7 +3966,7 @@ func (x *StackThread) String() string {
 func (*StackThread) ProtoMessage() {}
 
 func (x *StackThread) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[44]
+	mi := &file_keeper_v1_agent_proto_msgTypes[45]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3918,7 +3979,7 @@ func (x *StackThread) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StackThread.ProtoReflect.Descriptor instead.
 func (*StackThread) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{44}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{45}
 }
 
 func (x *StackThread) GetCount() uint32 {
@@ -3954,7 +4015,7 @@ type StackFrame struct {
 
 func (x *StackFrame) Reset() {
 	*x = StackFrame{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[45]
+	mi := &file_keeper_v1_agent_proto_msgTypes[46]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3966,7 +4027,7 @@ func (x *StackFrame) String() string {
 func (*StackFrame) ProtoMessage() {}
 
 func (x *StackFrame) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[45]
+	mi := &file_keeper_v1_agent_proto_msgTypes[46]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3979,7 +4040,7 @@ func (x *StackFrame) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StackFrame.ProtoReflect.Descriptor instead.
 func (*StackFrame) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{45}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{46}
 }
 
 func (x *StackFrame) GetName() string {
@@ -4023,7 +4084,7 @@ type KeptExit struct {
 
 func (x *KeptExit) Reset() {
 	*x = KeptExit{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[46]
+	mi := &file_keeper_v1_agent_proto_msgTypes[47]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4035,7 +4096,7 @@ func (x *KeptExit) String() string {
 func (*KeptExit) ProtoMessage() {}
 
 func (x *KeptExit) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[46]
+	mi := &file_keeper_v1_agent_proto_msgTypes[47]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4048,7 +4109,7 @@ func (x *KeptExit) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KeptExit.ProtoReflect.Descriptor instead.
 func (*KeptExit) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{46}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{47}
 }
 
 func (x *KeptExit) GetWallMs() uint64 {
@@ -4138,7 +4199,7 @@ type KeptExitList struct {
 
 func (x *KeptExitList) Reset() {
 	*x = KeptExitList{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[47]
+	mi := &file_keeper_v1_agent_proto_msgTypes[48]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4150,7 +4211,7 @@ func (x *KeptExitList) String() string {
 func (*KeptExitList) ProtoMessage() {}
 
 func (x *KeptExitList) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[47]
+	mi := &file_keeper_v1_agent_proto_msgTypes[48]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4163,7 +4224,7 @@ func (x *KeptExitList) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KeptExitList.ProtoReflect.Descriptor instead.
 func (*KeptExitList) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{47}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{48}
 }
 
 func (x *KeptExitList) GetItems() []*KeptExit {
@@ -4177,10 +4238,16 @@ var File_keeper_v1_agent_proto protoreflect.FileDescriptor
 
 const file_keeper_v1_agent_proto_rawDesc = "" +
 	"\n" +
-	"\x15keeper/v1/agent.proto\x12\tkeeper.v1\"Z\n" +
+	"\x15keeper/v1/agent.proto\x12\tkeeper.v1\"\x86\x01\n" +
 	"\vAgentFollow\x12/\n" +
 	"\afollows\x18\x01 \x03(\v2\x15.keeper.v1.AgentOrderR\afollows\x12\x1a\n" +
-	"\bfeatures\x18\x02 \x03(\tR\bfeatures\"\xde\x01\n" +
+	"\bfeatures\x18\x02 \x03(\tR\bfeatures\x12*\n" +
+	"\x04runs\x18\x03 \x03(\v2\x16.keeper.v1.AgentJobRunR\x04runs\"A\n" +
+	"\vAgentJobRun\x12\x12\n" +
+	"\x04path\x18\x01 \x01(\tR\x04path\x12\x1e\n" +
+	"\n" +
+	"generation\x18\x02 \x01(\x04R\n" +
+	"generation\"\xde\x01\n" +
 	"\fAgentMessage\x12-\n" +
 	"\x05order\x18\x01 \x01(\v2\x15.keeper.v1.AgentOrderH\x00R\x05order\x129\n" +
 	"\tinventory\x18\x02 \x01(\v2\x19.keeper.v1.AgentInventoryH\x00R\tinventory\x123\n" +
@@ -4663,7 +4730,7 @@ func file_keeper_v1_agent_proto_rawDescGZIP() []byte {
 }
 
 var file_keeper_v1_agent_proto_enumTypes = make([]protoimpl.EnumInfo, 9)
-var file_keeper_v1_agent_proto_msgTypes = make([]protoimpl.MessageInfo, 52)
+var file_keeper_v1_agent_proto_msgTypes = make([]protoimpl.MessageInfo, 53)
 var file_keeper_v1_agent_proto_goTypes = []any{
 	(AgentOrder_Want)(0),        // 0: keeper.v1.AgentOrder.Want
 	(AgentOrder_Pin)(0),         // 1: keeper.v1.AgentOrder.Pin
@@ -4675,127 +4742,129 @@ var file_keeper_v1_agent_proto_goTypes = []any{
 	(AgentJobReport_Result)(0),  // 7: keeper.v1.AgentJobReport.Result
 	(AgentBinding_Kind)(0),      // 8: keeper.v1.AgentBinding.Kind
 	(*AgentFollow)(nil),         // 9: keeper.v1.AgentFollow
-	(*AgentMessage)(nil),        // 10: keeper.v1.AgentMessage
-	(*AgentOrder)(nil),          // 11: keeper.v1.AgentOrder
-	(*ProcessCause)(nil),        // 12: keeper.v1.ProcessCause
-	(*AgentProgram)(nil),        // 13: keeper.v1.AgentProgram
-	(*AgentProgramLimits)(nil),  // 14: keeper.v1.AgentProgramLimits
-	(*AgentLogLimits)(nil),      // 15: keeper.v1.AgentLogLimits
-	(*Scalar)(nil),              // 16: keeper.v1.Scalar
-	(*ScalarMap)(nil),           // 17: keeper.v1.ScalarMap
-	(*ScalarList)(nil),          // 18: keeper.v1.ScalarList
-	(*TextMap)(nil),             // 19: keeper.v1.TextMap
-	(*AgentArtefact)(nil),       // 20: keeper.v1.AgentArtefact
-	(*AgentWantedArtefact)(nil), // 21: keeper.v1.AgentWantedArtefact
-	(*AgentJobRules)(nil),       // 22: keeper.v1.AgentJobRules
-	(*AgentHolder)(nil),         // 23: keeper.v1.AgentHolder
-	(*AgentHolderSlot)(nil),     // 24: keeper.v1.AgentHolderSlot
-	(*AgentInventory)(nil),      // 25: keeper.v1.AgentInventory
-	(*AgentTrialList)(nil),      // 26: keeper.v1.AgentTrialList
-	(*AgentTrial)(nil),          // 27: keeper.v1.AgentTrial
-	(*AgentSecrets)(nil),        // 28: keeper.v1.AgentSecrets
-	(*AgentAsk)(nil),            // 29: keeper.v1.AgentAsk
-	(*AgentQuestion)(nil),       // 30: keeper.v1.AgentQuestion
-	(*AgentAnswer)(nil),         // 31: keeper.v1.AgentAnswer
-	(*AgentLogPage)(nil),        // 32: keeper.v1.AgentLogPage
-	(*AgentUsageMap)(nil),       // 33: keeper.v1.AgentUsageMap
-	(*AgentUsage)(nil),          // 34: keeper.v1.AgentUsage
-	(*AgentReport)(nil),         // 35: keeper.v1.AgentReport
-	(*AgentRun)(nil),            // 36: keeper.v1.AgentRun
-	(*AgentSlotHeir)(nil),       // 37: keeper.v1.AgentSlotHeir
-	(*AgentHighMemory)(nil),     // 38: keeper.v1.AgentHighMemory
-	(*AgentExit)(nil),           // 39: keeper.v1.AgentExit
-	(*AgentJobReport)(nil),      // 40: keeper.v1.AgentJobReport
-	(*AgentEndedSession)(nil),   // 41: keeper.v1.AgentEndedSession
-	(*AgentFetched)(nil),        // 42: keeper.v1.AgentFetched
-	(*AgentAbility)(nil),        // 43: keeper.v1.AgentAbility
-	(*AgentPathList)(nil),       // 44: keeper.v1.AgentPathList
-	(*AgentBindingList)(nil),    // 45: keeper.v1.AgentBindingList
-	(*AgentBinding)(nil),        // 46: keeper.v1.AgentBinding
-	(*AgentTrialResult)(nil),    // 47: keeper.v1.AgentTrialResult
-	(*AgentDrain)(nil),          // 48: keeper.v1.AgentDrain
-	(*AgentLogin)(nil),          // 49: keeper.v1.AgentLogin
-	(*AgentLoginAnswer)(nil),    // 50: keeper.v1.AgentLoginAnswer
-	(*AgentStack)(nil),          // 51: keeper.v1.AgentStack
-	(*ProcessStack)(nil),        // 52: keeper.v1.ProcessStack
-	(*StackThread)(nil),         // 53: keeper.v1.StackThread
-	(*StackFrame)(nil),          // 54: keeper.v1.StackFrame
-	(*KeptExit)(nil),            // 55: keeper.v1.KeptExit
-	(*KeptExitList)(nil),        // 56: keeper.v1.KeptExitList
-	nil,                         // 57: keeper.v1.ScalarMap.ItemsEntry
-	nil,                         // 58: keeper.v1.TextMap.ItemsEntry
-	nil,                         // 59: keeper.v1.AgentUsageMap.ItemsEntry
-	nil,                         // 60: keeper.v1.AgentRun.AddressesEntry
+	(*AgentJobRun)(nil),         // 10: keeper.v1.AgentJobRun
+	(*AgentMessage)(nil),        // 11: keeper.v1.AgentMessage
+	(*AgentOrder)(nil),          // 12: keeper.v1.AgentOrder
+	(*ProcessCause)(nil),        // 13: keeper.v1.ProcessCause
+	(*AgentProgram)(nil),        // 14: keeper.v1.AgentProgram
+	(*AgentProgramLimits)(nil),  // 15: keeper.v1.AgentProgramLimits
+	(*AgentLogLimits)(nil),      // 16: keeper.v1.AgentLogLimits
+	(*Scalar)(nil),              // 17: keeper.v1.Scalar
+	(*ScalarMap)(nil),           // 18: keeper.v1.ScalarMap
+	(*ScalarList)(nil),          // 19: keeper.v1.ScalarList
+	(*TextMap)(nil),             // 20: keeper.v1.TextMap
+	(*AgentArtefact)(nil),       // 21: keeper.v1.AgentArtefact
+	(*AgentWantedArtefact)(nil), // 22: keeper.v1.AgentWantedArtefact
+	(*AgentJobRules)(nil),       // 23: keeper.v1.AgentJobRules
+	(*AgentHolder)(nil),         // 24: keeper.v1.AgentHolder
+	(*AgentHolderSlot)(nil),     // 25: keeper.v1.AgentHolderSlot
+	(*AgentInventory)(nil),      // 26: keeper.v1.AgentInventory
+	(*AgentTrialList)(nil),      // 27: keeper.v1.AgentTrialList
+	(*AgentTrial)(nil),          // 28: keeper.v1.AgentTrial
+	(*AgentSecrets)(nil),        // 29: keeper.v1.AgentSecrets
+	(*AgentAsk)(nil),            // 30: keeper.v1.AgentAsk
+	(*AgentQuestion)(nil),       // 31: keeper.v1.AgentQuestion
+	(*AgentAnswer)(nil),         // 32: keeper.v1.AgentAnswer
+	(*AgentLogPage)(nil),        // 33: keeper.v1.AgentLogPage
+	(*AgentUsageMap)(nil),       // 34: keeper.v1.AgentUsageMap
+	(*AgentUsage)(nil),          // 35: keeper.v1.AgentUsage
+	(*AgentReport)(nil),         // 36: keeper.v1.AgentReport
+	(*AgentRun)(nil),            // 37: keeper.v1.AgentRun
+	(*AgentSlotHeir)(nil),       // 38: keeper.v1.AgentSlotHeir
+	(*AgentHighMemory)(nil),     // 39: keeper.v1.AgentHighMemory
+	(*AgentExit)(nil),           // 40: keeper.v1.AgentExit
+	(*AgentJobReport)(nil),      // 41: keeper.v1.AgentJobReport
+	(*AgentEndedSession)(nil),   // 42: keeper.v1.AgentEndedSession
+	(*AgentFetched)(nil),        // 43: keeper.v1.AgentFetched
+	(*AgentAbility)(nil),        // 44: keeper.v1.AgentAbility
+	(*AgentPathList)(nil),       // 45: keeper.v1.AgentPathList
+	(*AgentBindingList)(nil),    // 46: keeper.v1.AgentBindingList
+	(*AgentBinding)(nil),        // 47: keeper.v1.AgentBinding
+	(*AgentTrialResult)(nil),    // 48: keeper.v1.AgentTrialResult
+	(*AgentDrain)(nil),          // 49: keeper.v1.AgentDrain
+	(*AgentLogin)(nil),          // 50: keeper.v1.AgentLogin
+	(*AgentLoginAnswer)(nil),    // 51: keeper.v1.AgentLoginAnswer
+	(*AgentStack)(nil),          // 52: keeper.v1.AgentStack
+	(*ProcessStack)(nil),        // 53: keeper.v1.ProcessStack
+	(*StackThread)(nil),         // 54: keeper.v1.StackThread
+	(*StackFrame)(nil),          // 55: keeper.v1.StackFrame
+	(*KeptExit)(nil),            // 56: keeper.v1.KeptExit
+	(*KeptExitList)(nil),        // 57: keeper.v1.KeptExitList
+	nil,                         // 58: keeper.v1.ScalarMap.ItemsEntry
+	nil,                         // 59: keeper.v1.TextMap.ItemsEntry
+	nil,                         // 60: keeper.v1.AgentUsageMap.ItemsEntry
+	nil,                         // 61: keeper.v1.AgentRun.AddressesEntry
 }
 var file_keeper_v1_agent_proto_depIdxs = []int32{
-	11, // 0: keeper.v1.AgentFollow.follows:type_name -> keeper.v1.AgentOrder
-	11, // 1: keeper.v1.AgentMessage.order:type_name -> keeper.v1.AgentOrder
-	25, // 2: keeper.v1.AgentMessage.inventory:type_name -> keeper.v1.AgentInventory
-	28, // 3: keeper.v1.AgentMessage.secrets:type_name -> keeper.v1.AgentSecrets
-	29, // 4: keeper.v1.AgentMessage.ask:type_name -> keeper.v1.AgentAsk
-	0,  // 5: keeper.v1.AgentOrder.want:type_name -> keeper.v1.AgentOrder.Want
-	13, // 6: keeper.v1.AgentOrder.program:type_name -> keeper.v1.AgentProgram
-	22, // 7: keeper.v1.AgentOrder.job:type_name -> keeper.v1.AgentJobRules
-	23, // 8: keeper.v1.AgentOrder.holder:type_name -> keeper.v1.AgentHolder
-	1,  // 9: keeper.v1.AgentOrder.pin:type_name -> keeper.v1.AgentOrder.Pin
-	12, // 10: keeper.v1.AgentOrder.cause:type_name -> keeper.v1.ProcessCause
-	2,  // 11: keeper.v1.ProcessCause.kind:type_name -> keeper.v1.ProcessCause.Kind
-	20, // 12: keeper.v1.AgentProgram.artefact:type_name -> keeper.v1.AgentArtefact
-	17, // 13: keeper.v1.AgentProgram.env:type_name -> keeper.v1.ScalarMap
-	17, // 14: keeper.v1.AgentProgram.ports:type_name -> keeper.v1.ScalarMap
-	19, // 15: keeper.v1.AgentProgram.render:type_name -> keeper.v1.TextMap
-	3,  // 16: keeper.v1.AgentProgram.on_change:type_name -> keeper.v1.AgentProgram.OnChange
-	18, // 17: keeper.v1.AgentProgram.check:type_name -> keeper.v1.ScalarList
-	14, // 18: keeper.v1.AgentProgram.limits:type_name -> keeper.v1.AgentProgramLimits
-	15, // 19: keeper.v1.AgentProgram.logs:type_name -> keeper.v1.AgentLogLimits
-	57, // 20: keeper.v1.ScalarMap.items:type_name -> keeper.v1.ScalarMap.ItemsEntry
-	16, // 21: keeper.v1.ScalarList.items:type_name -> keeper.v1.Scalar
-	58, // 22: keeper.v1.TextMap.items:type_name -> keeper.v1.TextMap.ItemsEntry
-	4,  // 23: keeper.v1.AgentHolder.state:type_name -> keeper.v1.AgentHolder.State
-	24, // 24: keeper.v1.AgentHolder.slot:type_name -> keeper.v1.AgentHolderSlot
-	21, // 25: keeper.v1.AgentInventory.fetch:type_name -> keeper.v1.AgentWantedArtefact
-	26, // 26: keeper.v1.AgentInventory.trials:type_name -> keeper.v1.AgentTrialList
-	27, // 27: keeper.v1.AgentTrialList.items:type_name -> keeper.v1.AgentTrial
-	13, // 28: keeper.v1.AgentTrial.program:type_name -> keeper.v1.AgentProgram
-	30, // 29: keeper.v1.AgentAsk.question:type_name -> keeper.v1.AgentQuestion
-	5,  // 30: keeper.v1.AgentQuestion.kind:type_name -> keeper.v1.AgentQuestion.Kind
-	32, // 31: keeper.v1.AgentAnswer.logs:type_name -> keeper.v1.AgentLogPage
-	33, // 32: keeper.v1.AgentAnswer.usage:type_name -> keeper.v1.AgentUsageMap
-	56, // 33: keeper.v1.AgentAnswer.exits:type_name -> keeper.v1.KeptExitList
-	59, // 34: keeper.v1.AgentUsageMap.items:type_name -> keeper.v1.AgentUsageMap.ItemsEntry
-	36, // 35: keeper.v1.AgentReport.runs:type_name -> keeper.v1.AgentRun
-	42, // 36: keeper.v1.AgentReport.fetched:type_name -> keeper.v1.AgentFetched
-	43, // 37: keeper.v1.AgentReport.ability:type_name -> keeper.v1.AgentAbility
-	47, // 38: keeper.v1.AgentReport.trials:type_name -> keeper.v1.AgentTrialResult
-	6,  // 39: keeper.v1.AgentRun.state:type_name -> keeper.v1.AgentRun.State
-	60, // 40: keeper.v1.AgentRun.addresses:type_name -> keeper.v1.AgentRun.AddressesEntry
-	39, // 41: keeper.v1.AgentRun.exits:type_name -> keeper.v1.AgentExit
-	40, // 42: keeper.v1.AgentRun.job:type_name -> keeper.v1.AgentJobReport
-	41, // 43: keeper.v1.AgentRun.ended:type_name -> keeper.v1.AgentEndedSession
-	12, // 44: keeper.v1.AgentRun.cause:type_name -> keeper.v1.ProcessCause
-	38, // 45: keeper.v1.AgentRun.high_memory:type_name -> keeper.v1.AgentHighMemory
-	37, // 46: keeper.v1.AgentRun.slot_heir:type_name -> keeper.v1.AgentSlotHeir
-	12, // 47: keeper.v1.AgentExit.cause:type_name -> keeper.v1.ProcessCause
-	7,  // 48: keeper.v1.AgentJobReport.result:type_name -> keeper.v1.AgentJobReport.Result
-	12, // 49: keeper.v1.AgentJobReport.cause:type_name -> keeper.v1.ProcessCause
-	12, // 50: keeper.v1.AgentEndedSession.cause:type_name -> keeper.v1.ProcessCause
-	21, // 51: keeper.v1.AgentFetched.artefact:type_name -> keeper.v1.AgentWantedArtefact
-	45, // 52: keeper.v1.AgentAbility.bindings:type_name -> keeper.v1.AgentBindingList
-	44, // 53: keeper.v1.AgentAbility.exits:type_name -> keeper.v1.AgentPathList
-	46, // 54: keeper.v1.AgentBindingList.items:type_name -> keeper.v1.AgentBinding
-	8,  // 55: keeper.v1.AgentBinding.kind:type_name -> keeper.v1.AgentBinding.Kind
-	53, // 56: keeper.v1.ProcessStack.threads:type_name -> keeper.v1.StackThread
-	54, // 57: keeper.v1.StackThread.frames:type_name -> keeper.v1.StackFrame
-	52, // 58: keeper.v1.KeptExit.stack:type_name -> keeper.v1.ProcessStack
-	12, // 59: keeper.v1.KeptExit.cause:type_name -> keeper.v1.ProcessCause
-	55, // 60: keeper.v1.KeptExitList.items:type_name -> keeper.v1.KeptExit
-	16, // 61: keeper.v1.ScalarMap.ItemsEntry.value:type_name -> keeper.v1.Scalar
-	34, // 62: keeper.v1.AgentUsageMap.ItemsEntry.value:type_name -> keeper.v1.AgentUsage
-	63, // [63:63] is the sub-list for method output_type
-	63, // [63:63] is the sub-list for method input_type
-	63, // [63:63] is the sub-list for extension type_name
-	63, // [63:63] is the sub-list for extension extendee
-	0,  // [0:63] is the sub-list for field type_name
+	12, // 0: keeper.v1.AgentFollow.follows:type_name -> keeper.v1.AgentOrder
+	10, // 1: keeper.v1.AgentFollow.runs:type_name -> keeper.v1.AgentJobRun
+	12, // 2: keeper.v1.AgentMessage.order:type_name -> keeper.v1.AgentOrder
+	26, // 3: keeper.v1.AgentMessage.inventory:type_name -> keeper.v1.AgentInventory
+	29, // 4: keeper.v1.AgentMessage.secrets:type_name -> keeper.v1.AgentSecrets
+	30, // 5: keeper.v1.AgentMessage.ask:type_name -> keeper.v1.AgentAsk
+	0,  // 6: keeper.v1.AgentOrder.want:type_name -> keeper.v1.AgentOrder.Want
+	14, // 7: keeper.v1.AgentOrder.program:type_name -> keeper.v1.AgentProgram
+	23, // 8: keeper.v1.AgentOrder.job:type_name -> keeper.v1.AgentJobRules
+	24, // 9: keeper.v1.AgentOrder.holder:type_name -> keeper.v1.AgentHolder
+	1,  // 10: keeper.v1.AgentOrder.pin:type_name -> keeper.v1.AgentOrder.Pin
+	13, // 11: keeper.v1.AgentOrder.cause:type_name -> keeper.v1.ProcessCause
+	2,  // 12: keeper.v1.ProcessCause.kind:type_name -> keeper.v1.ProcessCause.Kind
+	21, // 13: keeper.v1.AgentProgram.artefact:type_name -> keeper.v1.AgentArtefact
+	18, // 14: keeper.v1.AgentProgram.env:type_name -> keeper.v1.ScalarMap
+	18, // 15: keeper.v1.AgentProgram.ports:type_name -> keeper.v1.ScalarMap
+	20, // 16: keeper.v1.AgentProgram.render:type_name -> keeper.v1.TextMap
+	3,  // 17: keeper.v1.AgentProgram.on_change:type_name -> keeper.v1.AgentProgram.OnChange
+	19, // 18: keeper.v1.AgentProgram.check:type_name -> keeper.v1.ScalarList
+	15, // 19: keeper.v1.AgentProgram.limits:type_name -> keeper.v1.AgentProgramLimits
+	16, // 20: keeper.v1.AgentProgram.logs:type_name -> keeper.v1.AgentLogLimits
+	58, // 21: keeper.v1.ScalarMap.items:type_name -> keeper.v1.ScalarMap.ItemsEntry
+	17, // 22: keeper.v1.ScalarList.items:type_name -> keeper.v1.Scalar
+	59, // 23: keeper.v1.TextMap.items:type_name -> keeper.v1.TextMap.ItemsEntry
+	4,  // 24: keeper.v1.AgentHolder.state:type_name -> keeper.v1.AgentHolder.State
+	25, // 25: keeper.v1.AgentHolder.slot:type_name -> keeper.v1.AgentHolderSlot
+	22, // 26: keeper.v1.AgentInventory.fetch:type_name -> keeper.v1.AgentWantedArtefact
+	27, // 27: keeper.v1.AgentInventory.trials:type_name -> keeper.v1.AgentTrialList
+	28, // 28: keeper.v1.AgentTrialList.items:type_name -> keeper.v1.AgentTrial
+	14, // 29: keeper.v1.AgentTrial.program:type_name -> keeper.v1.AgentProgram
+	31, // 30: keeper.v1.AgentAsk.question:type_name -> keeper.v1.AgentQuestion
+	5,  // 31: keeper.v1.AgentQuestion.kind:type_name -> keeper.v1.AgentQuestion.Kind
+	33, // 32: keeper.v1.AgentAnswer.logs:type_name -> keeper.v1.AgentLogPage
+	34, // 33: keeper.v1.AgentAnswer.usage:type_name -> keeper.v1.AgentUsageMap
+	57, // 34: keeper.v1.AgentAnswer.exits:type_name -> keeper.v1.KeptExitList
+	60, // 35: keeper.v1.AgentUsageMap.items:type_name -> keeper.v1.AgentUsageMap.ItemsEntry
+	37, // 36: keeper.v1.AgentReport.runs:type_name -> keeper.v1.AgentRun
+	43, // 37: keeper.v1.AgentReport.fetched:type_name -> keeper.v1.AgentFetched
+	44, // 38: keeper.v1.AgentReport.ability:type_name -> keeper.v1.AgentAbility
+	48, // 39: keeper.v1.AgentReport.trials:type_name -> keeper.v1.AgentTrialResult
+	6,  // 40: keeper.v1.AgentRun.state:type_name -> keeper.v1.AgentRun.State
+	61, // 41: keeper.v1.AgentRun.addresses:type_name -> keeper.v1.AgentRun.AddressesEntry
+	40, // 42: keeper.v1.AgentRun.exits:type_name -> keeper.v1.AgentExit
+	41, // 43: keeper.v1.AgentRun.job:type_name -> keeper.v1.AgentJobReport
+	42, // 44: keeper.v1.AgentRun.ended:type_name -> keeper.v1.AgentEndedSession
+	13, // 45: keeper.v1.AgentRun.cause:type_name -> keeper.v1.ProcessCause
+	39, // 46: keeper.v1.AgentRun.high_memory:type_name -> keeper.v1.AgentHighMemory
+	38, // 47: keeper.v1.AgentRun.slot_heir:type_name -> keeper.v1.AgentSlotHeir
+	13, // 48: keeper.v1.AgentExit.cause:type_name -> keeper.v1.ProcessCause
+	7,  // 49: keeper.v1.AgentJobReport.result:type_name -> keeper.v1.AgentJobReport.Result
+	13, // 50: keeper.v1.AgentJobReport.cause:type_name -> keeper.v1.ProcessCause
+	13, // 51: keeper.v1.AgentEndedSession.cause:type_name -> keeper.v1.ProcessCause
+	22, // 52: keeper.v1.AgentFetched.artefact:type_name -> keeper.v1.AgentWantedArtefact
+	46, // 53: keeper.v1.AgentAbility.bindings:type_name -> keeper.v1.AgentBindingList
+	45, // 54: keeper.v1.AgentAbility.exits:type_name -> keeper.v1.AgentPathList
+	47, // 55: keeper.v1.AgentBindingList.items:type_name -> keeper.v1.AgentBinding
+	8,  // 56: keeper.v1.AgentBinding.kind:type_name -> keeper.v1.AgentBinding.Kind
+	54, // 57: keeper.v1.ProcessStack.threads:type_name -> keeper.v1.StackThread
+	55, // 58: keeper.v1.StackThread.frames:type_name -> keeper.v1.StackFrame
+	53, // 59: keeper.v1.KeptExit.stack:type_name -> keeper.v1.ProcessStack
+	13, // 60: keeper.v1.KeptExit.cause:type_name -> keeper.v1.ProcessCause
+	56, // 61: keeper.v1.KeptExitList.items:type_name -> keeper.v1.KeptExit
+	17, // 62: keeper.v1.ScalarMap.ItemsEntry.value:type_name -> keeper.v1.Scalar
+	35, // 63: keeper.v1.AgentUsageMap.ItemsEntry.value:type_name -> keeper.v1.AgentUsage
+	64, // [64:64] is the sub-list for method output_type
+	64, // [64:64] is the sub-list for method input_type
+	64, // [64:64] is the sub-list for extension type_name
+	64, // [64:64] is the sub-list for extension extendee
+	0,  // [0:64] is the sub-list for field type_name
 }
 
 func init() { file_keeper_v1_agent_proto_init() }
@@ -4803,57 +4872,57 @@ func file_keeper_v1_agent_proto_init() {
 	if File_keeper_v1_agent_proto != nil {
 		return
 	}
-	file_keeper_v1_agent_proto_msgTypes[1].OneofWrappers = []any{
+	file_keeper_v1_agent_proto_msgTypes[2].OneofWrappers = []any{
 		(*AgentMessage_Order)(nil),
 		(*AgentMessage_Inventory)(nil),
 		(*AgentMessage_Secrets)(nil),
 		(*AgentMessage_Ask)(nil),
 	}
-	file_keeper_v1_agent_proto_msgTypes[2].OneofWrappers = []any{}
 	file_keeper_v1_agent_proto_msgTypes[3].OneofWrappers = []any{}
 	file_keeper_v1_agent_proto_msgTypes[4].OneofWrappers = []any{}
 	file_keeper_v1_agent_proto_msgTypes[5].OneofWrappers = []any{}
 	file_keeper_v1_agent_proto_msgTypes[6].OneofWrappers = []any{}
-	file_keeper_v1_agent_proto_msgTypes[7].OneofWrappers = []any{
+	file_keeper_v1_agent_proto_msgTypes[7].OneofWrappers = []any{}
+	file_keeper_v1_agent_proto_msgTypes[8].OneofWrappers = []any{
 		(*Scalar_Text)(nil),
 		(*Scalar_Number)(nil),
 		(*Scalar_Flag)(nil),
 	}
-	file_keeper_v1_agent_proto_msgTypes[11].OneofWrappers = []any{}
 	file_keeper_v1_agent_proto_msgTypes[12].OneofWrappers = []any{}
 	file_keeper_v1_agent_proto_msgTypes[13].OneofWrappers = []any{}
 	file_keeper_v1_agent_proto_msgTypes[14].OneofWrappers = []any{}
-	file_keeper_v1_agent_proto_msgTypes[16].OneofWrappers = []any{}
-	file_keeper_v1_agent_proto_msgTypes[21].OneofWrappers = []any{}
-	file_keeper_v1_agent_proto_msgTypes[22].OneofWrappers = []any{
+	file_keeper_v1_agent_proto_msgTypes[15].OneofWrappers = []any{}
+	file_keeper_v1_agent_proto_msgTypes[17].OneofWrappers = []any{}
+	file_keeper_v1_agent_proto_msgTypes[22].OneofWrappers = []any{}
+	file_keeper_v1_agent_proto_msgTypes[23].OneofWrappers = []any{
 		(*AgentAnswer_Error)(nil),
 		(*AgentAnswer_Logs)(nil),
 		(*AgentAnswer_Usage)(nil),
 		(*AgentAnswer_Exits)(nil),
 		(*AgentAnswer_WallMs)(nil),
 	}
-	file_keeper_v1_agent_proto_msgTypes[25].OneofWrappers = []any{}
 	file_keeper_v1_agent_proto_msgTypes[26].OneofWrappers = []any{}
 	file_keeper_v1_agent_proto_msgTypes[27].OneofWrappers = []any{}
-	file_keeper_v1_agent_proto_msgTypes[30].OneofWrappers = []any{}
+	file_keeper_v1_agent_proto_msgTypes[28].OneofWrappers = []any{}
 	file_keeper_v1_agent_proto_msgTypes[31].OneofWrappers = []any{}
 	file_keeper_v1_agent_proto_msgTypes[32].OneofWrappers = []any{}
 	file_keeper_v1_agent_proto_msgTypes[33].OneofWrappers = []any{}
 	file_keeper_v1_agent_proto_msgTypes[34].OneofWrappers = []any{}
-	file_keeper_v1_agent_proto_msgTypes[38].OneofWrappers = []any{}
-	file_keeper_v1_agent_proto_msgTypes[40].OneofWrappers = []any{}
-	file_keeper_v1_agent_proto_msgTypes[41].OneofWrappers = []any{
+	file_keeper_v1_agent_proto_msgTypes[35].OneofWrappers = []any{}
+	file_keeper_v1_agent_proto_msgTypes[39].OneofWrappers = []any{}
+	file_keeper_v1_agent_proto_msgTypes[41].OneofWrappers = []any{}
+	file_keeper_v1_agent_proto_msgTypes[42].OneofWrappers = []any{
 		(*AgentLoginAnswer_Login)(nil),
 		(*AgentLoginAnswer_Error)(nil),
 	}
-	file_keeper_v1_agent_proto_msgTypes[46].OneofWrappers = []any{}
+	file_keeper_v1_agent_proto_msgTypes[47].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{TypeRegistry: types,
 		File: protoimpl.DescBuilder{FileRegistry: files,
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_keeper_v1_agent_proto_rawDesc), len(file_keeper_v1_agent_proto_rawDesc)),
 			NumEnums:      9,
-			NumMessages:   52,
+			NumMessages:   53,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

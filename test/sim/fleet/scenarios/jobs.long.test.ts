@@ -1,6 +1,7 @@
 import { describe, expect, test, vi } from 'vitest'
 import { limits } from '../../../../keeper/src/base/limits.js'
 import { tokenHash } from '../../../../keeper/src/model/records/access.js'
+import { rollBack } from '../../archivist.js'
 import { AgentHost } from '../agent-host.js'
 import { ROLE_FILE, version } from '../room.js'
 import { backUp, openScene } from './scene.js'
@@ -244,6 +245,16 @@ describe('a job that may have finished does not run again', () => {
     await fleet.pass(20_000)
     expect([starts.length, await runs()]).toMatchObject([1, [{ result: 'unknown' }]])
     await restart()
+    await started(2)
+  })
+
+  test("after the keepers' history went back behind its firing", async () => {
+    const { fleet, starts, started, recorded, results } = await open('*/3 * * * *')
+    const rolledBack = await backUp(fleet, rollBack)
+    await recorded(1)
+    await fleet.pass(1_000)
+    await rolledBack()
+    expect([starts.length, await results()]).toEqual([1, ['succeeded 1']])
     await started(2)
   })
 

@@ -60,7 +60,7 @@ export async function openScene(files: Files, seed = 1): Promise<Scene> {
 }
 
 /** Saves a snapshot. The result loses all keepers, and goes on from it. */
-export async function backUp(fleet: Scene): Promise<() => Promise<void>> {
+export async function backUp(fleet: Scene, goBack = restore): Promise<() => Promise<void>> {
   const { keepers } = fleet
   const acknowledged = () => ({ userRevision: 0, systemRevision: 0 })
   const over = () => archivist.saved.length > 0
@@ -69,7 +69,7 @@ export async function backUp(fleet: Scene): Promise<() => Promise<void>> {
   return async () => {
     for (const process of keepers.processes) process.depart()
     await fleet.pass(1_000)
-    await restore(keepers, archivist.saved[0] as Parameters<typeof restore>[1], MEMBERS)
+    await goBack(keepers, archivist.saved[0] as Parameters<typeof restore>[1], MEMBERS)
     await fleet.settle(() => keepers.unwell())
     await fleet.pass(40_000)
   }
