@@ -23,12 +23,13 @@ export function writeJobRuns(
   path: string,
   before: PlacementRecord,
   next: PlacementRecord | undefined,
-  isRestore: boolean,
+  isAdopted: boolean,
 ): void {
   if (tx.store.clusterVersion() < jobRunsSince) return
   const records = (['last', 'skipped'] as const).flatMap((key) =>
     JSON.stringify(next?.job?.[key]) === JSON.stringify(before.job?.[key]) ? [] : (next?.job?.[key] ?? []),
   )
+  const isRestore = isAdopted || (next !== undefined && next.storeEpoch !== before.storeEpoch)
   // `isDue` is true during a run. The run continues, unless a restore replaced it with another generation.
   const continues = next?.job?.isDue === true && !(isRestore && next.generation !== before.generation)
   // jobs.ts records runs that end normally. Here the instance was removed, or the run had ended before a restore.

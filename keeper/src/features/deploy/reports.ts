@@ -63,12 +63,15 @@ export async function takeReports(
   })
 }
 
-/** Writes a placement and updates the records that depend on it. An undefined `next` removes the instance. */
+/**
+ * Writes a placement and updates the records that depend on it. An undefined `next` removes the instance.
+ * `isAdopted` says that `next` comes from an agent's order, which the keepers had lost.
+ */
 export function writePlacement(
   tx: Tx,
   path: string,
   next: PlacementRecord | undefined,
-  { isRestore = false } = {},
+  { isAdopted = false } = {},
 ): void {
   const before = tx.get('placement', path)
   const credential = readRecord(tx.store, namespace, 'run', path)?.record.credential
@@ -88,7 +91,7 @@ export function writePlacement(
       about: role,
     })
   }
-  if (before?.job) writeJobRuns(tx, path, before, next, isRestore)
+  if (before?.job) writeJobRuns(tx, path, before, next, isAdopted)
   if (next?.host && next.program.data && !tx.get('pin', path)) {
     const isMade = readRecord(tx.store, namespace, 'ability', next.host)?.record.data.includes(path)
     tx.set('pin', path, { v: 1, host: next.host, ...(isMade && { isMade }) })

@@ -98,7 +98,7 @@ export async function adopt(actor: Actor, claimant: Agent, follows: readonly Ord
         const pin = order.program.data && !next.stray && tx.get('pin', order.path)
         if (pin && pin.host !== claimant.host) tx.set('pin', order.path, { v: 1, host: claimant.host })
         const claimedWallMs = order.program.onChange === 'restart' ? tx.wallMs : undefined
-        writePlacement(tx, order.path, { ...next, storeEpoch, claimedWallMs }, { isRestore: true })
+        writePlacement(tx, order.path, { ...next, storeEpoch, claimedWallMs }, { isAdopted: true })
         return !isSame && next.keptRevision !== undefined
       })
       if (kept.length > 0) pauseForRestore(tx)
@@ -142,12 +142,7 @@ export async function confirm(actor: Actor, host: string, paths: readonly string
         const before = tx.get('placement', path)
         if (before?.host !== host || !isFromBeforeRestore(before, storeEpoch)) continue
         const job = before.job && { isDue: false, afterWallMs: tx.wallMs }
-        writePlacement(
-          tx,
-          path,
-          { ...before, job, storeEpoch, ...(job && { restart: undefined }) },
-          { isRestore: true },
-        )
+        writePlacement(tx, path, { ...before, job, storeEpoch, ...(job && { restart: undefined }) })
       }
     })
 }
