@@ -23,7 +23,8 @@ interface HidingParts extends Actor {
 
 /**
  * A member's callers have the change when it says so. Without its word they have the change only once they have left
- * it, and the log shows that: each session record names the member with its stream.
+ * it. The log shows that for sessions, whose records name the member with their stream. A member that is cut off sends
+ * its other callers away, which takes it `limits.callersSentAwayMs`.
  */
 export class Hiding implements Controller {
   readonly name = 'sessions of members'
@@ -108,14 +109,18 @@ export class Hiding implements Controller {
     }
   }
 
-  /** Asks the members in rounds. After each it yields those that have neither confirmed nor lost all their sessions. */
+  /** Asks the members in rounds. After each it yields those that have not confirmed, and may still have callers. */
   async *#unconfirmedMembers(revision: number, signal: AbortSignal): AsyncGenerator<readonly number[]> {
     const { member, clock } = this.#parts
+    const beganAt = clock.monotonic()
     const confirmed = new Set<number>()
-    const left = (): number[] => [...this.#sessionCounts.keys()].filter((id) => !confirmed.has(id))
+    const left = (): number[] => {
+      const isEarly = clock.monotonic() - beganAt < limits.callersSentAwayMs
+      const ids = [...this.#sessionCounts.keys(), ...(isEarly ? this.#mayServeOthers() : [])]
+      return [...new Set(ids)].filter((id) => !confirmed.has(id))
+    }
     const ask = (id: number): Promise<unknown> =>
       this.#seen.at(id, revision, limits.hiddenAskMs).then(() => confirmed.add(id))
-    // A member without sessions is asked once, for its callers over HTTP.
     const reachable = otherMembers(member).flatMap(({ id, active }) => (active ? id : []))
     await Promise.allSettled([...new Set([...reachable, ...left()])].map(ask))
     while (left().length > 0) {
@@ -123,6 +128,17 @@ export class Hiding implements Controller {
       await delay(clock, limits.hiddenAskPauseMs, signal)
       await Promise.allSettled(left().map(ask))
     }
+  }
+
+  /** The members that may have callers over HTTP or ZooKeeper's protocol, which no record names. */
+  #mayServeOthers(): number[] {
+    const { member } = this.#parts
+    // Two followers hear from each other only when they compare their clocks.
+    const quietMs = member.status().role === 'leader' ? 0 : limits.clockCompareMs
+    return member.memberList().flatMap(({ id, active, silentMs = Number.POSITIVE_INFINITY, trouble }) => {
+      const hasSentAway = trouble?.clients === 'refused' || trouble?.kind === 'keeper-cut-off'
+      return !hasSentAway && (active || silentMs - quietMs < limits.callersSentAwayMs) ? id : []
+    })
   }
 
   #count(member: number, change: 1 | -1): void {

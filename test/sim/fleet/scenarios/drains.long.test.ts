@@ -92,6 +92,19 @@ test('a drain names the keeper that it waits for, and begins with a warning at i
   expect(unconfirmed()).toEqual([expect.stringContaining(`${sick.name} did not confirm`)])
 })
 
+test('a drain waits until a keeper that is cut off has sent its callers without a session away', async () => {
+  const fleet = await openFleet()
+  const [sick, other] = fleet.keepers.processes.filter((one) => one !== fleet.leader)
+  const clientsOfSick = () => sick.member.status().trouble?.clients
+  const room = await roomAt(fleet, other, 'a', clientsOfSick)
+  for (const { id } of [fleet.leader, other]) {
+    fleet.keepers.network.cut(id, sick.id)
+    fleet.keepers.network.cut(sick.id, id)
+  }
+  expect(await room.leave()).toBeLessThan(limits.callersSentAwayMs + 1_500)
+  expect([room.drains[0].pickers, room.unconfirmed()]).toEqual(['move', []])
+})
+
 test('a keeper that its callers have left holds up no drain', async () => {
   const fleet = await openFleet()
   await callersOf(fleet)
