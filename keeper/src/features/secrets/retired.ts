@@ -4,7 +4,7 @@
  */
 
 import type { SealingKeys } from '../../base/sealing.js'
-import { readPaths } from '../../model/read.js'
+import { readPaths, readRecord } from '../../model/read.js'
 import { retiredSince, secretContext, withRetired } from '../../model/records/secret.js'
 import { type Actor, type Tx, transact } from '../../runtime/transact.js'
 
@@ -12,7 +12,12 @@ import { type Actor, type Tx, transact } from '../../runtime/transact.js'
 export function retire(tx: Tx, name: string): void {
   const stored = tx.get('secret', name)
   if (!stored || tx.store.clusterVersion() < retiredSince) return
-  tx.set('retired', name, { v: 1, values: withRetired(tx.get('retired', name)?.values, stored, tx.wallMs) })
+  const revisions = [
+    readRecord(tx.store, tx.namespace, 'secret', name)?.modRevision ?? 0,
+    tx.store.revision('system'),
+  ] as const
+  const values = withRetired(tx.get('retired', name)?.values, stored, { untilWallMs: tx.wallMs, revisions })
+  tx.set('retired', name, { v: 1, values })
 }
 
 /** Re-encrypts the former values with the newest key. A value whose key is gone is dropped. */

@@ -22,6 +22,8 @@ export interface RetiredValue {
   readonly sealed: Sealed
   readonly fromWallMs: number
   readonly untilWallMs: number
+  /** The same period in revisions, which keep their order if the time steps back. Absent up to 0.12.0. */
+  readonly revisions?: readonly [from: number, until: number]
 }
 
 /** `/<ns>/retired/<name>`: a secret's former values, oldest first. They are kept only to mask them in reported text. */
@@ -34,9 +36,9 @@ export interface RetiredRecord {
 export function withRetired(
   before: readonly RetiredValue[] | undefined,
   ended: SecretRecord,
-  wallMs: number,
+  end: Pick<RetiredValue, 'untilWallMs' | 'revisions'>,
 ): RetiredValue[] {
-  const values = [...(before ?? []), { sealed: ended.sealed, fromWallMs: ended.wallMs, untilWallMs: wallMs }]
+  const values = [...(before ?? []), { sealed: ended.sealed, fromWallMs: ended.wallMs, ...end }]
   while (values.length > limits.retiredValuesMax || JSON.stringify(values).length > limits.retiredBytesMax)
     values.shift()
   return values

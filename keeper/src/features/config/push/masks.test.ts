@@ -100,6 +100,17 @@ test('every keeper masks the values that a process may still hold: rotated, no l
   expect(masked(text, labels, fresh({ sealingKeys: readSealingKeys(newer, systemRandom) }))).toBe('*** *** ***')
 })
 
+test('a value that is rotated after the time has stepped back stays masked', async () => {
+  const { clock, put, publish, masked } = open()
+  await put('pw', 'first-value')
+  await publish({ 'push/room': { value: '${secret:pw}' } })
+  const steppedBackMs = clock.wall() - 3_600_000
+  clock.wall = () => steppedBackMs
+  await put('pw', 'second-value')
+  await publish({ 'push/room': { value: 'plain' } })
+  expect(masked('first-value second-value')).toBe('*** ***')
+})
+
 test('before cluster version 10 no former value is stored, and a keeper masks those that it has seen', async () => {
   const { hub, member, put, publish, masked } = open(9)
   await put('pw', 'first-value')

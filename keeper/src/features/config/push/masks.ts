@@ -13,7 +13,7 @@ import { DEFAULT_NAMESPACE, decodeRecord } from '../../../model/records.js'
 import type { Member } from '../../../node/types.js'
 import { type RecordChange, watchRecords } from '../../../runtime/record-watch.js'
 import type { Masking } from '../../../session/wire/free-text.js'
-import { SecretUses } from './secret-uses.js'
+import { SecretUses, type Use } from './secret-uses.js'
 import type { SecretValues } from './secret-values.js'
 
 type Labels = Readonly<Record<string, string>>
@@ -94,9 +94,7 @@ class NamespaceMasks {
     return cached(this.#byLabels, JSON.stringify(labels), limits.maskedProcessesMax, () => {
       const values = labels
         .flatMap((one) => this.#uses.of(one))
-        .flatMap(({ secret, fromMs, untilMs }) =>
-          this.#valuesOf(secret).filter((value) => value.fromWallMs <= untilMs && value.untilWallMs >= fromMs),
-        )
+        .flatMap((use) => this.#valuesOf(use.secret).filter((value) => overlaps(value, use)))
       // Each encryption has its own nonce, so the nonce identifies a value without decrypting it.
       const distinct = new Map(values.map((value) => [value.sealed.nonce, value]))
       const key = [...distinct.keys()].sort().join()
@@ -125,17 +123,23 @@ class NamespaceMasks {
     if (prevKv && member.store.clusterVersion() < retiredSince)
       this.#unstored.set(
         path,
-        withRetired(this.#unstored.get(path), decodeRecord('secret', prevKv.value), clock.wall()),
+        withRetired(this.#unstored.get(path), decodeRecord('secret', prevKv.value), { untilWallMs: clock.wall() }),
       )
   }
 
   #valuesOf(secret: string): SecretValue[] {
     const { store } = this.#deps.member
-    const present = readRecord(store, this.#namespace, 'secret', secret)?.record
+    const present = readRecord(store, this.#namespace, 'secret', secret)
+    const current = present && {
+      sealed: present.record.sealed,
+      fromWallMs: present.record.wallMs,
+      untilWallMs: FOREVER,
+      revisions: [present.modRevision, FOREVER] as const,
+    }
     return [
       ...(this.#unstored.get(secret) ?? []),
       ...(readRecord(store, this.#namespace, 'retired', secret)?.record.values ?? []),
-      ...(present ? [{ sealed: present.sealed, fromWallMs: present.wallMs, untilWallMs: FOREVER }] : []),
+      ...(current ? [current] : []),
     ].map((value) => ({ ...value, secret }))
   }
 
@@ -160,6 +164,12 @@ class NamespaceMasks {
       return asKeeperError(thrown)
     }
   }
+}
+
+/** True if a value was current during a use. Times also cover a rollout, and revisions a time that has stepped back. */
+function overlaps({ fromWallMs, untilWallMs, revisions }: SecretValue, use: Use): boolean {
+  if (fromWallMs <= use.untilMs && untilWallMs >= use.fromMs) return true
+  return revisions !== undefined && revisions[0] <= use.untilRevision && revisions[1] >= use.fromRevision
 }
 
 function cached<Made>(known: Map<string, Made>, key: string, sizeMax: number, make: () => Made): Made {

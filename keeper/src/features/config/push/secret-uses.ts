@@ -16,6 +16,9 @@ export interface Use {
   readonly secret: string
   readonly fromMs: number
   readonly untilMs: number
+  /** The revisions of the publishes that began and ended it. */
+  readonly fromRevision: number
+  readonly untilRevision: number
   /** True if the secret is the login for the role's artefact URL, which only the agent gets. */
   readonly isLogin: boolean
 }
@@ -24,8 +27,9 @@ export interface Use {
 interface Period {
   readonly record: ConfigRecord
   readonly fromMs: number
+  readonly fromRevision: number
   /** The revision that ended it. */
-  next?: { readonly record: ConfigRecord; readonly wallMs: number }
+  next?: { readonly record: ConfigRecord; readonly wallMs: number; readonly revision: number }
   /** Cache of the secrets that each variant names, by the variant's hash. */
   readonly named: Map<string, readonly string[]>
 }
@@ -68,7 +72,9 @@ export class SecretUses {
       periods.flatMap((period) => {
         const isLogin = name === roleFile
         const secrets = isLogin ? namesOf(period.record) : this.#named(period, labels)
-        return secrets.map((secret) => ({ secret, fromMs: period.fromMs, untilMs: this.#endOf(period), isLogin }))
+        const { fromMs, fromRevision, next } = period
+        const span = { fromMs, fromRevision, untilRevision: next?.revision ?? Number.POSITIVE_INFINITY }
+        return secrets.map((secret) => ({ secret, ...span, untilMs: this.#endOf(period), isLogin }))
       }),
     )
   }
@@ -97,16 +103,16 @@ export class SecretUses {
     const revisions = kvs
       // The revision after one with secrets is kept too, because it ends that period.
       .filter(({ value }, at) => contains(value, '"secrets"') || contains(kvs[at - 1]?.value, '"secrets"'))
-      .map(({ value }) => decodeRecord('history', value))
-      .flatMap(({ config, wallMs }) => (config.name === name ? [{ record: config, wallMs }] : []))
+      .map(({ value, createRevision }) => ({ ...decodeRecord('history', value), revision: createRevision }))
+      .flatMap(({ config, wallMs, revision }) => (config.name === name ? [{ record: config, wallMs, revision }] : []))
     // Add the live record, because the history of a config that has not changed for a long time is deleted.
-    if (live) revisions.push({ record: live, wallMs: revisions.at(-1)?.wallMs ?? 0 })
+    if (live) revisions.push({ wallMs: 0, revision: 0, ...revisions.at(-1), record: live })
     const periods: Period[] = []
-    for (const { record, wallMs } of revisions) {
+    for (const { record, wallMs, revision } of revisions) {
       const open = periods.at(-1)?.next ? undefined : periods.at(-1)
       if (open && shapeOf(open.record) === shapeOf(record)) continue
-      if (open) open.next = { record, wallMs }
-      if (namesOf(record).length > 0) periods.push({ record, fromMs: wallMs, named: new Map() })
+      if (open) open.next = { record, wallMs, revision }
+      if (namesOf(record).length > 0) periods.push({ record, fromMs: wallMs, fromRevision: revision, named: new Map() })
     }
     if (periods.length > 0) this.#periods.set(name, periods.slice(-limits.maskedRevisionsMax))
     else this.#periods.delete(name)
