@@ -134,7 +134,7 @@ func (s *Session) serve(st *Stream) {
 	st.close()
 	<-written
 	s.handler.Lost()
-	if err == errRenewed {
+	if s.isRenewing = err == errRenewed; s.isRenewing {
 		s.log.Info("connecting with the renewed token or certificate")
 	} else if ended == nil {
 		s.log.Warn("lost the keeper", "endpoint", st.endpoint, "error", err)

@@ -94,6 +94,7 @@ type Session struct {
 	hadSession     bool
 	seenRevision   uint64 // the greatest revision of the last welcome and the pushes since
 	requestedDelay time.Duration
+	isRenewing     bool             // the last stream ended for a renewed token or certificate
 	broken         string           // the endpoint whose stream ended last
 	failures       map[string]error // by endpoint, in this round of connection attempts
 	timedOut       bool             // an endpoint of this round did not answer
@@ -174,6 +175,11 @@ func (s *Session) run() {
 
 // pause waits before the next round. A caller that begins to wait shortens a long wait.
 func (s *Session) pause(rounds int) {
+	// Callers do not pick the process until it is back.
+	if s.isRenewing {
+		s.isRenewing = false
+		return
+	}
 	if requestedDelay := s.requestedDelay; requestedDelay > 0 {
 		s.requestedDelay = 0
 		work.Sleep(s.ctx, requestedDelay)
