@@ -87,6 +87,7 @@ export const clientLimits = {
   /** Pause before a member that has not confirmed it is asked again. */
   hiddenAskPauseMs: 100,
   hiddenWaitMsMax: 20_000, // longest wait of a drain for keepers that have neither confirmed it nor lost their callers
+  callersSentAwayMs: 4_000, // time for which drains wait for a silent keeper without sessions, which may have callers over HTTP or ZooKeeper’s protocol
   callerMoveMs: 3_000, // time for which drains wait for a caller that has lost its stream
   /** Time for watchers to see that a process drains, and for their last requests to arrive. */
   hiddenGraceMs: 300,
@@ -217,6 +218,8 @@ export const clientLimits = {
   eventBatchMs: 200,
   eventCursorMs: 60 * 1000,
   eventsPerPage: 500,
+  /** The newest records that `keeper events` reads, before it decides to read all. */
+  eventsFirstRead: 200,
   rejectionsPerSecond: 5,
   blobCollectIntervalMs: 10 * 60 * 1000,
   // client port

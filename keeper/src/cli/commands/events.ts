@@ -1,17 +1,19 @@
-import type { EventView__Output } from '@keeper/proto'
+import type { EventsRequest, EventView__Output } from '@keeper/proto'
 import { Command, Option } from 'commander'
 import { KeeperError } from '../../base/errors.js'
+import { limits } from '../../base/limits.js'
 import { pathOf } from '../../model/process.js'
 import { principalOf } from '../../model/records/access.js'
 import { timelineKinds } from '../../model/records.js'
 import { roleFileName } from '../../model/role.js'
 import { processRequest, timelineFilter } from '../../model/timeline/filter.js'
+import { foldsWithoutEarlier } from '../../model/timeline/folding.js'
 import { type Context, withContext } from '../client/context.js'
 import { listProcesses } from '../client/processes.js'
 import { followStream } from '../client/repeating.js'
 import { targetHelp } from '../input/arguments.js'
 import { warnIfStale } from '../output/stale.js'
-import { TimelineView } from '../output/timeline-view.js'
+import { type EventLine, TimelineView } from '../output/timeline-view.js'
 
 interface Options {
   follow?: boolean
@@ -79,6 +81,17 @@ async function run(context: Context, _args: [], options: Options): Promise<numbe
   const signal = follow ? abortedAt(untilMs + LATE_LINES_MS, context.signal) : context.signal
   const { isAboutTarget, ...serverFilter } = await targetFilter(context, target)
   const request = () => ({ namespace, after, last: after === 0 ? last : 0, follow, orOld: true, ...serverFilter })
+  const linesOf = (events: readonly EventView__Output[]): EventLine[] =>
+    events
+      .filter((event) => isBy(event, options.by) && isAboutTarget(event))
+      .map((event) => ({ ...event, revision: Number(event.revision), wallMs: Number(event.wallMs) }))
+      .filter(passes)
+  // The newest records are usually enough, and reading all takes longer as the timeline grows.
+  if (last === 0 && after === 0 && !follow && (limit < limits.eventsFirstRead || sinceMs > 0)) {
+    const newest = await newestEvents(context, request())
+    const [revision, fromMs] = [Number(newest[0]?.revision ?? 1), Number(newest[0]?.wallMs ?? 0)]
+    if (fromMs < sinceMs || foldsWithoutEarlier(linesOf(newest), limit, fromMs)) after = revision - 1
+  }
   let found = 0
   try {
     for await (const batch of followStream({ ...context, signal }, 'control', 'Events', request, () => follow)) {
@@ -88,10 +101,7 @@ async function run(context: Context, _args: [], options: Options): Promise<numbe
           'E_UNSUPPORTED',
           '--target needs a keeper of 0.12.0 or later; --search works with this one',
         )
-      const lines = batch.events
-        .filter((event) => isBy(event, options.by) && isAboutTarget(event))
-        .map((event) => ({ ...event, revision: Number(event.revision), wallMs: Number(event.wallMs) }))
-        .filter(passes)
+      const lines = linesOf(batch.events)
       view.take(lines)
       found += lines.length
       after = Number(batch.revision)
@@ -111,6 +121,16 @@ async function run(context: Context, _args: [], options: Options): Promise<numbe
     output.error(`no line ${parts.filter(Boolean).join(' ')} passes the filters${advice}`)
   }
   return 0
+}
+
+async function newestEvents(context: Context, request: EventsRequest): Promise<EventView__Output[]> {
+  const events: EventView__Output[] = []
+  const newest = (): EventsRequest => ({ ...request, last: limits.eventsFirstRead })
+  for await (const batch of followStream(context, 'control', 'Events', newest, () => false)) {
+    events.push(...batch.events)
+    if (batch.caughtUp) break
+  }
+  return events
 }
 
 function limitOf({ after, since, last = since ? 'all' : '50' }: Options): number {

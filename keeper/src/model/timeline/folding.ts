@@ -139,6 +139,21 @@ export function foldLoops<One extends Line>(lines: readonly One[]): Folded<One>[
   })
 }
 
+/**
+ * True if earlier lines cannot change the last `count` folded lines: there are more than that, and no process among
+ * them has an exit that may continue an earlier crash loop. `lines` begin at `fromMs`, oldest first.
+ */
+export function foldsWithoutEarlier(lines: readonly Line[], count: number, fromMs: number): boolean {
+  const before = foldLoops(lines).at(-count - 1)
+  if (!before) return false
+  const early = new Set(
+    lines.flatMap((line) => (isExit(line) && line.wallMs - fromMs <= limits.crashLoopMs ? processesOf(line) : [])),
+  )
+  return !lines.some(
+    (line) => line.revision >= before.revision && isExit(line) && processesOf(line).some((path) => early.has(path)),
+  )
+}
+
 /** True if the line's list of names is at its limit, and so may have been truncated. */
 export const hasMoreNames = ({ names = [] }: Pick<Line, 'names'>): boolean => names.length >= limits.eventNamesMax
 

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { seededRandom } from '../../base/testing/seeded-random.js'
 import { parseTime } from '../../base/times.js'
 import { timelineFilter } from './filter.js'
-import { foldLoops, isBad } from './folding.js'
+import { foldLoops, foldsWithoutEarlier, isBad } from './folding.js'
 
 const now = Date.parse('2026-03-01T12:00Z')
 
@@ -98,4 +98,22 @@ test('an exit that both the session and the agent report counts once, in either 
   const [session, agent] = [left('a', 'left'), left('a', 'ended on h1')]
   const lines = [session, joined('a'), agent, session, joined('a'), session, agent, agent]
   expect(fold(lines)).toMatchObject([{ loop: { exits: 4 } }])
+})
+
+test('where a tail of the timeline claims to fold alone, its last lines are those of the whole', () => {
+  const random = seededRandom(5)
+  const claims = Array.from({ length: 300 }, () => {
+    let wallMs = 0
+    const lines = Array.from({ length: 60 }, (_, revision) => {
+      wallMs += random.below(100_000)
+      const kind = ['left', 'joined', 'published', 'published'][random.below(4)]
+      const ending = kind === 'left' ? 'silent' : undefined
+      return { revision, wallMs, kind, ending, text: '', about: 'push/room', names: [`room-${random.below(3)}`] }
+    })
+    const tail = lines.slice(random.below(60))
+    const claim = foldsWithoutEarlier(tail, 5, tail[0].wallMs)
+    if (claim) expect(foldLoops(tail).slice(-5)).toEqual(foldLoops(lines).slice(-5))
+    return claim
+  })
+  expect(claims.filter(Boolean).length).toBeGreaterThan(100)
 })
