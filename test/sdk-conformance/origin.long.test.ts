@@ -108,12 +108,15 @@ scenario(
 )
 
 scenario('after a rollback, processes keep their values and follow the next publish', async (given) => {
-  const { scene, expect, keeper, start, ask, run, applied, connected } = given
+  const { scene, expect, keeper, start, ask, stop, run, applied, connected } = given
   const copy = join(keeper.home, 'copy')
   await scene.publish({ room: { n: 1 } })
+  const former = await start()
+  await keeper.whileDown(() => cp(keeper.dataDir, copy, { recursive: true }))
+  // The copy has sessions of these names, which must not fence their successors.
+  await stop(former)
   const rooms = await start()
   await ask(rooms, 'watch', 'room')
-  await keeper.whileDown(() => cp(keeper.dataDir, copy, { recursive: true }))
   for (let n = 2; n <= 20; n++) await scene.publish({ room: { n } })
   await expect.poll(() => ask(rooms, 'read', 'room'), eventually).toMatchObject(run(20))
   expect(await keeper.run('status')).not.toContain('lost changes')
@@ -122,6 +125,7 @@ scenario('after a rollback, processes keep their values and follow the next publ
   await connected(rooms)
   await expect.poll(() => keeper.run('status'), eventually).toMatch(/The keepers have lost changes.*runs r\d+ of/s)
   expect(await ask(rooms, 'read', 'room')).toMatchObject(run(20))
+  expect(await keeper.run('ps')).not.toContain('has not applied')
   for (const n of [21, 22]) {
     await scene.publish({ room: { n } })
     await expect.poll(() => ask(rooms, 'read', 'room'), eventually).toMatchObject(run(n))

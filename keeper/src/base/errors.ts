@@ -229,7 +229,7 @@ export const errorKinds = {
   // cluster
   E_UNAVAILABLE: kind(
     'unavailable',
-    'The keeper is starting, stopping or has no leader: retry in a moment. If this persists, start the keepers that are down: a majority must run.',
+    'The keeper is starting, stopping, sick or without a leader: retry in a moment, or at another keeper. If this persists, see `keeper status`: a majority of the keepers must run.',
     { retry: true },
   ),
   E_NOT_LEADER: kind('unavailable', 'Another member is the leader: the message names it.', { retry: true }),

@@ -81,7 +81,7 @@ export const processTexts = {
     detail: [problem.reason ? withReason(problem) : ['{0}: connected, but no heartbeat comes.', named(problem)]],
     advice: [
       ...restartAfter(problem),
-      ['It may be paused, swapping or in an endless loop. This shows where it hangs:'],
+      ['It may be paused, swapping, cut off or in an endless loop. This shows where it hangs:'],
     ],
     command: ['keeper', 'profile', first(problem), '--stack'],
   }),
@@ -205,9 +205,12 @@ export const processTexts = {
   }),
   lost: (problem) => ({
     title: roleSentence('{1} is gone|{0} processes of {2} are gone', problem),
-    detail: [['{0} fell silent and did not come back.', named(problem)]],
-    advice: [['Find out on its host why it ended, and start it. These are left:']],
-    command: ['keeper', 'ps', problem.subject],
+    detail: [
+      ['{0} fell silent and did not come back.', named(problem)],
+      ['While that is most of the role, callers keep them as unknown, because they may only be cut off.'],
+    ],
+    advice: [['Find out on its host whether it has ended or cannot reach the keepers. Callers pick these:']],
+    command: ['keeper', 'discover', problem.subject],
   }),
   away: (problem) => ({
     title: roleSentence('{1} lost its connection|{0} processes of {2} lost their connection', problem),

@@ -81,8 +81,9 @@ export class Outbox implements RowConfigs {
     return this.subscriptions.filter((row) => row.listed).map((row) => row.entry())
   }
 
+  /** A process that keeps a value which the keepers have lost is not behind. The problem `went-back` names it. */
   unapplied(): LedgerEntry[] {
-    return this.subscriptions.filter((row) => !row.current && row.listed).map((row) => row.entry())
+    return this.subscriptions.filter((row) => !row.current && row.listed && !row.isWithheld).map((row) => row.entry())
   }
 
   find(name: string): Subscription | undefined {
