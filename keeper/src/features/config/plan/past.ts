@@ -1,20 +1,12 @@
 /** What past change sets and revisions changed, from their records. */
 
 import { historyAt, historyRevisions } from '../../../model/history.js'
-import { everything, type Stored } from '../../../model/read.js'
+import type { Stored } from '../../../model/read.js'
 import type { ChangeSetRecord, HistoryRecord, PendingRecord } from '../../../model/records/config.js'
-import { decodeRecord, recordRange } from '../../../model/records.js'
 import { noTouches } from '../../../model/touches.js'
 import type { StoreReader } from '../../../store/types.js'
 import type { ConfigDelta, PublishView } from '../types.js'
 import { deltaOf } from './deltas.js'
-
-/** The newest change sets with their revisions, newest first. */
-export function changeSets(store: StoreReader, namespace: string, limit: number): Stored<ChangeSetRecord>[] {
-  const newest = { ...everything, limit, sortTarget: 'key', sortOrder: 'descend' } as const
-  const { kvs } = store.range('system', { ...recordRange(namespace, 'changeset'), ...newest })
-  return kvs.map((kv) => ({ record: decodeRecord('changeset', kv.value), modRevision: kv.modRevision }))
-}
 
 /** What a revision of a config changed; undefined when it is not in the history. */
 export function deltaAt(

@@ -12,11 +12,11 @@ import { BLOBS_IN_FLIGHT, proposeBody, putBlobs } from '../../../node/writes/pro
 import type { Compare } from '../../../store/types.js'
 import type { Change, CheckChange, CollectChangeWarnings } from '../../access/types.js'
 import type { Parking } from '../plan/parking.js'
-import { changeSets, deltasOf } from '../plan/past.js'
+import { deltasOf } from '../plan/past.js'
 import { accessWarnings } from '../plan/plan.js'
 import { slotWarnings } from '../plan/slot-notes.js'
 import { ProcessLabels } from '../records/process-labels.js'
-import { viewOf } from '../records/view.js'
+import { newestChangeSets, viewOf } from '../records/view.js'
 import type { ChangeSetPlan, Published, PublishOptions, PublishResult, PublishView } from '../types.js'
 import { publishAnswerOf, stepsOf, storedResultOf } from './answers.js'
 import { hidingSecrets } from './unknown-secrets.js'
@@ -226,7 +226,7 @@ export class ChangeSetWriter {
   /** Looks for the change set of an attempt with an unknown outcome. */
   #earlierAttempt({ namespace, changeSet }: WriteRequest): PublishResult | undefined {
     const { store } = this.#options.member
-    const found = changeSets(store, namespace, 100).find(({ record }) => record.id === changeSet)
+    const found = newestChangeSets(store, namespace, 100).find(({ record }) => record.id === changeSet)
     if (!found) return undefined
     const deltas = deltasOf(store, namespace, found)
     return {

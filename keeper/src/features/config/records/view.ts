@@ -13,6 +13,7 @@ import type { StoreReader } from '../../../store/types.js'
 import type { PublishView } from '../types.js'
 import { ProcessLabels } from './process-labels.js'
 
+/** The newest change sets with their revisions, newest first. */
 export function newestChangeSets(store: StoreReader, namespace: string, limit: number): Stored<ChangeSetRecord>[] {
   const range = recordRange(namespace, 'changeset')
   const { kvs } = store.range('system', { ...everything, ...range, sortTarget: 'key', sortOrder: 'descend', limit })
