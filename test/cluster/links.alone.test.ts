@@ -1,7 +1,8 @@
 import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
+import { keeperCommand } from '../harness/command-line.js'
 import { KeeperCluster } from '../harness/keeper-cluster.js'
 import { until } from '../harness/keeper-process.js'
 import { Links } from '../harness/links.js'
@@ -33,6 +34,19 @@ describe('three keepers whose words to each other are late, lost, stalled and cu
       const before = load.acknowledged
       await until('the load to go on', () => load.acknowledged > before + 20)
     })
+
+  test('status passes over a keeper that loses its lead while it is asked', async () => {
+    const leader = await cluster.leader()
+    const endpoints = new Set([cluster.process(leader).endpoint, ...cluster.endpoints])
+    links.shapeAround(
+      leader,
+      cluster.names.filter((name) => name !== leader),
+      { stalled: true },
+    )
+    onTestFinished(() => links.heal())
+    const { code, stdout } = await keeperCommand(['status'], { KEEPER_ENDPOINTS: [...endpoints].join() })
+    expect([code, stdout]).toEqual([0, expect.not.stringContaining('no-leader')])
+  })
 
   test('nothing that was acknowledged is lost, and what was seen makes sense', async () => {
     await load.finish()

@@ -1,4 +1,4 @@
-import type { StatusResponse__Output } from '@keeper/proto'
+import type { ResponseOf, StatusResponse__Output } from '@keeper/proto'
 import { Command } from 'commander'
 import { asKeeperError, ExitCode, KeeperError } from '../../base/errors.js'
 import { oneLine } from '../../base/one-line.js'
@@ -22,6 +22,13 @@ interface StatusOptions {
   readonly check?: boolean
 }
 
+interface Reading {
+  readonly status: StatusResponse__Output
+  readonly listed: ResponseOf<'configs', 'List'> | KeeperError
+  readonly activity: Activity
+  readonly problems: DescribedProblem[]
+}
+
 /** `keeper status`: shows problems, the state of a keeper, and its configs. */
 export function statusCommand(): Command {
   return new Command('status')
@@ -37,14 +44,8 @@ export function statusCommand(): Command {
 
 /** Prints the status. If the configs cannot be listed, it still prints the keeper's own state, and then throws. */
 async function showStatus(context: Context, { all = false, check = false }: StatusOptions): Promise<number> {
-  const { client, output, namespace } = context
-  const status = await statusOfSoundKeeper(context)
-  const hasLeader = status.noLeaderSinceMs === '0'
-  const [listed, activity, problems] = await Promise.all([
-    client.call('configs', 'List', { namespace, orOld: true }).catch((thrown: unknown) => asKeeperError(thrown)),
-    hasLeader ? readActivity(context) : noActivity,
-    readProblems(context, status),
-  ])
+  const { output } = context
+  const { status, listed, activity, problems } = await readSoundKeeper(context)
   const configs = listed instanceof KeeperError ? undefined : listed.configs
   if (output.json) {
     const { drained, ...rest } = activity
@@ -57,17 +58,28 @@ async function showStatus(context: Context, { all = false, check = false }: Stat
   }
   if (listed instanceof KeeperError) throw listed
   // A missing leader always fails. Any other problem fails only with `--check`.
-  const hasFailed = !hasLeader || problems.some(({ kind }) => check || kind === 'no-leader')
+  const hasFailed = !hasLeader(status) || problems.some(({ kind }) => check || kind === 'no-leader')
   return hasFailed ? ExitCode.failed : ExitCode.done
 }
 
 /** Asks the keepers in turn until one has a leader and no trouble. Only such a one knows the state of the cluster. */
-async function statusOfSoundKeeper({ client, namespace }: Context): Promise<StatusResponse__Output> {
+async function readSoundKeeper(context: Context): Promise<Reading> {
+  const { client, namespace } = context
   for (;;) {
     const status = await client.call('cluster', 'Status', { namespace })
-    if ((status.leader !== '' && status.trouble === '') || !(await client.passOver())) return status
+    const isSound = status.leader !== '' && status.trouble === ''
+    if (!isSound && (await client.passOver())) continue
+    const [listed, activity, problems] = await Promise.all([
+      client.call('configs', 'List', { namespace, orOld: true }).catch((thrown: unknown) => asKeeperError(thrown)),
+      hasLeader(status) ? readActivity(context) : noActivity,
+      readProblems(context, status),
+    ])
+    const hasLostLeader = isSound && problems.some(({ kind }) => kind === 'no-leader')
+    if (!hasLostLeader || !(await client.passOver())) return { status, listed, activity, problems }
   }
 }
+
+const hasLeader = ({ noLeaderSinceMs }: StatusResponse__Output): boolean => noLeaderSinceMs === '0'
 
 /** The field `deploy` of the JSON has a line for each problem of these kinds. */
 const deployKinds: readonly ProblemKind[] = ['brake', 'not-running', 'crashing', 'host-silent']
