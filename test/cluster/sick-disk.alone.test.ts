@@ -52,6 +52,7 @@ test('a leader whose disk hangs hands over, sends its clients away, is named, an
   await expect.poll(async () => await (await get('/readyz')).text()).toMatch(/^disk-hung: a write has not ended/)
   const status = async () => (await keeperCommand(['status'], env)).stdout
   await expect.poll(status).toMatch(new RegExp(`^disk-hung: The disk of keeper ${name} hangs`))
+  expect((await keeperCommand(['member', 'list'], env)).stdout).toContain('behind: it has confirmed no write')
 
   await rm(`${cluster.dataDirOf(name)}.delay`)
   await expect.poll(async () => (await get('/readyz')).status).toBe(200)

@@ -146,12 +146,14 @@ function printMembers(output: Output, members: readonly MemberStatus__Output[]):
   output.line(table(['ID', 'NAME', 'ROLE', 'PEER', 'CLIENTS', 'VERSION', 'STATE'], rows))
 }
 
-function stateOf({ role, joined, active, replication, lag, wanted }: MemberStatus__Output): string {
+function stateOf({ role, joined, active, replication, match, lag, wanted }: MemberStatus__Output): string {
   if (wanted === 'removed') return 'is being removed'
   if (!joined && role !== 'leader') return 'not started'
   if (!active) return 'away'
   if (replication === 'snapshot') return 'receives a snapshot'
-  return Number(lag) === 0 ? 'current' : `${lag} entries behind`
+  if (Number(lag) === 0) return 'current'
+  // A leader counts from entry 0 until the member has confirmed one of its writes.
+  return Number(match) === 0 ? 'behind: it has confirmed no write' : `${lag} entries behind`
 }
 
 /** `n4=10.0.0.4:7401`. */
