@@ -194,7 +194,7 @@ function runningHealth(
   }
   // `stray` means that the restored snapshot does not have this role on this host.
   if (stray)
-    return health('unknown', 'the restored snapshot lacks its role: publish that again, or stop it', run.sinceWallMs)
+    return health('unknown', 'the restored state lacks its role: publish that again, or stop it', run.sinceWallMs)
   if (run.probeFault) return unhealthy('probe', run.probeFault, run.probeFaultWallMs ?? run.sinceWallMs)
   // The agent keeps the session of a proxied program, which has no SDK.
   if (isProxied(program) && !run.slotHeir)

@@ -15,7 +15,7 @@ export interface RoomConfig {
 
 /** Version `n` of both configs of the rooms. */
 export const version = (n: number, roleFile: string, more: Partial<RoomConfig> = {}): Files => ({
-  [ROLE_FILE]: roleFile,
+  ...(roleFile && { [ROLE_FILE]: roleFile }),
   'push/room.json': JSON.stringify({ n, ...more }),
   'push/common.json': JSON.stringify({ n }),
 })

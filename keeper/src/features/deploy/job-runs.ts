@@ -37,7 +37,7 @@ export function writeJobRuns(
     const instance = { path, placement: before, run: readRecord(tx.store, namespace, 'run', path)?.record }
     records.push(
       isRestore
-        ? endOf(instance, 'unknown', { reason: 'the restored snapshot does not have its end' }, tx.wallMs)
+        ? endOf(instance, 'unknown', { reason: 'the restored state does not have its end' }, tx.wallMs)
         : currentRun(instance)?.state === 'done'
           ? endOf(instance, instance.run?.job?.result ?? 'succeeded', instance.run?.job ?? { reason: '' }, tx.wallMs)
           : endOf(instance, 'stopped', { reason: 'its role file no longer has this job' }, tx.wallMs),

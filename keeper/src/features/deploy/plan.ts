@@ -69,6 +69,6 @@ function planAbandoned({ hosts, nowMs }: Fleet, instance: Placed, { steps, waits
     steps.set(path, undefined)
     return
   }
-  const cause = placement.stray ? 'the restored snapshot does not deploy its role' : 'its role has no deploy'
+  const cause = placement.stray ? 'the restored state does not deploy its role' : 'its role has no deploy'
   waits.set(path, { why: `${cause}: it runs until it exits, or until keeper stop ${instanceOf(path)}` })
 }

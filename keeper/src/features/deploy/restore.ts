@@ -7,11 +7,12 @@ import type { Following, Order } from '@keeper/agent'
 import { limits } from '../../base/limits.js'
 import { batchesOf } from '../../base/lists.js'
 import { isFuture } from '../../model/clocks.js'
+import { lastPublishRevision } from '../../model/history.js'
 import { instanceOf, roleOf } from '../../model/process.js'
 import { readRecord, readRecords } from '../../model/read.js'
 import { isFromBeforeRestore, type PlacementRecord } from '../../model/records/deploy.js'
 import { DEFAULT_NAMESPACE as namespace } from '../../model/records.js'
-import { deployedPaths, programOf, readRole, roleFileName } from '../../model/role.js'
+import { deployedPaths, programOf, roleFileName } from '../../model/role.js'
 import type { Actor, Tx } from '../../runtime/transact.js'
 import { bySystem, transact } from '../../runtime/transact.js'
 import type { StoreReader } from '../../store/types.js'
@@ -35,7 +36,8 @@ function isLost(store: StoreReader, host: string, order: Order, nowMs: number): 
   const placement = readRecord(store, namespace, 'placement', path)?.record
   if (!placement) {
     const file = readRecord(store, namespace, 'config', roleFileName(roleOf(path)))
-    return file !== undefined && revision > file.modRevision && readRole(store, roleOf(path)).deploy !== undefined
+    // A role without a file may have been removed by any publish.
+    return revision > (file?.modRevision ?? lastPublishRevision(store))
   }
   return placement.host === host && generation > placement.generation
 }
@@ -129,7 +131,7 @@ function placementOf(tx: Tx, { host, labels }: Agent, order: Order, role: Role |
 /** Sets the pause `restore`, which keeps running processes unchanged until an operator resumes. */
 export function pauseForRestore(tx: Tx): void {
   if (tx.get('paused', 'restore')) return
-  const reason = 'processes run other programs or files than the restored snapshot wants: `keeper ps` names them'
+  const reason = 'processes run other programs or files than the restored state wants: `keeper ps` names them'
   tx.set('paused', 'restore', { v: 1, author: 'keeper', reason, wallMs: tx.wallMs })
 }
 

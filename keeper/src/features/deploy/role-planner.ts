@@ -72,7 +72,7 @@ export class RolePlanner {
       return
     }
     if (placement.leaving) return
-    const advice = `the restored snapshot does not know it: keeper stop ${instanceOf(path)}, or`
+    const advice = `the restored state does not know it: keeper stop ${instanceOf(path)}, or`
     if (this.#isFrozenByRestore(instance, advice)) return
     const next = draft.nextGeneration(instance, 'the count is smaller')
     draft.step(instance, { ...next, leaving: true, job: jobFor(this.#fleet, this.#role) })

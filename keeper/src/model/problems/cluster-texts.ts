@@ -93,9 +93,9 @@ export const clusterTexts = {
     command: liftBrakes,
   }),
   restored: ({ reason }) => ({
-    title: ['Deployments wait after a restore'],
+    title: ['Deployments wait after a restore or rollback'],
     detail: [verbatim(reason)],
-    advice: [['Publish what the snapshot lacks. Then let Keeper bring the processes to their role files:']],
+    advice: [['Publish what the keepers lack. Then let Keeper bring the processes to their role files:']],
     command: liftBrakes,
   }),
   'went-back': ({ reason }) => ({

@@ -209,7 +209,10 @@ export const processTexts = {
       ['{0} fell silent and did not come back.', named(problem)],
       ['While that is most of the role, callers keep them as unknown, because they may only be cut off.'],
     ],
-    advice: [['Find out on its host whether it has ended or cannot reach the keepers. Callers pick these:']],
+    advice: [
+      ['Find out on its host whether it has ended or cannot reach the keepers.'],
+      ['If it is gone for good, {0} takes it from the callers. They pick these:', { name: 'keeper stop NAME' }],
+    ],
     command: ['keeper', 'discover', problem.subject],
   }),
   away: (problem) => ({

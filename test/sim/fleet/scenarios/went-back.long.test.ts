@@ -47,3 +47,19 @@ test('`keeper control lift-brakes` brings the old program back, one process at a
   for (const state of ['v1:1 v2:2 v2:2', 'v1:1 v1:1 v2:2', 'v1:1 v1:1 v1:1']) await reach(state)
   expect(pairs()).toEqual(['v1:1', 'v2:2'])
 })
+
+test.each([
+  ['no role file', ''],
+  ['no `deploy`', 'rollout: { watch: 1s }'],
+])('a role that had %s in the copy is named, and its publish restarts nothing', async (_, firstRoleFile) => {
+  const { fleet, all, reach } = await open(firstRoleFile, { count: 0 })
+  const rolledBack = await backUp(fleet, rollBack)
+  const strays = () => fleet.records('placement').filter(({ record }) => record.stray).length
+  await fleet.apply(version(1, roleFile('v1')))
+  await reach('v1:1 v1:1 v1:1')
+  await rolledBack()
+  expect([strays(), problemsOf(fleet)]).toEqual([3, expect.arrayContaining(['restored'])])
+  await fleet.apply(version(1, roleFile('v1')))
+  await fleet.pass(20_000)
+  expect([strays(), all.map(({ service }) => service.isAlive)]).toEqual([0, [true, true, true]])
+})

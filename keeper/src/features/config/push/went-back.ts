@@ -3,9 +3,8 @@
 import type { Clock } from '../../../base/clock.js'
 import { limits } from '../../../base/limits.js'
 import type { Logger } from '../../../base/logger.js'
-import { DEFAULT_NAMESPACE } from '../../../model/records.js'
+import { lastPublishRevision } from '../../../model/history.js'
 import type { StoreReader } from '../../../store/types.js'
-import { newestChangeSets } from '../records/view.js'
 import type { Outbox, Subscription } from './outbox.js'
 
 /** From this cluster version on, every member knows the problem. */
@@ -68,14 +67,11 @@ export class WentBack {
     const notice = this.#notice
     if (
       notice &&
-      (this.#clock.monotonic() - notice.at > limits.wentBackShownMs || this.#lastPublish() > notice.revision)
+      (this.#clock.monotonic() - notice.at > limits.wentBackShownMs ||
+        lastPublishRevision(this.#store) > notice.revision)
     )
       this.#notice = undefined
     return this.#notice
-  }
-
-  #lastPublish(): number {
-    return newestChangeSets(this.#store, DEFAULT_NAMESPACE, 1)[0]?.modRevision ?? 0
   }
 }
 

@@ -1,24 +1,16 @@
 import { limits } from '../../../base/limits.js'
 import { readUnhealthy } from '../../../model/health.js'
-import { historyAt, historyRevisions } from '../../../model/history.js'
+import { historyAt, historyRevisions, newestChangeSets } from '../../../model/history.js'
 import { readPendingDeletes } from '../../../model/pending-deletes.js'
 import { readPlaced } from '../../../model/placements.js'
 import { readJoinedLabels, readProcess } from '../../../model/process.js'
-import { everything, readConfigs, readRecord, readRecords, type Stored } from '../../../model/read.js'
-import type { ChangeSetRecord } from '../../../model/records/config.js'
-import { decodeRecord, recordKey, recordPath, recordRange } from '../../../model/records.js'
+import { everything, readConfigs, readRecord, readRecords } from '../../../model/read.js'
+import { recordKey, recordPath, recordRange } from '../../../model/records.js'
 import { readRoleNames, roleFileName } from '../../../model/role.js'
 import { readRollouts } from '../../../model/rollout/record.js'
 import type { StoreReader } from '../../../store/types.js'
 import type { PublishView } from '../types.js'
 import { ProcessLabels } from './process-labels.js'
-
-/** The newest change sets with their revisions, newest first. */
-export function newestChangeSets(store: StoreReader, namespace: string, limit: number): Stored<ChangeSetRecord>[] {
-  const range = recordRange(namespace, 'changeset')
-  const { kvs } = store.range('system', { ...everything, ...range, sortTarget: 'key', sortOrder: 'descend', limit })
-  return kvs.map((kv) => ({ record: decodeRecord('changeset', kv.value), modRevision: kv.modRevision }))
-}
 
 function surplusChangeSets(store: StoreReader, namespace: string): number[] {
   const range = recordRange(namespace, 'changeset')
