@@ -61,14 +61,23 @@ async function joinAs(instance, options = {}) {
   return joined
 }
 
-/** A process whose captures run until they are aborted. */
-function endless(instance, signals) {
-  const profile = (_seconds, signal) =>
+/** Joins a process, and runs `keeper profile` for it. Resolves when the capture has begun; only an abort ends it. */
+async function endlessCapture(instance) {
+  const seconds = 60
+  let begin
+  const begun = new Promise((resolve) => {
+    begin = resolve
+  })
+  const profile = (asked, signal) =>
     new Promise((_, reject) => {
-      signals.push(signal)
+      // A keeper may ask for a shorter background profile at any time.
+      if (asked === seconds) begin(signal)
       signal.addEventListener('abort', () => reject(signal.reason))
     })
-  return joinAs(instance, { profiling: true, program: { usage: () => undefined, profile } })
+  await joinAs(instance, { profiling: true, program: { usage: () => undefined, profile } })
+  const command = keeper('profile', instance, '--seconds', String(seconds))
+  const signal = await Promise.race([begun, command.then(({ stderr }) => Promise.reject(new Error(stderr)))])
+  return { signal, command }
 }
 
 test('profile --before puts the function first that a revision made dear', async () => {
@@ -103,14 +112,11 @@ test('a heap profile names the function that leaks, and needs --yes for a large 
 })
 
 test('profile off ends running captures, and stands in status until profile on', async () => {
-  const signals = []
-  await Promise.all(['a', 'b'].map((name) => endless(name, signals)))
-  const running = ['a', 'b'].map((name) => keeper('profile', name, '--seconds', '60'))
-  await until('both captures run', () => signals.length === 2)
+  const captures = await Promise.all(['a', 'b'].map(endlessCapture))
   await keeper('profile', 'off', '--reason', 'load test')
-  await until('no capture runs', () => signals.every(({ aborted }) => aborted))
-  for (const ended of await Promise.all(running))
-    expect(ended).toMatchObject({ code: 1, stderr: expect.stringContaining('load test') })
+  await until('no capture runs', () => captures.every(({ signal }) => signal.aborted))
+  for (const { command } of captures)
+    expect(await command).toMatchObject({ code: 1, stderr: expect.stringContaining('load test') })
   expect((await keeper('status')).stdout).toMatch(/profiles +switched off .*load test +keeper profile on/)
   await keeper('profile', 'on')
   expect((await keeper('status')).stdout).not.toContain('switched off')
@@ -156,12 +162,9 @@ test('the load of a process at one follower reaches a watcher at the other follo
 })
 
 test('a keeper that dies ends its captures, and history says that its part is unknown', async () => {
-  const signals = []
-  await endless('orphan', signals)
-  const running = keeper('profile', 'orphan', '--seconds', '1')
-  await until('the capture runs', () => signals.length === 1)
+  const { signal, command } = await endlessCapture('orphan')
   await cluster.kill(cluster.names[2], 'SIGKILL')
-  await until('the capture ends', () => signals[0].aborted)
-  expect((await running).code).toBe(1)
+  await until('the capture ends', () => signal.aborted)
+  expect((await command).code).toBe(1)
   expect((await keeper('history', 'push/room')).stderr).toContain(`${cluster.names[2]} did not answer`)
 })

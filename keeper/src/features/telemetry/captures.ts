@@ -84,12 +84,14 @@ export class Captures {
   /** Captures one profile. Rejects with E_SWITCHED_OFF, E_TIMEOUT, E_REJECTED, E_TOO_LARGE, E_CONNECTION. */
   async take(request: CaptureRequest): Promise<Captured> {
     const { instance, seconds, heap, kind } = request
+    const { member, clock } = this.#platform
+    // This member may not have applied `profile on` yet. Without a quorum, profiles stay off.
+    if (switchedOff(member.store, instance)) await member.linearizableRead().catch(() => {})
     const rank = rankOf(request)
     const running = [...this.#captures].filter(([, one]) => one.session === this.#sessions.at(instance))
     // A background request yields to a capture of equal or higher rank. Any request preempts those of lower rank.
     if (request.background && running.some(([, one]) => one.rank >= rank)) throw busyError()
     for (const [id, one] of running) if (one.rank < rank && this.#captures.has(id)) await this.#preempt(id, one)
-    const { member, clock } = this.#platform
     const off = switchedOff(member.store, instance)
     if (off) throw off
     const session = this.#sessions.at(instance)

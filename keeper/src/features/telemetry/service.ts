@@ -18,7 +18,7 @@ export interface TelemetryContext extends Platform {
 /** keeper.v1.Telemetry: resource usage and profiles. */
 export function telemetryService(context: TelemetryContext, all: Calls): TelemetryHandlers {
   const calls = all.inDefaultNamespace()
-  const { member, samples, profiles } = context
+  const { member, quorum, samples, profiles } = context
   return {
     Usage: calls.unary(async ({ target }, { rights }) => {
       const off = offFor(member.store, rights)
@@ -29,10 +29,11 @@ export function telemetryService(context: TelemetryContext, all: Calls): Telemet
     Revisions: all.unary(({ name, namespace }) =>
       ['', DEFAULT_NAMESPACE].includes(namespace) ? samples.revisions(name) : {},
     ),
-    Profile: calls.serverStream(async (request, sink, { rights }) => {
+    Profile: calls.serverStream(async (request, sink, { rights, signal }) => {
       const { target, seconds, beforeRevision, withPprof } = request
+      await quorum.read({ orOld: true, signal })
       const paths = selectLive(member.store, target).flatMap(({ path }) => (rights.may('command', path) ? path : []))
-      // Fail only if profiling is off forevery process. Without processes, check the global switch ('').
+      // Fail only if profiling is off for every process. Without processes, check the global switch ('').
       const offs = (paths.length > 0 ? paths : ['']).map((path) => switchedOff(member.store, path))
       if (offs.every(Boolean)) throw offs[0]
       const cpu = new Map(
