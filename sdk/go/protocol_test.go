@@ -51,13 +51,18 @@ func TestAnOldKeeperLeadsToANewOne(t *testing.T) {
 	}
 }
 
+// showTokens makes a server report the authorization of each stream.
+func showTokens(shown chan<- []string) grpc.ServerOption {
+	return grpc.StreamInterceptor(func(_ any, stream grpc.ServerStream, _ *grpc.StreamServerInfo, next grpc.StreamHandler) error {
+		shown <- metadata.ValueFromIncomingContext(stream.Context(), "authorization")
+		return next(nil, stream)
+	})
+}
+
 func TestATokenGoesInTheClearOnlyToLoopback(t *testing.T) {
 	t.Parallel()
 	shown := make(chan []string, 10)
-	s := script(t, &pb.Welcome{}, grpc.StreamInterceptor(func(_ any, stream grpc.ServerStream, _ *grpc.StreamServerInfo, next grpc.StreamHandler) error {
-		shown <- metadata.ValueFromIncomingContext(stream.Context(), "authorization")
-		return next(nil, stream)
-	}))
+	s := script(t, &pb.Welcome{}, showTokens(shown))
 	// 0.0.0.0 is no loopback address, but a connection to it stays on this machine.
 	for host, want := range map[string]string{"127.0.0.1": "Bearer hunter2", "0.0.0.0": ""} {
 		k := s.join(keeper.WithToken("hunter2"), keeper.WithEndpoints(strings.Replace(s.endpoint, "127.0.0.1", host, 1)))
@@ -65,6 +70,24 @@ func TestATokenGoesInTheClearOnlyToLoopback(t *testing.T) {
 			t.Errorf("%s got %q", host, got)
 		}
 		must(0, k.Close())
+	}
+}
+
+func TestARenewedTokenSkipsTheReconnectDelay(t *testing.T) {
+	t.Parallel()
+	shown := make(chan []string, 10)
+	s := script(t, &pb.Welcome{ReconnectDelayMs: 60_000}, showTokens(shown))
+	file := filepath.Join(t.TempDir(), "token")
+	// The delay is random, so one quick reconnect proves little.
+	for at, token := range []string{"first", "second", "third"} {
+		must(0, os.WriteFile(file+".new", []byte(token), 0o600))
+		must(0, os.Rename(file+".new", file))
+		if at == 0 {
+			s.join(keeper.WithTokenFile(file))
+		}
+		if got := strings.Join(receive(t, shown), ""); got != "Bearer "+token {
+			t.Fatalf("got %q for the %s token", got, token)
+		}
 	}
 }
 
