@@ -85,6 +85,8 @@ function writeField(field) {
 const isPacked = (field) => field.repeated && field.type === 'uint32'
 
 function writeMap(field, value) {
+  if (field.keyType !== 'string' || !(field.type === 'string' || field.resolvedType instanceof protobuf.Type))
+    throw new Error(`${field.fullName}: the codecs have only maps from strings to strings or messages`)
   const item = field.resolvedType
     ? `write${identifier(field.resolvedType)}(writer, item)\n    writer.varint(writer.size - before)`
     : 'writer.string(item)'
