@@ -207,7 +207,9 @@ export const processTexts = {
     title: roleSentence('{1} is gone|{0} processes of {2} are gone', problem),
     detail: [
       ['{0} fell silent and did not come back.', named(problem)],
-      ['While that is most of the role, callers keep them as unknown, because they may only be cut off.'],
+      [
+        'While that is most of the role, callers keep those that held no slot as unknown, because they may only be cut off.',
+      ],
     ],
     advice: [
       ['Find out on its host whether it has ended or cannot reach the keepers.'],
