@@ -1,6 +1,7 @@
 import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { Keeper, silentLogger } from '@keeper/sdk'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { KeeperClient } from '../../keeper/src/cli/client/client.js'
 import { KeeperProcess, until } from '../harness/keeper-process.js'
@@ -54,11 +55,30 @@ test('a long poll waits while the view is the same, and ends with an edit', asyn
   expect(paths).toEqual([{ pointer: '/port', beforeJson: '1', afterJson: '2' }])
 })
 
-test('the timeline comes in pages that leave no line out', async () => {
+async function addEvents(count, word) {
   const client = new KeeperClient([keeper.endpoint])
-  for (let at = 0; at < 110; at++)
-    await client.call('telemetry', 'SetProfiling', { off: at % 2 === 0, reason: `Round ${at}` })
+  for (let at = 0; at < count; at++)
+    await client.call('telemetry', 'SetProfiling', { off: at % 2 === 0, reason: `${word} ${at}` })
   client.close()
+}
+
+async function crash(code) {
+  const about = { cluster: 'push', role: 'room', instance: 'room-1', stateDir: false, profiling: false }
+  const room = await Keeper.join({ ...about, endpoints: [keeper.endpoint], logger: silentLogger })
+  await room.leave(`exit code ${code}`)
+  await until('the exit', async () => (await get(`events?kind=left&q=code ${code}`)).events[0])
+}
+
+test('a crash loop on the first page counts its exits from long before that page', async () => {
+  await crash(71)
+  await crash(72)
+  await addEvents(200, 'Between')
+  await crash(73)
+  expect((await get('events?fold=loops')).events.find(({ loop }) => loop)?.loop.exits).toBe(3)
+})
+
+test('the timeline comes in pages that leave no line out', async () => {
+  await addEvents(110, 'Round')
   const first = await get('events?q=round')
   const second = await get(`events?q=round&until=${first.events.at(-1).revision - 1}`)
   expect([first.more, second.more]).toEqual([true, false])

@@ -86,13 +86,20 @@ async function run(context: Context, _args: [], options: Options): Promise<numbe
       .filter((event) => isBy(event, options.by) && isAboutTarget(event))
       .map((event) => ({ ...event, revision: Number(event.revision), wallMs: Number(event.wallMs) }))
       .filter(passes)
+  let found = 0
+  const show = (lines: readonly EventLine[]): void => {
+    view.take(lines)
+    found += lines.length
+  }
   // The newest records are usually enough, and reading all takes longer as the timeline grows.
   if (last === 0 && after === 0 && !follow && (limit < limits.eventsFirstRead || sinceMs > 0)) {
     const newest = await newestEvents(context, request())
-    const [revision, fromMs] = [Number(newest[0]?.revision ?? 1), Number(newest[0]?.wallMs ?? 0)]
-    if (fromMs < sinceMs || foldsWithoutEarlier(linesOf(newest), limit, fromMs)) after = revision - 1
+    const [lines, fromMs] = [linesOf(newest), Number(newest[0]?.wallMs ?? 0)]
+    if (fromMs < sinceMs || foldsWithoutEarlier(lines, limit, fromMs)) {
+      show(lines)
+      after = Number(newest.at(-1)?.revision ?? 0)
+    }
   }
-  let found = 0
   try {
     for await (const batch of followStream({ ...context, signal }, 'control', 'Events', request, () => follow)) {
       // An older keeper ignores the `process` filter, and does not set `byProcess`.
@@ -101,9 +108,7 @@ async function run(context: Context, _args: [], options: Options): Promise<numbe
           'E_UNSUPPORTED',
           '--target needs a keeper of 0.12.0 or later; --search works with this one',
         )
-      const lines = linesOf(batch.events)
-      view.take(lines)
-      found += lines.length
+      show(linesOf(batch.events))
       after = Number(batch.revision)
       if (!batch.caughtUp) continue
       warnIfStale(output, batch.oldSinceMs)

@@ -6,7 +6,7 @@ import { addProfiles } from '../../base/profile/profile.js'
 import { timelineKinds } from '../../model/records.js'
 import { parseLabels } from '../../model/selector.js'
 import { processRequest, searchFor, timelineFilter } from '../../model/timeline/filter.js'
-import { foldLoops, unfolded } from '../../model/timeline/folding.js'
+import { foldLoops, foldsWithoutEarlier, unfolded } from '../../model/timeline/folding.js'
 import { asJson } from '../../model/timeline/shown.js'
 import { permission } from './actions.js'
 import { withNumbers } from './client.js'
@@ -112,18 +112,19 @@ async function events({ client, query, nowMs, overview }: RequestContext<'events
   const oddName = process.includes('=') ? process.split('/').at(-1) : undefined
   const ofProcess = process && !oddName ? processRequest(process, (await overview()).facts.ledger) : undefined
   const fold = oneOf(query, 'fold', ['loops', 'none'])
-  // Reads the `last` newest records of the timeline, or all records for 0.
-  const read = async (last: number): Promise<TimelineEvent[]> => {
-    const lines = (await client.events(after, last, ofProcess)).filter(
-      (line) => passes(line) && (!oddName || line.names.includes(oddName)),
-    )
-    const shown = fold === 'loops' ? foldLoops(lines.reverse()).reverse() : fold ? lines.map(unfolded) : lines
-    return shown.filter(({ revision }) => revision <= until).map(asJson)
-  }
   const size = limits.consoleEventsPerPage
-  let found = await read(size * 2)
-  // Read the whole timeline if the page is not full, or if a crash loop may have begun before these lines.
-  if (after === 0 && (found.length <= size || found.some(({ loop }) => loop))) found = await read(0)
+  // Reads the `last` newest records of the timeline, or all records for 0.
+  const read = async (last: number): Promise<{ found: TimelineEvent[]; fillsPage: boolean }> => {
+    const all = (await client.events(after, last, ofProcess)).reverse()
+    const lines = all.filter((line) => passes(line) && (!oddName || line.names.includes(oddName)))
+    const shown = fold === 'loops' ? foldLoops(lines) : fold ? lines.map(unfolded) : lines
+    const found = shown.filter(({ revision }) => revision <= until)
+    const needed = shown.length - found.length + size
+    const fillsPage = fold === 'loops' ? foldsWithoutEarlier(lines, needed, all[0]?.wallMs ?? 0) : shown.length > needed
+    return { found: found.map(asJson).reverse(), fillsPage }
+  }
+  const newest = await read(size * 2)
+  const { found } = after > 0 || newest.fillsPage ? newest : await read(0)
   // A page ends with a whole revision, because the next page begins before that revision.
   const end = found[size - 1]?.revision ?? 0
   const page = found.filter(({ revision }) => revision >= end)
