@@ -62,18 +62,19 @@ async function addEvents(count, word) {
   client.close()
 }
 
-async function crash(code) {
+/** Ends a process badly, and waits until the timeline has `count` exits. */
+async function crash(count) {
   const about = { cluster: 'push', role: 'room', instance: 'room-1', stateDir: false, profiling: false }
   const room = await Keeper.join({ ...about, endpoints: [keeper.endpoint], logger: silentLogger })
-  await room.leave(`exit code ${code}`)
-  await until('the exit', async () => (await get(`events?kind=left&q=code ${code}`)).events[0])
+  await room.leave('exit code 1')
+  await until('the exit', async () => (await get('events?kind=left')).events.length === count)
 }
 
 test('a crash loop on the first page counts its exits from long before that page', async () => {
-  await crash(71)
-  await crash(72)
+  await crash(1)
+  await crash(2)
   await addEvents(200, 'Between')
-  await crash(73)
+  await crash(3)
   expect((await get('events?fold=loops')).events.find(({ loop }) => loop)?.loop.exits).toBe(3)
 })
 
