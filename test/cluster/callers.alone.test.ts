@@ -3,8 +3,10 @@
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { setTimeout } from 'node:timers/promises'
 import { Keeper } from '@keeper/sdk'
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest'
+import { limits } from '../../keeper/src/base/limits.js'
 import { keeperCommand } from '../harness/command-line.js'
 import { KeeperCluster } from '../harness/keeper-cluster.js'
 import { ServiceProcess } from '../harness/service-process.js'
@@ -53,6 +55,28 @@ test('`ps` names the paused keeper that a drain waits for, and the drain begins 
   expect(picksAtDrain).toEqual([])
   keepers.process(name).signal('SIGCONT')
   await expect.poll(() => picksAtDrain).toEqual([[]])
+})
+
+test('a drain waits for a paused keeper that has no session, but holds a long poll', async () => {
+  const paused = keepers.process(await keepers.follower())
+  const get = (query = '', headers = {}) =>
+    fetch(`http://${paused.ready.http}/v1/discover/push/polled${query}`, { headers })
+  let hasDrained = false
+  ;(await joinAt(leader, 'polled')).run({ drain: () => (hasDrained = true) })
+  await expect.poll(async () => (await get()).json()).toHaveLength(1)
+  const known = { 'if-none-match': (await get()).headers.get('etag') }
+  // When this poll ends, the keeper has long told the others of it.
+  await get('?wait=500ms', known)
+  const poll = get('?wait=60s', known)
+  paused.signal('SIGSTOP')
+  onTestFinished(() => paused.signal('SIGCONT'))
+  await printed('stop', 'polled-1')
+  await expect.poll(() => printed('ps', 'polled-1')).toContain('its drain waits for')
+  await setTimeout(limits.callersSentAwayMs + 1_500)
+  expect(hasDrained).toBe(false)
+  paused.signal('SIGCONT')
+  await poll
+  await expect.poll(() => hasDrained).toBe(true)
 })
 
 test('a silent process is unknown over HTTP and in `discover`, until `keeper stop` ends a long poll', async () => {

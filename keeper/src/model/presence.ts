@@ -36,6 +36,8 @@ export interface Registry {
   roles(): ReadonlySet<string>
   addresses(role: string): readonly string[]
   get(role: string, address: string): Registration | undefined
+  /** True if the bridge lists the role's processes for ZooKeeper's clients. */
+  exportsRole(role: string): boolean
   /** True while the tree has a child that the bridge wrote for a process of the role at this address. */
   isExported(role: string, address: string): boolean
   /** Grows with each change. */
@@ -48,6 +50,7 @@ export const noRegistry: Registry = {
   roles: () => new Set(),
   addresses: () => [],
   get: () => undefined,
+  exportsRole: () => false,
   isExported: () => false,
   version: 0,
   onChange: () => () => {},

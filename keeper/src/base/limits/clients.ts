@@ -87,7 +87,10 @@ export const clientLimits = {
   /** Pause before a member that has not confirmed it is asked again. */
   hiddenAskPauseMs: 100,
   hiddenWaitMsMax: 20_000, // longest wait of a drain for keepers that have neither confirmed it nor lost their callers
-  callersSentAwayMs: 4_000, // time for which drains wait for a silent keeper without sessions, which may have callers over HTTP or ZooKeeper’s protocol
+  callersSentAwayMs: 4_000, // time for which drains wait for a silent keeper without sessions, which may have callers over HTTP
+  callersLeaveMs: 30_000, // the same if it holds long polls of discovery, or the bridge lists the role
+  /** A keeper tells the others at most this often that it holds long polls of the same length. */
+  pollNoticeMs: 10_000,
   callerMoveMs: 3_000, // time for which drains wait for a caller that has lost its stream
   /** Time for watchers to see that a process drains, and for their last requests to arrive. */
   hiddenGraceMs: 300,

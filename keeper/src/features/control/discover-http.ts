@@ -24,6 +24,7 @@ import { watchRecords } from '../../runtime/record-watch.js'
 import { publicError } from '../../session/grpc/wire-status.js'
 import { allRights, type Rights } from '../../session/rights.js'
 import type { Platform } from '../feature.js'
+import type { PolledMembers } from './polled-members.js'
 import type { DiscoverQuery } from './service.js'
 
 const prefix = '/v1/discover/'
@@ -44,10 +45,17 @@ export class DiscoverHttp implements Route {
   readonly #platform: Platform
   readonly #find: (question: DiscoverQuery) => Promise<readonly Instance[]>
   readonly #registry: Registry
+  readonly #polled: PolledMembers
   readonly #polls: LongPolls<Version>
 
-  constructor(platform: Platform, find: (question: DiscoverQuery) => Promise<readonly Instance[]>, registry: Registry) {
+  constructor(
+    platform: Platform,
+    find: (question: DiscoverQuery) => Promise<readonly Instance[]>,
+    registry: Registry,
+    polled: PolledMembers,
+  ) {
     this.#registry = registry
+    this.#polled = polled
     this.#platform = platform
     this.#find = find
     this.#polls = new LongPolls(platform.clock, limits.httpWaitersMax)
@@ -92,6 +100,7 @@ export class DiscoverHttp implements Route {
     await member.linearizableRead({ signal }).catch((error) => {
       throw signal.aborted ? new KeeperError('E_UNAVAILABLE', 'no quorum can confirm the instances') : error
     })
+    if (question.waitMs > 0) this.#polled.note(question.waitMs)
     const known = knownTags(request)
     const wanted = { ...this.#wanted(question.role), principal }
     const until = clock.monotonic() + question.waitMs

@@ -17,6 +17,7 @@ import { SessionEnds } from './holders.js'
 import { LifecycleTracker } from './lifecycle-tracker.js'
 import { lockReaper } from './lock-reaper.js'
 import { Locks } from './locks.js'
+import { PolledMembers } from './polled-members.js'
 import { PresenceFeed } from './presence.js'
 import {
   type DiscoverQuery,
@@ -63,7 +64,8 @@ export function controlFeature(
     onResume,
     onStart,
   }
-  const hiding = new Hiding({ ...platform, lifecycles, presence, registry })
+  const polled = new PolledMembers(member, clock)
+  const hiding = new Hiding({ ...platform, lifecycles, presence, registry, polled })
   return {
     lifecycles: (target) => lifecycleViews(context, target),
     processes: (target) => processViews(context, target),
@@ -76,7 +78,7 @@ export function controlFeature(
         eventQueue(platform),
       ],
     ],
-    routes: [new DiscoverHttp(platform, find, registry)],
+    routes: [new DiscoverHttp(platform, find, registry, polled)],
     services: [{ definition: services.operations, handlers: (calls) => operationsService(context, calls) }],
     metrics: [
       {

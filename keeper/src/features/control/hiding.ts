@@ -13,18 +13,21 @@ import { onEachChange } from '../../runtime/record-watch.js'
 import type { Actor } from '../../runtime/transact.js'
 import type { Session } from '../../session/stream/session.js'
 import type { LifecycleTracker } from './lifecycle-tracker.js'
+import type { PolledMembers } from './polled-members.js'
 import type { PresenceFeed } from './presence.js'
 
 interface HidingParts extends Actor {
   readonly lifecycles: LifecycleTracker
   readonly presence: PresenceFeed
   readonly registry: Registry
+  readonly polled: PolledMembers
 }
 
 /**
  * A member's callers have the change when it says so. Without its word they have the change only once they have left
  * it. The log shows that for sessions, whose records name the member with their stream. A member that is cut off sends
- * its other callers away, which takes it `limits.callersSentAwayMs`.
+ * its other callers away, which takes it `limits.callersSentAwayMs`. One that is paused cannot, so they stay until
+ * their own timeout, which `limits.callersLeaveMs` stands for.
  */
 export class Hiding implements Controller {
   readonly name = 'sessions of members'
@@ -75,7 +78,7 @@ export class Hiding implements Controller {
       missing = 'the ZooKeeper bridge did not delete its node'
       await this.#unbridged(session, signal)
       missing = 'the keepers did not confirm its drain'
-      for await (const ids of this.#unconfirmedMembers(member.store.revision('system'), signal)) {
+      for await (const ids of this.#unconfirmedMembers(roleOf(session.path), signal)) {
         const awaited = ids.map((id) => readMemberName(member.store, id)).sort()
         missing = `${awaited.join(', ')} did not confirm its drain`
         this.#parts.lifecycles.setAwaitedKeepers(session, awaited)
@@ -110,13 +113,13 @@ export class Hiding implements Controller {
   }
 
   /** Asks the members in rounds. After each it yields those that have not confirmed, and may still have callers. */
-  async *#unconfirmedMembers(revision: number, signal: AbortSignal): AsyncGenerator<readonly number[]> {
+  async *#unconfirmedMembers(role: string, signal: AbortSignal): AsyncGenerator<readonly number[]> {
     const { member, clock } = this.#parts
+    const revision = member.store.revision('system')
     const beganAt = clock.monotonic()
     const confirmed = new Set<number>()
     const left = (): number[] => {
-      const isEarly = clock.monotonic() - beganAt < limits.callersSentAwayMs
-      const ids = [...this.#sessionCounts.keys(), ...(isEarly ? this.#mayServeOthers() : [])]
+      const ids = [...this.#sessionCounts.keys(), ...this.#mayServeOthers(role, clock.monotonic() - beganAt)]
       return [...new Set(ids)].filter((id) => !confirmed.has(id))
     }
     const ask = (id: number): Promise<unknown> =>
@@ -131,13 +134,14 @@ export class Hiding implements Controller {
   }
 
   /** The members that may have callers over HTTP or ZooKeeper's protocol, which no record names. */
-  #mayServeOthers(): number[] {
-    const { member } = this.#parts
+  #mayServeOthers(role: string, waitedMs: number): number[] {
+    const { member, registry, polled } = this.#parts
     // Two followers hear from each other only when they compare their clocks.
     const quietMs = member.status().role === 'leader' ? 0 : limits.clockCompareMs
     return member.memberList().flatMap(({ id, active, silentMs = Number.POSITIVE_INFINITY, trouble }) => {
       const hasSentAway = trouble?.clients === 'refused' || trouble?.kind === 'keeper-cut-off'
-      return !hasSentAway && (active || silentMs - quietMs < limits.callersSentAwayMs) ? id : []
+      const stayMs = registry.exportsRole(role) || polled.has(id) ? limits.callersLeaveMs : limits.callersSentAwayMs
+      return !hasSentAway && Math.max(waitedMs, active ? 0 : silentMs - quietMs) < stayMs ? id : []
     })
   }
 

@@ -36,6 +36,7 @@ export const topicSince = {
   'processes.rows': 13,
   'push.types': 13,
   'clock.read': 13,
+  'control.polled': 13,
   vitals: 13,
 } as const
 

@@ -105,6 +105,25 @@ test('a drain waits until a keeper that is cut off has sent its callers without 
   expect([room.drains[0].pickers, room.unconfirmed()]).toEqual(['move', []])
 })
 
+test.each([
+  ['room', 10],
+  ['other', limits.callersSentAwayMs / 1_000],
+])('with the bridge for push/%s, a drain waits %d s for a paused keeper without sessions', async (role, seconds) => {
+  const fleet = await openScene({ '_keeper/zookeeper.yaml': `- { role: push/${role}, to: /rooms, format: address }` })
+  const room = await roomAt(fleet, fleet.leader, 'a')
+  followerOf(fleet).pause(10_000)
+  expect(Math.floor((await room.leave()) / 1_000)).toBe(seconds)
+  expect(room.unconfirmed()).toEqual([])
+})
+
+test('a keeper that ZooKeeper’s clients must have left holds up no drain of a bridged role', async () => {
+  const fleet = await openScene({ '_keeper/zookeeper.yaml': '- { role: push/room, to: /rooms, format: address }' })
+  const room = await roomAt(fleet, fleet.leader, 'a')
+  followerOf(fleet).pause(120_000)
+  await fleet.pass(limits.callersLeaveMs)
+  expect(await room.leave()).toBeLessThan(1_000)
+})
+
 test('a keeper that its callers have left holds up no drain', async () => {
   const fleet = await openFleet()
   await callersOf(fleet)

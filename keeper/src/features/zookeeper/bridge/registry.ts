@@ -81,6 +81,10 @@ export class BridgeRegistry implements Controller, Registry {
     return undefined
   }
 
+  exportsRole(role: string): boolean {
+    return this.lines.some((line) => isRoleLine(line) && line.role === role)
+  }
+
   isExported(role: string, address: string): boolean {
     const children = this.lines.flatMap((line) =>
       isRoleLine(line) && line.role === role ? (this.childrenOf(line.to)?.at(address) ?? []) : [],
