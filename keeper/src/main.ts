@@ -14,6 +14,7 @@ import { type Clock, delay, systemClock } from './base/clock.js'
 import { ClusterClock } from './base/cluster-clock.js'
 import { Timings } from './base/durations.js'
 import { KeeperError } from './base/errors.js'
+import { limits } from './base/limits.js'
 import { type Logger, silentLogger } from './base/logger.js'
 import { systemRandom } from './base/random.js'
 import { setUpMember } from './features/members/setup.js'
@@ -139,10 +140,13 @@ async function compose(options: KeeperOptions, logger: Logger, cleanup: CleanupS
     cleanup,
   )
 
+  // A new cluster refuses much until it has a version. A founder that is lost meanwhile must not block the others.
+  const versionDueAt = clock.monotonic() + limits.firstVersionMs
+  const awaitsVersion = (): boolean => clock.monotonic() < versionDueAt && member.store.clusterVersion() === 0
   const isReady = (): boolean => {
     const { condition, leader, isStuck, trouble } = member.status()
     // `clean`: neither recovering nor halted. Leader 0: none is known. `isStuck`: no room for a needed snapshot.
-    return condition === 'clean' && leader !== 0 && !isStuck && !(trouble && isUnready(trouble))
+    return condition === 'clean' && leader !== 0 && !isStuck && !(trouble && isUnready(trouble)) && !awaitsVersion()
   }
   const api = await startApi({
     hub,
@@ -159,6 +163,7 @@ async function compose(options: KeeperOptions, logger: Logger, cleanup: CleanupS
   })
   cleanup.onClose(() => api.close())
   cleanup.onClose(member.onLeadership(() => api.refreshHealth()))
+  void until(() => !awaitsVersion(), clock).then(() => api.refreshHealth())
   clients.push(...advertisedAddresses(options, api.port, logger))
   const registry = createRegistry([
     ...readings(member, hub),
@@ -201,7 +206,7 @@ async function compose(options: KeeperOptions, logger: Logger, cleanup: CleanupS
     onPublished: config.onPublished,
     credentialFor: access.credentialFor,
     maskOf: (process) => config.maskOfProcess(process),
-    ready: () => untilReady(isReady, clock),
+    ready: () => until(isReady, clock),
     published: () => config.firstOutcome,
     failed: member.halted,
     failure: () => member.failure(),
@@ -248,13 +253,15 @@ function timing(options: KeeperOptions) {
   return { tickMs: heartbeatIntervalMs, electionTimeoutTicks }
 }
 
-async function untilReady(isReady: () => boolean, clock: Clock): Promise<void> {
-  while (!isReady()) await delay(clock, 10)
+async function until(holds: () => boolean, clock: Clock): Promise<void> {
+  while (!holds()) await delay(clock, 10)
 }
 
 function notReady(member: Member, waiting: WaitingFor): string {
   const { condition, leader, isStuck, trouble } = member.status()
   if (isStuck) return 'member is behind, and its disk has no room for a snapshot'
   if (condition !== 'clean') return `member is ${condition}`
-  return trouble && leader !== 0 ? `${trouble.kind}: ${trouble.reason}` : `no leader: ${waiting.reason}`
+  if (leader === 0) return `no leader: ${waiting.reason}`
+  if (trouble && isUnready(trouble)) return `${trouble.kind}: ${trouble.reason}`
+  return 'the cluster has no version yet: it waits until each member has said which it understands'
 }

@@ -94,7 +94,7 @@ export interface RunningKeeper {
   credentialFor(process: string): string
   /** Returns the mask that hides the secrets of the process `cluster/role/instance`. */
   maskOf(process: string): Masking
-  /** Resolves once there is a leader and requests are served. */
+  /** Resolves once there is a leader, a new cluster has its version, and requests are served. */
   ready(): Promise<void>
   /** Resolves once the watched directory was first published or refused; at once without one. */
   published(): Promise<void>

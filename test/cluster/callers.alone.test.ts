@@ -18,7 +18,6 @@ let leader
 
 beforeAll(async () => {
   keepers = await KeeperCluster.begin(folder, 3, ['--listen-http', '127.0.0.1:0'])
-  await keepers.formed()
   leader = keepers.process(await keepers.leader())
 })
 afterAll(async () => {

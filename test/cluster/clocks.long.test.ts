@@ -14,7 +14,6 @@ test('a leader whose clock is an hour ahead is named, and dates a change by the 
     await cluster.end()
     await rm(folder, { recursive: true })
   })
-  await cluster.formed()
   const leader = await cluster.leader()
   const keeper = (...args) => keeperCommand([...args, '--endpoints', cluster.process(leader).endpoint])
   const status = async () => (await keeper('status')).stdout

@@ -19,7 +19,6 @@ let lagging
 beforeAll(async () => {
   folder = await mkdtemp(join(tmpdir(), 'keeper-lagging-'))
   cluster = await KeeperCluster.begin(folder, 3, [], { links })
-  await cluster.formed()
   leader = await cluster.leader()
   lagging = await cluster.follower()
   links.shape(leader, lagging, { delayMs: LAG_MS })

@@ -18,7 +18,6 @@ beforeAll(async () => {
   folder = await mkdtemp(join(tmpdir(), 'keeper-sick-'))
   const nodeFlags = ['--require', join(import.meta.dirname, '../harness/sick-disk.cjs')]
   cluster = await KeeperCluster.begin(folder, 3, shortElections(), { nodeFlags })
-  await cluster.formed()
 })
 afterAll(async () => {
   await cluster.end()

@@ -119,19 +119,6 @@ export class KeeperCluster {
     })
   }
 
-  /** Resolves when each founder has stored its record. A fault before that holds the cluster version down. */
-  async formed(): Promise<void> {
-    const client = new KeeperClient(this.running, { tls: this.#surroundings.tls })
-    try {
-      await until('the records of all members', async () => {
-        const { members } = await client.call('members', 'List', {})
-        return members.every(({ version }) => version !== '')
-      })
-    } finally {
-      client.close()
-    }
-  }
-
   async follower(): Promise<string> {
     const leader = await this.leader()
     return [...this.#running.keys()].find((name) => name !== leader) as string
