@@ -98,6 +98,7 @@ export class InstanceProxy {
     const instance = this.#instance
     this.#session = new ProxySession({
       host: instance.host,
+      tell: (text) => instance.tell(text),
       launch,
       saved: instance.saved,
       running: () => instance.running,

@@ -24,6 +24,8 @@ export interface ProxyOptions {
   running(): Running | undefined
   /** Saves `saved`, and adds `more` to the report. */
   save(more?: Pick<Report, 'restartFor' | 'keysFault' | 'revision'>): void
+  /** Writes a line into the program's log. */
+  tell(text: string): void
   /** Called when the session's `state` has changed. */
   changed(): void
 }
@@ -199,7 +201,7 @@ export class ProxySession {
   }
 
   async #open(): Promise<void> {
-    const { host, launch, saved, running } = this.#options
+    const { host, launch, saved, running, tell } = this.#options
     const { endpoints, tls } = host.connection
     const { program } = launch.order
     const pprof = pprofUrl(launch)
@@ -213,7 +215,11 @@ export class ProxySession {
       stateDir: lastGoodFolder(launch.marker, 'configs', saved, program),
       lastGoodKey: saved.lastGoodKey,
       ...(!hasJoinedBefore(saved, program) && { joinTimeoutMs: Number.POSITIVE_INFINITY }),
-      logger: silentLogger,
+      logger: {
+        ...silentLogger,
+        // The agent reports the rest itself, but cannot see that a drain began without confirmation.
+        warn: (fields, line) => 'unconfirmed' in fields && tell(line.replace(/^keeper: /, '')),
+      },
       signal: this.#closed.signal,
       program: {
         resume() {

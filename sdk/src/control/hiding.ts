@@ -49,7 +49,10 @@ export class Hiding {
       await call('life.hidden', {}, { signal: AbortSignal.any([cancelled, late.signal]) })
     } catch (error) {
       if (!cancelled.aborted)
-        log.warn({}, `keeper: draining while callers may still pick this process: ${messageOf(error)}`)
+        log.warn(
+          { unconfirmed: true },
+          `keeper: draining while callers may still pick this process: ${messageOf(error)}`,
+        )
     }
     cancelTimer()
     this.#reschedule = undefined
