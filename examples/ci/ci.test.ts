@@ -1,104 +1,129 @@
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { chmod, cp, mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
-import { tmpdir } from 'node:os'
+import { chmod, cp, readFile } from 'node:fs/promises'
 import { join, resolve } from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import { parse } from 'yaml'
-import { KeeperClient } from '../../keeper/src/cli/client/client.js'
-import { KeeperProcess } from '../../test/harness/keeper-process.js'
+import { Counter } from '../../test/harness/counter.js'
+import { type Clone, Origin } from '../../test/harness/git.js'
 
 interface Job {
   readonly if?: string
   readonly env?: Record<string, string>
-  readonly steps: readonly { readonly run?: string }[]
+  readonly steps: readonly { readonly run?: string; readonly if?: string }[]
 }
 
 const home = import.meta.dirname
-let folder: string
-let keeper: KeeperProcess
+let counter: Counter
+let origin: Origin
+let author: Clone
 let jobs: Record<string, Job>
+let runs = 0
 
 beforeEach(async () => {
-  folder = await mkdtemp(join(tmpdir(), 'keeper-ci-'))
-  for (const part of ['config', 'types']) await cp(join(home, part), join(folder, part), { recursive: true })
-  await npxAlone(join(folder, 'bin'))
+  counter = await Counter.open()
+  origin = new Origin(counter.folder)
+  author = origin.clone('author')
+  for (const part of ['config', 'types']) await cp(join(home, part), join(author.folder, part), { recursive: true })
+  author.commit({}, 'More "rooms" $(touch broken) in Beijing').push()
   jobs = parse(await readFile(join(home, 'github-actions.yml'), 'utf8')).jobs
-  keeper = await KeeperProcess.start({ dataDir: join(folder, 'data') })
-})
-
-afterEach(async () => {
-  await keeper.kill('SIGTERM')
-  await rm(folder, { recursive: true, force: true })
-})
-
-/** An npx that has the keeper at hand, and starts no package manager to find that out. */
-async function npxAlone(bin: string): Promise<void> {
-  await mkdir(bin)
   const keeper = resolve(home, '../../keeper/bin/keeper.js')
-  await writeFile(
-    join(bin, 'npx'),
-    `#!/bin/sh\n[ "$1" = keeper ] && shift && exec "${process.execPath}" "${keeper}" "$@"\n`,
-  )
-  await chmod(join(bin, 'npx'), 0o755)
-}
+  const programs = {
+    // It has the keeper at hand, and starts no package manager to find that out.
+    npx: `#!/bin/sh\n[ "$1" = keeper ] && shift && exec "${process.execPath}" "${keeper}" "$@"\n`,
+    // It keeps the comment that GitHub would get.
+    gh: `#!/bin/sh\n[ "$1 $2 $3 $4" = "pr comment 7 --body-file" ] && cp "$5" "${counter.folder}/comment.md"\n`,
+  }
+  const bin = await counter.directory('bin', programs)
+  for (const name of Object.keys(programs)) await chmod(join(bin, name), 0o755)
+})
 
-/** What the repository and the event give, in place of the expressions of the file. */
-const given = (text: string): string =>
-  text
-    .replace('${{ vars.KEEPER_ENDPOINTS }}', keeper.endpoint)
-    .replace('${{ github.event.head_commit.message }}', 'More "rooms" $(touch broken) in Beijing')
+afterEach(() => counter.close())
 
-/** Runs the commands of a job as its runner would, up to the first that fails; gives the last exit code and all output. */
-async function run(name: string): Promise<{ code: number | null; text: string }> {
+/** Runs a job as its runner would, in a new shallow clone of `main`. Gives the first exit code above 0, and all output. */
+async function run(name: string): Promise<{ code: number | null; text: string; folder: string }> {
   const { steps, env = {} } = jobs[name] as Job
+  const runner = origin.clone(`runner-${runs++}`, '--depth=1')
+  const given = (text: string): string =>
+    text
+      .replace('${{ vars.KEEPER_ENDPOINTS }}', counter.keeper.endpoint)
+      .replace('${{ github.event.number }}', '7')
+      .replace('${{ github.event.head_commit.message }}', () => runner.git('log', '-1', '--format=%B'))
   const own = Object.fromEntries(Object.entries(env).map(([key, value]) => [key, given(value)]))
-  let text = ''
-  for (const { run: command } of steps) {
-    if (command === undefined || command === 'npm ci') continue
+  const ended = { code: 0, text: '', folder: runner.folder }
+  for (const { run: command, if: condition } of steps) {
+    if (command === undefined || command === 'npm ci' || (ended.code !== 0 && condition !== 'always()')) continue
     const child = spawn('bash', ['--noprofile', '--norc', '-eo', 'pipefail', '-c', command], {
-      cwd: folder,
+      cwd: runner.folder,
       env: {
         ...process.env,
         ...own,
-        PATH: `${folder}/bin:${process.env.PATH}`,
-        GITHUB_STEP_SUMMARY: join(folder, 'summary.md'),
+        PATH: `${counter.folder}/bin:${process.env.PATH}`,
+        GITHUB_STEP_SUMMARY: join(counter.folder, 'summary.md'),
       },
       stdio: ['ignore', 'pipe', 'pipe'],
     })
-    for (const stream of [child.stdout, child.stderr]) stream.on('data', (chunk) => (text += String(chunk)))
-    const [code] = (await once(child, 'close')) as [number | null]
-    if (code !== 0) return { code, text }
+    for (const stream of [child.stdout, child.stderr]) stream.on('data', (chunk) => (ended.text += String(chunk)))
+    const [code] = await once(child, 'close')
+    ended.code ||= code
   }
-  return { code: 0, text }
+  return ended
 }
 
-async function ask<T>(method: string): Promise<T> {
-  const client = new KeeperClient([keeper.endpoint])
-  return client.call<T>('configs', method, { name: 'push/room' }).finally(() => client.close())
-}
+const room = (maxConnections: number) => ({ 'push/room.yaml': `maxConnections: ${maxConnections}\ntimeout: 30s\n` })
 
 test('a pull request is checked and shown, and changes nothing; a merge is applied, and why stands in the history', async () => {
   expect(jobs.plan?.if).toBe("github.event_name == 'pull_request'")
   expect(jobs.apply?.if).toBe("github.event_name == 'push'")
-  expect(await run('check')).toMatchObject({ code: 0, text: expect.stringContaining('1 config · 2 tests') })
-  expect(await run('plan')).toMatchObject({ code: 0, text: expect.stringContaining('push/room') })
-  expect(await readFile(join(folder, 'summary.md'), 'utf8')).toContain('push/room')
-  await expect(ask('Get')).rejects.toThrow(expect.objectContaining({ code: 'E_NOT_FOUND' }))
-  expect(await run('apply')).toMatchObject({ code: 0 })
-  const { valueJson } = await ask<{ valueJson: string }>('Get')
-  expect(JSON.parse(valueJson)).toEqual({ maxConnections: 1000, timeout: 30000 })
-  const { entries } = await ask<{ entries: { reason: string }[] }>('History')
-  expect(entries).toMatchObject([{ reason: 'More "rooms" $(touch broken) in Beijing' }])
+  expect(await run('check')).toMatchObject({ code: 0, text: expect.stringContaining('2 tests') })
+  expect(await run('plan')).toMatchObject({ code: 0 })
+  for (const file of ['summary.md', 'comment.md'])
+    expect(await readFile(join(counter.folder, file), 'utf8')).toContain('`push/room`')
+  expect((await counter.run('get', 'push/room')).stderr).toContain('E_NOT_FOUND')
+  const { code, folder } = await run('apply')
+  expect(code).toBe(0)
+  expect(JSON.parse((await counter.run('get', 'push/room')).stdout)).toEqual({ maxConnections: 1000, timeout: 30000 })
+  const { stdout } = await counter.run('history', 'push/room', '--output', 'json')
+  expect(JSON.parse(stdout)).toMatchObject({ reason: 'More "rooms" $(touch broken) in Beijing' })
   await expect(readFile(join(folder, 'broken'))).rejects.toThrow('ENOENT')
 })
 
+test('a bad release goes back; its revert, the next release and a correction go out unattended', async () => {
+  await run('apply')
+  const rooms = []
+  for (const instance of ['room-0', 'room-1']) {
+    const joined = await counter.join({ cluster: 'push', instance })
+    const validate = ({ maxConnections }: { maxConnections: number }) => {
+      if (maxConnections === 1313) throw new Error('unlucky')
+    }
+    rooms.push(await joined.config('push/room', { validate }))
+  }
+  const pipeline = async () => {
+    author.push()
+    const { code } = await run('apply')
+    return [code, ...rooms.map(({ value }) => value.maxConnections)]
+  }
+  author.commit(room(1313))
+  expect(await pipeline()).toEqual([5, 1000, 1000])
+  expect(await pipeline()).toEqual([4, 1000, 1000])
+  author.git('revert', '--no-edit', 'HEAD')
+  expect(await pipeline()).toEqual([0, 1000, 1000])
+  author.commit(room(1200))
+  expect(await pipeline()).toEqual([0, 1200, 1200])
+  author.commit(room(1313))
+  expect(await pipeline()).toEqual([5, 1200, 1200])
+  author.commit(room(1300))
+  expect(await pipeline()).toEqual([0, 1300, 1300])
+  expect(await run('drift')).toMatchObject({ code: 0 })
+  await counter.run('undo')
+  expect(await run('drift')).toMatchObject({ code: 1, text: expect.stringContaining('push/room') })
+})
+
 test('a value that a test does not allow, and types that are stale, end the pipeline', async () => {
-  const overlay = join(folder, 'config/push/room@zone=bj.yaml')
-  await writeFile(overlay, 'maxConnections: 4000\n')
+  author.commit({ 'push/room@zone=bj.yaml': 'maxConnections: 4000\n' }).push()
   expect(await run('check')).toMatchObject({ code: 3, text: expect.stringContaining('expected 3000, got 4000') })
-  await cp(join(home, 'config/push/room@zone=bj.yaml'), overlay)
-  await writeFile(join(folder, 'config/push/extra.yaml'), 'a: 1\n')
+  author.git('revert', '--no-edit', 'HEAD')
+  author.commit({ 'push/extra.yaml': 'a: 1\n' }).push()
   expect(await run('check')).toMatchObject({
     code: 1,
     text: expect.stringContaining('keeper-configs.d.ts is stale: push/extra is missing (E_STALE)'),

@@ -3,8 +3,10 @@
 #
 # - KEEPER_ENDPOINTS (a variable of the repository) says where the keepers are; the runners of `plan` and `apply` reach
 #   them. With TLS set KEEPER_CACERT, KEEPER_CERT and KEEPER_KEY as well.
-# - `--source config` is who publishes: the same name on every runner, wherever it checks the repository out. A second
-#   source, such as somebody's laptop, is refused.
+# - `--source config` is who publishes: the same name on every runner, and for each person who applies from a checkout.
+#   A checkout that lacks a published change is refused.
+# - A release that its processes refuse goes back by itself, and the job fails. Push its revert or a correction: either
+#   ends the hold, and nobody has to run a command.
 
 name: config
 
@@ -14,6 +16,8 @@ on:
   push:
     branches: [main]
     paths: ["config/**"]
+  schedule:
+    - cron: "17 6 * * *"
 
 permissions:
   contents: read
@@ -39,13 +43,19 @@ jobs:
     if: github.event_name == 'pull_request'
     needs: check
     runs-on: [self-hosted]
+    permissions: { contents: read, pull-requests: write }
     env:
       KEEPER_ENDPOINTS: ${{ vars.KEEPER_ENDPOINTS }}
+      GH_TOKEN: ${{ github.token }}
+      PULL_REQUEST: ${{ github.event.number }}
     steps:
       - uses: actions/checkout@v4
       - run: npm ci
       - name: What it would change, for which live processes
-        run: npx keeper plan config --source config | tee -a "$GITHUB_STEP_SUMMARY"
+        run: npx keeper plan config --source config --release-corrected --output markdown | tee plan.md "$GITHUB_STEP_SUMMARY"
+      - name: The plan as a comment, also if it is refused
+        if: always()
+        run: gh pr comment "$PULL_REQUEST" --body-file plan.md
 
   apply:
     if: github.event_name == 'push'
@@ -60,7 +70,18 @@ jobs:
     steps:
       - uses: actions/checkout@v4
       - run: npm ci
-      - name: What it will change
-        run: npx keeper plan config --source config --out plan.keeper
-      - name: Just that, or nothing where live has moved meanwhile; exit 5 when a process refuses, 6 when one is late
-        run: npx keeper apply plan.keeper --wait 100% --timeout 120s --spread 10s --reason "$REASON"
+      - name: Publish; exit 4 when a config is held, 5 when processes refuse the change, 6 when one is late
+        run: npx keeper apply config --source config --release-corrected --wait --reason "$REASON"
+      - name: The files are what is live
+        run: npx keeper plan config --source config --check
+
+  # Finds an undo or an edit that nobody has brought into git.
+  drift:
+    if: github.event_name == 'schedule'
+    runs-on: [self-hosted]
+    env:
+      KEEPER_ENDPOINTS: ${{ vars.KEEPER_ENDPOINTS }}
+    steps:
+      - uses: actions/checkout@v4
+      - run: npm ci
+      - run: npx keeper plan config --source config --check

@@ -43,7 +43,7 @@ describe('a command that publishes has one effect, and prints the answer of that
   test.each([
     { name: 'applied', method: 'Configs/Apply', args: (dir: string) => ['apply', dir], change: '/n 2 → 3' },
     { name: 'undone', method: 'Changes/Undo', args: () => ['undo'], change: '/n 2 → 1' },
-    { name: 'named', method: 'Changes/Undo', args: () => ['undo', 'named/room'], change: '/n 2 → 1' },
+    { name: 'named', method: 'Changes/UndoPart', args: () => ['undo', 'named/room'], change: '/n 2 → 1' },
     {
       name: 'rolled',
       method: 'Configs/Rollback',

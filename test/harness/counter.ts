@@ -2,6 +2,7 @@ import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { Keeper, silentLogger } from '@keeper/sdk'
+import { addSealingKey } from '../../keeper/src/cli/input/sealing-keys.js'
 import { type Ended, keeperCommand } from './command-line.js'
 import { KeeperProcess } from './keeper-process.js'
 import { writeTree } from './tree.js'
@@ -28,15 +29,23 @@ export class Counter {
     this.env = env
   }
 
-  /** `env` may be made of the folder. */
+  /** `env` may be made of the folder. The keeper has a key for secrets. */
   static async open(env: (folder: string) => Record<string, string> = () => ({})): Promise<Counter> {
     const folder = await mkdtemp(join(tmpdir(), 'keeper-counter-'))
-    const keeper = await KeeperProcess.start({ dataDir: join(folder, 'data') })
+    const key = join(folder, 'secret.key')
+    await addSealingKey(key)
+    const keeper = await KeeperProcess.start({ dataDir: join(folder, 'data'), extra: ['--secret-key-file', key] })
     return new Counter(folder, keeper, { KEEPER_ENDPOINTS: keeper.endpoint, ...env(folder) })
   }
 
   run(...args: string[]): Promise<Ended> {
     return keeperCommand(args, this.env)
+  }
+
+  /** Runs `keeper secret VERB NAME` with this value. */
+  async secret(verb: 'put' | 'rotate', name: string, value: string, ...args: string[]): Promise<Ended> {
+    const file = join(await writeTree(this.folder, { 'secret.txt': value }), 'secret.txt')
+    return await this.run('secret', verb, name, '--from-file', file, ...args)
   }
 
   /** A config directory of its own for a test. */

@@ -66,7 +66,7 @@ export const errorKinds = {
   ),
   E_HELD: kind(
     'failedPrecondition',
-    'A rollback, undo or edit holds the config: `keeper release NAME`, or `keeper apply --release NAME`, lets its source change it again.',
+    'A rollback, undo or edit holds the config until its files say what is live. `keeper apply --release-corrected` publishes corrected files; `--release NAME` or `keeper release NAME` ends the hold.',
     { exit: 'conflict' },
   ),
   E_ROLLING_OUT: kind(
@@ -100,7 +100,7 @@ export const errorKinds = {
   ),
   E_STALE_SOURCE: kind(
     'failedPrecondition',
-    'The folder is older than what its source last published: update it, or override the check with `keeper apply --takeover`.',
+    'The folder lacks a change that its source has published: run `git pull`, or copy the newer files. `keeper apply --takeover` takes that change back.',
     { exit: 'conflict' },
   ),
   E_PARKED: kind(

@@ -1,10 +1,13 @@
-/** Reads the history of configs and change sets. */
+/** The history of configs and change sets. */
 
+import { limits } from '../base/limits.js'
+import type { Random } from '../base/random.js'
 import { revisionSuffix } from '../store/keys/key-range.js'
 import type { StoreReader } from '../store/types.js'
 import { everything, type Stored } from './read.js'
 import type { ChangeSetRecord, HistoryRecord } from './records/config.js'
-import { DEFAULT_NAMESPACE, decodeRecord, recordKey, recordRange } from './records.js'
+import { DEFAULT_NAMESPACE, decodeRecord, recordKey, recordPath, recordRange } from './records.js'
+import type { Writes } from './writes.js'
 
 /** The key of a config's history record at a revision. */
 export const historyKey = (namespace: string, name: string, revision: number): Uint8Array =>
@@ -39,6 +42,35 @@ export function newestChangeSets(store: StoreReader, namespace: string, limit: n
   return kvs.map((kv) => ({ record: decodeRecord('changeset', kv.value), modRevision: kv.modRevision }))
 }
 
-/** The revision of the newest change set; 0 before the first. */
-export const lastPublishRevision = (store: StoreReader): number =>
-  newestChangeSets(store, DEFAULT_NAMESPACE, 1)[0]?.modRevision ?? 0
+/** The revision of the newest change set that wrote a config; 0 before the first. */
+export function lastPublishRevision(store: StoreReader): number {
+  const isOfConfigs = ({ record }: Stored<ChangeSetRecord>): boolean => record.secret === undefined
+  const among = (limit: number) => newestChangeSets(store, DEFAULT_NAMESPACE, limit).find(isOfConfigs)
+  return (among(1) ?? among(limits.changeSetsMax))?.modRevision ?? 0
+}
+
+/** The revisions of the oldest change sets beyond the retention limit, a few at a time. */
+export function surplusChangeSets(store: StoreReader, namespace: string): number[] {
+  const range = recordRange(namespace, 'changeset')
+  const { count } = store.range('system', { ...everything, ...range, countOnly: true })
+  // The 1 counts the change set that is about to be written.
+  const surplus = Math.min(count + 1 - limits.changeSetsMax, limits.historyTrimsPerPublish)
+  if (surplus <= 0) return []
+  const { kvs } = store.range('system', { ...everything, ...range, keysOnly: true, limit: surplus })
+  return kvs.map((kv) => Number(recordPath(kv.key).path))
+}
+
+/** Writes the record of a change set, and deletes the `surplus` ones. */
+export function writeChangeSet(
+  writes: Writes,
+  namespace: string,
+  record: ChangeSetRecord,
+  surplus: readonly number[],
+): void {
+  // The last argument makes the store append the revision of this transaction to the key.
+  writes.put(recordKey(namespace, 'changeset', ''), 'changeset', record, true)
+  for (const revision of surplus) writes.delete(recordKey(namespace, 'changeset', revisionSuffix(revision)))
+}
+
+/** The id of a new change set. */
+export const newChangeSetId = (random: Random): string => Buffer.from(random.bytes(8)).toString('hex')

@@ -5,6 +5,7 @@
  */
 
 import type { HistoryRecord, SourceRecord } from './records/config.js'
+import { SECRET_ACTION } from './records/secret.js'
 
 /** The config that `_keeper/settings.yaml` becomes. */
 export const SETTINGS_CONFIG = '_keeper/settings'
@@ -57,14 +58,20 @@ export interface SourcesView {
   historyAt(name: string, revision: number): HistoryRecord | undefined
 }
 
-const interventions: ReadonlySet<string> = new Set(['undo', 'rollback', 'edit'])
+const interventions: ReadonlySet<string> = new Set(['undo', 'rollback', 'edit', SECRET_ACTION])
+
+/** True if a source published the revision from its files. */
+export const isFromFiles = ({ action }: HistoryRecord): boolean => !interventions.has(action)
 
 /** The source that last published a config; undefined if the config's history has no publish. */
-function lastPublisherOf(view: SourcesView, name: string): string | undefined {
+export function lastPublisherOf(
+  view: Pick<SourcesView, 'historyRevisions' | 'historyAt'>,
+  name: string,
+): string | undefined {
   for (const revision of view.historyRevisions(name).toReversed()) {
     const entry = view.historyAt(name, revision)
     // The history appends ` @ commit` to the source.
-    if (entry && !interventions.has(entry.action)) return entry.source.replace(/ @ [^ ]+$/, '')
+    if (entry && isFromFiles(entry)) return entry.source.replace(/ @ [^ ]+$/, '')
   }
   return undefined
 }

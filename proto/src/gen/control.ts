@@ -53,6 +53,7 @@ import type { CallBatch as _keeper_v1_CallBatch, CallBatch__Output as _keeper_v1
 import type { ChangeSetView as _keeper_v1_ChangeSetView, ChangeSetView__Output as _keeper_v1_ChangeSetView__Output } from './keeper/v1/ChangeSetView.js';
 import type { ChangeSetsRequest as _keeper_v1_ChangeSetsRequest, ChangeSetsRequest__Output as _keeper_v1_ChangeSetsRequest__Output } from './keeper/v1/ChangeSetsRequest.js';
 import type { ChangeSetsResponse as _keeper_v1_ChangeSetsResponse, ChangeSetsResponse__Output as _keeper_v1_ChangeSetsResponse__Output } from './keeper/v1/ChangeSetsResponse.js';
+import type { Checkout as _keeper_v1_Checkout, Checkout__Output as _keeper_v1_Checkout__Output } from './keeper/v1/Checkout.js';
 import type { ChosenInstance as _keeper_v1_ChosenInstance, ChosenInstance__Output as _keeper_v1_ChosenInstance__Output } from './keeper/v1/ChosenInstance.js';
 import type { ClientFrame as _keeper_v1_ClientFrame, ClientFrame__Output as _keeper_v1_ClientFrame__Output } from './keeper/v1/ClientFrame.js';
 import type { ClusterClient as _keeper_v1_ClusterClient, ClusterDefinition as _keeper_v1_ClusterDefinition } from './keeper/v1/Cluster.js';
@@ -73,6 +74,7 @@ import type { ConfigTypes as _keeper_v1_ConfigTypes, ConfigTypes__Output as _kee
 import type { ConfigView as _keeper_v1_ConfigView, ConfigView__Output as _keeper_v1_ConfigView__Output } from './keeper/v1/ConfigView.js';
 import type { ConfigsClient as _keeper_v1_ConfigsClient, ConfigsDefinition as _keeper_v1_ConfigsDefinition } from './keeper/v1/Configs.js';
 import type { ControlClient as _keeper_v1_ControlClient, ControlDefinition as _keeper_v1_ControlDefinition } from './keeper/v1/Control.js';
+import type { CountedPiece as _keeper_v1_CountedPiece, CountedPiece__Output as _keeper_v1_CountedPiece__Output } from './keeper/v1/CountedPiece.js';
 import type { DeleteRequest as _keeper_v1_DeleteRequest, DeleteRequest__Output as _keeper_v1_DeleteRequest__Output } from './keeper/v1/DeleteRequest.js';
 import type { DeleteResult as _keeper_v1_DeleteResult, DeleteResult__Output as _keeper_v1_DeleteResult__Output } from './keeper/v1/DeleteResult.js';
 import type { Diagnostic as _keeper_v1_Diagnostic, Diagnostic__Output as _keeper_v1_Diagnostic__Output } from './keeper/v1/Diagnostic.js';
@@ -137,6 +139,7 @@ import type { ListMembersRequest as _keeper_v1_ListMembersRequest, ListMembersRe
 import type { LockAcquire as _keeper_v1_LockAcquire, LockAcquire__Output as _keeper_v1_LockAcquire__Output } from './keeper/v1/LockAcquire.js';
 import type { LockGrant as _keeper_v1_LockGrant, LockGrant__Output as _keeper_v1_LockGrant__Output } from './keeper/v1/LockGrant.js';
 import type { LockRelease as _keeper_v1_LockRelease, LockRelease__Output as _keeper_v1_LockRelease__Output } from './keeper/v1/LockRelease.js';
+import type { LostEdit as _keeper_v1_LostEdit, LostEdit__Output as _keeper_v1_LostEdit__Output } from './keeper/v1/LostEdit.js';
 import type { MemberStatus as _keeper_v1_MemberStatus, MemberStatus__Output as _keeper_v1_MemberStatus__Output } from './keeper/v1/MemberStatus.js';
 import type { MembersClient as _keeper_v1_MembersClient, MembersDefinition as _keeper_v1_MembersDefinition } from './keeper/v1/Members.js';
 import type { MembersResponse as _keeper_v1_MembersResponse, MembersResponse__Output as _keeper_v1_MembersResponse__Output } from './keeper/v1/MembersResponse.js';
@@ -189,6 +192,7 @@ import type { Scalar as _keeper_v1_Scalar, Scalar__Output as _keeper_v1_Scalar__
 import type { ScalarList as _keeper_v1_ScalarList, ScalarList__Output as _keeper_v1_ScalarList__Output } from './keeper/v1/ScalarList.js';
 import type { ScalarMap as _keeper_v1_ScalarMap, ScalarMap__Output as _keeper_v1_ScalarMap__Output } from './keeper/v1/ScalarMap.js';
 import type { Schedule as _keeper_v1_Schedule, Schedule__Output as _keeper_v1_Schedule__Output } from './keeper/v1/Schedule.js';
+import type { SecretChange as _keeper_v1_SecretChange, SecretChange__Output as _keeper_v1_SecretChange__Output } from './keeper/v1/SecretChange.js';
 import type { ServerFrame as _keeper_v1_ServerFrame, ServerFrame__Output as _keeper_v1_ServerFrame__Output } from './keeper/v1/ServerFrame.js';
 import type { SessionsClient as _keeper_v1_SessionsClient, SessionsDefinition as _keeper_v1_SessionsDefinition } from './keeper/v1/Sessions.js';
 import type { SnapshotPiece as _keeper_v1_SnapshotPiece, SnapshotPiece__Output as _keeper_v1_SnapshotPiece__Output } from './keeper/v1/SnapshotPiece.js';
@@ -216,6 +220,7 @@ import type { TxnRequest as _keeper_v1_TxnRequest, TxnRequest__Output as _keeper
 import type { TxnResponse as _keeper_v1_TxnResponse, TxnResponse__Output as _keeper_v1_TxnResponse__Output } from './keeper/v1/TxnResponse.js';
 import type { TypeField as _keeper_v1_TypeField, TypeField__Output as _keeper_v1_TypeField__Output } from './keeper/v1/TypeField.js';
 import type { TypeNode as _keeper_v1_TypeNode, TypeNode__Output as _keeper_v1_TypeNode__Output } from './keeper/v1/TypeNode.js';
+import type { UnseenPublish as _keeper_v1_UnseenPublish, UnseenPublish__Output as _keeper_v1_UnseenPublish__Output } from './keeper/v1/UnseenPublish.js';
 import type { VerdictRequest as _keeper_v1_VerdictRequest, VerdictRequest__Output as _keeper_v1_VerdictRequest__Output } from './keeper/v1/VerdictRequest.js';
 import type { WaitingChangeSet as _keeper_v1_WaitingChangeSet, WaitingChangeSet__Output as _keeper_v1_WaitingChangeSet__Output } from './keeper/v1/WaitingChangeSet.js';
 import type { Welcome as _keeper_v1_Welcome, Welcome__Output as _keeper_v1_Welcome__Output } from './keeper/v1/Welcome.js';
@@ -282,6 +287,7 @@ export interface ProtoGrpcType {
       ChangeSetView: MessageTypeDefinition<_keeper_v1_ChangeSetView, _keeper_v1_ChangeSetView__Output>
       ChangeSetsRequest: MessageTypeDefinition<_keeper_v1_ChangeSetsRequest, _keeper_v1_ChangeSetsRequest__Output>
       ChangeSetsResponse: MessageTypeDefinition<_keeper_v1_ChangeSetsResponse, _keeper_v1_ChangeSetsResponse__Output>
+      Checkout: MessageTypeDefinition<_keeper_v1_Checkout, _keeper_v1_Checkout__Output>
       ChosenInstance: MessageTypeDefinition<_keeper_v1_ChosenInstance, _keeper_v1_ChosenInstance__Output>
       ClientFrame: MessageTypeDefinition<_keeper_v1_ClientFrame, _keeper_v1_ClientFrame__Output>
       Cluster: SubtypeConstructor<typeof grpc.Client, _keeper_v1_ClusterClient> & { service: _keeper_v1_ClusterDefinition }
@@ -302,6 +308,7 @@ export interface ProtoGrpcType {
       ConfigView: MessageTypeDefinition<_keeper_v1_ConfigView, _keeper_v1_ConfigView__Output>
       Configs: SubtypeConstructor<typeof grpc.Client, _keeper_v1_ConfigsClient> & { service: _keeper_v1_ConfigsDefinition }
       Control: SubtypeConstructor<typeof grpc.Client, _keeper_v1_ControlClient> & { service: _keeper_v1_ControlDefinition }
+      CountedPiece: MessageTypeDefinition<_keeper_v1_CountedPiece, _keeper_v1_CountedPiece__Output>
       DeleteRequest: MessageTypeDefinition<_keeper_v1_DeleteRequest, _keeper_v1_DeleteRequest__Output>
       DeleteResult: MessageTypeDefinition<_keeper_v1_DeleteResult, _keeper_v1_DeleteResult__Output>
       Diagnostic: MessageTypeDefinition<_keeper_v1_Diagnostic, _keeper_v1_Diagnostic__Output>
@@ -367,6 +374,7 @@ export interface ProtoGrpcType {
       LockAcquire: MessageTypeDefinition<_keeper_v1_LockAcquire, _keeper_v1_LockAcquire__Output>
       LockGrant: MessageTypeDefinition<_keeper_v1_LockGrant, _keeper_v1_LockGrant__Output>
       LockRelease: MessageTypeDefinition<_keeper_v1_LockRelease, _keeper_v1_LockRelease__Output>
+      LostEdit: MessageTypeDefinition<_keeper_v1_LostEdit, _keeper_v1_LostEdit__Output>
       MemberStatus: MessageTypeDefinition<_keeper_v1_MemberStatus, _keeper_v1_MemberStatus__Output>
       Members: SubtypeConstructor<typeof grpc.Client, _keeper_v1_MembersClient> & { service: _keeper_v1_MembersDefinition }
       MembersResponse: MessageTypeDefinition<_keeper_v1_MembersResponse, _keeper_v1_MembersResponse__Output>
@@ -420,6 +428,7 @@ export interface ProtoGrpcType {
       ScalarList: MessageTypeDefinition<_keeper_v1_ScalarList, _keeper_v1_ScalarList__Output>
       ScalarMap: MessageTypeDefinition<_keeper_v1_ScalarMap, _keeper_v1_ScalarMap__Output>
       Schedule: MessageTypeDefinition<_keeper_v1_Schedule, _keeper_v1_Schedule__Output>
+      SecretChange: MessageTypeDefinition<_keeper_v1_SecretChange, _keeper_v1_SecretChange__Output>
       ServerFrame: MessageTypeDefinition<_keeper_v1_ServerFrame, _keeper_v1_ServerFrame__Output>
       Sessions: SubtypeConstructor<typeof grpc.Client, _keeper_v1_SessionsClient> & { service: _keeper_v1_SessionsDefinition }
       SnapshotPiece: MessageTypeDefinition<_keeper_v1_SnapshotPiece, _keeper_v1_SnapshotPiece__Output>
@@ -448,6 +457,7 @@ export interface ProtoGrpcType {
       TypeField: MessageTypeDefinition<_keeper_v1_TypeField, _keeper_v1_TypeField__Output>
       TypeKind: EnumTypeDefinition
       TypeNode: MessageTypeDefinition<_keeper_v1_TypeNode, _keeper_v1_TypeNode__Output>
+      UnseenPublish: MessageTypeDefinition<_keeper_v1_UnseenPublish, _keeper_v1_UnseenPublish__Output>
       VerdictRequest: MessageTypeDefinition<_keeper_v1_VerdictRequest, _keeper_v1_VerdictRequest__Output>
       WaitingChangeSet: MessageTypeDefinition<_keeper_v1_WaitingChangeSet, _keeper_v1_WaitingChangeSet__Output>
       Welcome: MessageTypeDefinition<_keeper_v1_Welcome, _keeper_v1_Welcome__Output>

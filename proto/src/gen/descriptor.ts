@@ -4712,6 +4712,114 @@ export const descriptor: object = {
         "reportDrift": {
          "type": "bool",
          "id": 42
+        },
+        "checkout": {
+         "type": "Checkout",
+         "id": 43
+        },
+        "releaseCorrected": {
+         "type": "bool",
+         "id": 44
+        }
+       }
+      },
+      "Checkout": {
+       "fields": {
+        "commits": {
+         "rule": "repeated",
+         "type": "string",
+         "id": 1
+        },
+        "committedMs": {
+         "type": "uint64",
+         "id": 2
+        },
+        "seen": {
+         "rule": "repeated",
+         "type": "string",
+         "id": 3
+        },
+        "isAnswered": {
+         "type": "bool",
+         "id": 4
+        },
+        "emails": {
+         "rule": "repeated",
+         "type": "string",
+         "id": 5
+        }
+       }
+      },
+      "UnseenPublish": {
+       "fields": {
+        "id": {
+         "type": "string",
+         "id": 1
+        },
+        "gitCommit": {
+         "type": "string",
+         "id": 2
+        },
+        "committedMs": {
+         "type": "uint64",
+         "id": 3
+        },
+        "commits": {
+         "rule": "repeated",
+         "type": "string",
+         "id": 4
+        },
+        "place": {
+         "type": "string",
+         "id": 5
+        },
+        "edits": {
+         "rule": "repeated",
+         "type": "LostEdit",
+         "id": 6
+        },
+        "emails": {
+         "rule": "repeated",
+         "type": "string",
+         "id": 7
+        }
+       }
+      },
+      "LostEdit": {
+       "fields": {
+        "path": {
+         "type": "string",
+         "id": 1
+        },
+        "fate": {
+         "type": "string",
+         "id": 2
+        },
+        "lines": {
+         "rule": "repeated",
+         "type": "CountedPiece",
+         "id": 3
+        },
+        "parts": {
+         "rule": "repeated",
+         "type": "CountedPiece",
+         "id": 4
+        }
+       }
+      },
+      "CountedPiece": {
+       "fields": {
+        "hash": {
+         "type": "uint32",
+         "id": 1
+        },
+        "before": {
+         "type": "uint32",
+         "id": 2
+        },
+        "after": {
+         "type": "uint32",
+         "id": 3
         }
        }
       },
@@ -4820,6 +4928,61 @@ export const descriptor: object = {
         "touches": {
          "type": "ProcessTouches",
          "id": 50
+        },
+        "unseen": {
+         "rule": "repeated",
+         "type": "UnseenPublish",
+         "id": 51
+        },
+        "differing": {
+         "rule": "repeated",
+         "type": "string",
+         "id": 52
+        },
+        "released": {
+         "rule": "repeated",
+         "type": "string",
+         "id": 53
+        },
+        "secret": {
+         "type": "SecretChange",
+         "id": 54
+        }
+       }
+      },
+      "SecretChange": {
+       "fields": {
+        "name": {
+         "type": "string",
+         "id": 1
+        },
+        "version": {
+         "type": "uint64",
+         "id": 2
+        },
+        "revision": {
+         "type": "uint64",
+         "id": 3
+        },
+        "changeSet": {
+         "type": "string",
+         "id": 4
+        },
+        "author": {
+         "type": "string",
+         "id": 5
+        },
+        "reason": {
+         "type": "string",
+         "id": 6
+        },
+        "action": {
+         "type": "string",
+         "id": 7
+        },
+        "wallMs": {
+         "type": "uint64",
+         "id": 8
         }
        }
       },
@@ -5199,6 +5362,11 @@ export const descriptor: object = {
         "pathsTotal": {
          "type": "uint32",
          "id": 24
+        },
+        "secretChanges": {
+         "rule": "repeated",
+         "type": "SecretChange",
+         "id": 30
         }
        }
       },
@@ -6253,6 +6421,10 @@ export const descriptor: object = {
          "requestType": "GuardedUndoRequest",
          "responseType": "PublishResult"
         },
+        "UndoPart": {
+         "requestType": "UndoPartRequest",
+         "responseType": "PublishResult"
+        },
         "GuardedRollback": {
          "requestType": "GuardedRollbackRequest",
          "responseType": "PublishResult"
@@ -6508,6 +6680,21 @@ export const descriptor: object = {
         "touches": {
          "type": "ProcessTouches",
          "id": 50
+        },
+        "unseen": {
+         "rule": "repeated",
+         "type": "UnseenPublish",
+         "id": 51
+        },
+        "differing": {
+         "rule": "repeated",
+         "type": "string",
+         "id": 52
+        },
+        "released": {
+         "rule": "repeated",
+         "type": "string",
+         "id": 53
         }
        }
       },
@@ -6945,6 +7132,26 @@ export const descriptor: object = {
         }
        }
       },
+      "UndoPartRequest": {
+       "fields": {
+        "undo": {
+         "type": "UndoRequest",
+         "id": 1
+        },
+        "maxAffected": {
+         "type": "double",
+         "id": 2
+        },
+        "dryRun": {
+         "type": "bool",
+         "id": 3
+        },
+        "name": {
+         "type": "string",
+         "id": 4
+        }
+       }
+      },
       "GuardedRollbackRequest": {
        "fields": {
         "rollback": {
@@ -7333,6 +7540,10 @@ export const descriptor: object = {
          "rule": "repeated",
          "type": "ConfigDelta",
          "id": 12
+        },
+        "secret": {
+         "type": "SecretChange",
+         "id": 13
         }
        }
       },
@@ -7460,6 +7671,10 @@ export const descriptor: object = {
         "Put": {
          "requestType": "PutSecretRequest",
          "responseType": "PutSecretResponse"
+        },
+        "RollOut": {
+         "requestType": "PutSecretRequest",
+         "responseType": "PublishResult"
         },
         "List": {
          "requestType": "ListSecretsRequest",

@@ -51,6 +51,7 @@ export interface Methods {
     PlanUndo: { kind: 'unary'; request: import('./keeper/v1/UndoRequest.js').UndoRequest; response: import('./keeper/v1/PublishResult.js').PublishResult__Output }
     PlanRollback: { kind: 'unary'; request: import('./keeper/v1/RollbackRequest.js').RollbackRequest; response: import('./keeper/v1/PublishResult.js').PublishResult__Output }
     GuardedUndo: { kind: 'unary'; request: import('./keeper/v1/GuardedUndoRequest.js').GuardedUndoRequest; response: import('./keeper/v1/PublishResult.js').PublishResult__Output }
+    UndoPart: { kind: 'unary'; request: import('./keeper/v1/UndoPartRequest.js').UndoPartRequest; response: import('./keeper/v1/PublishResult.js').PublishResult__Output }
     GuardedRollback: { kind: 'unary'; request: import('./keeper/v1/GuardedRollbackRequest.js').GuardedRollbackRequest; response: import('./keeper/v1/PublishResult.js').PublishResult__Output }
     GuardedEdit: { kind: 'bidi'; request: import('./keeper/v1/EditRequest.js').EditRequest; response: import('./keeper/v1/PublishResult.js').PublishResult__Output }
     Diff: { kind: 'unary'; request: import('./keeper/v1/DiffRequest.js').DiffRequest; response: import('./keeper/v1/PlannedConfig.js').PlannedConfig__Output }
@@ -67,6 +68,7 @@ export interface Methods {
   }
   secrets: {
     Put: { kind: 'unary'; request: import('./keeper/v1/PutSecretRequest.js').PutSecretRequest; response: import('./keeper/v1/PutSecretResponse.js').PutSecretResponse__Output }
+    RollOut: { kind: 'unary'; request: import('./keeper/v1/PutSecretRequest.js').PutSecretRequest; response: import('./keeper/v1/PublishResult.js').PublishResult__Output }
     List: { kind: 'unary'; request: import('./keeper/v1/ListSecretsRequest.js').ListSecretsRequest; response: import('./keeper/v1/ListSecretsResponse.js').ListSecretsResponse__Output }
     Remove: { kind: 'unary'; request: import('./keeper/v1/RemoveSecretRequest.js').RemoveSecretRequest; response: import('./keeper/v1/RemoveSecretResponse.js').RemoveSecretResponse__Output }
     Reseal: { kind: 'unary'; request: import('./keeper/v1/ResealRequest.js').ResealRequest; response: import('./keeper/v1/ResealResponse.js').ResealResponse__Output }

@@ -60,6 +60,7 @@ import type { ChangeDataRequest as _keeper_v1_ChangeDataRequest, ChangeDataReque
 import type { ChangeDataResponse as _keeper_v1_ChangeDataResponse, ChangeDataResponse__Output as _keeper_v1_ChangeDataResponse__Output } from './keeper/v1/ChangeDataResponse.js';
 import type { ChangeHostRequest as _keeper_v1_ChangeHostRequest, ChangeHostRequest__Output as _keeper_v1_ChangeHostRequest__Output } from './keeper/v1/ChangeHostRequest.js';
 import type { ChangeHostResponse as _keeper_v1_ChangeHostResponse, ChangeHostResponse__Output as _keeper_v1_ChangeHostResponse__Output } from './keeper/v1/ChangeHostResponse.js';
+import type { Checkout as _keeper_v1_Checkout, Checkout__Output as _keeper_v1_Checkout__Output } from './keeper/v1/Checkout.js';
 import type { ChosenInstance as _keeper_v1_ChosenInstance, ChosenInstance__Output as _keeper_v1_ChosenInstance__Output } from './keeper/v1/ChosenInstance.js';
 import type { ClientFrame as _keeper_v1_ClientFrame, ClientFrame__Output as _keeper_v1_ClientFrame__Output } from './keeper/v1/ClientFrame.js';
 import type { ClusterClient as _keeper_v1_ClusterClient, ClusterDefinition as _keeper_v1_ClusterDefinition } from './keeper/v1/Cluster.js';
@@ -84,6 +85,7 @@ import type { ConfigType as _keeper_v1_ConfigType, ConfigType__Output as _keeper
 import type { ConfigTypes as _keeper_v1_ConfigTypes, ConfigTypes__Output as _keeper_v1_ConfigTypes__Output } from './keeper/v1/ConfigTypes.js';
 import type { ConfigView as _keeper_v1_ConfigView, ConfigView__Output as _keeper_v1_ConfigView__Output } from './keeper/v1/ConfigView.js';
 import type { ConfigsClient as _keeper_v1_ConfigsClient, ConfigsDefinition as _keeper_v1_ConfigsDefinition } from './keeper/v1/Configs.js';
+import type { CountedPiece as _keeper_v1_CountedPiece, CountedPiece__Output as _keeper_v1_CountedPiece__Output } from './keeper/v1/CountedPiece.js';
 import type { DataFolderView as _keeper_v1_DataFolderView, DataFolderView__Output as _keeper_v1_DataFolderView__Output } from './keeper/v1/DataFolderView.js';
 import type { DataFoldersRequest as _keeper_v1_DataFoldersRequest, DataFoldersRequest__Output as _keeper_v1_DataFoldersRequest__Output } from './keeper/v1/DataFoldersRequest.js';
 import type { DataFoldersResponse as _keeper_v1_DataFoldersResponse, DataFoldersResponse__Output as _keeper_v1_DataFoldersResponse__Output } from './keeper/v1/DataFoldersResponse.js';
@@ -163,6 +165,7 @@ import type { LockGrant as _keeper_v1_LockGrant, LockGrant__Output as _keeper_v1
 import type { LockRelease as _keeper_v1_LockRelease, LockRelease__Output as _keeper_v1_LockRelease__Output } from './keeper/v1/LockRelease.js';
 import type { LogsRequest as _keeper_v1_LogsRequest, LogsRequest__Output as _keeper_v1_LogsRequest__Output } from './keeper/v1/LogsRequest.js';
 import type { LogsResponse as _keeper_v1_LogsResponse, LogsResponse__Output as _keeper_v1_LogsResponse__Output } from './keeper/v1/LogsResponse.js';
+import type { LostEdit as _keeper_v1_LostEdit, LostEdit__Output as _keeper_v1_LostEdit__Output } from './keeper/v1/LostEdit.js';
 import type { MemberStatus as _keeper_v1_MemberStatus, MemberStatus__Output as _keeper_v1_MemberStatus__Output } from './keeper/v1/MemberStatus.js';
 import type { MembersClient as _keeper_v1_MembersClient, MembersDefinition as _keeper_v1_MembersDefinition } from './keeper/v1/Members.js';
 import type { MembersResponse as _keeper_v1_MembersResponse, MembersResponse__Output as _keeper_v1_MembersResponse__Output } from './keeper/v1/MembersResponse.js';
@@ -238,6 +241,7 @@ import type { Scalar as _keeper_v1_Scalar, Scalar__Output as _keeper_v1_Scalar__
 import type { ScalarList as _keeper_v1_ScalarList, ScalarList__Output as _keeper_v1_ScalarList__Output } from './keeper/v1/ScalarList.js';
 import type { ScalarMap as _keeper_v1_ScalarMap, ScalarMap__Output as _keeper_v1_ScalarMap__Output } from './keeper/v1/ScalarMap.js';
 import type { Schedule as _keeper_v1_Schedule, Schedule__Output as _keeper_v1_Schedule__Output } from './keeper/v1/Schedule.js';
+import type { SecretChange as _keeper_v1_SecretChange, SecretChange__Output as _keeper_v1_SecretChange__Output } from './keeper/v1/SecretChange.js';
 import type { SeriesConfig as _keeper_v1_SeriesConfig, SeriesConfig__Output as _keeper_v1_SeriesConfig__Output } from './keeper/v1/SeriesConfig.js';
 import type { SeriesLoss as _keeper_v1_SeriesLoss, SeriesLoss__Output as _keeper_v1_SeriesLoss__Output } from './keeper/v1/SeriesLoss.js';
 import type { SeriesPoint as _keeper_v1_SeriesPoint, SeriesPoint__Output as _keeper_v1_SeriesPoint__Output } from './keeper/v1/SeriesPoint.js';
@@ -277,6 +281,7 @@ import type { TxnRequest as _keeper_v1_TxnRequest, TxnRequest__Output as _keeper
 import type { TxnResponse as _keeper_v1_TxnResponse, TxnResponse__Output as _keeper_v1_TxnResponse__Output } from './keeper/v1/TxnResponse.js';
 import type { TypeField as _keeper_v1_TypeField, TypeField__Output as _keeper_v1_TypeField__Output } from './keeper/v1/TypeField.js';
 import type { TypeNode as _keeper_v1_TypeNode, TypeNode__Output as _keeper_v1_TypeNode__Output } from './keeper/v1/TypeNode.js';
+import type { UnseenPublish as _keeper_v1_UnseenPublish, UnseenPublish__Output as _keeper_v1_UnseenPublish__Output } from './keeper/v1/UnseenPublish.js';
 import type { UsageRequest as _keeper_v1_UsageRequest, UsageRequest__Output as _keeper_v1_UsageRequest__Output } from './keeper/v1/UsageRequest.js';
 import type { UsageResponse as _keeper_v1_UsageResponse, UsageResponse__Output as _keeper_v1_UsageResponse__Output } from './keeper/v1/UsageResponse.js';
 import type { WaitingChangeSet as _keeper_v1_WaitingChangeSet, WaitingChangeSet__Output as _keeper_v1_WaitingChangeSet__Output } from './keeper/v1/WaitingChangeSet.js';
@@ -351,6 +356,7 @@ export interface ProtoGrpcType {
       ChangeDataResponse: MessageTypeDefinition<_keeper_v1_ChangeDataResponse, _keeper_v1_ChangeDataResponse__Output>
       ChangeHostRequest: MessageTypeDefinition<_keeper_v1_ChangeHostRequest, _keeper_v1_ChangeHostRequest__Output>
       ChangeHostResponse: MessageTypeDefinition<_keeper_v1_ChangeHostResponse, _keeper_v1_ChangeHostResponse__Output>
+      Checkout: MessageTypeDefinition<_keeper_v1_Checkout, _keeper_v1_Checkout__Output>
       ChosenInstance: MessageTypeDefinition<_keeper_v1_ChosenInstance, _keeper_v1_ChosenInstance__Output>
       ClientFrame: MessageTypeDefinition<_keeper_v1_ClientFrame, _keeper_v1_ClientFrame__Output>
       Cluster: SubtypeConstructor<typeof grpc.Client, _keeper_v1_ClusterClient> & { service: _keeper_v1_ClusterDefinition }
@@ -375,6 +381,7 @@ export interface ProtoGrpcType {
       ConfigTypes: MessageTypeDefinition<_keeper_v1_ConfigTypes, _keeper_v1_ConfigTypes__Output>
       ConfigView: MessageTypeDefinition<_keeper_v1_ConfigView, _keeper_v1_ConfigView__Output>
       Configs: SubtypeConstructor<typeof grpc.Client, _keeper_v1_ConfigsClient> & { service: _keeper_v1_ConfigsDefinition }
+      CountedPiece: MessageTypeDefinition<_keeper_v1_CountedPiece, _keeper_v1_CountedPiece__Output>
       DataFolderView: MessageTypeDefinition<_keeper_v1_DataFolderView, _keeper_v1_DataFolderView__Output>
       DataFoldersRequest: MessageTypeDefinition<_keeper_v1_DataFoldersRequest, _keeper_v1_DataFoldersRequest__Output>
       DataFoldersResponse: MessageTypeDefinition<_keeper_v1_DataFoldersResponse, _keeper_v1_DataFoldersResponse__Output>
@@ -455,6 +462,7 @@ export interface ProtoGrpcType {
       LockRelease: MessageTypeDefinition<_keeper_v1_LockRelease, _keeper_v1_LockRelease__Output>
       LogsRequest: MessageTypeDefinition<_keeper_v1_LogsRequest, _keeper_v1_LogsRequest__Output>
       LogsResponse: MessageTypeDefinition<_keeper_v1_LogsResponse, _keeper_v1_LogsResponse__Output>
+      LostEdit: MessageTypeDefinition<_keeper_v1_LostEdit, _keeper_v1_LostEdit__Output>
       MemberStatus: MessageTypeDefinition<_keeper_v1_MemberStatus, _keeper_v1_MemberStatus__Output>
       Members: SubtypeConstructor<typeof grpc.Client, _keeper_v1_MembersClient> & { service: _keeper_v1_MembersDefinition }
       MembersResponse: MessageTypeDefinition<_keeper_v1_MembersResponse, _keeper_v1_MembersResponse__Output>
@@ -531,6 +539,7 @@ export interface ProtoGrpcType {
       ScalarList: MessageTypeDefinition<_keeper_v1_ScalarList, _keeper_v1_ScalarList__Output>
       ScalarMap: MessageTypeDefinition<_keeper_v1_ScalarMap, _keeper_v1_ScalarMap__Output>
       Schedule: MessageTypeDefinition<_keeper_v1_Schedule, _keeper_v1_Schedule__Output>
+      SecretChange: MessageTypeDefinition<_keeper_v1_SecretChange, _keeper_v1_SecretChange__Output>
       SeriesConfig: MessageTypeDefinition<_keeper_v1_SeriesConfig, _keeper_v1_SeriesConfig__Output>
       SeriesLoss: MessageTypeDefinition<_keeper_v1_SeriesLoss, _keeper_v1_SeriesLoss__Output>
       SeriesPoint: MessageTypeDefinition<_keeper_v1_SeriesPoint, _keeper_v1_SeriesPoint__Output>
@@ -571,6 +580,7 @@ export interface ProtoGrpcType {
       TypeField: MessageTypeDefinition<_keeper_v1_TypeField, _keeper_v1_TypeField__Output>
       TypeKind: EnumTypeDefinition
       TypeNode: MessageTypeDefinition<_keeper_v1_TypeNode, _keeper_v1_TypeNode__Output>
+      UnseenPublish: MessageTypeDefinition<_keeper_v1_UnseenPublish, _keeper_v1_UnseenPublish__Output>
       UsageRequest: MessageTypeDefinition<_keeper_v1_UsageRequest, _keeper_v1_UsageRequest__Output>
       UsageResponse: MessageTypeDefinition<_keeper_v1_UsageResponse, _keeper_v1_UsageResponse__Output>
       WaitingChangeSet: MessageTypeDefinition<_keeper_v1_WaitingChangeSet, _keeper_v1_WaitingChangeSet__Output>

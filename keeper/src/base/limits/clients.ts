@@ -198,6 +198,18 @@ export const clientLimits = {
   sourceTreesMax: 64,
   /** Revisions of a config that are compared to recognise a stale folder. */
   staleRevisionsMax: 32,
+  /** Commits that a client lists, so that the keeper finds earlier publishes among them without asking. */
+  checkoutCommitsMax: 1_000,
+  /** Commits that are stored with a publish. Older ancestors are told from later commits by their time. */
+  originCommitsMax: 10,
+  /** Files of an earlier publish, and pieces of each, that a client looks for in its git history. */
+  lostEditsMax: 8,
+  lostPiecesMax: 32,
+  comparedFileBytesMax: 32 * 1024 * 1024, // earlier files that one apply compares by lines; further files count as one line each
+  adoptedNamesMax: 1_000, // ended holds of one apply that are protected from an older checkout
+  searchedVersionsMax: 100, // versions of a file in git in which `apply` looks for a change that was rebased or squashed
+  deepenedCommits: 500, // commits that `apply` fetches into a shallow clone that cannot show an earlier publish
+  gitTimeoutMs: 60_000, // a git command that `apply` or `plan` runs
   /** About this time after the publisher of a source died, another member takes over. */
   publisherLeaseTtlSeconds: 3,
   publisherLeaseCheckMs: 500,

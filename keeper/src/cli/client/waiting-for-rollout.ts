@@ -13,11 +13,20 @@ type Views = readonly RolloutView__Output[]
 /** Waits for a published change set, and for its rollout if it has one. Returns the exit code. */
 export function waitForPublished(
   context: Context,
-  { deltas, revision, rollouts }: PublishResult__Output,
+  { deltas, revision, rollouts, secret }: PublishResult__Output,
   wait: Wait,
 ): Promise<number> {
   const changed = { names: deltas.map(({ name }) => name), revision }
-  return (rollouts.length > 0 ? waitForRollout : waitForProcesses)(context, changed, wait)
+  if (rollouts.length > 0) return waitForRollout(context, changed, wait)
+  return (secret ? waitForSecret : waitForProcesses)(context, changed, wait)
+}
+
+/** Waits for the processes of the configs that name a secret. The keeper lists only those that the client may read. */
+export async function waitForSecret(context: Context, { names, revision }: Changed, wait: Wait): Promise<number> {
+  const configs = names.filter((name) => !isRoleFile(name))
+  if (configs.length > 0) return await waitForProcesses(context, { names: configs, revision }, wait)
+  context.output.error('note · --wait has nothing to wait for: no config that you may read names the secret')
+  return ExitCode.done
 }
 
 /**

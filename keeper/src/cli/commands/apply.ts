@@ -3,7 +3,6 @@ import { createInterface } from 'node:readline/promises'
 import type { ApplyHeader, PublishResult__Output } from '@keeper/proto'
 import { Command } from 'commander'
 import { KeeperError } from '../../base/errors.js'
-import { placeOf } from '../../base/host.js'
 import type { SourceTree } from '../../features/config/compile/types.js'
 import { type Context, withContext } from '../client/context.js'
 import { exact } from '../client/exact.js'
@@ -14,7 +13,8 @@ import { waitForPublished } from '../client/waiting-for-rollout.js'
 import { waitForUnchanged } from '../client/waiting-for-unchanged.js'
 import { readPlanFile } from '../files/plan-file.js'
 import { readDirectory } from '../files/read-directory.js'
-import { authorOf, commitOf } from '../input/author.js'
+import { answered, originOf, sendAnswering } from '../git/checkout.js'
+import { authorOf } from '../input/author.js'
 import { type GuardOptions, guardOption, maxAffectedOf } from '../input/guarded.js'
 import { printPublished } from '../output/published.js'
 
@@ -24,6 +24,7 @@ interface Options extends WaitOptions, GuardOptions {
   dryRun?: boolean
   takeover?: boolean
   release: string[]
+  releaseCorrected?: boolean
   acceptTypes?: boolean
 }
 
@@ -38,7 +39,7 @@ export function applyCommand(): Command {
     .option('--dry-run', 'compile and compare, but change nothing; `keeper plan` shows more detail')
     .option(
       '--takeover',
-      'publish even if another source owns the prefixes, or the directory is older than the last one published',
+      'publish even if another source owns the prefixes, or the directory lacks a change that was published',
     )
   return guardOption(command)
     .option('--accept-types', 'allow a value without a schema to change its type')
@@ -48,9 +49,10 @@ export function applyCommand(): Command {
       (name: string, all: string[]) => [...all, name],
       [],
     )
+    .option('--release-corrected', 'end each hold whose files have been corrected, and publish them; for pipelines')
     .addHelpText(
       'after',
-      '\nExamples:\n  keeper apply ./config --reason "raise limits"\n  keeper apply ./config --wait --timeout 10s\n  keeper apply ./config --spread 60s --wait 20 --wait-for zone=bj\n  keeper apply plan.keeper --wait    # a plan that `keeper plan ./config --out plan.keeper` saved',
+      '\nExamples:\n  keeper apply ./config --reason "raise limits"\n  keeper apply ./config --wait --timeout 10s\n  keeper apply ./config --spread 60s --wait 20 --wait-for zone=bj\n  keeper apply ./config --source config --release-corrected --wait    # in a pipeline\n  keeper apply plan.keeper --wait    # a plan that `keeper plan ./config --out plan.keeper` saved',
     )
     .action(
       withContext<Options, [string]>(async (context, [path], options) => {
@@ -87,14 +89,22 @@ async function readRequest(path: string, options: Options, context: Context): Pr
       header: exact<ApplyHeader>()({ ...(await headerOf(context, path, options)), ...common }),
       tree: await readDirectory(path),
     }
-  if (options.source !== undefined || options.takeover || options.release.length > 0)
-    throw new KeeperError('E_INVALID_ARGUMENT', 'a plan has its --source, --takeover and --release: make it with those')
+  if (options.source !== undefined || options.takeover || options.release.length > 0 || options.releaseCorrected)
+    throw new KeeperError(
+      'E_INVALID_ARGUMENT',
+      'a plan has its --source, --takeover, --release and --release-corrected: make it with those',
+    )
   const { header, tree } = await readPlanFile(path)
   if (header.namespace !== namespace)
     throw new KeeperError('E_INVALID_ARGUMENT', `the plan is for --namespace ${header.namespace}`)
   // The plan already showed the type changes.
   return {
-    header: exact<ApplyHeader>()({ ...header, author: await authorOf(), ...common, refuseTypeChanges: false }),
+    header: exact<ApplyHeader>()({
+      ...answered(header),
+      author: await authorOf(),
+      ...common,
+      refuseTypeChanges: false,
+    }),
     tree,
   }
 }
@@ -104,19 +114,23 @@ const headerOf = async (context: Context, dir: string, options: Options): Promis
     ...(await sourceHeader(context, dir, options)),
     author: await authorOf(dir),
     takeover: options.takeover ?? false,
-    gitCommit: await commitOf(dir),
+    releaseCorrected: options.releaseCorrected ?? false,
     refuseTypeChanges: !options.acceptTypes,
-    place: placeOf(dir),
+    ...(await originOf(dir, context.output)),
   })
 
 /** Sends the apply. If the keeper refuses a change of type and the user confirms it, sends the apply again. */
 async function publish(
   context: Context,
-  header: ApplyHeader,
+  first: ApplyHeader,
   tree: SourceTree,
   path: string,
 ): Promise<PublishResult__Output> {
-  const result = await send(context, header, tree)
+  const { reply: result, header } = await sendAnswering(
+    { dir: path, header: first, output: context.output },
+    (one) => send(context, one, tree),
+    ({ unseen }) => unseen,
+  )
   if (result.status?.code !== 'E_TYPE_CHANGED' || !(await isAccepted(context, result.status.message, path)))
     return result
   return send(context, { ...header, refuseTypeChanges: false }, tree)

@@ -1,8 +1,8 @@
 import { resolve } from 'node:path'
 import type { ApplyHeader, Exact, PlanPiece__Output, Sendable } from '@keeper/proto'
 import { Command } from 'commander'
+import { briefList } from '../../base/brief-list.js'
 import { ExitCode, errorKinds, isErrorCode, KeeperError } from '../../base/errors.js'
-import { placeOf } from '../../base/host.js'
 import type { SourceTree } from '../../features/config/compile/types.js'
 import { type Context, withContext } from '../client/context.js'
 import { exact } from '../client/exact.js'
@@ -10,8 +10,9 @@ import { sendTree } from '../client/send-tree.js'
 import { sourceHeader } from '../client/stored-name.js'
 import { writePlanFile } from '../files/plan-file.js'
 import { readDirectory } from '../files/read-directory.js'
+import { originOf, sendAnswering } from '../git/checkout.js'
 import { parseShare } from '../input/arguments.js'
-import { authorOf, commitOf } from '../input/author.js'
+import { authorOf } from '../input/author.js'
 import { plain } from '../output/plain.js'
 import { type Plan, printPlan } from '../output/plan-view.js'
 import { printDiagnostics } from '../output/published.js'
@@ -22,6 +23,8 @@ interface Options {
   takeover?: boolean
   maxAffected?: string
   release: string[]
+  releaseCorrected?: boolean
+  check?: boolean
 }
 
 /** `keeper plan`: what an apply of a directory would change, and for which processes. */
@@ -44,19 +47,25 @@ export function planCommand(): Command {
       (name: string, all: string[]) => [...all, name],
       [],
     )
+    .option('--release-corrected', 'plan as if each hold whose files have been corrected had ended')
+    .option('--check', 'exit with 1 if any live config differs from its files, held or not')
     .addHelpText(
       'after',
-      '\nExamples:\n  keeper plan ./config\n  keeper plan ./config --out plan.keeper && keeper apply plan.keeper --wait\n  keeper plan ./config --output json | jq .configs[].name',
+      '\nExamples:\n  keeper plan ./config\n  keeper plan ./config --out plan.keeper && keeper apply plan.keeper --wait\n  keeper plan ./config --source config --check    # fails unless the files are live\n  keeper plan ./config --output json | jq .configs[].name',
     )
     .action(
       withContext<Options, [string]>(async (context, [dir], options) => {
         const tree = await readDirectory(dir)
-        const header = await headerOf(dir, options, context)
-        const plan = await fetchPlan(context, { ...header, reportDrift: !context.output.json }, tree)
+        const reportDrift = !context.output.json || options.check === true
+        const { reply: plan, header } = await sendAnswering(
+          { dir, header: await headerOf(dir, options, context), output: context.output },
+          (one) => fetchPlan(context, { ...one, reportDrift }, tree),
+          ({ summary }) => summary.unseen,
+        )
         const code = show(context, plan, dir)
         if (options.out !== undefined && plan.summary.ok && plan.summary.refusals.length === 0)
           await savePlan(context, options.out, dir, header, tree, plan)
-        return code
+        return code === ExitCode.done && options.check ? check(context, plan) : code
       }),
     )
 }
@@ -67,9 +76,9 @@ const headerOf = async (dir: string, options: Options, context: Context): Promis
     author: await authorOf(dir),
     namespace: context.namespace,
     takeover: options.takeover ?? false,
-    gitCommit: await commitOf(dir),
+    releaseCorrected: options.releaseCorrected ?? false,
     ...(options.maxAffected !== undefined && { maxAffected: parseShare('--max-affected', options.maxAffected) }),
-    place: placeOf(dir),
+    ...(await originOf(dir, context.output)),
   })
 
 /** Asks a keeper what applying a directory would change. */
@@ -103,6 +112,15 @@ function show({ output }: Context, plan: Plan, dir: string): number {
   // A plan that a hold would block in part exits with the conflict code.
   if (!refusal) return summary.holds.length > 0 ? ExitCode.conflict : ExitCode.done
   return isErrorCode(refusal.code) ? errorKinds[refusal.code].exit : ExitCode.failed
+}
+
+/** The exit code of `--check` for a plan that nothing blocks. */
+function check({ output }: Context, { summary, configs }: Plan): number {
+  const names = [...configs.map(({ name }) => name), ...summary.differing]
+  // A keeper of 0.12.0 or older reports unchanged files that differ only as diagnostics.
+  if (names.length === 0 && !summary.diagnostics.some(({ rule }) => rule === 'source/differs')) return ExitCode.done
+  output.error(`--check · the files differ from what is live${names.length > 0 ? `: ${briefList(names)}` : ''}`)
+  return ExitCode.failed
 }
 
 async function savePlan(

@@ -1,10 +1,14 @@
 import { Command } from 'commander'
+import { KeeperError } from '../../base/errors.js'
 import { type Context, withContext } from '../client/context.js'
+import { parseWait, type WaitOptions, waitingOptions } from '../client/waiting.js'
+import { waitForPublished, waitForSecret } from '../client/waiting-for-rollout.js'
 import { authorOf } from '../input/author.js'
 import { addSealingKey } from '../input/sealing-keys.js'
 import { keepNewlineOption, readSecret, withoutNewline } from '../input/secret-input.js'
 import { ago, table } from '../output/output.js'
 import { plain } from '../output/plain.js'
+import { printPublished } from '../output/published.js'
 
 /** `keeper secret`: manages the secrets that configs refer to as ${secret:NAME}. */
 export function secretCommand(): Command {
@@ -21,7 +25,8 @@ export function secretCommand(): Command {
     .addCommand(keygenCommand())
 }
 
-interface PutOptions {
+interface PutOptions extends WaitOptions {
+  rollout?: boolean
   fromFile?: string
   keepNewline?: boolean
   reason: string
@@ -29,17 +34,18 @@ interface PutOptions {
 
 /** Adds the options that `put` and `rotate` share. */
 const withInput = (command: Command): Command =>
-  command
+  waitingOptions(command)
+    .option('--rollout', 'send the new value by the steps of each role’s `rollout`, and take it back if processes fail')
     .option(
       '--from-file <file>',
       'read the value from a file, or from standard input (-); one trailing newline is removed',
     )
     .addOption(keepNewlineOption())
-    .option('--reason <text>', 'the reason, shown in `keeper events`', '')
+    .option('--reason <text>', 'the reason, shown in `keeper history`', '')
 
 function putCommand(): Command {
   return withInput(new Command('put'))
-    .description('Create or update a secret. Processes that use it get the value at once')
+    .description('Create or update a secret. Processes that use it get the value at once, or by steps with --rollout')
     .argument('<name>', 'letters, digits, and . _ - / between them')
     .addHelpText(
       'after',
@@ -62,27 +68,32 @@ function rotateCommand(): Command {
       `
 Examples:
   keeper secret rotate redis/password --from-file new.txt
+  keeper secret rotate redis/password --from-file new.txt --rollout --wait
+  keeper undo redis/password                     # the value before
   keeper secret keygen /etc/keeper/secret.key    # add a key; then restart every keeper with this file
   keeper secret rotate                           # encrypt all secrets with the new key`,
     )
     .action(
       withContext<PutOptions, [string | undefined]>((context, [name], options) =>
-        name === undefined ? reseal(context) : put(context, name, options, true),
+        name === undefined ? reseal(context, options) : put(context, name, options, true),
       ),
     )
 }
 
 /** Stores a secret's value. `rotate` sets `mustExist`, so that it never creates a secret. */
-async function put(
-  { client, output, namespace }: Context,
-  name: string,
-  options: PutOptions,
-  mustExist: boolean,
-): Promise<number> {
+async function put(context: Context, name: string, options: PutOptions, mustExist: boolean): Promise<number> {
+  const { client, output, namespace } = context
+  const wait = parseWait(options, output)
   // The second argument is the prompt, for a value that is typed in.
   const bytes = await readSecret(options.fromFile, `${name}: `)
   const value = options.keepNewline ? bytes : withoutNewline(name, bytes, output)
   const request = { namespace, name, value, author: await authorOf(), reason: options.reason, mustExist }
+  if (options.rollout) {
+    const result = await client.call('secrets', 'RollOut', request)
+    const code = printPublished(output, result)
+    if (result.rollouts.length === 0) output.error(`note · ${AT_ONCE}`)
+    return wait ? waitForPublished(context, result, wait) : code
+  }
   const done = await client.call('secrets', 'Put', request)
   // `plain` converts a protobuf message to the form of `--output json`.
   if (output.json) output.value({ name, ...(plain(done) as object) })
@@ -90,11 +101,18 @@ async function put(
     const uses = done.usedBy.length > 0 ? `used by ${done.usedBy.join(', ')}` : 'no config uses it yet'
     output.line(`r${done.revision} ${name}  version ${done.version}  ${uses}`)
   }
-  return 0
+  return wait ? waitForSecret(context, { names: done.usedBy, revision: done.revision }, wait) : 0
 }
 
+const AT_ONCE = 'the value went out at once: no role that you may read has a `rollout` and a process with this secret'
+
 /** Re-encrypts ("reseals") all secrets with the newest key. */
-async function reseal({ client, output, namespace }: Context): Promise<number> {
+async function reseal({ client, output, namespace }: Context, { rollout, wait }: PutOptions): Promise<number> {
+  if (rollout || wait !== undefined)
+    throw new KeeperError(
+      'E_INVALID_ARGUMENT',
+      '--rollout and --wait need the name of the secret that gets a new value',
+    )
   const done = await client.call('secrets', 'Reseal', { namespace })
   if (output.json) output.value(plain(done))
   else output.line(`${done.resealed} sealed with the newest key, ${done.already} were already`)

@@ -71,7 +71,7 @@ function changedItems(...texts: [before: string, after: string]): string[] {
 export const cut = (text: string): string => (text.length > 60 ? `${text.slice(0, 57)}…` : text)
 
 /** Prints the result of a publish or a dry run. Returns the exit code. */
-export function printPublished(output: Output, result: PublishResult__Output, folder = ''): number {
+export function printPublished(output: Output, result: PublishResult__Output, folder = '', extra: object = {}): number {
   printDiagnostics(output, result.diagnostics, folder)
   if (!result.ok) return printRefused(output, result)
   if (output.json)
@@ -84,6 +84,7 @@ export function printPublished(output: Output, result: PublishResult__Output, fo
       ...(result.held.length > 0 && { held: plain(result.held) }),
       ...(result.rollouts.length > 0 && { rollouts: plain(result.rollouts) }),
       ...(result.parked && { parked: result.parked }),
+      ...extra,
     })
   else if (result.deltas.length === 0 && result.held.length === 0) output.line('nothing to change')
   else

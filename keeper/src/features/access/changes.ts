@@ -15,7 +15,7 @@ import { requireAudiences } from './audiences.js'
 import { type Effect, effectOf } from './effects.js'
 import { Grants, linesOf } from './policy.js'
 import { lacks } from './rules.js'
-import { foreignSecrets, requireSecrets } from './secret-use.js'
+import { foreignSecrets, requireSecrets, requireSecretUndo } from './secret-use.js'
 import type { Tokens } from './tokens.js'
 import type { Change } from './types.js'
 
@@ -63,6 +63,10 @@ const refused = (why: string): KeeperError => new KeeperError('E_ACCESS_FILE', `
 function requireRights({ store, gate }: ChangeContext, rights: Rights, change: Change): void {
   // A plan is a dry run, and needs the real change's permission. A client that has it on no name needs only `read`.
   const permission = change.isPlan && !mayAct(rights, change.permission) ? 'read' : change.permission
+  if (change.secret !== undefined) {
+    if (permission === 'undo') requireSecretUndo(store, rights, change.namespace, change.secret)
+    return
+  }
   const changed = new Set(change.records.map(({ name }) => name))
   requireEffect(rights, permission, { names: [...changed], what: 'a config that this change set changes or removes' })
   for (const operation of change.operations) {

@@ -40,6 +40,15 @@ export function requireSecrets(
     }
 }
 
+/** Throws E_PERMISSION unless the client may take back the change of a secret. That may bring back a leaked value. */
+export function requireSecretUndo(store: StoreReader, rights: Rights, namespace: string, name: string): void {
+  const secret = `secret:${name}`
+  if ((['undo', 'publish', 'write'] as const).some((one) => rights.may(one, secret))) return
+  const users = secretUses(store, namespace).get(name)
+  if (rights.isReserved(secret) || !users?.every((config) => rights.may('undo', config)))
+    throw lacks(rights, 'undo', secret)
+}
+
 const referencesSecret = (store: StoreReader, namespace: string, config: string, secret: string): boolean =>
   readRecord(store, namespace, 'config', config)?.record.secrets?.some(({ name }) => name === secret) === true
 

@@ -17,6 +17,8 @@ export interface Change {
   readonly operations: readonly Operation[]
   /** The new record of every config that it changes. */
   readonly records: readonly ConfigRecord[]
+  /** The secret that it changes. Its `records` then have their live content. */
+  readonly secret?: string | undefined
   /** Returns a config value of these records by its hash, whether the value is new or already stored. */
   blob(hash: string): Uint8Array | undefined
 }

@@ -90,8 +90,18 @@ const changeSet = (set: Wire.ChangeSetView, requester: Requester): Wire.ChangeSe
 })
 
 export const changeSets = ({ sets = [] }: Wire.ChangeSetsResponse, requester: Requester): Wire.ChangeSetsResponse => ({
-  sets: sets.map((set) => changeSet(set, requester)).filter(({ names, removed }) => names?.length || removed?.length),
+  // The handler has left out the changes of secrets that the client may not know of.
+  sets: sets
+    .map((set) => changeSet(set, requester))
+    .filter(({ names, removed, secret }) => names?.length || removed?.length || secret),
 })
+
+/** A client that may undo a config sees its name, too. */
+export function foundChangeSet({ set }: Wire.FoundChangeSet, requester: Requester): Wire.FoundChangeSet {
+  const known = (names: readonly string[] = []): string[] =>
+    names.filter((name) => requester.may('read', name) || requester.may('undo', name))
+  return set ? { set: { ...set, names: known(set.names), removed: known(set.removed) } } : {}
+}
 
 export const pending = ({ sets = [] }: Wire.PendingResponse, requester: Requester): Wire.PendingResponse => ({
   sets: sets.flatMap((set) => {

@@ -1,11 +1,14 @@
 /** The publisher's request and result types. Other features may import this file. */
 
-import type { StatusResponse } from '@keeper/proto'
+import type { StatusResponse, PublishResult as WirePublishResult } from '@keeper/proto'
 import type { KeeperError } from '../../base/errors.js'
+import type { Sealed } from '../../base/sealing.js'
 import type { PendingDeletes } from '../../model/pending-deletes.js'
 import type { Stored } from '../../model/read.js'
 import type {
+  ChangedSecret,
   ChangeSetRecord,
+  Checkout,
   ConfigRecord,
   Guard,
   HoldRecord,
@@ -17,6 +20,7 @@ import type {
 import type { ClientRequest } from '../../model/records/request.js'
 import type { RoleRollout } from '../../model/records/rollout.js'
 import type { Draft, StagingView } from '../../model/rollout/staging.js'
+import type { SecretsView } from '../../model/secret-writes.js'
 import type { TouchGroup } from '../../model/touches/kinds.js'
 import type { Touches } from '../../model/touches.js'
 import type { Rights } from '../../session/rights.js'
@@ -40,10 +44,15 @@ export interface Owners {
 }
 
 /** What a plan reads of the store, at one revision of the system keyspace. */
-export interface PublishView extends StagingView {
+export interface PublishView extends StagingView, SecretsView {
   /** The revision at which the config was first published; 0 if it never was. */
   createRevision(name: string): number
   hold(name: string): Stored<HoldRecord> | undefined
+  /** The names of the held configs. */
+  heldNames(): readonly string[]
+  /** The names of all configs, including removed ones. */
+  configNames(): readonly string[]
+  secretNames(): readonly string[]
   source(source: string): Stored<SourceRecord> | undefined
   sources(): readonly { readonly source: string; readonly stored: Stored<SourceRecord> }[]
   /** Parked change sets, by id. */
@@ -97,6 +106,14 @@ export interface PublishOptions {
   readonly takeover: boolean
   /** The configs whose holds this change set releases. */
   readonly release: readonly string[]
+  /** Also ends the holds whose files are corrected. */
+  readonly releasesCorrected?: boolean
+  /** What the git history of the folder contains; absent without git. */
+  readonly checkout?: Checkout
+  /** Whether the client may publish a config. The plan ends no hold of another, and does not restore it. */
+  readonly mayPublish?: (name: string) => boolean
+  /** The only configs that the plan may restore: publish again although their files are unchanged. Default: all. */
+  readonly restorable?: readonly string[]
   readonly changeSet: string
   /** Milliseconds since the Unix epoch. */
   readonly wallMs: number
@@ -105,6 +122,9 @@ export interface PublishOptions {
   readonly spreadMs?: number
   /** The id of the change set that this one undoes. */
   readonly undoes?: string
+  /** Set if it undoes only some configs of that change set. */
+  readonly isPart?: true
+  readonly secret?: ChangedSecret
   /** The folder's location, `host:/path`. Without it, a stale folder is not detected. */
   readonly place?: string
   /** Above this limit the change set is parked. Absent means no limit. */
@@ -131,6 +151,14 @@ export interface HeldName extends Omit<HoldRecord, 'v'> {
   readonly name: string
 }
 
+/** How the files of a source relate to the live configs once its change set is published. */
+export interface FilesState {
+  /** The configs whose live content still differs from their files. */
+  readonly differing: readonly string[]
+  /** The configs whose hold ends because of the files, without being named. */
+  readonly released: readonly string[]
+}
+
 /** The transaction of a change set. It must not be proposed if it has `problems`. */
 export interface ChangeSetPlan {
   readonly puts: readonly Extract<Operation, { kind: 'put' }>[]
@@ -142,6 +170,10 @@ export interface ChangeSetPlan {
   readonly drafts: readonly Draft[]
   /** Held configs, which are skipped while the rest is published. */
   readonly held: readonly HeldName[]
+  /** Set for the change set of a source. */
+  readonly files?: FilesState
+  /** Set for the change of a secret. `deltas` then lists the configs that name it. */
+  readonly secret?: ChangedSecret
   /** For a parked change set that resumes automatically: the held configs, which may be published with it then. */
   readonly heldDrafts?: readonly Draft[]
   /** The guards that park the change set. If there are none, it may be proposed. */
@@ -186,6 +218,8 @@ export interface PublishRequest extends ChangeRequest {
   readonly action: string
   readonly takeover?: boolean
   readonly release?: readonly string[]
+  readonly releasesCorrected?: boolean
+  readonly checkout?: Checkout
   /** What an earlier plan showed. The publish fails with E_MOVED if the change set would differ from it. */
   readonly planned?: readonly PlannedName[]
   /** Fails the publish with E_TYPE_CHANGED if a value without a schema would change its type. */
@@ -213,7 +247,19 @@ export interface RollbackRequest extends ChangeRequest {
 export interface UndoRequest extends ChangeRequest {
   /** An id, an id prefix, or a revision such as `r12`. Empty means the newest that was not undone. */
   readonly changeSet: string
+  /** Undoes only this config, role or secret, and what belongs with it. */
+  readonly only?: string
 }
+
+/** A new value of a secret that goes by the steps of each role. */
+export interface SecretRolloutRequest extends ChangeRequest {
+  readonly name: string
+  readonly sealed: Sealed
+  readonly rights: Rights
+}
+
+/** Publishes such a value. Rejects with E_SECRET_UNKNOWN, E_ROLLING_OUT or E_UNSUPPORTED. */
+export type RollOutSecret = (request: SecretRolloutRequest) => Promise<WirePublishResult>
 
 export interface EditRequest extends ChangeRequest {
   readonly name: string
@@ -261,6 +307,8 @@ export interface PublishResult {
   readonly diagnostics: readonly Diagnostic[]
   /** Held configs, which were skipped while the rest was published. */
   readonly held?: readonly HeldName[]
+  readonly files?: FilesState
+  readonly secret?: ChangedSecret
   /** Set if the change set was parked instead of published. In a dry run, `id` is empty. */
   readonly parked?: { readonly id: string; readonly guards: readonly Guard[] }
   /** The roles that get the change set through a rollout. */

@@ -64,7 +64,7 @@ const problemsService = (
   }),
 })
 
-const isChangeSet = ({ action }: Suspect): boolean => action !== 'secret' && action !== FAILURE
+const isChangeSet = ({ action }: Suspect): boolean => action !== FAILURE
 
 /** Whether an undo could fix the problem. It cannot reach a process that is disconnected. */
 const canUndoReach = ({ kind }: Problem): boolean => kind !== 'lost' && kind !== 'away' && kind !== 'unknown'

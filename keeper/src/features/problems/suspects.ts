@@ -8,6 +8,7 @@ import { everything, readConfigs, readPaths, readRecord, readRecords } from '../
 import type { ChangeSetRecord, ConfigRecord } from '../../model/records/config.js'
 import type { Problem, Suspect } from '../../model/records/problem.js'
 import { configsRead, labelsOf } from '../../model/records/process.js'
+import { SECRET_ACTION } from '../../model/records/secret.js'
 import { DEFAULT_NAMESPACE, decodeRecord, recordKey, recordRange } from '../../model/records.js'
 import { decodeRole, roleFileName } from '../../model/role.js'
 import { readRollout } from '../../model/rollout/record.js'
@@ -67,7 +68,7 @@ export class Suspects {
   #own({ config, rollout, subject, role }: ProblemScope): Suspect | undefined {
     const revision = config?.wanted ?? rollout
     if (revision === undefined) return undefined
-    // The revision that a process refuses may also be that of a secret, or of a step of a rollout.
+    // The revision that a process refuses may also be that of a step of a rollout.
     const record = readRecord(this.#store, this.#namespace, 'changeset', revisionSuffix(revision))?.record
     if (!record) return undefined
     const name = config ? subject : readRollout(this.#store, this.#namespace, record.id)?.part(role)?.names[0]
@@ -166,8 +167,8 @@ export class Suspects {
   #secrets({ sinceMs }: ProblemScope, affected: readonly Affected[]): Suspect[] {
     return readRecords(this.#store, this.#namespace, 'secret').flatMap(({ path: name, kv, record }) => {
       const { version, wallMs, author, reason } = record
-      // The first version of a secret replaced no value, so it is no suspect.
-      if (version < 2 || wallMs > sinceMs || sinceMs - wallMs > limits.suspectAgeMs) return []
+      // The first version of a secret replaced no value, and an automatic revert restores one that worked.
+      if (version < 2 || author === 'keeper' || wallMs > sinceMs || sinceMs - wallMs > limits.suspectAgeMs) return []
       this.#withSecrets ??= readConfigs(this.#store, this.#namespace).flatMap((one) =>
         one.record.secrets ? one.record : [],
       )
@@ -175,7 +176,16 @@ export class Suspects {
         affected.some(({ labels, reads }) => (reads.size === 0 || reads.has(config.name)) && hashFor(config, labels))
       if (!this.#withSecrets.some((config) => config.secrets?.some((use) => use.name === name) && isRead(config)))
         return []
-      return { revision: kv.modRevision, wallMs, reachedMs: wallMs, action: 'secret', author, reason, name, others: 0 }
+      return {
+        revision: kv.modRevision,
+        wallMs,
+        reachedMs: wallMs,
+        action: SECRET_ACTION,
+        author,
+        reason,
+        name,
+        others: 0,
+      }
     })
   }
 
@@ -188,7 +198,9 @@ export class Suspects {
 }
 
 function suspectOf({ revision, record }: StoredChangeSet, name: string, reachedMs: number): Suspect {
-  const { wallMs, action, author, names, removed } = record
+  const { wallMs, action, author, names, removed, secret } = record
   const reason = record.reason.slice(0, limits.eventTextChars)
+  if (secret)
+    return { revision, wallMs, reachedMs, action: SECRET_ACTION, author, reason, name: secret.name, others: 0 }
   return { revision, wallMs, reachedMs, action, author, reason, name, others: names.length + removed.length - 1 }
 }

@@ -6,7 +6,7 @@ import { secretsService } from './service.js'
 /** Stores encrypted secrets, which configs reference by name. */
 export function secretsFeature(
   platform: Platform,
-  options: Pick<SecretsOptions, 'keys' | 'requireOpenable'> = {},
+  options: Pick<SecretsOptions, 'keys' | 'requireOpenable' | 'rollOut'> = {},
 ): Feature {
   const secrets = new Secrets({ ...platform, ...options })
   return { services: [{ definition: services.secrets, handlers: (calls) => secretsService(secrets, calls) }] }

@@ -1,20 +1,32 @@
 import { isUtf8 } from 'node:buffer'
+import type { PublishResult } from '@keeper/proto'
 import type { Clock } from '../../base/clock.js'
 import { decodeText, encodeText } from '../../base/codec.js'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import type { Random } from '../../base/random.js'
-import type { SealingKeys } from '../../base/sealing.js'
+import type { Sealed, SealingKeys } from '../../base/sealing.js'
 import { hasRoom } from '../../base/shares.js'
+import { newChangeSetId, surplusChangeSets, writeChangeSet } from '../../model/history.js'
 import { countRecords, readRecords } from '../../model/read.js'
 import { isBy } from '../../model/records/access.js'
 import type { ClientRequest } from '../../model/records/request.js'
-import { isSecretName, type SecretPlain, type SecretRecord, secretContext } from '../../model/records/secret.js'
+import {
+  isSecretName,
+  SECRET_ACTION,
+  type SecretPlain,
+  type SecretRecord,
+  secretContext,
+} from '../../model/records/secret.js'
 import { recordRange } from '../../model/records.js'
+import { writeOvertaken } from '../../model/rollout/writes.js'
 import { secretUses } from '../../model/secret-uses.js'
+import { runningRolloutOf, secretsViewOf, writeSecret } from '../../model/secret-writes.js'
 import type { Member } from '../../node/types.js'
-import { commit, transact } from '../../runtime/transact.js'
-import { resealRetired, retire } from './retired.js'
+import { commit, type Tx, transact } from '../../runtime/transact.js'
+import type { Rights } from '../../session/rights.js'
+import type { RollOutSecret } from '../config/types.js'
+import { resealRetired } from './retired.js'
 
 export interface SecretsOptions {
   readonly member: Member
@@ -25,6 +37,7 @@ export interface SecretsOptions {
   readonly keys?: SealingKeys
   /** Throws E_SECRET_KEY if another member could not decrypt what this one seals. */
   readonly requireOpenable?: () => void
+  readonly rollOut?: RollOutSecret
 }
 
 /** The author and context of a change. */
@@ -83,21 +96,23 @@ export class Secrets {
       // Only a new name counts against the limit. Above it, a reserve is left for clients that have few secrets.
       if (!before && !hasRoom(limits.secretsMax, countRecords(tx.store, by.namespace, 'secret'), own))
         throw new KeeperError('E_TOO_MANY', `there may be ${limits.secretsMax} secrets`)
-      const version = (before?.version ?? 0) + 1
-      const sealed = this.#seal(keys, by.namespace, name, text)
-      retire(tx, name)
-      tx.set('secret', name, {
-        v: 1,
-        author: by.author || by.principal,
-        reason: by.reason,
-        wallMs: tx.wallMs,
-        sealed,
-        version,
-      })
-      return { version }
+      return { version: this.#write(tx, name, this.#seal(keys, by.namespace, name, text), by) }
     })
     const usedBy = secretUses(this.#options.member.store, by.namespace).get(name) ?? []
     return { revision, version: answer.version, usedBy }
+  }
+
+  /** Gives an existing secret a new value by the steps of each role. Rejects as `put` and `RollOutSecret` do. */
+  async rollOut(
+    name: string,
+    value: Uint8Array,
+    by: ChangeOrigin & { readonly rights: Rights },
+  ): Promise<PublishResult> {
+    checkName(name)
+    const { rollOut } = this.#options
+    if (!rollOut) throw new KeeperError('E_UNSUPPORTED', 'this keeper has no rollouts')
+    const sealed = this.#seal(this.#keys(), by.namespace, name, checkValue(value))
+    return await rollOut({ ...by, author: by.author || by.principal, name, sealed })
   }
 
   /** Lists the secrets without their plaintext. */
@@ -125,8 +140,7 @@ export class Secrets {
         throw new KeeperError('E_SECRET_IN_USE', `${usedBy.join(', ') || 'a hidden config'} names ${name}`, { usedBy })
       // Fail if a config is written meanwhile, because it might name the secret.
       tx.expectUnwritten(recordRange(by.namespace, 'config'), tx.store.revision('system'))
-      retire(tx, name)
-      tx.set('secret', name, undefined)
+      this.#write(tx, name, undefined, { author: '', reason: '', ...by })
       return null
     })
     return revision
@@ -145,6 +159,20 @@ export class Secrets {
       }
       return { resealed: old.length, already: all.length - old.length }
     })
+  }
+
+  /** Writes the change set that stores or removes a secret for all processes at once. Returns the new version. */
+  #write(tx: Tx, name: string, sealed: Sealed | undefined, { author, principal, reason }: ChangeOrigin): number {
+    const { store, namespace, wallMs } = tx
+    const view = secretsViewOf(store, namespace)
+    const id = newChangeSetId(this.#options.random)
+    const by = { author: author || principal, reason, wallMs }
+    const rollout = runningRolloutOf(view, name)
+    if (rollout) writeOvertaken(tx, rollout, { ...by, reason: `a newer value of ${name} went to all processes` })
+    const secret = writeSecret(tx, view, { name, value: sealed && { sealed, origin: id } }, { ...by, changeSet: id })
+    const what = { source: SECRET_ACTION, action: SECRET_ACTION, names: [], removed: [], secret }
+    writeChangeSet(tx, namespace, { v: 1, id, ...by, ...what }, surplusChangeSets(store, namespace))
+    return secret.version
   }
 
   /** Returns the encryption keys. Throws E_SECRET_KEY if this keeper has none, or another member lacks the key. */

@@ -18,6 +18,15 @@ export function secretsService(secrets: Secrets, calls: Calls): SecretsHandlers 
       const { revision, version, usedBy } = await secrets.put(name, value, by, mustExist)
       return { revision, version, usedBy: [...usedBy] }
     }),
+    RollOut: calls.unary(async (request, caller) => {
+      const { name, value, author, reason } = request
+      return await secrets.rollOut(name, value, {
+        ...requesterOf(request, caller),
+        author,
+        reason,
+        rights: caller.rights,
+      })
+    }),
     List: calls.unary(async (request) => {
       const views = await secrets.list(namespaceOf(request))
       return { secrets: views.map(summaryOf), sealsWith: secrets.sealsWith ?? '' }

@@ -112,7 +112,22 @@ export interface ChangeSetRecord {
   readonly action: string
   /** The id of the change set that this one undid. */
   readonly undoes?: string
+  /** Set if it undid only the configs that it lists. */
+  readonly isPart?: true
+  /** Set if it changed a secret. `names` then has only the configs that a rollout wrote again. */
+  readonly secret?: ChangedSecret
   readonly approved?: Verdict
+}
+
+/** What a change set did to a secret. */
+export interface ChangedSecret {
+  readonly name: string
+  /** The version after the change; 0 if it removed the secret. */
+  readonly version: number
+  /** As `SecretRecord.origin`, after the change. */
+  readonly origin?: string
+  /** Set if the secret did not exist before. */
+  readonly isNew?: true
 }
 
 /** One publish of a source directory (a "tree"): its location (`host:/path`), its digest, and any Git commit. */
@@ -123,6 +138,26 @@ export interface PublishedTree {
   readonly gitCommit: string
   readonly author: string
   readonly wallMs: number
+  /** The id of its change set. Absent up to 0.12.0. */
+  readonly changeSet?: string
+  readonly git?: GitOrigin
+  /** The configs whose live content the files took up from an intervention, each with its revision. */
+  readonly adopted?: Readonly<Record<string, number>>
+}
+
+/** Where the commit of a publish lies in git's history. A checkout that lacks the commit finds its rebased copy by it. */
+export interface GitOrigin {
+  /** The commit and its newest ancestors, newest first. */
+  readonly commits: readonly string[]
+  readonly committedMs: number
+  /** Of the commit's author and of the publisher. */
+  readonly emails: readonly string[]
+}
+
+/** What a client says of the git history of its directory. */
+export interface Checkout extends GitOrigin {
+  /** The ids of the publishes that the client has found in that history. Absent until it was asked for them. */
+  readonly seen?: readonly string[]
 }
 
 /** `/<ns>/source/<source>`: the digest of each config as the source last published it. The live value may differ. */
@@ -152,6 +187,8 @@ export interface HoldRecord {
   readonly wallMs: number
   /** `rollback`, `undo`, `edit`. */
   readonly action?: string
+  /** The id of the rollout that went back, if that set the hold. */
+  readonly rollout?: string
 }
 
 /** Why a change set is parked: it needs approval, or waits for the end of a `rollout` or a `hold`. */
@@ -168,6 +205,8 @@ export interface ParkedIntervention {
   readonly holds: readonly string[]
   /** The id of the change set that the intervention undoes. */
   readonly undoes?: string
+  /** Set if it undoes only some configs of that change set. */
+  readonly isPart?: true
   /** Revision at which an edit was compiled: no config of its source may have been published since. */
   readonly compiledAt?: number
 }
@@ -192,6 +231,9 @@ export interface PendingRecord {
   readonly takeover: boolean
   /** The held configs that the change set releases. */
   readonly release: readonly string[]
+  /** Set if the change set also ends the holds whose files are corrected. */
+  readonly releasesCorrected?: true
+  readonly checkout?: Checkout
   readonly wallMs: number
   readonly spreadMs?: number
   /** The secrets that its configs name; absent if there are none, and in records of older versions. */

@@ -12,21 +12,33 @@ export interface SecretRecord {
   readonly author: string
   readonly reason: string
   readonly wallMs: number
+  /** The id of the change set that wrote this record. Absent up to 0.12.0. */
+  readonly changeSet?: string
+  /** The id of the change set that first stored this value. An undo brings it back with the value. */
+  readonly origin?: string
 }
+
+/** The cluster version for the rollout of a secret. An older member would send the new value to all processes. */
+export const secretRolloutsSince = 13
+
+/** The action of a change set that stores or removes a secret. */
+export const SECRET_ACTION = 'secret'
 
 /** No former value is stored before this cluster version. */
 export const retiredSince = 10
 
 /** A former value of a secret, and the period in which it was current. */
-export interface RetiredValue {
+export interface RetiredValue extends Pick<SecretRecord, 'origin'> {
   readonly sealed: Sealed
   readonly fromWallMs: number
   readonly untilWallMs: number
   /** The same period in revisions, which keep their order if the time steps back. Absent up to 0.12.0. */
   readonly revisions?: readonly [from: number, until: number]
+  /** The id of the change set that replaced or removed it. Absent up to 0.12.0. */
+  readonly endedBy?: string
 }
 
-/** `/<ns>/retired/<name>`: a secret's former values, oldest first. They are kept only to mask them in reported text. */
+/** `/<ns>/retired/<name>`: a secret's former values, oldest first. Masks, undos and rollouts need them. */
 export interface RetiredRecord {
   readonly v: 1
   readonly values: readonly RetiredValue[]
@@ -36,9 +48,10 @@ export interface RetiredRecord {
 export function withRetired(
   before: readonly RetiredValue[] | undefined,
   ended: SecretRecord,
-  end: Pick<RetiredValue, 'untilWallMs' | 'revisions'>,
+  end: Pick<RetiredValue, 'untilWallMs' | 'revisions' | 'endedBy'>,
 ): RetiredValue[] {
-  const values = [...(before ?? []), { sealed: ended.sealed, fromWallMs: ended.wallMs, ...end }]
+  const { sealed, wallMs: fromWallMs, origin } = ended
+  const values = [...(before ?? []), { sealed, fromWallMs, ...(origin !== undefined && { origin }), ...end }]
   while (values.length > limits.retiredValuesMax || JSON.stringify(values).length > limits.retiredBytesMax)
     values.shift()
   return values
@@ -53,6 +66,9 @@ export interface SecretPlain {
 
 /** Matches `${secret:NAME}`. It is global, so use it only with `replace` or `matchAll`. */
 export const secretPlaceholder = /\$\{secret:([^{}]*)\}/g
+
+/** The text by which a config names a secret. */
+export const placeholderOf = (name: string): string => `\${secret:${name}}`
 
 /** True if this is a valid name for a secret. */
 export const isSecretName = (name: string): boolean => /^[a-z0-9](?:[a-z0-9._/-]{0,126}[a-z0-9])?$/i.test(name)

@@ -1,11 +1,13 @@
 /** The writes that begin, advance and end a rollout. */
 
+import { briefList } from '../../base/brief-list.js'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { ACCESS_CONFIG } from '../records/access.js'
 import type { Verdict } from '../records/config.js'
 import type { RoleRollout, RolloutEnd, RolloutRecord } from '../records/rollout.js'
 import { DEFAULT_NAMESPACE, recordKey, recordRange } from '../records.js'
+import { roleFileName } from '../role.js'
 import type { Writes } from '../writes.js'
 import type { Rollout } from './record.js'
 import type { Draft, Staging, StagingView } from './staging.js'
@@ -77,6 +79,38 @@ export function writeEnd(writes: Writes, rollout: Rollout, end: RolloutEnd, role
   // Drop the instance names to save space, but keep the number of steps.
   const parts = roles.map((part) => ({ ...part, turns: part.turns.map(() => []) }))
   writeRollout(writes, rollout, parts, end.as === 'done' ? 'is done' : 'went back', end)
+}
+
+/** Takes configs out of a rollout. It goes on with the others, and ends if no role gets any of them by steps. */
+export function writeGoingBack(
+  writes: Writes,
+  rollout: Rollout,
+  names: readonly string[],
+  { author, reason, wallMs }: Verdict,
+): void {
+  const { record, revision } = rollout
+  const gone = new Set(names)
+  const stays = (name: string): boolean => !gone.has(name)
+  const roles = record.roles.flatMap((part): RoleRollout[] => {
+    const { restarts: _restarts, mustJoin: _mustJoin, ...withoutProgram } = part
+    const rest = { ...(stays(roleFileName(part.role)) ? part : withoutProgram), names: part.names.filter(stays) }
+    return rest.names.length > 0 ? [rest] : []
+  })
+  if (roles.length === 0) {
+    writeEnd(writes, rollout, { as: 'reverted', author, reason, wallMs })
+    return
+  }
+  const key = recordKey(DEFAULT_NAMESPACE, 'rollout', record.id)
+  writes.expect(key, rollout)
+  writes.put(key, 'rollout', { ...record, names: record.names.filter(stays), roles })
+  const text = `r${revision} goes on without ${briefList(names)}`
+  writes.addToTimeline(DEFAULT_NAMESPACE, wallMs, { kind: 'rollout', text, names, changeSet: record.id, author })
+}
+
+/** Ends a rollout whose change a newer one has replaced for all processes. */
+export function writeOvertaken(writes: Writes, rollout: Rollout, by: Verdict): void {
+  const roles = rollout.record.roles.map((part) => ({ ...part, step: part.turns.length }))
+  writeEnd(writes, rollout, { ...by, as: 'done' }, roles)
 }
 
 /** The rollout with this revision (`r51`) or id. */

@@ -3,8 +3,9 @@ import type { ConfigRecord } from '../../../model/records/config.js'
 import type { CompileOutput, SourceFile } from '../compile/types.js'
 import { digestOf } from '../records/digest.js'
 import type { ChangeSetPlan, EditRequest, PublishOptions, PublishView } from '../types.js'
+import { draftOf } from './drafts.js'
 import { planIntervention } from './intervention.js'
-import { draftOf, invalid } from './plan.js'
+import { invalid } from './plan.js'
 
 /** The source files of a config. Throws E_NOT_FOUND for a deleted file. */
 export const filesOf = (view: PublishView, { files }: ConfigRecord): SourceFile[] =>

@@ -9,7 +9,7 @@ import { markOperating } from '../../../model/rollout/operating.js'
 import type { Rollout } from '../../../model/rollout/record.js'
 import type { Draft } from '../../../model/rollout/staging.js'
 import { deployGuards, rolloutConflicts } from '../../../model/rollout/staging.js'
-import { writeEnd, writeLastStep } from '../../../model/rollout/writes.js'
+import { writeGoingBack, writeLastStep } from '../../../model/rollout/writes.js'
 import { prefixOf } from '../../../model/sources.js'
 import { noTouches, touchesOf } from '../../../model/touches.js'
 import { Writes } from '../../../model/writes.js'
@@ -18,9 +18,9 @@ import { ownersOf, sourceFinder } from '../records/owners.js'
 import { writeDrafts, writeHold } from '../records/writes.js'
 import type { ChangeSetPlan, PublishOptions, PublishView } from '../types.js'
 import { deltaOf } from './deltas.js'
+import { removedRecord } from './drafts.js'
 import { exactIntegerProblems } from './exact-integers.js'
 import { guardsOf, noAffectedLimit } from './guards.js'
-import { removedRecord } from './plan.js'
 import { carryRevisions } from './variants.js'
 
 /**
@@ -39,8 +39,11 @@ export function planIntervention(
   const undone = running.find(({ record }) => record.id === intervention.undoes)
   const drafts = undone ? wanted : markOperating(view, { drafts: wanted, blobs })
   const writes = new Writes()
-  if (drafts.length > 0) writeIntervention(writes, view, drafts, intervention, options)
-  if (undone) writeRolloutRevert(writes, view, undone, drafts, options)
+  if (drafts.length > 0) writeIntervention(writes, view, drafts, intervention, options, undone?.record.id)
+  if (undone) {
+    writeGoingBack(writes, undone, intervention.isPart ? intervention.holds : undone.record.names, options)
+    writeUnpublished(writes, view, undone, drafts)
+  }
   const { puts, deletes, compares } = writes
   const touches = touchesOf(view, { drafts, blobs })
   const values = { fresh: blobs, stored: view }
@@ -66,11 +69,12 @@ function writeIntervention(
   writes: Writes,
   view: PublishView,
   drafts: readonly Draft[],
-  { holds, undoes, compiledAt }: ParkedIntervention,
+  { holds, compiledAt, ...undo }: ParkedIntervention,
   options: PublishOptions,
+  rollout: string | undefined,
 ): void {
-  writeDrafts(writes, view, drafts, undoes === undefined ? options : { ...options, undoes })
-  for (const name of holds) writeHold(writes, view, name, options)
+  writeDrafts(writes, view, drafts, { ...options, ...undo })
+  for (const name of holds) writeHold(writes, view, name, options, rollout)
   if (compiledAt !== undefined) writes.expectUnwritten(recordRange(view.namespace, 'config'), view.revision)
   const names = new Set(drafts.map(({ record }) => record.name))
   // Delete each parked intervention that changes one of the same configs. If this one was parked, that includes it.
@@ -115,17 +119,10 @@ export function publishedSince(view: PublishView, { compiledAt, holds: [edited =
 }
 
 /**
- * Ends a rollout that `drafts` revert, and removes it from its source's record of published configs. Otherwise a later
+ * Removes the configs of a rollout that `drafts` revert from its source's record of published configs. Otherwise a later
  * publish of a fixed program would omit the config that was reverted with the bad one.
  */
-function writeRolloutRevert(
-  writes: Writes,
-  view: PublishView,
-  rollout: Rollout,
-  drafts: readonly Draft[],
-  { author, reason, wallMs }: PublishOptions,
-): void {
-  writeEnd(writes, rollout, { as: 'reverted', author, reason, wallMs })
+function writeUnpublished(writes: Writes, view: PublishView, rollout: Rollout, drafts: readonly Draft[]): void {
   const source = view.source(rollout.record.source)
   if (!source) return
   const published = new Map(Object.entries(source.record.published))

@@ -22,15 +22,9 @@ const rulesOf = (diagnostics: readonly Diagnostic[]): string[] => diagnostics.ma
 const edit = (shop: Shop, name: string, files: Files): Promise<PublishResult> =>
   shop.publisher.edit({ name, ...ann, baseRevision: recordOf(shop, name)?.modRevision ?? 0, ...tree(files), compile })
 
-function shopAt(version: number): Shop {
-  const shop = makeShop()
-  shop.log.apply([{ principal: 'test', body: { kind: 'clusterVersion', version } }])
-  return shop
-}
-
 /** push has the plain names. */
 async function twoTeams(): Promise<Shop> {
-  const shop = shopAt(qualifiedNamesSince)
+  const shop = makeShop(qualifiedNamesSince)
   await shop.publish(team('push', 'p'), { source: 'push' })
   await shop.publish(team('billing', 'b'), { source: 'billing' })
   return shop
@@ -60,7 +54,7 @@ describe('two sources with own files of one name', () => {
     ['flatProperties', 'flatProperties: [push/log, billing/log]'],
     ['overlayOrder', 'overlayOrder: [track, zone]'],
   ])('the setting %s reaches its own source only, and an edit gives what an apply gives', async (_, settings) => {
-    const shop = shopAt(qualifiedNamesSince)
+    const shop = makeShop(qualifiedNamesSince)
     const files = (cluster: string, text: string): Files => ({
       ...team(cluster, 'a'),
       '_keeper/settings.yaml': text,
@@ -117,7 +111,7 @@ describe('two sources with own files of one name', () => {
   })
 
   test('a removed file does not hand its history to the next source', async () => {
-    const shop = shopAt(qualifiedNamesSince)
+    const shop = makeShop(qualifiedNamesSince)
     await shop.publish(team('push', 'p'), { source: 'push', gitCommit: 'abc' })
     await shop.publish({ 'push/api.yaml': 'a: 1' }, { source: 'push', gitCommit: 'abd' })
     expect(namesOf(await shop.publish(team('billing', 'b'), { source: 'billing' }))).toContain(
@@ -136,7 +130,7 @@ describe('two sources with own files of one name', () => {
   })
 
   test('the second waits until every member knows qualified names', async () => {
-    const shop = shopAt(qualifiedNamesSince - 1)
+    const shop = makeShop(qualifiedNamesSince - 1)
     await shop.publish(team('push', 'p'), { source: 'push' })
     const second = (action: string) => shop.publish(team('billing', 'b'), { source: 'billing', action })
     await expect(second('apply')).rejects.toMatchObject({
@@ -149,7 +143,7 @@ describe('two sources with own files of one name', () => {
 
 describe('a config that an earlier release compiled with the files of another source', () => {
   async function stored(foreign: Files, own: Files): Promise<Shop> {
-    const shop = shopAt(qualifiedNamesSince)
+    const shop = makeShop(qualifiedNamesSince)
     await shop.publish(foreign, { source: 'other' })
     const all = compiled({ ...foreign, ...own })
     await shop.publish(

@@ -81,9 +81,10 @@ const hasSameEffect = (
   record: PendingRecord,
   content: string,
   plan: ChangeSetPlan,
-  { spreadMs = 0 }: PublishOptions,
+  { spreadMs = 0, releasesCorrected = false }: PublishOptions,
 ): boolean =>
   record.content === content &&
+  (record.releasesCorrected ?? false) === releasesCorrected &&
   (record.spreadMs ?? 0) === spreadMs &&
   movedSince(view, record, plan).length === 0 &&
   (record.rejected !== undefined || blockersOf(record.guards) === blockersOf(plan.guards))
@@ -111,7 +112,7 @@ function declined({ id, rejected }: PendingRecord): KeeperError {
 
 function pendingRecord(content: string, plan: ChangeSetPlan, options: PublishOptions): PendingRecord {
   const { changeSet, source, author, reason, action, gitCommit, place = '', takeover, release, wallMs } = options
-  const { spreadMs = 0 } = options
+  const { spreadMs = 0, releasesCorrected, checkout } = options
   const changes = plan.deltas.map(({ name, kind, fromRevision }) => ({ name, kind, fromRevision }))
   const { guards, intervention } = plan
   const secrets = plan.drafts.flatMap(({ record }) => record.secrets?.map(({ name }) => name) ?? [])
@@ -130,6 +131,9 @@ function pendingRecord(content: string, plan: ChangeSetPlan, options: PublishOpt
     takeover,
     release,
     wallMs,
+    ...(releasesCorrected && { releasesCorrected }),
+    // Nobody can ask the client again when the change set is published.
+    ...(checkout && { checkout: { seen: [], ...checkout } }),
     ...(spreadMs > 0 && { spreadMs }),
     ...(secrets.length > 0 && { secrets: [...new Set(secrets)].sort() }),
     ...(intervention && { intervention }),
@@ -251,7 +255,10 @@ function planContent(view: PublishView, record: PendingRecord, options: PublishO
 /** The options of the parked request. The change set keeps its id. */
 const optionsOf = (record: PendingRecord): PublishOptions => {
   const { source, author, reason, action, takeover, release, id, gitCommit, place, wallMs, spreadMs = 0 } = record
-  return { source, author, reason, action, takeover, release, changeSet: id, wallMs, gitCommit, place, spreadMs }
+  const { releasesCorrected = false, checkout, changes } = record
+  const folder = { gitCommit, place, ...(checkout && { checkout }) }
+  const holds = { release, releasesCorrected, restorable: changes.map(({ name }) => name) }
+  return { source, author, reason, action, takeover, changeSet: id, wallMs, spreadMs, ...folder, ...holds }
 }
 
 const movedSince = (view: PublishView, record: PendingRecord, plan: ChangeSetPlan): string[] => [

@@ -1,7 +1,7 @@
 import { KeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
 import type { Stored } from '../../../model/read.js'
-import type { ConfigRecord, SourceRecord } from '../../../model/records/config.js'
+import type { SourceRecord } from '../../../model/records/config.js'
 import { recordKey, recordRange, type TimelineEntry } from '../../../model/records.js'
 import { markOperating } from '../../../model/rollout/operating.js'
 import type { Change, Draft, Staging } from '../../../model/rollout/staging.js'
@@ -10,34 +10,21 @@ import { writeBeginning } from '../../../model/rollout/writes.js'
 import { plainName } from '../../../model/sources.js'
 import { noTouches, touchesOf } from '../../../model/touches.js'
 import { Writes } from '../../../model/writes.js'
-import type { CompiledConfig, CompileOutput, Diagnostic } from '../compile/types.js'
-import { blobsOf, digestOf } from '../records/digest.js'
-import {
-  type OtherOwner,
-  otherOwnersOf,
-  ownerProblems,
-  sourceRecord,
-  staleProblems,
-  treeDigest,
-  withoutPrefixes,
-} from '../records/owners.js'
+import type { CompileOutput, Diagnostic } from '../compile/types.js'
+import { blobsOf } from '../records/digest.js'
+import { type OtherOwner, ownerProblems, sourceRecord, withoutPrefixes } from '../records/owners.js'
 import { BULK_CONFIGS, writeDrafts } from '../records/writes.js'
-import type { ChangeSetPlan, HeldName, PublishOptions, PublishView } from '../types.js'
+import type { ChangeSetPlan, PublishOptions, PublishView } from '../types.js'
 import { deltaOf } from './deltas.js'
-import { withDependents } from './dependents.js'
 import { exactIntegerProblems } from './exact-integers.js'
 import { clusterFileGuards, guardsOf, noAffectedLimit } from './guards.js'
-import { carryRevisions } from './variants.js'
+import { type Proposal, propose } from './proposal.js'
 
 /**
  * Plans the transaction for compiled files, without side effects. The plan is empty if nothing differs.
  *
- * - A source proposes what differs from its own last publish, not from the live configs. So an unchanged directory does
- *   not revert a rollback.
- * - A config that the source no longer has becomes a removed record.
- * - Without `takeover`, the plan refuses a stale directory, and configs whose prefix (first name segment) another
- *   source owns.
- * - A held config stays unchanged, also in the source's record. So its change is published after the release.
+ * Without `takeover`, the plan refuses a directory that lacks a published change, and configs whose prefix (first name
+ * segment) another source owns. `proposal.ts` says which configs it writes.
  */
 export function planChangeSet(
   view: PublishView,
@@ -46,10 +33,10 @@ export function planChangeSet(
   options: PublishOptions,
 ): ChangeSetPlan {
   if (!output.ok) return refused(invalid(output))
-  const proposal = propose(view, output, source?.record.published ?? {}, options)
+  const proposal = propose(view, output, source?.record, options)
   const problems = [
     ...ownerProblems(proposal.otherOwners, source, options),
-    ...staleProblems(view, source?.record, proposal, options),
+    ...proposal.stale,
     ...exactIntegerProblems(view, proposal.drafts, output.blobs),
   ]
   if (problems.length > 0) return refused(...problems)
@@ -63,7 +50,7 @@ export function planChangeSet(
   if (staging.roles.length > 0) writeBeginning(writes, view, drafts, staging, options)
   writeSources(writes, view, source, proposal, options)
   expectTargets(writes, view, drafts, proposal.published)
-  writeReleases(writes, view, drafts, options)
+  writeReleases(writes, view, proposal, options)
   writeSuperseded(writes, view, options)
   return checked(view, change, staging, writes, options)
 }
@@ -110,126 +97,19 @@ export function invalid(output: CompileOutput): KeeperError {
   )
 }
 
-interface Proposal {
-  /** Configs to write. */
-  readonly drafts: readonly Draft[]
-  /** Configs that stay unchanged because they have a hold. */
-  readonly held: readonly HeldName[]
-  readonly heldDrafts: readonly Draft[]
-  /** Digests of the configs that are new or changed since the source's last publish, even if already live. */
-  readonly claimed: Readonly<Record<string, string>>
-  /** Config name → digest, for the source's record. */
-  readonly published: Readonly<Record<string, string>>
-  /** Digest of the folder. */
-  readonly tree: string
-  /** Other sources that own prefixes of the configs in `claimed`. */
-  readonly otherOwners: readonly OtherOwner[]
-}
-
-function propose(
-  view: PublishView,
-  output: CompileOutput,
-  before: Readonly<Record<string, string>>,
-  options: PublishOptions,
-): Proposal {
-  const folder: Record<string, string> = Object.fromEntries(
-    output.configs.map((config) => [config.name, digestOf(config)]),
-  )
-  // Releasing an edited config also republishes the configs that depend on it, because the edit changed them too.
-  const dependents = withDependents(options.release, output.configs)
-  const isReleased = (name: string): boolean =>
-    options.release.includes(name) || (dependents.has(name) && !view.hold(name))
-  const claimed = output.configs.filter(
-    ({ name }) => !(Object.hasOwn(before, name) && before[name] === folder[name]) || isReleased(name),
-  )
-  const gone = Object.keys(before).filter((name) => !Object.hasOwn(folder, name))
-  const names = claimed.map((config) => config.name)
-  const otherOwners = otherOwnersOf(view, names, options.source)
-  const wanted = [
-    ...claimed.flatMap((config) => draftOf(view, config, folder[config.name] ?? '', options)),
-    ...[...gone, ...otherOwners.flatMap(({ ownFiles }) => ownFiles)].flatMap((name) => removalOf(view, name, options)),
-  ]
-  const held = wanted.flatMap(({ record }) => heldName(view, record.name, options))
-  const isHeld = new Set(held.map(({ name }) => name))
-  return {
-    drafts: wanted.filter(({ record }) => !isHeld.has(record.name)),
-    held,
-    heldDrafts: wanted.filter(({ record }) => isHeld.has(record.name)),
-    claimed: Object.fromEntries(names.map((name) => [name, folder[name] ?? ''])),
-    published: publishedAs(folder, before, isHeld),
-    tree: treeDigest(folder),
-    otherOwners,
-  }
-}
-
-/** The digests of the directory's configs. A held config keeps its digest from the source's last publish. */
-const publishedAs = (
-  folder: SourceRecord['published'],
-  before: SourceRecord['published'],
-  held: ReadonlySet<string>,
-): Record<string, string> =>
-  Object.fromEntries([
-    ...Object.entries(folder).filter(([name]) => !held.has(name)),
-    ...Object.entries(before).filter(([name]) => held.has(name)),
-  ])
-
-function heldName(view: PublishView, name: string, { release }: PublishOptions): HeldName[] {
-  const hold = release.includes(name) ? undefined : view.hold(name)
-  if (!hold) return []
-  const { v: _format, ...holdFields } = hold.record
-  return [{ name, ...holdFields }]
-}
-
-/** Returns the draft (the new record and the one it replaces) of a config, or none if it equals the live config. */
-export function draftOf(view: PublishView, config: CompiledConfig, digest: string, options: PublishOptions): Draft[] {
-  const before = view.config(config.name)
-  if (before && !before.record.removed && digestOf(before.record) === digest) return []
-  const { name, audience, overlays, files, schemaHash, refs, secrets, startOnly } = config
-  const record: ConfigRecord = {
-    v: 1,
-    name,
-    audience,
-    overlays,
-    variants: carryRevisions(config, before),
-    files,
-    ...(schemaHash !== undefined && { schemaHash }),
-    ...(refs && { refs }),
-    ...(secrets && { secrets }),
-    ...(startOnly && { startOnly }),
-    changeSet: options.changeSet,
-  }
-  return [{ record, before }]
-}
-
-function removalOf(view: PublishView, name: string, options: PublishOptions): Draft[] {
-  const before = view.config(name)
-  if (!before || before.record.removed) return []
-  return [{ record: removedRecord(before.record, options.changeSet), before }]
-}
-
-/** The record of a removed config. It keeps the audience, so that these processes learn of the removal. */
-export const removedRecord = (record: ConfigRecord, changeSet: string): ConfigRecord => ({
-  v: 1,
-  name: record.name,
-  audience: record.audience,
-  overlays: [],
-  variants: [],
-  files: [],
-  removed: true,
-  changeSet,
-})
-
 function writeSources(
   writes: Writes,
   view: PublishView,
   source: Stored<SourceRecord> | undefined,
-  { published, otherOwners, tree }: Proposal,
+  proposal: Proposal,
   options: PublishOptions,
 ): void {
-  if (source && otherOwners.length === 0 && sameRecord(source.record.published, published)) return
+  const { published, otherOwners, drafts, adopted } = proposal
+  const isIdle = otherOwners.length === 0 && drafts.length === 0 && !adopted
+  if (source && isIdle && sameRecord(source.record.published, published)) return
   const put = (name: string, record: SourceRecord) =>
     writes.put(recordKey(view.namespace, 'source', name), 'source', record)
-  put(options.source, sourceRecord(source?.record, published, tree, options))
+  put(options.source, sourceRecord(source?.record, published, proposal, options))
   for (const owner of otherOwners) {
     put(owner.source, withoutPrefixes(owner.stored.record, owner.prefixes))
     writes.addToTimeline(view.namespace, options.wallMs, takeoverEntry(owner, options))
@@ -246,14 +126,12 @@ const sameRecord = (a: Readonly<Record<string, string>>, b: Readonly<Record<stri
   Object.keys(a).length === Object.keys(b).length &&
   Object.entries(a).every(([name, digest]) => Object.hasOwn(b, name) && b[name] === digest)
 
-function writeReleases(writes: Writes, view: PublishView, drafts: readonly Draft[], options: PublishOptions): void {
+function writeReleases(writes: Writes, view: PublishView, { drafts, files }: Proposal, options: PublishOptions): void {
+  const names = [...new Set([...options.release, ...files.released])].filter((name) => view.hold(name))
   // A hold that is set meanwhile makes the transaction fail. One that is released meanwhile does no harm.
-  if (drafts.length > 0) writes.expectUnwritten(recordRange(view.namespace, 'hold'), view.revision)
-  for (const name of new Set(options.release)) {
-    if (!view.hold(name)) continue
-    writes.delete(recordKey(view.namespace, 'hold', name))
-    writes.addToTimeline(view.namespace, options.wallMs, releasedEntry(name, options))
-  }
+  if (drafts.length + names.length > 0) writes.expectUnwritten(recordRange(view.namespace, 'hold'), view.revision)
+  for (const name of names) writes.delete(recordKey(view.namespace, 'hold', name))
+  writes.addToTimeline(view.namespace, options.wallMs, ...names.map((name) => releasedEntry(name, options)))
 }
 
 /** Warns of configs in `--release` that have no hold, because their names may be misspelt. */
@@ -294,7 +172,7 @@ function writeSuperseded(
 /** Adds the conditions and deltas, and checks the limit of operations. */
 function checked(
   view: PublishView,
-  { drafts, held, heldDrafts, touches, blobs }: Proposal & Change,
+  { drafts, held, heldDrafts, files, touches, blobs }: Proposal & Change,
   staging: Staging,
   writes: Writes,
   { approved, affected = noAffectedLimit }: PublishOptions,
@@ -320,6 +198,7 @@ function checked(
     compares,
     drafts,
     held,
+    files,
     heldDrafts: later,
     guards,
     rollouts: staging.isAtOnce ? [] : staging.roles,

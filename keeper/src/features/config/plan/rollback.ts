@@ -1,10 +1,10 @@
 import { KeeperError } from '../../../base/errors.js'
 import type { Stored } from '../../../model/read.js'
 import type { ConfigRecord } from '../../../model/records/config.js'
-import { blobsOf, digestOf } from '../records/digest.js'
+import { blobsOf, contentOf } from '../records/digest.js'
 import type { ChangeSetPlan, PublishOptions, PublishView } from '../types.js'
+import { removedRecord } from './drafts.js'
 import { planIntervention } from './intervention.js'
-import { removedRecord } from './plan.js'
 import { carryRevisions } from './variants.js'
 
 export interface RollbackTarget {
@@ -26,7 +26,7 @@ export function planRollback(view: PublishView, target: RollbackTarget, options:
   if (!old) throw notInHistory(view, target.name, `r${revision}`)
   const record = restored(old, live, options.changeSet)
   const holds = [target.name]
-  if (same(record, live.record)) return planIntervention(view, [], { holds }, options)
+  if (contentOf(record) === contentOf(live.record)) return planIntervention(view, [], { holds }, options)
   requireBlobs(view, record, `r${revision}`)
   return planIntervention(view, [{ record, before: live }], { holds }, options)
 }
@@ -56,6 +56,3 @@ function notInHistory(view: PublishView, name: string, what: string): KeeperErro
 
 export const restored = (old: ConfigRecord, live: Stored<ConfigRecord>, changeSet: string): ConfigRecord =>
   old.removed ? removedRecord(live.record, changeSet) : { ...old, variants: carryRevisions(old, live), changeSet }
-
-const same = (a: ConfigRecord, b: ConfigRecord): boolean =>
-  Boolean(a.removed) === Boolean(b.removed) && (a.removed === true || digestOf(a) === digestOf(b))

@@ -7,7 +7,9 @@ import { type Draft, rolloutConflicts } from '../../../model/rollout/staging.js'
 import { prefixOf } from '../../../model/sources.js'
 import type { StoreReader } from '../../../store/types.js'
 import { viewOf } from '../records/view.js'
-import { undoDrafts } from './undo.js'
+import { findChangeSet } from './find-change-set.js'
+import { valueBefore } from './secret-change.js'
+import { undoableNames, undoDrafts } from './undo.js'
 
 /**
  * Returns a test of whether the change set at a revision is worth undoing. Results are cached until the next change set.
@@ -25,11 +27,14 @@ export function undoCheck(store: StoreReader): (namespace: string, revision: num
   }
 }
 
-/** True if the undo would change a config, takes back no first publish, and conflicts with no other running rollout. */
+/** True if the undo would change a config or a secret, takes back no first publish, and conflicts with no other running rollout. */
 function hasDrafts(store: StoreReader, namespace: string, revision: number): boolean {
   const view = viewOf(store, namespace)
   try {
-    const { id, drafts, blobs } = undoDrafts(view, `r${revision}`, '')
+    const target = findChangeSet(view, `r${revision}`)
+    const { id, secret } = target.record
+    if (secret) return valueBefore(view, target, secret) !== undefined
+    const { drafts, blobs } = undoDrafts(view, target, undoableNames(view, target), '')
     const others = view.rollouts().filter(({ record }) => !record.ended && record.id !== id)
     if (drafts.length === 0 || isFirstPublish(store, namespace, revision, drafts)) return false
     return rolloutConflicts(others, markOperating(view, { drafts, blobs })).length === 0

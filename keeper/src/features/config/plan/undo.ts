@@ -1,114 +1,72 @@
 import { KeeperError } from '../../../base/errors.js'
-import { limits } from '../../../base/limits.js'
 import type { Stored } from '../../../model/read.js'
 import type { ChangeSetRecord, ConfigRecord } from '../../../model/records/config.js'
-import { roleFileName } from '../../../model/role.js'
-import type { Rollout } from '../../../model/rollout/record.js'
 import type { Draft } from '../../../model/rollout/staging.js'
-import { digestOf } from '../records/digest.js'
-import type { ChangeSetPlan, PublishOptions, PublishView } from '../types.js'
+import type { Diagnostic } from '../compile/types.js'
+import { contentOf } from '../records/digest.js'
+import type { ChangeSetPlan, PublishOptions, PublishView, UndoRequest } from '../types.js'
+import { removedRecord } from './drafts.js'
+import { type FoundChangeSet, findChangeSet } from './find-change-set.js'
 import { planIntervention } from './intervention.js'
 import { withOperatingKeys } from './operating-keys.js'
-import { removedRecord } from './plan.js'
 import { requireBlobs, restored } from './rollback.js'
+import { planSecretUndo } from './secret-change.js'
+import { type ChangedConfig, partOf, requireOwnSecret } from './undo-part.js'
 
 /**
  * Plans the undo of a change set as one transaction. Changed and removed configs get their earlier content, added
  * configs are removed, and each of them gets a hold. Throws E_NOT_FOUND for an unknown change set or a history that is
  * too short, and E_MOVED if one of the configs has changed since.
  */
-export function planUndo(view: PublishView, changeSet: string, options: PublishOptions): ChangeSetPlan {
-  const { id, drafts, blobs } = undoDrafts(view, changeSet, options.changeSet)
+export function planUndo(
+  view: PublishView,
+  { changeSet, only }: Pick<UndoRequest, 'changeSet' | 'only'>,
+  options: PublishOptions,
+): { readonly plan: ChangeSetPlan; readonly warnings: readonly Diagnostic[] } {
+  const target = findChangeSet(view, changeSet)
+  const { id, secret } = target.record
+  if (secret) {
+    if (only !== undefined) requireOwnSecret(view, secret.name, target.modRevision, only)
+    return { plan: planSecretUndo(view, target, secret, options), warnings: [] }
+  }
+  const all = undoableNames(view, target)
+  const { names, warnings } =
+    only === undefined ? { names: all, warnings: [] } : partOf(view, changedConfigs(view, target, all), only)
+  const { drafts, blobs } = undoDrafts(view, target, names, options.changeSet)
   const holds = drafts.map(({ record }) => record.name)
-  return { ...planIntervention(view, drafts, { holds, undoes: id }, options, blobs), blobs }
+  const intervention = { holds, undoes: id, ...(names.length < all.length && { isPart: true as const }) }
+  return { plan: { ...planIntervention(view, drafts, intervention, options, blobs), blobs }, warnings }
 }
 
-/**
- * Returns the id of the change set, and the configs and new blobs that its undo would write. `undoId` is the id of the
- * undo itself. Throws the same errors as `planUndo`.
- */
+/** The configs that the undo of a whole change set takes back. A running rollout leaves out those that apply at once. */
+export function undoableNames(view: PublishView, { record: { id }, open }: FoundChangeSet): readonly string[] {
+  return view.rollouts().find(({ record }) => record.id === id && !record.ended)?.record.names ?? open
+}
+
+/** Returns the configs and new blobs that the undo `undoId` would write. Throws the same errors as `planUndo`. */
 export function undoDrafts(
   view: PublishView,
-  changeSet: string,
+  target: Stored<ChangeSetRecord>,
+  names: readonly string[],
   undoId: string,
-): { id: string; drafts: Draft[]; blobs: ReadonlyMap<string, Uint8Array> } {
-  const target = findChangeSet(view, changeSet)
-  const { id, names, removed } = target.record
-  const rollout = view.rollouts().find(({ record }) => record.id === id && !record.ended)
-  const all = (rollout?.record.names ?? [...names, ...removed]).toSorted()
-  requireUnmoved(view, target, all)
+): { drafts: Draft[]; blobs: ReadonlyMap<string, Uint8Array> } {
+  const sorted = names.toSorted()
+  requireUnmoved(view, target, sorted)
   const blobs = new Map<string, Uint8Array>()
-  return { id, drafts: all.flatMap((name) => draftOf(view, target, name, undoId, blobs)), blobs }
+  return { drafts: sorted.flatMap((name) => draftOf(view, target, name, undoId, blobs)), blobs }
 }
 
-/**
- * Finds a change set by its id, a unique id prefix, or a revision such as `r12`. A config or role name selects the
- * newest change set that touched it and was not undone. '' selects the newest of all that was not undone.
- * Throws E_NOT_FOUND, E_INVALID_ARGUMENT.
- */
-export function findChangeSet(
-  view: Pick<PublishView, 'changeSets' | 'rollouts'>,
-  which: string,
-): Stored<ChangeSetRecord> {
-  const newest = view.changeSets(limits.undoChangeSetsMax)
-  const running = view.rollouts().filter(({ record }) => !record.ended)
-  // A running rollout can always be undone, however many change sets came after it.
-  const older = running.filter(({ revision }) => revision < (newest.at(-1)?.modRevision ?? 0))
-  const known = [...newest, ...older.map(changeSetOf)]
-  if (which === '') return newestNotUndone(known, '', () => true)
-  const ofRole = running.find((rollout) => rollout.part(which))?.record.id
-  const matches = (record: ChangeSetRecord) => record.id === ofRole || touches(record, which)
-  const revision = /^r(\d{1,15})$/.exec(which)?.[1]
-  const found = known.filter(({ record, modRevision }) =>
-    revision === undefined ? record.id.startsWith(which) : modRevision === Number(revision),
-  )
-  const [only] = found
-  // An exact id wins. A text that is both a name and the start of an id is refused as ambiguous.
-  if (only?.record.id === which) return only
-  if (known.some(({ record }) => matches(record))) {
-    if (!only) return newestNotUndone(known, which, matches)
-    const message = `${which} is a config, and the id of a change set begins with it: give r${only.modRevision}, or more of the id`
-    throw new KeeperError('E_INVALID_ARGUMENT', message)
-  }
-  if (only && found.length === 1) return only
-  const some = known.slice(0, 5).map(({ record, modRevision }) => `${record.id} (r${modRevision}, ${record.action})`)
-  if (found.length > 1)
-    throw new KeeperError('E_INVALID_ARGUMENT', `${which} matches several change sets: give more of the id`)
-  const hint = some.length > 0 ? `; the newest are ${some.join(', ')}` : ''
-  throw new KeeperError(
-    'E_NOT_FOUND',
-    `no change set ${which}, and none that touched a config or role of this name${hint}`,
-    { changeSet: which },
-  )
-}
-
-const changeSetOf = ({ record, revision }: Rollout): Stored<ChangeSetRecord> => ({
-  record: { ...record, removed: [], action: 'apply' },
-  modRevision: revision,
-})
-
-/** Did the change set touch the config, or the file of the role? */
-const touches = ({ names, removed }: ChangeSetRecord, name: string): boolean =>
-  [name, roleFileName(name)].some((one) => names.includes(one) || removed.includes(one))
-
-/** The newest matching change set that was not undone. */
-function newestNotUndone(
-  known: readonly Stored<ChangeSetRecord>[],
-  name: string,
-  matches: (record: ChangeSetRecord) => boolean,
-): Stored<ChangeSetRecord> {
-  const undone = new Set<string>()
-  // `known` is newest first. An undo that was itself undone is skipped, so its target counts again.
-  for (const changeSet of known) {
-    const { id, undoes } = changeSet.record
-    if (undone.has(id)) continue
-    if (undoes !== undefined) undone.add(undoes)
-    else if (matches(changeSet.record)) return changeSet
-  }
-  const isUndo = ({ record }: Stored<ChangeSetRecord>) => record.undoes !== undefined && matches(record)
-  const last = known.find(isUndo)?.record.id
-  const redo = last === undefined ? '' : `: all were; \`keeper undo ${last}\` takes the last undo back`
-  throw new KeeperError('E_NOT_FOUND', `there is no change set${name === '' ? '' : ` of ${name}`} to take back${redo}`)
+/** The configs of a change set, as far as the history reaches. */
+function changedConfigs(
+  view: PublishView,
+  { modRevision }: Stored<ChangeSetRecord>,
+  names: readonly string[],
+): ChangedConfig[] {
+  return names.flatMap((name) => {
+    const after = view.historyAt(name, modRevision)?.config ?? view.config(name)?.record
+    const earlier = view.historyRevisions(name).findLast((revision) => revision < modRevision)
+    return after ? { after, before: view.historyAt(name, earlier ?? 0)?.config } : []
+  })
 }
 
 function requireUnmoved(view: PublishView, target: Stored<ChangeSetRecord>, names: readonly string[]): void {
@@ -129,8 +87,6 @@ function isUnchangedSince(view: PublishView, revision: number, name: string): bo
   if (!live || !left) return false
   return live.record.stagedBy?.revision === revision || contentOf(live.record) === contentOf(left)
 }
-
-const contentOf = (record: ConfigRecord): string => (record.removed ? '' : digestOf(record))
 
 function draftOf(
   view: PublishView,

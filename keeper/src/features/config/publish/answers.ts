@@ -14,13 +14,16 @@ import { viewOf } from '../records/view.js'
 import type { ConfigDelta, PublishResult } from '../types.js'
 
 /** A stored result. It omits what other records hold, because with 50,000 configs that would be megabytes. */
-interface StoredResult extends Pick<PublishResult, 'changed' | 'changeSet' | 'held' | 'parked' | 'touches'> {
+interface StoredResult
+  extends Pick<PublishResult, 'changed' | 'changeSet' | 'held' | 'files' | 'secret' | 'parked' | 'touches'> {
   /** Set only for a parked change set. Otherwise the revision is that of this record. */
   readonly revision?: number
   /** For each delta, how many processes it reached. */
   readonly reaches: readonly number[]
   /** The indices of the deltas that are removals. */
   readonly removals: readonly number[]
+  /** Set for the change of a secret, because no other record lists the configs that name it. */
+  readonly deltas?: PublishResult['deltas']
 }
 
 export const storedResultOf = ({
@@ -29,6 +32,8 @@ export const storedResultOf = ({
   changeSet,
   deltas,
   held,
+  files,
+  secret,
   parked,
   touches,
 }: PublishResult): StoredResult => ({
@@ -38,6 +43,8 @@ export const storedResultOf = ({
   removals: deltas.flatMap(({ kind }, at) => (kind === 'removed' ? [at] : [])),
   ...(touches && { touches }),
   ...(held && { held }),
+  ...(files && { files }),
+  ...(secret && { secret, deltas }),
   ...(parked && { parked, revision }),
 })
 
@@ -56,7 +63,7 @@ export async function publishAnswerOf(
   return {
     revision: found.revision,
     ...answer,
-    deltas: deltas.map((delta, at) => ({ ...delta, reaches: reaches[at] ?? delta.reaches })),
+    deltas: (answer.deltas ?? deltas).map((delta, at) => ({ ...delta, reaches: reaches[at] ?? delta.reaches })),
     diagnostics: [],
     ...stepsOf(readRollout(store, namespace, answer.changeSet)?.record.roles),
   }

@@ -2,8 +2,10 @@ import type { Clock } from '../../../base/clock.js'
 import { KeeperError } from '../../../base/errors.js'
 import type { Random } from '../../../base/random.js'
 import { answerOf } from '../../../model/answers.js'
+import { newChangeSetId } from '../../../model/history.js'
 import type { PendingRecord } from '../../../model/records/config.js'
 import type { ClientRequest } from '../../../model/records/request.js'
+import { SECRET_ACTION } from '../../../model/records/secret.js'
 import { DEFAULT_NAMESPACE } from '../../../model/records.js'
 import { findRollout } from '../../../model/rollout/writes.js'
 import { Writes } from '../../../model/writes.js'
@@ -29,6 +31,7 @@ import {
 import { idleReleases, planChangeSet, releasedEntry } from '../plan/plan.js'
 import { planRollback } from '../plan/rollback.js'
 import { withRolledBackDependents } from '../plan/rollback-dependents.js'
+import { planSecretRollout } from '../plan/secret-change.js'
 import { staleness } from '../plan/staleness.js'
 import { planUndo } from '../plan/undo.js'
 import { ownersOf } from '../records/owners.js'
@@ -45,10 +48,12 @@ import type {
   PublishView,
   ReleaseRequest,
   RollbackRequest,
+  SecretRolloutRequest,
   UndoRequest,
   VerdictRequest,
 } from '../types.js'
 import { publishAnswerOf } from './answers.js'
+import { folderOptionsOf } from './folder-options.js'
 import { checkPublish, checkRelease, checkRollback, checkUndo, checkVerdict } from './request-checks.js'
 import { ChangeSetWriter, type WriteRequest } from './transaction.js'
 import { type KeyWarnings, warningsOf, withWarnings } from './warnings.js'
@@ -176,14 +181,27 @@ export class Publisher {
   }
 
   /**
-   * Undoes a change set, and puts a hold on its configs. Parks the change if a guard stops it. Rejects with
+   * Undoes a change set or a part of it, and puts a hold on its configs. Parks the change if a guard stops it. Rejects with
    * E_NOT_FOUND, E_TOO_MANY, or E_MOVED if one of its configs has changed since.
    */
   async undo(request: UndoRequest): Promise<PublishResult> {
     checkUndo(request)
     const options = this.#options(request, { source: 'undo', action: 'undo' })
-    const plan = (view: PublishView) => planUndo(view, request.changeSet, options)
-    return this.#writer.write({ ...this.#interventionRequest(request, options), plan })
+    let warnings: readonly Diagnostic[] = []
+    const plan = (view: PublishView) => {
+      const found = planUndo(view, request, options)
+      warnings = found.warnings
+      return found.plan
+    }
+    return withWarnings(await this.#writer.write({ ...this.#interventionRequest(request, options), plan }), warnings)
+  }
+
+  /** Gives a secret a new value, by the steps of each role. Rejects as `planSecretRollout` throws. */
+  async rollOutSecret(request: SecretRolloutRequest): Promise<PublishResult> {
+    checkRollback(request)
+    const options = this.#options(request, { source: SECRET_ACTION, action: SECRET_ACTION })
+    const plan = (view: PublishView) => planSecretRollout(view, request, options)
+    return this.#writer.write({ ...this.#writeRequest(request, options), plan })
   }
 
   /**
@@ -247,7 +265,7 @@ export class Publisher {
     const options = this.#options({ author: 'keeper', reason }, { source: 'undo', action: 'undo' })
     const plan = (view: PublishView) => {
       if (findRollout(view, id)?.record.ended) throw new KeeperError('E_NOT_FOUND', `the rollout ${id} has ended`)
-      return planUndo(view, id, options)
+      return planUndo(view, { changeSet: id }, options).plan
     }
     return this.#writer.write({ ...this.#writeRequest({}, options), plan, guardedBy })
   }
@@ -323,20 +341,20 @@ export class Publisher {
   }
 
   async #publishOptions(request: PublishRequest): Promise<PublishOptions> {
-    const { source, action, place, takeover = false, release = [] } = request
+    const { source, action, takeover = false, release = [] } = request
     const seen = takeover ? (request.seen ?? (await this.owners(request.namespace))) : undefined
     return {
       ...this.#options(request, { source, action }),
       takeover,
       release,
-      ...(place !== undefined && { place }),
+      ...folderOptionsOf(request),
       ...(seen !== undefined && { seen }),
     }
   }
 
   #options(request: CommonFields, rest: Pick<PublishOptions, 'source' | 'action'>): PublishOptions {
     const { author, reason, gitCommit = '', spreadMs = 0, affected } = request
-    const changeSet = Buffer.from(this.#random.bytes(8)).toString('hex')
+    const changeSet = newChangeSetId(this.#random)
     const wallMs = this.#clock.wall()
     const how = { gitCommit, spreadMs, ...(affected !== undefined && { affected }) }
     return { ...rest, ...how, author, reason, changeSet, wallMs, takeover: false, release: [] }

@@ -17,9 +17,10 @@ export function checkRollback(request: Pick<RollbackRequest, 'name' | 'author' |
   checkText(request)
 }
 
-export function checkUndo(request: Pick<UndoRequest, 'changeSet' | 'author' | 'reason'>): void {
+export function checkUndo(request: Pick<UndoRequest, 'changeSet' | 'only' | 'author' | 'reason'>): void {
   // An empty text selects the newest change set.
   if (request.changeSet !== '') checkName('change set', request.changeSet)
+  if (request.only !== undefined) checkName('name', request.only)
   checkText(request)
 }
 

@@ -150,6 +150,7 @@ export class ChangeSetWriter {
       isPlan: write.dryRun,
       operations: [...plan.puts, ...plan.deletes],
       records,
+      secret: plan.secret?.name,
       blob,
     })
     // Permissions are checked first, because a problem's message may name configs that the client may not read.
@@ -174,7 +175,8 @@ export class ChangeSetWriter {
   /** Parks a change set that a guard stopped. Resolves with undefined if the store changed since the plan read it. */
   async #park(write: WriteRequest, view: PublishView, plan: ChangeSetPlan): Promise<PublishResult | undefined> {
     const { guards } = plan
-    if (write.dryRun || !write.park) return { ...unchanged(view, plan), parked: { id: '', guards } }
+    // A parked change set has only configs, so a guard just stops the undo of a secret.
+    if (write.dryRun || !write.park || plan.secret) return { ...unchanged(view, plan), parked: { id: '', guards } }
     const { id, writes, content } = write.park(view, plan)
     const result = { ...unchanged(view, plan), parked: { id, guards } }
     if (writes.puts.length > 0) {
@@ -189,14 +191,14 @@ export class ChangeSetWriter {
   /** Writes the blobs and proposes the transaction. Resolves with undefined if the store changed since the plan. */
   async #writePlan(write: WriteRequest, plan: ChangeSetPlan): Promise<PublishResult | undefined> {
     const { member } = this.#options
-    const { puts, deletes, deltas, held } = plan
+    const { puts, deletes, deltas, held, files, secret } = plan
     const blobs = blobsOf(write, plan)
     const written = this.#putBlobs(write, blobs)
     // A few small blobs are proposed in the same tick as the transaction, just before it, so they share one log
     // entry. More or larger blobs are written first, because the transaction compares that they exist.
     if (!sharesEntry(plan, blobs)) await written
     for (const { hash, bytes } of blobs) member.store.cacheBlob(hash, bytes)
-    const changed = deltas.length > 0
+    const changed = deltas.length > 0 || secret !== undefined
     const result = {
       changed,
       changeSet: changed ? write.changeSet : '',
@@ -204,6 +206,8 @@ export class ChangeSetWriter {
       touches: touchGroupsOf(plan.touches),
       diagnostics: [],
       held,
+      ...(files && { files }),
+      ...(secret && { secret }),
       ...stepsOf(plan.rollouts),
     }
     const answer = new Writes()
@@ -236,6 +240,7 @@ export class ChangeSetWriter {
       changeSet,
       deltas,
       diagnostics: [],
+      ...(found.record.secret && { secret: found.record.secret }),
       ...stepsOf(readRollout(store, namespace, changeSet)?.record.roles),
     }
   }
@@ -247,7 +252,10 @@ export class ChangeSetWriter {
   }
 }
 
-const unchanged = ({ revision }: PublishView, { deltas, touches, held, rollouts }: ChangeSetPlan): PublishResult => ({
+const unchanged = (
+  { revision }: PublishView,
+  { deltas, touches, held, files, secret, rollouts }: ChangeSetPlan,
+): PublishResult => ({
   changed: false,
   revision,
   changeSet: '',
@@ -255,6 +263,8 @@ const unchanged = ({ revision }: PublishView, { deltas, touches, held, rollouts 
   touches: touchGroupsOf(touches),
   diagnostics: [],
   held,
+  ...(files && { files }),
+  ...(secret && { secret }),
   ...stepsOf(rollouts),
 })
 

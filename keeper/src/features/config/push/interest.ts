@@ -64,7 +64,7 @@ export class Interest<S extends Subscriber> {
   #wallMs = 0
   /** Groups with an equal value share one `Target` (the value to send), and so share its encoded bytes. */
   #targets = new Map<string, Target>()
-  /** Values with their secrets in place, by the hash of the value that names the secrets. */
+  /** Values with their secrets in place, by the hash of the value that names them. `BEFORE` marks the old ones. */
   #filled = new Map<string, Filled>()
   /** The answers of `hasExactIntegers`, by hash. */
   readonly #isExact = new Map<string, boolean>()
@@ -184,15 +184,15 @@ export class Interest<S extends Subscriber> {
   }
 
   #fillSecrets(): void {
-    const hashes = new Set(
-      this.#records().flatMap(({ secrets, variants }) => (secrets ? variants.map(({ hash }) => hash) : [])),
-    )
-    this.#filled = new Map(
-      [...hashes].flatMap((hash) => {
-        const filled = this.#source.secrets.fill(this.namespace, hash)
-        return filled ? [[hash, filled]] : []
-      }),
-    )
+    const filledOf = (record: ConfigRecord | undefined, prefix: string, awaited?: string): [string, Filled][] =>
+      [...new Set(record?.secrets && record.variants.map(({ hash }) => hash))].flatMap((hash) => {
+        const filled = this.#source.secrets.fill(this.namespace, hash, awaited)
+        return filled ? [[prefix + hash, filled]] : []
+      })
+    this.#filled = new Map([
+      ...filledOf(this.#record, ''),
+      ...filledOf(this.#staged?.before?.record, BEFORE, this.rollout),
+    ])
   }
 
   /** Computes a group's target. If the store lacks the value, logs an error and keeps the previous target. */
@@ -202,7 +202,7 @@ export class Interest<S extends Subscriber> {
       : { record: this.#record, modRevision: this.#modRevision }
     const committedMs = (revision: number) => this.#committedMs(revision)
     const bare = targetOf(this.name, key.replace(BEFORE, ''), desired?.record, desired?.modRevision ?? 0, committedMs)
-    const next = this.#withSecrets(bare)
+    const next = this.#withSecrets(bare, key.startsWith(BEFORE) ? BEFORE : '')
     if (next.refusal) {
       const { code, message } = next.refusal
       this.#source.logger.error({ config: this.name, code }, `no value to send: ${message}`)
@@ -219,14 +219,14 @@ export class Interest<S extends Subscriber> {
     return shared
   }
 
-  #withSecrets(bare: Target): Target {
+  #withSecrets(bare: Target, prefix: string): Target {
     const { size } = this.#filled
     if (size === 0) return bare
     const secretsRevision = Math.max(...[...this.#filled.values()].map(({ revision }) => revision))
     // A secret that changes during a rollout gives the old value a newer revision than the change set has. The
     // revision of the rollout's record is included, because it rises with each step.
     const stepRevision = this.#staged?.rollout.modRevision ?? 0
-    return withSecrets(bare, this.#filled.get(bare.hash), Math.max(secretsRevision, stepRevision))
+    return withSecrets(bare, this.#filled.get(prefix + bare.hash), Math.max(secretsRevision, stepRevision))
   }
 
   #regroup(): void {

@@ -5,8 +5,8 @@ import { exactJson, parseExact } from '@keeper/proto/wire'
 import { decodeText, encodeText } from '../../../base/codec.js'
 import { asKeeperError, KeeperError } from '../../../base/errors.js'
 import type { Sealed, SealingKeys } from '../../../base/sealing.js'
+import { readRecord } from '../../../model/read.js'
 import { type SecretPlain, secretContext, secretPlaceholder } from '../../../model/records/secret.js'
-import { decodeRecord, recordKey } from '../../../model/records.js'
 import type { StoreReader } from '../../../store/types.js'
 
 /** A value as a process gets it, or why there is none now. */
@@ -37,8 +37,11 @@ export class SecretValues {
     this.#keys = keys
   }
 
-  /** The value of a blob with its secrets; undefined when it names none. */
-  fill(namespace: string, blobHash: string): Filled | undefined {
+  /**
+   * The value of a blob with its secrets; undefined when it names none. `awaited` is a rollout that has not reached the
+   * process. A secret that this rollout changes has its former value.
+   */
+  fill(namespace: string, blobHash: string, awaited?: string): Filled | undefined {
     const blob = this.#store.blob(blobHash)
     if (!blob || !Buffer.from(blob.buffer, blob.byteOffset, blob.length).includes(mark)) return undefined
     const value: Json = parseExact(decodeText(blob))
@@ -46,7 +49,7 @@ export class SecretValues {
     if (names.length === 0) return undefined
     const nothing = { revision: 0, bytes: new Uint8Array(), hash: '' }
     try {
-      const secrets = new Map(names.map((name) => [name, this.#decrypt(namespace, name)]))
+      const secrets = new Map(names.map((name) => [name, this.#decrypt(namespace, name, awaited)]))
       return {
         ...filled(value, secrets),
         revision: Math.max(...[...secrets.values()].map(({ revision }) => revision)),
@@ -68,10 +71,16 @@ export class SecretValues {
   }
 
   /** Throws E_SECRET_UNKNOWN, and as `unseal`. */
-  #decrypt(namespace: string, name: string): Decrypted {
-    const kv = this.#store.get('system', recordKey(namespace, 'secret', name))
-    if (!kv) throw new KeeperError('E_SECRET_UNKNOWN', `there is no secret ${name}`)
-    return { ...this.unseal(namespace, name, decodeRecord('secret', kv.value).sealed), revision: kv.modRevision }
+  #decrypt(namespace: string, name: string, awaited?: string): Decrypted {
+    const live = readRecord(this.#store, namespace, 'secret', name)
+    if (!live) throw new KeeperError('E_SECRET_UNKNOWN', `there is no secret ${name}`)
+    if (awaited === undefined || live.record.changeSet !== awaited)
+      return { ...this.unseal(namespace, name, live.record.sealed), revision: live.modRevision }
+    const former = readRecord(this.#store, namespace, 'retired', name)?.record.values.find(
+      ({ endedBy }) => endedBy === awaited,
+    )
+    if (!former?.revisions) throw new KeeperError('E_SECRET_UNKNOWN', `the former value of the secret ${name} is gone`)
+    return { ...this.unseal(namespace, name, former.sealed), revision: former.revisions[0] }
   }
 }
 

@@ -33,6 +33,22 @@ function computeDigest(config: Content): string {
   return createHash('sha256').update(JSON.stringify(content)).digest('hex')
 }
 
+/** Identifies which processes get which values. Comments, layout and the schema do not count. '' for no config. */
+export function valuesOf(config: (Content & { readonly removed?: true }) | undefined): string {
+  if (!config || config.removed) return ''
+  const { audience, overlays, variants } = config
+  return JSON.stringify([
+    sorted(audience.labels),
+    audience.nobody === true,
+    overlays.map(({ when }) => sorted(when)),
+    variants.map((variant) => [variant.overlays, variant.hash]),
+  ])
+}
+
+/** As `digestOf`, and '' for a config that is removed or was never published. */
+export const contentOf = (record: ConfigRecord | undefined): string =>
+  !record || record.removed ? '' : digestOf(record)
+
 /** The hashes of all blobs of a config: values, source files, schema. */
 export const blobsOf = (
   config: Pick<ConfigRecord, 'files' | 'schemaHash'> & { variants: readonly { hash: string }[] },

@@ -8,9 +8,10 @@ import { briefList } from '../../../base/brief-list.js'
 import { KeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
 import { BRIDGE_CONFIG } from '../../../model/bridge.js'
+import { commitIdOf } from '../../../model/commits.js'
 import type { Stored } from '../../../model/read.js'
 import { ACCESS_CONFIG, principalOf } from '../../../model/records/access.js'
-import type { PublishedTree, SourceRecord } from '../../../model/records/config.js'
+import type { GitOrigin, PublishedTree, SourceRecord } from '../../../model/records/config.js'
 import { isOwnFile, prefixesOf, prefixOf, qualifierOf, type SourcesView, sourceOf } from '../../../model/sources.js'
 import type { Owners, PublishOptions, PublishView } from '../types.js'
 import { digestOf } from './digest.js'
@@ -136,20 +137,26 @@ function detailsOf({ source, stored, prefixes, names }: OtherOwner) {
 export function sourceRecord(
   before: SourceRecord | undefined,
   published: SourceRecord['published'],
-  tree: string,
-  { author, wallMs, place, gitCommit }: PublishOptions,
+  { tree, adopted }: Pick<PublishedTree, 'tree' | 'adopted'>,
+  { author, wallMs, place, gitCommit, changeSet, checkout }: PublishOptions,
 ): SourceRecord {
   const since = prefixesOf({ published }).map((prefix) => [prefix, before?.since?.[prefix] ?? { wallMs, author }])
-  const newest: PublishedTree = { place: place ?? '', tree, gitCommit, author, wallMs }
+  const newest: PublishedTree = {
+    place: place ?? '',
+    tree,
+    gitCommit,
+    author,
+    wallMs,
+    changeSet,
+    ...(checkout && { git: originOf(checkout) }),
+    ...(adopted && { adopted }),
+  }
   // Earlier publishers keep their rights to a source that has no configs. So drop the earlier versions, which name
   // those publishers, when another principal reuses the source's name.
   const isReused =
     Object.keys(before?.published ?? {}).length === 0 &&
     principalOf(before?.trees?.[0]?.author ?? '') !== principalOf(author)
-  // Drop the previous newest entry if it has the same content and commit as the new one.
-  const older = (isReused ? [] : (before?.trees ?? [])).filter(
-    (one, at) => at > 0 || one.tree !== tree || one.gitCommit !== gitCommit,
-  )
+  const older = isReused ? [] : (before?.trees ?? [])
   return {
     v: 1,
     published,
@@ -157,6 +164,12 @@ export function sourceRecord(
     trees: [newest, ...older].slice(0, limits.sourceTreesMax),
   }
 }
+
+const originOf = ({ commits, committedMs, emails }: GitOrigin): GitOrigin => ({
+  commits: commits.slice(0, limits.originCommitsMax),
+  committedMs,
+  emails,
+})
 
 /** The record of a source without the prefixes that it lost. */
 export function withoutPrefixes(record: SourceRecord, prefixes: readonly string[]): SourceRecord {
@@ -173,10 +186,10 @@ export const treeDigest = (published: SourceRecord['published']): string =>
     .digest('hex')
 
 /**
- * E_STALE_SOURCE for a folder that is older than its source's last publish. The folder that published last is never
- * stale, so it may revert its own edit. Another folder is stale if its commit was published before the newest one.
- * Without commits, or with the same commit, that folder is stale if its whole content or the content of one config
- * equals an older published version.
+ * E_STALE_SOURCE for a folder that is older than its source's last publish, if its git history is not known. The folder
+ * that published last is never stale, so it may revert its own edit. Another folder is stale if its commit was
+ * published before the newest one. Without commits, or with the same commit, that folder is stale if its whole content
+ * or the content of one config equals an older published version.
  */
 export function staleProblems(
   view: PublishView,
@@ -195,10 +208,7 @@ export function staleProblems(
 }
 
 /** Compares two commit ids. Each may be full or abbreviated, and may end with `+` for uncommitted edits. */
-const isSameCommit = (a: string, b: string): boolean =>
-  a !== '' && b !== '' && a.replace('+', '').slice(0, COMMIT_CHARS) === b.replace('+', '').slice(0, COMMIT_CHARS)
-
-const COMMIT_CHARS = 12
+const isSameCommit = (a: string, b: string): boolean => a !== '' && commitIdOf(a) === commitIdOf(b)
 
 function stale(last: PublishedTree, how: string): KeeperError {
   const commit = last.gitCommit === '' ? '' : `, commit ${last.gitCommit.slice(0, 12)}`

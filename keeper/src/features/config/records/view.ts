@@ -1,26 +1,15 @@
-import { limits } from '../../../base/limits.js'
 import { readUnhealthy } from '../../../model/health.js'
-import { historyAt, historyRevisions, newestChangeSets } from '../../../model/history.js'
+import { historyAt, historyRevisions, newestChangeSets, surplusChangeSets } from '../../../model/history.js'
 import { readPendingDeletes } from '../../../model/pending-deletes.js'
 import { readPlaced } from '../../../model/placements.js'
 import { readJoinedLabels, readProcess } from '../../../model/process.js'
-import { everything, readConfigs, readRecord, readRecords } from '../../../model/read.js'
-import { recordKey, recordPath, recordRange } from '../../../model/records.js'
+import { readConfigs, readPaths, readRecord, readRecords } from '../../../model/read.js'
+import { recordKey } from '../../../model/records.js'
 import { readRoleNames, roleFileName } from '../../../model/role.js'
-import { readRollouts } from '../../../model/rollout/record.js'
+import { secretsViewOf } from '../../../model/secret-writes.js'
 import type { StoreReader } from '../../../store/types.js'
 import type { PublishView } from '../types.js'
 import { ProcessLabels } from './process-labels.js'
-
-function surplusChangeSets(store: StoreReader, namespace: string): number[] {
-  const range = recordRange(namespace, 'changeset')
-  const { count } = store.range('system', { ...everything, ...range, countOnly: true })
-  // The 1 counts the change set that is about to be written.
-  const surplus = Math.min(count + 1 - limits.changeSetsMax, limits.historyTrimsPerPublish)
-  if (surplus <= 0) return []
-  const { kvs } = store.range('system', { ...everything, ...range, keysOnly: true, limit: surplus })
-  return kvs.map((kv) => Number(recordPath(kv.key).path))
-}
 
 /** Returns the view of the store that a plan reads. Without `nowMs`, the view reports no process as unhealthy. */
 export function viewOf(
@@ -30,11 +19,13 @@ export function viewOf(
   nowMs?: number,
 ): PublishView {
   return {
-    namespace,
-    revision: store.revision('system'),
+    ...secretsViewOf(store, namespace),
     config: (name) => readRecord(store, namespace, 'config', name),
     createRevision: (name) => store.get('system', recordKey(namespace, 'config', name))?.createRevision ?? 0,
     hold: (name) => readRecord(store, namespace, 'hold', name),
+    heldNames: () => readPaths(store, namespace, 'hold'),
+    configNames: () => readPaths(store, namespace, 'config'),
+    secretNames: () => readPaths(store, namespace, 'secret'),
     source: (source) => readRecord(store, namespace, 'source', source),
     sources: () =>
       readRecords(store, namespace, 'source').map(({ path, record, kv }) => ({
@@ -59,8 +50,6 @@ export function viewOf(
     hasJoined: (path) => readJoinedLabels(store, path).length > 0,
     // HTTP readers are not in the store. A caller that needs them asks the members.
     readers: [],
-    clusterVersion: store.clusterVersion(),
-    rollouts: () => readRollouts(store, namespace),
     roleFiles: () => readRoleNames(store).map(roleFileName),
     slotHolders: (role) =>
       new Set(

@@ -1,15 +1,14 @@
 import { briefList } from '../../../base/brief-list.js'
 import { KeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
-import { historyKey } from '../../../model/history.js'
+import { historyKey, writeChangeSet } from '../../../model/history.js'
 import { PENDING_DELETES_KEY } from '../../../model/pending-deletes.js'
-import type { ConfigRecord, HoldRecord } from '../../../model/records/config.js'
+import type { ChangeSetRecord, ConfigRecord, HoldRecord } from '../../../model/records/config.js'
 import { recordKey, recordRange, type TimelineEntry } from '../../../model/records.js'
 import { revisionsNeededBy } from '../../../model/rollout/operating.js'
 import type { Draft } from '../../../model/rollout/staging.js'
 import { earlierMarks } from '../../../model/start-only.js'
 import type { Writes } from '../../../model/writes.js'
-import { revisionSuffix } from '../../../store/keys/key-range.js'
 import type { PublishOptions, PublishView } from '../types.js'
 import { blobsOf } from './digest.js'
 
@@ -29,32 +28,27 @@ export function writeDrafts(
   if (isBulk) writes.expectUnwritten(recordRange(view.namespace, 'config'), view.revision)
   compareBlobs(writes, view, drafts)
   compareSecrets(writes, view, drafts)
-  const { author, reason, wallMs, action, changeSet, undoes } = options
+  const { author, reason, wallMs, action, changeSet, undoes, isPart, secret } = options
   const names = drafts.filter(({ record }) => !record.removed).map(({ record }) => record.name)
   const removed = drafts.filter(({ record }) => record.removed).map(({ record }) => record.name)
-  // The last argument makes the store append the revision of this transaction to the key.
-  writes.put(
-    recordKey(view.namespace, 'changeset', ''),
-    'changeset',
-    {
-      v: 1,
-      id: changeSet,
-      names,
-      removed,
-      author,
-      reason,
-      source: sourceText(options),
-      wallMs,
-      action,
-      ...(undoes !== undefined && { undoes }),
-      ...approvedBy(options),
-    },
-    true,
-  )
-  writes.addToTimeline(view.namespace, wallMs, publishedEntry([...names, ...removed], options))
-  for (const revision of view.surplusChangeSets()) {
-    writes.delete(recordKey(view.namespace, 'changeset', revisionSuffix(revision)))
+  const record: ChangeSetRecord = {
+    v: 1,
+    id: changeSet,
+    names,
+    removed,
+    author,
+    reason,
+    source: sourceText(options),
+    wallMs,
+    action,
+    ...(undoes !== undefined && { undoes }),
+    ...(isPart && { isPart }),
+    ...(secret && { secret }),
+    ...approvedBy(options),
   }
+  writeChangeSet(writes, view.namespace, record, view.surplusChangeSets())
+  // The timeline notes each change of a secret by itself.
+  if (!secret) writes.addToTimeline(view.namespace, wallMs, publishedEntry([...names, ...removed], options))
 }
 
 /**
@@ -144,10 +138,16 @@ function surplus(view: PublishView, name: string, live: ConfigRecord | undefined
   return revisions.slice(0, Math.max(0, Math.min(tooMany, revisions.length - 1, limits.historyTrimsPerPublish)))
 }
 
-/** Puts a hold on the config `name`: no source may overwrite the config until it is released. */
-export function writeHold(writes: Writes, view: PublishView, name: string, options: PublishOptions): void {
+/** Puts a hold on the config `name`, so that no source overwrites it. `rollout` is the one that goes back. */
+export function writeHold(
+  writes: Writes,
+  view: PublishView,
+  name: string,
+  options: PublishOptions,
+  rollout?: string,
+): void {
   const { author, reason, wallMs, action } = options
-  const record: HoldRecord = { v: 1, author, reason, wallMs, action }
+  const record: HoldRecord = { v: 1, author, reason, wallMs, action, ...(rollout !== undefined && { rollout }) }
   writes.put(recordKey(view.namespace, 'hold', name), 'hold', record)
   writes.addToTimeline(view.namespace, wallMs, {
     kind: 'held',

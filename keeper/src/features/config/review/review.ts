@@ -43,6 +43,7 @@ export function reviewPublish(
     refusals: stale ? [...refusals, stale] : refusals,
     operations: againstLive ? [] : [...plan.puts, ...plan.deletes],
     holds: plan.held,
+    files: plan.files,
     guards: plan.guards,
     rollouts: plan.rollouts ?? [],
   }
@@ -74,7 +75,7 @@ function reviewDrafts(
   output: Pick<CompileOutput, 'blobs'>,
   processes: readonly LiveProcess[],
   nameOf: (labels: LiveProcess['labels']) => string,
-): Omit<Review, 'refusals' | 'operations' | 'holds' | 'guards' | 'rollouts'> {
+): Omit<Review, 'refusals' | 'operations' | 'holds' | 'files' | 'guards' | 'rollouts'> {
   const { touches } = plan
   const sessions = processes.filter(({ labels }) => `${labels.cluster}/${labels.role}` !== AGENT_ROLE)
   const index = new ProcessIndex(sessions)

@@ -6,7 +6,7 @@ import type { RoleRollout } from '../../../model/records/rollout.js'
 import type { TouchGroup } from '../../../model/touches/kinds.js'
 import type { Operation } from '../../../store/types.js'
 import type { TypeChange } from '../compile/diff/type-changes.js'
-import type { HeldName, PathDelta, PlannedName } from '../types.js'
+import type { FilesState, HeldName, PathDelta, PlannedName } from '../types.js'
 
 /** A process and the state of its stream. One without a session counts as `connected`. */
 export interface LiveProcess {
@@ -64,6 +64,7 @@ export interface Review {
   readonly refusals: readonly KeeperError[]
   /** Held configs, which the publish would skip. */
   readonly holds: readonly HeldName[]
+  readonly files: FilesState | undefined
   /** Guards that would park the change set. */
   readonly guards: readonly Guard[]
   readonly rollouts: readonly RoleRollout[]

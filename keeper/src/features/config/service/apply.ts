@@ -20,12 +20,12 @@ import type { Rights } from '../../../session/rights.js'
 import type { CompileOutput, Diagnostic, SourceTree } from '../compile/types.js'
 import type { ConfigContext } from '../context.js'
 import { driftDiagnostics } from '../plan/drift.js'
-import { asStored } from '../plan/own-files.js'
 import { viewOf } from '../records/view.js'
 import type { ConfigDelta, Owners, PathDelta, PublishResult } from '../types.js'
 import { ledgerChanges, ledgerEntries, ledgerView } from './ledger-view.js'
 import { checkCluster, publishRequest, requireDirectory } from './publish-request.js'
 import { diagnosticOf, type TreeBounds, TreeGatherer } from './tree-gatherer.js'
+import { wireFiles, wireUnseen } from './wire-checkout.js'
 import { wireTouches } from './wire-touches.js'
 
 /** Reads the directory that a client sends. Throws E_TOO_LARGE, E_FRAME_ORDER, E_INVALID_ARGUMENT. */
@@ -116,17 +116,34 @@ async function publish(
     checkCluster(header, context.member.status().identity.clusterId)
     const result = await context.publisher.publish({ ...request, ...(seen && { seen }) })
     if (!header.reportDrift) return wireResult(result, caller.rights)
-    const view = viewOf(context.member.store, header.namespace || DEFAULT_NAMESPACE)
-    const drift = driftDiagnostics(view, asStored(view, request).output, [...result.deltas, ...(result.held ?? [])])
+    const drift = driftDiagnostics(viewOf(context.member.store, header.namespace || DEFAULT_NAMESPACE), result)
     return wireResult({ ...result, diagnostics: [...result.diagnostics, ...drift] }, caller.rights)
   } catch (error) {
     if (!(error instanceof KeeperError) || !refusals.has(error.code)) throw error
-    if (!header.dryRun) await context.publisher.noteRefusal(request, error)
-    return { ok: false, changed: false, diagnostics: wireDiagnostics(output.diagnostics), status: wireStatus(error) }
+    const unseen = wireUnseen([error])
+    // The client answers `unseen` and sends the directory again, so nothing is refused yet.
+    if (!header.dryRun && unseen.length === 0) await context.publisher.noteRefusal(request, error)
+    const diagnostics = wireDiagnostics(output.diagnostics)
+    return { ok: false, changed: false, diagnostics, status: wireStatus(error), unseen }
   }
 }
 
-export const wireResult = (result: PublishResult, rights: Rights): WirePublishResult => ({
+export function wireResult(result: PublishResult, rights: Rights): WirePublishResult {
+  const { secret, deltas, rollouts = [], revision, changeSet } = result
+  if (!secret) return wireOfConfigs(result, rights)
+  // The permission on a secret does not cover the configs that name it.
+  const isKnown = (name: string): boolean => rights.may('read', name) || rights.may('undo', name)
+  const shown = {
+    deltas: deltas.filter(({ name }) => isKnown(name)),
+    rollouts: rollouts.filter(({ role }) => isKnown(role)),
+  }
+  return {
+    ...wireOfConfigs({ ...result, ...shown }, rights),
+    secret: { name: secret.name, version: secret.version, revision, changeSet },
+  }
+}
+
+const wireOfConfigs = (result: PublishResult, rights: Rights): WirePublishResult => ({
   ok: true,
   changed: result.changed,
   revision: result.revision,
@@ -135,6 +152,7 @@ export const wireResult = (result: PublishResult, rights: Rights): WirePublishRe
   ...(result.touches && { touches: wireTouches(result.touches, rights) }),
   diagnostics: wireDiagnostics(result.diagnostics),
   held: (result.held ?? []).map((one) => ({ ...one })),
+  ...wireFiles(result.files),
   rollouts: (result.rollouts ?? []).map(wireRollout),
   ...(result.parked && {
     parked: { id: result.parked.id, guards: result.parked.guards.map(({ message }) => message) },

@@ -2,10 +2,11 @@ import type { ChangesHandlers, PublishResult, RollbackRequest__Output, UndoReque
 import { KeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
 import { Shares } from '../../../base/shares.js'
+import { answerOf } from '../../../model/answers.js'
 import { DEFAULT_NAMESPACE } from '../../../model/records.js'
 import type { Caller, Calls } from '../../../session/grpc/calls.js'
 import type { ConfigContext } from '../context.js'
-import { findChangeSet } from '../plan/undo.js'
+import { findChangeSet } from '../plan/find-change-set.js'
 import { viewOf } from '../records/view.js'
 import type { UndoRequest } from '../types.js'
 import { wireResult } from './apply.js'
@@ -14,7 +15,7 @@ import { changeSetView } from './control-service.js'
 import { explain } from './explain.js'
 import { followChange } from './follow.js'
 import { diff, edit, sendFiles } from './live-files.js'
-import { requireChangeSet, visibleTo } from './permitted.js'
+import { requireChangeSet, requireNoNewerSecret, visibleTo } from './permitted.js'
 import { plan } from './plan.js'
 import { affectedLimit, type Requester, requesterOf, spreadOf } from './publish-request.js'
 
@@ -29,12 +30,27 @@ export function changesService(context: ConfigContext, calls: Calls): ChangesHan
     Undo: calls.unary((request, caller) => undo(context, request, caller, {})),
     FindChangeSet: calls.unary(async (request, caller) => {
       // The check returns the id to use. An empty id stands for the newest change set that the caller may see.
-      const id = await requireChangeSet(context, caller, ['undo', 'read'], { ...request, id: request.changeSet })
+      const id = await requireChangeSet(
+        context,
+        caller,
+        ['undo', 'read'],
+        { ...request, id: request.changeSet },
+        'if-named',
+      )
       await context.member.linearizableRead({ signal: caller.signal })
       const namespace = request.namespace || DEFAULT_NAMESPACE
       const view = viewOf(context.member.store, namespace)
-      const [newest] = visibleTo(caller.rights, view).changeSets(1)
-      const set = changeSetView(context, namespace, findChangeSet(view, id), false)
+      const visible = visibleTo(caller.rights, view)
+      const [newest] = visible.changeSets(1)
+      const found = findChangeSet(visible, id)
+      if (request.changeSet === '') requireNoNewerSecret(caller.rights, view, found)
+      const open = new Set(found.open)
+      const { names = [], removed = [], ...rest } = changeSetView(context, namespace, found, false)
+      const set = {
+        ...rest,
+        names: names.filter((name) => open.has(name)),
+        removed: removed.filter((name) => open.has(name)),
+      }
       return { set, afterUndo: newest?.record.undoes !== undefined }
     }),
     PlanUndo: calls.unary((request, caller) => undo(context, request, caller, { dryRun: true })),
@@ -46,6 +62,13 @@ export function changesService(context: ConfigContext, calls: Calls): ChangesHan
     }),
     GuardedUndo: calls.unary(({ maxAffected, dryRun, ...request }, caller) =>
       undo(context, required('undo', request.undo), caller, { affected: affectedLimit(maxAffected), dryRun }),
+    ),
+    UndoPart: calls.unary(({ maxAffected, dryRun, name, ...request }, caller) =>
+      undo(context, required('undo', request.undo), caller, {
+        affected: affectedLimit(maxAffected),
+        dryRun,
+        only: name,
+      }),
     ),
     GuardedRollback: calls.unary(async ({ rollback, maxAffected, dryRun }, caller) => {
       const request = required('rollback', rollback)
@@ -84,14 +107,29 @@ async function undo(
   context: ConfigContext,
   { namespace, changeSet: id, author, reason, spreadMs }: UndoRequest__Output,
   caller: Caller,
-  how: Pick<UndoRequest, 'affected' | 'dryRun'>,
+  how: Pick<UndoRequest, 'affected' | 'dryRun' | 'only'>,
 ): Promise<PublishResult> {
-  const changeSet = await requireChangeSet(context, caller, [how.dryRun ? 'read' : 'undo'], { namespace, id })
+  const part = how.only === undefined ? 'whole' : 'named'
+  const changeSet = await requireChangeSet(context, caller, [how.dryRun ? 'read' : 'undo'], { namespace, id }, part)
+  if (id === '') await requireNewest(context, namespace || DEFAULT_NAMESPACE, caller)
   const who = { author: author || caller.principal, reason, ...requesterOf(caller) }
   return wireResult(
     await context.publisher.undo({ namespace, changeSet, spreadMs: spreadOf(spreadMs), ...who, ...how }),
     caller.rights,
   )
+}
+
+/** Rejects with E_MOVED if a bare undo would skip the change of a secret, and with E_NOT_FOUND. */
+async function requireNewest(
+  { member }: ConfigContext,
+  namespace: string,
+  { rights, request, signal }: Caller,
+): Promise<void> {
+  await member.linearizableRead({ signal })
+  // A retry gets its stored result.
+  if (answerOf(member.store, namespace, request)) return
+  const view = viewOf(member.store, namespace)
+  requireNoNewerSecret(rights, view, findChangeSet(visibleTo(rights, view), ''))
 }
 
 /** Returns a function that limits how many calls run at once. It rejects with E_TOO_MANY above `max`. */

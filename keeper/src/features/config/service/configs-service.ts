@@ -31,6 +31,7 @@ import { apply, wirePath, wireResult } from './apply.js'
 import { effectiveView, viewerOf, watchEffective } from './effective.js'
 import { ledgerChanges, ledgerEntries, ledgerView } from './ledger-view.js'
 import { type Requester, requesterOf, spreadOf } from './publish-request.js'
+import { secretHistory } from './secret-history.js'
 
 /** keeper.v1.Configs: values, history, apply, rollback, holds and the ledger. */
 export function configsService(context: ConfigContext, calls: Calls): ConfigsHandlers {
@@ -132,12 +133,13 @@ async function history(
   const revisions = historyRevisions(store, namespace, request.name)
   if (revisions.length === 0) throw new KeeperError('E_NOT_FOUND', `no config ${request.name}`, { name: request.name })
   const wanted = revisions.reverse().slice(0, request.limit || limits.historyRevisionsPerConfig)
+  const secretChangesOf = secretHistory(store, namespace)
   const entryOf = (revision: number): HistoryEntry[] => {
     const record = historyAt(store, namespace, request.name, revision)
     if (!record) return []
-    return [
-      historyEntry(revision, record, request.diff ? deltaAt(store, namespace, request.name, revision) : undefined),
-    ]
+    const delta = request.diff ? deltaAt(store, namespace, request.name, revision) : undefined
+    const next = wanted[wanted.indexOf(revision) - 1]
+    return [{ ...historyEntry(revision, record, delta), secretChanges: secretChangesOf(record.config, revision, next) }]
   }
   return { entries: (await mapYielding(wanted, entryOf, signal)).flat() }
 }

@@ -21,6 +21,7 @@ import type { PublishView } from '../types.js'
 import { wireDelta, wireResult } from './apply.js'
 import { requireChangeSet, visibleTo } from './permitted.js'
 import { type Requester, requesterOf } from './publish-request.js'
+import { wireSecretChange } from './secret-history.js'
 import { wireTouches } from './wire-touches.js'
 
 /** keeper.v1.Control: parked change sets and the decisions on them, past change sets. */
@@ -100,7 +101,7 @@ export function changeSetView(
   set: Stored<ChangeSetRecord>,
   diff: boolean,
 ): ChangeSetView {
-  const { id, names, removed, author, reason, source, action, wallMs, approved } = set.record
+  const { id, names, removed, author, reason, source, action, wallMs, approved, secret } = set.record
   return {
     revision: set.modRevision,
     id,
@@ -113,6 +114,7 @@ export function changeSetView(
     wallMs,
     approvedBy: approved?.author ?? '',
     approvedReason: approved?.reason ?? '',
-    deltas: diff ? deltasOf(member.store, namespace, set).map(wireDelta) : [],
+    deltas: diff && !secret ? deltasOf(member.store, namespace, set).map(wireDelta) : [],
+    ...(secret && { secret: wireSecretChange(set, secret) }),
   }
 }

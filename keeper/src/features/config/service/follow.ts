@@ -3,7 +3,7 @@
 import type { FollowRequest__Output, FollowView, LedgerRow, Settling, UnsettledProcess } from '@keeper/proto'
 import { KeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
-import { inAudience, matches, variantFor } from '../../../model/audience.js'
+import { hashFor, inAudience, matches, variantFor } from '../../../model/audience.js'
 import type { Unbridged } from '../../../model/bridge.js'
 import { instanceOf, pathOf, roleOf } from '../../../model/process.js'
 import { readRecord, type Stored } from '../../../model/read.js'
@@ -16,6 +16,7 @@ import type { LedgerEntry, Taken } from '../../../session/types.js'
 import type { ConfigContext } from '../context.js'
 import { ProcessLabels } from '../records/process-labels.js'
 import { ledgerChanges, ledgerEntries, rowOf } from './ledger-view.js'
+import { changedSecretTest } from './secret-history.js'
 import { type AssessedProcess, isHealthyWith, type Readers, SettlingProcesses } from './settling.js'
 
 type Labels = Readonly<Record<string, string>>
@@ -142,6 +143,7 @@ async function readLedger(context: ConfigContext, wanted: Goal, known: ProcessLa
   const silent = new Set(unreachable)
   const labels = byProcess(known.read(context.member.store, wanted.namespace))
   const records = new Map(wanted.names.map((name) => [name, awaitedRecord(context, wanted, name)]))
+  const namesChangedSecret = changedSecretTest(context.member.store, wanted)
   const worst = new Map<string, LedgerStatus>()
   const weakest = new Map<string, Taken>()
   const readers = new Map<string, number>()
@@ -150,7 +152,11 @@ async function readLedger(context: ConfigContext, wanted: Goal, known: ProcessLa
     const key = processKey(entry)
     const own = labels.get(key)
     if (!matches(wanted.selector, own ?? ownLabels(entry))) continue
-    const status = currentStatus(entry, silent, records.get(entry.name)?.(own ?? ownLabels(entry)), own)
+    const record = records.get(entry.name)?.(own ?? ownLabels(entry))
+    // The member of the process may not know of the secret's change yet.
+    const lacksSecret =
+      own && entry.wantedRevision < wanted.revision && namesChangedSecret(hashFor(record?.record, own))
+    const status = lacksSecret ? lackingStatus(entry, silent) : currentStatus(entry, silent, record, own)
     // The wait goes on for a process that its agent restarts.
     const awaited = status === 'needs restart' && entry.restartBy === 'agent' ? 'not yet' : status
     worst.set(key, worse(awaited, worst.get(key) ?? awaited))
@@ -279,8 +285,11 @@ function currentStatus(
     ({ hash, revision }) =>
       hash === entry.wantedHash || (record.secrets && entry.wantedRevision >= (revision || modRevision)),
   )
-  return isWanted ? ledgerStatusOf(entry, silent) : ledgerStatusOf({ ...entry, lacking: true }, silent, false)
+  return isWanted ? ledgerStatusOf(entry, silent) : lackingStatus(entry, silent)
 }
+
+const lackingStatus = (entry: LedgerEntry, silent: ReadonlySet<number>): LedgerStatus =>
+  ledgerStatusOf({ ...entry, lacking: true }, silent, false)
 
 const processKey = ({ cluster = '', role = '', instance = '' }: Labels | LedgerEntry): string =>
   pathOf({ cluster, role, instance })

@@ -17,6 +17,7 @@ import { lostAudiences } from '../plan/lost-audiences.js'
 import { asStored } from '../plan/own-files.js'
 import { accessWarnings, idleReleases } from '../plan/plan.js'
 import { slotWarnings } from '../plan/slot-notes.js'
+import { folderOptionsOf } from '../publish/folder-options.js'
 import { hidingSecrets } from '../publish/unknown-secrets.js'
 import { sourceFinder } from '../records/owners.js'
 import { ProcessLabels } from '../records/process-labels.js'
@@ -27,6 +28,7 @@ import type { LiveProcess, Outcome, Review, ReviewedConfig } from '../review/typ
 import type { PublishView } from '../types.js'
 import { gather, wireDiagnostics } from './apply.js'
 import { checkCluster, publishRequest, requireDirectory } from './publish-request.js'
+import { wireFiles, wireUnseen } from './wire-checkout.js'
 import { maySee, wireTouches } from './wire-touches.js'
 
 export async function plan(
@@ -54,7 +56,15 @@ export async function plan(
   const wallMs = context.clock.wall()
   const view = { ...viewOf(context.member.store, namespace, new ProcessLabels(), wallMs), readers }
   const { output, release } = asStored(view, request)
-  const options = { takeover: false, gitCommit: '', ...request, release, changeSet: '', wallMs }
+  const options = {
+    takeover: false,
+    gitCommit: '',
+    ...request,
+    ...folderOptionsOf(request),
+    release,
+    changeSet: '',
+    wallMs,
+  }
   const nameOf = (labels: LiveProcess['labels']): string => nameFor(rights, labels)
   const named = processes.map((one) => ({ ...one, instance: nameOf(one.labels) }))
   const review = await hidingSecrets({ rights, permission: 'publish' }, () =>
@@ -78,8 +88,8 @@ export async function plan(
     ...accessWarnings(warnings),
     ...accessWarnings(await context.collectChangeWarnings?.({ records, blob })),
     ...slotWarnings(view, review.records, blob),
-    // A plan always has the notes about released configs. The warnings about held ones come on request.
-    ...driftDiagnostics(view, output, [...review.records, ...review.holds]).filter(
+    // The warnings about held configs come on request.
+    ...driftDiagnostics(view, { files: review.files, held: review.holds }).filter(
       ({ severity }) => header.reportDrift || severity === 'note',
     ),
     ...(await keyOrderNotes(view, output)),
@@ -122,6 +132,8 @@ const summaryOf = (output: CompileOutput, review: Review): PlanSummary => ({
   ok: output.ok,
   diagnostics: wireDiagnostics(output.diagnostics),
   refusals: review.refusals.map((refusal) => wireStatus(asKeeperError(refusal))),
+  unseen: wireUnseen(review.refusals),
+  ...wireFiles(review.files),
   revision: review.revision,
   configs: review.configs.length,
   processes: review.processes,

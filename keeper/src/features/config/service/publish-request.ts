@@ -6,6 +6,7 @@ import { isOwnFile } from '../../../model/sources.js'
 import { type Caller, uint } from '../../../session/grpc/calls.js'
 import type { CompileOutput } from '../compile/types.js'
 import type { AffectedLimit, PlannedName, PublishRequest } from '../types.js'
+import { checkoutOf } from './wire-checkout.js'
 
 const DEFAULT_SOURCE = 'cli'
 
@@ -30,6 +31,8 @@ export function publishRequest(header: ApplyHeader__Output, output: CompileOutpu
     action: 'apply',
     takeover: header.takeover,
     release: header.release,
+    releasesCorrected: header.releaseCorrected,
+    ...(header.checkout && { checkout: checkoutOf(header.checkout) }),
     dryRun: header.dryRun,
     gitCommit: header.gitCommit,
     ...requesterOf(caller),

@@ -1,6 +1,7 @@
 // Original file: proto/keeper/v1/admin.proto
 
 import type { PlannedName as _keeper_v1_PlannedName, PlannedName__Output as _keeper_v1_PlannedName__Output } from '../../keeper/v1/PlannedName.js';
+import type { Checkout as _keeper_v1_Checkout, Checkout__Output as _keeper_v1_Checkout__Output } from '../../keeper/v1/Checkout.js';
 
 export interface ApplyHeader {
   'source'?: (string);
@@ -22,6 +23,8 @@ export interface ApplyHeader {
   'maxAffected'?: (number | string);
   'place'?: (string);
   'reportDrift'?: (boolean);
+  'checkout'?: (_keeper_v1_Checkout | null);
+  'releaseCorrected'?: (boolean);
 }
 
 export interface ApplyHeader__Output {
@@ -44,4 +47,6 @@ export interface ApplyHeader__Output {
   'maxAffected': (number);
   'place': (string);
   'reportDrift': (boolean);
+  'checkout': (_keeper_v1_Checkout__Output | null);
+  'releaseCorrected': (boolean);
 }

@@ -1,6 +1,7 @@
 // Original file: proto/keeper/v1/control.proto
 
 import type { ConfigDelta as _keeper_v1_ConfigDelta, ConfigDelta__Output as _keeper_v1_ConfigDelta__Output } from '../../keeper/v1/ConfigDelta.js';
+import type { SecretChange as _keeper_v1_SecretChange, SecretChange__Output as _keeper_v1_SecretChange__Output } from '../../keeper/v1/SecretChange.js';
 import type { Long } from '@grpc/proto-loader';
 
 export interface ChangeSetView {
@@ -16,6 +17,7 @@ export interface ChangeSetView {
   'approvedBy'?: (string);
   'approvedReason'?: (string);
   'deltas'?: (_keeper_v1_ConfigDelta)[];
+  'secret'?: (_keeper_v1_SecretChange | null);
 }
 
 export interface ChangeSetView__Output {
@@ -31,4 +33,5 @@ export interface ChangeSetView__Output {
   'approvedBy': (string);
   'approvedReason': (string);
   'deltas': (_keeper_v1_ConfigDelta__Output)[];
+  'secret': (_keeper_v1_SecretChange__Output | null);
 }

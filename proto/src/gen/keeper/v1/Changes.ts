@@ -19,6 +19,7 @@ import type { PlanPiece as _keeper_v1_PlanPiece, PlanPiece__Output as _keeper_v1
 import type { PlannedConfig as _keeper_v1_PlannedConfig, PlannedConfig__Output as _keeper_v1_PlannedConfig__Output } from '../../keeper/v1/PlannedConfig.js';
 import type { PublishResult as _keeper_v1_PublishResult, PublishResult__Output as _keeper_v1_PublishResult__Output } from '../../keeper/v1/PublishResult.js';
 import type { RollbackRequest as _keeper_v1_RollbackRequest, RollbackRequest__Output as _keeper_v1_RollbackRequest__Output } from '../../keeper/v1/RollbackRequest.js';
+import type { UndoPartRequest as _keeper_v1_UndoPartRequest, UndoPartRequest__Output as _keeper_v1_UndoPartRequest__Output } from '../../keeper/v1/UndoPartRequest.js';
 import type { UndoRequest as _keeper_v1_UndoRequest, UndoRequest__Output as _keeper_v1_UndoRequest__Output } from '../../keeper/v1/UndoRequest.js';
 
 export interface ChangesClient extends grpc.Client {
@@ -119,6 +120,15 @@ export interface ChangesClient extends grpc.Client {
   undo(argument: _keeper_v1_UndoRequest, options: grpc.CallOptions, callback: grpc.requestCallback<_keeper_v1_PublishResult__Output>): grpc.ClientUnaryCall;
   undo(argument: _keeper_v1_UndoRequest, callback: grpc.requestCallback<_keeper_v1_PublishResult__Output>): grpc.ClientUnaryCall;
   
+  UndoPart(argument: _keeper_v1_UndoPartRequest, metadata: grpc.Metadata, options: grpc.CallOptions, callback: grpc.requestCallback<_keeper_v1_PublishResult__Output>): grpc.ClientUnaryCall;
+  UndoPart(argument: _keeper_v1_UndoPartRequest, metadata: grpc.Metadata, callback: grpc.requestCallback<_keeper_v1_PublishResult__Output>): grpc.ClientUnaryCall;
+  UndoPart(argument: _keeper_v1_UndoPartRequest, options: grpc.CallOptions, callback: grpc.requestCallback<_keeper_v1_PublishResult__Output>): grpc.ClientUnaryCall;
+  UndoPart(argument: _keeper_v1_UndoPartRequest, callback: grpc.requestCallback<_keeper_v1_PublishResult__Output>): grpc.ClientUnaryCall;
+  undoPart(argument: _keeper_v1_UndoPartRequest, metadata: grpc.Metadata, options: grpc.CallOptions, callback: grpc.requestCallback<_keeper_v1_PublishResult__Output>): grpc.ClientUnaryCall;
+  undoPart(argument: _keeper_v1_UndoPartRequest, metadata: grpc.Metadata, callback: grpc.requestCallback<_keeper_v1_PublishResult__Output>): grpc.ClientUnaryCall;
+  undoPart(argument: _keeper_v1_UndoPartRequest, options: grpc.CallOptions, callback: grpc.requestCallback<_keeper_v1_PublishResult__Output>): grpc.ClientUnaryCall;
+  undoPart(argument: _keeper_v1_UndoPartRequest, callback: grpc.requestCallback<_keeper_v1_PublishResult__Output>): grpc.ClientUnaryCall;
+  
 }
 
 export interface ChangesHandlers extends grpc.UntypedServiceImplementation {
@@ -148,6 +158,8 @@ export interface ChangesHandlers extends grpc.UntypedServiceImplementation {
   
   Undo: grpc.handleUnaryCall<_keeper_v1_UndoRequest__Output, _keeper_v1_PublishResult>;
   
+  UndoPart: grpc.handleUnaryCall<_keeper_v1_UndoPartRequest__Output, _keeper_v1_PublishResult>;
+  
 }
 
 export interface ChangesDefinition extends grpc.ServiceDefinition {
@@ -164,4 +176,5 @@ export interface ChangesDefinition extends grpc.ServiceDefinition {
   PlanRollback: MethodDefinition<_keeper_v1_RollbackRequest, _keeper_v1_PublishResult, _keeper_v1_RollbackRequest__Output, _keeper_v1_PublishResult__Output>
   PlanUndo: MethodDefinition<_keeper_v1_UndoRequest, _keeper_v1_PublishResult, _keeper_v1_UndoRequest__Output, _keeper_v1_PublishResult__Output>
   Undo: MethodDefinition<_keeper_v1_UndoRequest, _keeper_v1_PublishResult, _keeper_v1_UndoRequest__Output, _keeper_v1_PublishResult__Output>
+  UndoPart: MethodDefinition<_keeper_v1_UndoPartRequest, _keeper_v1_PublishResult, _keeper_v1_UndoPartRequest__Output, _keeper_v1_PublishResult__Output>
 }

@@ -1,6 +1,7 @@
 // Original file: proto/keeper/v1/admin.proto
 
 import type { PathChange as _keeper_v1_PathChange, PathChange__Output as _keeper_v1_PathChange__Output } from '../../keeper/v1/PathChange.js';
+import type { SecretChange as _keeper_v1_SecretChange, SecretChange__Output as _keeper_v1_SecretChange__Output } from '../../keeper/v1/SecretChange.js';
 import type { Long } from '@grpc/proto-loader';
 
 export interface HistoryEntry {
@@ -18,6 +19,7 @@ export interface HistoryEntry {
   'approvedBy'?: (string);
   'paths'?: (_keeper_v1_PathChange)[];
   'pathsTotal'?: (number);
+  'secretChanges'?: (_keeper_v1_SecretChange)[];
 }
 
 export interface HistoryEntry__Output {
@@ -35,4 +37,5 @@ export interface HistoryEntry__Output {
   'approvedBy': (string);
   'paths': (_keeper_v1_PathChange__Output)[];
   'pathsTotal': (number);
+  'secretChanges': (_keeper_v1_SecretChange__Output)[];
 }

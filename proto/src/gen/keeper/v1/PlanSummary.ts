@@ -6,6 +6,7 @@ import type { PlanHold as _keeper_v1_PlanHold, PlanHold__Output as _keeper_v1_Pl
 import type { PlanGuard as _keeper_v1_PlanGuard, PlanGuard__Output as _keeper_v1_PlanGuard__Output } from '../../keeper/v1/PlanGuard.js';
 import type { PlannedRollout as _keeper_v1_PlannedRollout, PlannedRollout__Output as _keeper_v1_PlannedRollout__Output } from '../../keeper/v1/PlannedRollout.js';
 import type { ProcessTouches as _keeper_v1_ProcessTouches, ProcessTouches__Output as _keeper_v1_ProcessTouches__Output } from '../../keeper/v1/ProcessTouches.js';
+import type { UnseenPublish as _keeper_v1_UnseenPublish, UnseenPublish__Output as _keeper_v1_UnseenPublish__Output } from '../../keeper/v1/UnseenPublish.js';
 import type { Long } from '@grpc/proto-loader';
 
 export interface PlanSummary {
@@ -24,6 +25,9 @@ export interface PlanSummary {
   'guards'?: (_keeper_v1_PlanGuard)[];
   'rollouts'?: (_keeper_v1_PlannedRollout)[];
   'touches'?: (_keeper_v1_ProcessTouches | null);
+  'unseen'?: (_keeper_v1_UnseenPublish)[];
+  'differing'?: (string)[];
+  'released'?: (string)[];
 }
 
 export interface PlanSummary__Output {
@@ -42,4 +46,7 @@ export interface PlanSummary__Output {
   'guards': (_keeper_v1_PlanGuard__Output)[];
   'rollouts': (_keeper_v1_PlannedRollout__Output)[];
   'touches': (_keeper_v1_ProcessTouches__Output | null);
+  'unseen': (_keeper_v1_UnseenPublish__Output)[];
+  'differing': (string)[];
+  'released': (string)[];
 }

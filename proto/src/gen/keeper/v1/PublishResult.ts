@@ -7,6 +7,8 @@ import type { HeldName as _keeper_v1_HeldName, HeldName__Output as _keeper_v1_He
 import type { ParkedSet as _keeper_v1_ParkedSet, ParkedSet__Output as _keeper_v1_ParkedSet__Output } from '../../keeper/v1/ParkedSet.js';
 import type { PlannedRollout as _keeper_v1_PlannedRollout, PlannedRollout__Output as _keeper_v1_PlannedRollout__Output } from '../../keeper/v1/PlannedRollout.js';
 import type { ProcessTouches as _keeper_v1_ProcessTouches, ProcessTouches__Output as _keeper_v1_ProcessTouches__Output } from '../../keeper/v1/ProcessTouches.js';
+import type { UnseenPublish as _keeper_v1_UnseenPublish, UnseenPublish__Output as _keeper_v1_UnseenPublish__Output } from '../../keeper/v1/UnseenPublish.js';
+import type { SecretChange as _keeper_v1_SecretChange, SecretChange__Output as _keeper_v1_SecretChange__Output } from '../../keeper/v1/SecretChange.js';
 import type { Long } from '@grpc/proto-loader';
 
 export interface PublishResult {
@@ -21,6 +23,10 @@ export interface PublishResult {
   'parked'?: (_keeper_v1_ParkedSet | null);
   'rollouts'?: (_keeper_v1_PlannedRollout)[];
   'touches'?: (_keeper_v1_ProcessTouches | null);
+  'unseen'?: (_keeper_v1_UnseenPublish)[];
+  'differing'?: (string)[];
+  'released'?: (string)[];
+  'secret'?: (_keeper_v1_SecretChange | null);
 }
 
 export interface PublishResult__Output {
@@ -35,4 +41,8 @@ export interface PublishResult__Output {
   'parked': (_keeper_v1_ParkedSet__Output | null);
   'rollouts': (_keeper_v1_PlannedRollout__Output)[];
   'touches': (_keeper_v1_ProcessTouches__Output | null);
+  'unseen': (_keeper_v1_UnseenPublish__Output)[];
+  'differing': (string)[];
+  'released': (string)[];
+  'secret': (_keeper_v1_SecretChange__Output | null);
 }

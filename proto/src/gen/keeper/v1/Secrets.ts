@@ -4,6 +4,7 @@ import type * as grpc from '@grpc/grpc-js'
 import type { MethodDefinition } from '@grpc/proto-loader'
 import type { ListSecretsRequest as _keeper_v1_ListSecretsRequest, ListSecretsRequest__Output as _keeper_v1_ListSecretsRequest__Output } from '../../keeper/v1/ListSecretsRequest.js';
 import type { ListSecretsResponse as _keeper_v1_ListSecretsResponse, ListSecretsResponse__Output as _keeper_v1_ListSecretsResponse__Output } from '../../keeper/v1/ListSecretsResponse.js';
+import type { PublishResult as _keeper_v1_PublishResult, PublishResult__Output as _keeper_v1_PublishResult__Output } from '../../keeper/v1/PublishResult.js';
 import type { PutSecretRequest as _keeper_v1_PutSecretRequest, PutSecretRequest__Output as _keeper_v1_PutSecretRequest__Output } from '../../keeper/v1/PutSecretRequest.js';
 import type { PutSecretResponse as _keeper_v1_PutSecretResponse, PutSecretResponse__Output as _keeper_v1_PutSecretResponse__Output } from '../../keeper/v1/PutSecretResponse.js';
 import type { RemoveSecretRequest as _keeper_v1_RemoveSecretRequest, RemoveSecretRequest__Output as _keeper_v1_RemoveSecretRequest__Output } from '../../keeper/v1/RemoveSecretRequest.js';
@@ -48,6 +49,15 @@ export interface SecretsClient extends grpc.Client {
   reseal(argument: _keeper_v1_ResealRequest, options: grpc.CallOptions, callback: grpc.requestCallback<_keeper_v1_ResealResponse__Output>): grpc.ClientUnaryCall;
   reseal(argument: _keeper_v1_ResealRequest, callback: grpc.requestCallback<_keeper_v1_ResealResponse__Output>): grpc.ClientUnaryCall;
   
+  RollOut(argument: _keeper_v1_PutSecretRequest, metadata: grpc.Metadata, options: grpc.CallOptions, callback: grpc.requestCallback<_keeper_v1_PublishResult__Output>): grpc.ClientUnaryCall;
+  RollOut(argument: _keeper_v1_PutSecretRequest, metadata: grpc.Metadata, callback: grpc.requestCallback<_keeper_v1_PublishResult__Output>): grpc.ClientUnaryCall;
+  RollOut(argument: _keeper_v1_PutSecretRequest, options: grpc.CallOptions, callback: grpc.requestCallback<_keeper_v1_PublishResult__Output>): grpc.ClientUnaryCall;
+  RollOut(argument: _keeper_v1_PutSecretRequest, callback: grpc.requestCallback<_keeper_v1_PublishResult__Output>): grpc.ClientUnaryCall;
+  rollOut(argument: _keeper_v1_PutSecretRequest, metadata: grpc.Metadata, options: grpc.CallOptions, callback: grpc.requestCallback<_keeper_v1_PublishResult__Output>): grpc.ClientUnaryCall;
+  rollOut(argument: _keeper_v1_PutSecretRequest, metadata: grpc.Metadata, callback: grpc.requestCallback<_keeper_v1_PublishResult__Output>): grpc.ClientUnaryCall;
+  rollOut(argument: _keeper_v1_PutSecretRequest, options: grpc.CallOptions, callback: grpc.requestCallback<_keeper_v1_PublishResult__Output>): grpc.ClientUnaryCall;
+  rollOut(argument: _keeper_v1_PutSecretRequest, callback: grpc.requestCallback<_keeper_v1_PublishResult__Output>): grpc.ClientUnaryCall;
+  
 }
 
 export interface SecretsHandlers extends grpc.UntypedServiceImplementation {
@@ -59,6 +69,8 @@ export interface SecretsHandlers extends grpc.UntypedServiceImplementation {
   
   Reseal: grpc.handleUnaryCall<_keeper_v1_ResealRequest__Output, _keeper_v1_ResealResponse>;
   
+  RollOut: grpc.handleUnaryCall<_keeper_v1_PutSecretRequest__Output, _keeper_v1_PublishResult>;
+  
 }
 
 export interface SecretsDefinition extends grpc.ServiceDefinition {
@@ -66,4 +78,5 @@ export interface SecretsDefinition extends grpc.ServiceDefinition {
   Put: MethodDefinition<_keeper_v1_PutSecretRequest, _keeper_v1_PutSecretResponse, _keeper_v1_PutSecretRequest__Output, _keeper_v1_PutSecretResponse__Output>
   Remove: MethodDefinition<_keeper_v1_RemoveSecretRequest, _keeper_v1_RemoveSecretResponse, _keeper_v1_RemoveSecretRequest__Output, _keeper_v1_RemoveSecretResponse__Output>
   Reseal: MethodDefinition<_keeper_v1_ResealRequest, _keeper_v1_ResealResponse, _keeper_v1_ResealRequest__Output, _keeper_v1_ResealResponse__Output>
+  RollOut: MethodDefinition<_keeper_v1_PutSecretRequest, _keeper_v1_PublishResult, _keeper_v1_PutSecretRequest__Output, _keeper_v1_PublishResult__Output>
 }

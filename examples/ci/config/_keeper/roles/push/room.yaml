@@ -1,0 +1,1 @@
+rollout: { steps: [1], watch: 1s } # minutes in production

@@ -1,0 +1,48 @@
+/** Drafts: the new record of a config, with the record that it replaces. */
+
+import type { ConfigRecord } from '../../../model/records/config.js'
+import type { Draft } from '../../../model/rollout/staging.js'
+import type { CompiledConfig } from '../compile/types.js'
+import { contentOf } from '../records/digest.js'
+import type { PublishOptions, PublishView } from '../types.js'
+import { carryRevisions } from './variants.js'
+
+/** Returns the draft of a compiled config, or none if it equals the live config. */
+export function draftOf(view: PublishView, config: CompiledConfig, digest: string, options: PublishOptions): Draft[] {
+  const before = view.config(config.name)
+  if (contentOf(before?.record) === digest) return []
+  const { name, audience, overlays, files, schemaHash, refs, secrets, startOnly } = config
+  const record: ConfigRecord = {
+    v: 1,
+    name,
+    audience,
+    overlays,
+    variants: carryRevisions(config, before),
+    files,
+    ...(schemaHash !== undefined && { schemaHash }),
+    ...(refs && { refs }),
+    ...(secrets && { secrets }),
+    ...(startOnly && { startOnly }),
+    changeSet: options.changeSet,
+  }
+  return [{ record, before }]
+}
+
+/** Returns the draft that removes a config, or none if it is not live. */
+export function removalOf(view: PublishView, name: string, options: PublishOptions): Draft[] {
+  const before = view.config(name)
+  if (!before || before.record.removed) return []
+  return [{ record: removedRecord(before.record, options.changeSet), before }]
+}
+
+/** The record of a removed config. It keeps the audience, so that these processes learn of the removal. */
+export const removedRecord = (record: ConfigRecord, changeSet: string): ConfigRecord => ({
+  v: 1,
+  name: record.name,
+  audience: record.audience,
+  overlays: [],
+  variants: [],
+  files: [],
+  removed: true,
+  changeSet,
+})

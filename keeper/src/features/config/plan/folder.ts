@@ -1,0 +1,97 @@
+/** Compares a compiled folder with the earlier revisions of its configs, file by file. */
+
+import { limits } from '../../../base/limits.js'
+import {
+  editOf,
+  type Fate,
+  type FileEdit,
+  fateOf,
+  onePieceOf,
+  type Pieces,
+  piecesOf,
+} from '../../../model/file-edits.js'
+import type { ConfigFile, HistoryRecord, PublishedTree, SourceRecord } from '../../../model/records/config.js'
+import { isFromFiles } from '../../../model/sources.js'
+import type { CompiledConfig, CompileOutput } from '../compile/types.js'
+import type { PublishView } from '../types.js'
+
+/** A revision of a config. */
+export interface Past {
+  readonly revision: number
+  readonly entry: HistoryRecord
+  /** True if the files of a source had this content: they published it, or took it up from an intervention. */
+  readonly wasInFiles: boolean
+  /** The publish whose files had it, if the source still remembers that. */
+  readonly tree: PublishedTree | undefined
+}
+
+/** An earlier edit of a file, and what the folder does to it. */
+export interface JudgedEdit extends FileEdit {
+  readonly path: string
+  readonly fate: Fate
+}
+
+type WithFiles = { readonly files: readonly ConfigFile[] } | undefined
+
+const hashAt = (config: WithFiles, path: string): string | undefined =>
+  config?.files.find((file) => file.path === path)?.hash
+
+/** It caches the pieces of files, so it serves one plan. */
+export class Folder {
+  /** The source's remembered publishes, newest first. */
+  readonly trees: readonly PublishedTree[]
+  readonly configs: ReadonlyMap<string, CompiledConfig>
+  readonly #view: PublishView
+  readonly #blobs: CompileOutput['blobs']
+  readonly #pieces = new Map<string | undefined, Pieces>()
+  #comparedBytes = 0
+
+  constructor(view: PublishView, { configs, blobs }: CompileOutput, source: SourceRecord | undefined) {
+    this.trees = source?.trees ?? []
+    this.configs = new Map(configs.map((config) => [config.name, config]))
+    this.#view = view
+    this.#blobs = blobs
+  }
+
+  /** The newest revisions of a config, oldest first. */
+  pastOf(name: string): Past[] {
+    const revisions = this.#view.historyRevisions(name).slice(-limits.staleRevisionsMax)
+    return revisions.flatMap((revision) => {
+      const entry = this.#view.historyAt(name, revision)
+      if (!entry) return []
+      const adopter = this.trees.findLast(({ adopted = {} }) => adopted[name] === revision)
+      const tree = isFromFiles(entry) ? this.trees.find((one) => hasPublished(one, entry)) : adopter
+      return { revision, entry, wasInFiles: isFromFiles(entry) || adopter !== undefined, tree }
+    })
+  }
+
+  /** Judges the edits from `before` to `after` that last in `newest`. `undefined` stands for no config. */
+  judge(name: string, before: WithFiles, after: WithFiles, newest: WithFiles): JudgedEdit[] {
+    const paths = new Set([before, after].flatMap((config) => config?.files.map(({ path }) => path) ?? []))
+    return [...paths].flatMap((path): JudgedEdit[] => {
+      const hashes = [before, after, newest, this.configs.get(name)].map((config) => hashAt(config, path))
+      const [beforeHash, afterHash, newestHash, ownHash] = hashes
+      if (beforeHash === afterHash) return []
+      if (ownHash === newestHash) return [{ path, fate: 'kept', lines: [], parts: [] }]
+      const piecesAt = this.#reader(hashes)
+      const edit = editOf(piecesAt(beforeHash), piecesAt(afterHash), piecesAt(newestHash))
+      return [{ ...edit, path, fate: fateOf(edit, piecesAt(ownHash)) }]
+    })
+  }
+
+  /** Reads these files by lines while the limit allows it, because that blocks the event loop. */
+  #reader(hashes: readonly (string | undefined)[]): (hash: string | undefined) => Pieces {
+    const bytesOf = (hash: string | undefined): Uint8Array | undefined =>
+      hash === undefined ? undefined : (this.#blobs.get(hash) ?? this.#view.blob(hash))
+    for (const hash of new Set(hashes)) if (!this.#pieces.has(hash)) this.#comparedBytes += bytesOf(hash)?.length ?? 0
+    if (this.#comparedBytes > limits.comparedFileBytesMax) return (hash) => onePieceOf(bytesOf(hash))
+    return (hash) => {
+      const pieces = this.#pieces.get(hash) ?? piecesOf(bytesOf(hash))
+      this.#pieces.set(hash, pieces)
+      return pieces
+    }
+  }
+}
+
+const hasPublished = ({ changeSet, wallMs }: PublishedTree, entry: HistoryRecord): boolean =>
+  changeSet === undefined ? wallMs === entry.wallMs : changeSet === entry.config.changeSet

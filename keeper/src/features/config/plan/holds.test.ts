@@ -1,0 +1,138 @@
+import { describe, expect, test } from 'vitest'
+import { readPaths } from '../../../model/read.js'
+import { rolloutsSince } from '../../../model/rollout/record.js'
+import { allRights } from '../../../session/rights.js'
+import { compileTree } from '../compile/config/compiler.js'
+import { type Files, makeShop, type Shop } from '../testing/shop.js'
+
+const by = { author: 'on-call', reason: 'an incident' }
+const corrected = { releasesCorrected: true }
+const room = (limit: number, size = 1) => ({ 'push/room.yaml': `limit: ${limit}\nsize: ${size}\n` })
+const held = ({ member }: Shop) => readPaths(member.store, 'default', 'hold')
+
+async function undone(...trees: Files[]): Promise<Shop> {
+  const shop = makeShop()
+  for (const files of trees) await shop.publish(files)
+  await shop.publisher.undo({ changeSet: '', ...by })
+  return shop
+}
+
+async function edit(shop: Shop, name: string, text: string) {
+  const baseRevision = shop.member.store.get('system', Buffer.from(`/default/config/${name}`))?.modRevision
+  const files = [{ path: `${name}.yaml`, bytes: Buffer.from(text) }]
+  await shop.publisher.edit({ name, baseRevision, files, compile: async (tree) => compileTree(tree), ...by })
+}
+
+describe('a hold ends', () => {
+  test('when the files give the live values, also in other words', async () => {
+    const shop = await undone(room(1), room(2))
+    expect(await shop.publish(room(2))).toMatchObject({ held: [], files: { differing: ['push/room'], released: [] } })
+    const { files } = await shop.publish({ 'push/room.yaml': '# as before\n{ size: 1, limit: 1 }' })
+    expect([files, held(shop)]).toEqual([{ differing: [], released: ['push/room'] }, []])
+    await shop.publish(room(3))
+    expect(shop.value('push/room')).toMatchObject({ limit: 3 })
+  })
+
+  test.each([
+    ['added', room(1), { ...room(1), 'push/gate.yaml': 'a: 1' }],
+    ['removed', { ...room(1), 'push/gate.yaml': 'a: 1' }, room(1)],
+  ])('when the files take back a config that they had %s', async (_what, good, bad) => {
+    const shop = await undone(good, bad)
+    expect((await shop.publish(bad)).files).toEqual({ differing: ['push/gate'], released: [] })
+    expect((await shop.publish(good)).files).toEqual({ differing: [], released: ['push/gate'] })
+  })
+
+  test('for a watched directory too', async () => {
+    const shop = await undone(room(1), room(2))
+    await shop.publish(room(1), { action: 'watch' })
+    expect(held(shop)).toEqual([])
+  })
+
+  test('not for a client that may not publish the config', async () => {
+    const shop = await undone(room(1), room(2))
+    await edit(shop, 'push/room', room(2)['push/room.yaml'])
+    await shop.publish(room(2), { rights: { ...allRights, may: (_permission, name) => name !== 'push/room' } })
+    expect(held(shop)).toEqual(['push/room'])
+  })
+})
+
+describe('after `release`', () => {
+  test('an apply publishes the unchanged files, and a watched directory waits for their next change', async () => {
+    const shop = await undone({ ...room(1), 'push/gate.yaml': 'a: 1' }, room(2))
+    for (const name of held(shop)) await shop.publisher.release({ name })
+    expect(await shop.publish(room(2), { action: 'watch' })).toMatchObject({ changed: false })
+    await shop.publish(room(2))
+    expect([shop.value('push/room'), shop.value('push/gate')]).toEqual([{ limit: 2, size: 1 }, undefined])
+  })
+
+  test('no folder removes what a takeover has left behind', async () => {
+    const shop = makeShop()
+    await shop.publish({ ...room(1), 'push/gate.yaml': 'a: 1' })
+    await shop.publish(room(2), { source: 'dir:b', takeover: true })
+    await shop.publish(room(3), { takeover: true })
+    await shop.publish(room(4))
+    expect(shop.value('push/gate')).toEqual({ a: 1 })
+  })
+})
+
+describe('corrected files', () => {
+  test.each([
+    ['unchanged', room(2), 1],
+    ['with the mistake and another change', room(2, 5), 1],
+    ['with another value', room(3), 3],
+    ['reverted, and changed in the same push', room(1, 5), 1],
+  ])('are told from files %s', async (_what, files, limit) => {
+    const shop = await undone(room(1), room(2))
+    await shop.publish(files, corrected)
+    const isCorrected = !files['push/room.yaml'].includes('limit: 2')
+    expect(shop.value('push/room')).toMatchObject({ limit })
+    expect(held(shop)).toEqual(isCorrected ? [] : ['push/room'])
+  })
+
+  test('wait without the option', async () => {
+    const shop = await undone(room(1), room(2))
+    expect(await shop.publish(room(3))).toMatchObject({ changed: false, held: [{ name: 'push/room' }] })
+  })
+
+  test('must lack every change that was undone', async () => {
+    const shop = await undone(room(1), room(2), room(3))
+    await shop.publisher.undo({ changeSet: '', ...by })
+    expect(await shop.publish(room(2), corrected)).toMatchObject({ changed: false })
+  })
+
+  test('of a rollout that went back go out together, once one of them has other values', async () => {
+    const release = (limit: number, other: number, comment = '') => ({
+      '_keeper/roles/push/room.yaml': 'rollout: { watch: 1h }',
+      'push/room.yaml': `${comment}limit: ${limit}`,
+      'push/room/other.yaml': `other: ${other}`,
+    })
+    const shop = makeShop(rolloutsSince)
+    await shop.publish(release(1, 1))
+    shop.enter('push', 'room', 'room-0')
+    await shop.publisher.revert((await shop.publish(release(2, 2))).changeSet, 'room-0 refused it', [])
+    expect(await shop.publish(release(2, 2, '# again\n'), corrected)).toMatchObject({ changed: false })
+    const { deltas, rollouts } = await shop.publish(release(3, 2), corrected)
+    expect([deltas.map(({ name }) => name), rollouts?.length, held(shop)]).toEqual([
+      ['push/room', 'push/room/other'],
+      1,
+      [],
+    ])
+  })
+})
+
+test('a config that refers to an edited one keeps the edit until the files have it', async () => {
+  const files = (host: string, size: number) => ({
+    '_shared/db.yaml': `host: ${host}`,
+    'push/room.yaml': `db: \${ref:_shared/db#/host}\nsize: ${size}`,
+  })
+  const shop = makeShop()
+  await shop.publish(files('old', 1))
+  await edit(shop, '_shared/db', 'host: new')
+  for (const request of [{}, corrected])
+    expect(await shop.publish(files('old', 2), request)).toMatchObject({
+      changed: false,
+      held: [{ name: 'push/room' }],
+    })
+  await shop.publish(files('new', 2))
+  expect([shop.value('push/room'), held(shop)]).toEqual([{ db: 'new', size: 2 }, []])
+})

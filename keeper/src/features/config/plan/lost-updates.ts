@@ -1,0 +1,132 @@
+/**
+ * Finds the publishes of a source that a folder would take back, although its git history does not contain them. The
+ * keeper has the published files, and the client has the history. So the keeper asks where the client's list of commits
+ * proves too little, and the client sends the folder again with its answer.
+ */
+
+import { briefList } from '../../../base/brief-list.js'
+import { KeeperError } from '../../../base/errors.js'
+import { groupBy } from '../../../base/lists.js'
+import { oneLine } from '../../../base/one-line.js'
+import { commitIdOf, hasUncommittedEdits } from '../../../model/commits.js'
+import type { Checkout, ConfigRecord, PublishedTree } from '../../../model/records/config.js'
+import type { PublishView } from '../types.js'
+import type { Folder, JudgedEdit, Past } from './folder.js'
+
+/** The edits of one config that a publish made, and that the folder lacks. */
+export interface Loss {
+  readonly name: string
+  readonly past: Past
+  readonly tree: PublishedTree
+  readonly edits: readonly JudgedEdit[]
+}
+
+/** The id under which client and keeper speak of a publish. */
+export const idOf = ({ changeSet, wallMs }: PublishedTree): string => changeSet ?? String(wallMs)
+
+export class LostUpdates {
+  readonly #view: PublishView
+  readonly #folder: Folder
+  readonly #commits: ReadonlySet<string>
+  readonly #checkout: Checkout
+  readonly #place: string | undefined
+
+  constructor(view: PublishView, folder: Folder, checkout: Checkout, place: string | undefined) {
+    this.#view = view
+    this.#folder = folder
+    this.#checkout = checkout
+    this.#commits = new Set(checkout.commits)
+    this.#place = place
+  }
+
+  /** The live changes of these configs that the folder lacks and has not seen. */
+  of(names: readonly string[]): Loss[] {
+    const { trees } = this.#folder
+    // A publish passed this check itself. So its commit also vouches for the publishes before it.
+    const vouching = trees.findIndex((tree) => this.#isAncestor(tree))
+    const unseen = new Set(trees.slice(0, vouching < 0 ? undefined : vouching).filter((tree) => !this.#hasSeen(tree)))
+    if (unseen.size === 0) return []
+    return names.flatMap((name) => {
+      const line = this.#lineOf(name)
+      const live = this.#view.config(name)?.record
+      return line.flatMap(({ tree }, at) => (tree && unseen.has(tree) ? this.#lossAt(name, line, at, live) : []))
+    })
+  }
+
+  /**
+   * The loss of the newest publish of a config, even if an undo has taken it back. A folder from before that publish
+   * says what is live, but must not end the hold: the repository still has the mistake.
+   */
+  ofNewest(name: string): Loss[] {
+    const line = this.#lineOf(name)
+    const newest = line.at(-1)
+    if (!newest?.tree || this.#hasSeen(newest.tree)) return []
+    return this.#lossAt(name, line, line.length - 1, newest.entry.config)
+  }
+
+  /** The revisions of a config that the source's files had, oldest first. */
+  #lineOf(name: string): Past[] {
+    return this.#folder.pastOf(name).filter(({ wasInFiles }) => wasInFiles)
+  }
+
+  #lossAt(name: string, line: readonly Past[], at: number, newest: ConfigRecord | undefined): Loss[] {
+    const past = line[at]
+    const before = line[at - 1]?.entry.config
+    // Without the revision before, only a new config has a known edit.
+    if (!past?.tree || (!before && past.revision !== this.#view.createRevision(name))) return []
+    const edits = this.#folder.judge(name, before, past.entry.config, newest).filter(({ fate }) => fate !== 'kept')
+    return edits.length > 0 ? [{ name, past, tree: past.tree, edits }] : []
+  }
+
+  #isAncestor({ gitCommit }: PublishedTree): boolean {
+    return !hasUncommittedEdits(gitCommit) && this.#commits.has(commitIdOf(gitCommit))
+  }
+
+  #hasSeen(tree: PublishedTree): boolean {
+    const { place, gitCommit } = tree
+    // The same place without the commit may be another clone, as on a runner of a pipeline.
+    const isOwn = place === this.#place && (gitCommit === '' || this.#commits.has(commitIdOf(gitCommit)))
+    return isOwn || this.#isAncestor(tree) || this.#checkout.seen?.includes(idOf(tree)) === true
+  }
+}
+
+/** E_STALE_SOURCE for a client that has not been asked yet. It is to look for `losses` in its history. */
+export class UnseenQuestion extends KeeperError {
+  readonly losses: readonly Loss[]
+
+  constructor(losses: readonly Loss[]) {
+    const { message, details } = lostUpdateError(losses)
+    super('E_STALE_SOURCE', message, details)
+    this.losses = losses
+  }
+}
+
+const PUBLISHES_NAMED = 3
+const REASON_CHARS = 80
+
+export function lostUpdateError(losses: readonly Loss[]): KeeperError {
+  const newestFirst = losses.toSorted((a, b) => b.past.revision - a.past.revision)
+  const publishes = [...groupBy(newestFirst, ({ tree }) => idOf(tree)).values()]
+  const more = publishes.length - PUBLISHES_NAMED
+  const which = `${publishes.slice(0, PUBLISHES_NAMED).map(describe).join('; ')}${more > 0 ? `; and ${more} more` : ''}`
+  const message = `this checkout would take back what it has never seen: ${which}. Run \`git pull\`, or ask the author to push`
+  const { place = '', author = '', wallMs = 0, gitCommit = '' } = newestFirst[0]?.tree ?? {}
+  const names = [...new Set(losses.map(({ name }) => name))].slice(0, 100)
+  const since = new Date(wallMs).toISOString()
+  return new KeeperError('E_STALE_SOURCE', message, { place, author, since, gitCommit, names })
+}
+
+/** `r12 of push/room.yaml by ann ("more rooms", commit 3f2a9c1b7d40)`, for the losses of one publish. */
+function describe(losses: readonly Loss[]): string {
+  const [first] = losses
+  if (!first) return ''
+  const { revision, entry } = first.past
+  const files = briefList([...new Set(losses.flatMap(({ edits }) => edits.map(({ path }) => path)))])
+  const reason = entry.reason === '' ? '' : `"${oneLine(entry.reason).slice(0, REASON_CHARS)}", `
+  return `r${revision} of ${files} by ${entry.author} (${reason}${originText(first.tree)})`
+}
+
+function originText({ gitCommit, place }: PublishedTree): string {
+  if (gitCommit === '') return `from ${place || 'a folder'} without git`
+  return hasUncommittedEdits(gitCommit) ? `uncommitted in ${place}` : `commit ${commitIdOf(gitCommit)}`
+}

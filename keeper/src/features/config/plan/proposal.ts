@@ -1,0 +1,172 @@
+/**
+ * Chooses the configs that a folder publishes, and the holds that it ends.
+ *
+ * - A folder publishes each config whose files have changed since the source's last publish. A config that it lacks is
+ *   removed.
+ * - It also restores a config whose files are unchanged, but differ from what is live since a hold was released.
+ * - A held config stays unchanged, also in the source's record. Its hold ends when the files give the live values.
+ */
+
+import type { KeeperError } from '../../../base/errors.js'
+import { limits } from '../../../base/limits.js'
+import type { PublishedTree, SourceRecord } from '../../../model/records/config.js'
+import type { Draft } from '../../../model/rollout/staging.js'
+import { isFromFiles, lastPublisherOf } from '../../../model/sources.js'
+import type { CompileOutput } from '../compile/types.js'
+import { contentOf, digestOf, valuesOf } from '../records/digest.js'
+import { type OtherOwner, otherOwnersOf, sourceFinder, staleProblems, treeDigest } from '../records/owners.js'
+import type { FilesState, HeldName, PublishOptions, PublishView } from '../types.js'
+import { correctedOf } from './corrected.js'
+import { withDependents } from './dependents.js'
+import { draftOf, removalOf } from './drafts.js'
+import { Folder } from './folder.js'
+import { LostUpdates, lostUpdateError, UnseenQuestion } from './lost-updates.js'
+
+type Digests = SourceRecord['published']
+
+export interface Proposal extends Pick<PublishedTree, 'tree' | 'adopted'> {
+  /** Configs to write. */
+  readonly drafts: readonly Draft[]
+  /** Configs with changed files that stay unchanged because of a hold. */
+  readonly held: readonly HeldName[]
+  readonly heldDrafts: readonly Draft[]
+  readonly files: FilesState
+  /** For the source's record. */
+  readonly published: Digests
+  /** Other sources that own prefixes of the configs that the folder changes. */
+  readonly otherOwners: readonly OtherOwner[]
+  /** E_STALE_SOURCE, if the folder lacks a change that the source has published. */
+  readonly stale: readonly KeeperError[]
+}
+
+const digestIn = (digests: Digests, name: string): string => (Object.hasOwn(digests, name) && digests[name]) || ''
+
+export function propose(
+  view: PublishView,
+  output: CompileOutput,
+  source: SourceRecord | undefined,
+  options: PublishOptions,
+): Proposal {
+  const { checkout, takeover, place, restorable, mayPublish = () => true } = options
+  const folder = new Folder(view, output, source)
+  const digests = Object.fromEntries(output.configs.map((config) => [config.name, digestOf(config)]))
+  const before = source?.published ?? {}
+  const known = new Set([...folder.configs.keys(), ...Object.keys(before)])
+  const names = [...known, ...revivedNames(view, known, options)]
+  const liveDigestOf = (name: string): string => contentOf(view.config(name)?.record)
+  const losses = checkout && !takeover ? new LostUpdates(view, folder, checkout, place) : undefined
+
+  const allHeld = new Set(view.heldNames())
+  const held = names.filter((name) => allHeld.has(name) && !options.release.includes(name))
+  const endable = held.filter(mayPublish)
+  const agreeing = endable.filter((name) => valuesOf(folder.configs.get(name)) === valuesOf(view.config(name)?.record))
+  const doubts = agreeing.flatMap((name) => losses?.ofNewest(name) ?? [])
+  const doubted = new Set(doubts.map(({ name }) => name))
+  const released = new Set([
+    ...agreeing.filter((name) => !doubted.has(name)),
+    ...(options.releasesCorrected ? correctedOf(view, folder, endable) : []),
+  ])
+  const staying = held.filter((name) => !released.has(name))
+  const holdOf = holdsOver(view, output, staying, (name) => liveDigestOf(name) !== digestIn(before, name))
+  for (const name of options.release) holdOf.delete(name)
+
+  // Releasing an edited config also publishes the configs that depend on it, because the edit changed them too.
+  const freed = withDependents([...options.release, ...released], output.configs)
+  const isRestorable = (name: string): boolean => (restorable?.includes(name) ?? true) && mayPublish(name)
+  const isClaimed = (name: string): boolean =>
+    digestIn(digests, name) !== digestIn(before, name) ||
+    (!holdOf.has(name) && (freed.has(name) || (isRestorable(name) && liveDigestOf(name) !== digestIn(digests, name))))
+  const claimed = names.filter(isClaimed)
+  const present = claimed.filter((name) => folder.configs.has(name))
+  const otherOwners = otherOwnersOf(view, present, options.source)
+  const wanted = [...claimed, ...otherOwners.flatMap(({ ownFiles }) => ownFiles)].flatMap((name) => {
+    const config = folder.configs.get(name)
+    return config ? draftOf(view, config, digestOf(config), options) : removalOf(view, name, options)
+  })
+  // A takeover removes the former owner's own files, unless they are held.
+  const isHeld = ({ record: { name } }: Draft): boolean =>
+    holdOf.has(name) || (!known.has(name) && allHeld.has(name) && !freed.has(name))
+  const drafts = wanted.filter((draft) => !isHeld(draft))
+  const heldDrafts = wanted.filter(isHeld)
+  const written = new Set(drafts.map(({ record }) => record.name))
+  const tree = treeDigest(digests)
+
+  const stale = (): KeeperError[] => {
+    const claimedDigests = Object.fromEntries(present.map((name) => [name, digestIn(digests, name)]))
+    if (!losses) return staleProblems(view, source, { tree, claimed: claimedDigests }, options)
+    const lost = losses.of(wanted.map(({ record }) => record.name))
+    if (!checkout?.seen && lost.length + doubts.length > 0) return [new UnseenQuestion([...lost, ...doubts])]
+    return lost.length > 0 ? [lostUpdateError(lost)] : []
+  }
+  // A watched directory does not read all configs at each edit, so it knows only of the held ones.
+  const compared = restorable ? [...holdOf.keys()] : names
+  return {
+    drafts,
+    heldDrafts,
+    held: heldDrafts.flatMap(({ record: { name } }) => heldName(view, name, holdOf.get(name) ?? name)),
+    files: {
+      differing: compared.filter((name) => !written.has(name) && liveDigestOf(name) !== digestIn(digests, name)),
+      released: [...released],
+    },
+    published: Object.fromEntries([
+      ...Object.entries(digests).filter(([name]) => !holdOf.has(name)),
+      ...Object.entries(before).filter(([name]) => holdOf.has(name)),
+    ]),
+    tree,
+    ...adoptedOf(
+      view,
+      claimed.filter((name) => !written.has(name) && !holdOf.has(name)),
+    ),
+    otherOwners,
+    stale: stale(),
+  }
+}
+
+/** The configs that the source had removed, and that an intervention has brought back or holds. */
+function revivedNames(view: PublishView, known: ReadonlySet<string>, options: PublishOptions): string[] {
+  const { source, restorable } = options
+  const candidates = restorable ? [...new Set([...restorable, ...view.heldNames()])] : view.configNames()
+  const others = candidates.filter((name) => !known.has(name))
+  if (others.length === 0) return []
+  const sourceOf = sourceFinder(view)
+  return others.filter((name) => {
+    if (sourceOf(name) !== source || lastPublisherOf(view, name) !== source) return false
+    const entries = view.historyRevisions(name).slice(-limits.staleRevisionsMax)
+    const published = entries
+      .map((revision) => view.historyAt(name, revision))
+      .findLast((one) => one && isFromFiles(one))
+    // A takeover leaves configs of the former owner live, and no folder may remove those.
+    return view.hold(name) !== undefined || published?.config.removed === true
+  })
+}
+
+/**
+ * Maps each config that must stay as it is to the held config that is the reason. An edit holds only the edited config.
+ * But it changed its dependents too, and their files would take that back.
+ */
+function holdsOver(
+  view: PublishView,
+  { configs }: CompileOutput,
+  held: readonly string[],
+  isIntervened: (name: string) => boolean,
+): Map<string, string> {
+  const holdOf = new Map(held.map((name) => [name, name]))
+  const edited = held.filter((name) => view.hold(name)?.record.action !== 'undo')
+  for (const name of edited)
+    for (const dependent of withDependents([name], configs))
+      if (!holdOf.has(dependent) && isIntervened(dependent)) holdOf.set(dependent, name)
+  return holdOf
+}
+
+function heldName(view: PublishView, name: string, heldConfig: string): HeldName[] {
+  const hold = view.hold(heldConfig)?.record
+  if (!hold) return []
+  const { author, reason, wallMs, action } = hold
+  return [{ name, author, reason, wallMs, ...(action !== undefined && { action }) }]
+}
+
+/** The live revisions of the configs whose files have come to say what is live. */
+function adoptedOf(view: PublishView, names: readonly string[]): Pick<PublishedTree, 'adopted'> {
+  const revisions = names.slice(0, limits.adoptedNamesMax).map((name) => [name, view.config(name)?.modRevision ?? 0])
+  return revisions.length > 0 ? { adopted: Object.fromEntries(revisions) } : {}
+}

@@ -1,0 +1,164 @@
+/**
+ * Plans the changes of a secret that concern its configs: a rollout, and an undo.
+ *
+ * A rollout writes each config that names the secret again, with the same content. A process keeps the revision before
+ * until its step, as in any rollout, and the push fills that revision with the former value.
+ */
+
+import { decodeText, encodeText } from '../../../base/codec.js'
+import { KeeperError } from '../../../base/errors.js'
+import type { Stored } from '../../../model/read.js'
+import type { ChangedSecret, ChangeSetRecord, ConfigRecord } from '../../../model/records/config.js'
+import { placeholderOf, secretRolloutsSince } from '../../../model/records/secret.js'
+import { recordRange } from '../../../model/records.js'
+import { type Change, type Draft, planStaging } from '../../../model/rollout/staging.js'
+import { writeBeginning, writeEnd } from '../../../model/rollout/writes.js'
+import { runningRolloutOf, type SealedValue, writeSecret } from '../../../model/secret-writes.js'
+import { type Touches, touchesOf } from '../../../model/touches.js'
+import { Writes } from '../../../model/writes.js'
+import { sha256 } from '../compile/text/canonical.js'
+import { writeDrafts } from '../records/writes.js'
+import type { ChangeSetPlan, PublishOptions, PublishView } from '../types.js'
+import { guardsOf, noAffectedLimit } from './guards.js'
+import { carryRevisions } from './variants.js'
+
+/** Plans a new value that reaches each role by its steps. Throws E_SECRET_UNKNOWN, E_UNSUPPORTED, E_ROLLING_OUT. */
+export function planSecretRollout(
+  view: PublishView,
+  { name, sealed }: { readonly name: string } & Pick<SealedValue, 'sealed'>,
+  options: PublishOptions,
+): ChangeSetPlan {
+  if (!view.secret(name)) throw new KeeperError('E_SECRET_UNKNOWN', `there is no secret ${name}`)
+  if (view.clusterVersion < secretRolloutsSince)
+    throw new KeeperError(
+      'E_UNSUPPORTED',
+      'an older keeper would send this secret to everybody at once: upgrade all keepers',
+    )
+  const change = changeOf(view, name)
+  const staging = planStaging(view, change, {})
+  const [blocking] = staging.guards
+  if (blocking)
+    throw new KeeperError('E_ROLLING_OUT', `a rollout of the secret ${name} ${blocking.message}: try again then`)
+  const staged = new Set(staging.roles.flatMap(({ names }) => names))
+  const drafts = [...staged].flatMap((config) => rewritten(view, config, options))
+  const writes = new Writes()
+  const secret = writeSecret(writes, view, { name, value: { sealed, origin: options.changeSet } }, options)
+  writeDrafts(writes, view, drafts, { ...options, secret }, true)
+  if (drafts.length > 0) writeBeginning(writes, view, drafts, staging, options)
+  return { ...planOf(writes, view, change, secret), drafts, rollouts: staging.roles, problems: staging.problems }
+}
+
+/**
+ * Plans the undo of a secret's change: the value before comes back at once. It sets no hold, because no source has the
+ * value. Throws E_MOVED, E_NOT_FOUND and E_SECRET_IN_USE.
+ */
+export function planSecretUndo(
+  view: PublishView,
+  target: Stored<ChangeSetRecord>,
+  changed: ChangedSecret,
+  options: PublishOptions,
+): ChangeSetPlan {
+  const { name } = changed
+  const value = valueBefore(view, target, changed)
+  const rollout = runningRolloutOf(view, name)
+  // The processes that the rollout has not reached still have the value that comes back.
+  const processes = () => view.processes().filter((labels) => rollout?.reaches(labels) ?? true)
+  const change = changeOf({ ...view, processes }, name)
+  const drafts = rollout?.record.names.flatMap((config) => rewritten(view, config, options)) ?? []
+  const writes = new Writes()
+  const secret = writeSecret(writes, view, { name, value }, options)
+  writeDrafts(writes, view, drafts, { ...options, secret, undoes: target.record.id })
+  if (rollout)
+    writeEnd(writes, rollout, {
+      as: 'reverted',
+      author: options.author,
+      reason: options.reason,
+      wallMs: options.wallMs,
+    })
+  const guards = rollout ? [] : guardsOf([], change.touches, options.affected ?? noAffectedLimit)
+  return { ...planOf(writes, view, change, secret), drafts, guards }
+}
+
+/** The value that a change set replaced; undefined if it created the secret. Throws as `planSecretUndo`. */
+export function valueBefore(
+  view: PublishView,
+  { record, modRevision }: Stored<ChangeSetRecord>,
+  { name, version, origin, isNew }: ChangedSecret,
+): SealedValue | undefined {
+  const live = view.secret(name)
+  const isAsLeft = version === 0 ? !live : live !== undefined && live.record.origin === origin
+  if (!isAsLeft) {
+    const message = `the secret ${name} has changed since r${modRevision}: \`keeper undo ${name}\` takes its newest change back`
+    throw new KeeperError('E_MOVED', message, { names: [] })
+  }
+  if (isNew) {
+    if (usersOf(view, name).length === 0) return undefined
+    throw new KeeperError('E_SECRET_IN_USE', `r${modRevision} created the secret ${name}, and a config names it`)
+  }
+  const former = view.retired(name)?.record.values.findLast(({ endedBy }) => endedBy === record.id)
+  if (former) return former
+  const message = `the value of ${name} before r${modRevision} is gone: put it again with \`keeper secret put ${name}\``
+  throw new KeeperError('E_NOT_FOUND', message)
+}
+
+/** The live configs that name a secret. */
+export const usersOf = (view: Pick<PublishView, 'configs'>, name: string): Stored<ConfigRecord>[] =>
+  view.configs().filter(({ record }) => record.secrets?.some((use) => use.name === name))
+
+/**
+ * The change as processes see it. Stored values have only the secret's name, so these drafts have values with another
+ * name in its place. They are never written.
+ */
+function changeOf(view: PublishView, name: string): Change {
+  const blobs = new Map<string, Uint8Array>()
+  const changedHash = (hash: string): string => {
+    const text = decodeText(view.blob(hash) ?? new Uint8Array())
+    const bytes = encodeText(text.replaceAll(placeholderOf(name), () => placeholderOf(`${name} changed`)))
+    blobs.set(sha256(bytes), bytes)
+    return sha256(bytes)
+  }
+  // A role file names a secret only as the login of its artefact, and no process gets that file.
+  const drafts = usersOf(view, name)
+    .filter(({ record }) => !record.audience.nobody)
+    .map((before) => {
+      const variants = before.record.variants.map((variant) => ({ ...variant, hash: changedHash(variant.hash) }))
+      return { record: { ...before.record, variants }, before }
+    })
+  // A reader by HTTP gets the secret's name, and not its value.
+  const touches: Touches = touchesOf({ ...view, readers: [] }, { drafts, blobs })
+  return { drafts, heldDrafts: [], blobs, touches }
+}
+
+/** The draft that writes a live config again. */
+function rewritten(view: PublishView, name: string, { changeSet }: PublishOptions): Draft[] {
+  const before = view.config(name)
+  return before
+    ? [{ record: { ...before.record, variants: carryRevisions(before.record, before), changeSet }, before }]
+    : []
+}
+
+function planOf(writes: Writes, view: PublishView, { drafts, touches }: Change, secret: ChangedSecret): ChangeSetPlan {
+  // A config that is written meanwhile may name the secret.
+  writes.expectUnwritten(recordRange(view.namespace, 'config'), view.revision)
+  const { puts, deletes, compares } = writes
+  const deltas = drafts.map(({ record: { name }, before }) => ({
+    name,
+    kind: 'changed' as const,
+    fromRevision: before?.modRevision ?? 0,
+    paths: [],
+    reaches: touches.byConfig.get(name)?.length ?? 0,
+  }))
+  return {
+    puts,
+    deletes,
+    compares,
+    deltas,
+    touches,
+    secret,
+    drafts: [],
+    held: [],
+    guards: [],
+    blobsNeeded: [],
+    problems: [],
+  }
+}

@@ -1,0 +1,64 @@
+/** Converts between the wire and what a plan knows of a client's git history. */
+
+import type { Checkout__Output, LostEdit, UnseenPublish } from '@keeper/proto'
+import { KeeperError } from '../../../base/errors.js'
+import { limits } from '../../../base/limits.js'
+import { groupBy } from '../../../base/lists.js'
+import { isCommitId } from '../../../model/commits.js'
+import type { CountedPiece } from '../../../model/file-edits.js'
+import type { Checkout } from '../../../model/records/config.js'
+import { uint } from '../../../session/grpc/calls.js'
+import type { JudgedEdit } from '../plan/folder.js'
+import { idOf, UnseenQuestion } from '../plan/lost-updates.js'
+import type { FilesState } from '../types.js'
+
+/** The author of the commit, and the publisher. */
+const EMAILS_MAX = 2
+
+/** Throws E_INVALID_ARGUMENT. */
+export function checkoutOf({ commits, committedMs, emails, seen, isAnswered }: Checkout__Output): Checkout {
+  if (commits.length > limits.checkoutCommitsMax || !commits.every(isCommitId))
+    throw invalid(`at most ${limits.checkoutCommitsMax} commits, each as 12 hexadecimal digits`)
+  if (emails.length > EMAILS_MAX || seen.length > limits.sourceTreesMax)
+    throw invalid(`at most ${EMAILS_MAX} emails and ${limits.sourceTreesMax} seen publishes`)
+  if ([...emails, ...seen].some((text) => Buffer.byteLength(text) > limits.nameBytesMax))
+    throw invalid(`no text of more than ${limits.nameBytesMax} bytes`)
+  return { commits, committedMs: uint('committed_ms', committedMs), emails, ...(isAnswered && { seen }) }
+}
+
+const invalid = (expected: string): KeeperError => new KeeperError('E_INVALID_ARGUMENT', `checkout has ${expected}`)
+
+/** The publishes that the client is to look for in its history; none unless one of the refusals asks for that. */
+export function wireUnseen(refusals: readonly KeeperError[]): UnseenPublish[] {
+  const losses = refusals.flatMap((refusal) => (refusal instanceof UnseenQuestion ? refusal.losses : []))
+  return Array.from(
+    groupBy(losses, ({ tree }) => tree),
+    ([tree, own]) => {
+      const { commits = [], committedMs = 0, emails = [] } = tree.git ?? {}
+      const all = own.flatMap(({ edits }) => edits)
+      // The client answers for the whole publish, so it gets the edits that are hardest to excuse.
+      const worstFirst = all.toSorted((a, b) => Number(b.fate === 'taken-back') - Number(a.fate === 'taken-back'))
+      const edits = worstFirst.slice(0, limits.lostEditsMax).map(wireEdit)
+      const { gitCommit, place } = tree
+      return { id: idOf(tree), gitCommit, place, commits: [...commits], committedMs, emails: [...emails], edits }
+    },
+  )
+}
+
+const wireEdit = ({ path, fate, lines, parts }: JudgedEdit): LostEdit => ({
+  path,
+  fate,
+  lines: sample(lines),
+  parts: sample(parts),
+})
+
+/** Evenly spaced pieces, so that the sample covers the whole file, and both added and removed text. */
+function sample(pieces: readonly CountedPiece[]): CountedPiece[] {
+  const step = Math.ceil(pieces.length / limits.lostPiecesMax)
+  return pieces.filter((_, at) => at % step === 0)
+}
+
+export const wireFiles = (files: FilesState | undefined): { differing: string[]; released: string[] } => ({
+  differing: [...(files?.differing ?? [])],
+  released: [...(files?.released ?? [])],
+})

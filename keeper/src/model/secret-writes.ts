@@ -1,0 +1,70 @@
+/** The writes that change a secret. Each change is a change set, so that the history lists it and an undo finds it. */
+
+import type { Sealed } from '../base/sealing.js'
+import type { StoreReader } from '../store/types.js'
+import { readRecord, type Stored } from './read.js'
+import type { ChangedSecret, Verdict } from './records/config.js'
+import { type RetiredRecord, retiredSince, type SecretRecord, withRetired } from './records/secret.js'
+import { recordKey } from './records.js'
+import { type Rollout, readRollouts } from './rollout/record.js'
+import type { Writes } from './writes.js'
+
+/** The part of the store that a change of a secret reads. */
+export interface SecretsView {
+  readonly namespace: string
+  readonly revision: number
+  readonly clusterVersion: number
+  secret(name: string): Stored<SecretRecord> | undefined
+  retired(name: string): Stored<RetiredRecord> | undefined
+  rollouts(): readonly Rollout[]
+}
+
+export const secretsViewOf = (store: StoreReader, namespace: string): SecretsView => ({
+  namespace,
+  revision: store.revision('system'),
+  clusterVersion: store.clusterVersion(),
+  secret: (name) => readRecord(store, namespace, 'secret', name),
+  retired: (name) => readRecord(store, namespace, 'retired', name),
+  rollouts: () => readRollouts(store, namespace),
+})
+
+/** A value of a secret. */
+export interface SealedValue extends Pick<SecretRecord, 'origin'> {
+  readonly sealed: Sealed
+}
+
+/**
+ * Gives a secret a value, or removes it if `value` is undefined. The value before joins the former values. Returns what
+ * the record of the change set says of it.
+ */
+export function writeSecret(
+  writes: Writes,
+  view: SecretsView,
+  { name, value }: { readonly name: string; readonly value: SealedValue | undefined },
+  { author, reason, wallMs, changeSet }: Verdict & { readonly changeSet: string },
+): ChangedSecret {
+  const before = view.secret(name)
+  const key = recordKey(view.namespace, 'secret', name)
+  writes.expect(key, before)
+  if (before && view.clusterVersion >= retiredSince) {
+    const retired = view.retired(name)
+    const retiredKey = recordKey(view.namespace, 'retired', name)
+    const end = { untilWallMs: wallMs, revisions: [before.modRevision, view.revision], endedBy: changeSet } as const
+    writes.expect(retiredKey, retired)
+    writes.put(retiredKey, 'retired', { v: 1, values: withRetired(retired?.record.values, before.record, end) })
+  }
+  if (!value) {
+    writes.delete(key)
+    return { name, version: 0 }
+  }
+  const version = (before?.record.version ?? 0) + 1
+  const origin = value.origin === undefined ? {} : { origin: value.origin }
+  writes.put(key, 'secret', { v: 1, author, reason, wallMs, sealed: value.sealed, version, changeSet, ...origin })
+  return { name, version, ...origin, ...(!before && { isNew: true }) }
+}
+
+/** The rollout that is bringing a secret's newest value to the processes. */
+export function runningRolloutOf(view: SecretsView, name: string): Rollout | undefined {
+  const id = view.secret(name)?.record.changeSet
+  return view.rollouts().find(({ record }) => record.id === id && !record.ended)
+}
