@@ -164,6 +164,55 @@ test('a long poll and the SDK follow 3,000 children', async () => {
   await expect.poll(() => rooms.all.length).toBe(0)
 })
 
+const springInstance = (port: number, status: string) =>
+  JSON.stringify({ address: 'h', port, sslPort: port + 400, payload: { metadata: { instance_status: status } } })
+
+test('a status that Spring sets in place takes an address from the callers of both sides, and gives it back', async () => {
+  await zk.codes(create('/s'), create('/s/old', springInstance(1, 'OUT_OF_SERVICE'), Flag.ephemeral))
+  await zk.must(create('/s/both', springInstance(2, 'UP'), Flag.ephemeral))
+  await bridge('from: /s, role: s/room, format: curator', 'role: s/room, to: /s, format: curator')
+  const rooms = await (await running('s/gate/g1')).discover('s/room')
+  const found = () => rooms.all.map(({ addresses }) => addresses.ssl).sort()
+  await expect.poll(found).toEqual(['h:402'])
+  await zk.must(set('/s/old', springInstance(1, 'UP')))
+  await expect.poll(found).toEqual(['h:401', 'h:402'])
+  await zk.must(set('/s/both', springInstance(2, 'OUT_OF_SERVICE')))
+  await expect.poll(found).toEqual(['h:401'])
+  // The child of the later process shows that the bridge has planned the address of the earlier one.
+  await running('s/room/r2', 'h:2')
+  await running('s/room/r3', 'h:3')
+  const ports = async () => {
+    const texts = await Promise.all((await zk.names('/s')).map((name) => textAt(`/s/${name}`)))
+    return texts.map((text) => JSON.parse(String(text)).port).sort()
+  }
+  await expect.poll(ports).toEqual([1, 2, 3])
+})
+
+test('a line for the address ssl gives the sslPort of a Curator instance', async () => {
+  await zk.codes(create('/t'), create('/t/old', springInstance(1, 'UP'), Flag.ephemeral))
+  await bridge('from: /t, role: t/room, format: curator, address: ssl')
+  const rooms = await (await running('t/gate/g1')).discover('t/room')
+  await expect.poll(() => rooms.all.map(({ addresses }) => addresses)).toEqual([{ ssl: 'h:401' }])
+})
+
+test('a vector weighs and drops the members of its ServerSet, and follows a change in place', async () => {
+  const member = (port: number) =>
+    JSON.stringify({ serviceEndpoint: { host: 'h', port }, status: 'ALIVE', shard: port })
+  const vector = (weights: Record<string, number>) =>
+    JSON.stringify({ vector: Object.entries(weights).map(([select, weight]) => ({ select, weight })) })
+  await zk.codes(create('/v'), ...[1, 2, 3].map((n) => create(`/v/member_${n}`, member(n), Flag.ephemeral)))
+  await zk.must(create('/v/vector_0', vector({ 'inet=H:1': -1, 'member=member_2': 0.5, 'shard=2': 0.5 })))
+  await bridge('from: /v, role: v/room, format: serverset')
+  const rooms = await (await running('v/gate/g1')).discover('v/room')
+  const weights = () => Object.fromEntries(rooms.all.map(({ name, weight = 100 }) => [name, weight]))
+  await expect.poll(weights).toEqual({ 'zk-h:2': 25, 'zk-h:3': 100 })
+  await zk.must(set('/v/vector_0', vector({ 'shard=3': 0 })))
+  await expect.poll(weights).toEqual({ 'zk-h:1': 100, 'zk-h:2': 100, 'zk-h:3': 0 })
+  expect(await run(0, 'discover', 'v/room')).not.toContain('h:3')
+  await zk.must(remove('/v/vector_0'))
+  await expect.poll(weights).toEqual({ 'zk-h:1': 100, 'zk-h:2': 100, 'zk-h:3': 100 })
+})
+
 test('an import keeps the nodes of the bridge, and they take the readers of an imported parent', async () => {
   const source = await newKeeper(join(folder, 'source'))
   const acl = [{ scheme: 'ip', id: '127.0.0.1', permissions: Permission.all }]

@@ -72,7 +72,7 @@ function requireEffect(store: StoreReader, namespace: string): void {
 /** Returns the warnings for a new line that mirrors a role's instances, in either direction. */
 function ofInstances({ platform, registry }: WriterOptions, line: Exclude<BridgeLine, ConfigLine>): string[] {
   const { store } = platform.member
-  const children = new Children(store.tree, pathOfLine(line), line.format)
+  const children = new Children(store.tree, pathOfLine(line), line)
   if (!isFromLine(line)) {
     const faults = new RoleNodes({ store, registry, moment: () => platform.quorum.moment() }, line).faults().slice(0, 1)
     if (children.others.size === 0) return faults

@@ -4,9 +4,10 @@
  */
 
 import { limits } from '../../../base/limits.js'
-import type { InstanceFormat } from '../../../model/bridge.js'
+import type { FromLine, InstanceFormat } from '../../../model/bridge.js'
 import type { TreeReader } from '../../../store/tree/types.js'
 import { childFormats, type ParsedChild, parseChild } from './formats.js'
+import { type Factors, factorsOf, parseVector, VECTOR_PREFIX, type Weighing } from './traffic.js'
 
 /** The index key for children that the bridge wrote in another format. */
 const NO_ADDRESS = ''
@@ -21,16 +22,22 @@ export interface Child extends ParsedChild {
 export class Children {
   readonly path: string
   readonly format: InstanceFormat
+  /** The line's `address`. A child that has an address of this name stands for that one. */
+  readonly addressName: string | undefined
   /** By path: why a child is not imported as an instance. */
   readonly faults = new Map<string, string>()
   /** The paths of clients' children that are not in the format. */
   readonly others = new Set<string>()
   readonly #byPath = new Map<string, Child>()
   readonly #byAddress = new Map<string, Set<Child>>()
+  /** The entries of a ServerSet's vectors, by the path of each vector. */
+  readonly #vectors = new Map<string, readonly Weighing[]>()
+  #factors: Factors = new Map()
 
-  constructor(tree: TreeReader, path: string, format: InstanceFormat) {
+  constructor(tree: TreeReader, path: string, { format, address }: Pick<FromLine, 'format' | 'address'>) {
     this.path = path
     this.format = format
+    this.addressName = address
     const names: string[] = []
     tree.eachChild(path, (name) => names.push(name.toString()))
     for (const name of names) this.read(tree, `${path}/${name}`)
@@ -45,9 +52,30 @@ export class Children {
     return [...(this.#byAddress.get(address) ?? [])].sort((a, b) => (a.path < b.path ? -1 : 1))
   }
 
-  /** Reads a child again. Returns its old and new address. */
+  /** Reads a child again. Returns the addresses that it affects, before and after. */
   read(tree: TreeReader, path: string): string[] {
     this.faults.delete(path)
+    const isVector = this.format === 'serverset' && path.startsWith(`${this.path}/${VECTOR_PREFIX}`)
+    return isVector ? this.#readVector(tree, path) : this.#readInstance(tree, path)
+  }
+
+  #readVector(tree: TreeReader, path: string): string[] {
+    const node = tree.node(path)
+    const isLarge = node !== undefined && node.dataLength > limits.bridgeChildBytesMax
+    if (isLarge)
+      this.faults.set(
+        path,
+        `a vector is ignored, because it has more than ${limits.bridgeChildBytesMax} bytes: split it`,
+      )
+    const data = node && !isLarge ? tree.data(path, node) : null
+    if (data) this.#vectors.set(path, parseVector(Buffer.from(data).toString()))
+    else this.#vectors.delete(path)
+    // Sorted, so that every keeper rounds the products alike.
+    this.#factors = factorsOf([...this.#vectors.keys()].sort().flatMap((one) => this.#vectors.get(one) ?? []))
+    return [...new Set([...this.#byPath.keys()].flatMap((child) => this.#readInstance(tree, child)))]
+  }
+
+  #readInstance(tree: TreeReader, path: string): string[] {
     this.others.delete(path)
     const [before, after] = [this.#byPath.get(path), this.#parse(tree, path)]
     if (before) {
@@ -67,7 +95,9 @@ export class Children {
     if (!node) return undefined
     const name = path.slice(this.path.length + 1)
     const isLarge = node.dataLength > limits.bridgeChildBytesMax
-    const parsed = parseChild(this.format, name, isLarge ? null : tree.data(path, node))
+    const written = parseChild(this.format, name, isLarge ? null : tree.data(path, node), this.#factors)
+    const named = Object.entries(written?.others ?? {}).find(([key]) => key === this.addressName)?.[1]
+    const parsed = written && { ...written, address: named ?? written.address }
     const sinceMs = node.ctime
     if (node.origin === 'bridge')
       // The bridge's children for roles are ephemeral, so they have an owner. Its other nodes register no address.
@@ -80,6 +110,7 @@ export class Children {
       this.faults.set(path, `${leftOut}, because it needs ${expected}: correct its writer, or the line's \`format\``)
     if (parsed && owner === 'nobody')
       this.faults.set(path, `${leftOut}, because it is not ephemeral: delete it, or register it as an ephemeral node`)
-    return parsed && !parsed.isDisabled ? { ...parsed, path, owner, sinceMs } : undefined
+    // A session's disabled child keeps its address, because a child of the bridge there would bring the requests back.
+    return parsed && (owner === 'session' || !parsed.isDisabled) ? { ...parsed, path, owner, sinceMs } : undefined
   }
 }

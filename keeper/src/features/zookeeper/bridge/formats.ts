@@ -6,16 +6,22 @@ import { type HostPort, hostPortOf, parseHostPort } from '../../../base/address.
 import { limits } from '../../../base/limits.js'
 import type { InstanceFormat, RoleLine } from '../../../model/bridge.js'
 import { type Presence, plainAddress, type RosterProcess } from '../../../model/presence.js'
+import { type Fields, fieldsOf, parseFields } from './fields.js'
+import { type Factors, payloadTraffic, type Traffic, urlTraffic, vectorTraffic } from './traffic.js'
 
 /** The key of a child's address in an instance's `addresses`, unless its line in the bridge file names another. */
 export const DEFAULT_ADDRESS = 'tcp'
 
-export interface ParsedChild {
+/** The name of the address that Curator's `sslPort` stands for. */
+const SSL_ADDRESS = 'ssl'
+
+/** Finagle reads only the children of a ServerSet whose names start with this. */
+const MEMBER_PREFIX = 'member_'
+
+export interface ParsedChild extends Traffic {
   readonly address: string
   /** Further addresses, by name. */
   readonly others?: Readonly<Record<string, string>>
-  /** True if the child declares that it accepts no requests. */
-  readonly isDisabled?: boolean
 }
 
 interface ChildFormat {
@@ -23,20 +29,8 @@ interface ChildFormat {
   readonly expected: string
   /** True if children are sequential nodes, whose names end with a counter. */
   readonly sequential: boolean
-  parse(name: string, data: string): ParsedChild | undefined
+  parse(name: string, data: string, factors: Factors): ParsedChild | undefined
   print(address: string, process: RosterProcess, line: RoleLine): { name: string; data: string }
-}
-
-type Fields = Readonly<Record<string, unknown>>
-
-const fieldsOf = (value: unknown): Fields => (typeof value === 'object' && value !== null ? (value as Fields) : {})
-
-function parseFields(data: string): Fields {
-  try {
-    return fieldsOf(JSON.parse(data))
-  } catch {
-    return {}
-  }
 }
 
 function addressOf(endpoint: unknown): string | undefined {
@@ -65,50 +59,71 @@ const address: ChildFormat = {
   expected: 'host:port in its data or in its name',
   sequential: false,
   parse(name, data) {
-    const found = plainAddress(data.replace(/^"(.*)"$/, '$1')) ?? plainAddress(bareName(name))
-    return found === undefined ? undefined : { address: found }
+    const texts = [data.replace(/^"(.*)"$/, '$1'), bareName(name)].filter((text) => plainAddress(text) !== undefined)
+    const found = plainAddress(texts[0] ?? '')
+    const url = texts.find((text) => text.includes('?'))
+    return found === undefined ? undefined : { address: found, ...(url !== undefined && urlTraffic(url)) }
   },
   print: (address) => ({ name: address, data: address }),
 }
 
-/** `{scheme}://{address}:{port}` */
-const uriSpec = {
-  parts: ['scheme', '://', 'address', ':', 'port'].map((value, at) => ({ value, variable: at % 2 === 0 })),
+/** `{scheme}://{address}:{PORT}`. Curator fills in the scheme `https` if the instance has an `sslPort`. */
+const uriSpecOf = (port: 'port' | 'ssl-port'): Fields => ({
+  parts: ['scheme', '://', 'address', ':', port].map((value, at) => ({ value, variable: at % 2 === 0 })),
+})
+
+/** The port for TLS of a process's child at `address`; null if its callers shall speak without TLS. */
+function sslPortOf(address: string, { addresses }: Presence, line: RoleLine): number | null {
+  const { host, port } = parseHostPort(address)
+  if (Object.values(addresses).some((text) => /^https:/i.test(text) && plainAddress(text) === address)) return port
+  const ssl = plainAddress(addresses[SSL_ADDRESS] ?? '')
+  if (ssl === undefined || (line.address !== undefined && ssl !== address)) return null
+  return parseHostPort(ssl).host === host ? parseHostPort(ssl).port : null
 }
 
 const curator: ChildFormat = {
   expected: 'JSON with `address` and `port`',
   sequential: false,
   parse(_name, data) {
-    const { address: host, port, sslPort, enabled } = parseFields(data)
-    const [address, ssl] = [addressOf({ host, port: port ?? sslPort }), addressOf({ host, port: sslPort })]
-    return address === undefined ? undefined : { address, isDisabled: enabled === false, others: ssl ? { ssl } : {} }
+    const { address: host, port, sslPort, enabled, payload } = parseFields(data)
+    const ssl = addressOf({ host, port: sslPort })
+    const address = addressOf({ host, port }) ?? ssl
+    if (address === undefined) return undefined
+    const traffic = enabled === false ? { isDisabled: true } : payloadTraffic(payload)
+    return { address, ...traffic, others: ssl ? { [SSL_ADDRESS]: ssl } : {} }
   },
   // Omits `enabled`, because older Curator clients refuse unknown fields.
-  print(address, { startedMs, presence }, { to, payload: given = null }) {
+  print(address, { startedMs, presence }, line) {
+    const { to, payload: given = null } = line
     const payload = payloadOf(given, presence)
     const { host, port } = parseHostPort(address)
     // The id has the form of a UUID. It is a hash, so every leader gives an address the same node name.
     const hash = createHash('sha256').update(`${to}/${address}`).digest('hex')
     const id = hash.replace(/^(.{8})(.{4})(.{4})(.{4})(.{12}).*/, '$1-$2-$3-$4-$5')
-    const instance = { name: to.slice(to.lastIndexOf('/') + 1), id, address: host, port, sslPort: null, payload }
+    const sslPort = sslPortOf(address, presence, line)
+    const uriSpec = uriSpecOf(sslPort === null ? 'port' : 'ssl-port')
+    const instance = { name: to.slice(to.lastIndexOf('/') + 1), id, address: host, port, sslPort, payload }
     const registered = { registrationTimeUTC: Math.round(startedMs), serviceType: 'DYNAMIC', uriSpec }
     return { name: id, data: JSON.stringify({ ...instance, ...registered }) }
   },
 }
 
 const serverset: ChildFormat = {
-  expected: 'JSON with `serviceEndpoint`',
+  expected: `JSON with \`serviceEndpoint\` and \`status\`, and a name that starts with ${MEMBER_PREFIX}`,
   sequential: true,
-  parse(_name, data) {
-    const { serviceEndpoint, additionalEndpoints, status = 'ALIVE' } = parseFields(data)
+  parse(name, data, factors) {
+    const { serviceEndpoint, additionalEndpoints, status, shard } = parseFields(data)
     const address = addressOf(serviceEndpoint)
-    if (address === undefined) return undefined
+    if (address === undefined || typeof status !== 'string') return undefined
+    const isAlive = status === 'ALIVE'
+    if (isAlive && !name.startsWith(MEMBER_PREFIX)) return undefined
     const others = Object.entries(fieldsOf(additionalEndpoints)).flatMap(([name, endpoint]) => {
       const other = addressOf(endpoint)
       return other && /^[a-z\d][\w.-]{0,63}$/i.test(name) ? [[name, other] as const] : []
     })
-    return { address, isDisabled: status !== 'ALIVE', others: Object.fromEntries(others.slice(0, limits.labelsMax)) }
+    const selectors = [`inet=${address}`, `member=${name}`, ...(typeof shard === 'number' ? [`shard=${shard}`] : [])]
+    const traffic = isAlive ? vectorTraffic(factors, selectors) : { isDisabled: true }
+    return { address, ...traffic, others: Object.fromEntries(others.slice(0, limits.labelsMax)) }
   },
   print(address, { presence }) {
     const { addresses, slot, epoch } = presence
@@ -120,12 +135,16 @@ const serverset: ChildFormat = {
     const metadata = metadataOf(presence)
     // Only the holder of a slot has an epoch above 0.
     const optional = { ...(epoch > 0 && { shard: slot }), ...(Object.keys(metadata).length > 0 && { metadata }) }
-    return { name: 'member_', data: JSON.stringify({ ...member, status: 'ALIVE', ...optional }) }
+    return { name: MEMBER_PREFIX, data: JSON.stringify({ ...member, status: 'ALIVE', ...optional }) }
   },
 }
 
 export const childFormats: Readonly<Record<InstanceFormat, ChildFormat>> = { address, curator, serverset }
 
-/** Parses a child's address. Returns undefined if the child does not match the format. */
-export const parseChild = (format: InstanceFormat, name: string, data: Uint8Array | null): ParsedChild | undefined =>
-  childFormats[format].parse(name, data ? Buffer.from(data).toString().trim() : '')
+/** Parses a child. `factors` are those of its ServerSet. Returns undefined if the child does not match the format. */
+export const parseChild = (
+  format: InstanceFormat,
+  name: string,
+  data: Uint8Array | null,
+  factors: Factors = new Map(),
+): ParsedChild | undefined => childFormats[format].parse(name, data ? Buffer.from(data).toString().trim() : '', factors)

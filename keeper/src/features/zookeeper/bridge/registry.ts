@@ -9,7 +9,13 @@ import { Listeners } from '../../../base/listeners.js'
 import { groupBy } from '../../../base/lists.js'
 import type { BridgeFault, BridgeLine, FromLine } from '../../../model/bridge.js'
 import { BRIDGE_CONFIG, isConfigLine, isFromLine, isRoleLine, pathOfLine, readLines } from '../../../model/bridge.js'
-import { REGISTERED_PREFIX, type Registration, type Registry, registeredLabels } from '../../../model/presence.js'
+import {
+  advertOf,
+  REGISTERED_PREFIX,
+  type Registration,
+  type Registry,
+  registeredLabels,
+} from '../../../model/presence.js'
 import type { Controller, Reconciler } from '../../../runtime/controller.js'
 import { parentOf } from '../../../store/tree/tree.js'
 import { EventType } from '../../../store/tree/types.js'
@@ -69,12 +75,12 @@ export class BridgeRegistry implements Controller, Registry {
     for (const line of this.#fromLines.get(role) ?? []) {
       const child = this.childrenOf(line.from)
         ?.at(address)
-        .find(({ owner }) => owner === 'session')
+        .find(({ owner, isDisabled }) => owner === 'session' && !isDisabled)
       if (!child) continue
       const main = { [line.address ?? DEFAULT_ADDRESS]: address }
       // The main address comes first, and no other replaces it.
       const addresses = { ...main, ...child.others, ...main }
-      const identity = { name: REGISTERED_PREFIX + address, labels: registeredLabels, addresses }
+      const identity = { name: REGISTERED_PREFIX + address, labels: registeredLabels, addresses, ...advertOf(child) }
       const presence = { ...identity, state: 'active', away: false, load: 0, slot: 0, epoch: 0 } as const
       return { presence, node: child.path, host: parseHostPort(address).host, sinceMs: child.sinceMs }
     }
@@ -117,7 +123,8 @@ export class BridgeRegistry implements Controller, Registry {
       const path = pathOfLine(line)
       if (isConfigLine(line) || this.#paths.has(path)) continue
       const kept = paths.get(path)?.children
-      const children = kept?.format === line.format ? kept : new Children(this.#store.tree, path, line.format)
+      const isSame = kept?.format === line.format && kept.addressName === line.address
+      const children = isSame ? kept : new Children(this.#store.tree, path, line)
       if (children !== kept) changed.add(line.role)
       this.#paths.set(path, { role: line.role, children })
     }
