@@ -1,4 +1,5 @@
 import { Command, Option } from 'commander'
+import { briefList } from '../../base/brief-list.js'
 import { ExitCode, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import type { CompileOutput, Diagnostic } from '../../features/config/compile/types.js'
@@ -12,6 +13,7 @@ import { openEtcd } from '../import/etcd.js'
 import type { Login } from '../import/http.js'
 import { type ImportSource, isSkipped, type Skipped } from '../import/item.js'
 import { openNacos } from '../import/nacos.js'
+import type { Note } from '../import/notes.js'
 import { parseSourceAddress } from '../import/source-address.js'
 import { openZooKeeper } from '../import/zookeeper.js'
 import { type Output, paint } from '../output/output.js'
@@ -189,7 +191,8 @@ async function importFrom({ output, signal }: Context, source: ImportSource, opt
       output.progress(`${source.title} · ${items} values · ${files} files · ${skipped} left out`),
   })
   const compiled = await compile(out)
-  if (output.json) output.value({ out, ...imported.counts, configs: compiled.configs.length, ok: compiled.ok })
+  const { counts, notes } = imported
+  if (output.json) output.value({ out, ...counts, configs: compiled.configs.length, ok: compiled.ok, notes })
   else printSummary(output, source, options, imported, compiled)
   return compiled.ok ? ExitCode.done : ExitCode.invalidConfig
 }
@@ -204,11 +207,13 @@ async function compile(out: string): Promise<CompileOutput> {
   }
 }
 
+const notePathsShown = 10
+
 function printSummary(
   output: Output,
   { title }: ImportSource,
   { out }: Options,
-  { counts, examples }: Imported,
+  { counts, examples, notes }: Imported,
   { ok, configs, diagnostics }: CompileOutput,
 ): void {
   const { items, files, plain, skipped } = counts
@@ -217,6 +222,10 @@ function printSummary(
     output.line(`${paint(output, 'yellow', 'left out')} · ${skipped}, listed in ${out}/${skippedFile}`)
     for (const { path, reason } of examples) output.line(`  ${path}: ${reason}`)
     if (skipped > examples.length) output.line(`  … and ${skipped - examples.length} more`)
+  }
+  for (const { message, paths } of notes) {
+    output.line(`${paint(output, 'yellow', 'note')} · ${message}`)
+    if (paths.length > 0) output.line(`  ${briefList(paths, notePathsShown)}`)
   }
   const problems = diagnostics.filter(({ severity }) => severity !== 'note')
   const place = ({ line = 0, column = 0, pointer = '' }: Diagnostic) => ({ line, column, pointer })
@@ -234,6 +243,7 @@ interface Imported {
   readonly counts: Readonly<ImportCounts>
   /** The first few values that were left out. */
   readonly examples: readonly Skipped[]
+  readonly notes: readonly Note[]
 }
 
 interface ImportOptions {
@@ -262,7 +272,8 @@ export async function runImport(source: ImportSource, options: ImportOptions): P
       await writer.removeIfEmpty()
       throw thrown
     }
-    return { counts: writer.counts, examples: writer.examples }
+    const notes = [...(source.notes?.list() ?? []), ...writer.notes.list()]
+    return { counts: writer.counts, examples: writer.examples, notes }
   } finally {
     source.close()
   }

@@ -1,6 +1,9 @@
 /** The files in an export of Apollo 2.0 and later: a JSON array of items for each namespace. */
 
+import { parseConfig } from '../../features/config/compile/formats/parse.js'
 import { printValue } from '../../features/config/compile/formats/print.js'
+import type { JsonObject } from '../../features/config/compile/text/json.js'
+import { decodeSource, sourceText } from '../../features/config/compile/text/text.js'
 
 interface ApolloItem {
   readonly key?: string | null
@@ -9,23 +12,47 @@ interface ApolloItem {
 }
 
 /**
- * Returns the text of a namespace, from its file in an export of any Apollo version. Throws an Error with the reason
- * if the file holds no usable text.
+ * Returns the text of a namespace, from its file in an export of any Apollo version; undefined if it has no values.
+ * Throws an Error with the reason if the file holds no usable text.
  */
-export function namespaceText(bytes: Buffer, extension: string): Buffer {
-  const text = bytes.toString().trimStart()
+export function namespaceText(bytes: Buffer, extension: string): Buffer | undefined {
+  const decoded = decodeSource(bytes)
+  if ('issue' in decoded) throw new Error(decoded.issue.message)
+  const text = decoded.text.trimStart()
   const items = itemsOf(text)
   if (extension === 'properties') {
-    if (items) return Buffer.from(items.map(propertyLines).join(''))
-    if (/^(?:\[\s*[{["\d]|\{|<)/.test(text)) throw new Error('neither a list of Apollo’s items nor lines of key=value')
-    return bytes
+    if (!items && /^(?:\[\s*[{["\d]|\{|<)|\n\[\s*\{/.test(text))
+      throw new Error('neither a list of Apollo’s items nor lines of key=value')
+    const lines = items ? Buffer.from(lastOfEachKey(items).map(propertyLines).join('')) : bytes
+    return Object.keys(propertiesOf(lines)).length > 0 ? lines : undefined
   }
+  if (text === '') return undefined
   // An older export holds the raw text of the namespace, which may itself look like a list of items. Only a list with
   // Apollo's own fields is unwrapped. Its item `content` holds the text.
   if (!items?.every((item) => 'lineNum' in item || 'namespaceId' in item || item.key === 'content')) return bytes
   const content = items.find(({ key }) => key === 'content')?.value
-  if (typeof content !== 'string') throw new Error('the namespace has no content')
-  return Buffer.from(content)
+  return typeof content === 'string' ? Buffer.from(content) : undefined
+}
+
+/** Lays the properties `own` over `inherited`, which are those of the app `owner`. Both come from `namespaceText`. */
+export function withInherited(own: Uint8Array, inherited: Uint8Array, owner: string): Buffer {
+  const overridden = propertiesOf(own)
+  const lines = Object.entries(propertiesOf(inherited))
+    .filter(([key]) => !Object.hasOwn(overridden, key))
+    .map(([key, value]) => propertyLines({ key, value: String(value) }))
+  return Buffer.from(`# From the app ${owner}\n${lines.join('')}\n# Overrides\n${sourceText(own)}`)
+}
+
+function propertiesOf(bytes: Uint8Array): JsonObject {
+  const { value, issues } = parseConfig('properties-flat', sourceText(bytes))
+  if (value === undefined) throw new Error(`no valid properties: ${issues[0]?.message}`)
+  return value as JsonObject
+}
+
+/** A release of Apollo keeps the last item of a key that occurs twice. */
+function lastOfEachKey(items: readonly ApolloItem[]): ApolloItem[] {
+  const last = new Map(items.map((item) => [item.key, item]))
+  return items.filter((item) => !item.key || last.get(item.key) === item)
 }
 
 function itemsOf(text: string): readonly ApolloItem[] | undefined {

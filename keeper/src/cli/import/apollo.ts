@@ -1,26 +1,37 @@
-import { KeeperError } from '../../base/errors.js'
-import { formats, parseConfig } from '../../features/config/compile/formats/parse.js'
-import { printValue } from '../../features/config/compile/formats/print.js'
-import { below, isObject, type Json } from '../../features/config/compile/text/json.js'
-import { sourceText } from '../../features/config/compile/text/text.js'
-import { namespaceText } from './apollo-items.js'
-import { openArchive, readOrSkip } from './archive.js'
-import { type ImportEntry, type ImportSource, type Item, isSkipped } from './item.js'
-import type { ArchivedFile } from './zip.js'
+/**
+ * Computes what Apollo's config service serves. It takes the release of the client's cluster, or else that of the
+ * cluster `default`, and never merges the two. For a linked namespace it does so once in the app and once in the owner,
+ * and lays the app's keys over the owner's.
+ */
 
-/** A file of Apollo's export: `owner/appId/ENV/appId+cluster+namespace.properties`. */
-interface Namespace {
-  readonly file: ArchivedFile
-  readonly app: string
-  readonly env: string
-  readonly cluster: string
-  /** Without its extension. */
-  readonly name: string
-  readonly extension: string
-}
+import { groupBy } from '../../base/lists.js'
+import {
+  type ApolloExport,
+  type Definition,
+  defaultCluster,
+  type NamespaceFile,
+  readApolloExport,
+} from './apollo-export.js'
+import { namespaceText, withInherited } from './apollo-items.js'
+import { ClusterFiles, type Served } from './cluster-files.js'
+import type { ImportEntry, ImportSource } from './item.js'
+import { Notes } from './notes.js'
 
-/** The Apollo cluster (a deployment group, such as a data centre) that every app has. */
-const base = 'default'
+/** The files of one namespace of one app, one for each cluster. */
+type Namespace = readonly [NamespaceFile, ...NamespaceFile[]]
+
+/** The values of a namespace by folded cluster name. A cluster without values is absent. */
+type Releases = ReadonlyMap<string, Served>
+
+/** The namespace that every app owns. */
+const ownNamespace = 'application'
+
+/** Apollo finds apps, clusters and namespaces in any letter case. */
+const folded = (...names: readonly string[]): string => names.join('+').toLowerCase()
+
+/** The name by which Apollo's clients ask for a namespace. */
+const fullName = ({ name, extension }: NamespaceFile): string =>
+  extension === 'properties' ? name : `${name}.${extension}`
 
 /**
  * Opens the ZIP that Apollo's portal exports. An app becomes a folder and a namespace a config. A cluster other than
@@ -28,85 +39,128 @@ const base = 'default'
  * with E_INVALID_ARGUMENT if there are several and `env` names none of them.
  */
 export async function openApollo(from: string, env: string | undefined): Promise<ImportSource> {
-  const files = await openArchive(from)
-  const all = files.flatMap((file) => namespaceOf(file, files.length === 1) ?? [])
-  if (all.length === 0)
-    throw new KeeperError(
-      'E_INVALID_ARGUMENT',
-      `${from}: no file is named app+cluster+namespace, as Apollo exports them`,
-    )
-  const chosen = chooseEnv(all, env)
-  const known = new Set(all.map(({ file }) => file))
-  const others = files.filter((file) => !known.has(file) && !file.path.endsWith('.metadata'))
-  return { title: `apollo ${from}`, items: () => items(all, others, chosen), close: () => {} }
+  const environment = new Environment(await readApolloExport(from, env))
+  return { title: `apollo ${from}`, items: () => environment.entries(), notes: environment.notes, close: () => {} }
 }
 
-function chooseEnv(all: readonly Namespace[], wanted: string | undefined): string {
-  const envs = [...new Set(all.map(({ env }) => env))].sort()
-  const chosen =
-    wanted === undefined && envs.length === 1
-      ? envs[0]
-      : // '' is the environment of files that lie in no folder, and matches any `--env`.
-        envs.find((env) => env === '' || env.toLowerCase() === wanted?.toLowerCase())
-  if (chosen !== undefined) return chosen
-  throw new KeeperError('E_INVALID_ARGUMENT', `--env: choose one of ${envs.join(', ')}; a directory is one environment`)
-}
+class Environment {
+  readonly notes = new Notes('apolloDrafts', 'apolloGray')
+  readonly #export: ApolloExport
+  readonly #files = new ClusterFiles(this.notes)
+  /** By app and full name. */
+  readonly #namespaces: ReadonlyMap<string, Namespace>
+  /** By app and full name. */
+  readonly #definitions: ReadonlyMap<string, Definition>
+  /** By full name, which is unique among public namespaces. */
+  readonly #public: ReadonlyMap<string, Definition>
+  /** By app and cluster: the name as the app spells it. */
+  readonly #clusterNames: ReadonlyMap<string, string>
+  /** By app and name without extension. */
+  readonly #namesakes: ReadonlyMap<string, readonly NamespaceFile[]>
+  /** The releases of owners, because many apps may link one. */
+  readonly #inherited = new Map<Namespace, Releases>()
 
-async function* items(
-  all: readonly Namespace[],
-  others: readonly ArchivedFile[],
-  env: string,
-): AsyncIterable<ImportEntry> {
-  const wanted = all.filter((one) => one.env === env).sort((a, b) => (orderOf(a) < orderOf(b) ? -1 : 1))
-  const bases = new Map<string, ImportEntry>()
-  for (const { file, app, name, cluster, extension } of wanted) {
-    const path = [...(app ? [app] : []), cluster === base ? name : `${name}@idc=${cluster}`]
-    const entry = await readOrSkip(file, (bytes) => ({ path, bytes: namespaceText(bytes, extension), extension }))
-    const id = `${app}/${name}.${extension}`
-    const under = bases.get(id)
-    if (cluster === base) bases.set(id, entry)
-    if (cluster === base || isSkipped(entry)) yield entry
-    else if (under && !isSkipped(under)) yield overlayOf(under, entry)
-    else yield { path: file.path, reason: `the cluster ${base} has no ${name} that it could overlay` }
+  constructor(exported: ApolloExport) {
+    const { namespaces: files, definitions } = exported
+    this.#export = exported
+    this.#namespaces = groupBy(files, (one) => folded(one.app, fullName(one)))
+    this.#namesakes = groupBy(files, ({ app, name }) => folded(app, name))
+    this.#clusterNames = new Map(files.map(({ app, cluster }) => [folded(app, cluster), cluster]))
+    this.#definitions = new Map(definitions.map((one) => [folded(one.app, one.name), one]))
+    this.#public = new Map(definitions.filter(({ isPublic }) => isPublic).map((one) => [folded(one.name), one]))
   }
-  for (const { path } of others) yield { path, reason: 'it is not named app+cluster+namespace' }
-  for (const one of all)
-    if (one.env !== env)
-      yield { path: one.file.path, reason: `of another environment: import it with --env ${one.env}` }
+
+  async *entries(): AsyncIterable<ImportEntry> {
+    for (const id of [...this.#namespaces.keys()].sort()) yield* this.#entriesOf(this.#namespaces.get(id) as Namespace)
+    yield* this.#export.skipped
+  }
+
+  async *#entriesOf(namespace: Namespace): AsyncIterable<ImportEntry> {
+    const main = namespace.find(({ cluster }) => folded(cluster) === defaultCluster) ?? namespace[0]
+    const { app, extension } = main
+    const name = this.#configName(main)
+    const path = app === '' ? name : `${app}/${name}`
+    const own = await releasesOf(namespace)
+    const { owner, inherited } = await this.#linkOf(main, path)
+    const servedTo = (cluster: string): Served | undefined =>
+      laidOver(releaseFor(own, cluster), releaseFor(inherited, cluster), owner, extension)
+    const clusters = new Map<string, Served>()
+    for (const [id, { cluster }] of [...inherited, ...own]) {
+      const served = id === defaultCluster ? undefined : servedTo(id)
+      if (served) clusters.set(this.#clusterNames.get(folded(app, id)) ?? cluster, served)
+    }
+    for (const { file, cluster } of namespace) {
+      const release = own.get(folded(cluster))
+      if (!release && own.has(defaultCluster)) this.notes.add('apolloEmpty', `${path}@idc=${cluster}`)
+      if (release && release.path !== file.path)
+        yield { path: file.path, reason: `${release.path} is for the same cluster and namespace` }
+    }
+    const base = servedTo(defaultCluster)
+    if (clusters.size > 0) this.notes.add('apolloClusters')
+    if (!base && (clusters.size > 0 || extension !== 'properties')) this.notes.add('apolloNoDefault', path)
+    const isPublic = this.#definitions.get(folded(app, fullName(main)))?.isPublic === true
+    if (isPublic) this.notes.add('apolloPublic', path)
+    yield* this.#files.of({ app, name, extension, audience: isPublic ? 'everyone' : 'cluster', base, clusters })
+  }
+
+  /** `application` and `application.yml` are two namespaces, so the second keeps its extension. */
+  #configName(main: NamespaceFile): string {
+    const { app, name, extension } = main
+    const hasNamesake = this.#namesakes.get(folded(app, name))?.some((other) => other.extension !== extension)
+    if (!hasNamesake || extension === 'properties') return name
+    this.notes.add('apolloRenamed', `${app}/${fullName(main)}`)
+    return fullName(main)
+  }
+
+  /** The owner of a linked namespace, and its releases. A namespace that is the app's own inherits none. */
+  async #linkOf(main: NamespaceFile, path: string): Promise<{ owner: string; inherited: Releases }> {
+    const name = fullName(main)
+    const unlinked = { owner: main.app, inherited: new Map<string, Served>() }
+    if (name === ownNamespace || this.#definitions.has(folded(main.app, name))) return unlinked
+    const owner = this.#public.get(folded(name))?.app
+    if (owner === undefined) {
+      this.notes.add('apolloNoMetadata', path)
+      return unlinked
+    }
+    const namespace = this.#namespaces.get(folded(owner, name))
+    const inherited = namespace ? (this.#inherited.get(namespace) ?? (await releasesOf(namespace))) : unlinked.inherited
+    if (namespace) this.#inherited.set(namespace, inherited)
+    this.notes.add(inherited.size > 0 ? 'apolloLinked' : 'apolloNoOwner', path)
+    return { owner, inherited }
+  }
 }
 
 /**
- * Builds the overlay for an Apollo cluster. In Apollo its YAML or JSON replaces that of `default`, but an overlay is
- * merged, so the overlay deletes the keys that the Apollo cluster lacks.
+ * An export does not say whether a namespace was released. Apollo gives a new cluster an empty copy of each namespace,
+ * so one without values counts as never released.
  */
-function overlayOf(under: Item, item: Item): Item {
-  const overlay = { ...item, isOverlay: true }
-  const format = formats.get(item.extension ?? '')
-  if (format !== 'yaml' && format !== 'json') return overlay
-  const [before, after] = [under, item].map(({ bytes }) => parseConfig(format, sourceText(bytes)).value)
-  const patch = after && withDeletes(before, after)
-  if (!patch || JSON.stringify(patch) === JSON.stringify(after)) return overlay
-  return { ...overlay, bytes: Buffer.from(printValue(format, patch)) }
+async function releasesOf(namespace: Namespace): Promise<Releases> {
+  const releases = new Map<string, Served>()
+  for (const { file, cluster, extension } of namespace) {
+    const origin = { path: file.path, cluster }
+    if (releases.has(folded(cluster))) continue
+    try {
+      const bytes = namespaceText(await file.read(), extension)
+      if (bytes) releases.set(folded(cluster), { ...origin, bytes })
+    } catch (error) {
+      releases.set(folded(cluster), { ...origin, reason: (error as Error).message })
+    }
+  }
+  return releases
 }
 
-function withDeletes(before: Json | undefined, after: Json): Json {
-  if (!isObject(before) || !isObject(after)) return after
-  const kept = Object.entries(after).map(([key, value]) => [key, withDeletes(below(before, key), value)])
-  const gone = Object.keys(before).filter((key) => !Object.hasOwn(after, key))
-  return Object.fromEntries([...kept, ...gone.map((key) => [key, { $delete: true }])])
-}
+const releaseFor = (releases: Releases, cluster: string): Served | undefined =>
+  releases.get(cluster) ?? releases.get(defaultCluster)
 
-/** A sort key that puts the `default` cluster before the overlays of the same namespace. */
-const orderOf = ({ app, name, cluster }: Namespace): string => [app, name, cluster === base ? '' : cluster].join('\0')
-
-/** Parses a file's path as a namespace, if it is one. A namespace that was exported alone may lack app and cluster. */
-function namespaceOf(file: ArchivedFile, isAlone: boolean): Namespace | undefined {
-  const folders = file.path.split('/')
-  const isBare = isAlone && /^[^/+]+\.(?:properties|ya?ml|json|xml|txt)$/.test(file.path)
-  const [app = '', cluster, namespace, ...more] = isBare ? ['', base, file.path] : (folders.at(-1) ?? '').split('+')
-  if (!cluster || !namespace || more.length > 0) return undefined
-  const dot = namespace.lastIndexOf('.')
-  if (dot < 1 || namespace.endsWith('.metadata')) return undefined
-  const env = folders.at(-2) ?? ''
-  return { file, app, env, cluster, name: namespace.slice(0, dot), extension: namespace.slice(dot + 1).toLowerCase() }
+/** A namespace in another format than properties has one key, so the app's text replaces the owner's. */
+function laidOver(
+  own: Served | undefined,
+  inherited: Served | undefined,
+  owner: string,
+  extension: string,
+): Served | undefined {
+  if (!own || !inherited) return own ?? inherited
+  if ('reason' in own || extension !== 'properties') return own
+  if ('reason' in inherited) return { ...own, reason: `it links ${inherited.path}: ${inherited.reason}` }
+  return { ...own, bytes: withInherited(own.bytes, inherited.bytes, owner) }
 }

@@ -79,7 +79,8 @@ describe('an archive of Apollo', () => {
     expect(await gives(source)).toEqual([
       'push/application.properties = a=2',
       'push/application@idc=bj.properties = a=3',
-      'ops/push/PRO/push+bj+other.yaml: the cluster default has no other that it could overlay',
+      'push/other.yaml = {}\n',
+      'push/other@idc=bj.yaml = b: 1',
       'ops/push/DEV/push+default+application.properties: of another environment: import it with --env DEV',
     ])
   })
@@ -119,7 +120,8 @@ describe('Consul', () => {
       const url = new URL(request.url ?? '', 'http://x')
       const key = decodeURIComponent(url.pathname.slice('/v1/kv/'.length))
       const keys = Object.keys(entries).filter((one) => one.startsWith(key))
-      if (!url.searchParams.has('keys')) return response.writeHead(key in entries ? 200 : 404).end(entries[key])
+      const pair = JSON.stringify([{ Value: btoa(entries[key] ?? '') }])
+      if (!url.searchParams.has('keys')) return response.writeHead(key in entries ? 200 : 404).end(pair)
       if (keys.length === 0) return response.writeHead(404).end()
       const shown = keys.map((one) => key + one.slice(key.length).replace(/\/.*$/, '/'))
       return response.end(JSON.stringify([...new Set(shown)].sort()))

@@ -16,8 +16,10 @@ import {
   whyIgnored,
 } from '../../features/config/compile/source/naming.js'
 import { type Json, keyProblem } from '../../features/config/compile/text/json.js'
-import { type Content, contentOf } from './content.js'
+import { type Content, contentOf, extensionOf } from './content.js'
 import type { Item, Skipped } from './item.js'
+import { Notes } from './notes.js'
+import { ImportSettings } from './settings.js'
 
 export interface ImportCounts {
   items: number
@@ -47,6 +49,7 @@ export class ConfigWriter {
   readonly counts: ImportCounts = { items: 0, plain: 0, files: 0, skipped: 0 }
   /** The first few skipped values. */
   readonly examples: Skipped[] = []
+  readonly notes = new Notes()
   readonly #out: string
   readonly #cluster: string
   /** The writer created the directory. */
@@ -58,8 +61,7 @@ export class ConfigWriter {
   readonly #spellings = new Map<string, string>()
   readonly #configs = new Set<string>()
   readonly #folders = new Set<string>()
-  /** Configs whose properties cannot be nested by their dots. */
-  readonly #flat = new Set<string>()
+  readonly #settings = new ImportSettings()
   readonly #bounds: ImportBounds
   #skippedStream: WriteStream | undefined
   /** Files and folders so far; the list of left-out values counts as one file. */
@@ -88,12 +90,15 @@ export class ConfigWriter {
   }
 
   /** Writes one value to a file, or lists it as skipped with the reason. */
-  async add({ path: given, bytes, extension = '', isOverlay = false }: Item): Promise<void> {
+  async add(given: Item): Promise<void> {
     this.counts.items++
-    const path = given.length === 1 ? [this.#cluster, ...given] : given
-    const content = contentOf(bytes, formats.has(extension) ? extension : extensionOf(path.at(-1) ?? ''))
-    const reason = await this.#addContent(path, content, bytes, isOverlay)
+    const item = given.path.length === 1 ? { ...given, path: [this.#cluster, ...given.path] } : given
+    const { path, bytes, extension = '' } = item
+    const declared = formats.has(extension) ? extension : extensionOf(path.at(-1) ?? '')
+    const content = item.content ?? contentOf(bytes, declared)
+    const reason = await this.#addContent(item, content)
     if (reason !== undefined) await this.skip({ path: path.join('/'), reason })
+    else if (!item.content) this.#noteGuesses(path, content, declared)
   }
 
   async skip(skipped: Skipped): Promise<void> {
@@ -114,33 +119,38 @@ export class ConfigWriter {
   /** Writes the collected scalar values and the settings. Call it after the last value. */
   async finish(): Promise<void> {
     for (const [folder, { values }] of this.#plain) await this.#writePlain(folder, values)
-    if (this.#flat.size > 0) {
+    if (!this.#settings.isEmpty) {
       await makeFolder(join(this.#out, keeperFolder))
-      await writeFile(join(this.#out, settingsPath), printValue('yaml', { flatProperties: [...this.#flat] }))
+      await writeFile(join(this.#out, settingsPath), this.#settings.print())
     }
     if (!this.#skippedStream) return
     this.#skippedStream.end()
     await once(this.#skippedStream, 'close')
   }
 
+  #noteGuesses(path: readonly string[], content: Content, declared: string): void {
+    if (content.kind === 'plain' && typeof content.value !== 'string') this.notes.add('guessedTypes')
+    // A text that parses as JSON is hardly meant as anything else.
+    if (content.kind === 'file' && declared === '' && content.extension !== 'json')
+      this.notes.add('guessedFormat', path.join('/'))
+    const profile = path.findIndex((segment) => /^[\w.-]+,[\w.-]+$/.test(segment))
+    if (profile >= 0) this.notes.add('springProfiles', path.slice(0, profile + 1).join('/'))
+  }
+
   /** Adds a classified value. Like the methods below, it returns the reason if the value is skipped. */
-  async #addContent(
-    path: readonly string[],
-    content: Content,
-    bytes: Uint8Array,
-    isOverlay: boolean,
-  ): Promise<string | undefined> {
+  async #addContent(item: Item, content: Content): Promise<string | undefined> {
+    const { path, bytes, isOverlay = false, audience } = item
     if (content.kind === 'unfit') return content.reason
     if (content.kind === 'plain')
       return isOverlay ? 'a plain text cannot be an overlay' : this.#addPlain(path, content.value, bytes.length)
     const whole = path.join('/')
-    const name = extensionOf(path.at(-1) ?? '') === '' ? whole : whole.slice(0, whole.lastIndexOf('.'))
+    const name = item.content || extensionOf(path.at(-1) ?? '') === '' ? whole : whole.slice(0, whole.lastIndexOf('.'))
     const config = name.replace(/@.*/, '')
     if (isOverlay && !this.#configs.has(config)) return `${config}, which it overlays, was left out`
-    // The first flat config adds two entries: the settings file and its folder.
-    if (content.isFlat && this.#flat.size === 0) this.#entries += 2
+    // The first setting adds two entries: the settings file and its folder.
+    if ((content.isFlat || content.isText || audience) && this.#settings.isEmpty) this.#entries += 2
     const reason = pathProblem(path, isOverlay) ?? (await this.#write(name, content.extension, bytes))
-    if (reason === undefined && content.isFlat) this.#flat.add(config)
+    if (reason === undefined) this.#settings.add(config, content, audience)
     return reason
   }
 
@@ -206,13 +216,6 @@ const reservedName = 'a name that is reserved here'
 
 const full = (most: string): string =>
   `a directory has at most ${most}: import a part of it, into a directory of its own`
-
-/** The extension of a name when it is one of a config file, else ''. */
-function extensionOf(name: string): string {
-  const dot = name.lastIndexOf('.')
-  const extension = dot > 0 ? name.slice(dot + 1).toLowerCase() : ''
-  return formats.has(extension) ? extension : ''
-}
 
 /** The reason why a path cannot be a config; undefined if it can. */
 function pathProblem(path: readonly string[], isOverlay = false): string | undefined {

@@ -4,9 +4,18 @@ import { formats, parseConfig } from '../../features/config/compile/formats/pars
 import type { Json } from '../../features/config/compile/text/json.js'
 import { decodeSource } from '../../features/config/compile/text/text.js'
 
+export interface FileContent {
+  readonly kind: 'file'
+  readonly extension: string
+  /** The file has properties whose keys cannot be nested by their dots. */
+  readonly isFlat?: true
+  /** The whole file is one string. */
+  readonly isText?: true
+}
+
 /** How a value is imported: as a config file, as a scalar (`plain`) in its folder's file, or not at all (`unfit`). */
 export type Content =
-  | { readonly kind: 'file'; readonly extension: string; readonly isFlat?: true }
+  | FileContent
   | { readonly kind: 'plain'; readonly value: Json }
   | { readonly kind: 'unfit'; readonly reason: string }
 
@@ -28,6 +37,19 @@ export function contentOf(bytes: Uint8Array, extension: string): Content {
     if (content && content.kind === 'file') return content
   }
   return plain(Buffer.from(bytes).toString())
+}
+
+/** Classifies a value that must stay one string, in a file of its own. */
+export function textContentOf(bytes: Uint8Array, extension: string): Content {
+  const content = contentOf(bytes, '')
+  return content.kind === 'unfit' ? content : { kind: 'file', extension, isText: true }
+}
+
+/** The extension of a name when it is one of a config file, else ''. */
+export function extensionOf(name: string): string {
+  const dot = name.lastIndexOf('.')
+  const extension = dot > 0 ? name.slice(dot + 1).toLowerCase() : ''
+  return formats.has(extension) ? extension : ''
 }
 
 /** The formats to try, in order. A format is parsed only if the text looks like it. */

@@ -1,5 +1,8 @@
 /** The types that all import sources share. */
 
+import type { FileContent } from './content.js'
+import type { Notes } from './notes.js'
+
 /** One value. */
 export interface Item {
   readonly path: readonly string[]
@@ -8,6 +11,10 @@ export interface Item {
   readonly extension?: string
   /** The name ends with `@label=value`, which names an overlay. */
   readonly isOverlay?: boolean
+  /** Set if the source has classified the value itself. The path then has no extension, and is the name as it is. */
+  readonly content?: FileContent
+  /** Who gets the config, in place of the role of its name: all roles of its cluster, or all processes. */
+  readonly audience?: 'cluster' | 'everyone'
 }
 
 /** A value that is left out, and the reason. */
@@ -24,6 +31,8 @@ export interface ImportSource {
   readonly title: string
   /** Rejects with a KeeperError if reading fails midway. */
   items(): AsyncIterable<ImportEntry>
+  /** Complete when `items` has ended. */
+  readonly notes?: Notes
   close(): void
 }
 

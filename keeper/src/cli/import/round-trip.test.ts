@@ -27,12 +27,12 @@ afterEach(() => rm(folder, { recursive: true, force: true }))
 
 async function imported(source: ImportSource) {
   const [out, { signal }] = [join(folder, 'out'), new AbortController()]
-  const { examples } = await runImport(source, { out, cluster: 'push', signal, progress: () => {} })
+  const { examples, notes } = await runImport(source, { out, cluster: 'push', signal, progress: () => {} })
   const output = compileTree(await readTree(out))
   expect(output.diagnostics.filter(({ severity }) => severity !== 'note')).toEqual([])
   const get = (name: string, labels = 'idc=none') =>
     effective(output, `push/${name}`, `cluster=push role=${name} ${labels}`)
-  return { get, left: examples.map(({ path }) => path) }
+  return { get, left: examples.map(({ path }) => path), notes }
 }
 
 async function saved(bytes: Buffer | string, name = 'export') {
@@ -117,7 +117,7 @@ test('Apollo 2 gives back its items, and each cluster its own values', async () 
     'PRO/push+default+cut.properties': '[{"id":0,',
   })
   const { get, left } = await imported(await openApollo(await saved(zip), 'pro'))
-  expect([get('room'), get('room', 'idc=bj')]).toEqual([texts, { ...texts, flag: 'bj' }])
+  expect([get('room'), get('room', 'idc=bj')]).toEqual([texts, { flag: 'bj' }])
   expect([get('gate'), get('gate', 'idc=bj')]).toEqual([{ a: 1, b: { c: 2, d: 3 } }, { b: { c: 4 } }])
   expect([get('old'), get('none')]).toEqual([[{ key: 'a', value: 'b' }], {}])
   expect(left).toEqual(['PRO/push+default+cut.properties'])
@@ -128,14 +128,51 @@ test('a namespace of Apollo that was exported alone is one config', async () => 
   expect(get('room')).toEqual(texts)
 })
 
-test('a running Consul takes a token, and a folder that vanishes is listed', async () => {
-  const answers: Record<string, string> = { 'push/': '["push/gone/", "push/max"]', 'push/max': '5' }
+test('a running Consul takes a token, and a folder that vanishes and a key of a session are listed', async () => {
+  const answers: Record<string, string> = {
+    'push/': '["push/gone/", "push/leader", "push/max"]',
+    'push/leader': '[{"Value": "cjE=", "Session": "adf4238a"}]',
+    'push/max': '[{"Value": "NQ=="}]',
+  }
   const host = await serving(({ url = '', headers }, response) => {
-    const answer = answers[url.slice('/v1/kv/'.length, url.indexOf('?'))]
+    const answer = answers[url.replace(/^\/v1\/kv\/|\?.*/g, '')]
     response.writeHead(headers['x-consul-token'] !== 't' ? 403 : answer ? 200 : 404).end(answer)
   })
   await expect(imported(await openConsul(await failing()))).rejects.toMatchObject({ code: 'E_CONNECTION' })
   await expect(imported(await openConsul(`${host}/push`))).rejects.toThrow('--token')
   const { get, left } = await imported(await openConsul(`${await failing()},${host}/push`, { token: 't' }))
-  expect([get('common'), left]).toEqual([{ max: 5 }, ['push/gone/']])
+  expect([get('common'), left]).toEqual([{ max: 5 }, ['push/gone/', 'push/leader']])
+})
+
+test('an export of Consul loses its locks, and the keys of other namespaces do not mix with the default’s', async () => {
+  const file = await saved(`[
+    { "key": "push/room/a", "flags": 0, "value": "MQ==", "namespace": "team" },
+    { "key": "push/room/b", "flags": 42, "value": "Mg==" },
+    { "key": "push/room/leader", "flags": 3304740253564472344, "value": "" },
+    { "key": "push/room/permits", "flags": "16210313421097356768", "value": "" }
+  ]`)
+  const { get, left } = await imported(await openConsul(file))
+  expect([get('room'), left]).toEqual([{ b: 2 }, ['push/room/a', 'push/room/leader', 'push/room/permits']])
+})
+
+test('Nacos reads a data id by its extension whatever its type, and leaves out an encrypted one', async () => {
+  const zip = zipOf({
+    '.metadata.yml': 'metadata:\n- { group: push, dataId: room.yaml, type: properties }',
+    'push/room.yaml': 'db:\n  port: 1\n',
+    'push/cipher-aes-db.properties': 'password=open',
+  })
+  const { get, left, notes } = await imported(await openNacos(await saved(zip)))
+  expect([get('room'), left]).toEqual([{ db: { port: 1 } }, ['push/cipher-aes-db.properties']])
+  expect(notes.map(({ reason }) => reason)).toEqual(['nacosBeta', 'nacosLayers'])
+})
+
+test('an import names what it guessed, and the folders of Spring’s profiles', async () => {
+  const pairs = { 'push/motd': 'Note: closed\nUntil: noon', 'push/room,prod/max': '5', 'push/gate': '{}' }
+  const file = await saved(JSON.stringify(Object.entries(pairs).map(([key, text]) => ({ key, value: base64(text) }))))
+  expect((await imported(await openConsul(file))).notes).toMatchObject([
+    { reason: 'consulSessions' },
+    { reason: 'guessedFormat', paths: ['push/motd'] },
+    { reason: 'guessedTypes' },
+    { reason: 'springProfiles', paths: ['push/room,prod'] },
+  ])
 })

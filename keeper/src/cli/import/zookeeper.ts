@@ -5,6 +5,7 @@ import type { Stat } from '../../features/zookeeper/wire.js'
 import { Code } from '../../store/tree/types.js'
 import { NodeError, ZooKeeperReader } from '../zookeeper/reader.js'
 import { type ImportEntry, type ImportSource, nameless } from './item.js'
+import { Notes } from './notes.js'
 import { type SourceAddress, startOf } from './source-address.js'
 
 interface Node {
@@ -22,6 +23,7 @@ export function openZooKeeper(place: SourceAddress, credentials?: string): Impor
   return {
     title: `zookeeper ${place.text}`,
     items: () => new Walk(client, startOf(place)).all(),
+    notes: new Notes('zookeeperNodes'),
     close: () => client.close(),
   }
 }
