@@ -116,9 +116,7 @@ test('a Curator instance without a usable port has the address of its sslPort', 
 test.each([
   [{ tcp: 'h:80' }, undefined, null],
   [{ tcp: 'https://h:80' }, undefined, 80],
-  [{ tcp: 'h:80', ssl: 'h:443' }, undefined, 443],
-  [{ tcp: 'h:80', ssl: 'other:443' }, undefined, null],
-  [{ tcp: 'h:80', ssl: 'h:443' }, 'tcp', null],
+  [{ tcp: 'h:80', ssl: 'h:443' }, undefined, null],
   [{ ssl: 'h:80' }, 'ssl', 80],
 ])('a process with %j, on a line for the address %j, has the sslPort %j', (addresses, address, sslPort) => {
   const process = { startedMs: 1, presence: { addresses } } as unknown as RosterProcess

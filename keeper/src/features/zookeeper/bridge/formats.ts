@@ -72,13 +72,11 @@ const uriSpecOf = (port: 'port' | 'ssl-port'): Fields => ({
   parts: ['scheme', '://', 'address', ':', port].map((value, at) => ({ value, variable: at % 2 === 0 })),
 })
 
-/** The port for TLS of a process's child at `address`; null if its callers shall speak without TLS. */
-function sslPortOf(address: string, { addresses }: Presence, line: RoleLine): number | null {
-  const { host, port } = parseHostPort(address)
-  if (Object.values(addresses).some((text) => /^https:/i.test(text) && plainAddress(text) === address)) return port
-  const ssl = plainAddress(addresses[SSL_ADDRESS] ?? '')
-  if (ssl === undefined || (line.address !== undefined && ssl !== address)) return null
-  return parseHostPort(ssl).host === host ? parseHostPort(ssl).port : null
+/** The port of a child's `address` if that address speaks TLS; else null. Spring's callers prefer any `sslPort`. */
+function sslPortOf(address: string, { addresses }: Presence): number | null {
+  const isSecure = ([name, text]: [string, string]): boolean =>
+    plainAddress(text) === address && (name === SSL_ADDRESS || /^https:/i.test(text))
+  return Object.entries(addresses).some(isSecure) ? parseHostPort(address).port : null
 }
 
 const curator: ChildFormat = {
@@ -93,14 +91,13 @@ const curator: ChildFormat = {
     return { address, ...traffic, others: ssl ? { [SSL_ADDRESS]: ssl } : {} }
   },
   // Omits `enabled`, because older Curator clients refuse unknown fields.
-  print(address, { startedMs, presence }, line) {
-    const { to, payload: given = null } = line
+  print(address, { startedMs, presence }, { to, payload: given = null }) {
     const payload = payloadOf(given, presence)
     const { host, port } = parseHostPort(address)
     // The id has the form of a UUID. It is a hash, so every leader gives an address the same node name.
     const hash = createHash('sha256').update(`${to}/${address}`).digest('hex')
     const id = hash.replace(/^(.{8})(.{4})(.{4})(.{4})(.{12}).*/, '$1-$2-$3-$4-$5')
-    const sslPort = sslPortOf(address, presence, line)
+    const sslPort = sslPortOf(address, presence)
     const uriSpec = uriSpecOf(sslPort === null ? 'port' : 'ssl-port')
     const instance = { name: to.slice(to.lastIndexOf('/') + 1), id, address: host, port, sslPort, payload }
     const registered = { registrationTimeUTC: Math.round(startedMs), serviceType: 'DYNAMIC', uriSpec }
