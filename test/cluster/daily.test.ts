@@ -297,7 +297,7 @@ test('pull and plan name what keeps a folder from being as live is: an undone ov
   })
   await run('release', 'back/room')
   const { stdout, stderr } = await run('plan', dir)
-  expect(stdout + stderr).toMatch(/1 changed.*room@zone=bj.yaml/s)
+  expect(stdout + stderr).toContain('back/room differs from its files')
   await rm(overlay)
   expect(await pull()).toMatchObject({ stdout: expect.stringContaining('matches live'), stderr: '' })
   await writeFile(join(dir, 'back/common.yaml'), 'port: 2\n')

@@ -18,7 +18,7 @@ test('`keeper scale` edits the count during a rollout, and the undo of the rollo
 
   const scaled = await site.keeper('scale', 'shop/web', '3')
   expect(scaled).toMatchObject({ code: 0, stdout: expect.stringContaining(`${NAME} is held`) })
-  expect(scaled.stdout).toContain(`keeper release ${NAME}`)
+  expect(scaled.stdout).toContain('then apply it: that ends the hold')
   expect(await running()).toBe(3)
   expect((await site.keeper('rollout')).stdout).toContain('step 1 of 2')
   expect((await site.keeper('scale', 'shop/web', '3')).stdout).toContain('3 already')

@@ -55,7 +55,7 @@ export function editCommand(): Command {
         const code = printPublished(context.output, result)
         if (result.changed && !context.output.json)
           context.output.line(
-            `held: ${name}; \`keeper pull ${name} -o FILE\` takes it into the source, \`keeper release ${name}\` lets go`,
+            `held: ${name}; \`keeper pull ${name} -o FILE\` takes it into the source, whose next apply ends the hold`,
           )
         if (code !== ExitCode.done || !wait || !result.changed) return code
         return waitForPublished(context, result, wait)

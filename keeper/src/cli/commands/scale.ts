@@ -25,7 +25,7 @@ export function scaleCommand(): Command {
   return waitAndSpreadOptions(command)
     .addHelpText(
       'after',
-      '\nExamples:\n  keeper scale push/room 40 --reason "the final starts at eight"\n  keeper release _keeper/roles/push/room    # once the source has the new count',
+      '\nExamples:\n  keeper scale push/room 40 --reason "the final starts at eight"\n  keeper apply ./config    # ends the hold, once the files have the new count',
     )
     .action(withContext<Options, [string, string]>(scale))
 }
@@ -56,7 +56,7 @@ async function scale(context: Context, [role, given]: [string, string], options:
     const print = output.json ? output.error : output.line
     const held = result.changed ? 'is held' : 'will be held'
     print.call(output, `${name} ${held}: \`keeper apply\` leaves the file as it is, also a new version in it`)
-    print.call(output, `put count: ${count} into ${file.path} of your source, then run \`keeper release ${name}\``)
+    print.call(output, `put count: ${count} into ${file.path} of your source, then apply it: that ends the hold`)
   }
   return code === ExitCode.done && wait && result.changed ? waitForPublished(context, result, wait) : code
 }

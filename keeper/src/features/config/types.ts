@@ -61,6 +61,7 @@ export interface PublishView extends StagingView, SecretsView {
   configs(): readonly Stored<ConfigRecord>[]
   /** The newest change sets, newest first. */
   changeSets(limit: number): readonly Stored<ChangeSetRecord>[]
+  changeSetAt(revision: number): Stored<ChangeSetRecord> | undefined
   /** The revisions of the oldest change set records beyond the retention limit, a few at a time. */
   surplusChangeSets(): readonly number[]
   /** Blobs about to be deleted: no change set may name them. */
@@ -157,6 +158,8 @@ export interface FilesState {
   readonly differing: readonly string[]
   /** The configs whose hold ends because of the files, without being named. */
   readonly released: readonly string[]
+  /** The configs that are published although their files are unchanged, because their hold was released before. */
+  readonly restored: readonly string[]
 }
 
 /** The transaction of a change set. It must not be proposed if it has `problems`. */

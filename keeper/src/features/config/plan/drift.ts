@@ -7,14 +7,24 @@ export function driftDiagnostics(
   { files, held = [] }: { readonly files?: FilesState | undefined; readonly held?: readonly HeldName[] },
 ): Diagnostic[] {
   const reported = new Set(held.map(({ name }) => name))
-  return (files?.differing ?? [])
-    .filter((name) => !reported.has(name))
-    .map((name): Diagnostic => {
-      const compare = `see \`keeper diff ${name} --live DIR\``
-      const diagnostic = { rule: 'source/differs', file: '' } as const
-      if (!view.hold(name))
-        return { ...diagnostic, severity: 'note', message: `${name} differs from its files: ${compare}` }
-      const message = `${name} is held, and its files are not live: ${compare}; revert them in git, or publish them with \`keeper apply DIR --release ${name}\``
-      return { ...diagnostic, severity: 'warning', message }
-    })
+  const differing = (files?.differing ?? []).filter((name) => !reported.has(name))
+  return [
+    ...differing.map((name) =>
+      view.hold(name) ? heldWarning(name) : note(`${name} differs from its files: ${compare(name)}`),
+    ),
+    ...(files?.restored ?? []).map((name) =>
+      note(`${name} differs from its files and is not held, so the files replace it`),
+    ),
+  ]
 }
+
+const compare = (name: string): string => `see \`keeper diff ${name} --live DIR\``
+
+const note = (message: string): Diagnostic => ({ severity: 'note', rule: 'source/differs', file: '', message })
+
+const heldWarning = (name: string): Diagnostic => ({
+  ...note(
+    `${name} is held, and its files are not live: ${compare(name)}; revert them, or publish them with \`keeper apply DIR --release ${name}\``,
+  ),
+  severity: 'warning',
+})

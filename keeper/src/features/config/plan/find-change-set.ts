@@ -8,7 +8,7 @@ import type { Rollout } from '../../../model/rollout/record.js'
 import type { PublishView } from '../types.js'
 import { configsMeantBy } from './undo-part.js'
 
-export type ChangeHistory = Pick<PublishView, 'changeSets' | 'rollouts' | 'config' | 'configs'>
+export type ChangeHistory = Pick<PublishView, 'changeSets' | 'changeSetAt' | 'rollouts' | 'config' | 'configs'>
 
 export interface FoundChangeSet extends Stored<ChangeSetRecord> {
   /** Its configs, without those that were undone by their name. */
@@ -63,9 +63,10 @@ function knownChangeSets(view: ChangeHistory): Known[] {
   const older = view
     .rollouts()
     .filter(({ record, revision }) => !record.ended && revision < (newest.at(-1)?.modRevision ?? 0))
+    .map((rollout) => view.changeSetAt(rollout.revision) ?? changeSetOf(rollout))
   const undone = new Set<string>()
   const undoneNames = new Map<string, Set<string>>()
-  return [...newest, ...older.map(changeSetOf)].map((changeSet) => {
+  return [...newest, ...older].map((changeSet) => {
     const { id, undoes, isPart } = changeSet.record
     const names = namesOf(changeSet.record)
     const open = names.filter((name) => !undoneNames.get(id)?.has(name))

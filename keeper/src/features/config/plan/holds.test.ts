@@ -28,7 +28,7 @@ describe('a hold ends', () => {
     const shop = await undone(room(1), room(2))
     expect(await shop.publish(room(2))).toMatchObject({ held: [], files: { differing: ['push/room'], released: [] } })
     const { files } = await shop.publish({ 'push/room.yaml': '# as before\n{ size: 1, limit: 1 }' })
-    expect([files, held(shop)]).toEqual([{ differing: [], released: ['push/room'] }, []])
+    expect([files, held(shop)]).toMatchObject([{ differing: [], released: ['push/room'] }, []])
     await shop.publish(room(3))
     expect(shop.value('push/room')).toMatchObject({ limit: 3 })
   })
@@ -38,8 +38,8 @@ describe('a hold ends', () => {
     ['removed', { ...room(1), 'push/gate.yaml': 'a: 1' }, room(1)],
   ])('when the files take back a config that they had %s', async (_what, good, bad) => {
     const shop = await undone(good, bad)
-    expect((await shop.publish(bad)).files).toEqual({ differing: ['push/gate'], released: [] })
-    expect((await shop.publish(good)).files).toEqual({ differing: [], released: ['push/gate'] })
+    expect((await shop.publish(bad)).files).toMatchObject({ differing: ['push/gate'], released: [] })
+    expect((await shop.publish(good)).files).toMatchObject({ differing: [], released: ['push/gate'] })
   })
 
   test('for a watched directory too', async () => {

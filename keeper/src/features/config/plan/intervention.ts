@@ -36,12 +36,16 @@ export function planIntervention(
   blobs: ReadonlyMap<string, Uint8Array> = new Map<string, Uint8Array>(),
 ): ChangeSetPlan {
   const running = view.rollouts().filter(({ record }) => !record.ended)
-  const undone = running.find(({ record }) => record.id === intervention.undoes)
+  const { undoes, isPart, holds } = intervention
+  // A part of the change set may lie outside its rollout, as the access file does.
+  const undone = running.find(
+    ({ record }) => record.id === undoes && (!isPart || holds.some((name) => record.names.includes(name))),
+  )
   const drafts = undone ? wanted : markOperating(view, { drafts: wanted, blobs })
   const writes = new Writes()
   if (drafts.length > 0) writeIntervention(writes, view, drafts, intervention, options, undone?.record.id)
   if (undone) {
-    writeGoingBack(writes, undone, intervention.isPart ? intervention.holds : undone.record.names, options)
+    writeGoingBack(writes, undone, isPart ? holds : undone.record.names, options)
     writeUnpublished(writes, view, undone, drafts)
   }
   const { puts, deletes, compares } = writes

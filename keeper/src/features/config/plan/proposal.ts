@@ -52,8 +52,8 @@ export function propose(
   const digests = Object.fromEntries(output.configs.map((config) => [config.name, digestOf(config)]))
   const before = source?.published ?? {}
   const known = new Set([...folder.configs.keys(), ...Object.keys(before)])
-  const names = [...known, ...revivedNames(view, known, options)]
-  const liveDigestOf = (name: string): string => contentOf(view.config(name)?.record)
+  const names = [...known, ...revivedNames(view, folder, known, options)]
+  const liveDigestOf = liveDigests(view)
   const losses = checkout && !takeover ? new LostUpdates(view, folder, checkout, place) : undefined
 
   const allHeld = new Set(view.heldNames())
@@ -73,8 +73,9 @@ export function propose(
   // Releasing an edited config also publishes the configs that depend on it, because the edit changed them too.
   const freed = withDependents([...options.release, ...released], output.configs)
   const isRestorable = (name: string): boolean => (restorable?.includes(name) ?? true) && mayPublish(name)
+  const isChanged = (name: string): boolean => digestIn(digests, name) !== digestIn(before, name)
   const isClaimed = (name: string): boolean =>
-    digestIn(digests, name) !== digestIn(before, name) ||
+    isChanged(name) ||
     (!holdOf.has(name) && (freed.has(name) || (isRestorable(name) && liveDigestOf(name) !== digestIn(digests, name))))
   const claimed = names.filter(isClaimed)
   const present = claimed.filter((name) => folder.configs.has(name))
@@ -107,6 +108,7 @@ export function propose(
     files: {
       differing: compared.filter((name) => !written.has(name) && liveDigestOf(name) !== digestIn(digests, name)),
       released: [...released],
+      restored: claimed.filter((name) => written.has(name) && !isChanged(name) && !freed.has(name)),
     },
     published: Object.fromEntries([
       ...Object.entries(digests).filter(([name]) => !holdOf.has(name)),
@@ -122,21 +124,35 @@ export function propose(
   }
 }
 
-/** The configs that the source had removed, and that an intervention has brought back or holds. */
-function revivedNames(view: PublishView, known: ReadonlySet<string>, options: PublishOptions): string[] {
+/** Returns a function that gives the digest of a live config. It reads each config once, because there may be thousands. */
+function liveDigests(view: PublishView): (name: string) => string {
+  const known = new Map<string, string>()
+  return (name) => {
+    const digest = known.get(name) ?? contentOf(view.config(name)?.record)
+    known.set(name, digest)
+    return digest
+  }
+}
+
+/** The configs that neither the folder nor the source's record has, and that an intervention has revived or removed. */
+function revivedNames(
+  view: PublishView,
+  folder: Folder,
+  known: ReadonlySet<string>,
+  options: PublishOptions,
+): string[] {
   const { source, restorable } = options
   const candidates = restorable ? [...new Set([...restorable, ...view.heldNames()])] : view.configNames()
   const others = candidates.filter((name) => !known.has(name))
   if (others.length === 0) return []
   const sourceOf = sourceFinder(view)
   return others.filter((name) => {
-    if (sourceOf(name) !== source || lastPublisherOf(view, name) !== source) return false
-    const entries = view.historyRevisions(name).slice(-limits.staleRevisionsMax)
-    const published = entries
-      .map((revision) => view.historyAt(name, revision))
-      .findLast((one) => one && isFromFiles(one))
+    if (sourceOf(name) !== source) return false
+    const isHeld = view.hold(name) !== undefined
+    if ((!isHeld && view.config(name)?.record.removed) || lastPublisherOf(view, name) !== source) return false
     // A takeover leaves configs of the former owner live, and no folder may remove those.
-    return view.hold(name) !== undefined || published?.config.removed === true
+    const published = folder.pastOf(name).findLast(({ entry }) => isFromFiles(entry))
+    return published?.entry.config.removed === true || (isHeld && view.config(name)?.record.removed === true)
   })
 }
 

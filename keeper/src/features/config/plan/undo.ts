@@ -31,10 +31,11 @@ export function planUndo(
   }
   const all = undoableNames(view, target)
   const { names, warnings } =
-    only === undefined ? { names: all, warnings: [] } : partOf(view, changedConfigs(view, target, all), only)
+    only === undefined ? { names: all, warnings: [] } : partOf(view, changedConfigs(view, target, target.open), only)
   const { drafts, blobs } = undoDrafts(view, target, names, options.changeSet)
   const holds = drafts.map(({ record }) => record.name)
-  const intervention = { holds, undoes: id, ...(names.length < all.length && { isPart: true as const }) }
+  const taken = new Set(names)
+  const intervention = { holds, undoes: id, ...(all.some((name) => !taken.has(name)) && { isPart: true as const }) }
   return { plan: { ...planIntervention(view, drafts, intervention, options, blobs), blobs }, warnings }
 }
 

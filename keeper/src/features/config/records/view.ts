@@ -7,6 +7,7 @@ import { readConfigs, readPaths, readRecord, readRecords } from '../../../model/
 import { recordKey } from '../../../model/records.js'
 import { readRoleNames, roleFileName } from '../../../model/role.js'
 import { secretsViewOf } from '../../../model/secret-writes.js'
+import { revisionSuffix } from '../../../store/keys/key-range.js'
 import type { StoreReader } from '../../../store/types.js'
 import type { PublishView } from '../types.js'
 import { ProcessLabels } from './process-labels.js'
@@ -38,6 +39,7 @@ export function viewOf(
     historyAt: (name, revision) => historyAt(store, namespace, name, revision),
     configs: () => readConfigs(store, namespace),
     changeSets: (limit) => newestChangeSets(store, namespace, limit),
+    changeSetAt: (revision) => readRecord(store, namespace, 'changeset', revisionSuffix(revision)),
     surplusChangeSets: () => surplusChangeSets(store, namespace),
     pendingDeletes: () => readPendingDeletes(store),
     blob: (hash) => store.blob(hash),
